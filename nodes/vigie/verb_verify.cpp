@@ -87,7 +87,7 @@ class Verification {
     if (has_archive) compare_archive(*replayed, items_[room + 1]);
   }
 
-  /// Records may come a second after their exams closed, and before a snapshot that waits for them:
+  /// The records of exams that closed after the snapshot may not be there yet, the last ones first:
   /// up to the log's end, they end where the room's archive did at some entry.
   void compare_archive(const Replayed& replayed, Item& item) {
     const auto scanned = journal_.scan_archive({}, [&](const storage::ArchiveRecord& r) {

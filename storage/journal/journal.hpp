@@ -4,8 +4,9 @@
 // storage/memory keeps it in memory and can be told to lose, tear, fill and rot. One suite
 // (tests/contract) runs over both. The journal does not know what payloads mean.
 //
-// Durability: a call that returns success has synced what it was given. A call that fails leaves
-// the process only one safe thing to do: exit (design D17). Nothing is retried in here.
+// Durability: a call that returns success has synced what it was given, unless it says otherwise. A
+// call that fails leaves the process only one safe thing to do: exit. Nothing is
+// retried in here.
 //
 // Integrity: every entry carries a CRC-32C of its own and a hash chained to its predecessor
 // (chain_i = BLAKE2b-128(chain_{i-1}, index, term, kind, payload)), so that a damaged or exchanged
@@ -51,13 +52,17 @@ struct ArchiveRecord {
   bool operator==(const ArchiveRecord&) const = default;
 };
 
-/// One atomic, synced write. Everything in it becomes durable together, or nothing does.
+/// One atomic, synced write, the archive apart. Everything else in it becomes durable together, or
+/// nothing does.
 struct WriteBatch {
   std::optional<HardState> hard;
   /// Consecutive. The first may be <= last_index(): what was stored from there on is dropped
   /// in the same write. The first must be > the snapshot's index and <= last_index() + 1.
   std::vector<LogEntry> entries;
-  std::vector<ArchiveRecord> archive;  ///< writing a record again (same index and exam) is a no-op
+  /// Durable with the next snapshot. A crash before may undo the last writes' records: whoever goes
+  /// on from the snapshot closes these exams again. Writing a record again (same index and exam) is
+  /// a no-op.
+  std::vector<ArchiveRecord> archive;
   /// Small named values of the node itself (commit seen, island mode, peers' instances).
   std::vector<std::pair<std::string, std::string>> values;
   std::optional<Generation> generation;  ///< of the federation, from now on
@@ -106,7 +111,8 @@ class Journal {
   /// What was found when the journal was opened. Constant over its life.
   virtual const Recovered& recovered() const = 0;
 
-  /// Applies `batch` atomically and returns once it is synced. Cost: one sync; so gather.
+  /// Applies `batch` atomically and returns once it is synced. Cost: one sync; so gather. None for
+  /// a batch that has only archive records.
   /// @errors Errc::disk_full, Errc::io_error: exit the process. Errc::bad_value: a caller's bug
   /// (gap in the indexes); nothing was written. After a failed write every later one fails too.
   virtual Result<void> write(const WriteBatch& batch) = 0;
@@ -129,11 +135,14 @@ class Journal {
   /// visible, and not synced, before finish_snapshot(); chunks of an unfinished snapshot are
   /// dropped at the next begin or open.
   virtual Result<void> write_snapshot_chunk(std::uint32_t number, const std::string& bytes) = 0;
-  /// Makes the chunks written so far the snapshot, atomically and synced. The archive must be
-  /// synced through meta.index (design D13). A snapshot beyond last_index(), or in conflict with
-  /// the stored term at meta.index, drops the whole log (Raft, figure 13); otherwise the log is
-  /// kept and compact() drops what is no longer needed.
+  /// Makes the chunks written so far the snapshot, atomically and synced, after the archive, which
+  /// must have been given all records through meta.index. A snapshot beyond
+  /// last_index(), or in conflict with the stored term at meta.index, drops the whole log (Raft's
+  /// InstallSnapshot); otherwise the log is kept and compact() drops what is no longer needed.
   virtual Result<void> finish_snapshot(const SnapshotMeta& meta) = 0;
+  /// Prepares finish_snapshot() and does not wait: true once that will not have to, either. What is
+  /// archived from the first call on need not be in it.
+  virtual Result<bool> settles_snapshot() = 0;
   /// Drops the chunks of an unfinished snapshot.
   virtual Result<void> abandon_snapshot() = 0;
   virtual std::optional<SnapshotMeta> snapshot() const = 0;

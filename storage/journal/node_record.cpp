@@ -117,13 +117,18 @@ std::string encode(const Identity& identity) {
   return bytes;
 }
 
-Result<Identity> decode_identity(std::string_view bytes) {
+Result<std::uint16_t> decode_format(std::string_view bytes) {
   ByteReader reader{bytes};
   const auto format = reader.little<std::uint16_t>();
-  if (format > journal_format) {
-    return Error{Errc::wrong_version, "journal has format " + std::to_string(format) +
-                                          ", known is " + std::to_string(journal_format)};
-  }
+  if (!reader.ok()) return Error{Errc::corrupt, "record's length differs"};
+  if (format <= journal_format) return format;
+  return Error{Errc::wrong_version, "journal has format " + std::to_string(format) + ", known is " +
+                                        std::to_string(journal_format)};
+}
+
+Result<Identity> decode_identity(std::string_view bytes) {
+  if (const auto format = decode_format(bytes); !format) return format.error();
+  ByteReader reader{bytes.substr(sizeof(std::uint16_t))};
   Identity identity;
   read_federation(reader.text(), identity);
   identity.site = reader.text();

@@ -15,8 +15,9 @@
 
 namespace vigie::storage {
 
-/// Raised when what is stored changes its shape; a journal of a higher format is refused.
-inline constexpr std::uint16_t journal_format = 1;
+/// Raised when what is stored changes its shape; a journal of a higher format is refused. 2: in a
+/// folder, the columns node and log lie in frames (storage/rocks).
+inline constexpr std::uint16_t journal_format = 2;
 
 namespace key {
 inline constexpr std::string_view identity = "identity";
@@ -56,6 +57,8 @@ std::string encode(LogIndex index);
 
 /// @errors Errc::corrupt: not such a record; Errc::wrong_version: made by a later version.
 Result<Identity> decode_identity(std::string_view bytes);
+/// The first thing in an identity.
+Result<std::uint16_t> decode_format(std::string_view bytes);
 Result<HardState> decode_hard(std::string_view bytes);
 Result<StoredSnapshot> decode_snapshot(std::string_view bytes);
 Result<LogIndex> decode_index(std::string_view bytes);

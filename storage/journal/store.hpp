@@ -49,9 +49,16 @@ class Store {
   /// @errors Errc::disk_full, Errc::io_error: nothing may be written any more.
   virtual Result<void> write(std::vector<Change> changes) = 0;
 
-  /// Puts a value that need not survive a crash before settle(column) has returned.
-  virtual Result<void> write_later(Column column, std::string key, std::string value) = 0;
+  /// The same, but a crash before settle() of their column may undo the last of such writes, each
+  /// of them whole. All `changes` are of one column.
+  virtual Result<void> write_later(std::vector<Change> changes) = 0;
   virtual Result<void> settle(Column column) = 0;
+  /// The same without waiting: true once all is settled that was there when it was last asked with
+  /// `begins`.
+  virtual Result<bool> settles(Column column, [[maybe_unused]] bool begins) {
+    const auto settled = settle(column);
+    return settled ? Result<bool>{true} : Result<bool>{settled.error()};
+  }
 
   /// Visits key and value in key order until `visit` returns false. The views die with the visit.
   using Visit = std::function<bool(std::string_view key, std::string_view value)>;
@@ -64,6 +71,10 @@ class Store {
   /// they may be gone at once, later, or never.
   virtual void reclaim(Column column, std::string_view end) = 0;
 
+  /// Reads the next part of what lies beside the columns' values and is read at a start only, and
+  /// checks it. @param part Where it goes on; 0 at first. @return false: there is no more.
+  /// @errors Errc::corrupt.
+  virtual Result<bool> verify_part([[maybe_unused]] std::uint32_t& part) const { return false; }
   /// Reads all that is stored and checks the store's own checks. @errors Errc::corrupt.
   virtual Result<void> verify() const = 0;
   virtual Usage usage() const = 0;
@@ -71,7 +82,7 @@ class Store {
 
 /// Opens the journal kept in `store`, or makes one there if `mode` is write and the store is empty.
 /// See open_rocks() for identity and errors.
-Result<std::unique_ptr<Journal>> open_journal(std::unique_ptr<Store> store, OpenMode mode,
+Result<std::unique_ptr<Journal>> open_journal(std::shared_ptr<Store> store, OpenMode mode,
                                               const Identity& wanted);
 
 }  // namespace vigie::storage

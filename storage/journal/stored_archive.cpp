@@ -59,11 +59,9 @@ Result<void> StoredJournal::stage_archive(const std::vector<ArchiveRecord>& reco
   for (const ArchiveRecord& record : records) {
     std::string name = key::staged(record.index, record.exam);
     std::string value = seal(name, record.bytes);
-    auto written = store_->write_later(Column::archive, std::move(name), std::move(value));
-    if (!written) {
-      failed_ = written.error();
-      return written;
-    }
+    std::vector<Change> one;
+    one.push_back(Change::put(Column::archive, std::move(name), std::move(value)));
+    if (auto written = commit_later(std::move(one)); !written) return written;
   }
   failpoint(Failpoint::stage_after);
   return {};
@@ -95,6 +93,11 @@ Result<bool> StoredJournal::promote_archive(std::size_t bytes_max) {
   if (!scanned) return at_place("archive", scanned.error());
   if (!outcome) return outcome.error();
   if (changes.empty()) return false;
+  // What this node closed itself comes first: else a crash could leave a gap before these.
+  if (auto settled = store_->settle(Column::archive); !settled) {
+    failed_ = settled.error();
+    return settled.error();
+  }
   changes.push_back(Change::erase(Column::archive, from, std::move(moved_to)));
   failpoint(Failpoint::promote_before);
   if (auto written = commit(std::move(changes)); !written) return written.error();

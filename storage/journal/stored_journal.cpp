@@ -29,10 +29,10 @@ Error at_place(const std::string& place, const Error& error) {
   return {error.code, place + ": " + error.what};
 }
 
-StoredJournal::StoredJournal(std::unique_ptr<Store> store, OpenMode mode)
+StoredJournal::StoredJournal(std::shared_ptr<Store> store, OpenMode mode)
     : store_(std::move(store)), mode_(mode) {}
 
-Result<std::unique_ptr<Journal>> open_journal(std::unique_ptr<Store> store, OpenMode mode,
+Result<std::unique_ptr<Journal>> open_journal(std::shared_ptr<Store> store, OpenMode mode,
                                               const Identity& wanted) {
   auto journal = std::make_unique<StoredJournal>(std::move(store), mode);
   if (auto recovered = journal->recover(wanted); !recovered) return recovered.error();
@@ -49,6 +49,12 @@ Result<void> StoredJournal::writable() const {
 
 Result<void> StoredJournal::commit(std::vector<Change> changes) {
   auto written = store_->write(std::move(changes));
+  if (!written) failed_ = written.error();
+  return written;
+}
+
+Result<void> StoredJournal::commit_later(std::vector<Change> changes) {
+  auto written = store_->write_later(std::move(changes));
   if (!written) failed_ = written.error();
   return written;
 }
@@ -81,17 +87,25 @@ Result<void> StoredJournal::write(const WriteBatch& batch) {
   Bits128 chain = last_chain_;
   if (auto appended = append(changes, batch.entries, chain); !appended) return appended;
   if (batch.hard) put(Column::node, std::string{key::hard}, encode(*batch.hard));
-  for (const ArchiveRecord& record : batch.archive) put_archived(changes, record);
   for (const auto& [name, value] : batch.values) put(Column::node, key::value(name), value);
   if (batch.generation) {
     Identity identity = recovered_.identity;
     identity.generation = *batch.generation;
     put(Column::node, std::string{key::identity}, encode(identity));
   }
-  if (changes.empty()) return {};
+  std::vector<Change> archive;
+  for (const ArchiveRecord& record : batch.archive) put_archived(archive, record);
+  // A store takes keys in their order at half the cost.
+  std::ranges::stable_sort(archive, {}, &Change::key);
+  if (changes.empty() && archive.empty()) return {};
   const bool overwrites = !batch.entries.empty() && batch.entries.front().index <= last_;
   pass(Side::before, batch, overwrites);
-  if (auto written = commit(std::move(changes)); !written) return written;
+  if (!changes.empty()) {
+    if (auto written = commit(std::move(changes)); !written) return written;
+  }
+  if (!archive.empty()) {
+    if (auto written = commit_later(std::move(archive)); !written) return written;
+  }
   pass(Side::after, batch, overwrites);
   if (!batch.entries.empty()) {
     last_ = batch.entries.back().index;

@@ -5,6 +5,7 @@
 // lost something that was synced: it is refused, never repaired in silence.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -21,7 +22,7 @@ namespace vigie::storage {
 
 class StoredJournal final : public Journal {
  public:
-  StoredJournal(std::unique_ptr<Store> store, OpenMode mode);
+  StoredJournal(std::shared_ptr<Store> store, OpenMode mode);
   /// To be called once, before anything else. See open_journal().
   Result<void> recover(const Identity& wanted);
 
@@ -34,6 +35,7 @@ class StoredJournal final : public Journal {
   Result<Bits128> chain(LogIndex index) const override;
   Result<void> write_snapshot_chunk(std::uint32_t number, const std::string& bytes) override;
   Result<void> finish_snapshot(const SnapshotMeta& meta) override;
+  Result<bool> settles_snapshot() override;
   Result<void> abandon_snapshot() override;
   std::optional<SnapshotMeta> snapshot() const override;
   Result<std::string> read_snapshot_chunk(std::uint32_t number) const override;
@@ -56,10 +58,15 @@ class StoredJournal final : public Journal {
 
  private:
   using VisitRecord = std::function<bool(const RecordView&)>;
+  /// What a snapshot needs of a column, on its way to the disk.
+  struct Settling {
+    bool is_begun = false, is_over = false;
+  };
   /// A snapshot being made.
   struct Draft {
     std::uint32_t chunks = 0;
     std::uint64_t bytes = 0;
+    Settling in_snapshots, in_archive;
   };
 
   // stored_recovery.cpp
@@ -81,6 +88,7 @@ class StoredJournal final : public Journal {
                       Bits128& chain) const;
   Result<Bits128> cut(std::vector<Change>& changes, LogIndex first) const;
   Result<void> commit(std::vector<Change> changes);
+  Result<void> commit_later(std::vector<Change> changes);
   Result<void> writable() const;
   Result<void> walk(LogIndex from, const VisitRecord& visit) const;
   Result<RecordView> expect(std::string_view batch, std::size_t at, LogIndex index,
@@ -94,15 +102,18 @@ class StoredJournal final : public Journal {
   // stored_scrub.cpp
   Result<void> scrub_log(ScrubPlace& place, std::size_t bytes_max) const;
   Result<void> scrub_snapshot(ScrubPlace& place, std::size_t bytes_max) const;
+  Result<void> scrub_node(ScrubPlace& place) const;
   Result<std::optional<ArchiveDamage>> scrub_archive(ScrubPlace& place,
                                                      std::size_t bytes_max) const;
   bool is_led_to(LogIndex index, ExamId exam) const;
 
   // stored_snapshot.cpp
+  /// What a snapshot needs settled.
+  static std::array<std::pair<Column, Settling*>, 2> parts_of(Draft& draft);
   std::uint64_t draft_generation() const { return snapshot_ ? snapshot_->generation + 1 : 1; }
   Result<bool> replaces_log(const SnapshotMeta& meta) const;
 
-  std::unique_ptr<Store> store_;
+  std::shared_ptr<Store> store_;
   OpenMode mode_;
   Recovered recovered_;
   std::optional<Error> failed_;  ///< of the first write that failed

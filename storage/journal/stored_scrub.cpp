@@ -28,13 +28,8 @@ Result<Found> StoredJournal::scrub(ScrubPlace& place, std::size_t bytes_max) con
       if (auto read = scrub_snapshot(place, bytes_max); !read) return read.error();
       break;
     case Part::node:
-      if (auto read = verify_node()) {
-        place.records += *read;
-        go_to(place, Part::archive);
-        break;
-      } else {
-        return read.error();
-      }
+      if (auto read = scrub_node(place); !read) return read.error();
+      break;
     case Part::archive:
       return scrub_archive(place, bytes_max);
     case Part::over:
@@ -71,6 +66,17 @@ Result<void> StoredJournal::scrub_snapshot(ScrubPlace& place, std::size_t bytes_
     ++place.records;
     bytes += chunk->size();
   }
+  return {};
+}
+
+Result<void> StoredJournal::scrub_node(ScrubPlace& place) const {
+  const auto more = store_->verify_part(place.chunk);
+  if (!more) return more.error();
+  if (*more) return {};
+  const auto read = verify_node();
+  if (!read) return read.error();
+  place.records += *read;
+  go_to(place, Part::archive);
   return {};
 }
 

@@ -22,11 +22,9 @@ Result<void> StoredJournal::write_snapshot_chunk(std::uint32_t number, const std
   std::string name = key::chunk(draft_generation(), number);
   std::string value = seal(name, bytes);
   failpoint(Failpoint::chunk_before);
-  auto written = store_->write_later(Column::snapshot, std::move(name), std::move(value));
-  if (!written) {
-    failed_ = written.error();
-    return written;
-  }
+  std::vector<Change> one;
+  one.push_back(Change::put(Column::snapshot, std::move(name), std::move(value)));
+  if (auto written = commit_later(std::move(one)); !written) return written;
   failpoint(Failpoint::chunk_after);
   ++draft_.chunks;
   draft_.bytes += bytes.size();
@@ -66,6 +64,24 @@ Result<bool> StoredJournal::replaces_log(const SnapshotMeta& meta) const {
                                   ": its hash chain differs from the log's"};
 }
 
+std::array<std::pair<Column, StoredJournal::Settling*>, 2> StoredJournal::parts_of(Draft& draft) {
+  return {{{Column::archive, &draft.in_archive}, {Column::snapshot, &draft.in_snapshots}}};
+}
+
+Result<bool> StoredJournal::settles_snapshot() {
+  if (auto ready = writable(); !ready) return ready.error();
+  for (const auto& [column, part] : parts_of(draft_)) {
+    if (part->is_over) continue;
+    const auto settles = store_->settles(column, !std::exchange(part->is_begun, true));
+    if (!settles) {
+      failed_ = settles.error();
+      return settles;
+    }
+    part->is_over = *settles;
+  }
+  return draft_.in_archive.is_over && draft_.in_snapshots.is_over;
+}
+
 Result<void> StoredJournal::finish_snapshot(const SnapshotMeta& meta) {
   if (auto ready = writable(); !ready) return ready;
   if (!meta.index || !next(meta.index) || meta.bytes != draft_.bytes ||
@@ -77,9 +93,12 @@ Result<void> StoredJournal::finish_snapshot(const SnapshotMeta& meta) {
   auto drop_log = replaces_log(meta);
   if (!drop_log) return drop_log.error();
   failpoint(Failpoint::finish_before);
-  if (auto settled = store_->settle(Column::snapshot); !settled) {
-    failed_ = settled.error();
-    return settled;
+  for (const auto& [column, part] : parts_of(draft_)) {
+    if (part->is_over) continue;
+    if (auto settled = store_->settle(column); !settled) {
+      failed_ = settled.error();
+      return settled;
+    }
   }
   failpoint(Failpoint::finish_settled);
   const StoredSnapshot made{meta, draft_generation(), draft_.chunks};

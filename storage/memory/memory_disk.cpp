@@ -66,15 +66,10 @@ Result<void> MemoryDisk::write(std::vector<Change> changes, Durable durable) {
   if (!write) return Error{Errc::disk_full, "memory disk: full"};
   seen_.apply(*write);
   if (durable == Durable::when_settled) {
-    for (Step& step : *write) unsettled_.push_back(std::move(step));
+    unsettled_.push_back(std::move(*write));
     return {};
   }
-  for (const Step& erased : *write) {
-    if (erased.value) continue;
-    std::erase_if(unsettled_, [&](const Step& later) {
-      return later.column == erased.column && later.key >= erased.key && later.key < erased.end;
-    });
-  }
+  for (const Step& newer : *write) outdate(newer);
   staged_.push_back(std::move(*write));
   failpoint(Failpoint::store_before_sync);
   if (!held_) sync();
@@ -82,12 +77,25 @@ Result<void> MemoryDisk::write(std::vector<Change> changes, Durable durable) {
   return {};
 }
 
+/// What is unsettled must not come over what was written after it.
+void MemoryDisk::outdate(const Step& newer) {
+  for (Write& write : unsettled_) {
+    std::erase_if(write, [&](const Step& older) {
+      const bool is_covered =
+          newer.value ? older.key == newer.key : older.key >= newer.key && older.key < newer.end;
+      return older.column == newer.column && is_covered;
+    });
+  }
+  std::erase_if(unsettled_, [](const Write& write) { return write.empty(); });
+}
+
 void MemoryDisk::settle(Column column) {
   Write settled;
-  for (const Step& step : unsettled_) {
-    if (step.column == column) settled.push_back(step);
-  }
-  std::erase_if(unsettled_, [&](const Step& step) { return step.column == column; });
+  std::erase_if(unsettled_, [&](const Write& write) {
+    if (write.front().column != column) return false;
+    settled.insert(settled.end(), write.begin(), write.end());
+    return true;
+  });
   staged_.push_back(std::move(settled));
   if (!held_) sync();
 }
@@ -128,7 +136,7 @@ void MemoryDisk::crash(std::uint64_t bytes_kept, std::size_t unsettled_kept) {
   }
   staged_.clear();
   unsettled_.resize(std::min(unsettled_kept, unsettled_.size()));
-  durable_.apply(unsettled_);
+  for (const Write& write : unsettled_) durable_.apply(write);
   unsettled_.clear();
   seen_ = durable_;
   owner_ = 0;
@@ -214,9 +222,7 @@ class MemoryStore final : public Store {
     if (disk_.owner_ != id_) return Error{Errc::io_error, "memory disk: crashed since opened"};
     return disk_.write(std::move(changes), MemoryDisk::Durable::when_synced);
   }
-  Result<void> write_later(Column column, std::string name, std::string value) override {
-    std::vector<Change> changes;
-    changes.push_back(Change::put(column, std::move(name), std::move(value)));
+  Result<void> write_later(std::vector<Change> changes) override {
     if (disk_.owner_ != id_) return Error{Errc::io_error, "memory disk: crashed since opened"};
     return disk_.write(std::move(changes), MemoryDisk::Durable::when_settled);
   }
@@ -224,6 +230,14 @@ class MemoryStore final : public Store {
     if (disk_.owner_ != id_) return Error{Errc::io_error, "memory disk: crashed since opened"};
     disk_.settle(column);
     return {};
+  }
+
+  Result<bool> settles(Column column, bool begins) override {
+    std::uint32_t& asked = disk_.asked_[at(column)];
+    if (begins) asked = 0;
+    if (asked++ < disk_.settles_after_) return false;
+    const auto settled = settle(column);
+    return settled ? Result<bool>{true} : Result<bool>{settled.error()};
   }
 
   Result<void> scan(Column column, std::string_view name, From from,

@@ -34,11 +34,13 @@ class MemoryDisk {
   std::uint64_t staged_bytes() const;
 
   /// The machine stops: of the unsynced bytes only the first `bytes_kept` reached the disk. A write
-  /// cut by that is torn, and dropped whole. Of what was written without the log and not settled,
-  /// the first `unsettled_kept` values happen to be there. Ends the open journal's hold on the
+  /// cut by that is torn, and dropped whole. Of the writes that went past the log and are not
+  /// settled, the first `unsettled_kept` happen to be there. Ends the open journal's hold on the
   /// disk: it can write no more, and another may be opened.
   void crash(std::uint64_t bytes_kept = 0, std::size_t unsettled_kept = 0);
-  /// Values written without the log and not settled yet.
+  /// Who asks whether a column settles is told `times` that it does not yet.
+  void settle_slowly(std::uint32_t times) { settles_after_ = times; }
+  /// Writes past the log that are not settled yet.
   std::size_t unsettled_count() const { return unsettled_.size(); }
 
   /// Writes fail with Errc::disk_full once all values together would pass `bytes_max`.
@@ -84,18 +86,21 @@ class MemoryDisk {
   static std::uint64_t size(const Write& write);
   std::optional<Write> admit(std::vector<Change> changes);
   Result<void> write(std::vector<Change> changes, Durable durable);
+  void outdate(const Step& newer);
   void settle(Column column);
   void forget(Column column, std::string end);
 
   Picture seen_;
   Picture durable_;
   std::deque<Write> staged_;
-  Write unsettled_;  ///< written past the log: durable once its column is settled
+  std::deque<Write> unsettled_;  ///< past the log: durable once their column is settled
   bool held_ = false;
   std::optional<std::uint64_t> capacity_;
   std::optional<std::uint32_t> fail_after_;
-  std::uint64_t owner_ = 0;   ///< the store that may write, 0: none
-  std::uint64_t opened_ = 0;  ///< stores opened so far
+  std::uint32_t settles_after_ = 0;
+  std::array<std::uint32_t, column_count> asked_{};  ///< since it was told to begin
+  std::uint64_t owner_ = 0;                          ///< the store that may write, 0: none
+  std::uint64_t opened_ = 0;                         ///< stores opened so far
 };
 
 /// Opens the journal on `disk`, which must outlive it. Identity, modes and errors as open_rocks().

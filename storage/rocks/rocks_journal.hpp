@@ -1,7 +1,7 @@
-// A journal in a folder, kept by RocksDB (ops/docs/format-journal.md says what is in it).
+// A journal in a folder: what every write waits for in frames of its own, the rest in RocksDB
+// (ops/docs/format-journal.md says what is where).
 //
-// Column families node, log, snapshot and archive; one synced write per WriteBatch. Tuned to be
-// small: a node's write-ahead log stays below 8 MB, its write buffers below 4 MB each, two
+// One write and one sync per WriteBatch. Tuned to be small in memory: write buffers of 4 MB, two
 // background threads that sleep when nothing happens.
 #pragma once
 
@@ -27,11 +27,11 @@ namespace vigie::storage {
 /// read. Errc::busy, with OpenMode::read: its node changed it each time that it was looked at.
 /// Errc::disk_full, Errc::io_error.
 ///
-/// A write-ahead log that ends in the middle of a record was never acknowledged that far: the rest
-/// is dropped. Damage before its end is Errc::corrupt.
+/// A last write that is torn was never acknowledged: it is dropped. Damage before it is
+/// Errc::corrupt. A folder of an earlier format is moved to today's with OpenMode::write.
 ///
 /// With OpenMode::read the journal is as it was at one moment, whatever its node does meanwhile.
-/// @param disk What RocksDB reads and writes through, for tests that need a bad disk; it must
+/// @param disk What is read and written through, for tests that need a bad disk; it must
 /// outlive the journal. Null: the machine's.
 Result<std::unique_ptr<Journal>> open_rocks(const std::string& path, OpenMode mode,
                                             const Identity& wanted, rocksdb::Env* disk = nullptr);

@@ -40,10 +40,13 @@ rocksdb::ColumnFamilyOptions family(const std::shared_ptr<rocksdb::Cache>& cache
 
 /// Records of closed exams are written once, read seldom, and come under two orders of keys, so
 /// that their files overlap: merged into levels, each new one would have the whole level written
-/// again.
+/// again. Most of what they cost is being merged.
 void merge_seldom(rocksdb::ColumnFamilyOptions& options) {
+  constexpr int files = 32;
   options.compaction_style = rocksdb::kCompactionStyleUniversal;
-  options.level0_file_num_compaction_trigger = 8;
+  options.level0_file_num_compaction_trigger = files;
+  options.level0_slowdown_writes_trigger = 2 * files;
+  options.level0_stop_writes_trigger = 3 * files;
   options.compaction_options_universal.min_merge_width = 4;
   options.compaction_options_universal.max_size_amplification_percent = 1'000'000;
   // Small once it has come to rest, quick while it comes.
@@ -76,7 +79,7 @@ rocksdb::DBOptions rocks_options(OpenMode mode) {
   options.stats_persist_period_sec = 0;
   options.max_open_files = 128;
   options.skip_stats_update_on_db_open = true;
-  options.avoid_flush_during_shutdown = true;
+  options.bytes_per_sync = mebibyte;  // what they write reaches the disk as it comes
   // One thread writes.
   options.allow_concurrent_memtable_write = false;
   options.enable_write_thread_adaptive_yield = false;
@@ -85,16 +88,15 @@ rocksdb::DBOptions rocks_options(OpenMode mode) {
 
 std::vector<rocksdb::ColumnFamilyDescriptor> rocks_families() {
   const auto cache = rocksdb::NewLRUCache(2 * mebibyte, 0);
-  auto log = family(cache, 4 * mebibyte, rocksdb::kNoCompression);  // gone within minutes
-  auto snapshot = family(cache, mebibyte, rocksdb::kZSTD);
-  snapshot.compression_opts.level = 1;
+  auto snapshot = family(cache, mebibyte, rocksdb::kLZ4Compression);
   snapshot.max_write_buffer_number = 6;  // a chunk must not wait for a flush
-  auto archive = family(cache, 2 * mebibyte, rocksdb::kZSTD);
+  auto archive = family(cache, 4 * mebibyte, rocksdb::kZSTD);
   merge_seldom(archive);
-  const auto small = family(cache, mebibyte, rocksdb::kNoCompression);
+  auto small = family(cache, mebibyte, rocksdb::kNoCompression);
+  small.level0_file_num_compaction_trigger = 1;  // what a move to frames erased goes at once
   return {{rocksdb::kDefaultColumnFamilyName, small},
           {"node", small},
-          {"log", log},
+          {"log", small},
           {"snapshot", snapshot},
           {"archive", archive}};
 }

@@ -1,6 +1,7 @@
 #include "storage/rocks/rocks_view.hpp"
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -13,6 +14,8 @@
 #include <filesystem>
 #include <thread>
 
+#include "storage/rocks/frame_files.hpp"
+
 namespace vigie::storage {
 namespace {
 
@@ -23,9 +26,9 @@ constexpr std::chrono::milliseconds pause{20};
 
 /// What changes whenever the set of files does that make up the database.
 struct Edition {
-  std::string manifest;  ///< its name
-  off_t bytes = 0;       ///< of it: each change of the set is written there first
-  std::vector<std::string> logs;
+  std::string manifest;           ///< its name
+  off_t bytes = 0;                ///< of it: each change of the set is written there first
+  std::vector<std::string> logs;  ///< RocksDB's write-ahead log, and the frames
   bool operator==(const Edition&) const = default;
 };
 
@@ -38,9 +41,7 @@ Error failed(const fs::path& file) {
   return {Errc::io_error, file.string() + ": " + std::strerror(errno)};
 }
 
-bool grows(const std::string& name) {
-  return name.ends_with(".log") || name.starts_with("MANIFEST-");
-}
+bool is_log(const std::string& name) { return name.ends_with(".log") || FrameFiles::is_one(name); }
 
 /// The names in `path`, in order.
 Result<std::vector<std::string>> names_in(const std::string& path) {
@@ -69,8 +70,7 @@ Edition edition_of(const fs::path& path, const std::vector<std::string>& names) 
   now.manifest = current_in(path);
   struct stat info {};
   if (::stat((path / now.manifest).c_str(), &info) == 0) now.bytes = info.st_size;
-  std::ranges::copy_if(names, std::back_inserter(now.logs),
-                       [](const std::string& name) { return name.ends_with(".log"); });
+  std::ranges::copy_if(names, std::back_inserter(now.logs), is_log);
   return now;
 }
 
@@ -96,15 +96,26 @@ void close_all(std::vector<File>& files) {
   files.clear();
 }
 
-/// Opens what a database is made of. False: something went away meanwhile.
+/// Opens what a journal is made of. False: something went away meanwhile. In the order of their
+/// names frames come last: what they say is in the database was there before.
 Result<bool> open_all(const fs::path& path, const std::vector<std::string>& names,
                       std::vector<File>& files) {
+  const auto last_frames = std::ranges::find_if(names.rbegin(), names.rend(), FrameFiles::is_one);
+  const auto grows = [&](const std::string& name) {
+    return name.ends_with(".log") || name.starts_with("MANIFEST-") ||
+           (last_frames != names.rend() && name == *last_frames);
+  };
   for (const std::string& name : names) {
-    const bool is_wanted =
-        name.ends_with(".sst") || grows(name) || name == "CURRENT" || name == "IDENTITY";
+    const bool is_wanted = name.ends_with(".sst") || is_log(name) || name == "CURRENT" ||
+                           name == "IDENTITY" || name.starts_with("MANIFEST-");
     if (!is_wanted) continue;
     int fd = ::open((path / name).c_str(), O_RDONLY | O_CLOEXEC);
     if (fd < 0 && errno == ENOENT) return false;
+    // Its node gives a file of frames another name and uses it again, but not while it is locked.
+    if (fd >= 0 && FrameFiles::is_one(name) && ::flock(fd, LOCK_SH | LOCK_NB) != 0) {
+      ::close(fd);
+      return false;
+    }
     if (fd >= 0 && grows(name)) {
       const int copy = copy_of(fd);
       const int why = errno;

@@ -79,6 +79,31 @@ TEST_F(MemoryFaults, CrashInASnapshotKeepsTheOldOne) {
   EXPECT_OK(journal_->verify());
 }
 
+/// An exam's record and the way to it are one write: a crash takes both or none.
+TEST_F(MemoryFaults, CrashUndoesTheLastArchiveRecordsWholeButNoneBeforeASnapshot) {
+  ASSERT_OK(journal_->write(append(1, 9, 1)));
+  const auto close = [&](std::uint64_t index) {
+    WriteBatch batch;
+    batch.archive = {{{index}, {index}, "one"}, {{index}, {index + 100}, "two"}};
+    ASSERT_OK(journal_->write(batch));
+  };
+  close(2);
+  ASSERT_OK(take_snapshot(*journal_, meta_at(*journal_, 3, 1), {"state"}));
+  EXPECT_EQ(disk_.unsettled_count(), 0u);
+  for (const std::uint64_t index : {4, 5, 6}) close(index);
+  for (std::size_t kept = 0; kept <= 3; ++kept) {
+    MemoryDisk copy = disk_;
+    copy.crash(0, kept);
+    const auto after = open_memory(copy, OpenMode::write, lyon());
+    ASSERT_OK(after);
+    EXPECT_OK((*after)->verify());
+    std::size_t count = 0;
+    EXPECT_OK((*after)->scan_archive({}, [&](auto&) { return ++count > 0; }));
+    EXPECT_EQ(count, 2 + 2 * kept);
+    EXPECT_EQ((*after)->recovered().archive_index, LogIndex{kept == 0 ? 2 : 3 + kept});
+  }
+}
+
 TEST_F(MemoryFaults, UnfinishedSnapshotLeavesNothingBehindAfterAStart) {
   ASSERT_OK(journal_->write(append(1, 9, 1)));
   const std::uint64_t before = disk_.bytes();

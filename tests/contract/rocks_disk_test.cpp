@@ -21,7 +21,8 @@ class RocksDisk : public ::testing::Test {
     if (!opened) throw std::runtime_error{failure(opened)};  // nothing to go on with
     journal_ = std::move(*opened);
   }
-  /// The largest file with this extension; the write-ahead log that is written is one of them.
+  fs::path log() const { return place_.folder / "log-00000001"; }
+  /// The largest file with this extension.
   fs::path largest(const std::string& extension) const {
     fs::path found;
     for (const auto& file : fs::directory_iterator{place_.folder}) {
@@ -57,11 +58,10 @@ class RocksDisk : public ::testing::Test {
   std::unique_ptr<Journal> journal_;
 };
 
-TEST_F(RocksDisk, TornTailOfTheWriteAheadLogIsDroppedAndTheRestKept) {
+TEST_F(RocksDisk, TornTailOfTheLogIsDroppedAndTheRestKept) {
   for (std::uint64_t i = 1; i <= 20; ++i) ASSERT_OK(journal_->write(append(i, i, 1)));
   journal_.reset();
-  const fs::path wal = largest(".log");
-  fs::resize_file(wal, fs::file_size(wal) - 5);
+  fs::resize_file(log(), contents(log()).rfind("entry 20/1") + 5);
   open();
   expect_log(*journal_, entries(1, 19, 1));
   ASSERT_OK(journal_->write(append(20, 21, 2)));
@@ -71,35 +71,50 @@ TEST_F(RocksDisk, TornTailOfTheWriteAheadLogIsDroppedAndTheRestKept) {
   EXPECT_OK(journal_->verify());
 }
 
-TEST_F(RocksDisk, DamageInTheMiddleOfTheWriteAheadLogIsRefused) {
+TEST_F(RocksDisk, DamageOfWhatIsReadAtAStartOnlyIsFoundBeforeTheNext) {
+  for (std::uint64_t i = 1; i <= 20; ++i) ASSERT_OK(journal_->write(append(i, i, 1)));
+  const auto scrub = [&] {
+    Result<void> outcome;
+    for (ScrubPlace place; outcome && place.part != ScrubPlace::Part::over;) {
+      if (auto found = journal_->scrub(place, 1'000'000); !found) outcome = found.error();
+    }
+    return outcome;
+  };
+  ASSERT_OK(scrub());
+  damage(log(), "identity");  // it works on with what it read
+  const auto found = scrub();
+  ASSERT_FALSE(found);
+  EXPECT_EQ(found.error().code, Errc::corrupt);
+}
+
+TEST_F(RocksDisk, DamageInTheMiddleOfTheLogIsRefused) {
   for (std::uint64_t i = 1; i <= 200; ++i) ASSERT_OK(journal_->write(append(i, i, 1)));
   journal_.reset();
-  const fs::path wal = largest(".log");
-  const std::string intact = contents(wal);
-  damage(wal, "entry 50/1");
+  const std::string intact = contents(log());
+  damage(log(), "entry 50/1");
   for (const OpenMode mode : {OpenMode::write, OpenMode::read}) {
     const auto opened = place_.open(mode, lyon());
     ASSERT_FALSE(opened);
     EXPECT_EQ(opened.error().code, Errc::corrupt) << opened.error().what;
-    EXPECT_NE(opened.error().what.find(place_.folder.string()), std::string::npos);
+    EXPECT_TRUE(opened.error().what.starts_with(log().string())) << opened.error().what;
   }
-  replace(wal, intact);
+  replace(log(), intact);
   open();
   expect_log(*journal_, entries(1, 200, 1));
 }
 
 TEST_F(RocksDisk, DamageInATableFileIsFoundByReadAndVerify) {
   WriteBatch batch;
-  for (std::uint64_t i = 1; i <= 40; ++i) batch.entries.push_back(entry(i, 1, noise(10'000)));
+  for (std::uint64_t i = 1; i <= 40; ++i) batch.archive.push_back({{i}, {i}, noise(10'000)});
   ASSERT_OK(journal_->write(batch));
-  journal_.reset();
-  open();  // what the write-ahead log held is in a table file now
+  journal_.reset();  // what was in memory is in a table file now
+  open();
   EXPECT_OK(journal_->verify());
   journal_.reset();
   damage(largest(".sst"), noise(10'000).substr(5'000, 100));
   auto look = place_.open(OpenMode::read, lyon());
   if (look) {
-    EXPECT_ERRC((*look)->read({1}, {40}, no_limit), Errc::corrupt);
+    EXPECT_ERRC((*look)->scan_archive({}, [](auto&) { return true; }), Errc::corrupt);
     EXPECT_ERRC((*look)->verify(), Errc::corrupt);
   } else {
     EXPECT_EQ(look.error().code, Errc::corrupt) << look.error().what;

@@ -31,7 +31,8 @@ TEST(RocksView, ANodeAtWorkIsAlwaysFoundSoundAndAtOneIndex) {
   std::atomic<bool> is_over{false};
   std::thread at_work([&] { work(**node, is_over); });
   LogIndex seen;
-  for (int look = 0; look < 20; ++look) {
+  // Each look reads all that was written during those before: a slow one would never catch up.
+  for (int look = 0; look < 20 && seen < LogIndex{4'000}; ++look) {
     const auto journal = place.open(OpenMode::read, {});
     if (!journal && journal.error().code == Errc::not_found) continue;  // not begun
     EXPECT_OK(journal);
@@ -41,7 +42,9 @@ TEST(RocksView, ANodeAtWorkIsAlwaysFoundSoundAndAtOneIndex) {
     seen = (*journal)->last_index();
     const auto last = (*journal)->value("last");
     EXPECT_EQ(last->value_or("0"), std::to_string(seen.value));
-    EXPECT_EQ((*journal)->recovered().archive_index, seen);
+    const auto snapshot = (*journal)->snapshot();
+    EXPECT_GE((*journal)->recovered().archive_index, snapshot ? snapshot->index : LogIndex{0});
+    EXPECT_LE((*journal)->recovered().archive_index, seen);
   }
   is_over = true;
   at_work.join();

@@ -77,7 +77,7 @@ class Journal(demo.Case):
         self.close_exams("L", 20)
         demo.kill(self.nodes.running.pop("lyon"))
         told, items = self.verify(data, 0)
-        self.assertGreaterEqual(told["archived"], 10)
+        self.assertLessEqual(told["archived"], 40, "the log closes again what is missing")
         self.assertEqual(items["archive_end"]["checked"], told["archived"])
         self.assertEqual(items["room"]["checked"], told["last_index"])
         self.nodes.start("lyon")
@@ -89,7 +89,7 @@ class Journal(demo.Case):
         self.assertEqual({item["ok"] for item in items.values()}, {True})
         copy = self.nodes.path("copy")
         shutil.copytree(data, copy)
-        tables = [os.path.join(copy, name) for name in os.listdir(copy) if name.endswith(".sst")]
+        tables = [os.path.join(copy, name) for name in os.listdir(copy) if name.endswith(".sst") or name.startswith("log-")]
         refused = 0
         for table in tables:
             with open(table, "rb") as file:

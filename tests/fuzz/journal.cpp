@@ -33,8 +33,8 @@ class MapStore final : public Store {
     }
     return {};
   }
-  Result<void> write_later(Column column, std::string key, std::string value) override {
-    return write({Change::put(column, std::move(key), std::move(value))});
+  Result<void> write_later(std::vector<Change> changes) override {
+    return write(std::move(changes));
   }
   Result<void> settle(Column) override { return {}; }
   Result<void> scan(Column column, std::string_view key, From from,

@@ -69,8 +69,8 @@ struct Node {
   std::map<std::pair<LogIndex, ExamId>, Bits128> archive;  ///< hash of each record's bytes
   Records records;
 
-  /// Up to here its archive must be complete: a snapshot waits for it, and several exams close at
-  /// one index, so the last one's may be under way.
+  /// Up to here its archive must be complete: a snapshot waits for it, and what comes after that is
+  /// in order, but several exams close at one index, so the last one's may be under way.
   LogIndex archive_end() const {
     const LogIndex last_one = archive.empty() ? LogIndex{} : archive.rbegin()->first.first;
     return std::max(snapshot_index, last_one ? previous(last_one) : LogIndex{});

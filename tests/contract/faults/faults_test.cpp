@@ -15,7 +15,11 @@
 #include <fstream>
 #include <iterator>
 
+#include "storage/journal/node_record.hpp"
+#include "storage/journal/record.hpp"
+#include "storage/rocks/framed_columns.hpp"
 #include "storage/rocks/rocks_journal.hpp"
+#include "storage/rocks/rocks_store.hpp"
 #include "tests/contract/faults/faulty_files.hpp"
 #include "tests/contract/faults/script.hpp"
 
@@ -191,6 +195,143 @@ TEST_F(Faults, AfterALossOfPowerOnlyWhatWasNeverAcknowledgedMayBeGone) {
   }
   std::cout << taken << " losses of power, 0 acknowledged steps lost, " << refused
             << " refused for holes in what was never acknowledged\n";
+}
+
+// Frames, in files so small that some are full, given back and used again.
+
+constexpr FrameFileSizes small_files{8192, 2048, 2};
+
+/// Of both columns, batches below `first` apart.
+std::string columns_of(const FramedColumns& columns, std::uint64_t first) {
+  std::string all;
+  for (const Column column : {Column::node, Column::log}) {
+    const std::string from = column == Column::log ? key::batch({first}) : std::string{};
+    const auto scanned = columns.scan(column, from, From::at_or_after, [&](auto name, auto value) {
+      all += std::string{name} + "=" + std::string{value} + ";";
+      return true;
+    });
+    if (!scanned) all += scanned.error().what;
+  }
+  return all;
+}
+
+TEST_F(Faults, AfterALossOfPowerFramesAreThereWhateverFilesWereUsedAgain) {
+  ASSERT_EQ(apart([&] {
+              auto disk = std::make_shared<FaultyFiles>(5);
+              const auto env = rocksdb::NewCompositeEnv(disk);
+              const fs::path data = root_ / "data", cut = root_ / "cut";
+              fs::create_directories(data);
+              FramedColumns columns(env.get(), data, OpenMode::write, small_files);
+              if (!columns.recover()) return complain("not opened");
+              std::vector<std::string> seen{""};
+              std::uint64_t first = 1;
+              std::mt19937_64 random(5);
+              const auto look = [&](const std::string& next) {
+                fs::remove_all(cut);
+                disk->picture(data, cut);
+                FramedColumns left(rocksdb::Env::Default(), cut, OpenMode::write, small_files);
+                const auto read = left.recover();
+                if (!read) return complain(read.error().what);
+                const std::string found = columns_of(left, first);
+                ++told_->checked;
+                if (found != seen.back() && found != next) complain("differs: " + found);
+              };
+              for (std::uint64_t i = 1; i <= 400; ++i) {
+                const std::string bytes = std::to_string(i) + std::string(random() % 700, 'x');
+                const std::vector<Change> changes = {
+                    Change::put(Column::node, "last", bytes),
+                    Change::put(Column::log, key::batch({i}), bytes)};
+                std::string next = "last=" + bytes + ";";
+                const std::string before = seen.back();
+                const auto end_of_values = before.find(';');
+                if (end_of_values != std::string::npos) next += before.substr(end_of_values + 1);
+                next += key::batch({i}) + "=" + bytes + ";";
+                disk->before_change([&] { look(next); });
+                if (!columns.write(changes)) return complain("not written");
+                seen.push_back(next);
+                if (columns_of(columns, first) != next) return complain("not what was written");
+                if (i % 30 != 0) continue;
+                first = i - 5;
+                seen.push_back(columns_of(columns, first));
+                disk->before_change([&] { look(seen.back()); });
+                columns.reclaim(Column::log, key::batch({first}));
+              }
+            }),
+            0);
+  ASSERT_STREQ(told_->wrong, "");
+  EXPECT_GT(told_->checked, 1000u);
+}
+
+// A folder of format 1.
+
+/// What the script leaves, as releases with format 1 kept it: all in RocksDB.
+Result<void> make_old_folder(const fs::path& folder) {
+  fs::create_directories(folder);
+  const auto open = [&] {
+    return RocksStore::open(folder, OpenMode::write, rocksdb::Env::Default());
+  };
+  const Open open_journal_there = [&]() -> Result<std::unique_ptr<Journal>> {
+    auto store = open();
+    return store ? open_journal(*store, OpenMode::write, lyon()) : store.error();
+  };
+  if (auto played = play(open_journal_there, [](std::size_t) {}); !played) return played;
+  auto store = open();
+  if (!store) return store.error();
+  auto identity = (*store)->get(Column::node, key::identity);
+  if (!identity || !*identity) return Error{Errc::not_found, "no identity"};
+  std::string content{*unseal(key::identity, **identity)};
+  content[0] = 1;
+  return (*store)->write(
+      {Change::put(Column::node, std::string{key::identity}, seal(key::identity, content))});
+}
+
+TEST_F(Faults, WhoDiesWhileAnOldFolderIsMovedLeavesItWhole) {
+  const std::uint64_t all = step_count();
+  const fs::path old = root_ / "old", data = root_ / "data", cut = root_ / "cut";
+  ASSERT_EQ(apart([&] {
+              if (auto made = make_old_folder(old); !made) complain(made.error().what);
+            }),
+            0);
+  ASSERT_STREQ(told_->wrong, "");
+  const auto move = [&](FaultyFiles& disk, rocksdb::Env& env) {
+    fs::remove_all(data);
+    fs::copy(old, data);
+    const auto journal = open_rocks(data, OpenMode::write, lyon(), &env);
+    told_->calls = disk.calls();
+    told_->said_so = !journal;
+  };
+  // Power fails before each change.
+  ASSERT_EQ(apart([&] {
+              auto disk = std::make_shared<FaultyFiles>(3);
+              const auto env = rocksdb::NewCompositeEnv(disk);
+              disk->before_change([&] {
+                fs::remove_all(cut);
+                if (!disk->picture(data, cut)) check(cut, all, "power cut");
+              });
+              move(*disk, *env);
+            }),
+            0);
+  ASSERT_STREQ(told_->wrong, "");
+  EXPECT_FALSE(told_->said_so);
+  EXPECT_GT(told_->checked, 30u);
+  // Each call fails.
+  const std::uint64_t calls = told_->calls;
+  std::uint64_t errors = 0;
+  const std::uint64_t stride = 1 + calls / wanted("VIGIE_FAILED_CALLS", 120);
+  for (std::uint64_t call = 1; call <= calls; call += stride) {
+    *told_ = {};
+    (void)apart([&] {
+      auto disk = std::make_shared<FaultyFiles>(call);
+      const auto env = rocksdb::NewCompositeEnv(disk);
+      disk->fail(call, call % 2 == 0);
+      move(*disk, *env);
+      ::_exit(0);
+    });
+    errors += told_->said_so;
+    ASSERT_EQ(apart([&] { check(data, all, "call " + std::to_string(call)); }), 0);
+    ASSERT_STREQ(told_->wrong, "");
+  }
+  EXPECT_GT(errors, calls / stride / 3);
 }
 
 // Flips.

@@ -14,6 +14,8 @@ using rocksdb::Slice;
 
 namespace {
 
+constexpr std::uint64_t sector = 512;
+
 std::string contents(const fs::path& file) {
   std::ifstream in{file, std::ios::binary};
   return {std::istreambuf_iterator<char>{in}, {}};
@@ -54,12 +56,7 @@ class FaultyWritable final : public rocksdb::FSWritableFileOwnerWrapper {
     return FSWritableFileOwnerWrapper::Truncate(size, options, debug);
   }
   // Nothing is given to the real disk: a picture says what would be on it.
-  IOStatus Sync(const IOOptions&, IODebugContext*) override {
-    const std::lock_guard hold(disk_.mutex_);
-    if (IOStatus s = disk_.admit(name_, true); !s.ok()) return s;
-    disk_.synced(name_);
-    return IOStatus::OK();
-  }
+  IOStatus Sync(const IOOptions&, IODebugContext*) override { return disk_.sync(name_); }
   IOStatus Fsync(const IOOptions& options, IODebugContext* debug) override {
     return Sync(options, debug);
   }
@@ -102,6 +99,27 @@ class FaultyRandomAccess final : public rocksdb::FSRandomAccessFileOwnerWrapper 
                 char* scratch, IODebugContext* debug) const override {
     if (IOStatus s = disk_.admit(name_, false); !s.ok()) return s;
     return FSRandomAccessFileOwnerWrapper::Read(offset, n, options, result, scratch, debug);
+  }
+
+ private:
+  FaultyFiles& disk_;
+  std::string name_;
+};
+
+class FaultyRandomRW final : public rocksdb::FSRandomRWFileOwnerWrapper {
+ public:
+  FaultyRandomRW(FaultyFiles& disk, std::string name, std::unique_ptr<rocksdb::FSRandomRWFile> file)
+      : FSRandomRWFileOwnerWrapper(std::move(file)), disk_(disk), name_(std::move(name)) {}
+  IOStatus Write(std::uint64_t offset, const Slice& data, const IOOptions& options,
+                 IODebugContext* debug) override {
+    const std::lock_guard hold(disk_.mutex_);
+    if (IOStatus s = disk_.admit(name_, true); !s.ok()) return s;
+    disk_.rewrites(name_, offset, data.size());
+    return FSRandomRWFileOwnerWrapper::Write(offset, data, options, debug);
+  }
+  IOStatus Sync(const IOOptions&, IODebugContext*) override { return disk_.sync(name_); }
+  IOStatus Fsync(const IOOptions& options, IODebugContext* debug) override {
+    return Sync(options, debug);
   }
 
  private:
@@ -154,10 +172,16 @@ void FaultyFiles::cut(const std::string& name, std::uint64_t size) {
   files_[name].size = size;
 }
 
-void FaultyFiles::synced(const std::string& name) {
+IOStatus FaultyFiles::sync(const std::string& name) {
   const std::lock_guard lock(mutex_);
-  files_[name].synced = files_[name].size;
+  if (IOStatus s = admit(name, true); !s.ok()) return s;
+  if (const auto rewritten = rewritten_.find(name); rewritten != rewritten_.end()) {
+    rewritten->second = {fs::file_size(name), {}};
+  } else {
+    files_[name].synced = files_[name].size;
+  }
   if (!is_for_people(name)) ++syncs_;
+  return IOStatus::OK();
 }
 
 void FaultyFiles::names_synced() {
@@ -196,6 +220,19 @@ IOStatus FaultyFiles::NewRandomAccessFile(const std::string& name, const FileOpt
   return opened;
 }
 
+IOStatus FaultyFiles::NewRandomRWFile(const std::string& name, const FileOptions& options,
+                                      std::unique_ptr<rocksdb::FSRandomRWFile>* file,
+                                      IODebugContext* debug) {
+  const std::lock_guard hold(mutex_);
+  if (IOStatus s = admit(name, false); !s.ok()) return s;
+  const IOStatus opened = FileSystemWrapper::NewRandomRWFile(name, options, file, debug);
+  if (!opened.ok()) return opened;
+  *file = std::make_unique<FaultyRandomRW>(*this, name, std::move(*file));
+  files_.erase(name);
+  rewritten_.try_emplace(name, Rewritten{fs::file_size(name), {}});
+  return opened;
+}
+
 IOStatus FaultyFiles::NewDirectory(const std::string& name, const IOOptions& options,
                                    std::unique_ptr<rocksdb::FSDirectory>* folder,
                                    IODebugContext* debug) {
@@ -212,8 +249,13 @@ IOStatus FaultyFiles::RenameFile(const std::string& from, const std::string& to,
   if (fs::exists(to)) before = contents(to);
   const IOStatus renamed = FileSystemWrapper::RenameFile(from, to, options, debug);
   if (!renamed.ok()) return renamed;
-  files_[to] = files_[from];
-  files_.erase(from);
+  if (auto rewritten = rewritten_.extract(from)) {
+    rewritten.key() = to;
+    rewritten_.insert(std::move(rewritten));
+  } else {
+    files_[to] = files_[from];
+    files_.erase(from);
+  }
   changes_.push_back({NameChange::Kind::renamed, to, from, std::move(before)});
   return renamed;
 }
@@ -226,6 +268,7 @@ IOStatus FaultyFiles::DeleteFile(const std::string& name, const IOOptions& optio
   const IOStatus deleted = FileSystemWrapper::DeleteFile(name, options, debug);
   if (!deleted.ok()) return deleted;
   files_.erase(name);
+  rewritten_.erase(name);
   changes_.push_back({NameChange::Kind::deleted, name, {}, std::move(before)});
   return deleted;
 }
@@ -241,15 +284,43 @@ bool FaultyFiles::picture(const fs::path& folder, const fs::path& to) {
     fs::copy_file(file.path(), copy, fs::copy_options::overwrite_existing);
     const auto state = files_.find(file.path().string());
     if (state != files_.end()) holed = lose_tail(copy, state->second) || holed;
+    const auto rewritten = rewritten_.find(file.path().string());
+    if (rewritten != rewritten_.end()) lose_sectors(copy, rewritten->second);
   }
   const std::size_t kept = random_() % (changes_.size() + 1);
   for (std::size_t i = changes_.size(); i-- > kept;) undo(to, changes_[i]);
   return holed;
 }
 
+void FaultyFiles::rewrites(const std::string& name, std::uint64_t at, std::uint64_t length) {
+  std::ifstream file{name, std::ios::binary};
+  auto& sectors = rewritten_[name].sectors;
+  for (std::uint64_t i = at / sector; i * sector < at + length; ++i) {
+    if (sectors.contains(i)) continue;
+    std::string before(sector, '\0');
+    file.clear();
+    file.seekg(static_cast<std::streamoff>(i * sector));
+    file.read(before.data(), static_cast<std::streamsize>(sector));
+    sectors.emplace(i, std::move(before));
+  }
+}
+
+/// Any of the unsynced sectors are as they were, or all.
+void FaultyFiles::lose_sectors(const fs::path& file, const Rewritten& state) {
+  const std::uint64_t how = random_() % 4;
+  if (how == 0 || state.sectors.empty()) return;  // all of it got there
+  std::fstream out{file, std::ios::in | std::ios::out | std::ios::binary};
+  for (const auto& [i, before] : state.sectors) {
+    if (how > 1 && random_() % 2 == 0) continue;
+    out.seekp(static_cast<std::streamoff>(i * sector));
+    out.write(before.data(), static_cast<std::streamsize>(before.size()));
+  }
+  out.close();
+  if (how == 1) fs::resize_file(file, state.size);
+}
+
 /// Of the bytes that were not synced: any beginning, or any sectors.
 bool FaultyFiles::lose_tail(const fs::path& file, const File& state) {
-  constexpr std::uint64_t sector = 512;
   const std::uint64_t size = fs::file_size(file);
   if (size <= state.synced) return false;
   const std::uint64_t unsynced = size - state.synced;

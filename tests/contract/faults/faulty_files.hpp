@@ -53,6 +53,9 @@ class FaultyFiles final : public rocksdb::FileSystemWrapper {
                                         const rocksdb::FileOptions& options,
                                         std::unique_ptr<rocksdb::FSRandomAccessFile>* file,
                                         rocksdb::IODebugContext* debug) override;
+  rocksdb::IOStatus NewRandomRWFile(const std::string& name, const rocksdb::FileOptions& options,
+                                    std::unique_ptr<rocksdb::FSRandomRWFile>* file,
+                                    rocksdb::IODebugContext* debug) override;
   rocksdb::IOStatus NewDirectory(const std::string& name, const rocksdb::IOOptions& options,
                                  std::unique_ptr<rocksdb::FSDirectory>* folder,
                                  rocksdb::IODebugContext* debug) override;
@@ -66,6 +69,7 @@ class FaultyFiles final : public rocksdb::FileSystemWrapper {
   friend class FaultyWritable;
   friend class FaultySequential;
   friend class FaultyRandomAccess;
+  friend class FaultyRandomRW;
   friend class FaultyDirectory;
   /// What a power loss may undo.
   struct NameChange {
@@ -79,12 +83,20 @@ class FaultyFiles final : public rocksdb::FileSystemWrapper {
     std::uint64_t synced = 0;
   };
 
+  /// Of a file that is written anywhere: what its unsynced sectors held before, and its size.
+  struct Rewritten {
+    std::uint64_t size = 0;
+    std::map<std::uint64_t, std::string> sectors;
+  };
+
   /// Counts a call; an error if it is the one to fail.
   rocksdb::IOStatus admit(const std::string& name, bool changes);
   void grew(const std::string& name, std::uint64_t bytes);
   void cut(const std::string& name, std::uint64_t size);
-  void synced(const std::string& name);
+  rocksdb::IOStatus sync(const std::string& name);
   void names_synced();
+  void rewrites(const std::string& name, std::uint64_t at, std::uint64_t length);
+  void lose_sectors(const std::filesystem::path& file, const Rewritten& state);
   bool lose_tail(const std::filesystem::path& file, const File& state);
   void undo(const std::filesystem::path& folder, const NameChange& change);
 
@@ -97,6 +109,7 @@ class FaultyFiles final : public rocksdb::FileSystemWrapper {
   std::atomic<bool> failed_{false};
   std::function<void()> before_change_;
   std::map<std::string, File> files_;
+  std::map<std::string, Rewritten> rewritten_;
   std::vector<NameChange> changes_;
 };
 

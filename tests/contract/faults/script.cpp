@@ -7,7 +7,8 @@
 namespace vigie::storage::faults {
 namespace {
 
-constexpr std::size_t rounds = 6;  ///< of about twenty steps
+constexpr std::size_t rounds = 6;                 ///< of about twenty steps
+constexpr std::uint64_t first_fetched = 100'000;  ///< exam that another node gave
 
 /// Looks random, and is the same each time.
 std::string noise(std::uint64_t seed, std::size_t size) {
@@ -76,7 +77,7 @@ class Player {
   Result<void> fetch(std::uint64_t index) {
     std::vector<ArchiveRecord> records;
     for (std::uint64_t i = 0; i < 4; ++i) {
-      records.push_back({{index}, {100'000 + index + i}, noise(index + i, 900)});
+      records.push_back({{index}, {first_fetched + index + i}, noise(index + i, 900)});
     }
     if (auto staged = step(journal_->stage_archive(records)); !staged) return staged;
     bool more = true;
@@ -160,6 +161,8 @@ Result<std::string> picture_of(const Journal& journal) {
   if (!commit) return commit.error();
   all += " commit " + commit->value_or("");
   const auto scanned = journal.scan_archive({}, [&](const ArchiveRecord& r) {
+    const bool is_promised = r.index < from || r.exam.value >= first_fetched;
+    if (!is_promised) return true;
     all += " " + std::to_string(r.exam.value) + "=" +
            std::to_string(std::hash<std::string>{}(r.bytes));
     return true;

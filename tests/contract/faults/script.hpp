@@ -17,7 +17,8 @@ using Open = std::function<Result<std::unique_ptr<Journal>>()>;
 
 inline Identity lyon() { return {"france", "lyon", {1, 2}, {}}; }
 
-/// All that a journal says of itself, except how often it was opened and what compaction spared.
+/// All that a journal says of itself, except how often it was opened, what compaction spared, and
+/// what its archive may still lose: the node's own records since the snapshot.
 /// @errors of whatever could not be read.
 Result<std::string> picture_of(const Journal& journal);
 
