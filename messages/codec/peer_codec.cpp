@@ -31,6 +31,7 @@ void put(const r::Append& from, RaftBody to) {
   out.setPrevIndex(from.prev_index.value);
   out.setPrevTerm(from.prev_term.value);
   out.setCommit(from.commit.value);
+  out.setSynced(from.synced.value);
   if (from.entries.empty()) return;
   write_list(from.entries, out.initEntries(count(from.entries)),
              [](const LogEntry& entry, schema::LogEntry::Builder slot) {
@@ -47,12 +48,14 @@ void put(const r::AppendAnswer& from, RaftBody to) {
   out.setIndex(from.index.value);
   out.setHintIndex(from.hint_index.value);
   out.setHintTerm(from.hint_term.value);
+  out.setCommit(from.commit.value);
 }
 
 void put(const r::Heartbeat& from, RaftBody to) {
   auto out = to.initHeartbeat();
   out.setCommit(from.commit.value);
   out.setRound(from.round);
+  out.setSynced(from.synced.value);
 }
 
 void put(const r::HeartbeatAnswer& from, RaftBody to) {
@@ -104,6 +107,7 @@ void take(Body::Append::Reader from, r::Append& to) {
   to.prev_index = {from.getPrevIndex()};
   to.prev_term = {from.getPrevTerm()};
   to.commit = {from.getCommit()};
+  to.synced = {from.getSynced()};
   read_list(from.getEntries(), entries_per_append, "entries", to.entries,
             [](schema::LogEntry::Reader item, LogEntry& entry) { take(item, entry); });
 }
@@ -113,11 +117,13 @@ void take(Body::AppendAnswer::Reader from, r::AppendAnswer& to) {
   to.index = {from.getIndex()};
   to.hint_index = {from.getHintIndex()};
   to.hint_term = {from.getHintTerm()};
+  to.commit = {from.getCommit()};
 }
 
 void take(Body::Heartbeat::Reader from, r::Heartbeat& to) {
   to.commit = {from.getCommit()};
   to.round = from.getRound();
+  to.synced = {from.getSynced()};
 }
 
 void take(Body::HeartbeatAnswer::Reader from, r::HeartbeatAnswer& to) {

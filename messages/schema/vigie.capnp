@@ -1873,6 +1873,8 @@ struct RaftMessage {
       prevTerm @10 :UInt64;
       commit @11 :UInt64;
       entries @12 :List(LogEntry);
+      synced @30 :UInt64;
+      # The sender's own disk holds its log up to here.
     }
     appendAnswer :group {
       # ok: everything up to `index` is synced at the sender. Else `index` was refused, and the
@@ -1881,11 +1883,15 @@ struct RaftMessage {
       index @14 :UInt64;
       hintIndex @15 :UInt64;
       hintTerm @16 :UInt64;
+      commit @31 :UInt64;
+      # Known to the sender; 0: it learns commits from `commit` alone, not from `synced`.
     }
     heartbeat :group {
       commit @17 :UInt64;
       round @18 :UInt64;
       # Quorum round, echoed.
+      synced @32 :UInt64;
+      # As in append.
     }
     heartbeatAnswer :group {
       round @19 :UInt64;

@@ -43,6 +43,7 @@ struct Append {
   Term prev_term;
   LogIndex commit;  ///< the leader's; counts up to the last entry of this message only
   std::vector<LogEntry> entries;
+  LogIndex synced{};  ///< the leader's own disk holds its log up to here
   bool operator==(const Append&) const = default;
 };
 
@@ -54,12 +55,14 @@ struct AppendAnswer {
   LogIndex index;
   LogIndex hint_index;
   Term hint_term;
+  LogIndex commit{};  ///< known to who answers; 0: it does not make use of `synced`
   bool operator==(const AppendAnswer&) const = default;
 };
 
 struct Heartbeat {
   LogIndex commit;          ///< never beyond what the receiver has acknowledged
   std::uint64_t round = 0;  ///< newest quorum round begun; echoed
+  LogIndex synced{};        ///< as in Append
   bool operator==(const Heartbeat&) const = default;
 };
 

@@ -73,6 +73,7 @@ void Replica::become_leader() {
   for (Progress& peer : peers_) peer.restart(log_.last_index(), now_);
   log_.append({next(log_.last_index()), hard_.term, EntryKind::noop, {}});
   term_start_ = log_.last_index();
+  shown_ = {};
   prefer_at_ = now_ + config_.election_max * 2;
   heartbeat_at_ = now_ + config_.heartbeat;
   for (Progress& peer : peers_) send_entries(peer, false);

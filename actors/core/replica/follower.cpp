@@ -39,7 +39,7 @@ void Replica::on(SiteId from, Term term, Append& append) {
   // Below the base everything is committed, so it agrees with any leader's log.
   if (prev >= log_.base() && !log_.matches(prev, append.prev_term)) {
     const LogIndex hint = log_.last_up_to(prev, append.prev_term);
-    return say(from, AppendAnswer{false, prev, hint, *log_.term(hint)});
+    return say(from, AppendAnswer{false, prev, hint, *log_.term(hint), commit_});
   }
   accept(from, append);
 }
@@ -64,14 +64,34 @@ void Replica::accept(SiteId from, Append& append) {
   }
   if (is_changed) adopt_members();
   agree(last);
+  heard_synced(append.synced);
   commit_to(std::max(commit_, std::min(append.commit, last)));
-  say_once_durable(from, last, AppendAnswer{true, last, {}, {}});
+  count_with_leader();
+  say_once_durable(from, last, AppendAnswer{true, last, {}, {}, commit_});
 }
 
 void Replica::agree(LogIndex last) {
-  if (agreed_with_ != hard_.term) agreed_ = {};
+  if (agreed_with_ != hard_.term) agreed_ = leader_synced_ = {};
   agreed_with_ = hard_.term;
   agreed_ = std::max(agreed_, last);
+}
+
+/// @return true: more of what is here is on the leader's disk, too.
+bool Replica::heard_synced(LogIndex synced) {
+  if (agreed_with_ != hard_.term) return false;
+  const LogIndex before = std::exchange(leader_synced_, std::max(leader_synced_, synced));
+  return std::min(leader_synced_, agreed_) > before;
+}
+
+// Where two are a majority, what the leader's disk and this one hold is committed: nobody need say
+// so (Raft, section 5.4.2, counted here). Saves who waits at this centre a message each way.
+void Replica::count_with_leader() {
+  if (role_ != Role::follower || installing_ || agreed_with_ != hard_.term) return;
+  const Member* leader = find_member(members(), leader_);
+  const bool are_majority = quorum() == 2 && is_voter() && leader != nullptr && leader->voter;
+  if (!are_majority || !is_hard_durable()) return;
+  const LogIndex held = std::min({leader_synced_, agreed_, writes_.stable()});
+  if (held > commit_ && log_.term(held) == hard_.term) commit_to(held);
 }
 
 // A heartbeat says what is committed without saying what it is. One that was on its way to this
@@ -80,7 +100,14 @@ void Replica::agree(LogIndex last) {
 void Replica::on(SiteId from, Term, Heartbeat& heartbeat) {
   heard_leader(from);
   const LogIndex shown = agreed_with_ == hard_.term ? agreed_ : LogIndex{};
-  commit_to(std::max(commit_, std::min(heartbeat.commit, shown)));
+  const LogIndex committed = std::min(heartbeat.commit, shown);
+  const bool tells = heard_synced(heartbeat.synced) || committed > commit_;
+  commit_to(std::max(commit_, committed));
+  count_with_leader();
+  const bool asks = answered_in_ != hard_.term || heartbeat.round > answered_;
+  if (tells && !asks) return;  // the next one, which tells nothing new, asks whether we are there
+  answered_in_ = hard_.term;
+  answered_ = heartbeat.round;
   say_once_durable(from, {}, HeartbeatAnswer{heartbeat.round});
 }
 
@@ -90,7 +117,7 @@ void Replica::on(SiteId from, Term, SnapshotChunk& chunk) {
   if (log_.matches(meta.index, meta.term)) commit_to(meta.index);
   if (meta.index <= commit_) {  // nothing in it that is not here (Raft, figure 13, step 6)
     if (installing_ && !installing_->is_finished) installing_.reset();
-    return say_once_durable(from, meta.index, AppendAnswer{true, meta.index, {}, {}});
+    return say_once_durable(from, meta.index, AppendAnswer{true, meta.index, {}, {}, commit_});
   }
   if (installing_ && installing_->is_finished) return;
   if (!installing_ || installing_->meta != meta || installing_->term != hard_.term) {
@@ -118,7 +145,7 @@ void Replica::finish_install(SiteId from) {
   agreed_ = {};
   agree(snapshot_.index);
   commit_to(snapshot_.index);
-  say_after_write(from, AppendAnswer{true, snapshot_.index, {}, {}});
+  say_after_write(from, AppendAnswer{true, snapshot_.index, {}, {}, commit_});
 }
 
 }  // namespace vigie::replica

@@ -79,7 +79,7 @@ void Replica::send_entries(Progress& peer, bool even_empty) {
       peer.begin_snapshot();
       return send_chunk(peer);
     }
-    Append append{prev, *prev_term, commit_, {}};
+    Append append{prev, *prev_term, commit_, {}, {}};
     append.entries = log_.slice(peer.next, log_.last_index(), config_.append_bytes_max,
                                 config_.append_entries_max);
     if (append.entries.empty() && !even_empty) return;
@@ -91,6 +91,7 @@ void Replica::send_entries(Progress& peer, bool even_empty) {
     peer.is_probing = is_probe;
     if (!is_probe && bytes > 0) peer.sent(last, bytes);
     peer.commit_sent = std::max(peer.commit_sent, std::min(commit_, last));
+    append.synced = show_synced(peer);
     say(peer.member.site, std::move(append));
     if (bytes == 0) return;
   }
@@ -102,11 +103,36 @@ void Replica::send_heartbeat(Progress& peer) {
   const LogIndex proven = peer.state == PeerState::replicate ? peer.match : LogIndex{};
   const LogIndex commit = std::min(proven, commit_);
   peer.commit_sent = std::max(peer.commit_sent, commit);
-  say(peer.member.site, Heartbeat{commit, rounds_sent_});
+  say(peer.member.site, Heartbeat{commit, rounds_sent_, show_synced(peer)});
+}
+
+// From now on `peer` may have found committed what this leader has not yet.
+LogIndex Replica::show_synced(Progress& peer) {
+  if (!counts_with_us(peer)) return {};
+  peer.synced_sent = writes_.stable();
+  shown_ = std::max(shown_, peer.synced_sent);
+  return peer.synced_sent;
+}
+
+bool Replica::counts_with_us(const Progress& peer) const {
+  return peer.counts && peer.state == PeerState::replicate && quorum() == 2 && is_voter() &&
+         peer.member.voter && !peer.is_leaving;
+}
+
+// What is on its way to them was sent before it was on this disk: with this they need not wait to
+// be told that it is committed.
+void Replica::send_synced() {
+  if (writes_.stable() < log_.last_index()) return;  // the next write is told
+  for (Progress& peer : peers_) {
+    if (counts_with_us(peer) && peer.synced_sent < writes_.stable()) send_heartbeat(peer);
+  }
 }
 
 // Tells a commit at once when no Append on its way, or coming back, will.
 void Replica::send_commit(Progress& peer) {
+  const LogIndex counted =
+      counts_with_us(peer) ? std::min(peer.synced_sent, peer.match) : LogIndex{};
+  if (counted >= term_start_) peer.commit_sent = std::max(peer.commit_sent, counted);
   const bool is_due = peer.commit_sent < std::min(peer.match, commit_);
   if (is_due && peer.state == PeerState::replicate && peer.inflight.empty()) send_heartbeat(peer);
 }
@@ -132,6 +158,14 @@ void Replica::advance_commit() {
     send_commit(peer);
   }
   if (!is_member() && members_.since() <= commit_) resign();
+}
+
+bool Replica::awaits_own_disk() const {
+  if (!is_leader() || !is_voter()) return true;
+  const auto counts = [&](const Progress& peer) { return counts_with_us(peer); };
+  if (std::any_of(peers_.begin(), peers_.end(), counts)) return true;
+  return reached_by(peers_, std::optional(log_.last_index()), quorum(),
+                    [](const Progress& peer) { return peer.match; }) > commit_;
 }
 
 // Its own removal is committed (Ongaro 2014, section 4.2.2): whoever has it all goes on at once.
@@ -191,6 +225,8 @@ void Replica::on(SiteId from, Term, AppendAnswer& answer) {
   peer.quiet_ticks = 0;
   if (!answer.ok) return refused(peer, answer);
   if (answer.index > log_.last_index()) return;
+  peer.counts = answer.commit.value > 0;
+  peer.commit_sent = std::max(peer.commit_sent, std::min(answer.commit, commit_));
   peer.answered(answer.index);
   peer.match = std::max(peer.match, answer.index);
   peer.next = std::max(peer.next, next(peer.match));
@@ -204,6 +240,7 @@ void Replica::on(SiteId from, Term, AppendAnswer& answer) {
 }
 
 void Replica::came_back(SiteId site, LogIndex held) {
+  if (site == leader_) leader_synced_ = {};  // it leads this term no more, and may have lost it
   Progress* peer = is_leader() ? find(site) : nullptr;
   if (peer == nullptr || peer->match <= held) return;
   peer->match = held;
@@ -283,7 +320,7 @@ Result<std::uint64_t> Replica::begin_round(BootTime now) {
 Result<void> Replica::read_index(BootTime now, std::uint64_t context) {
   now_ = now;
   if (!is_leader()) return Error{Errc::no_leader, "not leading"};
-  reads_.push_back({context, ++rounds_begun_});
+  reads_.push_back({context, ++rounds_begun_, shown_});
   advance_rounds();
   return {};
 }
@@ -301,7 +338,8 @@ void Replica::advance_rounds() {
     for (Progress& peer : peers_) send_heartbeat(peer);
     rounds_confirmed_ = std::max(rounds_confirmed_, confirmed());
   }
-  while (!reads_.empty() && reads_.front().round <= rounds_confirmed_) {
+  while (!reads_.empty() && reads_.front().round <= rounds_confirmed_ &&
+         reads_.front().found <= commit_) {
     out_.reads.push_back({reads_.front().context, commit_});
     reads_.pop_front();
   }

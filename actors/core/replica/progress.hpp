@@ -22,7 +22,9 @@ struct Progress {
   PeerState state = PeerState::probe;
   LogIndex match;              ///< acknowledged in this term: synced there
   LogIndex next{1};            ///< first index of the next Append; > match
-  LogIndex commit_sent;        ///< highest commit index told to it
+  LogIndex commit_sent;        ///< highest commit index told to it, or known to it
+  LogIndex synced_sent;        ///< the leader's own disk, as it was told
+  bool counts = false;         ///< it finds commits by itself (Replica::count_with_leader)
   BootTime contact;            ///< last answer of this term (its leadership's start at first)
   std::uint64_t round = 0;     ///< newest quorum round it has answered
   bool is_probing = false;     ///< probe: an Append is unanswered
@@ -52,6 +54,7 @@ struct Progress {
   void begin_probe() {
     state = PeerState::probe;
     next = vigie::next(match);
+    synced_sent = {};
     is_probing = false;
     clear_inflight();
   }

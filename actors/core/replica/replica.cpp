@@ -50,6 +50,7 @@ Replica::Replica(Config config, Start start, std::uint64_t seed, BootTime now)
   }
   adopt_members();
   commit_ = std::max(commit_, std::min(start.committed, log_.last_index()));
+  members_.settle(commit_);
   writes_ = Writes(log_.last_index());
   written_ = hard_;
   unwritten_ = next(log_.last_index());
@@ -133,6 +134,8 @@ void Replica::persisted(BootTime now, std::uint64_t write_no) {
     tally();
   }
   advance_commit();
+  if (is_leader()) send_synced();
+  count_with_leader();
 }
 
 void Replica::peer_up(BootTime now, SiteId site) {

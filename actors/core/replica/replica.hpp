@@ -130,6 +130,9 @@ class Replica {
   const std::vector<Member>* members_at(LogIndex index) const { return members_.at(index); }
   bool is_voter() const { return self_.voter; }
   bool is_member() const { return find_member(members(), config_.self) != nullptr; }
+  /// False on a leader whose own write nobody counts yet: it would not commit anything before the
+  /// others' answers are heard.
+  bool awaits_own_disk() const;
   /// On a leader: `site` answers and holds what was committed a heartbeat ago.
   bool is_caught_up(SiteId site) const;
 
@@ -148,6 +151,7 @@ class Replica {
   struct Read {
     std::uint64_t context;
     std::uint64_t round;
+    LogIndex found;  ///< others may have answered by what is committed up to here
   };
 
   // replica.cpp
@@ -186,6 +190,8 @@ class Replica {
   void heard_leader(SiteId from);
   void accept(SiteId from, Append& append);
   void agree(LogIndex last);
+  bool heard_synced(LogIndex synced);
+  void count_with_leader();
   void on(SiteId from, Term term, Append& append);
   void on(SiteId from, Term term, Heartbeat& heartbeat);
   void on(SiteId from, Term term, SnapshotChunk& chunk);
@@ -198,6 +204,9 @@ class Replica {
   void send_entries(Progress& peer, bool even_empty);
   void send_heartbeat(Progress& peer);
   void send_commit(Progress& peer);
+  void send_synced();
+  LogIndex show_synced(Progress& peer);
+  bool counts_with_us(const Progress& peer) const;
   void send_chunk(Progress& peer);
   void advance_commit();
   void advance_transfer();
@@ -227,9 +236,12 @@ class Replica {
   LogIndex unwritten_;  ///< first entry not yet put into an Output
   LogIndex commit_;
   LogIndex handed_;
-  LogIndex agreed_;   ///< up to here this log was shown, since the start, to be that of the
-  Term agreed_with_;  ///< leader of this term
+  LogIndex agreed_;         ///< up to here this log was shown, since the start, to be that of the
+  Term agreed_with_;        ///< leader of this term
+  LogIndex leader_synced_;  ///< up to here that leader's own disk holds its log
   LogIndex commit_seen_;
+  std::uint64_t answered_ = 0;  ///< newest quorum round that was answered ...
+  Term answered_in_;            ///< ... to the leader of this term
 
   Role role_ = Role::follower;
   SiteId leader_;
@@ -241,6 +253,7 @@ class Replica {
 
   LogIndex term_start_;     ///< leader: index of its no-op
   LogIndex commit_before_;  ///< leader: commit at its last heartbeat
+  LogIndex shown_;          ///< leader: up to here others may have found entries committed
   BootTime heartbeat_at_;
   BootTime prefer_at_;
   std::vector<SiteId> unfit_;

@@ -45,10 +45,12 @@ class History {
   /// After each event at `replica`; `checked` is the caller's note of the commit seen before.
   void observe(const Replica& replica, LogIndex& checked) {
     if (replica.is_leader()) observe_leader(replica);
+    synced_[replica.config().self] = replica.position(replica.stable());
     // A leader whose own removal commits is none any more when we look.
     const bool has_resigned = !replica.is_member() && replica.commit() >= replica.members_since();
-    if (replica.commit().value > committed_.size() && !replica.is_leader() && !has_resigned) {
-      fail("a follower knows of a commit that no leader made");
+    const bool is_first = replica.commit().value > committed_.size();
+    if (is_first && !replica.is_leader() && !has_resigned && !is_held_by_majority(replica)) {
+      fail("a follower knows of a commit that no leader and no majority made");
     }
     for (LogIndex i = next(checked); i <= replica.commit(); i = next(i)) {
       if (i > replica.log().base()) observe_commit(replica, replica.log().at(i));
@@ -82,6 +84,18 @@ class History {
     Term in_term;  ///< of the leader that committed it
     std::uint64_t digest;
   };
+
+  bool is_held_by_majority(const Replica& replica) const {
+    const LogPosition commit = replica.position(replica.commit());
+    std::size_t holders = 0;
+    for (const Member& member : replica.members()) {
+      const auto synced = synced_.find(member.site);
+      const bool holds = synced != synced_.end() && synced->second.index >= commit.index &&
+                         synced->second.term >= commit.term;
+      holders += member.voter && holds ? 1 : 0;
+    }
+    return holders > voters(replica.members()) / 2;
+  }
 
   void observe_leader(const Replica& replica) {
     const auto [found, is_new] = leaders_.try_emplace(replica.term(), replica.config().self);
@@ -126,6 +140,7 @@ class History {
   std::size_t changes_ = 0;
   std::map<std::pair<LogIndex, Term>, Seen> seen_;
   std::map<Term, SiteId> leaders_;
+  std::map<SiteId, LogPosition> synced_;  ///< up to where the disk of each held its log last
   std::vector<Committed> committed_;
   std::string violation_;
 };

@@ -245,6 +245,11 @@ void RandomSim::start(std::size_t index) {
   ++lives_[index];
   sites_[index].start(draw(), now_);
   after(index);
+  for (std::size_t i = 0; i < sites_.size(); ++i) {
+    if (i == index || !sites_[i].is_up()) continue;
+    sites_[i].replica().peer_up(now_, sites_[index].id());
+    after(i);
+  }
 }
 
 // A read sees everything that was committed when it was asked for.

@@ -108,6 +108,98 @@ TEST(Replication, CommitIsToldAtOnceWhenNothingIsUnderWay) {
   EXPECT_TRUE(c.net().empty());
 }
 
+/// Nobody is told a commit: neither in a heartbeat nor with the entries after it.
+void tell_no_commits(Cluster& c) {
+  for (Envelope& e : c.net()) {
+    if (auto* append = std::get_if<Append>(&e.message.body)) append->commit = {};
+    if (auto* heartbeat = std::get_if<Heartbeat>(&e.message.body)) heartbeat->commit = {};
+  }
+}
+
+/// Delivers all, and says how far `n` knows what is committed, who was told nothing of it.
+LogIndex found_by(Cluster& c, int n) {
+  while (!c.net().empty()) {
+    tell_no_commits(c);
+    c.deliver_one();
+  }
+  return c[n].commit();
+}
+
+TEST(Replication, WhereTwoAreAMajorityAFollowerFindsByItselfWhatIsCommitted) {
+  Cluster c(3);
+  c.elect(1);
+  ASSERT_TRUE(c.propose(1, "x"));
+  EXPECT_EQ(found_by(c, 2), LogIndex{2});
+  EXPECT_EQ(found_by(c, 3), LogIndex{2});
+}
+
+TEST(Replication, AFollowerDoesNotCountWhatEitherDiskHasNotYet) {
+  for (const int slow : {1, 2}) {
+    Cluster c(3);
+    c.elect(1);
+    c.hold_disk(slow);
+    ASSERT_TRUE(c.propose(1, "x"));
+    EXPECT_EQ(found_by(c, 2), LogIndex{1}) << "site " << slow << " has it in memory only";
+    c.release_disk(slow);
+    EXPECT_EQ(found_by(c, 2), LogIndex{2});
+  }
+}
+
+TEST(Replication, WhereMoreThanTwoAreNeededAFollowerWaitsToBeTold) {
+  Cluster c(5);
+  c.elect(1);
+  ASSERT_TRUE(c.propose(1, "x"));
+  EXPECT_EQ(found_by(c, 2), LogIndex{1});
+}
+
+TEST(Replication, AReadSeesWhatAFollowerHasFoundCommittedBeforeItsLeader) {
+  Cluster c(3);
+  c.elect(1);
+  ASSERT_TRUE(c.propose(1, "before"));
+  c.deliver();
+  ASSERT_TRUE(c.propose(1, "x"));
+  const auto is_answer = [](const Envelope& e) { return body<AppendAnswer>(e) != nullptr; };
+  c.lose = is_answer;
+  c.deliver();
+  EXPECT_EQ(c[2].commit(), LogIndex{3});
+  ASSERT_EQ(c[1].commit(), LogIndex{2});
+  ASSERT_TRUE(c[1].read_index(c.now(), 7));
+  c.settle(1);
+  c.deliver();
+  EXPECT_TRUE(c.site(1).reads.empty()) << "somebody may have been answered by more than it knows";
+  c.lose = {};
+  c.run(1_s);
+  ASSERT_EQ(c.site(1).reads.size(), 1u);
+  EXPECT_EQ(c.site(1).reads[0].index, LogIndex{3});
+}
+
+TEST(Replication, WhoLacksWhatItsLeaderHasSyncedAnswersEachHeartbeat) {
+  Cluster c(3);
+  c.elect(1);
+  ASSERT_TRUE(c.propose(1, "x"));
+  c.deliver();
+  for (std::uint64_t synced = 50; synced < 53; ++synced) {  // Appends were lost, and are asked for
+    c.step(2, 1, {SiteId{2}, c[1].term(), Heartbeat{c[2].commit(), 0, LogIndex{synced}}});
+    EXPECT_EQ(c.take([](const Envelope& e) { return body<HeartbeatAnswer>(e); }).size(), 1u);
+  }
+}
+
+TEST(Replication, WhoDoesNotCountByItselfIsToldAtOnce) {
+  Cluster c(3);
+  c.elect(1);
+  ASSERT_TRUE(c.propose(1, "x"));
+  while (!c.net().empty()) {  // as those of 0.1.0 talk and listen
+    for (Envelope& e : c.net()) {
+      if (auto* answer = std::get_if<AppendAnswer>(&e.message.body)) answer->commit = {};
+      if (auto* append = std::get_if<Append>(&e.message.body)) append->synced = {};
+      if (auto* heartbeat = std::get_if<Heartbeat>(&e.message.body)) heartbeat->synced = {};
+    }
+    c.deliver_one();
+  }
+  EXPECT_EQ(c[2].commit(), LogIndex{2});
+  EXPECT_EQ(c[3].commit(), LogIndex{2});
+}
+
 TEST(Replication, AtMostTwoAppendsAreUnderWayAndTheNextTakesTheRest) {
   Cluster c(3);
   c.elect(1);
