@@ -152,7 +152,9 @@ void print_establishments(const kpi::Figures& figures, const Directory& director
   const auto slow = slow_establishments(figures);
   Rows rows = {{"ESTABLISHMENT", "REQUESTS", "REPORTS", "LATE", "FOR US", "CLASS", "EXAMS",
                 "MEAN min", "P90 min", ""}};
-  for (const auto& [id, service] : figures.establishments) {
+  for (const auto& known : figures.establishments) {
+    const EstablishmentId id = known.first;
+    const auto& service = known.second;
     bool first = true;
     const auto row = [&](std::vector<std::string> rest) {
       std::vector<std::string> cells = {"", "", "", "", ""};

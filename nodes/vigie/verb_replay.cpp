@@ -6,6 +6,7 @@
 #include <iostream>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "actors/core/kpi/measures.hpp"
 #include "actors/core/replica/members.hpp"
@@ -50,7 +51,7 @@ class Replay {
   }
 
   /// @errors Errc::wrong_version: of a newer vigied. Errc::corrupt: what the room must never be.
-  Result<void> apply(const LogEntry& entry) {
+  Result<void> apply(const LogEntry& entry, bool is_last) {
     room::Effects effects;
     if (auto applied = apply_one(entry, effects); !applied) return applied;
     ++entries_;
@@ -60,8 +61,13 @@ class Replay {
     if (ends_.back() != room_.archive_end()) ends_.push_back(room_.archive_end());
     if (wish_.is_silent) return {};
     for (const Event& event : effects.events) show(event);
+    // Looks at every record: as often as that costs no more than to apply the entries.
+    if (++unchecked_ < room_.state().exams().size() / 4 && !is_last) return {};
+    const std::size_t before = std::exchange(unchecked_, 0) - 1;
     const auto broken = room::violations(room_);
-    return broken.empty() ? Result<void>{} : at_entry(entry.index, broken.front());
+    if (broken.empty()) return {};
+    const std::string since = " (or since one of the " + std::to_string(before) + " before: --to)";
+    return at_entry(entry.index, broken.front() + (before > 0 ? since : ""));
   }
   bool agrees() const { return differing_ == 0; }
   /// Which one is to be told of. @errors bad_value: none of the room's centres.
@@ -170,6 +176,7 @@ class Replay {
   KpiPeriod period_;
   std::vector<room::ArchiveEnd> ends_;  ///< different ones, in order
   std::uint64_t entries_ = 0, compared_ = 0, differing_ = 0;
+  std::size_t unchecked_ = 0;  ///< entries since all records were looked at
   std::map<LogIndex, Bits128> digests_;
 };
 
@@ -179,7 +186,7 @@ Result<void> apply_all(Replay& replay, const storage::Journal& journal, LogIndex
     const auto entries = journal.read(index, last, bytes_per_read);
     if (!entries) return entries.error();
     for (const LogEntry& entry : *entries) {
-      if (auto applied = replay.apply(entry); !applied) return applied;
+      if (auto applied = replay.apply(entry, entry.index == last); !applied) return applied;
       index = next(entry.index);
     }
   }
@@ -230,7 +237,8 @@ void add_replay(CLI::App& journal_verb, Globals& globals, int& code) {
   auto* verb = journal_verb.add_subcommand(
       "replay",
       "build the room again from snapshot and log, and compare digests\nChecks the room's "
-      "invariants after each entry. Exit 1: a digest differs, and where; 65: damaged.");
+      "invariants on the way and after the last entry. Exit 1: a digest differs, and where; "
+      "65: damaged.");
   auto wish = std::make_shared<Wish>();
   verb->fallthrough()
       ->add_option("DIR", wish->dir, "data folder, or the centre's folder")

@@ -46,17 +46,17 @@ class Proposals {
   }
 
  private:
-  template <class Slots>
-  const auto* any_of(const Slots& slots) {
-    using Record = decltype(slots.begin()->second.record);
-    if (slots.empty()) return static_cast<const Record*>(nullptr);
+  template <class Table>
+  const auto* any_of(const Table& table) {
+    const auto slots = table.slots();
+    if (slots.empty()) return table.find({});
     auto at = slots.begin();
     std::advance(at,
                  static_cast<std::ptrdiff_t>(in_.below(slots.size() < 256 ? slots.size() : 256)));
-    return &at->second.record;
+    return table.find(at->first);
   }
-  const room::Session* any_session() { return any_of(room_.state().sessions().slots()); }
-  const Exam* any_exam() { return any_of(room_.state().exams().slots()); }
+  const room::Session* any_session() { return any_of(room_.state().sessions()); }
+  const Exam* any_exam() { return any_of(room_.state().exams()); }
 
   void of_node(Proposal& p) {
     p.door = site();

@@ -124,15 +124,15 @@ bool EventDesk::concerns(const Event& event, const Subscriber& subscriber) const
 }
 
 void EventDesk::retain(const AppliedBatchPtr& batch) {
-  ring_bytes_ += weight_of(*batch);
+  ring_.push_back({batch, weight_of(*batch)});
+  ring_bytes_ += ring_.back().bytes;
   ring_events_ += batch->events.size();
-  ring_.push_back(batch);
   while (ring_events_ > limits::events_retained_count ||
          ring_bytes_ > limits::events_retained_bytes) {
-    const AppliedBatch& oldest = *ring_.front();
-    ring_from_ = oldest.to;
-    ring_bytes_ -= weight_of(oldest);
-    ring_events_ -= oldest.events.size();
+    const Retained& oldest = ring_.front();
+    ring_from_ = oldest.batch->to;
+    ring_bytes_ -= oldest.bytes;
+    ring_events_ -= oldest.batch->events.size();
     ring_.pop_front();
   }
 }
@@ -172,15 +172,9 @@ void EventDesk::keep_view(const Event& event) {
 void EventDesk::keep_open(const Event& event) {
   const bool is_over = event.state == ExamState::cancelled || event.state == ExamState::refused ||
                        is_final(event.state);
-  if (is_over) return void(view_.erase(event.exam.value));
-  Event& shown = view_[event.exam.value];
-  shown = event;
-  shown.kind = EventKind::request_submitted;
-  shown.session = {};
-  shown.by = {};
-  shown.site = {};
-  shown.text.clear();
-  shown.card.reset();
+  if (is_over) return void(open_.erase(event.exam));
+  open_.insert_or_assign(event.exam,
+                         OpenExam{event.state, event.urgency, event.hospital, event.epoch});
 }
 
 void EventDesk::keep_mode(const Event& event) {
@@ -197,14 +191,21 @@ std::vector<Event> EventDesk::view_for(const Subscriber& subscriber) const {
   if (kind_ == Desk::reader) {
     const auto at = view_.find(subscriber.session.value);
     if (at != view_.end()) view.push_back(at->second);
-  } else {
-    for (const auto& [id, event] : view_) {
-      if (!concerns(event, subscriber)) continue;
-      view.push_back(event);
-      if (kind_ != Desk::all) continue;
-      view.back().index = index_;
-      view.back().at = at_;
-    }
+  }
+  for (const auto& [id, event] : view_) {
+    if (kind_ == Desk::regulator && concerns(event, subscriber)) view.push_back(event);
+  }
+  for (const auto& [id, exam] : open_) {
+    Event event;
+    event.kind = EventKind::request_submitted;
+    event.urgency = exam.urgency;
+    event.state = exam.state;
+    event.index = index_;
+    event.at = at_;
+    event.exam = id;
+    event.epoch = exam.epoch;
+    event.hospital = exam.hospital;
+    if (concerns(event, subscriber)) view.push_back(std::move(event));
   }
   return view;
 }
@@ -226,6 +227,7 @@ void EventDesk::restart(LogIndex index, const std::vector<Event>& view,
   ring_.clear();
   ring_bytes_ = ring_events_ = 0;
   view_.clear();
+  open_.clear();
   modes_.clear();
   for (const Event& event : view) {
     if (carries(event)) keep_view(event);
@@ -242,6 +244,7 @@ void EventDesk::begin_anew() {
   ring_.clear();
   ring_bytes_ = ring_events_ = 0;
   view_.clear();
+  open_.clear();
   by_session_.clear();
   for (auto& [address, subscriber] : subscribers_) {
     by_session_.emplace(subscriber.session, address);
@@ -309,7 +312,7 @@ void EventDesk::subscribe(std::uint64_t connection, const Subscribe& wish,
     return;
   }
   Cover cover{wish.subscription, wish.from, index_, {}};
-  for (const AppliedBatchPtr& batch : ring_) {
+  for (const auto& [batch, bytes] : ring_) {
     if (batch->to <= wish.from) continue;
     for (const Event& event : batch->events) {
       const bool wanted = event.index > wish.from && carries(event) && concerns(event, subscriber);

@@ -61,6 +61,17 @@ class EventDesk {
     LogIndex sent_to;
     EstablishmentId hospital;
   };
+  /// An exam that is not over, as newcomers to the desk of all are shown it.
+  struct OpenExam {
+    ExamState state;
+    Urgency urgency;
+    EstablishmentId hospital;
+    Epoch epoch;
+  };
+  struct Retained {
+    AppliedBatchPtr batch;
+    std::size_t bytes;
+  };
   bool carries(const Event& event) const;
   bool concerns(const Event& event, const Subscriber& subscriber) const;
   bool is_full(std::uint64_t connection) const;
@@ -74,14 +85,15 @@ class EventDesk {
 
   Desk kind_;
   LogIndex index_;
-  FedTime at_;                        ///< of index_
-  LogIndex ring_from_;                ///< events of (ring_from_, index_] are retained
-  std::deque<AppliedBatchPtr> ring_;  ///< those with events of this desk
+  FedTime at_;                 ///< of index_
+  LogIndex ring_from_;         ///< events of (ring_from_, index_] are retained
+  std::deque<Retained> ring_;  ///< those with events of this desk
   std::size_t ring_events_ = 0;
   std::size_t ring_bytes_ = 0;
   std::map<Address, Subscriber> subscribers_;
   std::set<std::pair<SessionId, Address>> by_session_;
-  std::map<std::uint64_t, Event> view_;  ///< by session (reader) or exam (regulator, all)
+  std::map<std::uint64_t, Event> view_;  ///< by session (reader) or exam (regulator)
+  std::map<ExamId, OpenExam> open_;      ///< of the desk of all
   std::map<SessionId, ReaderMode> modes_;
 };
 

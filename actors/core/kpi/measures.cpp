@@ -54,8 +54,9 @@ void Measures::begin(const room::State& state) {
   for (const SessionId id : known) follow(state, id);
   for (const auto& [id, slot] : state.sessions().slots()) follow(state, id);
   delivered_.clear();
-  for (const auto& [id, slot] : state.exams().slots()) {
-    if (was_delivered(slot.record)) delivered_.insert(id);
+  for (const ExamId id : state.exams_in(ExamState::delivered)) delivered_.insert(id);
+  for (const ExamId id : state.exams_in(ExamState::validated)) {
+    if (was_delivered(*state.exams().find(id))) delivered_.insert(id);
   }
 }
 
@@ -197,6 +198,8 @@ void Measures::follow(const room::State& state, SessionId id) {
 /// A report that another adopted ends the reading of who had the exam in hand; the event tells of
 /// the other.
 void Measures::follow_holder(const room::State& state, const Event& event) {
+  const auto his = seats_.find(event.session);
+  if (his != seats_.end() && his->second.exam == event.exam) return;  // nobody else has it
   const auto holder = std::ranges::find_if(
       seats_, [&](const auto& seat) { return seat.second.exam == event.exam; });
   if (holder != seats_.end() && holder->first != event.session) follow(state, holder->first);

@@ -38,24 +38,19 @@ Decision decision_for(const Context& ctx, const Exam& exam) {
 
 /// Who could take an exam now: the longest idle, as many as a decision looks at.
 std::vector<ReaderView> free_now(const Context& ctx) {
-  const auto& free = ctx.state.free_readers();
-  std::vector<ReaderView> readers;
-  readers.reserve(std::min(free.size(), limits::free_readers_count));
-  for (const auto& [place, view] : free) {
-    if (readers.size() == limits::free_readers_count) break;
-    readers.push_back(ctx.state.current(*view));
-  }
-  return readers;
+  return ctx.state.free_now(limits::free_readers_count);
 }
 
 /// Those at a desk who are not free: they read, or are away.
 void note_busy(const Context& ctx, Decision& decision) {
   const std::size_t busy = ctx.state.reader_count() - ctx.state.free_readers().size();
   decision.removed[static_cast<std::size_t>(Filter::not_free)] += static_cast<std::uint16_t>(busy);
+  const bool names_all = levels::names_who_reads(ctx.level());
+  const std::size_t unnamed = names_all ? 0 : ctx.state.reading_count();
   auto& named = decision.removals;
-  const std::size_t more = std::min(busy, limits::removals_recorded - named.size());
+  const std::size_t more = std::min(busy - unnamed, limits::removals_recorded - named.size());
   named.reserve(named.size() + more);
-  for (const PersonId reader : ctx.state.busy_readers(more)) {
+  for (const PersonId reader : ctx.state.busy_readers(more, names_all)) {
     named.push_back({reader, Filter::not_free});
   }
 }

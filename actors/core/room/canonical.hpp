@@ -9,10 +9,12 @@
 #include <bit>
 #include <concepts>
 #include <cstring>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
 #include "messages/types/command.hpp"
@@ -230,16 +232,38 @@ DirectoryTail tail_of(const Directory& directory);
 /// @param directory Without any of it. @return false: `tail` is not what such a directory has.
 bool take_tail(const DirectoryTail& tail, Directory& directory);
 
-/// Appends canonical bytes to a string it does not own, which is whole once the Writer is gone.
+/// What a value takes that always takes as much; 0: another kind of value.
+template <class T>
+struct FixedBytes {
+  static constexpr std::size_t count = std::integral<T> || std::is_enum_v<T> ? sizeof(T) : 0;
+};
+template <class Tag, class Rep>
+struct FixedBytes<Strong<Tag, Rep>> : FixedBytes<Rep> {};
+template <class Axis>
+struct FixedBytes<Moment<Axis>> : FixedBytes<std::int64_t> {};
+template <>
+struct FixedBytes<Millis> : FixedBytes<std::int64_t> {};
+
+/// Writes canonical bytes, into memory that the next one of this thread uses again.
 class Writer {
  public:
-  explicit Writer(std::string& out) : out_(out), at_(out.size()) {}
+  Writer() : room_(std::exchange(spare(), {})) {}
+  /// Appends them to `out`, which is whole once the Writer is gone.
+  explicit Writer(std::string& out) : Writer() { out_ = &out; }
   Writer(const Writer&) = delete;
   Writer& operator=(const Writer&) = delete;
-  ~Writer() { out_.resize(at_); }
+  ~Writer() {
+    if (out_) out_->append(bytes());
+    constexpr std::size_t kept_max = 256 * 1024;
+    if (room_.size <= kept_max) spare() = std::move(room_);
+  }
+  std::string_view bytes() const { return {room_.bytes.get(), at_}; }
+
   template <class... Ts>
   void operator()(const Ts&... xs) {
-    (put(xs), ...);
+    static_assert((FixedBytes<Ts>::count + ... + 0) <= fields_max);
+    if (room_.size - at_ < 2 * fields_max) grow(2 * fields_max);
+    (put_field(xs), ...);
   }
 
   template <class T>
@@ -265,7 +289,11 @@ class Writer {
   template <class T>
   void put(const std::vector<T>& xs) {
     put(static_cast<std::uint32_t>(xs.size()));
-    for (const T& x : xs) put(x);
+    if constexpr (std::integral<T> && !std::same_as<T, bool>) {
+      append(xs.data(), xs.size() * sizeof(T));
+    } else {
+      for (const T& x : xs) put(x);
+    }
   }
   template <class T>
   requires std::is_class_v<T> && requires(Writer& w, const T& x) { fields(w, x); }
@@ -277,14 +305,43 @@ class Writer {
   }
 
  private:
-  void append(const void* bytes, std::size_t size) {
-    if (size > out_.size() - at_) out_.resize(2 * out_.size() + size + 64);
-    std::memcpy(out_.data() + at_, bytes, size);
-    at_ += size;
+  struct Room {
+    std::unique_ptr<char[]> bytes;
+    std::size_t size = 0;
+  };
+  static Room& spare() {
+    thread_local Room room;
+    return room;
   }
 
-  std::string& out_;  ///< longer than what was written, to write without asking for room each time
-  std::size_t at_;    ///< end of what was written
+  /// Of one record, those that are of a fixed size. Room for them is asked for once: whatever is
+  /// written between them leaves as much behind it.
+  static constexpr std::size_t fields_max = 512;
+
+  template <class T>
+  void put_field(const T& x) {
+    if constexpr (FixedBytes<T>::count > 0) {
+      std::memcpy(room_.bytes.get() + at_, &x, sizeof x);
+      at_ += sizeof x;
+    } else {
+      put(x);
+    }
+  }
+  void append(const void* bytes, std::size_t size) {
+    if (room_.size - at_ < size + 2 * fields_max) grow(size + 2 * fields_max);
+    if (size > 0) std::memcpy(room_.bytes.get() + at_, bytes, size);
+    at_ += size;
+  }
+  void grow(std::size_t more) {
+    Room larger{nullptr, 2 * room_.size + more};
+    larger.bytes.reset(new char[larger.size]);
+    if (at_ > 0) std::memcpy(larger.bytes.get(), room_.bytes.get(), at_);
+    room_ = std::move(larger);
+  }
+
+  Room room_;
+  std::size_t at_ = 0;  ///< end of what was written
+  std::string* out_ = nullptr;
 };
 
 /// The highest number of each enumeration in a record: what lies beyond is not read, since it would
@@ -398,9 +455,9 @@ class Reader {
 
 template <class T>
 std::string canonical_bytes(const T& value) {
-  std::string out;
-  Writer(out).put(value);
-  return out;
+  Writer writer;
+  writer.put(value);
+  return std::string(writer.bytes());
 }
 /// @return false when `bytes` are not exactly one T.
 template <class T>
@@ -417,13 +474,9 @@ Bits128 hash_of(std::string_view bytes);
 /// hash_of() the canonical bytes of `values`, one after the other; keeps no bytes.
 template <class... Ts>
 Bits128 hash_canonical(const Ts&... values) {
-  thread_local std::string scratch;
-  scratch.clear();
-  {
-    Writer writer(scratch);
-    (writer.put(values), ...);
-  }
-  return hash_of(scratch);
+  Writer writer;
+  (writer.put(values), ...);
+  return hash_of(writer.bytes());
 }
 
 }  // namespace vigie::room

@@ -120,4 +120,10 @@ constexpr bool keeps_directed_offer(Level level) { return level >= Level{7}; }
 inline constexpr Level of_survivors{7};
 constexpr bool hears_survivors(Level level) { return level >= of_survivors; }
 
+// Level 8.
+
+/// A decision names all readers who were not free. From 8 on only those who read nothing: of the
+/// others their exams say it, to who asks why (views::why).
+constexpr bool names_who_reads(Level level) { return level < Level{8}; }
+
 }  // namespace vigie::room::levels

@@ -168,7 +168,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
     case 3: {
       Exam exam;
       if (!from_canonical(block, exam) || state.exams().find(exam.id)) return corrupt("exam");
-      state.insert_exam(std::move(exam));
+      state.load_exam(std::move(exam), block);
       --counts_[0];
       break;
     }

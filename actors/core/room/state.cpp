@@ -54,6 +54,13 @@ Exam& State::insert_exam(Exam exam) {
   return exams_.insert(id, std::move(exam));
 }
 
+void State::load_exam(Exam exam, std::string_view bytes) {
+  const ExamId id = exam.id;
+  if (exam.request.patient_key) by_patient_.insert(exam.request.patient_key, id);
+  index_exam(exam);
+  exams_.load(id, std::move(exam), bytes);
+}
+
 void State::erase_exam(ExamId id) {
   const Exam* exam = exams_.find(id);
   VIGIE_ASSERT(exam != nullptr);
@@ -153,11 +160,11 @@ void State::set_patient(ExamId id, const PatientKey& patient) {
 }
 
 void State::settle() {
-  for (ExamId id : exams_.dirty()) {
+  for (ExamId id : exams_.edited()) {
     if (const Exam* exam = exams_.find(id)) index_exam(*exam);
   }
-  for (SessionId id : sessions_.dirty()) index_session(id);
-  for (ExamId exam : orders_.dirty()) {
+  for (SessionId id : sessions_.edited()) index_session(id);
+  for (ExamId exam : orders_.edited()) {
     const OrderRecord* record = orders_.find(exam);
     if (record && record->closed_at) closed_orders_.emplace(record->closed_at, exam);
   }
@@ -275,26 +282,73 @@ routing::ReaderView State::indexed_view_of(const Session& s) const {
   return view;
 }
 
-routing::ReaderView State::current(const routing::ReaderView& indexed) const {
-  routing::ReaderView view = indexed;
-  view.reachable = is_reachable(view.door);
-  view.utc = utc();
-  if (const auto at = load_.find(view.site); at != load_.end() && at->second.readers > 0) {
-    view.site_busy_percent = static_cast<std::uint16_t>(100 * at->second.busy / at->second.readers);
+State::SiteNow State::now_of(SiteId site) const {
+  SiteNow now{site, is_reachable(site), false, 0};
+  now.is_degraded = !scalars_.site_work.empty() && work_of(site).degraded;
+  if (const auto at = load_.find(site); at != load_.end() && at->second.readers > 0) {
+    now.busy_percent = static_cast<std::uint16_t>(100 * at->second.busy / at->second.readers);
   }
-  view.site_degraded = !scalars_.site_work.empty() && work_of(view.site).degraded;
+  return now;
+}
+
+void State::bring_up_to_date(routing::ReaderView& view, const SiteNow& door,
+                             const SiteNow& site) const {
+  view.reachable = door.is_reachable;
+  view.utc = utc();
+  view.site_busy_percent = site.busy_percent;
+  view.site_degraded = site.is_degraded;
+  if (directory_.roster.empty()) return;
   const OnRoster roster = on_roster(directory_.roster, view.person, view.utc);
   view.off_roster = roster.anybody && !roster.own;
   view.shift_until = roster.own ? roster.own->until : UtcTime{};
+}
+
+routing::ReaderView State::current(const routing::ReaderView& indexed) const {
+  routing::ReaderView view = indexed;
+  bring_up_to_date(view, now_of(view.door), now_of(view.site));
   return view;
 }
 
-std::vector<PersonId> State::busy_readers(std::size_t most) const {
+std::vector<routing::ReaderView> State::free_now(std::size_t most) const {
+  std::vector<routing::ReaderView> readers;
+  readers.reserve(std::min(free_.size(), most));
+  std::vector<SiteNow> sites;  // many readers sit at few centres
+  sites.reserve(directory_.sites.size() + 2);
+  const auto known = [&](SiteId site) -> const SiteNow& {
+    const auto at = std::ranges::find(sites, site, &SiteNow::site);
+    return at != sites.end() ? *at : sites.emplace_back(now_of(site));
+  };
+  for (const auto& [place, view] : free_) {
+    if (readers.size() == most) break;
+    readers.push_back(*view);
+    const SiteNow door = known(view->door);
+    bring_up_to_date(readers.back(), door, known(view->site));
+  }
+  return readers;
+}
+
+std::vector<ExamId> State::exams_in(ExamState state) const {
+  std::vector<ExamId> found;
+  for (const auto& [id, place] : indexed_) {
+    if (place.state == state) found.push_back(id);
+  }
+  return found;
+}
+
+std::size_t State::reading_count() const {
+  std::size_t count = 0;
+  for (const auto& [site, load] : load_) count += load.busy;
+  return count;
+}
+
+std::vector<PersonId> State::busy_readers(std::size_t most, bool and_reading) const {
   std::vector<PersonId> found;
+  if (most == 0) return found;
   found.reserve(most);
   for (const auto& [id, reader] : indexed_readers_) {
     if (found.size() == most) break;
-    if (!reader.view.free) found.push_back(reader.view.person);
+    const bool counts = !reader.view.free && (and_reading || !reader.busy);
+    if (counts) found.push_back(reader.view.person);
   }
   return found;
 }

@@ -21,8 +21,11 @@ namespace vigie::room {
 
 class State {
  public:
+  /// Some megabytes of exams are in use at a time; no guard has as many.
+  using Exams = Table<ExamId, Exam, 16'384>;
+
   // Records.
-  const Table<ExamId, Exam>& exams() const { return exams_; }
+  const Exams& exams() const { return exams_; }
   const Table<SessionId, Session>& sessions() const { return sessions_; }
   /// By the exam that each order means now.
   const Table<ExamId, OrderRecord>& orders() const { return orders_; }
@@ -37,6 +40,8 @@ class State {
 
   Exam& edit_exam(ExamId id) { return exams_.edit(id); }
   Exam& insert_exam(Exam exam);
+  /// Of a photograph, whose directory is there already. @param bytes It, as it is there.
+  void load_exam(Exam exam, std::string_view bytes);
   /// Takes the exam out of every index and the table.
   void erase_exam(ExamId id);
   /// Changes an exam's patient key, in the record and in the index.
@@ -73,10 +78,15 @@ class State {
   const FreeReaders& free_readers() const { return free_; }
   /// `indexed` with what depends on its centre and its door as they are now.
   routing::ReaderView current(const routing::ReaderView& indexed) const;
+  /// The first `most` of free_readers(), as they are now.
+  std::vector<routing::ReaderView> free_now(std::size_t most) const;
   /// Readers' sessions that are live, whatever they do.
   std::size_t reader_count() const { return indexed_readers_.size(); }
-  /// Of those, the first `most` who are not among free_readers(), in the order of their sessions.
-  std::vector<PersonId> busy_readers(std::size_t most) const;
+  /// Of those, who has an exam: offered or in hand.
+  std::size_t reading_count() const;
+  /// The first `most` who are not among free_readers(), in the order of their sessions.
+  /// @param and_reading With those of reading_count().
+  std::vector<PersonId> busy_readers(std::size_t most, bool and_reading) const;
   /// Those of a group who read or could: neither off nor away nor resting.
   std::size_t readers_of(GroupId group) const;
   /// (when, exam): the next thing that time alone will do to it.
@@ -84,6 +94,8 @@ class State {
   /// Exams with a delivery pending, by its owner.
   const std::set<std::pair<SiteId, ExamId>>& owed() const { return owed_; }
   const ExamCounts& counts() const { return counts_; }
+  /// In id order, without a look at the records.
+  std::vector<ExamId> exams_in(ExamState state) const;
   /// Waiting exams (READY, OFFERED) by urgency, oldest first.
   const std::set<std::tuple<Urgency, FedTime, ExamId>>& by_age() const { return by_age_; }
   /// Requests that no regulator has taken up (REQUESTED) by urgency, oldest first.
@@ -106,7 +118,7 @@ class State {
   // Snapshots (snapshot.hpp): the photograph of the tables.
   void begin_walk();
   void end_walk();
-  Table<ExamId, Exam>& exams_for_walk() { return exams_; }
+  Exams& exams_for_walk() { return exams_; }
   Table<SessionId, Session>& sessions_for_walk() { return sessions_; }
   Table<ExamId, OrderRecord>& orders_for_walk() { return orders_; }
   Table<ReportId, ParkedReport>& parked_for_walk() { return parked_; }
@@ -135,6 +147,14 @@ class State {
   struct SiteLoad {
     std::uint16_t readers = 0, busy = 0;
   };
+  /// What counts of a centre for its readers, now.
+  struct SiteNow {
+    SiteId site;
+    bool is_reachable = false, is_degraded = false;
+    std::uint16_t busy_percent = 0;
+  };
+  SiteNow now_of(SiteId site) const;
+  void bring_up_to_date(routing::ReaderView& view, const SiteNow& door, const SiteNow& site) const;
   routing::ReaderView indexed_view_of(const Session& session) const;
   Indexed place_of(const Exam& exam) const;
   void enter_place(ExamId id, const Indexed& place);
@@ -143,7 +163,7 @@ class State {
   void index_session(SessionId id);
   Bits128 singles_digest() const;
 
-  Table<ExamId, Exam> exams_;
+  Exams exams_;
   Table<SessionId, Session> sessions_;
   Table<ExamId, OrderRecord> orders_;
   Table<ReportId, ParkedReport> parked_;

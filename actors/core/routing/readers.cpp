@@ -1,6 +1,7 @@
 #include "actors/core/routing/readers.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "messages/types/limits.hpp"
 
@@ -35,19 +36,38 @@ std::int32_t fatigue(Millis on_shift) {
   return on_shift >= 8_h ? weight::fatigue_8h : 0;
 }
 
-bool better(const Candidate& a, const Candidate& b) {
-  return a.total() != b.total() ? a.total() < b.total() : a.reader < b.reader;
+/// Where a reader stands among those who may have the exam.
+struct Place {
+  std::int32_t total = 0;
+  PersonId reader;
+  std::size_t position = 0;
+};
+bool better(const Place& a, const Place& b) {
+  return a.total != b.total ? a.total < b.total : a.reader < b.reader;
 }
 
 }  // namespace
 
-bool in_group(const Directory& directory, GroupId group, const ReaderView& reader) {
-  const ProviderGroup* found = directory.group(group);
-  return found && (has(found->sites, reader.site) ||
-                   (reader.institution && has(found->establishments, reader.institution)));
+namespace {
+
+bool is_in(const ProviderGroup* group, const ReaderView& reader) {
+  return group && (has(group->sites, reader.site) ||
+                   (reader.institution && has(group->establishments, reader.institution)));
 }
 
-Filter filter_for(const Directory& directory, const QueueKey& key, const ReaderView& reader) {
+/// A queue, with what its key means.
+struct Queue {
+  Queue(const Directory& directory, const QueueKey& by)
+      : key(by),
+        group(directory.group(by.group)),
+        overflow(by.overflow ? directory.group(by.overflow) : nullptr) {}
+  QueueKey key;
+  const ProviderGroup* group;
+  const ProviderGroup* overflow;
+};
+
+Filter filter_for(const Queue& queue, const ReaderView& reader) {
+  const QueueKey& key = queue.key;
   if (!reader.free) return Filter::not_free;
   if (!reader.reachable) return Filter::site_unreachable;
   if (!any_privilege(reader,
@@ -61,14 +81,9 @@ Filter filter_for(const Directory& directory, const QueueKey& key, const ReaderV
     return Filter::skill;
   }
   const bool everywhere = !key.group;
-  if (!everywhere && !in_group(directory, key.group, reader) &&
-      !(key.overflow && in_group(directory, key.overflow, reader))) {
-    return Filter::group;
-  }
-  return Filter::eligible;
+  const bool may = everywhere || is_in(queue.group, reader) || is_in(queue.overflow, reader);
+  return may ? Filter::eligible : Filter::group;
 }
-
-namespace {
 
 /// Would he be done when his shift ends? At the last step it is read by whoever is there.
 bool ends_in_time(const Directory& directory, const Exam& exam, const ReaderView& reader) {
@@ -80,9 +95,9 @@ bool ends_in_time(const Directory& directory, const Exam& exam, const ReaderView
   return reader.utc + 1_min * minutes <= reader.shift_until;
 }
 
-Filter filter_for(const Directory& directory, const QueueKey& key, const Exam& exam,
+Filter filter_for(const Directory& directory, const Queue& queue, const Exam& exam,
                   const ReaderView& reader) {
-  const Filter filter = filter_for(directory, key, reader);
+  const Filter filter = filter_for(queue, reader);
   if (filter != Filter::eligible) return filter;
   const Request& asked = exam.request;
   const bool supervises = exam.purpose == Purpose::supervision;
@@ -101,8 +116,16 @@ Filter filter_for(const Directory& directory, const QueueKey& key, const Exam& e
 
 }  // namespace
 
+bool in_group(const Directory& directory, GroupId group, const ReaderView& reader) {
+  return is_in(directory.group(group), reader);
+}
+
+Filter filter_for(const Directory& directory, const QueueKey& key, const ReaderView& reader) {
+  return filter_for(Queue(directory, key), reader);
+}
+
 Filter filter_for(const Directory& directory, const Exam& exam, const ReaderView& reader) {
-  return filter_for(directory, queue_key_of(exam), exam, reader);
+  return filter_for(directory, Queue(directory, queue_key_of(exam)), exam, reader);
 }
 
 Candidate score(const ExamView& view, const ReaderView& reader, FedTime now) {
@@ -134,26 +157,26 @@ void note(Decision& decision, PersonId reader, Filter filter) {
 std::optional<std::size_t> choose_reader(const Directory& directory, const ExamView& exam,
                                          const std::vector<ReaderView>& readers, FedTime now,
                                          Decision& decision) {
-  decision.candidates.reserve(limits::candidates_recorded + 1);
-  const QueueKey key = queue_key_of(*exam.exam);
-  std::optional<std::size_t> best;
-  Candidate best_candidate;
+  const Queue queue(directory, queue_key_of(*exam.exam));
+  std::array<Place, limits::candidates_recorded + 1> best;
+  std::size_t count = 0;
   for (std::size_t i = 0; i < readers.size(); ++i) {
-    const Filter filter = filter_for(directory, key, *exam.exam, readers[i]);
+    const Filter filter = filter_for(directory, queue, *exam.exam, readers[i]);
     note(decision, readers[i].person, filter);
     if (filter != Filter::eligible) continue;
-    const Candidate candidate = score(exam, readers[i], now);
-    auto& kept = decision.candidates;
-    if (kept.size() < limits::candidates_recorded || better(candidate, kept.back())) {
-      kept.insert(std::upper_bound(kept.begin(), kept.end(), candidate, better), candidate);
-      if (kept.size() > limits::candidates_recorded) kept.pop_back();
-    }
-    if (!best || better(candidate, best_candidate)) {
-      best = i;
-      best_candidate = candidate;
-    }
+    const Place place{score(exam, readers[i], now).total(), readers[i].person, i};
+    if (count == limits::candidates_recorded && !better(place, best[count - 1])) continue;
+    const auto end = best.begin() + static_cast<std::ptrdiff_t>(count);
+    const auto at = std::upper_bound(best.begin(), end, place, better);
+    std::move_backward(at, end, end + 1);
+    *at = place;
+    count = std::min(count + 1, limits::candidates_recorded);
   }
-  return best;
+  decision.candidates.reserve(count);
+  for (std::size_t i = 0; i < count; ++i) {
+    decision.candidates.push_back(score(exam, readers[best[i].position], now));
+  }
+  return count > 0 ? std::optional(best.front().position) : std::nullopt;
 }
 
 }  // namespace vigie::routing

@@ -108,14 +108,14 @@ const Exam* find_named(const View& v, const std::string& name, EstablishmentId h
     const Exam* exam = v.state.exams().find(*id);
     if (exam) return seen(exam);  // else an order may look like one
   }
-  const Exam* ended = nullptr;  // its hospital may have used the number again
+  ExamId ordered;  // its hospital may have used the number again
   for (const auto& [id, slot] : v.state.exams().slots()) {
     const Exam& exam = slot.record;
     if (exam.request.key.number != name || !room::is_seen(exam, hospital)) continue;
-    if (exam.state != ExamState::cancelled && exam.state != ExamState::refused) return &exam;
-    ended = &exam;
+    ordered = id;
+    if (exam.state != ExamState::cancelled && exam.state != ExamState::refused) break;
   }
-  if (ended != nullptr) return ended;
+  if (ordered) return v.state.exams().find(ordered);
   const auto typed = typed_exam_number(v.directory, name);
   return typed ? seen(v.state.exams().find(*typed)) : nullptr;
 }

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "actors/core/routing/readers.hpp"
+#include "messages/types/assignment_events.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::views {
@@ -28,12 +30,46 @@ KeptFrom kept_from(const View& v, const Exam& e) {
   return found;
 }
 
-/// As it was decided: those who are named in it.
+/// In whose hand `exam` was at `index`; nobody: 0.
+PersonId holder_at(const Exam& exam, LogIndex index) {
+  PersonId holder;
+  for (const TimelineItem& item : exam.timeline) {
+    if (item.index >= index) break;
+    const auto kind = static_cast<EventKind>(item.event);
+    if (is_given(kind)) holder = item.by;
+    if (is_taken_away(kind)) holder = {};
+  }
+  return holder;
+}
+
+/// Who read something else when it was decided: as far as those exams are in the room still.
+std::vector<std::string> busy_then(const View& v, const Decision& d) {
+  std::set<PersonId> busy;
+  for (const auto& [id, slot] : v.state.exams().slots()) {
+    const PersonId holder = holder_at(slot.record, d.index);
+    if (holder && holder != d.reader) busy.insert(holder);
+  }
+  std::vector<std::string> names;
+  for (const PersonId reader : busy) names.push_back(v.person(reader));
+  return names;
+}
+
+/// As it was decided: those who are named in it, and those who were not free.
 KeptFrom kept_from(const View& v, const Decision& d) {
   KeptFrom found;
   for (const Removal& removal : d.removals) {
     found[removal.filter].push_back(v.person(removal.reader));
   }
+  constexpr auto not_free = static_cast<std::size_t>(Filter::not_free);
+  const std::size_t count = not_free < d.removed.size() ? d.removed[not_free] : 0;
+  if (count == 0) return found;
+  std::vector<std::string>& names = found[Filter::not_free];
+  if (names.size() >= count) return found;
+  for (std::string& name : busy_then(v, d)) {
+    const bool is_named = std::ranges::find(names, name) != names.end();
+    if (!is_named && names.size() < count) names.push_back(std::move(name));
+  }
+  if (names.empty()) found.erase(Filter::not_free);
   return found;
 }
 

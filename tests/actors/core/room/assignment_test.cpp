@@ -73,18 +73,21 @@ TEST(Assignment, TheDecisionSaysWhoWasRemovedByWhatAndKeepsTheBestCandidates) {
   EXPECT_EQ(d.candidates[0].reader, p_pia);
 }
 
-TEST(Assignment, TheDecisionSaysWhichReadersWereNotFree) {
-  Night night;
-  night.read(p_mia).free();
-  const ExamId first = night.ready("A1", Urgency::p0, "NEURO v1");
-  ASSERT_EQ(night.state(first), ExamState::offered);
-  night.read(p_anne).free();
-  const ExamId second = night.ready("A2", Urgency::p0, "NEURO v1");
-  ASSERT_EQ(night.state(second), ExamState::offered);
-  const Decision& d = night.exam(second).decisions.back();
-  EXPECT_EQ(d.reader, p_anne);
-  EXPECT_EQ(d.removed[static_cast<std::size_t>(Filter::not_free)], 1);
-  EXPECT_EQ(d.removals, (std::vector<Removal>{{p_mia, Filter::not_free}}));
+TEST(Assignment, TheDecisionSaysHowManyReadersWereNotFreeAndWhoBeforeLevel8) {
+  for (const Level level : {Level{7}, Level{8}}) {
+    Night night(three_centres(), level);
+    night.read(p_mia).free();
+    const ExamId first = night.ready("A1", Urgency::p0, "NEURO v1");
+    ASSERT_EQ(night.state(first), ExamState::offered);
+    night.read(p_anne).free();
+    const ExamId second = night.ready("A2", Urgency::p0, "NEURO v1");
+    ASSERT_EQ(night.state(second), ExamState::offered);
+    const Decision& d = night.exam(second).decisions.back();
+    EXPECT_EQ(d.reader, p_anne);
+    EXPECT_EQ(d.removed[static_cast<std::size_t>(Filter::not_free)], 1);
+    const std::vector<Removal> named{{p_mia, Filter::not_free}};
+    EXPECT_EQ(d.removals, level < Level{8} ? named : std::vector<Removal>{});
+  }
 }
 
 // domain O12

@@ -257,6 +257,7 @@ class Night {
     const Answer answer = room.apply(vigie::next(room.applied()), at, proposal, out);
     for (const Event& e : out.events) events.push_back(e);
     for (const ArchivedExam& a : out.archive) archive.push_back(a);
+    if (!is_checked) return answer;
     const auto broken = violations(room);
     EXPECT_TRUE(broken.empty()) << broken.front();
     return answer;
@@ -360,6 +361,7 @@ class Night {
   }
 
   Room room;
+  bool is_checked = true;  ///< all its records after each entry
   FedTime at{begin.value};
   Effects out;  ///< of the last entry
   std::vector<Event> events;

@@ -70,6 +70,17 @@ TEST(Look, TakesTheUseOfANumberThatIsOpen) {
   EXPECT_EQ(ask(night, QueryKind::exam, "A2").error().code, Errc::unknown_exam);
 }
 
+TEST(Look, FindsByItsOrderWhatAFullRoomHasPacked) {
+  Night night;
+  night.is_checked = false;
+  EXPECT_EQ(night.requester().cancel(night.submit("the order that was cancelled")).code, Errc::ok);
+  night.submit("the order that is open");
+  for (int i = 0; i < 18'000; ++i) night.submit("A" + std::to_string(i));
+  for (const std::string order : {"the order that was cancelled", "the order that is open"}) {
+    EXPECT_EQ((*ask(night, QueryKind::exam, order))["placer_order"], order);
+  }
+}
+
 TEST(Look, TellsOfCentresThatOnlyTheNodeMisses) {
   const Night night;
   View view = view_of(night);
@@ -80,6 +91,20 @@ TEST(Look, TellsOfCentresThatOnlyTheNodeMisses) {
   ASSERT_EQ(centres.size(), 1u);
   EXPECT_EQ(centres[0]["site"], "bordeaux");
   EXPECT_EQ(centres[0]["reachable"], false);
+}
+
+TEST(Look, WhyNamesThoseWhoReadSomethingElseThen) {
+  Night night;
+  night.read(room::test::p_mia).free();
+  (void)night.ready("A1", Urgency::p0, "NEURO v1");
+  night.read(room::test::p_anne).free();
+  (void)night.ready("A2", Urgency::p0, "NEURO v1");
+  const auto why = ask(night, QueryKind::why, "A2");
+  ASSERT_TRUE(why);
+  const std::string mia = night.room.directory().person(room::test::p_mia)->name;
+  EXPECT_EQ((*why)["decisions"][0]["readers"]["not_free"], Json::array({mia})) << why->dump();
+  EXPECT_EQ((*why)["decisions"][0]["removed"]["not_free"], 1);
+  EXPECT_NE((*why)["text"].get<std::string>().find("not_free: " + mia), std::string::npos);
 }
 
 }  // namespace

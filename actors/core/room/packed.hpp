@@ -1,0 +1,66 @@
+// A record that lies there as its canonical bytes while nobody needs it: a quarter of the memory,
+// in one piece. Table says when.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "actors/core/room/canonical.hpp"
+#include "messages/types/assert.hpp"
+
+namespace vigie::room {
+
+/// Without the zeros, of which canonical bytes have many: for each eight bytes a mask of those that
+/// are there, and these. The reverse takes nothing but what squeezed() gave.
+std::string squeezed(std::string_view bytes);
+std::string unsqueezed(std::string_view squeezed);
+
+template <class Record>
+class Packed {
+ public:
+  Packed(Record&& record) : record_(std::make_unique<Record>(std::move(record))) {}
+  /// Packed, from its canonical bytes.
+  Packed(std::string_view bytes) : squeezed_(squeezed(bytes)) {}
+
+  bool is_packed() const { return !record_; }
+  /// Its canonical bytes, while it is packed.
+  std::string bytes() const { return unsqueezed(squeezed_); }
+  /// While it is not.
+  const Record& record() const { return *record_; }
+  Record& open() {
+    if (!record_) {
+      record_ = std::make_unique<Record>(unpacked());
+      std::string().swap(squeezed_);  // an assignment would keep its memory
+    }
+    return *record_;
+  }
+  Record unpacked() const {
+    Record record;
+    VIGIE_ASSERT(from_canonical(bytes(), record) && "what was packed here is whole");
+    return record;
+  }
+
+ private:
+  std::unique_ptr<Record> record_;
+  std::string squeezed_;
+};
+
+/// What a Packed is, for records of which there are few.
+template <class Record>
+class Open {
+ public:
+  Open(Record&& record) : record_(std::move(record)) {}
+
+  static constexpr bool is_packed() { return false; }
+  static std::string bytes() { return {}; }
+  const Record& record() const { return record_; }
+  Record& open() { return record_; }
+  Record unpacked() const { return record_; }
+
+ private:
+  Record record_;
+};
+
+}  // namespace vigie::room

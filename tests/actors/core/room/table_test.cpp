@@ -1,0 +1,89 @@
+// A table that keeps some of its records packed is the same table.
+#include "actors/core/room/table.hpp"
+
+#include <gtest/gtest.h>
+
+#include <map>
+#include <string>
+
+namespace vigie::room {
+namespace {
+
+using Few = Table<ExamId, Exam, 4>;
+using All = Table<ExamId, Exam>;
+
+Exam exam(std::uint64_t id, const std::string& reason) {
+  Exam exam;
+  exam.id = {id};
+  exam.reason = reason;
+  exam.timeline.push_back({{id}, {}, {}, {}, 1});
+  return exam;
+}
+
+/// The same on both: records come, change and go.
+template <class Tested>
+void work(Tested& table, std::uint64_t from, std::uint64_t to) {
+  for (std::uint64_t i = from; i < to; ++i) {
+    table.insert({i}, exam(i, "new"));
+    const ExamId other{i / 2 + 1};
+    if (table.find(other)) table.edit(other).reason = "changed by " + std::to_string(i);
+    if (i % 5 == 0) table.erase({i});
+    table.settle();
+  }
+}
+
+template <class Tested>
+std::string photograph(Tested& table, std::uint64_t from) {
+  table.begin_walk();
+  std::string all;
+  for (bool is_over = false; !is_over; ++from) {
+    std::string piece;
+    is_over = table.walk(piece, 600);
+    all += piece;
+    work(table, from, from + 1);  // while it is photographed
+  }
+  table.end_walk();
+  return all;
+}
+
+TEST(Table, PackedRecordsAreFoundChangedCountedAndWalkedAsAllOthers) {
+  Few few;
+  All all;
+  work(few, 1, 200);
+  work(all, 1, 200);
+  EXPECT_EQ(few.digest(), all.digest());
+  EXPECT_EQ(few.digest(), few.recomputed_digest());
+  std::map<ExamId, std::string> reasons;
+  for (const auto& [id, slot] : all.slots()) reasons[id] = slot.record.reason;
+  std::size_t count = 0;
+  for (const auto& [id, slot] : few.slots()) count += slot.record.reason == reasons.at(id);
+  EXPECT_EQ(count, all.size());
+  EXPECT_EQ(few.find({7})->reason, all.find({7})->reason);
+  EXPECT_EQ(photograph(few, 1000), photograph(all, 1000));
+  EXPECT_EQ(few.digest(), all.digest());
+  EXPECT_EQ(few.recomputed_digest(), all.recomputed_digest());
+}
+
+TEST(Packed, BytesAreTheSameAgain) {
+  for (std::size_t size = 0; size < 40; ++size) {
+    std::string bytes(size, '\0');
+    for (std::size_t i = 0; i < size; i += 3) bytes[i] = static_cast<char>(i + 200);
+    EXPECT_EQ(unsqueezed(squeezed(bytes)), bytes) << size;
+    EXPECT_EQ(unsqueezed(squeezed(std::string(size, '\0'))), std::string(size, '\0'));
+  }
+}
+
+TEST(Table, WhatItWasIsNotMixedUpWithWhatItBecame) {
+  Few one;
+  one.insert({1}, exam(1, "here"));
+  EXPECT_EQ(one.find({1})->reason, "here");
+  Few other = std::move(one);
+  one = Few();
+  EXPECT_EQ(one.find({1}), nullptr);
+  EXPECT_EQ(other.find({1})->reason, "here");
+  other.erase({1});
+  EXPECT_EQ(other.find({1}), nullptr);
+}
+
+}  // namespace
+}  // namespace vigie::room
