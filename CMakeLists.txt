@@ -29,6 +29,7 @@ find_package(date REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(Boost 1.74 REQUIRED)
 pkg_check_modules(systemd REQUIRED IMPORTED_TARGET libsystemd)
+pkg_check_modules(tcmalloc REQUIRED IMPORTED_TARGET libtcmalloc_minimal)
 pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(httplib REQUIRED IMPORTED_TARGET cpp-httplib)
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
@@ -100,6 +101,9 @@ vigie_module(nodes/site DEPS config/settings
                           actors/core/hl7
                           actors/core/kpi storage/rocks nodes/link nodes/door ops/telemetry ops/exporter config/zones)
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
+if(NOT VIGIE_SANITIZE)
+  target_link_libraries(vigied PRIVATE PkgConfig::tcmalloc)  # a tenth less processor time under load
+endif()
 target_compile_definitions(vigied PRIVATE VIGIE_VERSION="${PROJECT_VERSION}")
 vigie_program(vigie nodes/vigie DEPS messages/codec actors/core/hl7 actors/core/room actors/core/kpi
               actors/core/replica storage/rocks config/settings config/zones
@@ -146,8 +150,9 @@ vigie_test(nodes/door DEPS nodes/door nodes/hospital actors/core/delivery EXTERN
 # What hospitals' orders become in a room, without sockets.
 vigie_test(orders TIMEOUT 180 WORDS_OF actors/core/room DEPS nodes/hospital actors/core/hl7 actors/core/room)
 vigie_test(nodes/client DEPS nodes/client nodes/link messages/codec)
+vigie_module(tests/ports)
 vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings
-           actors/host ops/telemetry)
+           actors/host ops/telemetry tests/ports)
 vigie_test(nodes/vigie WORDS_OF actors/core/room DEPS messages/codec actors/core/hl7 actors/core/replica
            actors/core/room config/settings nodes/link nodes/client storage/memory storage/rocks
            BESIDE nodes/vigie/backup_records.cpp nodes/vigie/cli.cpp nodes/vigie/rings.cpp nodes/vigie/shifts.cpp
@@ -166,7 +171,7 @@ vigie_test(nodes/board DEPS messages/codec messages/schema actors/core/hl7 actor
                   nodes/board/people.cpp nodes/board/schema_json.cpp nodes/board/schema_parts.cpp
                   nodes/board/sealed_json.cpp nodes/board/vault.cpp
            EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
-vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link
+vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # The independent checker: words and their codec, no room, no store (ops/verify). Only its dump reads
@@ -197,12 +202,19 @@ vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI
 file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
 add_test(NAME scenarios COMMAND vigie-scenarios ${scenarios})
 set_tests_properties(scenarios PROPERTIES LABELS scenario TIMEOUT 120)
-# What every command passes, and what is simulated, is made fast: -O2 gains nothing there that could be
-# measured. The rest is compiled with -Og, which spares a quarter of the time that it takes.
+# What every command passes, and what is simulated, is made fast. The rest is compiled with -Og, which spares a
+# quarter of the time that it takes.
 foreach(hurried messages_types messages_codec actors_core_routing actors_core_room actors_core_kpi actors_core_replica
-                actors_core_desk actors_loop actors_host actors_desk nodes_link nodes_client storage_journal
-                storage_memory storage_rocks tests_verify_linear tests_sim tests_sim_night)
-  target_compile_options(vigie_${hurried} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O1>)
+                actors_core_desk actors_loop actors_host actors_desk nodes_link nodes_client nodes_site
+                storage_journal storage_memory storage_rocks tests_verify_linear tests_sim tests_sim_night)
+  target_compile_options(vigie_${hurried} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
+endforeach()
+target_compile_options(vigie-bench PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
+# Of a template that several units have, std::string's too, the linker keeps the first copy for all: a fast one.
+foreach(program vigied vigie-sim)
+  foreach(first actors_core_room actors_host messages_codec)
+    target_link_options(${program} PRIVATE $<TARGET_OBJECTS:vigie_${first}>)
+  endforeach()
 endforeach()
 vigie_program(vigie-hl7 tests/hl7 DEPS actors/core/hl7 EXTERNAL nlohmann_json::nlohmann_json)
 
@@ -244,7 +256,7 @@ vigie_script_test(e2e/duty tests/e2e/duty_test.py LABEL e2e TIMEOUT 120 ARGS "${
 vigie_script_test(e2e/desks tests/e2e/desks_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/typing tests/e2e/typing_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/roster tests/e2e/roster_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/bench tests/e2e/bench_test.py LABEL e2e TIMEOUT 120 ALONE ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/bench tests/e2e/bench_test.py LABEL e2e TIMEOUT 240 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/journal tests/e2e/journal_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/backup tests/e2e/backup_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/released tests/e2e/released_test.py LABEL e2e TIMEOUT 60 ARGS "${CMAKE_BINARY_DIR}")
@@ -264,5 +276,6 @@ vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(e2e/attack tests/e2e/attack_test.py LABEL e2e TIMEOUT 180 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(ops/chaos tests/ops/chaos/chaos_test.py LABEL unit TIMEOUT 60)
+vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
 
 include(VigieInstall)

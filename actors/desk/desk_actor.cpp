@@ -60,8 +60,9 @@ void flush(DeskActor* self, const SendClients& send) {
 
 /// Behind what is in the mailbox already: a thousand subscriptions are answered in a few frames,
 /// which a client's queue holds, not in a thousand.
-void queue_flush(DeskActor* self) {
+void queue_flush(DeskActor* self, const SendClients& send) {
   if (self->state.out.empty() || self->state.flush_queued) return;
+  if (self->mailbox().empty()) return flush(self, send);
   self->state.flush_queued = true;
   self->send(self, flush_atom::value);
 }
@@ -114,28 +115,28 @@ void guarded(DeskActor* self, const Failed& failed, Work work) {
 
 caf::behavior desk_behavior(DeskActor* self, const SendClients& send, const Failed& failed) {
   return {
-      [self, failed](batch_atom, const AppliedBatchPtr& batch) {
+      [self, send, failed](batch_atom, const AppliedBatchPtr& batch) {
         guarded(self, failed, [&](DeskState& state) {
           show(state, batch);
-          queue_flush(self);
+          queue_flush(self, send);
         });
       },
-      [self, failed](subscribe_atom, Connection connection, const DeskWishPtr& wish) {
+      [self, send, failed](subscribe_atom, Connection connection, const DeskWishPtr& wish) {
         guarded(self, failed, [&](DeskState& state) {
           if (state.waits_for_view) return state.held.emplace_back(connection, wish), void();
           subscribe(state, connection, *wish);
-          queue_flush(self);
+          queue_flush(self, send);
         });
       },
       [self](forget_atom, Connection connection) {
         std::erase_if(self->state.held, [&](const auto& held) { return held.first == connection; });
         for (desk::EventDesk& desk : self->state.desks) desk.forget(connection);
       },
-      [self, failed](beat_atom) {
+      [self, send, failed](beat_atom) {
         guarded(self, failed, [&](DeskState& state) {
           if (state.waits_for_view) return;
           for (desk::EventDesk& desk : state.desks) desk.heartbeat(state.out);
-          queue_flush(self);
+          queue_flush(self, send);
         });
       },
       [self, send, failed](flush_atom) {

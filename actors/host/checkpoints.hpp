@@ -40,6 +40,6 @@ class Checkpoints : Part {
 };
 
 /// Interval of Checkpoint entries.
-inline constexpr std::uint64_t checkpoint_interval = 1000;
+inline constexpr std::uint64_t checkpoint_interval = 8000;
 
 }  // namespace vigie::actors

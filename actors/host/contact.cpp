@@ -88,7 +88,7 @@ void Contact::watch_majority(Now now, bool is_refused) {
   is_refused_ = is_refused;
   if (replica_.leader() && !is_refused) {
     leaderless_since_ = {};
-  } else if (!leaderless_since_) {
+  } else if (!leaderless_since_ || (!is_refused && leaderless_since_ < led_at_)) {
     leaderless_since_ = now.boot;
     shown_since_ = room_.state().utc(shell_.now(now));
   }

@@ -31,6 +31,10 @@ class Contact : Part {
   bool is_refused() const { return is_refused_; }
   /// Once a second.
   void watch_majority(Now now, bool is_refused);
+  /// Often: one may lead for less than that.
+  void see_leader(Now now) {
+    if (replica_.leader()) led_at_ = now.boot;
+  }
 
   /// `session` renews its lease through `connection`.
   void heard(Now now, SessionId session, Incarnation incarnation, Connection connection);
@@ -61,7 +65,8 @@ class Contact : Part {
   std::vector<CentreKeys> centres_;  ///< as clients were told
   std::map<SessionId, Connection> sessions_;
   std::map<SessionId, Lost> lost_;
-  BootTime leaderless_since_;  ///< 0: there is a leader
+  BootTime led_at_;            ///< when there was a leader last
+  BootTime leaderless_since_;  ///< 0: there is one
   UtcTime shown_since_;        ///< what this node shows is of then, as long as there is none
   bool is_cut_off_ = false;    ///< as its clients were told
   bool is_refused_ = false;

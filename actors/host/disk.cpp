@@ -44,13 +44,14 @@ void Disk::run() {
     {
       std::unique_lock lock(mutex_);
       wake_.wait(lock, [this] { return stopping_ || !jobs_.empty(); });
-      if (jobs_.empty()) return;
+      if (jobs_.empty()) break;
       jobs.swap(jobs_);
     }
     work_.work(jobs);
     jobs.clear();
     look_at_usage();
   }
+  work_.finish();
 }
 
 void Disk::look_at_usage() {

@@ -94,10 +94,15 @@ struct DiskJob {
 };
 
 struct DiskDone {
+  /// Nothing but the log's and the node's own.
+  bool is_write() const { return kept_no == 0 && std::holds_alternative<std::monostate>(then); }
+
   std::uint64_t write_no = 0;
   std::uint64_t kept_no = 0;
-  std::variant<std::monostate, SnapshotInstalled, OwnSnapshotFinished, SnapshotChunkRead,
-               ArchivePromoted, ArchiveRead, ArchiveCheck, ArchiveRepair, Scrubbed>
+  /// FinishOwnSnapshot: not yet, ask again.
+  std::variant<std::monostate, SnapshotInstalled, OwnSnapshotFinished, FinishOwnSnapshot,
+               SnapshotChunkRead, ArchivePromoted, ArchiveRead, ArchiveCheck, ArchiveRepair,
+               Scrubbed>
       then;
 };
 

@@ -14,8 +14,12 @@ namespace {
 using Steady = std::chrono::steady_clock;
 
 constexpr std::size_t archive_slice = 1024 * 1024;  ///< votes must not wait long
+// See hold().
+constexpr std::size_t many_entries = 8;  ///< in one write: others wait meanwhile
+constexpr std::size_t closed_held_max = 256 * 1024;
 
-/// Adds `more` to `batch` as if they had been written one after the other.
+/// Adds `more` to `batch` as if they had been written one after the other; but for what is to be
+/// archived.
 void gather(storage::WriteBatch& batch, storage::WriteBatch&& more) {
   if (more.hard) batch.hard = more.hard;
   if (!more.entries.empty()) {
@@ -23,7 +27,6 @@ void gather(storage::WriteBatch& batch, storage::WriteBatch&& more) {
     while (!batch.entries.empty() && batch.entries.back().index >= first) batch.entries.pop_back();
     for (LogEntry& entry : more.entries) batch.entries.push_back(std::move(entry));
   }
-  for (auto& record : more.archive) batch.archive.push_back(std::move(record));
   for (auto& value : more.values) batch.values.push_back(std::move(value));
   if (more.generation) batch.generation = more.generation;
 }
@@ -77,6 +80,7 @@ void DiskWork::work(std::deque<DiskJob>& jobs) {
   for (DiskJob& job : jobs) {
     if (std::holds_alternative<std::monostate>(job.then)) {
       entries += job.batch.entries.size();
+      hold(job.batch.archive);
       gather(batch, std::move(job.batch));
       done.write_no = std::max(done.write_no, job.write_no);
       done.kept_no = std::max(done.kept_no, job.kept_no);
@@ -87,6 +91,24 @@ void DiskWork::work(std::deque<DiskJob>& jobs) {
     work_apart(job);
   }
   flush(batch, std::move(done), entries);
+  if (entries < many_entries || closed_bytes_ > closed_held_max) write_closed();
+}
+
+/// Closed exams are in no hurry: the log has them until the next snapshot. Under load they are kept
+/// until they are many, which costs the store half as much.
+void DiskWork::hold(std::vector<storage::ArchiveRecord>& records) {
+  for (storage::ArchiveRecord& record : records) {
+    closed_bytes_ += record.bytes.size();
+    closed_.archive.push_back(std::move(record));
+  }
+  records.clear();
+}
+
+void DiskWork::write_closed() {
+  if (closed_.archive.empty()) return;
+  write(closed_);
+  closed_.archive.clear();
+  closed_bytes_ = 0;
 }
 
 void DiskWork::flush(const storage::WriteBatch& batch, DiskDone done, std::size_t entries) {
@@ -107,6 +129,8 @@ void DiskWork::flush(const storage::WriteBatch& batch, DiskDone done, std::size_
 void DiskWork::work_apart(DiskJob& job) {
   DiskDone done;
   done.write_no = job.write_no;
+  hold(job.batch.archive);
+  write_closed();  // it may be read, or a snapshot may count on it
   storage::WriteBatch entries;
   entries.entries = std::exchange(job.batch.entries, {});
   if (!is_empty(job.batch)) write(job.batch);
@@ -135,7 +159,14 @@ void DiskWork::carry_out(const WriteOwnChunk& chunk, DiskDone&) {
   failpoint(Failpoint::own_chunk_after);
 }
 
+/// The disk may have a lot to catch up with: meanwhile votes and entries go on.
 void DiskWork::carry_out(FinishOwnSnapshot& own, DiskDone& done) {
+  const auto settles = journal_.settles_snapshot();
+  must(settles, "settles_snapshot");
+  if (!*settles) {
+    done.then = own;
+    return;
+  }
   const auto chain = journal_.chain(own.meta.index);
   must(chain, "chain");
   own.meta.chain = *chain;

@@ -28,8 +28,12 @@ class DiskWork {
 
   /// Does them in order. What it has done is synced when `done` says so.
   void work(std::deque<DiskJob>& jobs);
+  /// Writes what it still holds back; the last call.
+  void finish() { write_closed(); }
 
  private:
+  void hold(std::vector<storage::ArchiveRecord>& records);
+  void write_closed();
   void write(const storage::WriteBatch& batch);
   void flush(const storage::WriteBatch& batch, DiskDone done, std::size_t entries);
   void work_apart(DiskJob& job);
@@ -54,6 +58,8 @@ class DiskWork {
   telemetry::NodeMetrics& metrics_;
   std::function<void(DiskDone)> done_;
   Leave leave_;
+  storage::WriteBatch closed_;  ///< exams that left the room: to be archived
+  std::size_t closed_bytes_ = 0;
 };
 
 }  // namespace vigie::actors

@@ -149,6 +149,8 @@ void Host::handle(Now now, SnapshotInstalled& done) { install(now, done.meta); }
 
 void Host::handle(Now now, OwnSnapshotFinished& done) { snapshots_.finished(now, done.meta); }
 
+void Host::handle(Now now, FinishOwnSnapshot&) { snapshots_.unsettled(now); }
+
 void Host::handle(Now, SnapshotChunkRead& done) {
   const auto& [wish, bytes] = done;
   std::vector<replica::Message> one;
@@ -190,6 +192,7 @@ BootTime Host::next_deadline(Now now) const {
   if (is_quarantined()) return housekeeping_at_;
   BootTime next = std::min(shell_.replica.next_deadline(), housekeeping_at_);
   if (const auto lost = contact_.next_deadline(now)) next = std::min(next, *lost);
+  if (const BootTime slice = snapshots_.next_step()) next = std::min(next, slice);
   if (!shell_.leads) return next;
   if (const auto lease = leases_.next_deadline()) next = std::min(next, *lease);
   if (const BootTime tick = leadership_.next_tick(now)) next = std::min(next, tick);
@@ -200,6 +203,7 @@ bool Host::pump(Now now) {
   notice_stall(now);
   leadership_.work(now);
   contact_.tell_of_lost(now);
+  contact_.see_leader(now);
   reads_.ask_leader(now);
   proposals_.send(now);
   while (!is_quarantined() && shell_.replica.has_output()) {
@@ -212,9 +216,10 @@ bool Host::pump(Now now) {
     peers_.follow(now);
     orders_.order(now);
   }
-  const bool more = snapshots_.step();
+  const bool more = snapshots_.step(now);
   shell_.outbox.flush_peers(shell_.ports);
   shell_.outbox.flush_clients(shell_.ports);
+  shell_.ports.await_write(!after_write_.empty() || shell_.replica.awaits_own_disk());
   expected_deadline_ = next_deadline(now);
   return more;
 }

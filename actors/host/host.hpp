@@ -120,6 +120,7 @@ class Host {
   void handle(Now, std::monostate) {}
   void handle(Now now, SnapshotInstalled& done);
   void handle(Now now, OwnSnapshotFinished& done);
+  void handle(Now now, FinishOwnSnapshot& again);
   void handle(Now now, SnapshotChunkRead& done);
   void handle(Now now, ArchivePromoted& done);
   void handle(Now now, ArchiveRead& done);

@@ -80,6 +80,8 @@ class Ports {
   virtual void send_peers(std::vector<std::pair<SiteId, std::string>> frames) = 0;
   virtual void send_clients(std::vector<std::pair<Connection, NodeMessage>> messages) = 0;
   virtual void write(DiskJob job) = 0;
+  /// Does anything wait for the write that is under way? Else word of it is in no hurry.
+  virtual void await_write(bool) {}
   virtual void publish(AppliedBatchPtr batch) = 0;
   /// Desk::none ends the subscription of that number.
   /// @param hospital Whose exams' events may be shown, no others; 0: all events.

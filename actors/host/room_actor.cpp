@@ -53,6 +53,13 @@ void arm(RoomActor* self, Now now) {
   s.arm(due);
 }
 
+void pump(RoomActor* self) {
+  self->state.pump_queued = false;
+  const Now now = self->state.around.clocks();
+  if (self->state.host->pump(now)) queue_pump(self);
+  arm(self, now);
+}
+
 void feed(Host& host, Now now, RoomInput& input) {
   struct Feed {
     Host& host;
@@ -100,14 +107,9 @@ caf::behavior room_behavior(RoomActor* self, const std::function<std::unique_ptr
           if (std::holds_alternative<TimePassed>(input)) self->state.armed = {};
           feed(*self->state.host, now, input);
         }
-        queue_pump(self);
+        self->mailbox().empty() ? pump(self) : queue_pump(self);  // one for all that is there
       },
-      [self](pump_atom) {
-        self->state.pump_queued = false;
-        const Now now = self->state.around.clocks();
-        if (self->state.host->pump(now)) queue_pump(self);
-        arm(self, now);
-      },
+      [self](pump_atom) { pump(self); },
       [self](stop_atom) {
         self->state.host->stop();
         self->state.host.reset();

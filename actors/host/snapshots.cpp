@@ -1,12 +1,19 @@
 #include "actors/host/snapshots.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "messages/types/failpoint.hpp"
 #include "messages/types/limits.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
+namespace {
+
+/// After each chunk: 50 MB a second, which a disk takes beside the log.
+constexpr Millis chunk_pause{5};
+
+}  // namespace
 
 LogIndex Snapshots::trailing_from(LogIndex index) const {
   std::size_t bytes = 0;
@@ -19,13 +26,19 @@ LogIndex Snapshots::trailing_from(LogIndex index) const {
 }
 
 /// When the log since the last one weighs twice as much as that one: its share of the work stays
-/// constant, however much the room holds. But long before the log is full, which only a snapshot
-/// makes shorter: a room of that size would stop for ever. Also when the log has as many entries as
-/// whoever runs the node wants to have read at a start.
+/// constant. Of a very full room a quarter will do: memory holds that log, and a start reads it.
+/// But long before the log is full, which only a snapshot makes shorter: a room of that size would
+/// stop for ever. Also when the log has as many entries as whoever runs the node wants to have read
+/// at a start.
 bool Snapshots::is_due() const {
   const std::uint64_t log_max = settings_.raft.log_bytes_max;
-  const std::uint64_t due = std::min<std::uint64_t>(
-      std::max<std::uint64_t>(settings_.snapshot_log_bytes, 2 * snapshot_bytes_), log_max / 4);
+  constexpr std::uint64_t plenty = 10 * 1024 * 1024;
+  const std::uint64_t share = std::min(2 * snapshot_bytes_, std::max(plenty, snapshot_bytes_ / 4));
+  // Where it takes a while, centres take turns: a majority has its disks for the log.
+  const std::uint64_t turn = snapshot_bytes_ > plenty ? settings_.self.value % 3 : 0;
+  const std::uint64_t due =
+      std::min(std::max<std::uint64_t>(settings_.snapshot_log_bytes, share), log_max / 4) *
+      (4 + turn) / 4;
   // A new one starts its transfer to a peer over; but a peer that cannot finish must not keep this
   // log growing for ever.
   const bool sends = replica_.is_sending_snapshot();
@@ -49,10 +62,14 @@ bool Snapshots::begin() {
   return true;
 }
 
-bool Snapshots::step() {
+bool Snapshots::step(Now now) {
   if (loader_ && !replica_.is_installing()) loader_.reset();  // given up half-way
   if (!own_ && !begin()) return false;
-  if (own_->finishing) return false;
+  if (now.boot < own_->next) return false;
+  if (own_->finishing) {
+    if (std::exchange(own_->next, {})) finish();
+    return false;
+  }
   constexpr std::size_t slice = 64 * 1024;
   const std::string piece = room_.next_snapshot_piece(slice);
   own_->rest += piece;
@@ -62,15 +79,26 @@ bool Snapshots::step() {
     ports_.write(disk_job(WriteOwnChunk{own_->chunks++, own_->rest.substr(0, size)}));
     own_->rest.erase(0, size);
     own_->meta.bytes += size;
+    own_->next = now.boot + chunk_pause;
   }
-  if (!over) return true;
+  if (!over) return now.boot >= own_->next;
   failpoint(Failpoint::snapshot_walked);
   own_->finishing = true;
+  own_->next = {};
+  finish();
+  return false;
+}
+
+void Snapshots::finish() {
   DiskJob job;
   archives_.add_to(job);
   job.then = FinishOwnSnapshot{own_->meta};
   ports_.write(std::move(job));
-  return false;
+}
+
+void Snapshots::unsettled(Now now) {
+  if (own_ && own_->is_given_up) return own_.reset();
+  if (own_) own_->next = now.boot + chunk_pause;
 }
 
 void Snapshots::finished(Now now, const SnapshotMeta& meta) {
@@ -87,8 +115,14 @@ void Snapshots::receive(const std::vector<replica::WriteSnapshotChunk>& chunks) 
   for (const replica::WriteSnapshotChunk& chunk : chunks) {
     if (chunk.number == 0) {
       if (room_.snapshot_begun()) room_.abandon_snapshot();
-      // One that waits for the disk alone will be on it, and the replica must know.
-      if (own_ && !own_->finishing) own_.reset();
+      // The disk begins anew with these chunks. One that it is finishing now may yet be on it, and
+      // the replica must know.
+      const bool is_with_disk = own_ && own_->finishing && !own_->next;
+      if (is_with_disk) {
+        own_->is_given_up = true;
+      } else {
+        own_.reset();
+      }
       loader_ = std::make_unique<room::SnapshotLoader>();
     }
     const auto fed = loader_->feed(chunk.bytes.bytes());

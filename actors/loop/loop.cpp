@@ -3,6 +3,7 @@
 #include <caf/actor_system.hpp>
 #include <caf/scheduler/abstract_coordinator.hpp>
 #include <cstddef>
+#include <utility>
 
 #include "messages/types/assert.hpp"
 
@@ -43,6 +44,7 @@ bool Loop::run() {
   }
   ready_.clear();
   ready_.swap(unfinished_);
+  for (const auto& what : std::exchange(at_end_, {})) what();
   return !ready_.empty();
 }
 

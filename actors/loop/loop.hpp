@@ -11,6 +11,7 @@
 #include <caf/mailbox_element.hpp>
 #include <caf/no_stages.hpp>
 #include <caf/resumable.hpp>
+#include <functional>
 #include <utility>
 #include <vector>
 
@@ -29,11 +30,14 @@ class Loop final : public caf::execution_unit {
   void exec_later(caf::resumable* actor) override;
   /// Lets everyone who is ready act. True when somebody has more to do: call again soon.
   bool run();
+  /// Has `what` done at the end of run(): what several actors have to say to one may go together.
+  void at_end(std::function<void()> what) { at_end_.push_back(std::move(what)); }
   /// Null where the thread has none: the actor system's workers do the work.
   static Loop* of_this_thread();
 
  private:
   std::vector<caf::resumable*> ready_, unfinished_;
+  std::vector<std::function<void()>> at_end_;
 };
 
 /// Sends to `to` without a sender; on a thread with a Loop, `to` will act there. Nothing when `to`

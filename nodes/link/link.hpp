@@ -185,6 +185,8 @@ class Link {
   /// Has `what` called on the link thread, at the start of a round that ends with
   /// Handler::after_batch(). Any thread.
   void call(std::function<void()> what);
+  /// The same, but a link thread that sleeps is not woken for it: the next round will do.
+  void call_later(std::function<void()> what);
 
   /// Has Handler::on_wake() called once, when CLOCK_BOOTTIME reaches `due`; replaces what was asked
   /// before. Any thread.

@@ -4,6 +4,7 @@
 #include "nodes/link/link_thread.hpp"
 
 #include <pthread.h>
+#include <sched.h>
 #include <csignal>
 
 #include <algorithm>
@@ -11,6 +12,8 @@
 #include <ctime>
 #include <system_error>
 #include <utility>
+
+#include "nodes/link/patient_threads.hpp"
 
 namespace vigie::link {
 namespace {
@@ -35,6 +38,12 @@ std::int64_t boot_ms() {
   timespec t{};
   clock_gettime(CLOCK_BOOTTIME, &t);
   return static_cast<std::int64_t>(t.tv_sec) * 1000 + t.tv_nsec / 1'000'000;
+}
+
+std::int64_t steady_us() {
+  timespec t{};
+  clock_gettime(CLOCK_MONOTONIC, &t);
+  return static_cast<std::int64_t>(t.tv_sec) * 1'000'000 + t.tv_nsec / 1000;
 }
 
 }  // namespace
@@ -125,6 +134,10 @@ void LinkThread::call(std::function<void()> what) {
   mailbox_.post([&](Mail& mail) { mail.calls.push_back(std::move(what)); });
 }
 
+void LinkThread::call_later(std::function<void()> what) {
+  mailbox_.post_quietly([&](Mail& mail) { mail.calls.push_back(std::move(what)); });
+}
+
 void LinkThread::wake_at(BootTime due) {
   wake_at_.store(due.value);
   if (!on_link_thread()) mailbox_.poke();
@@ -195,6 +208,7 @@ Result<void> LinkThread::make_sockets() try {
       return found;
     };
   };
+  const PatientThreads of_zeromq;
   sockets_ = std::make_unique<Sockets>(
       settings_, stats_, handler_,
       judge(true,
@@ -307,6 +321,7 @@ void LinkThread::fill(Batch& batch, zmq::socket_t& router, std::size_t frame_byt
     } else {
       bytes += body.size();
       ++batch.count;
+      giving_way_.heard(bytes);
     }
   }
 }
@@ -409,7 +424,13 @@ void LinkThread::sleep() {
   waits_[Wait::clients].events = paused ? 0 : POLLIN;
   const std::int64_t due = wake_at_.load();
   const std::int64_t wait = due == 0 ? -1 : std::clamp<std::int64_t>(due - boot_ms(), 0, 60'000);
-  const int ready = ::poll(waits_.data(), waits_.size(), static_cast<int>(wait));
+  int ready = ::poll(waits_.data(), waits_.size(), static_cast<int>(wait));
+  if (ready > 0 && giving_way_.is_due()) {
+    const std::int64_t begun = steady_us();
+    for (int i = 0; i < 2; ++i) sched_yield();
+    giving_way_.took(steady_us() - begun);
+    ready = ::poll(waits_.data(), waits_.size(), 0);
+  }
   VIGIE_ASSERT(ready >= 0 || errno == EINTR);
   stats_.wakeups.add();
   const auto fired = [&](std::size_t at) { return ready > 0 && waits_[at].revents != 0; };

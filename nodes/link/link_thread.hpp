@@ -15,6 +15,7 @@
 #include <vector>
 #include <zmq.hpp>
 
+#include "nodes/link/giving_way.hpp"
 #include "nodes/link/link.hpp"
 #include "nodes/link/mailbox.hpp"
 #include "nodes/link/peers.hpp"
@@ -41,6 +42,7 @@ class LinkThread {
   void post_peers(std::vector<ToPeer>&& frames);
   void set_peers(std::vector<PeerAddress>&& peers);
   void call(std::function<void()> what);
+  void call_later(std::function<void()> what);
   void wake_at(BootTime due);
   void allow(std::shared_ptr<const AllowList> list);
   void consumed(std::size_t frames, std::size_t bytes);
@@ -109,6 +111,7 @@ class LinkThread {
   std::vector<ClientFrame> client_frames_;
   std::vector<PeerFrame> peer_frames_;
   std::vector<pollfd> waits_;
+  GivingWay giving_way_;
   bool peers_ready_ = true;
   bool clients_ready_ = true;
   bool zap_ready_ = true;

@@ -69,6 +69,14 @@ class Mailbox {
     if (wake) ring();
   }
 
+  /// The same, but lets it sleep: it will see it when it wakes for something else.
+  template <class Fill>
+  void post_quietly(Fill&& fill) {
+    std::lock_guard lock(mutex_);
+    fill(mail_);
+    poked_ = true;
+  }
+
   /// Makes the next sleep end at once. Any thread.
   void poke() {
     post([](Mail&) {});

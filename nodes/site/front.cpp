@@ -27,10 +27,11 @@ void Front::pay(std::size_t frames, std::size_t bytes) {
   if (link_) link_->consumed(frames, bytes);
 }
 
-void Front::on_disk(actors::DiskDone done) {
+void Front::on_disk(actors::DiskDone done, bool is_awaited) {
   const std::lock_guard lock(link_mutex_);
   if (!link_) return room_.post_one(std::move(done));
-  link_->call([this, done = std::move(done)]() mutable { add(std::move(done)); });
+  auto tell = [this, done = std::move(done)]() mutable { add(std::move(done)); };
+  is_awaited ? link_->call(std::move(tell)) : link_->call_later(std::move(tell));
 }
 
 void Front::wake_at(BootTime due) {

@@ -23,8 +23,9 @@ class Front : public link::Handler {
         telemetry::NodeMetrics& metrics)
       : system_(system), room_(room), desks_(desks), metrics_(metrics) {}
 
-  /// What the disk did, for the room. Any thread.
-  void on_disk(actors::DiskDone done);
+  /// What the disk did, for the room. Any thread. @param is_awaited Else it may wait until the room
+  /// is woken for something else.
+  void on_disk(actors::DiskDone done, bool is_awaited);
 
   /// When the room wants to hear that time has passed. Any thread.
   void wake_at(BootTime due);

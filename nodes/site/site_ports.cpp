@@ -1,9 +1,11 @@
 #include "nodes/site/site_ports.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 
+#include "actors/loop/loop.hpp"
 #include "messages/codec/client_codec.hpp"
 #include "nodes/site/neighbours.hpp"
 #include "ops/telemetry/log.hpp"
@@ -44,10 +46,18 @@ void SitePorts::send_peers(std::vector<std::pair<SiteId, std::string>> frames) {
   link->send_peers(std::move(out));
 }
 
+/// What the room and the desks say in one round goes in one frame: each is encrypted, and wakes
+/// whoever it is for.
 void SitePorts::send_clients(std::vector<std::pair<Connection, NodeMessage>> messages) {
+  actors::Loop* const loop = actors::Loop::of_this_thread();
+  if (!loop) return say(std::move(messages));
+  if (said_.empty()) loop->at_end([this] { say(std::exchange(said_, {})); });
+  std::ranges::move(messages, std::back_inserter(said_));
+}
+
+void SitePorts::say(std::vector<std::pair<Connection, NodeMessage>> messages) {
   link::Link* link = link_.load();
   if (!link) return;
-  // One frame per connection and batch: CURVE costs per frame.
   std::map<Connection, std::vector<NodeMessage>> by_connection;
   for (auto& [connection, message] : messages) {
     if (const auto* complaint = std::get_if<Complaint>(&message)) {

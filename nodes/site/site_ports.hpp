@@ -44,6 +44,9 @@ class SitePorts final : public actors::Ports {
   void send_peers(std::vector<std::pair<SiteId, std::string>> frames) override;
   void send_clients(std::vector<std::pair<Connection, NodeMessage>> messages) override;
   void write(actors::DiskJob job) override;
+  void await_write(bool is_awaited) override { awaits_write_ = is_awaited; }
+  /// Any thread.
+  bool awaits_write() const { return awaits_write_; }
   void publish(AppliedBatchPtr batch) override;
   void subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) override;
   void directory_changed(std::shared_ptr<const Directory> directory) override;
@@ -54,6 +57,7 @@ class SitePorts final : public actors::Ports {
   [[noreturn]] void leave(int code) override { std::_Exit(code); }
 
  private:
+  void say(std::vector<std::pair<Connection, NodeMessage>> messages);
   bool concerns_delivery(const AppliedBatch& batch) const;
   void watch_own_key();
 
@@ -70,7 +74,9 @@ class SitePorts final : public actors::Ports {
   const actors::Host* host_ = nullptr;  ///< once the link is there; its thread only
   PublicKey own_key_{};
   bool is_own_key_good_ = true;
+  std::vector<std::pair<Connection, NodeMessage>> said_;  ///< in this round, by the link's thread
   std::atomic<link::Link*> link_{nullptr};
+  std::atomic<bool> awaits_write_{true};
 };
 
 }  // namespace vigie::site

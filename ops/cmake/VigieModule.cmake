@@ -114,9 +114,9 @@ function(vigie_test folder)
   endif()
   if(NOT T_TIMEOUT)
     set(T_TIMEOUT 60)
-    if(VIGIE_SANITIZE)  # everything takes some ten times as long
-      set(T_TIMEOUT 900)
-    endif()
+  endif()
+  if(VIGIE_SANITIZE)  # everything takes some ten times as long
+    math(EXPR T_TIMEOUT "15 * ${T_TIMEOUT}")
   endif()
   _vigie_resolve("tests/${folder}" deps ${T_DEPS})
   string(REPLACE "/" "_" name "${folder}_test")

@@ -41,7 +41,9 @@ class Disk {
         chance_(chance),
         work_(
             *journal_, metrics, [this](actors::DiskDone d) { done_.push_back(std::move(d)); },
-            [](int code) { throw Ended{code}; }) {}
+            [](int code) { throw Ended{code}; }) {
+    platter_.disk.settle_slowly(2);
+  }
 
   storage::Journal& journal() { return *journal_; }
   void post(actors::DiskJob job) { jobs_.push_back(std::move(job)); }

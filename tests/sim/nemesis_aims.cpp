@@ -86,7 +86,8 @@ bool Nemesis::strike_client(const Fault& fault) {
     Person& one = *people_[(fault.x + i) % people_.size()];
     const bool fit = one.caller() && one.caller()->is_live() && one.waiting() == 0;
     const Time span = 70 * second + static_cast<Time>(fault.x % 40'000) * ms;
-    const Time late = 8 * second + static_cast<Time>((fault.x >> 20) % 25'000) * ms;
+    // What is on its way when calm begins must arrive within the wait that Liveness allows.
+    const Time late = 8 * second + static_cast<Time>((fault.x >> 20) % 15'000) * ms;
     if (fit && one.doze(span, late)) return true;
   }
   return false;

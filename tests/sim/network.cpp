@@ -222,7 +222,7 @@ void Network::send_client(SiteId from, Connection connection, std::string bytes)
 void Network::calm() {
   calm_ = true;
   extra_loss_ = 0;
-  for (auto& [connection, open] : connections_) open.mute_from = INT64_MAX;
+  for (auto& [connection, open] : connections_) open.mute_from = INT64_MAX, open.late = 0;
 }
 
 void Network::spoil(Connection connection, Time late) {

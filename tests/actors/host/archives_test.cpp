@@ -64,6 +64,11 @@ struct Absence {
     c.run(3_s);
   }
 
+  /// The archive of the one who was away is what its own log closed.
+  bool has_only_its_own() {
+    return end_of(archive_of(c.at(away))) == c.host(away).room().archive_end();
+  }
+
   bool all_archives_are_whole() {
     if (!c.agrees(30_s)) return false;
     c.run(1_s);
@@ -194,13 +199,12 @@ TEST(Archives, WhenNobodyTellsTheTruthANodeStaysBehindAndTheOthersGoOn) {
   const SiteId one = a.c.leader();
   a.forge(one);
   a.forge(a.other_than(one));
-  const Records held = archive_of(a.c.at(a.away));
   a.c.start(a.away);
   a.c.run(8_s);
   const LogIndex base = a.c.host(a.c.leader()).replica().log().base();
   a.close_exams("meanwhile", 2000);
   EXPECT_FALSE(a.c.host(a.away).is_archive_complete());
-  EXPECT_TRUE(archive_of(a.c.at(a.away)) == held) << "nothing unchecked is in its archive";
+  EXPECT_TRUE(a.has_only_its_own()) << "nothing unchecked is in its archive";
   EXPECT_GT(a.c.host(a.c.leader()).replica().log().base(), base) << "the log is still compacted";
 }
 
@@ -283,7 +287,6 @@ TEST(Archives, AnEarlierSnapshotOfANewLeaderIsInstalledWhenTheFetchIsBeyondIt) {
 
 TEST(Archives, NothingIsFetchedOntoADiskThatHasOnlyItsReserve) {
   Absence a;
-  const Records held = archive_of(a.c.at(a.away));
   std::size_t wishes = 0;
   a.c.on_delivery = [&](SiteId from, SiteId, codec::PeerFrame& frame) {
     wishes += from == a.away && frame.archive_wish;
@@ -293,7 +296,7 @@ TEST(Archives, NothingIsFetchedOntoADiskThatHasOnlyItsReserve) {
   a.c.run(8_s);
   EXPECT_EQ(wishes, 0u);
   EXPECT_FALSE(a.c.host(a.away).is_archive_complete());
-  EXPECT_TRUE(archive_of(a.c.at(a.away)) == held);
+  EXPECT_TRUE(a.has_only_its_own());
   a.c.at(a.away).intake = true;
   EXPECT_TRUE(a.all_archives_are_whole()) << "it goes on by itself";
   EXPECT_GT(wishes, 0u);

@@ -99,7 +99,7 @@ TEST(GuardCalendars, OfADirectoryThatSomebodyAppliesAreExpandedAtItsDoor) {
   Client admin(c, p_admin, Role::administrator);
   ASSERT_TRUE(admin.attach(c.follower()));
   EXPECT_EQ(admin.ask(ApplyDirectory{unexpanded(c)}).code, Errc::ok);
-  EXPECT_EQ(version(c), 2u);
+  c.require([&] { return version(c) == 2; });
   EXPECT_EQ(days(c), 399);
   EXPECT_EQ(c.host(c.leader()).room().directory().rules.bundle, 25_min);
   c.run(5_s);

@@ -62,6 +62,19 @@ TEST(Cluster, AFollowerThatWasAwayLongInstallsTheSnapshot) {
   EXPECT_TRUE(c.agrees());
 }
 
+/// The first chunk of a snapshot of `leader` arrives at `site`; no other will.
+void begin_snapshot_of(Cluster& c, SiteId leader, SiteId site) {
+  const SnapshotMeta theirs{{100'000}, c.host(site).replica().term(), {}, 3'000'000};
+  auto frame = frame_of(c, leader, site);
+  room::Room room;
+  while (room.applied() < theirs.index) room.skip(next(room.applied()));
+  room.begin_snapshot();
+  frame.raft.push_back(
+      {site, theirs.term,
+       replica::SnapshotChunk{theirs, 0, Payload(room.next_snapshot_piece(100'000))}});
+  c.deliver_frame(site, leader, frame);
+}
+
 TEST(Cluster, AnOwnSnapshotThatIsDoneWhileAnotherArrivesIsKnown) {
   Cluster c({.snapshot_log_bytes = 64 * 1024, .trailing_bytes = 32 * 1024});
   c.elect();
@@ -72,21 +85,35 @@ TEST(Cluster, AnOwnSnapshotThatIsDoneWhileAnotherArrivesIsKnown) {
     c.run(2_ms);
   }
   ASSERT_TRUE(c.at(site).finishing());
-  const SnapshotMeta theirs{{100'000}, c.host(site).replica().term(), {}, 3'000'000};
-  auto frame = frame_of(c, leader, site);
-  room::Room room;
-  while (room.applied() < theirs.index) room.skip(next(room.applied()));
-  room.begin_snapshot();
-  frame.raft.push_back(
-      {site, theirs.term,
-       replica::SnapshotChunk{theirs, 0, Payload(room.next_snapshot_piece(100'000))}});
-  c.deliver_frame(site, leader, frame);
+  begin_snapshot_of(c, leader, site);
   c.at(site).work();
   c.at(site).disk_held = false;
   c.at(site).work();
   ASSERT_GT(c.at(site).snapshot_on_disk(), LogIndex{});
   EXPECT_EQ(c.host(site).replica().snapshot().index, c.at(site).snapshot_on_disk());
   EXPECT_GT(c.host(site).replica().log().base(), LogIndex{});
+}
+
+TEST(Cluster, AnOwnSnapshotThatWaitsForTheDiskGivesWayToAnother) {
+  Cluster c({.snapshot_log_bytes = 64 * 1024, .trailing_bytes = 32 * 1024});
+  c.elect();
+  const SiteId site = c.follower(), leader = c.leader();
+  c.at(site).disk.settle_slowly(1'000'000);
+  for (int i = 0; i < 600; ++i) {
+    (void)c.local(leader, one("S" + std::to_string(i)));
+    c.run(2_ms);
+  }
+  ASSERT_EQ(c.at(site).snapshot_on_disk(), LogIndex{});
+  begin_snapshot_of(c, leader, site);
+  c.at(site).disk.settle_slowly(0);
+  c.run(1_s);  // the rest of theirs never comes: entries do
+  ASSERT_TRUE(c.at(site).is_up()) << "its disk is fine";
+  for (int i = 0; i < 600; ++i) {
+    (void)c.local(leader, one("T" + std::to_string(i)));
+    c.run(2_ms);
+  }
+  EXPECT_GT(c.at(site).snapshot_on_disk(), LogIndex{});
+  EXPECT_TRUE(c.agrees());
 }
 
 TEST(Cluster, ARestartFromTheJournalsGivesTheSameDigest) {

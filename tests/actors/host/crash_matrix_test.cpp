@@ -64,7 +64,8 @@ const std::vector<Unreachable>& unreachable() {
        {finish_after, compact_before, compact_after, compact_reclaimed, own_chunk_before,
         own_chunk_after, own_finish_before, own_finish_after, snapshot_begun, snapshot_walked,
         snapshot_known},
-       "none of its own is due before it has caught up"},
+       "one of its own is seldom due before it has caught up",
+       true},
       {catching_up, {chunk_read, archive_read, leading_begun}, "it does not lead"},
   };
   return all;

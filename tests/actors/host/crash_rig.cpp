@@ -90,7 +90,11 @@ void CrashRun::tick() {
   }
   if (!coming_back_ || !cluster_->at(coming_back_).is_up()) return;
   const Host& host = cluster_->host(coming_back_);
-  if (host.room().applied() >= to_catch_up_to_ && host.is_archive_complete()) coming_back_ = {};
+  const bool is_behind = std::ranges::any_of(sites, [&](SiteId site) {
+    return cluster_->at(site).is_up() &&
+           cluster_->host(site).room().applied() > host.room().applied();
+  });
+  if (!is_behind && host.is_archive_complete()) coming_back_ = {};
 }
 
 SiteId CrashRun::door() {
@@ -187,11 +191,6 @@ void CrashRun::be_away() {
   };
   away_ = {};
   coming_back_ = back;
-  for (SiteId site : sites) {
-    if (cluster_->at(site).is_up()) {
-      to_catch_up_to_ = std::max(to_catch_up_to_, cluster_->host(site).room().applied());
-    }
-  }
   cluster_->start(back);
   run(300_ms);
   if (const SiteId sender = cluster_->leader()) {

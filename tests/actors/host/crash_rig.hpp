@@ -96,7 +96,6 @@ class CrashRun {
   BootTime back_at_;
   SiteId away_;         ///< not to be started by tick()
   SiteId coming_back_;  ///< has not caught up yet
-  LogIndex to_catch_up_to_;
   std::map<Term, SiteId> leaders_;
   std::vector<Asked> asked_;
   std::size_t acknowledged_ = 0;

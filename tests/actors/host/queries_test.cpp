@@ -319,7 +319,9 @@ ExamId closed(Cluster& c, Client& anne) {
   EXPECT_EQ(anne.ask(Sign{exam, read->epoch, {70}, "normal", {}}).code, Errc::ok);
   const DeliveryResult arrived{exam, {1}, 0, DeliveryOutcome::acked, "AA"};
   (void)c.local(lyon, arrived);
-  c.require([&] { return state_of(c.host(lyon), exam) == ExamState::none; });
+  for (const SiteId site : {lyon, bordeaux}) {
+    c.require([&] { return state_of(c.host(site), exam) == ExamState::none; });
+  }
   return exam;
 }
 

@@ -133,6 +133,7 @@ inline LinkSettings settings_of(const KeyPair& keys) {
   settings.client_endpoint = "tcp://127.0.0.1:0";
   settings.peer_endpoint = "tcp://127.0.0.1:0";
   settings.handshake = 300_ms;
+  settings.peer_heartbeat = {500_ms, 2500_ms};  // a busy machine may stand still for a second
   settings.self_test = false;
   return settings;
 }

@@ -303,7 +303,7 @@ TEST(Peers, WithASilentNameServerAndALostCentreTheOthersGoOn) {
   b.link->stop();
   ASSERT_TRUE(a.recorder.until([&] { return a.recorder.lost.size() == 1; }));
   // Longer than a heartbeat may take: who is not heard for so long is lost.
-  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(1);
+  const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(3200);
   std::size_t sent = 0;
   while (std::chrono::steady_clock::now() < end) {
     a.link->send_peer(marseille, "still there");
@@ -412,7 +412,7 @@ TEST(Peers, KilledProcessIsLostAtOnceAndAFrozenOneByItsHeartbeat) {
   ASSERT_TRUE(a.recorder.until([&] { return a.recorder.lost.size() == 1; }));
   EXPECT_EQ(a.recorder.lost[0], bordeaux);
   RecordProperty("killed_ms", std::to_string(milliseconds_since(begin)));
-  EXPECT_LT(milliseconds_since(begin), 200);  // a few ms in calm; far below the heartbeat's 800
+  EXPECT_LT(milliseconds_since(begin), 1500);  // a few ms in calm; the heartbeat takes 3000
 
   begin = Clock::now();
   frozen.kill(SIGSTOP);

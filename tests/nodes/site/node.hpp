@@ -24,21 +24,9 @@
 #include "nodes/client/connection.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/site/site.hpp"
+#include "tests/ports/ports.hpp"
 
 namespace vigie::site {
-
-/// A port that nobody has at the moment.
-inline std::uint16_t free_port() {
-  const int fd = ::socket(AF_INET, SOCK_STREAM, 0);
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof address;
-  EXPECT_EQ(::bind(fd, reinterpret_cast<sockaddr*>(&address), size), 0);
-  EXPECT_EQ(::getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size), 0);
-  ::close(fd);
-  return ntohs(address.sin_port);
-}
 
 class Node : public ::testing::Test {
  protected:
@@ -54,7 +42,7 @@ class Node : public ::testing::Test {
     settings_.data_dir = folder_ / "data";
     settings_.directory_file = folder_ / "directory.toml";
     for (auto* at : {&settings_.client_listen, &settings_.peer_listen, &settings_.http_listen}) {
-      *at = {"127.0.0.1", free_port()};
+      *at = {"127.0.0.1", test::take_port()};
     }
     directory_.version = 1;
     directory_.federation = settings_.federation;

@@ -20,6 +20,15 @@ std::string why_withdrawn(const std::string& text) {
   return text == "signed" ? "the exam is signed" : text;
 }
 
+/// A login with another of the same session behind it: the room knows the later one's centre only.
+bool is_overtaken(const Event& login, const AppliedBatch& batch) {
+  return login.kind == EventKind::session_attached &&
+         std::ranges::any_of(batch.events, [&](const Event& event) {
+           return event.kind == login.kind && event.session == login.session &&
+                  event.index > login.index;
+         });
+}
+
 }  // namespace
 
 // Labels.
@@ -55,8 +64,10 @@ void Narrator::applied(SiteId site, const actors::Host& host, const AppliedBatch
       auto& epochs = epochs_[event.exam];
       if (epochs.empty() || epochs.back() != event.epoch) epochs.push_back(event.epoch);
     }
-    const std::string told = words(event, host);
-    if (!told.empty()) trace_.say(told);
+    std::string told = words(event, host);
+    if (told.empty()) continue;
+    if (is_overtaken(event, batch)) told = name_of(cast_, event.by) + " is logged in";
+    trace_.say(told);
   }
   if (batch.to <= told_) return;
   told_ = batch.to;
