@@ -1,10 +1,8 @@
 #include "tests/bench/federation.hpp"
 
-#include <arpa/inet.h>
 #include <fcntl.h>
-#include <netinet/in.h>
 #include <signal.h>
-#include <sys/socket.h>
+#include <sys/prctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -14,23 +12,12 @@
 
 #include "config/settings/directory_file.hpp"
 #include "config/settings/settings.hpp"
+#include "storage/rocks/rocks_journal.hpp"
 #include "tests/bench/country.hpp"
+#include "tests/ports/ports.hpp"
 
 namespace vigie::bench {
 namespace {
-
-/// A port that was free a moment ago.
-int free_port() {
-  const int fd = ::socket(AF_INET, SOCK_STREAM, 0);
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  socklen_t size = sizeof address;
-  (void)::bind(fd, reinterpret_cast<sockaddr*>(&address), size);
-  (void)::getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size);
-  ::close(fd);
-  return ntohs(address.sin_port);
-}
 
 void write_file(const std::filesystem::path& path, const std::string& text) {
   std::ofstream(path) << text;
@@ -124,7 +111,7 @@ Result<std::unique_ptr<Federation>> Federation::make(const std::filesystem::path
                                                      const std::filesystem::path& vigied, int nodes,
                                                      const std::filesystem::path& country) {
   static constexpr const char* all[] = {"lyon", "bordeaux", "marseille"};
-  std::string pattern = (parent / "vigie-bench-XXXXXX").string();
+  std::string pattern = (std::filesystem::absolute(parent) / "vigie-bench-XXXXXX").string();
   if (::mkdtemp(pattern.data()) == nullptr) {
     return Error{Errc::io_error, "cannot make a folder in " + parent.string()};
   }
@@ -135,7 +122,7 @@ Result<std::unique_ptr<Federation>> Federation::make(const std::filesystem::path
     f->names_.push_back(all[n]);
     f->node_keys_.push_back(link::make_key_pair());
     f->client_keys_.push_back(link::make_key_pair());
-    for (int p = 0; p < 3; ++p) f->ports_.push_back(free_port());
+    for (int p = 0; p < 3; ++p) f->ports_.push_back(test::take_port());
   }
   f->pids_.assign(f->names_.size(), 0);
   if (auto written = f->write(country); !written) return written.error();
@@ -157,32 +144,41 @@ Result<void> Federation::write(const std::filesystem::path& country) {
     if (auto r = link::write_key_file((home / "node.key").string(), node_keys_[n]); !r) return r;
     if (auto r = link::write_key_file((home / "client.key").string(), client_keys_[n]); !r)
       return r;
-    settings::SiteSettings s;
-    s.federation = "bench";
-    s.site = names_[n];
-    s.id = {static_cast<std::uint16_t>(n + 1)};
-    s.key_file = home / "node.key";
-    s.data_dir = home / "data";
-    s.directory_file = folder_ / "directory.toml";
-    const auto port = [&](std::size_t node, std::size_t which) {
-      return static_cast<std::uint16_t>(ports_[node * 3 + which]);
-    };
-    s.client_listen.port = port(n, 0);
-    s.peer_listen.port = port(n, 1);
-    s.http_listen.port = port(n, 2);
-    s.log_level = "warning";
-    for (std::size_t other = 0; other < names_.size(); ++other) {
-      if (other == n) continue;
-      settings::Peer peer;
-      peer.site = names_[other];
-      peer.id = {static_cast<std::uint16_t>(other + 1)};
-      peer.address = {"127.0.0.1", port(other, 1)};
-      peer.key = node_keys_[other].public_key;
-      s.peers.push_back(peer);
-    }
-    write_file(home / "site.toml", settings::write_site(s));
+    write_settings(n);
   }
   return {};
+}
+
+void Federation::write_settings(std::size_t n) const {
+  const auto home = folder_ / names_[n];
+  settings::SiteSettings s;
+  s.federation = "bench";
+  s.site = names_[n];
+  s.id = {static_cast<std::uint16_t>(n + 1)};
+  s.key_file = home / "node.key";
+  s.data_dir = home / "data";
+  s.directory_file = folder_ / "directory.toml";
+  const auto port = [&](std::size_t node, std::size_t which) { return ports_[node * 3 + which]; };
+  s.client_listen.port = port(n, 0);
+  s.peer_listen.port = port(n, 1);
+  s.http_listen.port = port(n, 2);
+  s.log_level = "warning";
+  s.limits = limits_;
+  for (std::size_t other = 0; other < names_.size(); ++other) {
+    if (other == n) continue;
+    settings::Peer peer;
+    peer.site = names_[other];
+    peer.id = {static_cast<std::uint16_t>(other + 1)};
+    peer.address = {"127.0.0.1", port(other, 1)};
+    peer.key = node_keys_[other].public_key;
+    s.peers.push_back(peer);
+  }
+  write_file(home / "site.toml", settings::write_site(s));
+}
+
+void Federation::set_snapshot_every(std::uint64_t entries) {
+  limits_.snapshot_every = entries;
+  for (std::size_t n = 0; n < names_.size(); ++n) write_settings(n);
 }
 
 settings::ClientSettings Federation::client(int node, bool failover) const {
@@ -191,9 +187,7 @@ settings::ClientSettings Federation::client(int node, bool failover) const {
   c.key_file = folder_ / name(node) / "client.key";
   for (int i = 0; i < (failover ? nodes() : 1); ++i) {
     const auto n = static_cast<std::size_t>((node + i) % nodes());
-    c.centres.push_back({names_[n],
-                         {"127.0.0.1", static_cast<std::uint16_t>(ports_[n * 3])},
-                         node_keys_[n].public_key});
+    c.centres.push_back({names_[n], {"127.0.0.1", ports_[n * 3]}, node_keys_[n].public_key});
   }
   return c;
 }
@@ -204,6 +198,7 @@ Result<void> Federation::start(int node) {
   const pid_t pid = ::fork();
   if (pid < 0) return Error{Errc::io_error, "fork"};
   if (pid == 0) {
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);  // whatever ends the benchmark, no node stays behind
     const int fd = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0644);
     ::dup2(fd, 1);
     ::dup2(fd, 2);
@@ -257,6 +252,28 @@ Cost Federation::cost() const {
     cost.cpu_s += static_cast<double>(user + system) / static_cast<double>(::sysconf(_SC_CLK_TCK));
   }
   return cost;
+}
+
+double Federation::private_mb() const {
+  double most = 0;
+  for (const pid_t pid : pids_) {
+    if (pid <= 0) continue;
+    std::ifstream sizes("/proc/" + std::to_string(pid) + "/smaps_rollup");
+    double sum = 0, kb = 0;
+    for (std::string word; sizes >> word;) {
+      if (word.starts_with("Private_") && sizes >> kb) sum += kb;
+    }
+    most = std::max(most, sum * 1024 / 1e6);
+  }
+  return most;
+}
+
+Result<Stored> Federation::stored(int node) const {
+  const auto journal =
+      storage::open_rocks((folder_ / name(node) / "data").string(), storage::OpenMode::read, {});
+  if (!journal) return journal.error();
+  const auto snapshot = (*journal)->snapshot();
+  return Stored{(*journal)->last_index(), snapshot ? snapshot->index : LogIndex{}};
 }
 
 double Federation::disk_mb() const {

@@ -4,12 +4,14 @@
 
 #include <sys/types.h>
 
+#include <cstdint>
 #include <filesystem>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "config/settings/client_file.hpp"
+#include "config/settings/settings.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/link/curve.hpp"
@@ -22,6 +24,11 @@ inline constexpr int readers_per_site = 256;
 struct Cost {
   double rss_mb = 0;  ///< of the one that has most
   double cpu_s = 0;   ///< of all
+};
+
+/// What a node's journal holds.
+struct Stored {
+  LogIndex last, snapshot;
 };
 
 class Federation {
@@ -44,6 +51,8 @@ class Federation {
   /// SIGTERM to all together, and waits for their end.
   void stop_all();
   void keep() { keep_ = true; }
+  /// Log entries between two snapshots, of nodes that are started from now on.
+  void set_snapshot_every(std::uint64_t entries);
 
   int nodes() const { return static_cast<int>(names_.size()); }
   const std::string& name(int node) const { return names_[static_cast<std::size_t>(node)]; }
@@ -53,6 +62,10 @@ class Federation {
   /// go on elsewhere only if `failover`.
   settings::ClientSettings client(int node, bool failover) const;
   Cost cost() const;
+  /// Resident memory that no other process shares, as libraries are: of the node that has most.
+  double private_mb() const;
+  /// Also while the node runs. @errors as storage::open_rocks().
+  Result<Stored> stored(int node) const;
   /// The largest data folder, as `du` counts.
   double disk_mb() const;
   static PersonId reader(int node, int n);
@@ -61,13 +74,15 @@ class Federation {
  private:
   Federation() = default;
   Result<void> write(const std::filesystem::path& country);
+  void write_settings(std::size_t node) const;
 
   std::filesystem::path folder_, vigied_;
   std::vector<std::string> names_;
-  std::vector<int> ports_;
+  std::vector<std::uint16_t> ports_;
   std::vector<link::KeyPair> node_keys_, client_keys_;
   std::vector<pid_t> pids_;
   Directory directory_;
+  settings::SiteLimits limits_;
   bool keep_ = false;
 };
 

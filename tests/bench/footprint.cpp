@@ -1,6 +1,8 @@
 #include "tests/bench/footprint.hpp"
 
+#include <algorithm>
 #include <cstdio>
+#include <vector>
 
 #include "tests/bench/load.hpp"
 
@@ -31,8 +33,22 @@ Result<double> first_assignment(Federation& f, LoadSettings settings) {
   return took;
 }
 
-/// Urgent exams one by one while the readers work off what waits.
-Result<Json> urgent(Federation& f) {
+/// Exams that nobody reads yet.
+Result<void> fill(Federation& f, int count) {
+  LoadSettings nobody;
+  nobody.outstanding = 3;
+  nobody.readers = -1;
+  nobody.urgency = Urgency::p3;
+  Load filler(f, nobody);
+  if (!filler.connect(60_s)) return Error{Errc::timeout, "clients could not attach within 60 s"};
+  if (!filler.fill(count, 2000, 600_s)) return Error{Errc::timeout, "backlog not filled"};
+  filler.leave(5_s);
+  return {};
+}
+
+/// Urgent exams one by one while the readers work off what waits, of which `taken` then says how
+/// many.
+Result<Json> urgent(Federation& f, double seconds, int& taken) {
   LoadSettings settings;
   settings.outstanding = 0;
   settings.every = 15'000'000;
@@ -43,18 +59,85 @@ Result<Json> urgent(Federation& f) {
   load.begin();
   pause_for(1_s);
   load.forget_samples();
-  pause_for(5_s);
+  pause_for(ms_of(seconds));
   Totals totals = load.totals();
   load.drain(10_s);
   load.leave(5_s);
+  taken = static_cast<int>(load.completed() - totals.submitted);
   return Json{{"p50", totals.offer.ms(0.5)},
               {"p99", totals.offer.ms(0.99)},
               {"n", totals.offer.values.size()}};
 }
 
+constexpr int often = 1000;           ///< entries between two snapshots, to see some soon
+constexpr int looked_at = 3 * often;  ///< assignments: within them a snapshot begins and ends
+
+Result<std::vector<Stored>> stored(const Federation& f) {
+  std::vector<Stored> all;
+  for (int n = 0; n < f.nodes(); ++n) {
+    auto one = f.stored(n);
+    if (!one) return one.error();
+    all.push_back(*one);
+  }
+  return all;
+}
+
+/// Until no node has so many entries behind its last snapshot that it takes, or soon begins, one.
+Result<void> wait_for_snapshots(const Federation& f) {
+  for (const Nanos begun = nanos_now(); seconds_since(begun) < 60; pause_for(500_ms)) {
+    const auto found = stored(f);
+    if (!found) return found.error();
+    const bool due = std::any_of(found->begin(), found->end(), [](const Stored& node) {
+      return node.last.value - node.snapshot.value >= often;
+    });
+    if (!due) return {};
+  }
+  return Error{Errc::timeout, "snapshots go on 60 s after the start"};
+}
+
+/// One reader works off what waits and signs at once, so that the room always has one assignment to
+/// make: for how long it made none.
+/// @param snapshots Are there any? Both is proved by what the nodes' journals hold.
+Result<double> longest_pause(Federation& f, bool snapshots) {
+  f.stop_all();
+  f.set_snapshot_every(snapshots ? often : settings::SiteLimits{}.snapshot_every);
+  f.start_all();
+  if (snapshots) {
+    if (auto quiet = wait_for_snapshots(f); !quiet) return quiet.error();
+  }
+  LoadSettings one;
+  one.outstanding = 0;
+  one.every = 3'600'000'000'000;
+  one.readers = 1;
+  Load load(f, one);
+  if (!load.connect(60_s)) return Error{Errc::timeout, "clients could not attach within 60 s"};
+  const auto before = stored(f);
+  if (!before) return before.error();
+  load.begin();
+  load.forget_samples();
+  const Nanos begun = nanos_now();
+  const std::uint64_t wanted = load.completed() + looked_at;
+  while (load.completed() < wanted) {
+    if (seconds_since(begun) > 60) return Error{Errc::timeout, "too few exams to read in 60 s"};
+    pause_for(1_ms);
+  }
+  const double pause = static_cast<double>(load.totals().longest_gap) / 1e6;
+  load.leave(5_s);
+  const auto after = stored(f);
+  if (!after) return after.error();
+  for (std::size_t n = 0; n < after->size(); ++n) {
+    const Stored& then = (*before)[n];
+    const bool took = (*after)[n].snapshot > (snapshots ? then.last : then.snapshot);
+    if (took != snapshots) {
+      return Error{Errc::wrong_state, took ? "a node took a snapshot" : "a node took no snapshot"};
+    }
+  }
+  return pause;
+}
+
 }  // namespace
 
-Result<Json> footprint(Federation& f, int backlog) {
+Result<Json> footprint(Federation& f, int backlog, double seconds) {
   Json row = {{"test", "footprint"}, {"nodes", f.nodes()}, {"backlog", backlog}};
   LoadSettings one;
   one.outstanding = 1;
@@ -64,25 +147,19 @@ Result<Json> footprint(Federation& f, int backlog) {
   tell("cold start", *cold);
   pause_for(2_s);
   row["rss_idle_mb"] = f.cost().rss_mb;
+  row["private_idle_mb"] = f.private_mb();
   const double before = f.cost().cpu_s;
-  pause_for(10_s);
-  row["idle_cores"] = (f.cost().cpu_s - before) / 10;
+  pause_for(ms_of(2 * seconds));
+  row["idle_cores"] = (f.cost().cpu_s - before) / (2 * seconds);
 
-  LoadSettings nobody;
-  nobody.outstanding = 3;
-  nobody.readers = -1;
-  nobody.urgency = Urgency::p3;
-  {
-    Load filler(f, nobody);
-    if (!filler.connect(15_s)) return Error{Errc::timeout, "no connection"};
-    if (!filler.fill(backlog, 2000, 600_s)) return Error{Errc::timeout, "backlog not filled"};
-    filler.leave(5_s);
-  }
+  if (auto filled = fill(f, backlog); !filled) return filled.error();
   tell("backlog filled, seconds since then", 0);
   pause_for(3_s);
   row["rss_backlog_mb"] = f.cost().rss_mb;
+  row["private_backlog_mb"] = f.private_mb();
   row["disk_backlog_mb"] = f.disk_mb();
-  const auto waited = urgent(f);
+  int taken = 0;
+  const auto waited = urgent(f, seconds, taken);
   if (!waited) return waited.error();
   row["urgent_ms"] = *waited;
   tell("urgent exams, how many", (*waited)["n"].get<double>());
@@ -92,6 +169,18 @@ Result<Json> footprint(Federation& f, int backlog) {
   if (!again) return again.error();
   row["restart_s"] = *again;
   tell("restart", *again);
+
+  row["snapshot_pause_ms"] = nullptr;
+  row["no_snapshot_pause_ms"] = nullptr;
+  for (const bool snapshots : {true, false}) {  // the last leaves the nodes with their own settings
+    if (backlog < looked_at + 1000) break;      // the reader would run out of exams
+    if (auto filled = fill(f, taken); !filled) return filled.error();
+    const auto pause = longest_pause(f, snapshots);
+    if (!pause) return pause.error();
+    row[snapshots ? "snapshot_pause_ms" : "no_snapshot_pause_ms"] = *pause;
+    tell(snapshots ? "longest pause with snapshots, ms" : "without any", *pause);
+    taken = looked_at;
+  }
 
   LoadSettings many;
   many.outstanding = 0;  // one exam to begin with, then only what waits

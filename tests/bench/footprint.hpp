@@ -10,7 +10,8 @@
 namespace vigie::bench {
 
 /// Starts `federation`, measures, fills it with `backlog` waiting exams, measures again, kills all
-/// nodes, starts them again, and has the backlog read. Minutes for 100,000.
-Result<nlohmann::ordered_json> footprint(Federation& federation, int backlog);
+/// nodes, starts them again, takes snapshots, and has the backlog read. Minutes for 100,000.
+/// @param seconds Each steady state is looked at for so long, or twice.
+Result<nlohmann::ordered_json> footprint(Federation& federation, int backlog, double seconds);
 
 }  // namespace vigie::bench

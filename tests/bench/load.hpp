@@ -19,6 +19,7 @@ namespace vigie::bench {
 using Nanos = std::int64_t;
 Nanos nanos_now();
 void pause_for(Millis wait);
+constexpr Millis ms_of(double seconds) { return {static_cast<std::int64_t>(seconds * 1000)}; }
 
 struct Samples {
   std::vector<Nanos> values;

@@ -7,6 +7,7 @@
 #include <ctime>
 #include <nlohmann/json.hpp>
 
+#include "tests/bench/floor.hpp"
 #include "tests/bench/footprint.hpp"
 #include "tests/bench/load.hpp"
 #include "tests/bench/traffic.hpp"
@@ -19,12 +20,10 @@ using Json = nlohmann::ordered_json;
 
 struct Options {
   int nodes = 3, outstanding = 64, backlog = 0, rounds = 20;
-  double seconds = 5, warm_up = 1;
+  double seconds = 5, warm_up = 1, every_ms = 15;
   std::string dir = "/var/tmp", history, directory;
   bool json = false;
 };
-
-Millis ms_of(double seconds) { return {static_cast<std::int64_t>(seconds * 1000)}; }
 
 std::filesystem::path beside(const char* program) {
   char self[4096];
@@ -67,6 +66,7 @@ Json measure(Federation& f, Load& load, const Options& o) {
   const auto cycles = static_cast<double>(load.completed() - before);
   const double cpu_us = (f.cost().cpu_s - cpu) * 1e6, driver_us = (own_cpu() - driver) * 1e6;
   const Nanos longest_gap = load.totals().longest_gap;
+  const double private_mb = f.private_mb();
   const bool drained = load.drain(20_s);
   load.end();
   Totals t = load.totals();
@@ -77,6 +77,7 @@ Json measure(Federation& f, Load& load, const Options& o) {
           {"cycle_ms", quantiles(t.cycle)},
           {"longest_gap_ms", static_cast<double>(longest_gap) / 1e6},
           {"rss_mb", rss},
+          {"private_mb", private_mb},
           {"cpu_us_per_cycle", cpu_us / std::max(cycles, 1.0)},
           {"driver_us_per_cycle", driver_us / std::max(cycles, 1.0)},
           {"acked", t.acked},
@@ -85,6 +86,13 @@ Json measure(Federation& f, Load& load, const Options& o) {
           {"lost", t.acked - std::min(t.acked, t.completed)},
           {"doubles", t.doubles},
           {"drained", drained}};
+}
+
+/// Leaves the nodes' side of the evidence where `folder` says: ops/verify compares it with the
+/// histories.
+void keep(Federation& f) {
+  f.stop_all();
+  f.keep();
 }
 
 int dispatch(const Options& o) {
@@ -113,7 +121,9 @@ int dispatch(const Options& o) {
               {"backlog", o.backlog},
               {"establishments", (*f)->directory().establishments.size()}};
   row.update(measure(**f, load, o));
+  row["folder"] = o.history.empty() ? "" : (*f)->folder().string();
   print(o, row);
+  if (!o.history.empty()) keep(**f);
   return row["lost"] == 0 && row["doubles"] == 0 ? 0 : 1;
 }
 
@@ -208,17 +218,24 @@ int failover(const Options& o, int signal) {
                     {"drained", drained},
                     {"folder", o.history.empty() ? "" : (*f)->folder().string()}};
   print(o, row);
-  if (!o.history.empty()) {
-    (*f)->stop_all();
-    (*f)->keep();
-  }
+  if (!o.history.empty()) keep(**f);
   return row["lost"] == 0 && row["doubles"] == 0 ? 0 : 1;
+}
+
+int floor(const Options& o) {
+  auto samples = measure_floor(o.dir, static_cast<Nanos>(o.every_ms * 1e6), o.seconds);
+  if (!samples) return fail(samples.error().what);
+  print(o, {{"test", "floor"},
+            {"every_ms", o.every_ms},
+            {"commits", samples->values.size()},
+            {"commit_ms", quantiles(*samples)}});
+  return 0;
 }
 
 int footprint(const Options& o) {
   auto f = Federation::make(o.dir, beside("vigied"), o.nodes);
   if (!f) return fail(f.error().what);
-  const auto row = vigie::bench::footprint(**f, o.backlog);
+  const auto row = vigie::bench::footprint(**f, o.backlog, o.seconds);
   if (!row) return fail(row.error().what);
   print(o, *row);
   return 0;
@@ -269,7 +286,9 @@ int main(int argc, char** argv) {
     verb->add_option("--nodes", o.nodes, "centres, 1 to 3")->check(CLI::Range(1, 3));
     verb->add_option("--seconds", o.seconds, "measured, after a warm-up of one second");
     verb->add_option("--dir", o.dir, "folder on a real disk for the nodes' data");
-    verb->add_option("--history", o.history, "folder for the clients' histories");
+    verb->add_option("--history", o.history,
+                     "folder for the clients' histories; dispatch and failover then keep the "
+                     "nodes' folders too");
     verb->add_flag("--json", o.json, "one JSON object on standard output");
     return verb;
   };
@@ -286,6 +305,16 @@ int main(int argc, char** argv) {
   auto* p =
       common(app.add_subcommand("push", "a lone exam each 15 ms: submitted to in a reader's hand"));
   p->callback([&] { code = push(o); });
+  auto* l = app.add_subcommand("floor",
+                               "the least that a commit can be here: four processes, one synced "
+                               "write on each of three; no Vigie");
+  l->add_option("--every-ms", o.every_ms, "from one request to the next; 0: back to back")
+      ->check(CLI::Range(0.0, 1000.0))
+      ->capture_default_str();
+  l->add_option("--seconds", o.seconds, "measured, after a warm-up of one second");
+  l->add_option("--dir", o.dir, "folder on a real disk");
+  l->add_flag("--json", o.json, "one JSON object on standard output");
+  l->callback([&] { code = floor(o); });
   auto* w = common(app.add_subcommand(
       "footprint",
       "memory, disk, idle processor, cold start, restart after kill -9 of all, an urgent exam "

@@ -187,6 +187,7 @@ class Renewal(demo.Case):
         feed = feed.replace(f'client_ca = "{self.cert}"', f'client_ca = "{self.known[1]}"')
         self.nodes.write("lyon", self.nodes.text("lyon") + feed)
         self.nodes.start()
+        demo.wait_until("the doors to be open", lambda: self.nodes.is_ready("lyon"))
         standing, first = self.connect()
         self.assertEqual(first, bytes_of(self.cert))
         self.sends(standing, "R1")

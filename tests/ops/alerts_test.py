@@ -131,6 +131,8 @@ class LostCentre(unittest.TestCase):
         config = load('alertmanager.yml')
         del config['global']
         config['receivers'] = [{'name': receiver['name']} for receiver in config['receivers']]
+        config['inhibit_rules'].append({'source_matchers': ['alertname = Heard'],
+                                        'target_matchers': ['alertname = Last']})
         path = pathlib.Path(folder.name)
         (path / 'alertmanager.yml').write_text(yaml.safe_dump(config), encoding='utf-8')
         with open(path / 'log', 'wb') as log:
@@ -151,19 +153,22 @@ class LostCentre(unittest.TestCase):
             time.sleep(0.05)
         return value
 
+    def called(self) -> list[str]:
+        with urllib.request.urlopen(self.url, timeout=5) as answer:
+            return sorted(alert['labels']['alertname'] + ' ' + alert['labels'].get('site', '')
+                          for alert in json.load(answer) if not alert['status']['inhibitedBy'])
+
     def calls(self, *alerts: dict[str, str]) -> list[str]:
         """Whoever is still called about when all of these fire."""
+        # What inhibits is worked out behind the answer, one alert after the other: once the last is
+        # inhibited, so is all that was before it.
+        markers = [{'alertname': name, 'team': 'test'} for name in ('Last', 'Heard')]
         body = json.dumps([{'labels': {'severity': 'page', 'team': 'oncall', **alert}}
-                           for alert in alerts])
+                           for alert in (*alerts, *markers)])
         urllib.request.urlopen(urllib.request.Request(
             self.url, body.encode(), {'Content-Type': 'application/json'}), timeout=5).close()
-
-        def told() -> Any:
-            with urllib.request.urlopen(self.url, timeout=5) as answer:
-                there = json.load(answer)
-            return there if len(there) == len(alerts) else None
-        return sorted(alert['labels']['alertname'] + ' ' + alert['labels'].get('site', '')
-                      for alert in self.until(told) if not alert['status']['inhibitedBy'])
+        self.until(lambda: 'Heard ' in (there := self.called()) and 'Last ' not in there)
+        return [name for name in self.called() if name != 'Heard ']
 
     def test_is_one_call_from_the_others(self) -> None:
         self.assertEqual(self.calls({'alertname': 'VigieNodeDown', 'site': 'lyon'},

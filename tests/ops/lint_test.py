@@ -15,6 +15,8 @@ PARTS = (".gitignore", ".clang-tidy", "CMakeLists.txt", "CMakePresets.json", "ac
 UNUSED = "import os\n"
 UNTYPED = "def double(number):\n    return 2 * number\n"
 UNQUOTED = "#!/bin/bash\nrm $1\n"
+UNFORMATTED = "package p\n\nfunc F()  {}\n"
+MISPRINTED = 'package p\n\nimport "fmt"\n\nfunc F() { fmt.Printf("%d", "one") }\n'
 MOVED = """#include <string>
 #include <utility>
 
@@ -61,6 +63,7 @@ class Lint(unittest.TestCase):
 
     @classmethod
     def write(cls, path: str, text: str) -> None:
+        os.makedirs(os.path.dirname(os.path.join(cls.tree, path)), exist_ok=True)
         with open(os.path.join(cls.tree, path), "w", encoding="utf-8") as file:
             file.write(text)
 
@@ -83,6 +86,8 @@ class Lint(unittest.TestCase):
         self.assert_refused("tests/ops/new.py", UNUSED, "F401")
         self.assert_refused("ops/new.py", UNTYPED, "no-untyped-def")
         self.assert_refused("ops/new.sh", UNQUOTED, "SC2086")
+        self.assert_refused("tests/new/new.go", UNFORMATTED, "gofmt")
+        self.assert_refused("tests/new/new.go", MISPRINTED, "wrong type")
         self.assert_refused("messages/types/new.cpp", MOVED, "bugprone-use-after-move")
         self.assert_refused("messages/types/new.cpp", FOLLOWED, "core.NullDereference")
         self.write("messages/types/new.cpp", '#include "messages/types/new.hpp"\n')
