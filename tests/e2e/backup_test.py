@@ -19,6 +19,7 @@ class Backup(demo.Case):
         self.nodes.start()
         for number in range(5):
             self.nodes.vigie("submit", "-e", "mesa-xyz", "-o", f"B{number}")
+        self.nodes.catch_up()
 
     def data(self, site):
         return self.nodes.path(site, "data")
@@ -85,7 +86,7 @@ class Backup(demo.Case):
         nodes.stop("lyon")
         nodes.vigie("recover", data, "--lost", "bordeaux", "--lost", "marseille", config=None)
         nodes.start("lyon")
-        self.assertEqual(self.exams(), exams)
+        demo.wait_until(f"the exams {exams}", lambda: self.exams() == exams)
         nodes.vigie("submit", "-e", "mesa-xyz", "-o", "AFTER")
         self.comes_back("bordeaux")
 
@@ -96,6 +97,7 @@ class Backup(demo.Case):
         shutil.copytree(self.data("bordeaux"), old)
         shutil.copy(self.data("bordeaux") + ".guard", old + ".guard")
         nodes.vigie("submit", "-e", "mesa-xyz", "-o", "LATER")
+        nodes.catch_up()
         exams = self.exams()
         shutil.rmtree(self.data("bordeaux"))
         os.remove(self.data("bordeaux") + ".guard")
@@ -107,7 +109,7 @@ class Backup(demo.Case):
         self.assertIn("nothing was changed", said)
         nodes.vigie("recover", nodes.path("lyon"), "--lost", "bordeaux", "--lost", "marseille", config=None)
         nodes.start("lyon")
-        self.assertEqual(self.exams(), exams)
+        demo.wait_until(f"the exams {exams}", lambda: self.exams() == exams)
         # The old folder of a lost centre: refused, and it says so itself.
         shutil.move(old, self.data("bordeaux"))
         shutil.move(old + ".guard", self.data("bordeaux") + ".guard")
@@ -123,6 +125,7 @@ class Backup(demo.Case):
         nodes.stop("lyon")
         demo.wait_until("a leader", lambda: (nodes.status() or {}).get("has_leader"))
         nodes.vigie("submit", "-e", "mesa-xyz", "-o", "LAST")
+        nodes.catch_up()
         self.assertEqual(len(self.exams()), len(exams) + 1)
 
 

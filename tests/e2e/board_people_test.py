@@ -112,7 +112,8 @@ class People(board_test.Web):
         (exam,) = self.at("lyon", "401").ask("exams?of=ch-gap")["exams"]
         demo.wait_until("the report to be delivered", lambda: self.at("lyon", "401").ask(
             "exams/" + exam["exam"])["state"] == "DELIVERED")
-        self.assertNotIn("critical", self.at("lyon", "401").ask("exams/" + exam["exam"])["flags"])
+        demo.wait_until("the result to be acknowledged", lambda: "critical" not in self.at("lyon", "401").ask(
+            "exams/" + exam["exam"])["flags"])
         head.reads("Chef de garde")
         for browser in (hospital, regulator, technologist, again, head):
             self.assertEqual(browser.complaints(), [])

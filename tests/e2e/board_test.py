@@ -89,6 +89,7 @@ class Web(demo.Case):
         self.assertIn("sign", row["allows"])
         self.assertEqual(row["sealed"]["patient"]["birth_date"], "19590403")
         reader.do("sign", exam=exam, text="Pas de saignement.\nÀ revoir.", critical="HSA")
+        self.nodes.catch_up()
         hospital = self.at("lyon", "501")
         (report,) = hospital.ask("exams/" + exam)["reports"]
         self.assertEqual(report["text"], "Pas de saignement.\nÀ revoir.")
@@ -149,6 +150,7 @@ class Web(demo.Case):
     def test_2_nobody_sits_where_nobody_looks(self):
         reader, ear = self.sit_down("marseille", "108")
         ear.close()
+        self.nodes.catch_up()
         head = self.at("lyon", "401")
 
         def is_gone():

@@ -16,6 +16,7 @@ from federation.desk import Desk  # noqa: E402
 from federation.ports import free_base  # noqa: E402
 
 BIN = ""  # folder of vigie and vigied; main() sets it
+LEVEL = 1  # that start() waits for; main() raises it: the programs of an old release know no other
 
 
 class Nodes(Federation):
@@ -36,6 +37,18 @@ class Nodes(Federation):
         for site in sites or self.sites:
             self.spawn(site)
         wait_until("a leader", lambda: (self.status() or {}).get("has_leader"))
+        for site in sites or self.sites:
+            wait_until(f"{site} to be ready", lambda s=site: self.is_ready(s))
+        wait_until("the founding and the newest rules", lambda: any(
+            row["level"] >= LEVEL for row in (self.status() or {}).get("sites", [])))
+
+    def catch_up(self):
+        """Waits until every node has applied what was answered at any: each is asked of its own state."""
+        def applied():
+            return [self.metric(site, "vigie_raft_applied_index{")
+                    for site in self.sites if site in self.running]
+        last = max(applied())
+        wait_until(f"every node to apply {last:.0f}", lambda: min(applied()) >= last)
 
     def listen(self):
         """Hospitals that receive reports and acknowledge them; ends with the federation."""
@@ -81,6 +94,7 @@ class Case(unittest.TestCase):
 
 def main():
     """usage: NAME_test.py BUILD [unittest's words]"""
-    global BIN
+    global BIN, LEVEL
     BIN = os.path.join(os.path.abspath(sys.argv.pop(1)), "bin")
+    LEVEL = 2  # a federation that is founded goes from 1 to the newest in one step
     unittest.main(module="__main__", verbosity=2)

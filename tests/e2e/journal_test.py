@@ -81,6 +81,8 @@ class Journal(demo.Case):
         self.assertEqual(items["archive_end"]["checked"], told["archived"])
         self.assertEqual(items["room"]["checked"], told["last_index"])
         self.nodes.start("lyon")
+        demo.wait_until("its log to be applied", lambda: self.nodes.metric(
+            "lyon", "vigie_raft_applied_index{") >= told["last_index"])
         demo.wait_until("closed exams", lambda: not json.loads(
             self.nodes.vigie("exams", "--json"))["exams"])
         self.assertEqual(self.nodes.stop("lyon"), 0)
@@ -89,7 +91,8 @@ class Journal(demo.Case):
         self.assertEqual({item["ok"] for item in items.values()}, {True})
         copy = self.nodes.path("copy")
         shutil.copytree(data, copy)
-        tables = [os.path.join(copy, name) for name in os.listdir(copy) if name.endswith(".sst") or name.startswith("log-")]
+        tables = [os.path.join(copy, name) for name in os.listdir(copy)
+                  if name.endswith(".sst") or name.startswith("log-")]
         refused = 0
         for table in tables:
             with open(table, "rb") as file:

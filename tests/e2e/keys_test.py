@@ -92,6 +92,7 @@ class Keys(demo.Case):
             demo.wait_until("its end", lambda d=desk: d.process.poll() is not None)
             self.assertEqual(desk.process.returncode, 77)
             self.assertIn(f"key_turned_away site={site} key={key}", nodes.log(site))
+            nodes.catch_up()
             nodes.vigie("-C", self.person(number), "--patience", "2", "exams", config=None, code=69)
             demo.wait_until("the refusal in the log", lambda s=site, k=key: re.search(
                 rf"key_refused site={s} door=client .* key={k} .* why=revoked", nodes.log(s)))

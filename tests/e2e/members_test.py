@@ -78,6 +78,7 @@ class Members(demo.Case):
             stop.set()
             hospital.join()
         left = [name for name in self.agree_names if name != leader]
+        nodes.catch_up()
         self.agree(nodes, *left)
         exams = json.loads(nodes.vigie("exams", "--json"))["exams"]
         self.assertEqual({exam["placer_order"] for exam in exams}, set(handed))

@@ -36,9 +36,11 @@ class Rejoin(demo.Case):
         backup = nodes.path("backup")
         shutil.copytree(self.data("bordeaux"), backup)
         nodes.spawn("bordeaux")
-        demo.wait_until("it", lambda: self.row("bordeaux")["mode"] == "CONNECTED")
+        demo.wait_until("it", lambda: nodes.is_ready("bordeaux")
+                        and self.row("bordeaux")["mode"] == "CONNECTED")
         for n in range(3):
             nodes.vigie("submit", "-e", "mesa-xyz", "-o", f"R2{n}")
+        nodes.catch_up()
         nodes.stop("bordeaux")
         shutil.rmtree(self.data("bordeaux"))
         shutil.copytree(backup, self.data("bordeaux"))
@@ -76,7 +78,7 @@ class Rejoin(demo.Case):
         nodes.spawn("bordeaux")
         demo.wait_until("its word", lambda: self.ready("bordeaux")
                         == (503, "QUARANTINED", "refused_by_peers"))
-        self.assertEqual(self.ready("lyon"), (200, "CONNECTED", None))
+        demo.wait_until("lyon to be ready", lambda: self.ready("lyon") == (200, "CONNECTED", None))
 
     def ready(self, site: str) -> tuple[int, str, str | None]:
         """Status, mode and reason of /readyz."""

@@ -46,7 +46,9 @@ class Roster(demo.Case):
                            f"from = {cls.since.isoformat()}\nuntil = {cls.until.isoformat()}\n")
 
     def submit(self, order, *flags):
-        return self.nodes.rows("submit", "-e", "mesa-xyz", "-o", order, *flags)[0]["exam"]
+        exam = self.nodes.rows("submit", "-e", "mesa-xyz", "-o", order, *flags)[0]["exam"]
+        self.nodes.catch_up()
+        return exam
 
     def ready(self, order):
         exam = self.submit(order)

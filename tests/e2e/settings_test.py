@@ -57,6 +57,8 @@ class Settings(demo.Case):
         nodes = self.federation("lyon", "bordeaux", "marseille")
         nodes.start()
         nodes.stop("bordeaux")
+        demo.wait_until("another to lead", lambda: nodes.status()["sites"][0]["leader"]
+                        in ("lyon", "marseille"))
         nodes.stop("marseille")
         demo.wait_until("lyon to say so", lambda: "warning majority_lost" in nodes.log("lyon"))
         self.assertIn('majority_lost site=lyon missing="bordeaux, marseille"', nodes.log("lyon"))

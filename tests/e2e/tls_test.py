@@ -2,6 +2,7 @@
 """Hospitals' systems under TLS: openssl s_client and stunnel resume their sessions at the door of a node,
 again and again, over both versions of TLS; certificates are renewed while hospitals are connected."""
 import os
+import re
 import shutil
 import signal
 import socket
@@ -201,7 +202,8 @@ class Renewal(demo.Case):
         demo.wait_until("the new certificate", lambda: self.shown() == second, seconds=8)
         self.sends(standing, "R2")
         self.assertEqual(self.metric("server_cert"), end_of(self.cert))
-        self.assertRegex(self.nodes.log("lyon"), r"warning certificate_ends_soon .*own\.pem: its certificate")
+        demo.wait_until("a warning", lambda: re.search(
+            r"warning certificate_ends_soon .*own\.pem: its certificate", self.nodes.log("lyon")))
 
         for words in self.spoil():
             self.complains("lyon", "certificates_not_renewed", words)

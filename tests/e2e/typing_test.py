@@ -91,6 +91,7 @@ class Typing(demo.Case):
         return exam
 
     def exam(self, number: str) -> dict[str, Any]:
+        self.nodes.catch_up()
         row: dict[str, Any] = json.loads(self.nodes.vigie("exam", number, "--json"))
         return row
 
@@ -134,7 +135,8 @@ class Typing(demo.Case):
         first.sees("tapez-le ou collez-le")
         first.type("Hématome extradural\r")
         kept = self.nodes.path("state", "vigie")
-        demo.wait_until("the text", lambda: os.path.isdir(kept) and os.listdir(kept))
+        demo.wait_until("the text", lambda: os.path.isdir(kept) and any(
+            name.endswith(".texts.json") for name in os.listdir(kept)))
         self.assertEqual([os.stat(os.path.join(kept, name)).st_mode & 0o77 for name in os.listdir(kept)], [0])
         first.type("sous tensio")  # a line without an end
         first.sees("sous tensio")
@@ -149,7 +151,7 @@ class Typing(demo.Case):
         again.sees("compte rendu signé")
         self.assertEqual(self.signed(exam), "Hématome extradural\nsous tension")
         self.assertEqual(self.exam(exam)["critical"], "CRITIQUE")
-        self.assertEqual(os.listdir(kept), [])
+        demo.wait_until("the text to be gone", lambda: os.listdir(kept) == [])
 
     def test_what_may_mean_something_else_is_asked(self) -> None:
         screen, exam = self.reading("T2")
@@ -223,6 +225,7 @@ class Ending(demo.Case):
         demo.wait_until("rules by which a centre keeps reports", lambda: (
             self.nodes.status() or {"sites": [{"level": 0}]})["sites"][0]["level"] >= 3)
         self.exam = self.nodes.rows("submit", "-e", "ch-gap", "-o", "E1")[0]["exam"]
+        self.nodes.catch_up()
         self.own = self.nodes.path("people", PERSON + ".toml")
         self.reads = [self.nodes.program("vigie"), "-C", self.own, "--json", "read"]
 
