@@ -50,8 +50,14 @@ void Session::send(Command command, Done done) {
     return;
   }
   backlog_.push_back({std::move(command), std::move(done)});
+  come_back();
   pump();
   if (is_shut_out_) hand_in();
+}
+
+void Session::come_back() {
+  has_left_ = false;
+  if (state_ == State::detached) attach();
 }
 
 void Session::due(BootTime at) { next_time_ = std::min(next_time_, at); }
@@ -94,10 +100,17 @@ void Session::on_disconnected() {
   if (state_ != State::lost) state_ = State::waiting;
 }
 
-/// Waits for what is under way, then attaches.
+/// Waits for what is under way.
 void Session::settle() {
   state_ = State::settling;
-  if (unanswered_ == 0) attach();
+  if (unanswered_ == 0) settled();
+}
+
+/// Who has left is not brought back by a late renewal or a new connection: they would take a post,
+/// and be given exams that nobody reads.
+void Session::settled() {
+  if (!has_left_ || !backlog_.empty() || !requeued_.empty()) return attach();
+  state_ = State::detached;
 }
 
 /// Nobody can attach anybody now. What may not be lost goes to this door all the same, under the
@@ -119,7 +132,7 @@ bool Session::hand_in() {
 
 void Session::attach() {
   state_ = State::attaching;
-  is_shut_out_ = false;
+  is_shut_out_ = has_left_ = false;
   window_.clear();
   const BootTime now = lane_.now();
   const Attach command{id_,        next(incarnation_), wish_.person, wish_.role,
@@ -184,7 +197,7 @@ void Session::on_answer(const ClientAnswer& message) {
   answered(sent, answer);
   if (state_ == State::lost) return;
   drop_answered();
-  if (state_ == State::settling && unanswered_ == 0) return attach();
+  if (state_ == State::settling && unanswered_ == 0) return settled();
   if (state_ == State::settling && is_temporary(answer.code)) hand_in();
   pump();
 }
@@ -266,6 +279,11 @@ void Session::try_again(Sent& sent, const Answer& answer) {
 void Session::finish(Sent& sent, const Answer& answer) {
   sent.answered = true;
   --unanswered_;
+  if (answer.code == Errc::ok && std::holds_alternative<Detach>(sent.command)) {
+    has_left_ = true;
+    holds_until_ = {};
+    state_ = State::settling;
+  }
   const Done done = std::exchange(sent.done, {});
   if (done) done(answer);
 }

@@ -79,7 +79,7 @@ using Done = std::function<void(const Answer&)>;
 
 class Session {
  public:
-  enum class State { waiting, settling, attaching, live, lost };
+  enum class State { waiting, settling, attaching, live, lost, detached };
 
   Session(Lane& lane, SessionWish wish, SessionHandler handler);
   Session(const Session&) = delete;
@@ -88,7 +88,10 @@ class Session {
   /// Numbers and sends `command`; until it is answered it is sent again as often as needed, here
   /// or at another centre. At most 32 are under way, the rest waits in order. `done` gets
   /// too_large at once when it fits no frame, superseded when the session is lost (kept: see Done).
+  /// Once its Detach is done a session stays `detached`, until something more is sent.
   void send(Command command, Done done = {});
+  /// After its Detach: attaches again, with nothing to send. Else does nothing.
+  void come_back();
 
   SessionId id() const { return id_; }
   Incarnation incarnation() const { return incarnation_; }
@@ -140,6 +143,7 @@ class Session {
   void transmit(Sent& sent);
   void pump();
   void settle();
+  void settled();
   bool hand_in();
   void attach();
   void attached(const Answer& answer);
@@ -172,6 +176,7 @@ class Session {
   std::deque<Asked> backlog_;
   std::vector<Asked> requeued_;
   bool is_shut_out_ = false;  ///< nothing can be decided where it is, as it was told last
+  bool has_left_ = false;     ///< its own Detach ended it
   RequestNo next_;
   BootTime attach_again_, renew_at_, subscribe_at_, next_time_;
   int attach_attempts_ = 0;

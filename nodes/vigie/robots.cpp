@@ -351,13 +351,7 @@ class Acquiring final : public Robot {
     });
   }
 
-  void end() override {
-    const auto left = std::make_shared<std::size_t>(sessions_.size());
-    for (auto& [establishment, session] : sessions_) {
-      session->send(Detach{}, [left](const Answer&) { --*left; });
-    }
-    client_->poll_until([&] { return *left == 0; }, 2_s);
-  }
+  void end() override { detach(sessions_); }
 
   std::map<EstablishmentId, client::Session*> sessions_;
   std::map<ExamId, Waiting> waiting_;

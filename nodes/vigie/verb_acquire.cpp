@@ -246,13 +246,7 @@ class Technologists : public DeskWorker {
     return counts;
   }
 
-  void end() override {
-    std::size_t left = sessions_.size();
-    for (auto& [establishment, session] : sessions_) {
-      session->send(Detach{}, [&](const Answer&) { --left; });
-    }
-    client_->poll_until([&] { return left == 0; }, 2_s);
-  }
+  void end() override { detach(sessions_); }
 
   std::map<EstablishmentId, client::Session*> sessions_;
   std::map<ExamId, std::string> waiting_;  ///< and its urgency as they were told; empty: not yet

@@ -171,10 +171,20 @@ client::SessionWish Worker::wish(Role role, Desk desk) const {
   return wish;
 }
 
-void Worker::detach(client::Session& session) {
-  const auto told = std::make_shared<bool>(false);  // the answer may come after the moment
-  session.send(Detach{}, [told](const Answer&) { *told = true; });
-  client_->poll_until([&] { return *told; }, 2_s);
+void Worker::detach(const std::map<EstablishmentId, client::Session*>& sessions) {
+  using State = client::Session::State;
+  for (const auto& [establishment, session] : sessions) session->send(Detach{});
+  const auto have_left = [&] {
+    bool all = true;
+    for (const auto& [establishment, session] : sessions) {
+      const State state = session->state();
+      // What a handler sent meanwhile has attached it again.
+      if (state == State::live && session->unanswered() == 0) session->send(Detach{});
+      all &= state == State::detached || state == State::lost;
+    }
+    return all;
+  };
+  client_->poll_until(have_left, 2_s);
 }
 
 bool Worker::is_over() const {

@@ -63,7 +63,8 @@ class Worker {
                  std::function<void(ExamId exam, const Json& row)> then) const;
   client::SessionWish wish(Role role, Desk desk) const;
   /// Waits until the room knows, for a moment.
-  void detach(client::Session& session);
+  void detach(client::Session& session) { detach({{EstablishmentId{}, &session}}); }
+  void detach(const std::map<EstablishmentId, client::Session*>& sessions);
   /// A signal, --seconds or --count ends it.
   bool is_over() const;
   void done_one() const;

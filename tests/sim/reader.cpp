@@ -341,6 +341,7 @@ void Reader::log_out() {
     s.leaving = false;
     s.held = {};
     s.caller.drop();
+    s.caller.session().come_back();
   });
   town_.world.at(town_.world.now() + 40 * second, *this, idle);
 }

@@ -211,6 +211,7 @@ class Staff final : public Person {
   void leave() {
     caller_.send(Detach{}, [this](const Answer&) {
       caller_.sleep(20 * second + chance_.around(40 * second));
+      caller_.session().come_back();
     });
   }
   void reopen() {

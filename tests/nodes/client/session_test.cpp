@@ -208,6 +208,58 @@ TEST_F(SessionRules, AnEndedSessionAttachesAndSendsAgainWithNewNumbers) {
   EXPECT_EQ(told, Errc::ok);
 }
 
+TEST_F(SessionRules, WhoHasLeftIsNotBroughtBackByARenewalThatWasUnderWay) {
+  for (const bool is_renewal_first : {true, false}) {
+    Session& session = live();
+    const RenewAck ended{session.id(), Incarnation{1}, 0, 60_s, Errc::no_session};
+    session.send(Detach{});
+    lane_.sent.clear();
+    if (is_renewal_first) session.on_renewed(ended);
+    answer(1);
+    if (!is_renewal_first) session.on_renewed(ended);
+    pass(60_s);
+    EXPECT_TRUE(lane_.sent.empty()) << is_renewal_first;
+    EXPECT_EQ(session.state(), Session::State::detached);
+  }
+}
+
+TEST_F(SessionRules, WhoHasLeftIsNotBroughtBackByANewConnection) {
+  Session& session = live();
+  session.send(Detach{});
+  session.on_disconnected();
+  session.on_connected();
+  lane_.sent.clear();
+  answer(1);
+  session.on_disconnected();
+  session.on_connected();
+  EXPECT_TRUE(lane_.sent.empty());
+}
+
+TEST_F(SessionRules, WhoHasLeftHoldsNothing) {
+  Session& session = live();
+  const auto mark = static_cast<std::uint64_t>(lane_.clock.value);
+  session.on_renewed({session.id(), Incarnation{1}, mark, 60_s, Errc::ok});
+  ASSERT_TRUE(session.holds());
+  session.send(Detach{});
+  answer(1);
+  EXPECT_FALSE(session.holds());
+}
+
+TEST_F(SessionRules, WhatIsSentAfterADetachIsNotLost) {
+  for (const bool is_under_way : {true, false}) {
+    Session& session = live();
+    const Sign sign{ExamId{5}, {0, 3}, ReportId{8}, "texte"};
+    session.send(Detach{});
+    if (is_under_way) session.send(sign);
+    answer(1);
+    is_under_way ? answer(2, Errc::no_session) : session.send(sign);
+    EXPECT_EQ(last_attach().incarnation, Incarnation{2});
+    attach(2);
+    EXPECT_EQ(all<ClientRequest>().back().command, Command{sign});
+    EXPECT_EQ(all<ClientRequest>().back().incarnation, Incarnation{2});
+  }
+}
+
 TEST_F(SessionRules, SendsTheSameNumberAgainAfterNotNow) {
   Session& session = live();
   int done = 0;
