@@ -44,6 +44,8 @@ void Link::call(std::function<void()> what) { thread_->call(std::move(what)); }
 
 void Link::call_later(std::function<void()> what) { thread_->call_later(std::move(what)); }
 
+void Link::hurry() { thread_->hurry(); }
+
 void Link::wake_at(BootTime due) { thread_->wake_at(due); }
 
 void Link::consumed(std::size_t frames, std::size_t bytes) { thread_->consumed(frames, bytes); }

@@ -187,6 +187,8 @@ class Link {
   void call(std::function<void()> what);
   /// The same, but a link thread that sleeps is not woken for it: the next round will do.
   void call_later(std::function<void()> what);
+  /// What call_later() was given so far waits no longer. Any thread.
+  void hurry();
 
   /// Has Handler::on_wake() called once, when CLOCK_BOOTTIME reaches `due`; replaces what was asked
   /// before. Any thread.

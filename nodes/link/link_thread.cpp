@@ -138,9 +138,13 @@ void LinkThread::call_later(std::function<void()> what) {
   mailbox_.post_quietly([&](Mail& mail) { mail.calls.push_back(std::move(what)); });
 }
 
+void LinkThread::hurry() {
+  if (!on_link_thread()) mailbox_.poke();  // itself it looks before it sleeps
+}
+
 void LinkThread::wake_at(BootTime due) {
   wake_at_.store(due.value);
-  if (!on_link_thread()) mailbox_.poke();
+  hurry();
 }
 
 void LinkThread::allow(std::shared_ptr<const AllowList> list) {

@@ -43,6 +43,7 @@ class LinkThread {
   void set_peers(std::vector<PeerAddress>&& peers);
   void call(std::function<void()> what);
   void call_later(std::function<void()> what);
+  void hurry();
   void wake_at(BootTime due);
   void allow(std::shared_ptr<const AllowList> list);
   void consumed(std::size_t frames, std::size_t bytes);

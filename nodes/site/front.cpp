@@ -27,11 +27,12 @@ void Front::pay(std::size_t frames, std::size_t bytes) {
   if (link_) link_->consumed(frames, bytes);
 }
 
-void Front::on_disk(actors::DiskDone done, bool is_awaited) {
+void Front::on_disk(actors::DiskDone done, const std::atomic<bool>& awaits_write) {
   const std::lock_guard lock(link_mutex_);
   if (!link_) return room_.post_one(std::move(done));
-  auto tell = [this, done = std::move(done)]() mutable { add(std::move(done)); };
-  is_awaited ? link_->call(std::move(tell)) : link_->call_later(std::move(tell));
+  const bool is_write = done.is_write();
+  link_->call_later([this, done = std::move(done)]() mutable { add(std::move(done)); });
+  if (!is_write || awaits_write) link_->hurry();
 }
 
 void Front::wake_at(BootTime due) {

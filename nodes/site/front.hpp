@@ -2,6 +2,7 @@
 // counts it, and passes the rest to the room in one batch per round.
 #pragma once
 
+#include <atomic>
 #include <memory>
 #include <mutex>
 #include <unordered_set>
@@ -23,9 +24,10 @@ class Front : public link::Handler {
         telemetry::NodeMetrics& metrics)
       : system_(system), room_(room), desks_(desks), metrics_(metrics) {}
 
-  /// What the disk did, for the room. Any thread. @param is_awaited Else it may wait until the room
-  /// is woken for something else.
-  void on_disk(actors::DiskDone done, bool is_awaited);
+  /// What the disk did, for the room. Any thread.
+  /// @param awaits_write Else word of a write may wait until the room is woken for something else.
+  /// Read once that word is left: who sets it later must have the link hurry().
+  void on_disk(actors::DiskDone done, const std::atomic<bool>& awaits_write);
 
   /// When the room wants to hear that time has passed. Any thread.
   void wake_at(BootTime due);

@@ -273,8 +273,7 @@ Result<void> Site::Parts::start_room() {
   host.build = build_number(version);
   host.site_unreachable = settings.timing.site_unreachable_after;
   disk = std::make_unique<Disk>(std::move(*journal), metrics, [this](actors::DiskDone done) {
-    const bool is_awaited = !done.is_write() || ports.awaits_write();
-    front.on_disk(std::move(done), is_awaited);
+    front.on_disk(std::move(done), ports.awaits_write());
   });
   ports.connect(*disk);
   auto node = std::make_shared<RecoveredNode>(std::move(*recovered));

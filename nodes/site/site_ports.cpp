@@ -85,6 +85,12 @@ void SitePorts::write(actors::DiskJob job) {
   disk_->post(std::move(job));
 }
 
+void SitePorts::await_write(bool is_awaited) {
+  const bool was_awaited = awaits_write_.exchange(is_awaited);
+  link::Link* link = link_.load();
+  if (link && is_awaited && !was_awaited) link->hurry();  // the disk may have left word already
+}
+
 void SitePorts::publish(AppliedBatchPtr batch) {
   commit_times_.committed(batch->to, CommitTimes::Clock::now());
   if (door_) door_->clock_is(batch->utc_offset);

@@ -44,9 +44,9 @@ class SitePorts final : public actors::Ports {
   void send_peers(std::vector<std::pair<SiteId, std::string>> frames) override;
   void send_clients(std::vector<std::pair<Connection, NodeMessage>> messages) override;
   void write(actors::DiskJob job) override;
-  void await_write(bool is_awaited) override { awaits_write_ = is_awaited; }
+  void await_write(bool is_awaited) override;
   /// Any thread.
-  bool awaits_write() const { return awaits_write_; }
+  const std::atomic<bool>& awaits_write() const { return awaits_write_; }
   void publish(AppliedBatchPtr batch) override;
   void subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) override;
   void directory_changed(std::shared_ptr<const Directory> directory) override;

@@ -66,6 +66,15 @@ TEST_F(Wakes, CallsComeOnTheLinkThreadInOrderBeforeTheBatchEnds) {
   EXPECT_NE(where, std::this_thread::get_id());
 }
 
+TEST_F(Wakes, WhatWasLeftForLaterComesWhenItIsHurried) {
+  std::atomic<int> calls{0};
+  for (int round = 1; round <= 20; ++round) {  // in most of them it sleeps
+    link_->call_later([&] { ++calls; });
+    link_->hurry();
+    ASSERT_TRUE(eventually([&] { return calls == round; }));
+  }
+}
+
 TEST_F(Wakes, ACallFromTheLinkThreadNeedsNoSleepToBeHeard) {
   std::atomic<int> rounds{0};
   std::function<void()> again = [&] {
