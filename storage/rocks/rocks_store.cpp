@@ -126,7 +126,6 @@ void RocksStore::reclaim(Column column, std::string_view end) {
 }
 
 Usage RocksStore::usage() const {
-  await_reclaim();
   Usage usage;
   std::error_code ignored;
   for (const auto& file : fs::directory_iterator{path_, ignored}) {

@@ -10,9 +10,12 @@ namespace vigie::storage {
 namespace {
 
 /// A node that does nothing but write: log, archive, snapshots, compaction.
-void work(Journal& journal, const std::atomic<bool>& is_over) {
+/// @param until It waits there; 0: it ends.
+void work(Journal& journal, const std::atomic<std::uint64_t>& until) {
   const std::string payload(8'000, 'x');
-  for (std::uint64_t i = 1; !is_over; ++i) {
+  for (std::uint64_t i = 1;; ++i) {
+    while (until != 0 && until < i) std::this_thread::yield();
+    if (until == 0) return;
     WriteBatch batch;
     batch.entries = {entry(i, 1, payload + std::to_string(i))};
     batch.archive = {{LogIndex{i}, ExamId{i}, payload}};
@@ -28,11 +31,13 @@ TEST(RocksView, ANodeAtWorkIsAlwaysFoundSoundAndAtOneIndex) {
   RocksPlace place;
   auto node = place.open(OpenMode::write, lyon());
   ASSERT_OK(node);
-  std::atomic<bool> is_over{false};
-  std::thread at_work([&] { work(**node, is_over); });
-  LogIndex seen;
   // Each look reads all that was written during those before: a slow one would never catch up.
-  for (int look = 0; look < 20 && seen < LogIndex{4'000}; ++look) {
+  constexpr std::uint64_t entries_a_look = 200;
+  std::atomic<std::uint64_t> until{entries_a_look};
+  std::thread at_work([&] { work(**node, until); });
+  LogIndex seen;
+  for (int look = 0; look < 20; ++look) {
+    until += entries_a_look;
     const auto journal = place.open(OpenMode::read, {});
     if (!journal && journal.error().code == Errc::not_found) continue;  // not begun
     EXPECT_OK(journal);
@@ -46,7 +51,7 @@ TEST(RocksView, ANodeAtWorkIsAlwaysFoundSoundAndAtOneIndex) {
     EXPECT_GE((*journal)->recovered().archive_index, snapshot ? snapshot->index : LogIndex{0});
     EXPECT_LE((*journal)->recovered().archive_index, seen);
   }
-  is_over = true;
+  until = 0;
   at_work.join();
   EXPECT_GT(seen, LogIndex{40});
 }
