@@ -54,8 +54,7 @@ void Measures::begin(const room::State& state) {
   for (const SessionId id : known) follow(state, id);
   for (const auto& [id, slot] : state.sessions().slots()) follow(state, id);
   delivered_.clear();
-  for (const ExamId id : state.exams_in(ExamState::delivered)) delivered_.insert(id);
-  for (const ExamId id : state.exams_in(ExamState::validated)) {
+  for (const ExamId id : state.reported()) {
     if (was_delivered(*state.exams().find(id))) delivered_.insert(id);
   }
 }

@@ -31,7 +31,7 @@ char* squeeze_word(const char* from, char* to) {
 }  // namespace
 
 // u32 size, then for each word its mask and what is not 0 of it.
-std::string squeezed(std::string_view bytes) {
+Squeezed squeezed(std::string_view bytes) {
   thread_local std::string out;  // the result has no room to grow
   const auto size = static_cast<std::uint32_t>(bytes.size());
   out.resize(std::max(out.size(), sizeof size + (size / word + 1) * (word + 1)));
@@ -40,14 +40,16 @@ std::string squeezed(std::string_view bytes) {
   for (; bytes.size() >= word; bytes.remove_prefix(word)) to = squeeze_word(bytes.data(), to);
   std::array<char, word> rest{};
   if (bytes.copy(rest.data(), word) > 0) to = squeeze_word(rest.data(), to);
-  return {out.data(), to};
+  auto kept = std::make_unique_for_overwrite<char[]>(static_cast<std::size_t>(to - out.data()));
+  std::copy(out.data(), to, kept.get());
+  return kept;
 }
 
-std::string unsqueezed(std::string_view squeezed) {
+std::string unsqueezed(const Squeezed& squeezed) {
   std::uint32_t size = 0;
-  std::memcpy(&size, squeezed.data(), sizeof size);
+  std::memcpy(&size, squeezed.get(), sizeof size);
   std::string bytes(size, '\0');
-  const char* from = squeezed.data() + sizeof size;
+  const char* from = squeezed.get() + sizeof size;
   for (std::size_t at = 0; at < size; at += word) {
     auto mask = static_cast<std::uint8_t>(*from++);
     if (mask == 0xff) {

@@ -14,8 +14,9 @@ namespace vigie::room {
 
 /// Without the zeros, of which canonical bytes have many: for each eight bytes a mask of those that
 /// are there, and these. The reverse takes nothing but what squeezed() gave.
-std::string squeezed(std::string_view bytes);
-std::string unsqueezed(std::string_view squeezed);
+using Squeezed = std::unique_ptr<char[]>;
+Squeezed squeezed(std::string_view bytes);
+std::string unsqueezed(const Squeezed& squeezed);
 
 template <class Record>
 class Packed {
@@ -32,7 +33,7 @@ class Packed {
   Record& open() {
     if (!record_) {
       record_ = std::make_unique<Record>(unpacked());
-      std::string().swap(squeezed_);  // an assignment would keep its memory
+      squeezed_.reset();
     }
     return *record_;
   }
@@ -44,7 +45,7 @@ class Packed {
 
  private:
   std::unique_ptr<Record> record_;
-  std::string squeezed_;
+  Squeezed squeezed_;
 };
 
 /// What a Packed is, for records of which there are few.

@@ -9,6 +9,10 @@ namespace {
 
 bool is_waiting(const Exam& exam) { return exam.state == ExamState::ready; }
 
+bool is_reported(ExamState state) {
+  return state == ExamState::validated || state == ExamState::delivered;
+}
+
 bool is_open_reader(const Session& s) {
   return s.live && s.role == Role::reader && s.mode == ReaderMode::free && !s.exam;
 }
@@ -48,8 +52,16 @@ bool is_late(const Exam& exam, const Directory& directory, FedTime now) {
   return exam.state == ExamState::requested && exam.received_at + directory.target(exam) < now;
 }
 
+Exam& State::edit_exam(ExamId id) {
+  Exam& exam = exams_.edit(id);
+  const auto [at, is_first] = changed_.try_emplace(id);
+  if (is_first) at->second = place_of(exam);
+  return exam;
+}
+
 Exam& State::insert_exam(Exam exam) {
   const ExamId id = exam.id;
+  changed_.try_emplace(id);
   if (exam.request.patient_key) by_patient_.insert(exam.request.patient_key, id);
   return exams_.insert(id, std::move(exam));
 }
@@ -57,17 +69,16 @@ Exam& State::insert_exam(Exam exam) {
 void State::load_exam(Exam exam, std::string_view bytes) {
   const ExamId id = exam.id;
   if (exam.request.patient_key) by_patient_.insert(exam.request.patient_key, id);
-  index_exam(exam);
+  enter_place(id, place_of(exam));
   exams_.load(id, std::move(exam), bytes);
 }
 
 void State::erase_exam(ExamId id) {
   const Exam* exam = exams_.find(id);
   VIGIE_ASSERT(exam != nullptr);
-  if (const auto at = indexed_.find(id); at != indexed_.end()) {
-    leave_place(id, at->second);
-    indexed_.erase(at);
-  }
+  const auto changed = changed_.extract(id);
+  const std::optional<Indexed> place = changed ? changed.mapped() : place_of(*exam);
+  if (place) leave_place(id, *place);
   if (exam->request.patient_key) by_patient_.erase(exam->request.patient_key, id);
   exams_.erase(id);
 }
@@ -148,7 +159,11 @@ void State::set_directory(Directory directory) {
   indexed_readers_.clear();
   for (const auto& [id, slot] : sessions_.slots()) index_session(id);
   if (!other_times) return;
-  for (const auto& [id, slot] : exams_.slots()) index_exam(slot.record);  // deadlines moved
+  due_.clear();  // deadlines moved
+  for (const auto& [id, slot] : exams_.slots()) {
+    index_exam(slot.record);
+    if (const FedTime due = next_due(slot.record, directory_)) due_.emplace(due, id);
+  }
 }
 
 void State::set_patient(ExamId id, const PatientKey& patient) {
@@ -163,6 +178,7 @@ void State::settle() {
   for (ExamId id : exams_.edited()) {
     if (const Exam* exam = exams_.find(id)) index_exam(*exam);
   }
+  changed_.clear();
   for (SessionId id : sessions_.edited()) index_session(id);
   for (ExamId exam : orders_.edited()) {
     const OrderRecord* record = orders_.find(exam);
@@ -180,6 +196,7 @@ void State::leave_place(ExamId id, const Indexed& place) {
   if (place.age) by_age_.erase({place.urgency, place.age, id});
   if (place.untouched) untouched_.erase({place.urgency, place.untouched, id});
   if (place.claimed) claimed_.erase({place.claimed, id});
+  if (is_reported(place.state)) reported_.erase(id);
   for (SiteId owner : place.owed) owed_.erase({owner, id});
   --counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
 }
@@ -207,15 +224,17 @@ void State::enter_place(ExamId id, const Indexed& place) {
   if (place.age) by_age_.emplace(place.urgency, place.age, id);
   if (place.untouched) untouched_.emplace(place.urgency, place.untouched, id);
   if (place.claimed) claimed_.emplace(place.claimed, id);
+  if (is_reported(place.state)) reported_.insert(id);
   for (SiteId owner : place.owed) owed_.emplace(owner, id);
   ++counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
 }
 
 void State::index_exam(const Exam& exam) {
-  const auto [at, fresh] = indexed_.try_emplace(exam.id);
+  const auto at = changed_.find(exam.id);
+  if (at == changed_.end()) return;
   Indexed place = place_of(exam);
-  if (!fresh && at->second == place) return;
-  if (!fresh) leave_place(exam.id, at->second);
+  if (at->second == place) return;
+  if (at->second) leave_place(exam.id, *at->second);
   enter_place(exam.id, place);
   at->second = std::move(place);
 }
@@ -325,14 +344,6 @@ std::vector<routing::ReaderView> State::free_now(std::size_t most) const {
     bring_up_to_date(readers.back(), door, known(view->site));
   }
   return readers;
-}
-
-std::vector<ExamId> State::exams_in(ExamState state) const {
-  std::vector<ExamId> found;
-  for (const auto& [id, place] : indexed_) {
-    if (place.state == state) found.push_back(id);
-  }
-  return found;
 }
 
 std::size_t State::reading_count() const {

@@ -38,7 +38,7 @@ class State {
   UtcTime utc() const { return utc(scalars_.at); }
   FedTime fed(UtcTime when) const { return FedTime{when.value} - scalars_.utc_offset; }
 
-  Exam& edit_exam(ExamId id) { return exams_.edit(id); }
+  Exam& edit_exam(ExamId id);
   Exam& insert_exam(Exam exam);
   /// Of a photograph, whose directory is there already. @param bytes It, as it is there.
   void load_exam(Exam exam, std::string_view bytes);
@@ -94,8 +94,8 @@ class State {
   /// Exams with a delivery pending, by its owner.
   const std::set<std::pair<SiteId, ExamId>>& owed() const { return owed_; }
   const ExamCounts& counts() const { return counts_; }
-  /// In id order, without a look at the records.
-  std::vector<ExamId> exams_in(ExamState state) const;
+  /// Exams that are VALIDATED or DELIVERED.
+  const std::set<ExamId>& reported() const { return reported_; }
   /// Waiting exams (READY, OFFERED) by urgency, oldest first.
   const std::set<std::tuple<Urgency, FedTime, ExamId>>& by_age() const { return by_age_; }
   /// Requests that no regulator has taken up (REQUESTED) by urgency, oldest first.
@@ -127,7 +127,7 @@ class State {
   Bits128 recomputed_digest() const;
 
  private:
-  /// Where an exam stands in the indexes, as last indexed.
+  /// Where an exam stands in the indexes.
   struct Indexed {
     ExamState state = ExamState::none;
     Urgency urgency = Urgency::p2;
@@ -172,7 +172,9 @@ class State {
   Bits128 directory_hash_;
   std::vector<GroupId> groups_with_overflow_;
 
-  std::map<ExamId, Indexed> indexed_;
+  /// The exams that this entry has changed, as last indexed; nothing: not yet. Any other stands
+  /// where its record says.
+  std::map<ExamId, std::optional<Indexed>> changed_;
   std::map<SessionId, IndexedReader> indexed_readers_;
   std::map<SiteId, SiteLoad> load_;
   routing::WaitingQueues waiting_;
@@ -183,6 +185,7 @@ class State {
   Finder by_patient_;
   Finder by_order_;
   std::set<std::pair<SessionId, ExamId>> claimed_;
+  std::set<ExamId> reported_;
   std::map<std::pair<PersonId, Role>, SessionId> by_person_;
   std::set<std::pair<FedTime, ExamId>> closed_orders_;
   ExamCounts counts_{};
@@ -202,7 +205,8 @@ Millis oldest_owed(const State& state, SiteId owner, FedTime now);
 /// Is its report, or the first look of a regulator, later than the class of its urgency allows?
 bool is_late(const Exam& exam, const Directory& directory, FedTime now);
 
-/// When time alone next does something to `exam`; 0: never. Pure function of the record.
+/// When time alone next does something to `exam`; 0: never. Pure function of the record,
+/// and of the directory's rules and protocols alone: State::set_directory() counts on that.
 FedTime next_due(const Exam& exam, const Directory& directory);
 
 }  // namespace vigie::room

@@ -143,7 +143,7 @@ std::string wrong_order(const Room& room, const Effects& effects, const Command&
 /// The indexes count what the records say.
 std::string wrong_index(const Room& room) {
   const State& state = room.state();
-  std::size_t waiting = 0, due = 0, by_age = 0, untouched = 0;
+  std::size_t waiting = 0, due = 0, by_age = 0, untouched = 0, reported = 0;
   ExamCounts counts{};
   for (const auto& [id, slot] : state.exams().slots()) {
     const Exam& e = slot.record;
@@ -151,6 +151,7 @@ std::string wrong_index(const Room& room) {
     if (e.state == ExamState::ready) ++waiting;
     if (e.state == ExamState::ready || e.state == ExamState::offered) ++by_age;
     if (e.state == ExamState::requested) ++untouched;
+    if (e.state == ExamState::validated || e.state == ExamState::delivered) ++reported;
     const FedTime when = next_due(e, room.directory());
     if (!when) continue;
     ++due;
@@ -160,6 +161,7 @@ std::string wrong_index(const Room& room) {
   if (due != state.due().size()) return "due";
   if (by_age != state.by_age().size()) return "by_age";
   if (untouched != state.untouched().size()) return "untouched";
+  if (reported != state.reported().size()) return "reported";
   return counts == state.counts() ? "" : "counts";
 }
 
