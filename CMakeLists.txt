@@ -103,6 +103,7 @@ vigie_module(nodes/site DEPS config/settings
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 if(NOT VIGIE_SANITIZE)
   target_link_libraries(vigied PRIVATE PkgConfig::tcmalloc)  # a tenth less processor time under load
+  target_compile_definitions(vigied PRIVATE VIGIE_TCMALLOC)
 endif()
 target_compile_definitions(vigied PRIVATE VIGIE_VERSION="${PROJECT_VERSION}")
 vigie_program(vigie nodes/vigie DEPS messages/codec actors/core/hl7 actors/core/room actors/core/kpi

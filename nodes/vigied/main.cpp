@@ -14,6 +14,7 @@
 #include "config/settings/expiries.hpp"
 #include "config/settings/settings.hpp"
 #include "nodes/site/site.hpp"
+#include "nodes/vigied/free_memory.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace {
@@ -57,6 +58,20 @@ void warn_of_certificates(const vigie::settings::SiteSettings& settings) {
   }
 }
 
+/// Gives free memory back each second meanwhile. @return The signal; -1: none came.
+int wait_for(const sigset_t& signals, std::uint64_t pause_us) {
+  int signal = -1;
+  while (signal < 0 && pause_us > 0) {
+    const std::uint64_t step_us = std::min<std::uint64_t>(pause_us, 1'000'000);
+    const timespec step{static_cast<time_t>(step_us / 1'000'000),
+                        static_cast<long>(step_us % 1'000'000 * 1000)};
+    vigie::give_back_free_memory();
+    signal = ::sigtimedwait(&signals, nullptr, &step);
+    pause_us -= step_us;
+  }
+  return signal;
+}
+
 /// Looks after certificates, and tells systemd how the node does, until SIGTERM or SIGINT.
 /// Alive is a node whose room answers. @return The signal.
 int attend(vigie::site::Site& site, const sigset_t& signals) {
@@ -66,8 +81,6 @@ int attend(vigie::site::Site& site, const sigset_t& signals) {
   // Four times in the watchdog's span, so that one late answer ends nobody.
   const std::uint64_t pause_us =
       has_watchdog ? std::min(look_every_us, watchdog_us / 4) : look_every_us;
-  const timespec pause{static_cast<time_t>(pause_us / 1'000'000),
-                       static_cast<long>(pause_us % 1'000'000 * 1000)};
   const bool is_watched = ::sd_notify(0, "READY=1") != 0;
   int signal = 0;
   while (signal != SIGTERM && signal != SIGINT) {
@@ -77,7 +90,7 @@ int attend(vigie::site::Site& site, const sigset_t& signals) {
       const std::string sign = state && has_watchdog ? "WATCHDOG=1\n" : "";
       ::sd_notify(0, (sign + "STATUS=" + state.value_or("The room does not answer")).c_str());
     }
-    signal = ::sigtimedwait(&signals, nullptr, &pause);
+    signal = wait_for(signals, std::max<std::uint64_t>(pause_us, 1));
   }
   return signal;
 }

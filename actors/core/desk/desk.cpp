@@ -7,13 +7,22 @@
 namespace vigie::desk {
 namespace {
 
+std::size_t weight_of(const std::vector<std::string>& texts) {
+  std::size_t bytes = 0;
+  for (const std::string& text : texts) bytes += sizeof text + text.size();
+  return bytes;
+}
+
+std::size_t weight_of(const ExamCard& card) {
+  return sizeof card + card.procedure.size() + card.sealed.size() + weight_of(card.studies) +
+         weight_of(card.priors) + weight_of(card.answers);
+}
+
+/// The memory that it keeps in use.
 std::size_t weight_of(const AppliedBatch& batch) {
-  std::size_t bytes = sizeof batch;
+  std::size_t bytes = sizeof batch + batch.events.capacity() * sizeof(Event);
   for (const Event& event : batch.events) {
-    bytes += sizeof event + event.text.size();
-    if (!event.card) continue;
-    bytes += sizeof *event.card + event.card->sealed.size();
-    for (const std::string& answer : event.card->answers) bytes += answer.size();
+    bytes += event.text.size() + (event.card ? weight_of(*event.card) : 0);
   }
   return bytes;
 }

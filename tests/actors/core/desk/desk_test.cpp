@@ -175,6 +175,21 @@ TEST(Desk, BeyondTheRetentionThereIsAGapAndNoSilence) {
   EXPECT_EQ(told.cover(0).events.size(), 64u);
 }
 
+TEST(Desk, WhatCardsHoldCountsAgainstTheRetention) {
+  constexpr std::size_t card_bytes = 64 * 1024;
+  auto card = std::make_shared<ExamCard>();
+  card->priors.assign(card_bytes / 64, std::string(64, '1'));
+  EventDesk desk(Desk::all);
+  Told told;
+  for (std::uint64_t index = 0; index < 1000; ++index) {
+    Event event = event_at(index + 1, EventKind::exam_ready, {}, 1);
+    event.card = card;
+    desk.applied(batch(index, index + 1, {event}), told.out);
+  }
+  EXPECT_GT(desk.retained(), 0u);
+  EXPECT_LE(desk.retained(), limits::events_retained_bytes / card_bytes);
+}
+
 TEST(Desk, AHospitalIsShownWhatBecomesOfItsOwnExams) {
   constexpr EstablishmentId gap{301}, pau{302};
   const auto of = [](EstablishmentId hospital, std::uint64_t index) {
