@@ -25,8 +25,13 @@ class Desks(demo.Case):
         desk.hears("attached")
         return desk
 
+    def look(self, *words, **how):
+        """What `vigie` prints, once its centre knows what was done at the others."""
+        self.nodes.catch_up()
+        return self.nodes.vigie(*words, **how)
+
     def exam(self, number):
-        return json.loads(self.nodes.vigie("exam", number, "--json"))
+        return json.loads(self.look("exam", number, "--json"))
 
     def usage(self, desk, part):
         demo.wait_until(f"{part} in {desk.said[-3:]}", lambda: any(
@@ -87,14 +92,14 @@ class Desks(demo.Case):
         hospital.type(f"annuler {exam} patient transféré")
         hospital.hears("heard", exam=exam, event="ExamCancelled", reason="patient transféré")
         self.assertEqual(self.exam(exam)["state"], "CANCELLED")
-        self.assertIn("was cancelled: patient transféré", self.nodes.vigie("why", exam))
+        self.assertIn("was cancelled: patient transféré", self.look("why", exam))
         other.type(f"voir {exam}")
         self.usage(other, "pas d'examen ouvert de ce numéro")
         pau = next(name for name in os.listdir(self.nodes.path("people")) if "ch-pau" in name
                    and name.startswith("502"))
-        seen = self.nodes.vigie("-C", self.nodes.path("people", pau), "exams", "--json", config=None)
+        seen = self.look("-C", self.nodes.path("people", pau), "exams", "--json", config=None)
         self.assertEqual(json.loads(seen)["exams"], [])
-        self.assertIn(exam, self.nodes.vigie("exams"))
+        self.assertIn(exam, self.look("exams"))
 
     def test_1b_what_was_cut_and_what_came_as_a_document_is_said_first(self):
         hospital = self.open("hospital", "--person", "501")
@@ -239,29 +244,29 @@ class Desks(demo.Case):
         other.type("signer thorax normal")
         other.hears("signed", exam=child)
         reader.hears("heard", event="ChildRead")
-        self.assertIn("thorax normal", self.nodes.vigie("exam", child))
+        self.assertIn("thorax normal", self.look("exam", child))
         reader.type("signer tête et thorax normaux")
         reader.hears("signed", exam=exam, code="ok")
-        self.assertIn("  | tête et thorax normaux", self.nodes.vigie("exam", exam))
+        self.assertIn("  | tête et thorax normaux", self.look("exam", exam))
 
     def test_4_why_nobody_reads_it_is_told(self):
         exam = self.ready("D4")
-        self.assertRegex(self.nodes.vigie("why", exam), rf"{exam} waits since .*no reader is at a desk")
+        self.assertRegex(self.look("why", exam), rf"{exam} waits since .*no reader is at a desk")
         reader = self.open("read", "--person", "103")
         reader.hears("offered", exam=exam)
         reader.type("decliner competence")
         reader.hears("decline_offer", exam=exam)
-        readers = json.loads(self.nodes.vigie("why", exam, "--json"))["waits"]["readers"]
+        readers = json.loads(self.look("why", exam, "--json"))["waits"]["readers"]
         self.assertEqual(list(readers.values()), [["lecteur os Lyon"]])
-        self.assertIn("lecteur os Lyon", self.nodes.vigie("why", exam))
+        self.assertIn("lecteur os Lyon", self.look("why", exam))
         reader.type("pause")
         reader.hears("mode", mode="en pause")
 
     # domain R10
     def test_5_support_sees_no_clinical_text(self):
         exam = self.submit("D5", "--procedure", "TDM secret")
-        seen = self.nodes.vigie("-C", self.nodes.path("people", "402-support-technique.toml"),
-                                "--json", "exam", exam, config=None)
+        seen = self.look("-C", self.nodes.path("people", "402-support-technique.toml"),
+                         "--json", "exam", exam, config=None)
         self.assertNotIn("secret", seen)
         self.nodes.vigie("-C", self.nodes.path("people", "402-support-technique.toml"),
                          "watch", "--count", "1", config=None, code=77)
