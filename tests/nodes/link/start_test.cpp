@@ -17,7 +17,8 @@ TEST(Start, TurnsStrangersAwayAndDeliversNothingOfThem) {
   RecordProperty("start_ms", std::to_string(took.count()));
   EXPECT_EQ(recorder.link, link.get());
   EXPECT_TRUE(recorder.clients.empty());
-  EXPECT_GE(link->stats().refused.unknown_key.value(), 2u);  // one at each door
+  // One at each door, counted once the self-test has seen it.
+  EXPECT_TRUE(eventually([&] { return link->stats().refused.unknown_key.value() >= 2; }));
   EXPECT_EQ(link->stats().rejected.no_key.value(), 0u);
 }
 
