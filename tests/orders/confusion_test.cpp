@@ -213,11 +213,17 @@ class Confusion {
   std::string log_, problem_;
 };
 
+#ifdef __SANITIZE_ADDRESS__
+constexpr int seeds = 50;  // a second each
+#else
+constexpr int seeds = 1000;
+#endif
+
 TEST(Confusion, NothingReachesAnotherPatientOrProcedure) {
   constexpr int shown_max = 5;
   std::string problems;
   int found = 0;
-  for (int seed = 1; seed <= 1000 && found < shown_max && !HasFailure(); ++seed) {
+  for (int seed = 1; seed <= seeds && found < shown_max && !HasFailure(); ++seed) {
     const std::string problem = Confusion(static_cast<std::uint64_t>(seed)).run(40);
     if (problem.empty()) continue;
     problems += "seed " + std::to_string(seed) + ": " + problem + "\n";
