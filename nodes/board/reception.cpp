@@ -338,6 +338,7 @@ bool Reception::enter(const WebRequest& request, const Reply& reply) {
   const auto door = doors_.find(request.path);
   if (door == doors_.end()) return false;
   Guest& guest = guests_.at(door->second);
+  guest.used = client::boot_now();
   guest.seat->connect(
       login_patience, [this, request, reply, name = door->second](Result<PersonId> person) {
         if (!person) return reply(refusal(request, person.error()));

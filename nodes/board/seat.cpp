@@ -239,7 +239,7 @@ std::optional<Millis> Seat::holds_for(Role role) const {
 
 bool Seat::rest() {
   if (!client_) return true;
-  if (!questions_.empty()) return false;
+  if (!questions_.empty() || !waiting_.empty()) return false;
   for (const auto& [role, desk] : desks_) {
     if (desk.session && desk.session->unanswered() > 0) return false;
   }

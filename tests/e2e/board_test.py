@@ -10,6 +10,7 @@ import signal
 import socket
 import subprocess
 import sys
+import threading
 import time
 
 sys.dont_write_bytecode = True
@@ -32,6 +33,7 @@ class Web(demo.Case):
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start()
         cls.doors = {site: cls.serve(site) for site in cls.nodes.sites}
+        cls.served = time.monotonic()
 
     @classmethod
     def serve(cls, site):
@@ -251,6 +253,15 @@ class Web(demo.Case):
         self.assertIsNone(self.at("marseille", "108").ask("drafts/MRS-0018")["content"])
         again.ask("drafts/MRS-0018", method="DELETE")
         self.assertEqual(again.ask("drafts")["drafts"], [])
+
+    def test_8_a_link_that_lay_unused_waits_for_a_slow_node(self):
+        demo.wait_until("unused seats to be put to rest each second",
+                        lambda: time.monotonic() - self.served > 16)
+        for site in self.nodes.sites:
+            node = self.nodes.running[site]
+            node.send_signal(signal.SIGSTOP)
+            threading.Timer(1.3, node.send_signal, [signal.SIGCONT]).start()
+        self.assertEqual(self.at("bordeaux", "202").ask("me")["roles"], ["regulator"])
 
 
 PYTHON = ("python", sys.executable, "-")
