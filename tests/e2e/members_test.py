@@ -74,6 +74,7 @@ class Members(demo.Case):
             leader = next(row["site"] for row in nodes.status()["sites"] if row["raft"] == "leader")
             nodes.vigie("site", "remove", leader, "--wait", "20")
             nodes.stop(leader)
+            demo.wait_until("several orders", lambda: len(handed) > 3)
         finally:
             stop.set()
             hospital.join()

@@ -39,7 +39,7 @@ class Roster(demo.Case):
         cls.until = cls.since + 8 * HOUR
         no_show_ms = int((now - cls.since).total_seconds() * 1000) + 1000 * NO_SHOW_S
         cls.nodes.edit("directory.toml", (r"(?m)^no_show = .*", f'no_show = "{no_show_ms} ms"'),
-                       (r"(?m)^close_after = .*", 'close_after = "1 s"'))
+                       (r"(?m)^close_after = .*", 'close_after = "6 s"'))
         with open(cls.nodes.path("directory.toml"), "a", encoding="utf-8") as file:
             for person in ("lecteur neuro Lyon", "lecteur thorax Lyon"):
                 file.write(f'\n[[shift]]\nperson = "{person}"\nsite = "lyon"\n'
@@ -228,6 +228,8 @@ class Roster(demo.Case):
         figures = json.loads(self.nodes.vigie("figures", *agency, "--json", config=None))
         self.assertEqual(figures["area"], "paca")
         self.assertEqual(set(figures["classes"]), {"p0", "p1", "p2", "p3"})
+        demo.wait_until("what was read to be closed", lambda: not any(
+            state in self.nodes.vigie("exams") for state in ("VALIDATED", "DELIVERED")))
         self.submit("G9")
         another = ("figures", "nouvelle-aquitaine", *agency, "--json")
         figures = json.loads(self.nodes.vigie(*another, config=None))
