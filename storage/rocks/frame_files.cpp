@@ -12,6 +12,7 @@
 
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/crc32c.hpp"
+#include "storage/rocks/part_sums.hpp"
 #include "storage/rocks/rocks_status.hpp"
 
 namespace vigie::storage {
@@ -52,14 +53,21 @@ std::optional<Frame> frame_at(std::uint32_t file, std::string_view bytes, std::u
   return frame;
 }
 
-/// Whether a sound frame after number `next` lies anywhere at or behind `at`.
-bool is_followed(std::uint32_t file, std::string_view bytes, std::uint64_t at, std::uint64_t next) {
-  constexpr std::size_t to_number = 8;
-  const std::uint64_t frames_max = bytes.size() / FrameFiles::head_bytes;
-  for (; at + FrameFiles::head_bytes <= bytes.size(); at += frame_step) {
-    const auto number = ByteReader{bytes.substr(at + to_number)}.little<std::uint64_t>();
+/// Whether a sound frame after number `next` lies anywhere in `tail`. What a file held before may
+/// look like the heads of many long ones, so they are not read each by itself.
+bool is_followed(std::uint32_t file, std::string_view tail, std::uint64_t next,
+                 std::uint64_t frames_max) {
+  const PartSums sums{tail};
+  const std::uint32_t of_file = sum(file, {});
+  for (std::size_t at = 0; at + FrameFiles::head_bytes <= tail.size(); at += frame_step) {
+    ByteReader reader{tail.substr(at)};
+    const auto length = reader.little<std::uint32_t>();
+    const auto crc = reader.little<std::uint32_t>();
+    const std::size_t from = tail.size() - reader.rest().size();
+    const auto number = reader.little<std::uint64_t>();
     if (number <= next || (next != 0 && number - next > frames_max)) continue;
-    if (frame_at(file, bytes, at)) return true;
+    if (length > reader.rest().size()) continue;
+    if (sums.of(from, sizeof number + length, of_file) == crc) return true;
   }
   return false;
 }
@@ -157,7 +165,8 @@ Result<FrameFiles::End> FrameFiles::walk(std::uint32_t file, std::string_view by
     end = {at, aligned(content + length), frame->number + 1};
     at = end.at;
   }
-  if (is_followed(file, bytes, at, end.next)) return damaged(file, at);
+  const std::string_view tail = bytes.substr(std::min<std::uint64_t>(at, bytes.size()));
+  if (is_followed(file, tail, end.next, bytes.size() / head_bytes)) return damaged(file, at);
   if (end.at != 0 && !bytes.starts_with(file_head)) return damaged(file, 0);
   return end;
 }

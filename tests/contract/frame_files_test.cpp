@@ -6,13 +6,17 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <ctime>
 #include <fstream>
 #include <iterator>
 #include <map>
 #include <random>
 
+#include "storage/journal/bytes.hpp"
+#include "storage/journal/crc32c.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/rocks/framed_columns.hpp"
+#include "storage/rocks/part_sums.hpp"
 #include "tests/contract/journal_fixture.hpp"
 
 namespace vigie::storage {
@@ -38,7 +42,7 @@ class Frames : public ::testing::Test {
 
   /// Opens the files and tells what is in their frames.
   Result<Contents> open(OpenMode mode = OpenMode::write) {
-    files_ = std::make_unique<FrameFiles>(rocksdb::Env::Default(), place_.folder, mode, small);
+    files_ = std::make_unique<FrameFiles>(rocksdb::Env::Default(), place_.folder, mode, sizes_);
     Contents found;
     const auto recovered = files_->recover([&](std::string_view content, FramePlace) {
       found.emplace_back(content);
@@ -72,6 +76,7 @@ class Frames : public ::testing::Test {
   }
 
   RocksPlace place_;
+  FrameFileSizes sizes_ = small;
   std::unique_ptr<FrameFiles> files_;
 };
 
@@ -191,6 +196,47 @@ TEST_F(Frames, AFileThatSomebodyReadsIsNotUsedAgain) {
   EXPECT_FALSE(fs::exists(place_.folder / "spare-00000001"));
   EXPECT_TRUE(fs::exists(place_.folder / "spare-00000002"));
   ::close(reader);
+}
+
+/// Each sixteen bytes of it begin what would be a later frame of megabytes, but for its sum.
+TEST_F(Frames, WhatLooksLikeFramesBehindTheEndHoldsUpNoStartAndHidesNoDamage) {
+  constexpr std::uint32_t megabyte = 1024 * 1024;
+  std::string likenesses;
+  while (likenesses.size() < 4 * megabyte) {
+    put_little(likenesses, std::uint64_t{3 * megabyte + likenesses.size() % 1001});
+    put_little(likenesses, std::uint64_t{7});
+  }
+  sizes_.file = 8 * megabyte;
+  ASSERT_OK(open());
+  append("kept");
+  const FramePlace damaged = append(likenesses);
+  const FramePlace later = append(std::string(3 * megabyte + 5, 'y'));
+  std::string bytes = contents(file(1));
+  bytes[damaged.offset - 1] ^= 1;
+  replace(file(1), bytes);
+  const std::clock_t begun = std::clock();
+  EXPECT_ERRC(open(OpenMode::read), Errc::corrupt);
+  bytes[later.offset + later.length - 1] ^= 1;
+  replace(file(1), bytes);
+  EXPECT_EQ(open(OpenMode::read).value(), Contents{"kept"});
+  // To sum each by itself is to read 1,600 GB, which takes minutes.
+  EXPECT_LT((std::clock() - begun) / CLOCKS_PER_SEC, 30);
+}
+
+TEST(PartSums, AreThoseOfThePartsWhereverTheyBeginAndEnd) {
+  std::mt19937_64 random(1);
+  for (const std::size_t size : {0u, 1u, 255u, 256u, 257u, 4096u, 300'001u}) {
+    std::string bytes(size, '\0');
+    for (char& byte : bytes) byte = static_cast<char>(random());
+    const PartSums sums{bytes};
+    EXPECT_EQ(sums.of(0, size, 0), crc32c(bytes));
+    for (int i = 0; i < 300; ++i) {
+      const std::size_t from = random() % (size + 1), length = random() % (size - from + 1);
+      const auto before = static_cast<std::uint32_t>(random());
+      ASSERT_EQ(sums.of(from, length, before), crc32c(bytes.substr(from, length), before))
+          << size << " " << from << " " << length;
+    }
+  }
 }
 
 // The columns on them.
