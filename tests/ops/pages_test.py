@@ -52,6 +52,11 @@ class Pages(unittest.TestCase):
         there = [str(page.relative_to(DOCS)) for page in DOCS.rglob('*.md')]
         self.assertEqual(sorted(rows), sorted(set(there) - {'README.md'}))
 
+    def test_the_upgrade_has_a_line_for_each_level_of_the_rules(self) -> None:
+        newest, = re.findall(r'level_max\{(\d+)\}', (ROOT / 'messages/types/wire.hpp').read_text('utf-8'))
+        rows = re.findall(r'^\| (\d+) \|', (DOCS / 'runbook-upgrade.md').read_text('utf-8'), flags=re.M)
+        self.assertEqual([int(row) for row in rows], list(range(1, int(newest) + 1)))
+
 
 if __name__ == '__main__':
     unittest.main()
