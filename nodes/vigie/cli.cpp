@@ -31,19 +31,24 @@ fs::path folder_of(const fs::path& client_file) {
   return folder.filename() == "people" ? folder.parent_path() : folder;
 }
 
+Place place_at(const fs::path& file, settings::ClientSettings client,
+               std::optional<Directory> directory) {
+  Place place{file, std::move(client), std::move(directory), "vigie"};
+  if (place.client.person) place.name = place.person(place.client.person);
+  return place;
+}
+
 Result<Place> read_place(const fs::path& file) {
   auto read = settings::load_client(file);
   if (!read) return read.error();
-  Place place{file, std::move(*read), {}, "vigie"};
   const fs::path directory = folder_of(file) / "directory.toml";
   std::error_code none;  // `directory show >directory.toml`: the shell has emptied it
-  if (fs::exists(directory) && fs::file_size(directory, none) > 0) {
-    auto found = settings::load_directory(directory);
-    if (!found) return found.error();
-    place.directory = std::move(*found);
+  if (!fs::exists(directory) || fs::file_size(directory, none) == 0) {
+    return place_at(file, std::move(*read), std::nullopt);
   }
-  if (place.client.person) place.name = place.person(place.client.person);
-  return place;
+  auto found = settings::load_directory(directory);
+  if (!found) return found.error();
+  return place_at(file, std::move(*read), std::move(*found));
 }
 
 /// people/*.toml by id.
@@ -181,14 +186,13 @@ Result<std::vector<Place>> places_with(const Globals& globals, Role role) {
   if (!here) return here.error();
   std::vector<Place> places;
   for (const auto& [id, file] : people_of(here->file)) {
-    auto place = read_place(file);
-    if (!place) return place.error();
-    const Person* person =
-        place->directory ? place->directory->person(place->client.person) : nullptr;
+    auto theirs = settings::load_client(file);  // the directory beside it is read already
+    if (!theirs) return theirs.error();
+    const Person* person = here->directory ? here->directory->person(theirs->person) : nullptr;
     const bool holds = person && person->roles.contains(role);
-    if (place->client.role != role && !holds) continue;
-    place->client.role = role;
-    places.push_back(std::move(*place));
+    if (theirs->role != role && !holds) continue;
+    theirs->role = role;
+    places.push_back(place_at(file, std::move(*theirs), here->directory));
   }
   if (!places.empty()) return places;
   if (here->client.role == role) return std::vector<Place>{std::move(*here)};

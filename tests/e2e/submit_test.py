@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """vigie submit, from an HL7 v2 file: what it says of each order, and that it is what a door makes of
 the same message."""
+import ctypes
 import os
 import socket
 import sys
@@ -47,6 +48,17 @@ class Submit(demo.Case):
             answer = mllp.recv(65536).decode()
         self.assertIn("MSA|AA|M-A1", answer)
         self.assertIn(row["exam"], answer)
+
+    def test_the_directory_is_not_read_once_for_each_person(self) -> None:
+        opened_or_closed, event_bytes = 0x30, 16  # of inotify(7), which joins equal neighbours
+        libc = ctypes.CDLL(None)
+        events = libc.inotify_init1(os.O_NONBLOCK)
+        self.addCleanup(os.close, events)
+        libc.inotify_add_watch(events, os.fsencode(self.nodes.path("directory.toml")), opened_or_closed)
+        self.nodes.vigie("submit", "-e", "mesa-xyz", "-o", "ONCE")
+        readings = len(os.read(events, 65536)) // event_bytes // 2
+        self.assertIn(readings, range(1, 7))
+        self.assertGreater(len(os.listdir(self.nodes.path("people"))), 7)
 
     def test_bare_messages_with_any_line_ends_and_mllp_frames(self):
         for number, content in {"B1": order("B1"), "B2": order("B2", end="\n"),
