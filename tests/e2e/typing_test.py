@@ -56,6 +56,12 @@ class Screen:
         while left:
             left = left[os.write(self.keyboard, left):]
 
+    def write_line(self, line: str) -> None:
+        """Of a text. Keys that come before the desk has taken its end would be a paste."""
+        before = len(self.shown)
+        self.type(line + "\r")
+        self.sees("termine | ", self.sees(line, before))
+
     def paste(self, text: str) -> None:
         threading.Thread(target=self.type, args=(f"\x1b[200~{text}\x1b[201~",), daemon=True).start()
 
@@ -117,8 +123,7 @@ class Typing(demo.Case):
         self.nodes.vigie("duty", "--say", f"retirer {exam} injoignable")
         above = screen.sees("n'est plus en main")
         screen.sees("Signé : é", above)  # whole, below what happened
-        screen.type("quipe de nuit\r")
-        screen.sees("quipe de nuit", above)
+        screen.write_line("quipe de nuit")
         screen.type(".\r")
         screen.sees("61 lignes", above)
         self.assertEqual(self.exam(exam)["reports"], [])
@@ -133,7 +138,7 @@ class Typing(demo.Case):
         first, exam = self.reading("T3")
         first.type("critique\r")
         first.sees("tapez-le ou collez-le")
-        first.type("Hématome extradural\r")
+        first.write_line("Hématome extradural")
         kept = self.nodes.path("state", "vigie")
         demo.wait_until("the text", lambda: os.path.isdir(kept) and any(
             name.endswith(".texts.json") for name in os.listdir(kept)))
