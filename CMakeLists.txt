@@ -278,5 +278,7 @@ vigie_script_test(e2e/attack tests/e2e/attack_test.py LABEL e2e TIMEOUT 180 ALON
 vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(ops/chaos tests/ops/chaos/chaos_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
+vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/feed e2e/keys e2e/notify e2e/rejoin
+                      e2e/roster e2e/tls e2e/typing)
 
 include(VigieInstall)

@@ -94,8 +94,14 @@ function(_vigie_beside target)
 endfunction()
 
 # What may take longest begins first, so that short ones fill the other processors until it ends.
+# ctest is given two places for each processor (ops/test), and a test takes two.
 function(_vigie_run_test name label timeout)
-  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${timeout} COST ${timeout})
+  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${timeout} COST ${timeout} PROCESSORS 2)
+endfunction()
+
+# vigie_tests_that_wait(NAME...): they compute for less than half of their time, so two share a processor.
+function(vigie_tests_that_wait)
+  set_tests_properties(${ARGN} PROPERTIES PROCESSORS 1)
 endfunction()
 
 # vigie_test(FOLDER [LABEL unit|scenario|sim|e2e] [SIM pattern] [TIMEOUT s] [DEPS ...] [EXTERNAL ...]
