@@ -93,13 +93,16 @@ class Senders {
     std::string door;
   };
   Result<Sent> send(const Establishment& establishment, Submit submit) {
-    auto place = sender(globals_, flags_, establishment);
-    if (!place) return place.error();
-    const std::string file = place->file.string();
-    if (!open_.contains(file)) {
-      if (const auto opened = open(std::move(*place)); !opened) return opened.error();
+    if (!file_of_.contains(establishment.id)) {
+      auto place = sender(globals_, flags_, establishment);
+      if (!place) return place.error();
+      const std::string file = place->file.string();
+      if (!open_.contains(file)) {
+        if (const auto opened = open(std::move(*place)); !opened) return opened.error();
+      }
+      file_of_[establishment.id] = file;
     }
-    Open& one = open_.at(file);
+    Open& one = open_.at(file_of_.at(establishment.id));
     auto answer = cli::send(globals_, *one.client, *one.session, std::move(submit));
     if (!answer) return answer.error();
     return Sent{std::move(*answer), one.client->welcome().site_name};
@@ -132,6 +135,7 @@ class Senders {
   const Globals& globals_;
   const SubmitFlags& flags_;
   std::map<std::string, Open> open_;  ///< by client file
+  std::map<EstablishmentId, std::string> file_of_;
 };
 
 /// What became of a request: keys that only a file needs come first.

@@ -49,13 +49,13 @@ class Submit(demo.Case):
         self.assertIn("MSA|AA|M-A1", answer)
         self.assertIn(row["exam"], answer)
 
-    def test_the_directory_is_not_read_once_for_each_person(self) -> None:
+    def test_the_directory_is_not_read_once_for_each_person_or_order(self) -> None:
         opened_or_closed, event_bytes = 0x30, 16  # of inotify(7), which joins equal neighbours
         libc = ctypes.CDLL(None)
         events = libc.inotify_init1(os.O_NONBLOCK)
         self.addCleanup(os.close, events)
         libc.inotify_add_watch(events, os.fsencode(self.nodes.path("directory.toml")), opened_or_closed)
-        self.nodes.vigie("submit", "-e", "mesa-xyz", "-o", "ONCE")
+        self.assertEqual(len(self.submit(framed(*(order(f"ONCE{n}") for n in range(8))))), 8)
         readings = len(os.read(events, 65536)) // event_bytes // 2
         self.assertIn(readings, range(1, 7))
         self.assertGreater(len(os.listdir(self.nodes.path("people"))), 7)
