@@ -134,6 +134,8 @@ inline LinkSettings settings_of(const KeyPair& keys) {
   settings.peer_endpoint = "tcp://127.0.0.1:0";
   settings.handshake = 300_ms;
   settings.peer_heartbeat = {500_ms, 2500_ms};  // a busy machine may stand still for a second
+  // ThreadSanitizer holds ZeroMQ's thread for seconds over a long frame, a suppression each word.
+  settings.client_heartbeat = {1000_ms, 30000_ms};
   settings.self_test = false;
   return settings;
 }
