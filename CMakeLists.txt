@@ -202,7 +202,7 @@ vigie_test(sim/test LABEL sim TIMEOUT 120 DEPS tests/sim)
 vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI11::CLI11)
 file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
 add_test(NAME scenarios COMMAND vigie-scenarios ${scenarios})
-set_tests_properties(scenarios PROPERTIES LABELS scenario TIMEOUT 120)
+_vigie_run_test(scenarios scenario 120)
 # What every command passes, and what is simulated, is made fast. The rest is compiled with -Og, which spares a
 # quarter of the time that it takes.
 foreach(hurried messages_types messages_codec actors_core_routing actors_core_room actors_core_kpi actors_core_replica

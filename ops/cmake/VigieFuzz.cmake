@@ -31,7 +31,7 @@ function(vigie_fuzz name)
   endif()
   target_sources(${target} PRIVATE "${CMAKE_SOURCE_DIR}/tests/fuzz/replay.cpp")
   add_test(NAME fuzz/${name} COMMAND ${target} "${CMAKE_SOURCE_DIR}/tests/fuzz/corpus/${name}")
-  set_tests_properties(fuzz/${name} PROPERTIES LABELS unit TIMEOUT 60)
+  _vigie_run_test(fuzz/${name} unit 60)
 endfunction()
 
 # What wrote the corpus that they start from: vigie-fuzz-seeds FOLDER.
