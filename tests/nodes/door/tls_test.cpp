@@ -254,8 +254,8 @@ TEST_F(TlsTest, SendsReportsOverItWithARenewedCertificate) {
     changed.notify_all();
   });
   {  // a stranger at the hospital's address gets nothing
-    const auto stranger = stream(hospital.accept().release(), End::server, "other");
-    EXPECT_EQ(next(*stranger), "");
+    const auto other = stream(hospital.accept().release(), End::server, "other");
+    EXPECT_EQ(next(*other), "");
   }
   const auto results = stream(hospital.accept().release(), End::server, "own");
   const std::string got = next(*results);
