@@ -7,6 +7,9 @@
 
 namespace vigie::storage {
 
+/// Without its x^32, and with x^0 in the highest bit.
+inline constexpr std::uint32_t crc32c_polynomial = 0x82f63b78;
+
 /// CRC-32C of `bytes`, continuing from `before` (the CRC of what came first; 0 at the start).
 /// Uses the processor's instruction where there is one.
 std::uint32_t crc32c(std::string_view bytes, std::uint32_t before = 0);

@@ -12,7 +12,7 @@
 
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/crc32c.hpp"
-#include "storage/rocks/part_sums.hpp"
+#include "storage/journal/part_sums.hpp"
 #include "storage/rocks/rocks_status.hpp"
 
 namespace vigie::storage {
@@ -26,48 +26,52 @@ constexpr std::size_t frame_step = 8;  ///< frames begin at multiples of it
 struct Frame {
   std::uint64_t number = 0;
   std::string_view content;
+  std::string_view summed;  ///< number and content, as they lie in the file
+  std::uint32_t crc = 0;
 };
 
 std::uint64_t aligned(std::uint64_t bytes) {
   return (bytes + frame_step - 1) / frame_step * frame_step;
 }
 
-/// @param rest The frame's number and its content, as they lie in the file.
-std::uint32_t sum(std::uint32_t file, std::string_view rest) {
+std::uint32_t sum(std::uint32_t file, std::string_view summed) {
   std::string number;
   put_little(number, file);
-  return crc32c(rest, crc32c(number));
+  return crc32c(summed, crc32c(number));
 }
 
-std::optional<Frame> frame_at(std::uint32_t file, std::string_view bytes, std::uint64_t at) {
+/// What the bytes at `at` say, if they can be a frame at all. Its sum is not looked at.
+std::optional<Frame> claimed_at(std::string_view bytes, std::uint64_t at) {
   if (at >= bytes.size()) return std::nullopt;
   ByteReader reader{bytes.substr(at)};
   const auto length = reader.little<std::uint32_t>();
-  const auto crc = reader.little<std::uint32_t>();
-  const std::string_view rest = reader.rest();
   Frame frame;
+  frame.crc = reader.little<std::uint32_t>();
+  frame.summed = reader.rest().substr(0, sizeof frame.number + length);
   frame.number = reader.little<std::uint64_t>();
   frame.content = reader.take(length);
   if (!reader.ok() || frame.number == 0) return std::nullopt;
-  if (sum(file, rest.substr(0, sizeof frame.number + length)) != crc) return std::nullopt;
   return frame;
+}
+
+std::optional<Frame> frame_at(std::uint32_t file, std::string_view bytes, std::uint64_t at) {
+  const auto frame = claimed_at(bytes, at);
+  return frame && sum(file, frame->summed) == frame->crc ? frame : std::nullopt;
 }
 
 /// Whether a sound frame after number `next` lies anywhere in `tail`. What a file held before may
 /// look like the heads of many long ones, so they are not read each by itself.
 bool is_followed(std::uint32_t file, std::string_view tail, std::uint64_t next,
                  std::uint64_t frames_max) {
-  const PartSums sums{tail};
+  std::optional<PartSums> sums;
   const std::uint32_t of_file = sum(file, {});
-  for (std::size_t at = 0; at + FrameFiles::head_bytes <= tail.size(); at += frame_step) {
-    ByteReader reader{tail.substr(at)};
-    const auto length = reader.little<std::uint32_t>();
-    const auto crc = reader.little<std::uint32_t>();
-    const std::size_t from = tail.size() - reader.rest().size();
-    const auto number = reader.little<std::uint64_t>();
-    if (number <= next || (next != 0 && number - next > frames_max)) continue;
-    if (length > reader.rest().size()) continue;
-    if (sums.of(from, sizeof number + length, of_file) == crc) return true;
+  for (std::size_t at = 0; at < tail.size(); at += frame_step) {
+    const auto frame = claimed_at(tail, at);
+    if (!frame || frame->number <= next) continue;
+    if (next != 0 && frame->number - next > frames_max) continue;
+    if (!sums) sums.emplace(tail);
+    const auto from = static_cast<std::size_t>(frame->summed.data() - tail.data());
+    if (sums->of(from, frame->summed.size(), of_file) == frame->crc) return true;
   }
   return false;
 }

@@ -13,10 +13,8 @@
 #include <random>
 
 #include "storage/journal/bytes.hpp"
-#include "storage/journal/crc32c.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/rocks/framed_columns.hpp"
-#include "storage/rocks/part_sums.hpp"
 #include "tests/contract/journal_fixture.hpp"
 
 namespace vigie::storage {
@@ -221,22 +219,6 @@ TEST_F(Frames, WhatLooksLikeFramesBehindTheEndHoldsUpNoStartAndHidesNoDamage) {
   EXPECT_EQ(open(OpenMode::read).value(), Contents{"kept"});
   // To sum each by itself is to read 1,600 GB, which takes minutes.
   EXPECT_LT((std::clock() - begun) / CLOCKS_PER_SEC, 30);
-}
-
-TEST(PartSums, AreThoseOfThePartsWhereverTheyBeginAndEnd) {
-  std::mt19937_64 random(1);
-  for (const std::size_t size : {0u, 1u, 255u, 256u, 257u, 4096u, 300'001u}) {
-    std::string bytes(size, '\0');
-    for (char& byte : bytes) byte = static_cast<char>(random());
-    const PartSums sums{bytes};
-    EXPECT_EQ(sums.of(0, size, 0), crc32c(bytes));
-    for (int i = 0; i < 300; ++i) {
-      const std::size_t from = random() % (size + 1), length = random() % (size - from + 1);
-      const auto before = static_cast<std::uint32_t>(random());
-      ASSERT_EQ(sums.of(from, length, before), crc32c(bytes.substr(from, length), before))
-          << size << " " << from << " " << length;
-    }
-  }
 }
 
 // The columns on them.

@@ -1,8 +1,11 @@
 // The bytes of a journal, against values computed elsewhere: other programs read them too.
 #include <gtest/gtest.h>
 
+#include <random>
+
 #include "storage/journal/crc32c.hpp"
 #include "storage/journal/journal.hpp"
+#include "storage/journal/part_sums.hpp"
 #include "storage/journal/record.hpp"
 
 namespace vigie::storage {
@@ -23,6 +26,22 @@ TEST(Crc32c, InstructionAndTableAgreeAtEveryLengthAndSplit) {
       EXPECT_EQ(crc32c(bytes.substr(cut), crc32c(bytes.substr(0, cut))), crc32c(bytes));
     }
     bytes.push_back(static_cast<char>(i * 37));
+  }
+}
+
+TEST(PartSums, AreThoseOfThePartsWhereverTheyBeginAndEnd) {
+  std::mt19937_64 random(1);
+  for (const std::size_t size : {0u, 1u, 255u, 256u, 257u, 4096u, 300'001u}) {
+    std::string bytes(size, '\0');
+    for (char& byte : bytes) byte = static_cast<char>(random());
+    const PartSums sums{bytes};
+    EXPECT_EQ(sums.of(0, size, 0), crc32c(bytes));
+    for (int i = 0; i < 300; ++i) {
+      const std::size_t from = random() % (size + 1), length = random() % (size - from + 1);
+      const auto before = static_cast<std::uint32_t>(random());
+      ASSERT_EQ(sums.of(from, length, before), crc32c(bytes.substr(from, length), before))
+          << size << " " << from << " " << length;
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-#include "storage/rocks/part_sums.hpp"
+#include "storage/journal/part_sums.hpp"
 
 #include <array>
 
@@ -11,13 +11,12 @@ namespace {
 
 constexpr std::size_t mark_stride = 256;
 constexpr std::uint32_t x_to_the_0 = 0x80000000;
-constexpr std::uint32_t x_to_the_32 = 0x82f63b78;  ///< its remainder
 
 constexpr std::uint32_t product(std::uint32_t a, std::uint32_t b) {
   std::uint32_t result = 0;
   for (; a != 0; a <<= 1) {
     result ^= b * (a >> 31);
-    b = b >> 1 ^ x_to_the_32 * (b & 1);
+    b = b >> 1 ^ crc32c_polynomial * (b & 1);
   }
   return result;
 }
