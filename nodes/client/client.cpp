@@ -43,11 +43,18 @@ Result<ClientOptions> options_from(const settings::ClientSettings& settings) {
   return options;
 }
 
+Millis pause_after(std::size_t rounds, const ClientOptions& options) {
+  Millis pause = options.backoff_min;
+  for (; rounds > 1 && pause < options.backoff_max; --rounds) pause.value += pause.value / 8 + 1;
+  return std::min(pause, options.backoff_max);
+}
+
 Client::Client(ClientOptions options)
     : options_(std::move(options)),
       connection_(options_.keys, options_.carrier),
       tried_(options_.endpoints.size()),
-      trouble_(options_.endpoints.size(), error_of(Errc::unreachable, Why::not_tried)) {
+      trouble_(options_.endpoints.size(), error_of(Errc::unreachable, Why::not_tried)),
+      told_at_(options_.endpoints.size()) {
   connect_at_ = options_.now();
 }
 
@@ -113,6 +120,9 @@ void Client::leave(const Error& why) {
   const bool was_up = welcomed_;
   const std::string text = text_of(why, Language::english);
   if (was_up) history_.disconnected(now(), endpoint.site, text);
+  const bool is_news = was_up || text != text_of(trouble_[endpoint_], Language::english) ||
+                       now() - told_at_[endpoint_] >= options_.backoff_max;
+  if (is_news) told_at_[endpoint_] = now();
   trouble_[endpoint_] = why;
   if (!was_up) ++tried_[endpoint_];
   connection_.close();
@@ -125,11 +135,9 @@ void Client::leave(const Error& why) {
   endpoint_ = (endpoint_ + 1) % options_.endpoints.size();
   const std::size_t rounds = ++failures_ / options_.endpoints.size();
   connect_at_ = now();
-  if (failures_ % options_.endpoints.size() == 0) {
-    const Millis pause = options_.backoff_min * (1ll << std::min<std::size_t>(rounds - 1, 10));
-    connect_at_ = connect_at_ + std::min(pause, options_.backoff_max);
-  }
-  if (on_connection) on_connection({endpoint.site, false, text, why});
+  if (failures_ % options_.endpoints.size() == 0)
+    connect_at_ = connect_at_ + pause_after(rounds, options_);
+  if (is_news && on_connection) on_connection({endpoint.site, false, text, why});
 }
 
 bool Client::is_owed() const {

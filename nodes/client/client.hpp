@@ -46,6 +46,10 @@ struct ClientOptions {
   std::shared_ptr<Carrier> carrier;  ///< shared by many clients of a program; null: its own
 };
 
+/// How long to wait after all centres were tried in vain `rounds` times: an eighth longer each
+/// time, so that a centre that is back is found after a small part of the time that it was away.
+Millis pause_after(std::size_t rounds, const ClientOptions& options);
+
 /// Reads the key file and turns addresses into endpoints.
 /// @errors as link::read_key_file().
 Result<ClientOptions> options_from(const settings::ClientSettings& settings);
@@ -109,6 +113,8 @@ class Client : private Lane {
   void query(QueryKind kind, std::string argument, std::function<void(const QueryReply&)> done,
              bool linearizable = false);
 
+  /// A centre that fails as it did the last time is told of again no sooner than `backoff_max`
+  /// later.
   std::function<void(const ConnectionNews&)> on_connection;
   std::function<void(const Complaint&)> on_complaint;
   /// This centre has lost the majority, or is back.
@@ -177,6 +183,7 @@ class Client : private Lane {
   std::map<std::string, std::vector<PublicKey>> centre_keys_;  ///< as a centre told, by name
   std::vector<std::size_t> tried_;  ///< by endpoint: handshakes that failed, so the next key's turn
   std::vector<Error> trouble_;      ///< by endpoint; ok: not tried yet
+  std::vector<BootTime> told_at_;   ///< by endpoint: of that trouble
   std::size_t failures_ = 0;        ///< since the last Welcome
   bool connecting_ = false;
   bool was_owed_ = false;  ///< when the timers were last looked at

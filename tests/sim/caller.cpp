@@ -5,7 +5,7 @@
 namespace vigie::sim {
 namespace {
 
-// As nodes/client is set.
+// As nodes/client is set. Pauses double here, as those of release 0.1.0: fewer tries to simulate.
 constexpr Millis probe_after{500}, silence{1500}, backoff_min{50}, backoff_max{2000},
     leaderless_max{5000};
 /// Fewer than a node remembers, so that each must be answered as it was.

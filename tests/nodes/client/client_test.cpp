@@ -352,6 +352,33 @@ TEST_F(Clients, SayWhyNoCentreCanBeReached) {
   EXPECT_NE(client->trouble().find("revoked"), std::string::npos) << client->trouble();
 }
 
+TEST_F(Clients, DoNotTellOfEachTryThatFailsAlike) {
+  FakeNode lyon("lyon", {}, {keys_.public_key});
+  auto client = make(options({&lyon}));
+  ASSERT_TRUE(pump(*client, [&] { return !news_.empty(); }));
+  const BootTime first = clock_;
+  for (std::size_t rounds = 2; rounds <= 17; ++rounds) {
+    clock_ = clock_ + client->pause();
+    const Millis next = pause_after(rounds, ClientOptions{});
+    ASSERT_TRUE(pump(*client, [&] { return client->pause() == next; })) << rounds;
+    EXPECT_EQ(news_.size(), clock_ - first < 2000_ms ? 1u : 2u) << rounds;
+  }
+  EXPECT_EQ(news_.size(), 2u);
+}
+
+TEST(Pauses, AreASmallPartOfTheTimeThatNoCentreAnswered) {
+  const ClientOptions options;
+  EXPECT_EQ(pause_after(1, options), 50_ms);
+  Millis away = 0_ms;
+  for (std::size_t rounds = 1; rounds < 100; ++rounds) {
+    const Millis pause = pause_after(rounds, options);
+    EXPECT_LE(pause.value, 50 + away.value / 7) << rounds;
+    away = away + pause;
+  }
+  EXPECT_EQ(pause_after(40, options), 2000_ms);
+  EXPECT_EQ(pause_after(std::size_t{1} << 60, options), 2000_ms);
+}
+
 TEST_F(Clients, JoinThePiecesOfAReply) {
   FakeNode lyon("lyon", {keys_.public_key});
   lyon.reply_json = R"({"exams":[1,2,3]})";
