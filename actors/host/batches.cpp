@@ -79,6 +79,7 @@ void Batches::publish(LogIndex from, room::Effects& effects) {
 /// For the desks: what each of them shows of it is theirs to say.
 std::vector<Event> Batches::view() const {
   std::vector<Event> view;
+  view.reserve(room_.state().exams().size() + 2 * room_.state().sessions().size());
   const auto show = [&](const Exam& exam, EventKind kind, bool with_card = true) {
     Event event;
     event.kind = kind;

@@ -182,7 +182,7 @@ void EventDesk::keep_open(const Event& event) {
   const bool is_over = event.state == ExamState::cancelled || event.state == ExamState::refused ||
                        is_final(event.state);
   if (is_over) return void(open_.erase(event.exam));
-  open_.insert_or_assign(event.exam,
+  open_.insert_or_assign(open_.end(), event.exam,
                          OpenExam{event.state, event.urgency, event.hospital, event.epoch});
 }
 

@@ -16,7 +16,7 @@ class Finder {
  public:
   /// Several ids may share a key. Cost: constant, but for each doubling of the table.
   void insert(const Bits128& key, ExamId id) {
-    if (2 * (used_ + 1) > cells_.size()) grow();
+    if (5 * (used_ + 1) > 4 * cells_.size()) grow();
     place({word_of(key), id});
     ++used_;
   }
@@ -77,7 +77,7 @@ class Finder {
     }
   }
 
-  std::vector<Cell> cells_;  ///< a power of two of them, at most half used
+  std::vector<Cell> cells_;  ///< a power of two of them, at most four fifths used
   std::size_t used_ = 0;
 };
 

@@ -12,8 +12,8 @@
 
 namespace vigie::room {
 
-/// Without the zeros, of which canonical bytes have many: for each eight bytes a mask of those that
-/// are there, and these. The reverse takes nothing but what squeezed() gave.
+/// Without the zeros, of which canonical bytes have many. The reverse takes nothing but what
+/// squeezed() gave.
 using Squeezed = std::unique_ptr<char[]>;
 Squeezed squeezed(std::string_view bytes);
 std::string unsqueezed(const Squeezed& squeezed);

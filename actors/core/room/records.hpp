@@ -73,11 +73,11 @@ struct OrderRecord {
   Bits128 key;  ///< order_hash()
   ExamId exam;
   std::uint16_t generation = 1;
+  bool unread = false;             ///< the exam was cancelled or refused
   LogIndex index;                  ///< of the submit
   std::uint64_t message_hash = 0;  ///< of the message id that made it
   Bits128 content;                 ///< of the request
   FedTime closed_at;               ///< 0 while the exam is open
-  bool unread = false;             ///< the exam was cancelled or refused
   LogIndex archived_at;            ///< where its record is in every node's archive ...
   Bits128 record;                  ///< ... and that record's hash (T29)
 };

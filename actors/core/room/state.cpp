@@ -70,7 +70,12 @@ void State::load_exam(Exam exam, std::string_view bytes) {
   const ExamId id = exam.id;
   if (exam.request.patient_key) by_patient_.insert(exam.request.patient_key, id);
   enter_place(id, place_of(exam));
-  exams_.load(id, std::move(exam), bytes);
+  const bool can_wait = waits_for_long(exam);
+  exams_.load(id, std::move(exam), bytes, can_wait);
+}
+
+bool State::waits_for_long(const Exam& exam) const {
+  return is_waiting(exam) && waiting_.size() > short_queue;
 }
 
 void State::erase_exam(ExamId id) {
@@ -102,6 +107,13 @@ OrderRecord& State::insert_order(OrderRecord record) {
   const ExamId exam = record.exam;
   by_order_.insert(record.key, exam);
   return orders_.insert(exam, std::move(record));  // settle() lists it if it is closed
+}
+
+void State::load_order(OrderRecord record, std::string_view bytes) {
+  const ExamId exam = record.exam;
+  by_order_.insert(record.key, exam);
+  if (record.closed_at) closed_orders_.emplace(record.closed_at, exam);
+  orders_.load(exam, std::move(record), bytes);
 }
 
 void State::erase_order(ExamId exam) {
@@ -175,8 +187,12 @@ void State::set_patient(ExamId id, const PatientKey& patient) {
 }
 
 void State::settle() {
+  const std::vector<ExamId> left_before = std::exchange(to_put_away_, {});
   for (ExamId id : exams_.edited()) {
-    if (const Exam* exam = exams_.find(id)) index_exam(*exam);
+    const Exam* exam = exams_.find(id);
+    if (!exam) continue;
+    index_exam(*exam);
+    if (waits_for_long(*exam)) to_put_away_.push_back(id);
   }
   changed_.clear();
   for (SessionId id : sessions_.edited()) index_session(id);
@@ -185,6 +201,7 @@ void State::settle() {
     if (record && record->closed_at) closed_orders_.emplace(record->closed_at, exam);
   }
   exams_.settle();
+  for (ExamId id : left_before) exams_.put_away(id);
   sessions_.settle();
   orders_.settle();
   parked_.settle();
@@ -218,10 +235,11 @@ State::Indexed State::place_of(const Exam& exam) const {
   return place;
 }
 
+/// Who comes is mostly the last of each index.
 void State::enter_place(ExamId id, const Indexed& place) {
   if (place.waiting) waiting_.insert(place.waiting->first, place.waiting->second);
-  if (place.due) due_.emplace(place.due, id);
-  if (place.age) by_age_.emplace(place.urgency, place.age, id);
+  if (place.due) due_.emplace_hint(due_.end(), place.due, id);
+  if (place.age) by_age_.emplace_hint(by_age_.end(), place.urgency, place.age, id);
   if (place.untouched) untouched_.emplace(place.urgency, place.untouched, id);
   if (place.claimed) claimed_.emplace(place.claimed, id);
   if (is_reported(place.state)) reported_.insert(id);

@@ -23,6 +23,8 @@ class State {
  public:
   /// Some megabytes of exams are in use at a time; no guard has as many.
   using Exams = Table<ExamId, Exam, 16'384>;
+  /// Behind so many, an exam will wait for long, and does so packed.
+  static constexpr std::size_t short_queue = 1024;
 
   // Records.
   const Exams& exams() const { return exams_; }
@@ -51,6 +53,8 @@ class State {
   void erase_session(SessionId id);
   OrderRecord& edit_order(ExamId exam);
   OrderRecord& insert_order(OrderRecord record);
+  /// Of a photograph. @param bytes It, as it is there.
+  void load_order(OrderRecord record, std::string_view bytes);
   void erase_order(ExamId exam);
   /// Drops closed order keys older than the retention, oldest first, and those beyond its count; at
   /// most limits::deadlines_per_entry at a time.
@@ -156,6 +160,7 @@ class State {
   SiteNow now_of(SiteId site) const;
   void bring_up_to_date(routing::ReaderView& view, const SiteNow& door, const SiteNow& site) const;
   routing::ReaderView indexed_view_of(const Session& session) const;
+  bool waits_for_long(const Exam& exam) const;
   Indexed place_of(const Exam& exam) const;
   void enter_place(ExamId id, const Indexed& place);
   void leave_place(ExamId id, const Indexed& place);
@@ -175,6 +180,8 @@ class State {
   /// The exams that this entry has changed, as last indexed; nothing: not yet. Any other stands
   /// where its record says.
   std::map<ExamId, std::optional<Indexed>> changed_;
+  /// Left waiting by the last entry: whoever tells of that entry still looks at them.
+  std::vector<ExamId> to_put_away_;
   std::map<SessionId, IndexedReader> indexed_readers_;
   std::map<SiteId, SiteLoad> load_;
   routing::WaitingQueues waiting_;

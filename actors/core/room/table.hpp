@@ -51,6 +51,7 @@ class Table {
     bool is_edited = false;    ///< since the last settle()
     bool is_unhashed = false;  ///< `hash` is of before an edit
     bool is_used = false;      ///< looked at since it was last thought of packing it
+    bool is_listed = false;    ///< in opened_
   };
   using Cells = std::map<Id, Cell>;
 
@@ -67,6 +68,8 @@ class Table {
     return cell ? &use(id, *cell) : nullptr;
   }
   std::size_t size() const { return cells_.size(); }
+  /// How many of them are not packed.
+  std::size_t open_count() const { return packs ? open_ : size(); }
   Slots slots() const { return Slots(cells_); }
 
   /// The record, to be changed before the next settle(). Must exist.
@@ -85,19 +88,18 @@ class Table {
     VIGIE_ASSERT(is_fresh);
     if (unreached(id)) before_images_.try_emplace(id, std::nullopt);
     mark(id, at->second);
-    if constexpr (packs) note_open(id);
+    if constexpr (packs) note_open(id, at->second);
     return use(id, at->second);
   }
   /// A record of a photograph, with its bytes there. It is neither edited nor hashed again, and
-  /// packed if enough others are in use. Must not exist.
-  void load(const Id& id, Record&& record, std::string_view bytes) {
-    const bool is_open = !packs || open_ < open_max;
-    const auto [at, is_fresh] =
-        is_open ? cells_.try_emplace(id, Cell{{std::move(record)}, hash_of(bytes)})
-                : cells_.try_emplace(id, Cell{{bytes}, hash_of(bytes)});
-    VIGIE_ASSERT(is_fresh);
-    digest_ = plus(digest_, at->second.hash);
-    if (packs && is_open) note_open(id);
+  /// packed if it `can_wait` or enough others are in use. Must not exist.
+  void load(const Id& id, Record&& record, std::string_view bytes, bool can_wait = false) {
+    const std::size_t before = size();
+    Cell& cell =
+        cells_.try_emplace(cells_.end(), id, loaded(std::move(record), bytes, can_wait))->second;
+    VIGIE_ASSERT(size() > before);
+    digest_ = plus(digest_, cell.hash);
+    if (packs && !cell.kept.is_packed()) note_open(id, cell);
   }
   void erase(const Id& id) {
     const auto at = cells_.find(id);
@@ -119,6 +121,13 @@ class Table {
     }
     edited_.clear();
     if constexpr (packs) pack_some(32 + 2 * count);
+  }
+
+  /// Packs a record before its turn, if it is still there. Right after settle() only.
+  void put_away(const Id& id) {
+    VIGIE_ASSERT(edited_.empty());
+    Cell* const cell = locate(id);
+    if (cell && !cell->kept.is_packed()) pack(*cell);
   }
 
   /// Cost: linear in the records that were changed since it was last asked for.
@@ -185,6 +194,12 @@ class Table {
     std::memcpy(out.data() + start, &size, sizeof size);
   }
 
+  Cell loaded(Record&& record, std::string_view bytes, bool can_wait) const {
+    if constexpr (packs) {
+      if (can_wait || open_ >= open_max) return {{bytes}, hash_of(bytes)};
+    }
+    return {{std::move(record)}, hash_of(bytes)};
+  }
   static Bits128 hash(const Cell& cell) {
     return cell.kept.is_packed() ? hash_of(cell.kept.bytes())
                                  : hash_canonical(record_in_digest(cell.kept.record()));
@@ -229,13 +244,13 @@ class Table {
   Record& use(const Id& id, Cell& cell) const {
     if constexpr (packs) {
       cell.is_used = true;
-      if (cell.kept.is_packed()) note_open(id);
+      if (cell.kept.is_packed()) note_open(id, cell);
     }
     return cell.kept.open();
   }
-  void note_open(const Id& id) const {
+  void note_open(const Id& id, Cell& cell) const {
     ++open_;
-    opened_.push_back(id);
+    if (!std::exchange(cell.is_listed, true)) opened_.push_back(id);
   }
   /// Looks at the records that were opened longest ago.
   void pack_some(std::size_t steps) {
@@ -243,9 +258,12 @@ class Table {
       const Id id = opened_.front();
       opened_.pop_front();
       const auto at = cells_.find(id);
-      if (at == cells_.end() || at->second.kept.is_packed()) continue;
-      const bool was_used = std::exchange(at->second.is_used, false);
-      was_used || open_ <= open_max ? opened_.push_back(id) : pack(at->second);
+      if (at == cells_.end()) continue;
+      Cell& cell = at->second;
+      const bool was_used = std::exchange(cell.is_used, false);
+      if (!cell.kept.is_packed() && !was_used && open_ > open_max) pack(cell);
+      cell.is_listed = !cell.kept.is_packed();
+      if (cell.is_listed) opened_.push_back(id);
     }
   }
   /// Its bytes are made once, for the digest too.

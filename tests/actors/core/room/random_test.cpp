@@ -364,6 +364,44 @@ TEST(RandomNights, EqualEntriesMakeEqualRoomsEvenFromAPhotographTakenMeanwhile) 
   }
 }
 
+/// So many exams wait, and nobody reads.
+Room backlog(std::size_t count) {
+  Night night(busy_centres());
+  night.is_checked = false;
+  for (std::size_t n = 0; n < count; ++n) night.ready("B" + std::to_string(n));
+  return std::move(night.room);
+}
+
+TEST(RandomNights, BehindALongQueueExamsWaitPackedAlsoAfterARestart) {
+  Room few = backlog(State::short_queue), many = backlog(State::short_queue + 200);
+  ASSERT_EQ(many.state().waiting().size(), State::short_queue + 200);
+  EXPECT_EQ(few.state().exams().open_count(), State::short_queue);
+  EXPECT_EQ(many.state().exams().open_count(), State::short_queue + 1);  // and the newest
+  const auto loaded = load(photograph(many, 4096), 4096);
+  ASSERT_TRUE(loaded) << loaded.error().what;
+  EXPECT_EQ(loaded->state().exams().open_count(), State::short_queue);
+}
+
+// domain N3
+TEST(RandomNights, ARoomOfPackedExamsDoesWhatAnyOtherDoes) {
+  for (std::uint64_t seed : seeds(20'001, 2)) {
+    Replay packed{backlog(2 * State::short_queue), {}}, open{backlog(2 * State::short_queue), {}};
+    Driver driver(seed, open.room);
+    const State::Exams& exams = open.room.state().exams();
+    for (int step = 0; step < steps; ++step) {
+      for (const auto& [id, slot] : exams.slots()) exams.find(id);
+      const Stamped entry = driver.draw();
+      ASSERT_EQ(packed.apply(entry), open.apply(entry)) << replay(seed);
+      ASSERT_TRUE(same(packed.effects, open.effects)) << replay(seed);
+      driver.saw(open.effects);
+    }
+    EXPECT_LT(packed.room.state().exams().open_count(), exams.open_count() - 500);
+    EXPECT_EQ(packed.room.digest(), open.room.digest()) << replay(seed);
+    EXPECT_EQ(violations(packed.room), std::vector<std::string>{}) << replay(seed);
+    EXPECT_EQ(wrong_index(packed.room), "") << replay(seed);
+  }
+}
+
 TEST(RandomNights, ADamagedPhotographIsNeverLoaded) {
   Checker night(42);
   ASSERT_TRUE(night.play());

@@ -64,12 +64,33 @@ TEST(Table, PackedRecordsAreFoundChangedCountedAndWalkedAsAllOthers) {
   EXPECT_EQ(few.recomputed_digest(), all.recomputed_digest());
 }
 
+TEST(Table, WhatIsPutAwayAndTakenOutAgainStillGivesWayToOthers) {
+  Few few;
+  few.insert({1}, exam(1, "new"));
+  for (int i = 0; i < 200; ++i) {
+    few.edit({1}).reason = std::to_string(i);
+    few.settle();
+    few.put_away({1});
+    few.put_away({99});  // gone meanwhile
+    ASSERT_EQ(few.open_count(), 0u);
+  }
+  EXPECT_EQ(few.find({1})->reason, "199");
+  work(few, 2, 40);
+  EXPECT_EQ(few.open_count(), 4u);
+  EXPECT_EQ(few.digest(), few.recomputed_digest());
+}
+
 TEST(Packed, BytesAreTheSameAgain) {
-  for (std::size_t size = 0; size < 40; ++size) {
+  for (std::size_t size = 0; size < 200; ++size) {
     std::string bytes(size, '\0');
     for (std::size_t i = 0; i < size; i += 3) bytes[i] = static_cast<char>(i + 200);
     EXPECT_EQ(unsqueezed(squeezed(bytes)), bytes) << size;
-    EXPECT_EQ(unsqueezed(squeezed(std::string(size, '\0'))), std::string(size, '\0'));
+    for (std::size_t zeros = 0; zeros <= size; ++zeros) {
+      for (const std::string& mixed : {std::string(zeros, '\0') + std::string(size - zeros, 'x'),
+                                       std::string(size - zeros, 'x') + std::string(zeros, '\0')}) {
+        ASSERT_EQ(unsqueezed(squeezed(mixed)), mixed) << size << " " << zeros;
+      }
+    }
   }
 }
 
