@@ -23,7 +23,7 @@ class State {
  public:
   /// Some megabytes of exams are in use at a time; no guard has as many.
   using Exams = Table<ExamId, Exam, 16'384>;
-  /// Behind so many, an exam will wait for long, and does so packed.
+  /// Where more wait, most that join them will wait for long, and all do so packed.
   static constexpr std::size_t short_queue = 1024;
 
   // Records.
