@@ -382,7 +382,7 @@ TEST(RandomNights, BehindALongQueueExamsWaitPackedAlsoAfterARestart) {
   EXPECT_EQ(loaded->state().exams().open_count(), State::short_queue);
 }
 
-// domain N3
+/// Whether an exam is packed differs from node to node, so no answer, event or digest may show it.
 TEST(RandomNights, ARoomOfPackedExamsDoesWhatAnyOtherDoes) {
   for (std::uint64_t seed : seeds(20'001, 2)) {
     Replay packed{backlog(2 * State::short_queue), {}}, open{backlog(2 * State::short_queue), {}};
