@@ -71,9 +71,9 @@ Decoded decode_frame(std::string_view frame, const Separators& separators,
 }
 
 /// Segments that some systems send without any field.
-constexpr std::string_view bare_segments[] = {"EVN", "PID", "PD1", "PV1", "PV2",
-                                              "AL1", "DG1", "ORC", "TQ1", "OBR",
-                                              "OBX", "NTE", "IPC", "ZDS", "MRG"};
+constexpr std::string_view bare_segments[] = {"EVN", "PID", "PD1", "PV1", "PV2", "AL1",
+                                              "DG1", "ORC", "TQ1", "OBR", "OBX", "NTE",
+                                              "IPC", "ZDS", "MRG", "ADD"};
 
 /// Three signs and the separator. Small letters count, so that "orc|" is refused, not lost in the
 /// text before it.
@@ -120,81 +120,26 @@ Refusal malformed(std::string segment, int occurrence, std::string text) {
   return {ErrorCode::segment_sequence, {std::move(segment), occurrence}, std::move(text)};
 }
 
-int hex_digit(char c) {
-  if (is_digit(c)) {
-    return c - '0';
+/// Appends each ADD segment to the segment that it continues. One that follows the header continues
+/// another message, and stays a segment.
+std::string with_continuations(std::string text, char field) {
+  const std::string start = {'A', 'D', 'D', field};
+  if (text.find("ADD") == std::string::npos) {
+    return text;
   }
-  if (c >= 'A' && c <= 'F') {
-    return c - 'A' + 10;
-  }
-  return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
-/// "C3A9" to text, as UTF-8 if it is, else Windows-1252; empty when it is not hexadecimal.
-std::string hex_text(std::string_view digits) {
-  std::string bytes;
-  for (std::size_t i = 0; i + 1 < digits.size(); i += 2) {
-    const int high = hex_digit(digits[i]);
-    const int low = hex_digit(digits[i + 1]);
-    if (high < 0 || low < 0) {
-      return {};
+  std::string out;
+  bool can_continue = false;
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string_view line = rest.substr(0, segment_end(rest, field));
+    if (can_continue && (line.starts_with(start) || line == "ADD")) {
+      out += line.substr(std::min(start.size(), line.size()));
+    } else {
+      can_continue = !out.empty();
+      out.append(out.empty() ? "" : "\r").append(line);
     }
-    bytes.push_back(static_cast<char>(high * 16 + low));
+    rest.remove_prefix(std::min(rest.find_first_not_of(" \t\r\n", line.size()), rest.size()));
   }
-  return decode(bytes, is_utf8(bytes) ? Charset::utf8 : Charset::windows1252).text;
-}
-
-/// Lines cut by LF alone, whatever the sender's system cuts them by.
-std::string with_line_feeds(std::string text) {
-  std::size_t size = 0;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '\r') {
-      text[size++] = text[i];
-    } else if (i + 1 == text.size() || text[i + 1] != '\n') {
-      text[size++] = '\n';
-    }
-  }
-  text.resize(size);
-  return text;
-}
-
-/// The text of one escape; nullopt when it is none.
-std::optional<std::string> resolve(std::string_view name, const Separators& s) {
-  if (name.size() == 1) {
-    switch (name[0]) {
-      case 'F':
-        return std::string(1, s.field);
-      case 'S':
-        return std::string(1, s.component);
-      case 'T':
-        return std::string(1, s.subcomponent);
-      case 'R':
-        return std::string(1, s.repetition);
-      case 'E':
-        return std::string(1, s.escape);
-      case 'H':
-      case 'N':
-        return std::string{};  // highlighting
-      default:
-        return std::nullopt;
-    }
-  }
-  if (name.size() >= 3 && name[0] == 'X' && name.size() % 2 == 1) {
-    std::string text = hex_text(name.substr(1));
-    return text.empty() ? std::nullopt : std::optional(std::move(text));
-  }
-  if (name.size() >= 3 && name[0] == '.') {
-    const std::string_view command = name.substr(1, 2);
-    if (command == "br" || command == "sp" || command == "ce") {
-      return "\n";
-    }
-    for (const std::string_view format : {"fi", "nf", "in", "ti", "sk"}) {
-      if (command == format) {
-        return format == "sk" ? " " : std::string{};
-      }
-    }
-  }
-  return std::nullopt;
+  return out;
 }
 
 }  // namespace
@@ -224,84 +169,6 @@ std::vector<std::string_view> split(std::string_view text, char separator, std::
   return out;
 }
 
-std::string unescape(std::string_view raw, const Separators& separators) {
-  std::string out;
-  out.reserve(raw.size());
-  while (!raw.empty()) {
-    const std::size_t start = std::min(raw.find(separators.escape), raw.size());
-    out += raw.substr(0, start);
-    raw.remove_prefix(start);
-    if (raw.empty()) {
-      break;
-    }
-    const std::size_t end = raw.find(separators.escape, 1);
-    const auto text =
-        end == std::string_view::npos ? std::nullopt : resolve(raw.substr(1, end - 1), separators);
-    if (text) {
-      out += *text;
-      raw.remove_prefix(end + 1);
-    } else {
-      out.push_back(raw.front());
-      raw.remove_prefix(1);
-    }
-  }
-  return with_line_feeds(std::move(out));
-}
-
-std::string escape(std::string_view text, const Separators& s, std::string_view line_break) {
-  std::string out;
-  out.reserve(text.size() + text.size() / 16);
-  const auto put = [&](char name) { out.append({s.escape, name, s.escape}); };
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const char c = text[i];
-    if (c == s.escape) {
-      put('E');
-    } else if (c == s.field) {
-      put('F');
-    } else if (c == s.component) {
-      put('S');
-    } else if (c == s.repetition) {
-      put('R');
-    } else if (c == s.subcomponent) {
-      put('T');
-    } else if (c == '\n' || (c == '\r' && (i + 1 == text.size() || text[i + 1] != '\n'))) {
-      out += line_break;
-    } else if (c == '\t') {
-      out.push_back(' ');
-    } else if (static_cast<unsigned char>(c) >= ' ' && c != 0x7F) {
-      out.push_back(c);
-    }
-  }
-  return out;
-}
-
-std::string standard(std::string_view raw, const Separators& from) {
-  const Separators to;
-  const std::string_view own{"|^~\\&"};
-  std::string out;
-  out.reserve(raw.size());
-  for (const char c : raw) {
-    if (static_cast<unsigned char>(c) < ' ' || c == 0x7F) {
-      out.push_back(' ');
-    } else if (c == from.field) {
-      out.push_back(to.field);
-    } else if (c == from.component) {
-      out.push_back(to.component);
-    } else if (c == from.repetition) {
-      out.push_back(to.repetition);
-    } else if (c == from.escape) {
-      out.push_back(to.escape);
-    } else if (c == from.subcomponent) {
-      out.push_back(to.subcomponent);
-    } else if (own.find(c) != std::string_view::npos) {
-      out += escape(std::string_view(&c, 1), to);
-    } else {
-      out.push_back(c);
-    }
-  }
-  return out;
-}
-
 Checked<Message> Message::parse(std::string_view frame, std::optional<Charset> of_feed) {
   frame = content_of(frame);
   const auto separators = read_separators(frame);
@@ -315,7 +182,8 @@ Checked<Message> Message::parse(std::string_view frame, std::optional<Charset> o
   out.bad_charset_ = decoded.bad;
   out.beyond_ascii_ = std::any_of(decoded.text.begin(), decoded.text.end(),
                                   [](char c) { return static_cast<unsigned char>(c) >= 0x80; });
-  out.buffer_ = std::make_unique<const std::string>(std::move(decoded.text));
+  out.buffer_ = std::make_unique<const std::string>(
+      with_continuations(std::move(decoded.text), separators->field));
   std::string_view rest = *out.buffer_;
   while (!rest.empty()) {
     const std::size_t end = segment_end(rest, separators->field);
@@ -382,7 +250,7 @@ std::string Message::text(const Segment* segment, int field, int component, int 
 }
 
 std::string Message::plain(std::string_view raw) const {
-  const std::string value = unescape(raw, separators_);
+  const std::string value = unescape(raw, separators_, charset_);
   const std::string_view trimmed = trim(value);
   return trimmed == "\"\"" ? std::string{} : std::string(trimmed);
 }

@@ -37,8 +37,10 @@ std::string_view piece(std::string_view text, char separator, int index);
 std::vector<std::string_view> split(std::string_view text, char separator, std::size_t count_max);
 
 /// Resolves \F\ \S\ \T\ \R\ \E\ \.br\ (and .sp .ce) \Xhh..\; formatting escapes vanish; an unknown
-/// or unfinished escape stays as it is. Lines are cut by '\n', whatever cut them.
-std::string unescape(std::string_view raw, const Separators& separators);
+/// or unfinished escape stays as it is. Lines are cut by '\n', whatever cut them. The bytes of
+/// \X..\ are UTF-8 (also over several escapes), UTF-16, or else of `charset`.
+std::string unescape(std::string_view raw, const Separators& separators,
+                     Charset charset = Charset::windows1252);
 /// Makes `text` safe as a value: separators are escaped, line ends become `line_break`, other
 /// control characters vanish.
 std::string escape(std::string_view text, const Separators& separators,
@@ -68,8 +70,8 @@ inline bool is_null(const Segment* segment, int field) {
 class Message {
  public:
   /// Decodes and parses the content of one frame. Segments may end in CR, LF or CRLF; a line that
-  /// begins no segment is part of the value before it. Byte order marks and a NUL at the end are
-  /// no fault.
+  /// begins no segment is part of the value before it, and so is an ADD segment. Byte order marks
+  /// and a NUL at the end are no fault.
   static Checked<Message> parse(std::string_view frame, std::optional<Charset> of_feed);
 
   const Separators& separators() const { return separators_; }
