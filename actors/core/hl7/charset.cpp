@@ -308,6 +308,10 @@ std::string encode(std::string_view text, Charset charset) {
   return out;
 }
 
+bool can_encode(char32_t character, Charset charset) {
+  return charset == Charset::utf8 || to_byte(character, charset) >= 0;
+}
+
 std::string_view truncate(std::string_view text, std::size_t bytes_max) {
   if (text.size() <= bytes_max) {
     return text;

@@ -44,7 +44,10 @@ Decoded decode_message(std::string_view bytes, std::string_view msh18, char repe
 
 /// Writes UTF-8 `text` as `charset`. What the set lacks is transliterated (oe, ', ..., -) or '?';
 /// never into a character that could separate HL7 fields. Total; bad UTF-8 gives '?'.
+/// That is enough for comparing words and for acknowledgements. Clinical text goes through
+/// spelled() first, which leaves nothing to transliterate.
 std::string encode(std::string_view text, Charset charset);
+bool can_encode(char32_t character, Charset charset);
 
 /// The longest start of `text` with at most `bytes_max` bytes that cuts no UTF-8 sign in two.
 std::string_view truncate(std::string_view text, std::size_t bytes_max);
