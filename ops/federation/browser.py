@@ -9,7 +9,7 @@ from . import Trouble, wait_until
 
 #: Without these it asks its makers' servers for things, at every start.
 QUIET = ("--headless=new", "--disable-gpu", "--no-first-run", "--disable-background-networking",
-         "--disable-component-update", "--disable-sync", "--autoplay-policy=no-user-gesture-required")
+         "--disable-component-update", "--disable-sync")
 
 
 class Browser:

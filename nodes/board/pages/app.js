@@ -1,9 +1,13 @@
 // The frame around the screens: who is there, in which role, whether what is shown is of now.
 
+import {notificationPermission, setScreenTitle, useAlarm, useWakefulTab} from './alarms.js';
 import {Locked, LogIn} from './doors.js';
-import {call, Link, watchDoor} from './link.js';
-import {age, Button, clock, Dialog, h, keySettings, knownKeys, useTicks} from './ui.js';
-import {language, say, setLanguage} from './words.js';
+import {flushDrafts, restoreDrafts} from './drafts.js';
+import {keySettings, knownKeys} from './keys.js';
+import {actAs, call, Link, watchDoor} from './link.js';
+import {useIsSoundBlocked} from './sound.js';
+import {age, Button, clock, Dialog, h, Trouble, useAction, useTicks} from './ui.js';
+import {language, placeName, say, setLanguage} from './words.js';
 
 /** @typedef {import('./types').Me} Me */
 /** @typedef {import('./types').Json} Json */
@@ -65,11 +69,12 @@ function Desk({me}) {
   React.useEffect(() => {
     if (!role) return undefined;
     location.hash = role;
-    document.title = `${say('role_' + role)} · Vigie`;
+    setScreenTitle(`${say('role_' + role)} · Vigie`);
     const fresh = new Link(role);
     setLink(fresh);
     return () => fresh.close();
   }, [role]);
+  useWakefulTab();
   const isThere = !!screen && screen.role === role && !!link && link.role === role;
   return h(
       React.Fragment, null, h('a', {className: 'skip', href: '#screen'}, say('role_' + role)),
@@ -97,13 +102,28 @@ function Bar({me, link, role, roles, onRole}) {
                                         onClick: () => onRole(one)
                                       })),
         h('span', {className: 'who'},
-          [me.name, me.establishment || me.site].filter(Boolean).join(' · ')),
+          [me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')),
         h('span', {className: 'end'},
           link && link.state.up && link.state.centre &&
               h('span', {className: 'ok'}, `${say('link_ok')} (${link.state.centre})`),
-          h('time', null, clock(link ? link.now() : Date.now())),
+          h(NotificationSwitch), h('time', null, clock(link ? link.now() : Date.now())),
           h(Button, {label: say('menu'), onClick: () => setIsOpen(true)}))),
       link && h(Banner, {link}), isOpen && h(Menu, {onClose: () => setIsOpen(false)}));
+}
+
+function NotificationSwitch() {
+  const permission = notificationPermission();
+  const label = say('notifications_' + permission);
+  if (permission === 'default')
+    return h(Button, {label, onClick: () => Notification.requestPermission()});
+  return permission === 'denied' ? h('span', {className: 'who'}, label) : null;
+}
+
+/** It floats and lets clicks through: the click that removes it must not move the page. */
+function SoundBanner() {
+  return useIsSoundBlocked() &&
+      h('div', {className: 'banner floating', role: 'alert', 'data-region': 'sound-blocked'},
+        say('sound_blocked'));
 }
 
 /**
@@ -141,7 +161,12 @@ function Menu({onClose}) {
     keySettings.setSingle(!isSingle);
     setIsSingle(!isSingle);
   };
-  const leave = () => { call('logout', {}).catch(() => {}).then(() => location.replace('/')); };
+  const [state, run] = useAction();
+  const leave = () => run(async () => {
+    await flushDrafts();
+    await call('logout', {});
+    startAfresh();
+  });
   const otherLanguage = () => {
     setLanguage(language() === 'fr' ? 'en' : 'fr');
     location.reload();
@@ -162,36 +187,76 @@ function Menu({onClose}) {
                   h('tr', {key: one.key}, h('td', null, h('kbd', null, one.key.toUpperCase())),
                     h('td', null, one.label))))),
       h('label', null, h('input', {type: 'checkbox', checked: isSingle, onChange: change}), ' ',
-        say('keys_single')));
+        say('keys_single')),
+      h(Trouble, {text: state.text}));
 }
 
-/** What somebody was writing stays on the page behind a door that has closed. */
+/** Loads the page anew, which ends every component and all state of every module. */
+function startAfresh() {
+  root.unmount();
+  location.replace('/');
+}
+
+/** The only person whom this page ever serves; empty before the first login. */
+let pagePerson = '';
+
+/** @returns {Promise<Me | null>} null: another person has logged in, and the page is reloading */
+async function identify() {
+  const me = /** @type {Me} */ (await call('me', undefined, 'GET', ''));
+  if (pagePerson && pagePerson !== me.person) {
+    startAfresh();
+    return null;
+  }
+  pagePerson = me.person;
+  actAs(me.person);
+  await restoreDrafts(me);
+  flushDrafts();
+  return me;
+}
+
+/**
+ * A locked screen is hidden and keeps running, so that it still rings. When the login ends the
+ * screen is removed; unsaved drafts wait for their author's next login.
+ */
 function Board() {
   const [me, setMe] = React.useState(/** @type {Me | null} */ (null));
-  const [door, setDoor] = React.useState('loading');
+  const [access, setAccess] = React.useState({code: 'loading'});
+  const deny = (/** @type {string} */ code) => {
+    if (code === 'log_in') setMe(null);
+    setAccess({code});
+  };
   const look = () => {
-    call('me').then((json) => {
-      setMe(/** @type {any} */ (json));
-      setDoor('');
-    }, (error) => setDoor(error.code));
+    identify().then((found) => {
+      setMe(found);
+      setAccess({code: ''});
+    }, (error) => deny(error.code || 'unreachable'));
   };
   React.useEffect(() => {
-    watchDoor(setDoor);
+    watchDoor(deny);
     look();
   }, []);
+  const {code} = access;
+  const hasFailed = !['', 'loading', 'log_in', 'locked'].includes(code);
   React.useEffect(() => {
-    if (door !== 'unreachable') return undefined;
+    if (!hasFailed) return undefined;
     const timer = setTimeout(look, 1000);
     return () => clearTimeout(timer);
-  }, [door]);
-  const isOut = door === 'log_in';
+  }, [access]);
+  React.useEffect(() => {
+    document.body.dataset.person = me ? me.name : '';
+    if (!me) setScreenTitle('Vigie');
+  }, [me]);
+  useAlarm(code === 'log_in' && pagePerson ? say('logged_out') : '', 'once');
   return h(
-      React.Fragment, null,
-      me && h('div', {hidden: !!door && door !== 'unreachable'}, h(Desk, {me})),
-      isOut && h(LogIn, {onIn: look}), door === 'locked' && h(Locked, {onOpen: look}),
-      !me && !isOut && door !== 'locked' &&
-          h('p', {className: 'empty'}, say(door === 'unreachable' ? 'unreachable' : 'loading')));
+      React.Fragment, null, me && h('div', {hidden: !!code}, h(Desk, {me})),
+      code === 'log_in' && h(LogIn, {onIn: look}), code === 'locked' && h(Locked, {onOpen: look}),
+      (hasFailed || code === 'loading') &&
+          h('p', {className: 'empty'}, say(hasFailed ? 'unreachable' : 'loading')),
+      me && h(SoundBanner));
 }
 
+// The browser's Back button must not revive a page that was left, with what it showed.
+addEventListener('pageshow', (event) => event.persisted && startAfresh());
 setLanguage(language());
-ReactDOM.createRoot(/** @type {Element} */ (document.getElementById('board'))).render(h(Board));
+const root = ReactDOM.createRoot(/** @type {Element} */ (document.getElementById('board')));
+root.render(h(Board));

@@ -1,5 +1,6 @@
 // Logging in, a key of one's own, a locked screen.
 
+import {useAlarmTitles} from './alarms.js';
 import {call} from './link.js';
 import {Button, Field, h, Trouble, useAction, useKeys} from './ui.js';
 import {say} from './words.js';
@@ -74,9 +75,24 @@ export function Locked({onOpen}) {
   const [state, run] = useAction();
   useKeys([], true);
   const open = () => run(() => call('unlock', {password}).then(onOpen));
+  const alarms = useAlarmTitles();
+  const box = React.useRef(/** @type {HTMLDialogElement | null} */ (null));
+  // Only the newest modal dialog takes input, even if it is hidden: this one has to be the newest.
+  const raise = () => {
+    if (!box.current) return;
+    box.current.close();
+    box.current.showModal();
+  };
+  React.useEffect(() => {
+    raise();
+    addEventListener('vigie-dialog', raise);
+    return () => removeEventListener('vigie-dialog', raise);
+  }, []);
+  const onClose = () => box.current && !box.current.open && raise();
   return h(
-      'div', {className: 'veil', role: 'dialog', 'aria-modal': true, 'aria-label': say('locked')},
+      'dialog', {ref: box, className: 'veil', 'aria-label': say('locked'), onClose},
       h('div', {className: 'card-dialog panel'}, h('h1', null, say('locked')),
+        h('p', {className: 'warn', role: 'status'}, alarms.join(' · ')),
         h('p', null, say('locked_how')),
         h('form', {
           onSubmit: (/** @type {any} */ event) => {

@@ -36,13 +36,30 @@ let onDoor = () => {};
 export function watchDoor(tell) { onDoor = tell; }
 
 /**
+ * The person for whom this page acts. Tabs share the cookie, so each request names the person, and
+ * the board refuses it once another has logged in. Each login is a new object.
+ */
+let login = {person: ''};
+/** @param {string} person */
+export function actAs(person) { login = {person}; }
+
+/**
+ * A localStorage key of the logged-in person.
+ * @param {string} name
+ */
+export function personalKey(name) { return `${name}.${login.person}`; }
+
+/**
  * Asks the board. Rejects with `Refused`; `unreachable` when it does not answer.
  * @param {string} path behind /api/v1/
  * @param {Json} [body] makes it a POST
  * @param {string} [method]
+ * @param {string} [person] empty: whoever is logged in
  * @returns {Promise<Json>}
  */
-export async function call(path, body, method) {
+export async function call(path, body, method, person = login.person) {
+  const sentIn = login;
+  const headers = {'Accept-Language': language(), 'Content-Type': 'application/json'};
   /** @type {Response} */
   let answer;
   /** @type {Json} */
@@ -50,14 +67,16 @@ export async function call(path, body, method) {
   try {
     answer = await fetch('/api/v1/' + path, {
       method: method || (body ? 'POST' : 'GET'),
-      headers: {'Accept-Language': language(), 'Content-Type': 'application/json'},
+      headers: person ? Object.assign({'X-Vigie-Person': person}, headers) : headers,
+      cache: 'no-store',
       body: body && JSON.stringify(body),
     });
     json = await answer.json();
   } catch (error) {
     throw new Refused('unreachable', '');
   }
-  if (answer.status === 401 || answer.status === 423) onDoor(json.code);
+  const code = json.code === 'other_person' ? 'log_in' : json.code;
+  if (sentIn === login && (code === 'log_in' || code === 'locked')) onDoor(code);
   if (!answer.ok) throw new Refused(json.code, json.text, json);
   return json;
 }
@@ -146,7 +165,8 @@ export class Link {
   open() {
     if (this.isOver) return;
     const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
-    const socket = new WebSocket(`${scheme}://${location.host}/api/v1/events?role=${this.role}`);
+    const query = `role=${this.role}&as=${login.person}`;
+    const socket = new WebSocket(`${scheme}://${location.host}/api/v1/events?${query}`);
     this.socket = socket;
     socket.onopen = () => this.beat();
     socket.onmessage = (event) => this.hear(JSON.parse(event.data));
@@ -179,6 +199,7 @@ export class Link {
 
   /** @param {Message} message */
   hear(message) {
+    if (this.isOver) return;
     const heard = performance.now();
     if (message.op === 'beat') {
       this.ahead = Date.parse(message.now) - Date.now();

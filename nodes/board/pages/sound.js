@@ -1,9 +1,24 @@
-// What an offer sounds like: a vital one cannot be taken for another. Browsers play it once
-// somebody has pressed something on the page.
+// The sounds of alarms: a vital one cannot be taken for another. Browsers block sound until the
+// user has clicked or typed on the page, also after a reload; the frame shows a banner meanwhile.
 
-/** @type {AudioContext | null} */
-let audio = null;
+import {Signal, useSignal} from './signal.js';
+
+const audio = new AudioContext();
+const stateChanged = new Signal();
 let timer = 0;
+
+const isBlocked = () => audio.state !== 'running';
+audio.onstatechange = () => stateChanged.emit();
+for (const kind of ['keydown', 'click']) {
+  addEventListener(kind, () => {
+    if (isBlocked()) audio.resume();
+  }, true);
+}
+
+export function useIsSoundBlocked() {
+  useSignal(stateChanged);
+  return isBlocked();
+}
 
 /**
  * @param {number} pitch Hz
@@ -11,7 +26,7 @@ let timer = 0;
  * @param {number} length
  */
 function tone(pitch, at, length) {
-  if (!audio) return;
+  if (isBlocked()) return;  // queued tones would all play at once later
   const wave = audio.createOscillator();
   const volume = audio.createGain();
   const begin = audio.currentTime + at;
@@ -24,26 +39,25 @@ function tone(pitch, at, length) {
   wave.stop(begin + length);
 }
 
+export function chime() {
+  tone(587, 0, 0.3);
+  tone(784, 0.25, 0.4);
+}
+
+function vitalChime() {
+  [0, 0.18, 0.36].forEach((at) => tone(880, at, 0.15));
+  tone(1175, 0.54, 0.3);
+}
+
 /**
  * Goes on until silence().
  * @param {string} urgency
  */
 export function ring(urgency) {
   silence();
-  audio = audio || new AudioContext();
-  audio.resume();  // one that was made before the first touch is asleep
-  const isVital = urgency === 'p0';
-  const play = () => {
-    if (isVital) {
-      [0, 0.18, 0.36].forEach((at) => tone(880, at, 0.15));
-      tone(1175, 0.54, 0.3);
-    } else {
-      tone(587, 0, 0.3);
-      tone(784, 0.25, 0.4);
-    }
-  };
+  const play = urgency === 'p0' ? vitalChime : chime;
   play();
-  timer = window.setInterval(play, isVital ? 1500 : 5000);
+  timer = window.setInterval(play, urgency === 'p0' ? 1500 : 5000);
 }
 
 export function silence() {

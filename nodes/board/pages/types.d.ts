@@ -6,12 +6,13 @@ export interface Epoch { origin?: string | number; index?: string | number }
 
 export interface Patient {
   usual_name?: string; birth_name?: string; given?: string; birth_date?: string; sex?: string;
-  number?: string; ins?: string; status?: string; validated?: boolean;
+  number?: string; ins?: string; status?: string; validated?: boolean; visit?: string;
+  former_numbers?: string[];
 }
 export interface Sealed {
   patient?: Patient;
   requester?: { name?: string; given?: string; rpps?: string };
-  callback_phone?: string; procedure?: string; exam_time?: string;
+  callback_phone?: string; procedure?: string; exam_time?: string; cut?: boolean;
   context?: { code: string; text: string }[];
   documents?: { label: string; type: string; size_bytes: number }[];
 }
@@ -21,6 +22,7 @@ export interface Card {
   procedure?: string; protocol?: string; studies?: string[]; images: number; received_at?: string;
   ready_at?: string; deadline?: string; offered_until?: string; callback_phone?: string;
   sealed?: Sealed; parent?: string; purpose?: string; priors?: string[]; answers?: string[];
+  side?: string;
 }
 export interface Event {
   kind: string; said: string; urgency: string; state?: string; index?: string; at: string; exam?: string;
@@ -32,22 +34,27 @@ export interface Row {
   modality: string; urgency: string; asked_urgency: string; state: string; origin_site: string;
   reading_site: string; reader: string; epoch: Epoch; received_at: string; ready_at: string;
   deadline_at: string; wait_ms: number; parent: string; purpose: string; tasks: Task[];
-  flags: string[]; allows: string[];
+  flags: string[]; allows: string[]; side: string; region: string; procedure: string;
 }
 export interface Report {
   report: string; version: number; kind: string; author: string; site: string; at: string;
   critical?: string; settled: boolean; text?: string;
 }
+export interface Note { at: string; event: string; said?: string; by: string; text: string }
+export interface Opinion {
+  exam: string; purpose: string; state: string; question: string; asked_by: string; reader: string;
+  text: string; at: string;
+}
 export interface Exam extends Row {
-  region: string; procedure: string; protocol: string; age_class: string; answers: string[];
+  protocol: string; age_class: string; answers: string[];
   protocol_version: number; protocol_acked: number; callback_phone: string; reason: string;
   critical: string; given_to: string; images: number; studies: string[]; accessions: string[];
   priors: string[]; reserved_for: string; children: string[]; sealed?: Sealed;
-  notes: { at: string; event: string; by: string; text: string }[];
+  notes: Note[]; opinions?: Opinion[];
   findings: { engine: string; version: string; finding: string; raised: boolean; at: string }[];
   reports: Report[];
   deliveries: { recipient: string; version: number; owner: string; state: string; since: string; detail: string }[];
-  timeline: { index: number; at: string; event: string; by: string; site: string }[];
+  timeline: { index: number; at: string; event: string; said?: string; by: string; site: string }[];
   signed_at: string; delivered_at: string;
 }
 
@@ -74,7 +81,7 @@ export interface LinkState {
 
 export interface Me {
   name: string; person: string; roles: string[]; establishment: string; site: string;
-  federation: string; lock_after_ms: number; now: string;
+  federation: string; lock_after_ms: number; now: string; draft_key?: string;
 }
 
 export interface Directory {
@@ -101,9 +108,11 @@ declare global {
     Fragment: any;
     useState<T>(first: T | (() => T)): [T, (next: T | ((before: T) => T)) => void];
     useEffect(effect: () => void | (() => void), on?: any[]): void;
+    useLayoutEffect(effect: () => void | (() => void), on?: any[]): void;
+    useSyncExternalStore<T>(subscribe: (changed: () => void) => () => void, read: () => T): T;
     useRef<T>(first: T): { current: T };
     useMemo<T>(make: () => T, on: any[]): T;
     useCallback<T>(call: T, on: any[]): T;
   };
-  const ReactDOM: { createRoot(element: Element): { render(node: Node): void } };
+  const ReactDOM: { createRoot(element: Element): { render(node: Node): void; unmount(): void } };
 }

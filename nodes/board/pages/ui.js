@@ -1,8 +1,14 @@
 // What all screens are made of: buttons with keys, dialogs, ages, urgencies, an exam's patient and
 // context. React as it ships, without a compiler: h(type, props, ...children).
 
+import {useAlarmTitles} from './alarms.js';
+import {valueOf} from './draft_versions.js';
+import {useDraft} from './drafts.js';
+import {useKeys} from './keys.js';
 import {call} from './link.js';
-import {knows, say} from './words.js';
+import {knows, say, sayCount} from './words.js';
+
+export {useKeys};
 
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./link.js').Link} Link */
@@ -12,7 +18,7 @@ import {knows, say} from './words.js';
 /** @typedef {import('./types').Sealed} Sealed */
 /** @typedef {import('./types').Directory} Directory */
 /** @typedef {import('./types').Message} Message */
-/** @typedef {{key: string, label: string, run: () => void}} Shortcut */
+/** @typedef {import('./keys.js').Shortcut} Shortcut */
 
 export const h = React.createElement;
 
@@ -66,73 +72,16 @@ export function useTicks(ms = 1000) {
   }, [ms]);
 }
 
-// Keys.
-
 /**
- * The last one shown comes first; below one that `isAlone`, a dialog, no key does anything.
- * @type {{all: Shortcut[], isAlone: boolean}[]}
+ * Like useState, but the value belongs to one exam: for another it is `initial` again.
+ * @template T
+ * @param {string} exam
+ * @param {T} initial
+ * @returns {[T, (value: T) => void]}
  */
-const shortcuts = [];
-export const keySettings = {
-  areSingle: () => localStorage.getItem('vigie.single_keys') !== 'off',
-  /** @param {boolean} on */
-  setSingle: (on) => localStorage.setItem('vigie.single_keys', on ? 'on' : 'off'),
-};
-
-/** @param {EventTarget | null} target */
-function isTyping(target) {
-  const element = /** @type {HTMLElement} */ (target);
-  return !!element &&
-      (/^(INPUT|TEXTAREA|SELECT)$/.test(element.tagName) || element.isContentEditable);
-}
-
-/** What the keys do now. */
-export function knownKeys() {
-  const below = shortcuts.map((one) => one.isAlone).lastIndexOf(true);
-  /** @type {Shortcut[]} */
-  const none = [];
-  return none.concat(...shortcuts.slice(Math.max(below, 0)).reverse().map((one) => one.all));
-}
-
-/**
- * What may be meant by a key: where letters need Alt, or digits Shift, its place counts.
- * @param {KeyboardEvent} event
- */
-function meant(event) {
-  const place = /^(Key|Digit)(.)$/.exec(event.code);
-  const isPlace = place && (event.altKey || place[1] === 'Digit');
-  return [event.key.toLowerCase()].concat(isPlace ? place[2].toLowerCase() : []);
-}
-
-/** When somebody typed last: what takes the place of a text does not take its letters. */
-let typedAt = 0;
-const typingPause = 1500;
-
-addEventListener('keydown', (event) => {
-  if (event.ctrlKey || event.metaKey) return;
-  if (isTyping(event.target)) typedAt = performance.now();
-  if (!event.altKey && performance.now() - typedAt < typingPause) return;
-  const isSingle = !event.altKey && keySettings.areSingle() && !isTyping(event.target);
-  if (!isSingle && !event.altKey) return;
-  const keys = meant(event);
-  const found = knownKeys().find((one) => keys.includes(one.key));
-  if (!found) return;
-  event.preventDefault();
-  found.run();
-});
-
-/**
- * What keys do while this component is shown.
- * @param {Shortcut[]} mine
- * @param {boolean} [isAlone] those of what is behind it do nothing meanwhile
- */
-export function useKeys(mine, isAlone) {
-  const place = React.useRef({all: mine, isAlone: !!isAlone}).current;
-  place.all = mine;
-  React.useEffect(() => {
-    shortcuts.push(place);
-    return () => { shortcuts.splice(shortcuts.indexOf(place), 1); };
-  }, []);
+export function useExamState(exam, initial) {
+  const [state, set] = React.useState({exam, value: initial});
+  return [state.exam === exam ? state.value : initial, (value) => set({exam, value})];
 }
 
 // Parts.
@@ -158,21 +107,24 @@ export function Button(props) {
 }
 
 /**
- * Asks before something happens, in words. Escape closes it, and the keyboard comes back to where
- * it was.
- * @param {{title: string, onClose: () => void, children?: any, actions?: any, isWide?: boolean}}
- *     props
+ * A modal dialog. It opens at its top; Escape closes it, and the focus returns to where it was. It
+ * covers the screen, so it repeats the active alarms.
+ * @param {{title: string, onClose: () => void, children?: any, actions?: any, isWide?: boolean,
+ *     exam?: string, region?: string}} props
  */
 export function Dialog(props) {
   const box = React.useRef(/** @type {HTMLDialogElement | null} */ (null));
   const title = React.useRef('dialog-' + nextId++).current;
+  const alarms = useAlarmTitles();
   useKeys([], true);
   React.useEffect(() => {
     const before = /** @type {HTMLElement | null} */ (document.activeElement);
-    if (box.current) box.current.showModal();
-    const first = /** @type {HTMLElement | null} */ (
-        box.current && box.current.querySelector('[data-first]'));
-    if (first) first.focus();
+    const dialog = /** @type {HTMLDialogElement} */ (box.current);
+    dialog.showModal();
+    const first = /** @type {HTMLElement | null} */ (dialog.querySelector('[data-first]'));
+    if (first) first.focus({preventScroll: true});
+    dialog.scrollTop = 0;
+    dispatchEvent(new CustomEvent('vigie-dialog'));
     return () => {
       if (before && before.isConnected) before.focus();
     };
@@ -182,76 +134,162 @@ export function Dialog(props) {
         ref: box,
         className: props.isWide ? 'wide' : '',
         'aria-labelledby': title,
+        'data-exam': props.exam || undefined,
+        'data-region': props.region,
         onCancel: (/** @type {any} */ event) => {
           event.preventDefault();
+          event.stopPropagation();  // a dialog below this one stays open
           props.onClose();
         },
       },
+      h('p', {className: 'dialog-alarm', role: 'status'}, alarms.join(' · ')),
       h('h2', {id: title}, props.title), props.children,
       h('div', {className: 'actions'}, props.actions,
-        h(Button, {label: say(props.actions ? 'back' : 'close'), onClick: props.onClose})));
+        h(Button, {label: say(props.actions ? 'back' : 'close'), onClick: () => props.onClose()})));
 }
 
 /**
- * What was typed into a dialog that was closed, by an offer for example: it is there when that
- * opens again.
- * @type {Map<string, string>}
+ * @typedef {{title: string, label: string, confirm: string, text?: string, exam?: string, purpose?:
+ * string, isLong?: boolean, maxBytes?: number, kind?: 'main' | 'danger', choices?: string[],
+ * children?: any, onConfirm: (text: string) => Promise<any>, onClose: (answer?: any) => void}}
+ * AskTextProps text: what will happen
  */
-const unsent = new Map();
 
 /**
- * A text that has to be given: a reason, a question.
- * @param {{title: string, label: string, confirm: string, text?: string, onClose: () => void,
- *     isLong?: boolean, about?: string,
- *          kind?: 'main' | 'danger', choices?: string[], onConfirm: (text: string) =>
- * Promise<any>}} props text: what will happen
+ * Asks for a text: a reason, a question. With `purpose` the text is a draft for `exam`; without, it
+ * ends with the dialog.
+ * @param {AskTextProps} props
  */
 export function AskText(props) {
-  const key = `${props.title} ${props.about || ''}`;
-  const [text, setText] = React.useState(unsent.get(key) || '');
-  React.useEffect(() => { unsent.set(key, text); }, [key, text]);
+  const key = `${props.exam} ${props.purpose} ${props.title}`;
+  return h(props.purpose ? AskDraft : AskOnce, Object.assign({key}, props));
+}
+
+/** @param {AskTextProps} props */
+function AskDraft(props) {
+  const draft = useDraft(props.exam || '', props.purpose || '', '');
+  const status = h(DraftStatus, {draft});
+  return h(
+      TextDialog, {props, value: draft.value, onChange: draft.set, onSent: draft.clear, status});
+}
+
+/** @param {AskTextProps} props */
+function AskOnce(props) {
+  const [value, onChange] = React.useState('');
+  return h(TextDialog, {props, value, onChange, onSent: () => {}});
+}
+
+/**
+ * @param {{props: AskTextProps, value: string, onChange: (text: string) => void, onSent: () =>
+ *     void, status?: any}} parts
+ */
+function TextDialog({props, value, onChange, onSent, status}) {
   const [state, run] = useAction();
-  const send = () => {
-    if (text.trim())
-      run(() => props.onConfirm(text.trim()).then(() => {
-        setText('');
-        props.onClose();
-      }));
+  const text = value.trim();
+  const isReady = !!text && !state.isBusy && !excessBytes(text, props.maxBytes);
+  const send = () => isReady && run(async () => {
+                       const answer = await props.onConfirm(text);
+                       onSent();
+                       props.onClose(answer);
+                     });
+  const onSubmit = (/** @type {any} */ event) => {
+    event.preventDefault();
+    event.stopPropagation();
+    send();
+  };
+  const {title, exam, label, isLong, maxBytes, purpose} = props;
+  const actions =
+      h(Button,
+        {label: props.confirm, kind: props.kind || 'main', disabled: !isReady, onClick: send});
+  return h(
+      Dialog, {title, exam, onClose: props.onClose, actions}, props.children,
+      props.text && h('p', null, props.text), h('form', {onSubmit}, h(Field, {
+                                                  label,
+                                                  value,
+                                                  onChange,
+                                                  isLong,
+                                                  maxBytes,
+                                                  purpose,
+                                                  isFirst: true,
+                                                  isReadOnly: state.isBusy,
+                                                  list: props.choices
+                                                })),
+      status, h(Trouble, {text: state.text}));
+}
+
+/**
+ * Whether a draft is saved, and the versions that other tabs have written.
+ * @param {{draft: import('./drafts.js').DraftHandle<any>, describe?: (value: any) => string}} props
+ */
+export function DraftStatus({draft, describe}) {
+  const {source} = draft;
+  const at = source.savedAt && new Date(source.savedAt).toLocaleTimeString('fr-FR');
+  let [state, text] = source.content ? ['saved', say('saved', at)] : ['empty', ''];
+  if (source.content && !source.isSaved()) {
+    [state, text] = source.error ?
+        ['unsaved', say('unsaved', source.error.message || say('unreachable'))] :
+        ['saving', say('saving')];
+  }
+  return h(
+      React.Fragment, null,
+      h('p', {
+        className: 'draft-status ' + (state === 'unsaved' ? 'bad' : 'soft'),
+        role: state === 'unsaved' ? 'alert' : undefined,
+        'data-draft': source.purpose,
+        'data-exam': source.exam || undefined,
+        'data-state': state
+      },
+        text),
+      ...((source.content && source.content.others) || [])
+          .map((version) => h(OtherVersion, {draft, version, describe})));
+}
+
+/**
+ * @param {any} value
+ * @returns {string}
+ */
+function describeForm(value) {
+  if (!value || typeof value !== 'object') return typeof value === 'string' ? value : '';
+  return Object.keys(value)
+      .filter((key) => key !== 'id')
+      .map((key) => describeForm(value[key]))
+      .filter(Boolean)
+      .join(' · ');
+}
+
+/**
+ * @param {{draft: import('./drafts.js').DraftHandle<any>, version:
+ *     import('./draft_versions.js').Version, describe?: (value: any) => string}} props
+ */
+function OtherVersion({draft, version, describe}) {
+  const append = () => {
+    draft.set([draft.value, version.text].filter(Boolean).join('\n'));
+    draft.source.dismiss(version);
   };
   return h(
-      Dialog, {
-        title: props.title,
-        onClose: props.onClose,
-        actions: h(Button, {
-          label: props.confirm,
-          kind: props.kind || 'main',
-          disabled: !text.trim() || state.isBusy,
-          onClick: send
-        })
-      },
-      props.text && h('p', null, props.text),
-      h('form', {
-        onSubmit: (/** @type {any} */ event) => {
-          event.preventDefault();
-          send();
-        }
-      },
-        h(Field, {
-          label: props.label,
-          value: text,
-          onChange: setText,
-          isLong: props.isLong,
-          isFirst: true,
-          list: props.choices
-        })),
-      h(Trouble, {text: state.text}));
+      'div', {className: 'callout', 'data-region': 'other-version'},
+      h('p', {className: 'warn', role: 'alert'}, say('other_version')),
+      h('pre', {className: 'report'}, (describe || describeForm)(valueOf(version))),
+      h('div', {className: 'actions'},
+        version.text !== undefined && h(Button, {label: say('other_append'), onClick: append}),
+        h(Button, {label: say('other_swap'), onClick: () => draft.source.swap(version)}),
+        h(Button, {label: say('other_dismiss'), onClick: () => draft.source.dismiss(version)})));
+}
+
+/**
+ * By how many bytes of UTF-8 a text exceeds its limit.
+ * @param {string} text
+ * @param {number} [maxBytes]
+ */
+export function excessBytes(text, maxBytes) {
+  return maxBytes ? Math.max(0, new TextEncoder().encode(text).length - maxBytes) : 0;
 }
 
 /**
  * @param {{label: string, value: string, onChange: (value: string) => void, type?: string, isLong?:
- *     boolean,
- *          isFirst?: boolean, list?: string[], options?: [string, string][], hint?: string, rows?:
- * number, isWanted?: boolean, autoComplete?: string}} props options: [value, text] to choose from
+ *     boolean, isFirst?: boolean, list?: string[], options?: [string, string][], hint?: string,
+ *     rows?: number, isWanted?: boolean, isReadOnly?: boolean, autoComplete?: string, maxBytes?:
+ *     number, purpose?: string}} props options: [value, text] to choose from
  */
 export function Field(props) {
   const id = React.useRef('field-' + nextId++).current;
@@ -260,7 +298,9 @@ export function Field(props) {
     value: props.value,
     autoFocus: props.isFirst,
     'data-first': props.isFirst,
+    'data-purpose': props.purpose,
     required: props.isWanted,
+    readOnly: props.isReadOnly,
     autoComplete: props.autoComplete || 'off',
     onChange: (/** @type {any} */ event) => props.onChange(event.target.value),
   };
@@ -277,9 +317,13 @@ export function Field(props) {
         h('input',
           Object.assign({type: props.type || 'text', list: props.list && id + '-list'}, common));
   }
+  const excess = excessBytes(props.value, props.maxBytes);
   return h(
       'div', {className: 'field'}, h('label', {htmlFor: id}, props.label), input,
+      // A printed text area shows only the lines that fit in it.
+      props.isLong && h('pre', {className: 'print-only'}, props.value),
       props.hint && h('small', null, props.hint),
+      excess > 0 && h(Trouble, {text: sayCount('too_long', excess)}),
       props.list &&
           h('datalist', {id: id + '-list'},
             ...props.list.map((one) => h('option', {key: one, value: one}))));
@@ -302,6 +346,8 @@ export function Urgency(props) {
 }
 
 // Asking the board.
+
+const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy']);
 
 /**
  * Runs one thing at a time, and has what was refused in words.
@@ -356,16 +402,26 @@ export function useMessages(link, hear) {
  */
 export function useReply(link, path, concerns) {
   const [reply, setReply] = React.useState(/** @type {{path: string, json: Json} | null} */ (null));
-  const work = React.useRef({timer: 0, last: 0, path});
+  const work = React.useRef({timer: 0, last: 0, asked: 0, shown: 0, path});
   work.current.path = path;
+  /** @type {() => void} */
   const ask = React.useCallback(() => {
     const wanted = work.current.path;
+    const number = ++work.current.asked;
     work.current.last = performance.now();
+    clearTimeout(work.current.timer);
     work.current.timer = 0;
-    if (wanted)
-      call(wanted).then((json) => {
-        if (work.current.path === wanted) setReply({path: wanted, json});
-      }, () => {});
+    if (!wanted) return;
+    call(wanted).then(
+        (json) => {
+          if (work.current.path !== wanted || number < work.current.shown) return;
+          work.current.shown = number;
+          setReply({path: wanted, json});
+        },
+        (error) => {
+          const mayRetry = transientCodes.has(error.code) && number === work.current.asked;
+          if (mayRetry && !work.current.timer) work.current.timer = window.setTimeout(ask, 1000);
+        });
   }, []);
   const soon = React.useCallback(() => {
     if (work.current.timer) return;
@@ -374,7 +430,10 @@ export function useReply(link, path, concerns) {
   }, [ask]);
   React.useEffect(() => {
     ask();
-    return () => clearTimeout(work.current.timer);
+    return () => {
+      clearTimeout(work.current.timer);
+      work.current.asked++;
+    };
   }, [path, ask]);
   useMessages(link, (message) => {
     if (message.op === 'view' || message.op === 'attached') soon();
@@ -448,20 +507,28 @@ export function patientAge(sealed) {
 }
 
 /**
- * What the hospital said, a row each; the question first.
+ * What the hospital sent, a row per item whatever its code: the question first, the fields that
+ * have no place of their own last.
  * @param {{sealed?: Sealed, answers?: string[], without?: string[]}} props
  */
 export function Context(props) {
-  const isCode = (/** @type {{code: string, text: string}} */ one) =>
-      one.code === 'region' && /^\d+$/.test(one.text);  // says nothing to a person
-  const rows = ((props.sealed && props.sealed.context) ||
-                []).filter((one) => !(props.without || []).includes(one.code) && !isCode(one));
+  const items = ((props.sealed && props.sealed.context) ||
+                 []).filter((one) => !(props.without || []).includes(one.code));
+  const isBareCode = (/** @type {{code: string, text: string}} */ one) =>
+      one.code === 'region' && /^\d+$/.test(one.text);
+  const others = items.filter((one) => one.code === 'other' || isBareCode(one));
+  const rows = items.filter((one) => !others.includes(one));
   rows.sort((a, b) => Number(b.code === 'question') - Number(a.code === 'question'));
   const answers = (props.answers || []).map((text) => ({code: 'answer', text}));
+  const labelled = (/** @type {{code: string, text: string}} */ one) =>
+      one.code === 'other' ? one.text : `${say('context_' + one.code)} : ${one.text}`;
   return h(
       React.Fragment, null,
       ...rows.concat(answers).map(
-          (one, i) => h(Line, {key: i, label: say('context_' + one.code)}, one.text)));
+          (one) =>
+              h(Line, {label: say('context_' + one.code)},
+                one.code === 'cut' ? h('span', {className: 'warn'}, one.text) : one.text)),
+      others.length > 0 && h(Line, {label: say('context_other')}, others.map(labelled).join('\n')));
 }
 
 /**

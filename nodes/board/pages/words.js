@@ -49,6 +49,29 @@ const words = {
   take_back: ['Reprendre ici', 'Take it back here'],
   unreachable: ['Le tableau ne répond pas. Réessayez.', 'The board does not answer. Try again.'],
 
+  // Alarms.
+  sound_blocked: [
+    'LE SON EST BLOQUÉ par le navigateur : rien ne sonnera. Cliquez sur la page pour l’activer.',
+    'SOUND IS BLOCKED by the browser: nothing will ring. Click on the page to enable it.'
+  ],
+  notifications_default: ['Activer les notifications', 'Enable notifications'],
+  notifications_denied: ['notifications bloquées', 'notifications blocked'],
+  logged_out: ['Session terminée : reconnectez-vous', 'Session ended: log in again'],
+
+  // Drafts.
+  saved: ['enregistré {0}', 'saved {0}'],
+  saving: ['enregistrement…', 'saving…'],
+  unsaved: ['PAS ENREGISTRÉ : {0}', 'NOT SAVED: {0}'],
+  too_long: ['Texte trop long de {0} caractères', 'The text is {0} characters too long'],
+  too_long_one: ['Texte trop long d’un caractère', 'The text is one character too long'],
+  other_version: [
+    'Un autre onglet a écrit cette version. Elle est conservée, mais ne sera pas envoyée.',
+    'Another tab wrote this version. It is kept, but will not be sent.'
+  ],
+  other_append: ['Ajouter à mon texte', 'Append to my text'],
+  other_swap: ['Reprendre cette version', 'Switch to this version'],
+  other_dismiss: ['Supprimer cette version', 'Delete this version'],
+
   // Roles, and their screens.
   role_reader: ['Lecture', 'Reading'],
   role_regulator: ['Régulation', 'Regulation'],
@@ -114,6 +137,19 @@ const words = {
   state_CANCELLED: ['annulé', 'cancelled'],
   state_HELD: ['en attente', 'on hold'],
   state_SUSPENDED: ['mis de côté', 'set aside'],
+  modality_CT: ['TDM', 'CT'],
+  modality_MR: ['IRM', 'MRI'],
+  modality_CR: ['Radiographie', 'X-ray'],
+  modality_DX: ['Radiographie', 'X-ray'],
+  modality_US: ['Échographie', 'Ultrasound'],
+  modality_XA: ['Angiographie', 'Angiography'],
+  modality_NM: ['Scintigraphie', 'Nuclear medicine'],
+  modality_PT: ['TEP', 'PET'],
+  modality_MG: ['Mammographie', 'Mammography'],
+  modality_OT: ['Autre modalité', 'Other modality'],
+  side_left: ['GAUCHE', 'LEFT'],
+  side_right: ['DROIT', 'RIGHT'],
+  side_both: ['BILATÉRAL', 'BILATERAL'],
   region_head: ['tête', 'head'],
   region_neck: ['cou', 'neck'],
   region_chest: ['thorax', 'chest'],
@@ -144,6 +180,11 @@ const words = {
   context_begun: ['Commencé', 'Begun'],
   context_cancelled: ['Annulé', 'Cancelled'],
   context_cut: ['Texte coupé', 'Text cut'],
+  context_other: ['Autres informations de la demande', 'Other information in the request'],
+  context_changed: ['Modifié', 'Changed'],
+  context_instruction: ['Consigne', 'Instruction'],
+  context_implant: ['Implants', 'Implants'],
+  context_precaution: ['Précautions', 'Precautions'],
   context_document: ['Document', 'Document'],
 };
 
@@ -179,10 +220,42 @@ export function say(key, ...about) {
 export function knows(key) { return key in words; }
 
 /**
- * What an event is called.
- * @param {{kind: string, said?: string}} event
+ * A word with a number, which fills {0}. The singular is the word `KEY_one`.
+ * @param {string} key
+ * @param {number} count
+ * @param {...(string | number)} about fills {1}...
+ */
+export function sayCount(key, count, ...about) {
+  const isOne = count === 1 || (count === 0 && language() === 'fr');
+  return say(isOne && knows(key + '_one') ? key + '_one' : key, count, ...about);
+}
+
+/** @param {string | undefined} code as in DICOM: "CT" */
+export function modalityText(code) {
+  return knows('modality_' + code) ? say('modality_' + code) : code || '';
+}
+
+/**
+ * A directory name as people write it: "ch-gap" is "CH Gap".
+ * @param {string | undefined} name
+ */
+export function placeName(name) {
+  if (!name || name !== name.toLowerCase()) return name || '';
+  const spell = (/** @type {string} */ word, /** @type {number} */ i) => {
+    if (/^(ch|chu|chr|chru|chi|chs|ghu?|ght|hia|hcl|ap|hp|hm)$/.test(word))
+      return word.toUpperCase();
+    if (i > 0 && /^(de|du|des|la|le|les|sur|en|et)$/.test(word)) return word;
+    return word === 'hopital' ? 'Hôpital' : word.charAt(0).toUpperCase() + word.slice(1);
+  };
+  return name.split('-').map(spell).join(' ');
+}
+
+/**
+ * The name of an event, or of an item of an exam's timeline or notes. The board sends the French.
+ * @param {{kind?: string, event?: string, said?: string}} event
  */
 export function sayEvent(event) {
   if (language() === 'fr' && event.said) return event.said;
-  return event.kind.replace(/([a-z])([A-Z])/g, (_, a, b) => `${a} ${b.toLowerCase()}`);
+  const name = event.kind || event.event || '';
+  return name.replace(/([a-z])([A-Z])/g, (_, a, b) => `${a} ${b.toLowerCase()}`);
 }

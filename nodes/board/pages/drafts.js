@@ -1,0 +1,251 @@
+// Every typed text is a draft of one person, for one exam and one purpose. Components own no text:
+// they look it up by that key at each render. A draft is saved on the board against the revision
+// that it was based on, and keeps trying after its component is gone. This module serves one person
+// only: app.js reloads the page for the next.
+
+import {combine, isEarlier, valueOf, versionsOf} from './draft_versions.js';
+import {call, drawId} from './link.js';
+import {Signal, useSignal} from './signal.js';
+import {openStash, stash, unstash} from './stash.js';
+
+/** @typedef {import('./draft_versions.js').Content} Content */
+/** @typedef {import('./draft_versions.js').Version} Version */
+/** @typedef {import('./link.js').Refused} Refused */
+/** @typedef {import('./types').Json} Json */
+
+const saveDelayMs = 300;
+const retryDelayMs = 2000;
+const noExam = 'new';
+
+/** @type {Map<string, Draft>} */
+const drafts = new Map();
+/** Emitted when the board's list of drafts has changed. */
+export const draftsStored = new Signal();
+
+export class Draft {
+  /**
+   * @param {string} exam
+   * @param {string} purpose
+   */
+  constructor(exam, purpose) {
+    this.exam = exam;
+    this.purpose = purpose;
+    this.path = `drafts/${encodeURIComponent(exam || noExam)}?kind=${purpose}`;
+    this.slot = String(drafts.size);
+    this.changed = new Signal();
+    /** @type {Content | null} */
+    this.content = null;
+    /**
+     * What the board has; the draft is saved when this is the same object as `content`.
+     * @type {Content | null}
+     */
+    this.stored = null;
+    /**
+     * The last content of which the browser has an encrypted copy.
+     * @type {Content | null}
+     */
+    this.stashed = null;
+    /**
+     * The last content that was sent or thrown away.
+     * @type {Content}
+     */
+    this.cleared = {};
+    /** @type {Refused | null} */
+    this.error = null;
+    this.revision = 0;
+    this.branch = drawId();
+    this.savedAt = '';
+    this.isLoaded = false;
+    this.timer = 0;
+    this.queue = Promise.resolve();  // one request at a time
+  }
+
+  isSaved() { return this.content === this.stored; }
+
+  /** Saves what is unsaved, or else takes what the board has. */
+  sync() {
+    clearTimeout(this.timer);
+    this.timer = 0;
+    this.queue = this.queue.then(async () => {
+      try {
+        await (this.isSaved() ? this.load() : this.save());
+        this.error = null;
+        this.isLoaded = true;
+      } catch (error) {
+        this.error = /** @type {Refused} */ (error);
+      }
+      if (this.isSaved()) unstash(this.slot);
+      if (!this.isSaved() || !this.isLoaded) this.syncIn(this.error ? retryDelayMs : saveDelayMs);
+      this.changed.emit();
+    });
+    return this.queue;
+  }
+
+  /** @param {number} ms */
+  syncIn(ms) {
+    if (!this.timer) this.timer = window.setTimeout(() => this.sync(), ms);
+  }
+
+  async load() {
+    const found = await call(this.path);
+    if (!this.isSaved() || found.revision === this.revision) return;
+    if (this.content) {
+      this.adopt(found);
+    } else {
+      this.reconcile(found);
+    }
+  }
+
+  /** @param {Json} found a draft as the board has it */
+  adopt(found) {
+    this.content = this.stored = found.content;
+    this.revision = found.revision;
+    this.savedAt = found.kept_at || '';
+    this.branch = drawId();
+  }
+
+  async save() {
+    const {content} = this;
+    try {
+      const answer = await call(
+          `${this.path}&revision=${this.revision}`, content || undefined,
+          content ? 'PUT' : 'DELETE');
+      this.stored = content;
+      this.revision = answer.revision;
+      this.savedAt = answer.kept_at || '';
+      draftsStored.emit();
+    } catch (error) {
+      const {code, body} = /** @type {Refused} */ (error);
+      if (code !== 'stale' || !body.draft) throw error;
+      this.reconcile(body.draft);
+    }
+  }
+
+  /** @param {Json} found what another tab, or a request whose reply was lost, has stored */
+  reconcile(found) {
+    const isNews = versionsOf(found.content).some((one) => !isEarlier(one, this.cleared));
+    if (!this.content && (isNews || !found.content)) return this.adopt(found);
+    this.revision = found.revision;
+    this.stored = found.content;
+    if (this.content) this.replace(combine(this.content, isNews ? found.content : null));
+  }
+
+  /** @param {Content | null} content */
+  async replace(content) {
+    this.content = content;
+    this.syncIn(saveDelayMs);
+    this.changed.emit();
+    const {exam, purpose, revision} = this;
+    if (!content) return unstash(this.slot);
+    if (await stash(this.slot, {exam, purpose, revision, content})) this.stashed = content;
+  }
+
+  /**
+   * Each text gets a new report id: sending it twice is one report, and an edited text is never
+   * taken for a duplicate of the one before.
+   * @param {any} value
+   * @param {Json} [details] stored beside it
+   */
+  edit(value, details) {
+    const before = this.content || {};
+    const own = typeof value === 'string' ? {text: value} : {value};
+    this.replace(Object.assign(
+        {}, before, details, own,
+        {report: drawId(), branch: this.branch, edit: (before.edit || 0) + 1}));
+  }
+
+  /** Deletes this tab's version. Other tabs' versions stay: they were not sent. */
+  clear() {
+    this.cleared = this.content || this.cleared;
+    const {others, epoch, about} = this.content || {};
+    this.branch = drawId();
+    this.replace(others && others.length > 0 ? {others, epoch, about} : null);
+    return this.sync();
+  }
+
+  /** @param {Version} version one of `others`, which the user has dealt with */
+  dismiss(version) {
+    const content = Object.assign({}, this.content);
+    content.others = (content.others || []).filter((one) => one !== version);
+    this.replace(versionsOf(content).length > 0 ? content : null);
+  }
+
+  /** @param {Version} version one of `others`, which changes places with this tab's */
+  swap(version) {
+    const all = versionsOf(this.content).filter((one) => one !== version);
+    this.content = Object.assign({}, this.content, {others: all});
+    this.branch = drawId();
+    this.edit(valueOf(version));
+  }
+}
+
+/**
+ * @param {string} exam
+ * @param {string} purpose
+ */
+export function draftOf(exam, purpose) {
+  const key = `${exam} ${purpose}`;
+  const draft = drafts.get(key) || new Draft(exam, purpose);
+  drafts.set(key, draft);
+  return draft;
+}
+
+/**
+ * Takes up what an earlier page of this person could not save.
+ * @param {import('./types').Me} me
+ */
+export function restoreDrafts(me) {
+  return openStash(me.draft_key, async ({exam, purpose, revision, content}) => {
+    const draft = draftOf(exam, purpose);
+    if (!draft.content) draft.revision = revision;
+    await draft.replace(draft.content ? combine(draft.content, content) : content);
+  });
+}
+
+const unsaved = () => [...drafts.values()].filter((draft) => !draft.isSaved());
+
+/** Saves at once whatever is waiting. */
+export function flushDrafts() { return Promise.all(unsaved().map((draft) => draft.sync())); }
+
+addEventListener('pagehide', flushDrafts);
+addEventListener('beforeunload', (event) => {
+  const wouldBeLost = unsaved().some((draft) => draft.content && draft.stashed !== draft.content);
+  flushDrafts();
+  if (wouldBeLost) event.preventDefault();
+});
+
+/**
+ * @template T
+ * @typedef {{value: T, isLoaded: boolean, source: Draft, set: (next: T | ((before: T) => T)) =>
+ * void, clear: () => Promise<void>}} DraftHandle
+ */
+
+/**
+ * The logged-in person's draft. Nothing is stored before the first set().
+ * @template T
+ * @param {string} exam its number; empty for a form that has no exam yet
+ * @param {string} purpose
+ * @param {T | (() => T)} initial a string, or a form's JSON object
+ * @param {Json} [details] stored beside the value
+ * @returns {DraftHandle<T>}
+ */
+export function useDraft(exam, purpose, initial, details) {
+  const source = draftOf(exam, purpose);
+  useSignal(source.changed);
+  const first = React.useMemo(
+      () => initial instanceof Function ? initial() : initial, [source, source.cleared]);
+  React.useEffect(() => {
+    const sync = () => { source.sync(); };
+    sync();
+    addEventListener('focus', sync);  // the user may come from another tab
+    return () => removeEventListener('focus', sync);
+  }, [source]);
+  const current = () => valueOf(source.content) === undefined ? first : valueOf(source.content);
+  return {
+    value: current(),
+    isLoaded: source.isLoaded || !!source.content,
+    source,
+    set: (next) => source.edit(next instanceof Function ? next(current()) : next, details),
+    clear: () => source.clear(),
+  };
+}

@@ -1,0 +1,86 @@
+// A copy in the browser of each draft that the board has not confirmed yet, so that text survives a
+// reload while the board is down. It is encrypted with a key that the board gives only to its
+// author, and removed as soon as the board has the text. Needs HTTPS or localhost.
+
+import {drawId, personalKey} from './link.js';
+
+/** @typedef {import('./types').Json} Json */
+
+const page = drawId();
+const lockWaitMs = 300;
+/** @type {CryptoKey | null} */
+let key = null;
+let isOpen = false;
+/**
+ * The newest write of each slot: an encryption that ends after a later write is dropped.
+ * @type {Map<string, Json>}
+ */
+const newest = new Map();
+
+const prefix = () => personalKey('vigie.unsaved') + '.';
+const toHex = (/** @type {Uint8Array} */ bytes) =>
+    Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+const fromHex = (/** @type {string} */ hex) =>
+    Uint8Array.from(hex.match(/../g) || [], (pair) => parseInt(pair, 16));
+
+/**
+ * @param {string} slot
+ * @param {Json} entry
+ * @returns {Promise<boolean>} whether the browser has stored it
+ */
+export async function stash(slot, entry) {
+  if (!key) return false;
+  newest.set(slot, entry);
+  const iv = crypto.getRandomValues(new Uint8Array(12));
+  const plain = new TextEncoder().encode(JSON.stringify(entry));
+  const sealed = new Uint8Array(await crypto.subtle.encrypt({name: 'AES-GCM', iv}, key, plain));
+  if (newest.get(slot) !== entry) return false;
+  try {
+    localStorage.setItem(`${prefix()}${page}.${slot}`, toHex(iv) + toHex(sealed));
+    return true;
+  } catch (error) {
+    return false;  // the storage is full
+  }
+}
+
+/** @param {string} slot */
+export function unstash(slot) {
+  if (newest.delete(slot)) localStorage.removeItem(`${prefix()}${page}.${slot}`);
+}
+
+/**
+ * @param {string} item its name in localStorage
+ * @param {CryptoKey} secret
+ * @param {(entry: Json) => Promise<void>} restore
+ */
+async function recover(item, secret, restore) {
+  const bytes = fromHex(localStorage.getItem(item) || '');
+  const plain = await crypto.subtle.decrypt(
+      {name: 'AES-GCM', iv: bytes.slice(0, 12)}, secret, bytes.slice(12));
+  await restore(JSON.parse(new TextDecoder().decode(plain)));
+  localStorage.removeItem(item);
+}
+
+/**
+ * Enables the stash, and hands over what closed pages of the same person have left in it.
+ * @param {string | undefined} hexKey
+ * @param {(entry: Json) => Promise<void>} restore
+ */
+export async function openStash(hexKey, restore) {
+  if (isOpen || !hexKey || !crypto.subtle || !navigator.locks) return;
+  isOpen = true;
+  const secret = await crypto.subtle.importKey(
+      'raw', fromHex(hexKey), 'AES-GCM', false, ['encrypt', 'decrypt']);
+  key = secret;
+  navigator.locks.request('vigie.page.' + page, () => new Promise(() => {}));
+  for (const item of Object.keys(localStorage).filter((name) => name.startsWith(prefix()))) {
+    const owner = item.slice(prefix().length).split('.')[0];
+    if (owner === page) continue;
+    // The lock is granted once the owning page is closed; an open page saves its own text. An entry
+    // that cannot be decrypted is under another key of this person, and stays.
+    const recovered =
+        navigator.locks.request('vigie.page.' + owner, () => recover(item, secret, restore))
+            .catch(() => {});
+    await Promise.race([recovered, new Promise((resolve) => setTimeout(resolve, lockWaitMs))]);
+  }
+}
