@@ -7,6 +7,7 @@ import shutil
 import signal
 import subprocess
 import sys
+import traceback
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -34,7 +35,7 @@ def parse(words: list[str]):
     parser.add_argument("--listener", type=host_port, default=None)
     parser.add_argument("--kill", choices=("reader", "leader", "origin"))
     parser.add_argument("--keep", metavar="DIR", default="")
-    for flag in ("--json", "--once", "--stop", "--yes", "--check", "--build-checker"):
+    for flag in ("--json", "--once", "--stop", "--yes", "--verbose", "--check", "--build-checker"):
         parser.add_argument(flag, action="store_true")
     parser.add_argument("--bin", default="")
     try:
@@ -83,22 +84,18 @@ def begin_night(federation: Demonstration) -> dict[str, str]:
     """@return By role: a link to a board. None: no board is built here."""
     if not os.path.exists(os.path.join(federation.bin, "vigie-board")):
         return {}
-    from night import open_boards, take_time
-    take_time(federation)
-    links = open_boards(federation)
-    federation.run("night", [sys.executable, os.path.join(HERE, "night.py"), federation.folder,
-                             federation.bin])
-    return links
+    import night
+    return night.begin(federation)
 
 
 def say_how(teller: Teller, federation: Demonstration, links: dict[str, str]) -> None:
     vigie = os.path.relpath(os.path.join(federation.bin, "vigie"))
     config = federation.path("client.toml")
     teller.act("The federation is up. Look at it")
-    for words in ("status", "exams", "watch"):
-        teller.raw(f"  {vigie} -C {config} {words}")
+    teller.raw(f"  {vigie} -C {config} status   # or: exams, watch")
     for site in SITES:
-        teller.raw(f"  curl http://{federation.toml(site, 'site.toml')['http_listen']}/metrics   # {site}")
+        teller.raw(f"  curl http://{federation.toml(site, 'site.toml')['http_listen']}/metrics   # {site}",
+                   is_detail=site != SITES[0])
     if links:
         say_links(teller, links)
     keep = "" if federation.folder == STATE else f" --keep {federation.folder}"
@@ -106,7 +103,7 @@ def say_how(teller: Teller, federation: Demonstration, links: dict[str, str]) ->
 
 
 def say_links(teller: Teller, links: dict[str, str]) -> None:
-    teller.act("Or take part: the night goes on, with an order now and then")
+    teller.act("Or take part: the night goes on, and each link has work waiting")
     for role, link in links.items():
         teller.raw(f"  {role:10} {link}")
     ports = sorted(set(re.findall(r"127.0.0.1:(\d+)/", " ".join(links.values()))))
@@ -122,7 +119,7 @@ def main() -> int:
     if options.stop:
         return stop(folder)
     held = lock(folder)
-    teller = Teller(options.json)
+    teller = Teller(options.json, options.verbose)
     federation = Demonstration(folder, options.bin)
     if federation.load():
         teller.line("", f"stopping the federation of an earlier run in {folder}")
@@ -133,20 +130,26 @@ def main() -> int:
         signal.signal(number, signal.default_int_handler)
     story = Story(options, teller, federation)
     result, code = {"ok": False}, 1
+    links: dict[str, str] = {}
     try:
         result = story.play()
         code = 0 if result["ok"] else 1
-        if not options.once:
+        if code == 0 and not options.once:
             for site in SITES:
                 federation.spawn(site)
             federation.wait_ready(SITES)
             federation.wait_same()
+            links = begin_night(federation)
     except Trouble as trouble:
         code = 1
         result = {**result, "ok": False, "error": str(trouble)}
         teller.line("TROUBLE", str(trouble))
         if trouble.log:
             teller.line("", f"read {trouble.log}")
+    except Exception as error:  # whatever went wrong, no node may be left running
+        code = 1
+        result = {**result, "ok": False, "error": repr(error)}
+        teller.line("TROUBLE", traceback.format_exc())
     except KeyboardInterrupt:
         code = 130
         result = {**result, "ok": False, "error": "interrupted"}
@@ -155,7 +158,7 @@ def main() -> int:
         signal.signal(number, signal.SIG_IGN)
     end(options, story, stop_all, code)
     if code == 0 and not options.once:
-        say_how(teller, federation, begin_night(federation))
+        say_how(teller, federation, links)
     teller.raw(f"\n{'The story went well.' if code == 0 else 'The story FAILED.'}"
                + ("" if code == 0 else f" Logs, histories, data: {folder}"))
     teller.result(result)

@@ -1,25 +1,27 @@
-"""The story, act by act. Everything in it is done by real processes over real sockets."""
+"""The story, act by act. Everything in it is done by real processes over real sockets.
+
+Each step waits for the condition that the next one needs, never for a time: a reader who must be busy
+during a kill signs only when told to. The verdict is therefore the same on a slow or loaded machine.
+"""
 import json
 import os
-import threading
 import time
 
 import generator
 import hl7_text
 import hospital
 from checker import Checker
-from clients import Client, stop_all
-from demonstration import SITES, Demonstration
+from clients import Client, HeldReader, stop_all
+from demonstration import SITES, TIMEOUT, Demonstration
 from federation import Trouble, wait_until
 from history import Failure
-from report import Teller, centre_table, timeline_table
+from report import Teller, centre_table, tally, timeline_table
 from scenes import Scenes
 from senders import Senders
 
 EVENING_SECONDS = 24
-EARLY_READ = 10  # seconds: long enough that whoever has an exam is busy when Marseille's comes
-STAR_READ = 9
 LATE_READ = 1.2
+REGULATORS = ["--think-seconds", "0.3", *(f"--person={person}" for person in range(201, 205))]
 OVER = ("DELIVERED", "CLOSED", "REFUSED", "CANCELLED")
 
 
@@ -27,10 +29,10 @@ class Story:
     def __init__(self, options, teller: Teller, federation: Demonstration):
         self.options, self.teller, self.federation = options, teller, federation
         self.checker = Checker(federation.bin, teller)
-        self.tell = teller.line
+        self.tell, self.detail = teller.line, teller.detail
         self.senders = Senders(federation, teller)
         self.desks: list[Client] = []  # regulators and technologists
-        self.early: dict[int, Client] = {}
+        self.early: dict[int, HeldReader] = {}
         self.late: dict[int, Client] = {}
         self.people: dict[int, dict] = {}
         self.warm_up: list[generator.Message] = []
@@ -40,8 +42,6 @@ class Story:
         self.evening_exams = self.evening_reports = 0
         self.failures: list[Failure] = []
         self.problems: list[str] = []
-        self.lock = threading.Lock()
-        self.signed = 0
 
     # --- what everybody does ----------------------------------------------------------------------
 
@@ -62,24 +62,26 @@ class Story:
 
     def prepare(self) -> None:
         tell, fed = self.tell, self.federation
-        self.teller.act("Three centres")
         fed.clear()
+        self.teller.transcript = fed.path("story.log")
+        self.teller.act("Three centres")
         fed.begin()
         if self.options.build_checker:
             self.checker.begin(fed.path("checker.log"), has_boards=not self.options.once)
-        tell("", f"federation made in {fed.folder}: keys, settings and directory of {', '.join(SITES)}")
+        tell("", f"keys, settings and a directory are generated in {fed.folder}")
         self.people = {person["id"]: person for person in fed.toml("directory.toml")["person"]}
         fed.start_hospital(self.options.listener)
         where = f", handed on to {self.options.listener}" if self.options.listener else ""
-        tell("hospitals", f"listen for reports at {fed.listener}{where}")
+        self.detail("hospitals", f"listen for reports at {fed.listener}{where}")
         begun = time.monotonic()
         for site in SITES:
             fed.spawn(site)
         fed.wait_ready(SITES)
         for site in SITES:
-            tell(site, f"vigied is up, pid {fed.pids[site]}, clients at "
-                       f"{fed.toml(site, 'site.toml')['client_listen']} (CURVE)")
-        tell(fed.leader(), f"leads, {time.monotonic() - begun:.1f} s after the start")
+            self.detail(site, f"vigied is up, pid {fed.pids[site]}, clients at "
+                              f"{fed.toml(site, 'site.toml')['client_listen']} (CURVE)")
+        tell(fed.leader(), f"is elected leader of {', '.join(SITES)}, "
+                           f"{time.monotonic() - begun:.1f} s after the nodes start")
         self.plan()
 
     def plan(self) -> None:
@@ -91,7 +93,8 @@ class Story:
         count = len(generator.WARM_UP)
         self.warm_up, self.star = messages[:count], messages[count]
         self.evening = messages[count + 1:]
-        self.tell("hospitals", f"60 orders in {len(messages)} messages tonight, seed {self.options.seed}")
+        self.tell("hospitals", f"will send 60 orders in {len(messages)} HL7 messages "
+                               f"(seed {self.options.seed})")
 
     def plan_from_file(self, path: str) -> None:
         """Marseille's exam is the first new order of a hospital of Marseille; up to six new orders
@@ -141,28 +144,27 @@ class Story:
         return [number for number, person in self.people.items()
                 if "reader" in person["roles"] and person["site"] in sites and number < 200]
 
-    def reader(self, person: int, seconds: float, count: int = 0) -> Client:
-        words = ["read", "--person", str(person), "--read-seconds", str(seconds)]
-        if count:
-            words += ["--count", str(count)]
+    def held_reader(self, person: int) -> HeldReader:
+        return HeldReader(self.federation, self.name(person).replace(" ", "-"), person, self.heard)
+
+    def automatic_reader(self, person: int) -> Client:
+        words = ["read", "--auto", "--person", str(person), "--read-seconds", str(LATE_READ)]
         return Client(self.federation, self.name(person).replace(" ", "-"), words, self.heard)
 
     def heard(self, client: Client, event: dict) -> None:
-        """A line for what readers do."""
+        """A line of detail for what readers do."""
         who, site = event.get("who", client.name), event.get("site", "")
         if event["op"] == "offered":
-            self.tell("room", f"{event['exam']} {event.get('urgency', '')} {event.get('modality', '')} "
-                              f"{event.get('protocol', '')} is offered to {who}")
+            self.detail("room", f"{event['exam']} {event.get('urgency', '')} {event.get('modality', '')} "
+                                f"{event.get('protocol', '')} is offered to {who}")
         elif event["op"] == "signed":
-            with self.lock:
-                self.signed += 1
-            self.tell(site, f"{who} signs {event['exam']}"
-                            + ("" if event["code"] == "ok" else f" ({event['code']})"))
-        elif event["op"] in ("taken_away", "refused", "lost"):
+            self.detail(site, f"{who} signs {event['exam']}"
+                              + ("" if event["code"] == "ok" else f" ({event['code']})"))
+        elif event["op"] in ("taken_away", "refused", "lost", "kept"):
             reason = event.get("event") or f"{event.get('what', '')} {event.get('code', '')}"
-            self.tell("room", f"{who}: {event['op']} {event.get('exam', '')} {reason}".rstrip())
+            self.detail("room", f"{who}: {event['op']} {event.get('exam', '')} {reason}".rstrip())
         elif event["op"] == "disconnected":
-            self.tell(site, f"{who} lost the connection: {event.get('why', '')}")
+            self.detail(site, f"{who} lost the connection: {event.get('why', '')}")
 
     def room(self) -> list[dict]:
         return self.federation.ask("exams")["exams"]
@@ -172,111 +174,123 @@ class Story:
     def act_one(self) -> None:
         self.teller.act("Act 1: the evening begins; every reader of Lyon and Marseille is busy")
         fed = self.federation
-        self.desks = [Client(fed, "regulators", ["regulate", "--think-seconds", "0.3"]),
-                      Client(fed, "technologists", ["acquire", "--acquire-seconds", "0.5"])]
+        self.desks = [Client(fed, "regulators", ["regulate", "--auto", *REGULATORS]),
+                      Client(fed, "technologists", ["acquire", "--auto", "--acquire-seconds", "0.5"])]
         count = sum(len(m.orders) for m in self.warm_up)
-        for person in self.readers_of("lyon", "marseille")[:max(count, 0)]:
-            self.early[person] = self.reader(person, EARLY_READ, 1)
+        for person in self.readers_of("lyon", "marseille")[:count]:
+            self.early[person] = self.held_reader(person)
         for client in [*self.desks, *self.early.values()]:
-            client.hears("attached", 20)
-        self.tell("lyon", "the regulators are at their desk; technologists of every hospital too")
+            client.hears("attached")
+        self.tell("lyon", "the regulators log in, and the technologists of every hospital")
         if not self.warm_up:
             return
         self.senders.start(self.warm_up)
-        self.senders.wait(60)
+        self.senders.wait(TIMEOUT)
 
         def all_busy():
             fed.check_alive()
-            waiting = [r for r in self.room() if r["state"] not in ("READING", "PRELIMINARY",
-                                                                    "VALIDATED", *OVER)]
-            return not waiting or all(c.in_hand() for c in self.early.values())
-        try:
-            wait_until("the first orders to be read", all_busy, 15, self.desks[0].log)
-        except Trouble as trouble:
-            self.tell("room", f"{trouble}: the story goes on without")
+            under_way = [r for r in self.room() if r["state"] in ("REQUESTED", "IN_REGULATION", "PROTOCOLLED",
+                                                                  "ACQUIRING")]
+            return all(c.in_hand() for c in self.early.values()) or (self.options.orders and not under_way)
+        wait_until("the first orders to be read", all_busy, TIMEOUT, self.desks[0].log, 0.2)
         for person, client in list(self.early.items()):
-            if not client.in_hand():
-                stop_all([client])
-                del self.early[person]
-                self.tell(self.people[person]["site"], f"{self.name(person)} has nothing in hand and leaves")
-        self.tell("room", f"{len(self.early)} readers of Lyon and Marseille, all of them reading")
+            if not client.in_hand():  # an order of --orders may be one that nobody reads
+                stop_all([self.early.pop(person)])
+                self.detail(self.people[person]["site"], f"{self.name(person)} has no exam and leaves")
+        self.tell("room", f"the first {count} orders are regulated and imaged; {len(self.early)} readers are "
+                          "reading them")
 
     def act_two_and_three(self) -> None:
-        self.teller.act("Acts 2 and 3: a Marseille patient; the free reader is in Bordeaux")
+        self.teller.act("Acts 2 and 3: a Marseille patient; the free readers are in Bordeaux")
+        fed, free = self.federation, self.readers_of("bordeaux")
+        for person in free:
+            self.early[person] = self.held_reader(person)
+        for person in free:
+            event = self.early[person].hears("attached")
+            self.detail("bordeaux", f"{self.name(person)} logs in (session {event['session']})")
+        self.tell("bordeaux", f"{len(free)} readers log in")
+        self.send_star()
+        judged = self.desks[0].hears("accepted", exam=self.star_exam)
+        self.tell("lyon", f"{judged['who']} accepts {self.star_exam}: protocol {judged['protocol']}, "
+                          f"urgency {judged['urgency']}")
+        done = self.desks[1].hears("images_complete", exam=self.star_exam)
+        self.tell("marseille", f"the images of {self.star_exam} are complete")
+
+        def taken():
+            fed.check_alive()
+            for person in free:
+                if self.early[person].in_hand() not in ("", self.star_exam):  # left over from act 1
+                    self.early[person].sign()
+            return next((p for p, c in self.early.items() if c.seen("reading", exam=self.star_exam)), 0)
+        self.star_reader = wait_until(f"a reader for {self.star_exam}", taken, TIMEOUT,
+                                      fed.log_file(fed.leader()), 0.02)
+        event = self.early[self.star_reader].seen("reading", exam=self.star_exam)
+        self.tell(self.people[self.star_reader]["site"],
+                  f"{self.name(self.star_reader)} reads {self.star_exam}, "
+                  f"{max(event['t'] - done['t'], 0)} ms after its images")
+        for person in [p for p in self.early if p != self.star_reader]:
+            self.finish_early_shift(person)
+
+    def send_star(self) -> None:
+        """Marseille's order, and the same once more through Lyon, as after a lost acknowledgement."""
         fed, star = self.federation, self.star
-        for person in self.readers_of("bordeaux"):
-            self.early[person] = self.reader(person, STAR_READ, 1)
-        for person in self.readers_of("bordeaux"):
-            event = self.early[person].hears("attached", 20)
-            self.tell("bordeaux", f"{self.name(person)} sits down (session {event['session']})")
         sent = self.senders.send(star, "marseille")
         exams = sent.ack.exams()
         if not exams:
             raise Trouble(f"Marseille's order was not taken: {sent.ack.code} {sent.ack.error}",
                           fed.log_file("marseille"))
         self.star_exam = exams[0]
+        self.tell(sent.door, f"{star.hospital} orders {star.what}: exam {self.star_exam}")
+        wait_until(f"Lyon to know {self.star_exam}", lambda: self.star_exam in fed.vigie(
+            "exams", config=os.path.join("at", "lyon.toml")), TIMEOUT, fed.log_file("lyon"))
         again = self.senders.send(star, "lyon")
         if again.ack.exams() != exams:
-            self.problem(f"sent again by Lyon's door it became {again.ack.exams()}, not {exams}")
+            self.problem(f"sent again through Lyon it became {again.ack.exams()}, not {exams}")
         else:
-            self.tell("lyon", f"the same order by this door is the same exam: {again.ack.text}")
-        judged = self.desks[0].hears("accepted", 20, exam=self.star_exam)
-        self.tell("lyon", f"{judged['who']} accepts {self.star_exam}: {judged['protocol']}, "
-                          f"{judged['urgency']}")
-        done = self.desks[1].hears("images_complete", 20, exam=self.star_exam)
-        self.tell("marseille", f"{done['who']}: images of {self.star_exam} are complete")
+            self.tell("lyon", f"the same order, sent again to this node, is the same exam: {again.ack.text}")
 
-        def taken():
-            fed.check_alive()
-            return next((p for p, c in self.early.items() if c.seen("reading", exam=self.star_exam)), 0)
-        self.star_reader = wait_until(f"a reader for {self.star_exam}", taken, 30,
-                                      fed.log_file(fed.leader()), 0.02)
-        event = self.early[self.star_reader].seen("reading", exam=self.star_exam)
-        self.tell(self.people[self.star_reader]["site"],
-                  f"{self.name(self.star_reader)} reads {self.star_exam}, "
-                  f"{event['t'] - done['t']} ms after its images")
-        self.tell("why", fed.ask("why", self.star_exam)["text"])
+    def finish_early_shift(self, person: int) -> None:
+        self.early[person].type("absent")  # no further exam
+        self.early[person].sign()
+        stop_all([self.early.pop(person)])
 
     def act_four(self) -> None:
         kill = self.options.kill or "reader"
         fed = self.federation
         client = self.early[self.star_reader]
-        site = self.people[self.star_reader]["site"]
         if kill == "leader":
-            self.teller.act("Act 4: whoever leads is killed under load, while Bordeaux reads")
+            self.teller.act("Act 4: the leader is killed under load, while Bordeaux reads")
             self.begin_evening()
-            wanted = self.senders.answered + min(3, len(self.evening))
-            wait_until("the evening to be under way",
-                       lambda: self.senders.answered >= wanted, 30, every=0.02)
+            self.senders.wait_for_answers(3)
         else:
             self.teller.act("Act 4: a node is killed while Bordeaux reads")
-            time.sleep(1)
-        victim = {"reader": site, "origin": "marseille"}.get(kill) or fed.leader()
-        failure = self.kill(victim)
-        if victim == site:
-            back = wait_until(f"{client.name} at another centre",
-                              lambda: self.attached_after(client, failure.at_ms), 20, client.log, 0.02)
-            self.tell(back["site"], f"{back['who']} goes on here {back['t'] - failure.at_ms} ms later, "
-                                    f"session {back['session']}, exam in hand {back['exam']}")
-        signed = client.hears("signed", STAR_READ + 40, exam=self.star_exam)
-        self.star_delivered(signed)
-        self.revive(victim)
+        victim = {"reader": self.people[self.star_reader]["site"], "origin": "marseille"}.get(kill)
+        failure = self.kill(victim or fed.leader())
+        wait_until(f"{client.name} at another centre", lambda: client.site() != failure.site, TIMEOUT,
+                   client.log, 0.02)
+        if back := self.attached_after(client, failure.at_ms):
+            self.tell(back["site"], f"{back['who']} continues here {back['t'] - failure.at_ms} ms later, "
+                                    f"in the same session and with {back['exam']}")
+        signed_at = hospital.boot_ms()
+        self.finish_early_shift(self.star_reader)
+        self.tell(client.site(), f"{self.name(self.star_reader)} signs the report of {self.star_exam}")
+        self.star_delivered(signed_at)
+        self.revive(failure.site)
 
     def attached_after(self, client: Client, at_ms: int):
-        return next((e for e in list(client.said) if e["op"] == "attached" and e["t"] > at_ms), None)
+        return next((e for e in list(client.said) if e["op"] == "attached" and e["t"] >= at_ms), None)
 
-    def star_delivered(self, signed: dict) -> None:
+    def star_delivered(self, signed_at: int) -> None:
         fed, order = self.federation, self.star.orders[0]
 
         def arrived():
             return next((r for r in self.reports() if r["order"] == order and r["status"] == "F"), None)
-        report = wait_until(f"the report of order {order} at {fed.listener}", arrived, 60,
+        report = wait_until(f"the report of order {order} at {fed.listener}", arrived, TIMEOUT,
                             fed.path("reports.log"))
-        self.tell("hospital", f"gets the report of order {order} as ORU^R01 {report['id']}, "
-                              f"{report['t'] - signed['t']} ms after the signature; acknowledged by id")
-        exam = wait_until(f"{self.star_exam} to be DELIVERED", lambda: next(
-            (e for e in [fed.ask("exam", self.star_exam)] if e["state"] == "DELIVERED"), None), 30)
-        self.tell("room", f"{self.star_exam} is {exam['state']}")
+        wait_until(f"{self.star_exam} to be DELIVERED",
+                   lambda: fed.ask("exam", self.star_exam)["state"] == "DELIVERED", TIMEOUT)
+        self.tell("hospital", f"receives it as ORU^R01, {report['t'] - signed_at} ms after the signature: "
+                              f"{self.star_exam} is DELIVERED")
 
     def reports(self) -> list[dict]:
         try:
@@ -284,7 +298,7 @@ class Story:
                 rows = [json.loads(line) for line in file.read().split("\n")[:-1]]
         except OSError:
             return []
-        return [row for row in rows if row["op"] == "report"]
+        return [row for row in rows if row["op"] == "report" and row["control"] == "RE"]
 
     def reports_delivered(self) -> int:
         return len({r["id"] for r in self.reports() if r["status"] == "F"})
@@ -292,7 +306,7 @@ class Story:
     def kill(self, site: str) -> Failure:
         fed = self.federation
         leader = fed.leader()
-        led = "which leads" if site == leader else f"{leader} leads"
+        led = "it was the leader" if site == leader else f"the leader is {leader}"
         self.tell(site, f"KILLED: kill -9 {fed.pids[site]}; {led}")
         at = hospital.boot_ms()
         fed.kill9(site)
@@ -300,7 +314,7 @@ class Story:
         self.failures.append(failure)
         new = fed.leader()
         if site == leader:
-            self.tell(new, f"leads now, seen {hospital.boot_ms() - at} ms after the kill")
+            self.tell(new, f"is the new leader, seen {hospital.boot_ms() - at} ms after the kill")
         return failure
 
     def revive(self, site: str) -> None:
@@ -308,8 +322,8 @@ class Story:
         self.federation.spawn(site)
         self.federation.wait_ready([site])
         row = self.federation.status_of(site)
-        self.tell(site, f"restarted from its disk in {time.monotonic() - begun:.1f} s, "
-                        f"applied {row['applied_index']}")
+        self.tell(site, f"restarts from its disk in {time.monotonic() - begun:.1f} s and catches up "
+                        f"(log index {row['applied_index']})")
 
     def begin_evening(self) -> None:
         """Those who are not busy begin the late shift; the hospitals begin to send."""
@@ -318,66 +332,55 @@ class Story:
 
     def late_shift(self) -> None:
         for person in self.readers_of(*SITES):
-            early = self.early.get(person)
-            if person in self.late or (early and early.is_alive() and early.in_hand()):
-                continue
-            if early and early.is_alive():
-                stop_all([early])
-            self.late[person] = self.reader(person, LATE_READ)
+            if person not in self.late and person not in self.early:
+                self.late[person] = self.automatic_reader(person)
 
     def act_evening(self) -> None:
         kill = self.options.kill
         if kill == "leader":
-            self.tell("room", "the evening goes on")
+            self.late_shift()
         else:
-            more = "; whoever leads is killed under load" if not kill else ""
-            self.teller.act(f"The evening, {len(self.evening)} messages{more}")
+            more = "; the leader is killed under load" if not kill else ""
+            self.teller.act(f"The evening: {len(self.evening)} more messages{more}")
             self.begin_evening()
+        self.tell("room", f"{len(self.late)} readers work in three centres while the orders come in")
         if not kill and self.evening:
-            wanted = self.senders.answered + len(self.evening) * 2 // 5
-            wait_until("two fifths of the evening",
-                       lambda: self.senders.answered >= wanted, 60, every=0.02)
-            victim = self.federation.leader()
-            self.kill(victim)
-            time.sleep(3)
+            self.senders.wait_for_answers(len(self.evening) * 2 // 5)
+            victim = self.kill(self.federation.leader()).site
+            self.senders.wait_for_answers(len(self.evening) // 8)
             self.revive(victim)
-        end = time.monotonic() + 30
-        while any(c.is_alive() and c.in_hand() for c in self.early.values()) and time.monotonic() < end:
-            time.sleep(0.1)
-        self.late_shift()
-        self.senders.wait(EVENING_SECONDS + 120)
+        self.senders.wait(EVENING_SECONDS + 2 * TIMEOUT)
         self.wait_delivered()
-        stop_all([*self.late.values(), *self.early.values(), *self.desks])
-        self.tell("room", "everybody goes home")
+        stop_all([*self.late.values(), *self.desks])
 
     def act_guard(self) -> None:
         """With the evening of the demonstration, nobody killed on demand: people at their desks."""
         if self.options.kill or self.options.orders:
             return
-        self.teller.act("What else a guard is: people at their desks, scene by scene")
+        self.teller.act("Other situations of a guard, typed at the consoles")
         Scenes(self.federation, self.tell).play()
         self.wait_delivered()
 
-    def wait_delivered(self, seconds: float = 120) -> None:
-        end, shown = time.monotonic() + seconds, time.monotonic()
+    def wait_delivered(self) -> None:
+        """Until every exam has ended. It fails only if none ends for a long time."""
+        expected = {order for m in [*self.warm_up, self.star, *self.evening] for order in m.orders}
+        fewest, deadline = None, 0.0
         while True:
             self.federation.check_alive()
             rows = self.room()
-            left = [r for r in rows if r["state"] not in OVER]
+            left = [f"{r['exam']} {r['state']}" for r in rows if r["state"] not in OVER]
+            if not self.options.orders:  # a node without a leader stores an order, and forwards it later
+                left += [f"order {order}" for order in expected - {r["placer_order"] for r in rows}]
             if not left:
-                self.tell("room", f"all {len(rows)} exams are over")
-                return
-            if time.monotonic() > end:
-                names = ", ".join(f"{r['exam']} {r['state']}" for r in left[:8])
-                return self.problem(f"after {seconds:.0f} s {len(left)} exams are not over: {names}; "
+                return self.tell("room", tally(rows))
+            if fewest is None or len(left) < fewest:
+                fewest, deadline = len(left), time.monotonic() + TIMEOUT
+            if time.monotonic() > deadline:
+                return self.problem(f"{len(left)} exams have not ended: {', '.join(left[:8])}; "
                                     f"read {self.federation.log_file(self.federation.leader())}")
-            if time.monotonic() - shown > 5:
-                shown = time.monotonic()
-                self.tell("room", f"{len(rows) - len(left)} exams over, {len(left)} to go")
             time.sleep(0.3)
 
     def act_five(self):
-        self.teller.act("Act 5: three nodes, one state")
         fed = self.federation
 
         def same():
@@ -386,12 +389,12 @@ class Story:
             views = {(row["applied_index"], row["digest"]) for row in by_site.values()}
             return by_site if len(views) == 1 else None
         try:
-            by_site = wait_until("the same applied index and digest at all three", same, every=0.3)
+            by_site = wait_until("the same applied index and digest at all three", same, TIMEOUT, every=0.3)
         except Trouble as trouble:
             by_site = {site: fed.status_of(site) for site in SITES}
             self.problem(str(trouble))
         for site, row in by_site.items():
-            self.tell(site, f"{row['raft']}, applied {row['applied_index']}, digest {row['digest']}")
+            self.detail(site, f"{row['raft']}, applied {row['applied_index']}, digest {row['digest']}")
         return self.room(), by_site
 
     # --- the end ----------------------------------------------------------------------------------
@@ -400,13 +403,13 @@ class Story:
         fed, teller = self.federation, self.teller
         star = fed.ask("exam", self.star_exam)
         why = fed.vigie("why", self.star_exam)
-        teller.act("The centres tonight")
+        teller.act(f"{self.star_exam}, order {star['placer_order']} of {star['establishment']}", True)
+        teller.table(timeline_table(star), True)
+        teller.act(f"Why there: vigie why {self.star_exam}", True)
+        teller.raw("  " + why.strip().replace("\n", "\n  "), True)
+        teller.act("Act 5: three nodes, one state")
         teller.table(centre_table(SITES, rows, by_site))
-        teller.act(f"{self.star_exam}, order {star['placer_order']} of {star['establishment']}")
-        teller.table(timeline_table(star))
-        teller.act(f"Why there: vigie why {self.star_exam}")
-        teller.raw("  " + why.strip().replace("\n", "\n  "))
-        teller.act("The independent checker")
+        teller.act("An independent checker compares clients, hospitals and the nodes' logs")
         stubborn = fed.stop(SITES)
         for site in stubborn:
             self.problem(f"{site} did not stop at SIGTERM; read {fed.log_file(site)}")
@@ -422,8 +425,12 @@ class Story:
         if problem:
             self.problem(problem)
             return verdict
-        self.tell("checker", "; ".join(f"{k} {v}" for k, v in verdict.items()
-                                       if isinstance(v, (int, str))))
+        self.detail("checker", "; ".join(f"{k} {v}" for k, v in verdict.items()
+                                         if isinstance(v, (int, str))))
+        states = "are equal" if verdict.get("digests_equal") else "DIFFER"
+        self.tell("checker", f"{verdict.get('reports_delivered')} reports delivered, "
+                             f"{verdict.get('lost')} lost, {verdict.get('double_assignments')} exams with "
+                             f"two readers; the nodes' states {states}")
         for violation in verdict.get("violations", [])[:10]:
             self.tell("checker", f"VIOLATION {violation}")
         return verdict
@@ -434,7 +441,7 @@ class Story:
                                            self.history_of(self.star_reader), star)
         for other in self.failures[1:]:
             found = other.measure(self.federation.path("histories"), "", star)
-            self.tell(other.site, f"killed as leader: {found['gap_ms']} ms until the next promise")
+            self.tell(other.site, f"killed as leader: {found['gap_ms']} ms until the next acknowledged write")
         return {
             "ok": bool(verdict.get("ok")),
             "exams": self.evening_exams,
@@ -452,9 +459,11 @@ class Story:
 
     def judge(self, result: dict, star: dict) -> None:
         """What the checker does not know: the story's own promises."""
-        self.problems += self.senders.failed
+        for text in self.senders.failed:
+            self.problem(text)
         if not self.options.orders:
-            self.problems += self.senders.refused
+            for text in self.senders.refused:
+                self.problem(text)
             if result["exams"] != 60:
                 self.problem(f"{result['exams']} exams, not 60")
         if star["reading_site"] != "bordeaux" or star["state"] not in ("DELIVERED", "CLOSED"):
@@ -464,6 +473,6 @@ class Story:
                 self.problem(f"{key} is false: read the histories in "
                              f"{self.federation.path('histories')}")
         failover = result["failover"]
-        self.tell(failover["killed_site"], f"killed: {failover['gap_ms']} ms without an answer, "
-                                           f"session kept: {failover['session_kept']}, exam kept: "
-                                           f"{failover['exam_kept']}")
+        kept = "kept" if failover["session_kept"] and failover["exam_kept"] else "DID NOT KEEP"
+        self.tell(failover["killed_site"], f"killed: {failover['gap_ms']} ms without an answer; the reader "
+                                           f"{kept} the session and the exam")

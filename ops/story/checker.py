@@ -7,6 +7,7 @@ import subprocess
 from typing import Any
 
 from federation import Trouble
+from progress import Bar
 from report import Teller
 
 OPS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
@@ -31,12 +32,14 @@ class Checker:
         """@raise Trouble it does not build."""
         if not self.build:
             return
+        bar = Bar("Building the checker", self.teller.out)
         while self.build.poll() is None:
-            self.teller.line("checker", f"is still being built: {self.progress()}")
+            bar.show(self.progress())
             try:
-                self.build.wait(10)
+                self.build.wait(1)
             except subprocess.TimeoutExpired:
                 pass
+        bar.end()
         if self.build.returncode != 0:
             raise Trouble("the checker does not build", self.log)
 
@@ -59,7 +62,7 @@ class Checker:
             said = ""
             try:
                 done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-                                      stdin=subprocess.DEVNULL, env=environment, timeout=120, check=False)
+                                      stdin=subprocess.DEVNULL, env=environment, timeout=900, check=False)
                 said = done.stderr.decode(errors="replace").strip()
                 verdict = json.loads(done.stdout) if word == "--json" else {}
             except (OSError, ValueError, subprocess.TimeoutExpired) as error:

@@ -20,8 +20,12 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 SITES = ("lyon", "bordeaux", "marseille")
 MARKER = "demo.json"
 #: An evening takes half a minute here: waits before others may read are as short.
-HASTENED = {"relax_any": "1500 ms", "relax_overflow": "3 s", "bundle": "2 s", "claim_lease": "5 s",
-            "offer_timeout": "10 s", "offer_timeout_p0": "5 s", "delivery_owner_timeout": "5 s"}
+HASTENED = {"relax_any": "1500 ms", "relax_overflow": "3 s", "bundle": "2 s", "delivery_owner_timeout": "5 s"}
+#: Timeouts that a slow machine could run into: their value during the story, and in a real guard.
+SUSPENDED = {"offer_timeout": ("10 min", "30 s"), "offer_timeout_p0": ("10 min", "15 s"),
+             "claim_lease": ("1 h", "3 min"), "duty_succession": ("24 h", "5 min")}
+#: Seconds after which a wait is a failure. The story waits for conditions, so this only ends a hang.
+TIMEOUT = 240
 
 
 def is_ours(pid: int, word: str) -> bool:
@@ -59,8 +63,9 @@ class Demonstration(Federation):
             self.make(free_base(len(SITES)))
         except OSError as error:
             raise Trouble(str(error)) from error
+        rules = {**HASTENED, **{rule: value for rule, (value, _) in SUSPENDED.items()}}
         self.edit("directory.toml", *((rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{value}"')
-                                      for rule, value in HASTENED.items()))
+                                      for rule, value in rules.items()))
         for site in SITES:
             self.only(site)
         self.listener = self.toml(SITES[0], "site.toml")["feed"][0]["results"].removeprefix("mllp://")
@@ -101,14 +106,14 @@ class Demonstration(Federation):
                 return True
             except OSError:
                 return False
-        wait_until("the hospitals' listener", answers, 10, self.log_file("hospital"))
+        wait_until("the hospitals' listener", answers, TIMEOUT, self.log_file("hospital"))
 
     def kill9(self, site: str) -> None:
         kill(self.running.pop(site))
         del self.pids[site]
         self.save()
 
-    def stop(self, names: Iterable[str] = (), seconds: float = 15) -> list[str]:
+    def stop(self, names: Iterable[str] = (), seconds: float = 60) -> list[str]:
         """SIGTERM to all at once, then waits. @return those that had to be killed."""
         names = [name for name in names or self.pids if name in self.pids]
         for name in names:
@@ -147,12 +152,16 @@ class Demonstration(Federation):
 
     # --- looking ----------------------------------------------------------------------------------
 
+    def vigie(self, *words: str, config: str | None = "client.toml", code: int | None = 0,
+              patience: int = 50) -> str:
+        return super().vigie(*words, config=config, code=code, patience=patience)
+
     def wait_ready(self, sites: Iterable[str]) -> None:
         for site in sites:
             def is_up(site: str = site) -> bool:
                 self.check_alive()
                 return self.is_ready(site)
-            wait_until(f"{site} to be ready (/readyz)", is_up, 30, self.log_file(site))
+            wait_until(f"{site} to be ready (/readyz)", is_up, TIMEOUT, self.log_file(site))
 
     def seen_by(self, site: str) -> list[dict[str, Any]]:
         """All centres, as this one knows them."""
@@ -168,7 +177,8 @@ class Demonstration(Federation):
             self.check_alive()
             views = [row for site in SITES for row in self.seen_by(site)]
             return len({(row["applied_index"], row["digest"]) for row in views}) == 1
-        wait_until("all nodes to know that they are at one index", same, 20, self.log_file(SITES[0]), 0.2)
+        wait_until("all nodes to know that they are at one index", same, TIMEOUT,
+                   self.log_file(SITES[0]), 0.2)
 
     def leader(self) -> str:
         def known() -> str:
@@ -181,7 +191,7 @@ class Demonstration(Federation):
                     if row.get("raft") == "leader":
                         return site
             return ""
-        return wait_until("a leader", known)
+        return wait_until("a leader", known, TIMEOUT)
 
     def doors(self, establishment: str, first: str) -> list[tuple[str, str, int]]:
         """Where a hospital's orders may go, `first` first: (centre, host, port)."""

@@ -9,7 +9,7 @@ same seed gives the same bytes.
 import argparse
 import random
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from hl7_text import framed
 
@@ -53,7 +53,8 @@ URGENCIES = ((22, "S", "E"), (27, "A", "E"), (41, "R", "E"), (9, "R", "O"))
 
 FAMILIES = ("LEFÈVRE", "BÉRANGER", "GARÇON", "NOËL", "MARTIN", "DURAND", "CHÂTEAU", "FOURNIER",
             "GIRARD", "ANDRÉ", "MOREAU", "PÉTRÉ", "SÉGUY", "LACOMBE", "ÉTIENNE", "BÖHM")
-GIVEN = ("Chloé", "François", "Zoé", "Rémi", "Hélène", "Louis", "Inès", "Jérôme", "Maëlle", "Paul")
+GIVEN = {"F": ("Chloé", "Zoé", "Hélène", "Inès", "Maëlle"),
+         "M": ("François", "Rémi", "Louis", "Jérôme", "Paul")}
 
 CHARSETS = {"8859/1": "latin-1", "8859/15": "iso8859-15", "UNICODE UTF-8": "utf-8", "": "utf-8"}
 
@@ -194,8 +195,8 @@ class Evening:
         self.patients += 1
         ipp = f"{self.random.randrange(10**7):07d}"
         year = self.random.randrange(1930, 2006)
-        name = f"{self.random.choice(FAMILIES)}^{self.random.choice(GIVEN)}"
         sex = self.random.choice("MF")
+        name = f"{self.random.choice(FAMILIES)}^{self.random.choice(GIVEN[sex])}"
         authority = "" if d.version == "2.3.1" else "&1.2.250.1.999.1&ISO"
         pid = f"PID|||{ipp}^^^IPP{authority}^PI||{name}^^^^^D||{year}0{self.random.randrange(1, 10)}15|{sex}"
         pv1 = f"PV1||{patient_class}|URG||||99900001234^RÉMY^Claire^^^DR" + "|" * 12 + f"V{ipp}"
@@ -232,6 +233,13 @@ class Evening:
         else:
             lines += [f"OBX|1|CE|{region}", f"ZDS|{study}^RIS^Application^DICOM"]
         return lines
+
+
+def cancellation(order: Message) -> Message:
+    """The hospital's request to cancel what it ordered with `order`."""
+    control = "C" + order.control_id
+    payload = order.payload.replace(order.control_id.encode(), control.encode(), 1)
+    return replace(order, control_id=control, orders=(), payload=payload.replace(b"ORC|NW|", b"ORC|CA|"))
 
 
 def main() -> int:

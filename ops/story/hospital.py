@@ -86,7 +86,8 @@ class Listener:
             answer, onward = self.hand_on(message, onward)
         os.rename(path + ".part", path)
         self.note("report", id=control_id(message), order=field(message, "ORC", 2).split("^")[0],
-                  status=field(message, "OBR", 25), file=os.path.basename(path))
+                  control=field(message, "ORC", 1), status=field(message, "OBR", 25),
+                  file=os.path.basename(path))
         return answer, onward
 
     def hand_on(self, message: bytes, onward):

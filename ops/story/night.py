@@ -1,7 +1,9 @@
-"""After the story the night goes on, quietly: an order now and then, a few people who work by themselves.
-Whoever opens a board's link takes part in it.
+"""After the story the night goes on, and whoever opens a board's link takes part in it.
 
     python3 ops/story/night.py FOLDER BIN
+
+Whenever a link is opened there is something to do, because this program keeps a stock of work for each
+role: requests to regulate, exams to read, a question for the hospital, a cancellation for the duty head.
 """
 import itertools
 import os
@@ -9,6 +11,8 @@ import re
 import subprocess
 import sys
 import time
+from collections.abc import Iterator
+from typing import Any
 
 sys.dont_write_bytecode = True
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -16,75 +20,182 @@ sys.path[:0] = [HERE, os.path.dirname(HERE)]
 
 import generator  # noqa: E402
 import hospital  # noqa: E402
-from demonstration import HASTENED, SITES, Demonstration  # noqa: E402
+from clients import Client, HeldReader  # noqa: E402
+from demonstration import SUSPENDED, TIMEOUT, Demonstration  # noqa: E402
 from federation import Trouble, launch, wait_until  # noqa: E402
 
-EVERY = 25.0  # seconds between two orders
-#: Who the newcomer may be: the centre whose board it is, and the person. Nobody else works as them.
-GUESTS = {"reader": ("bordeaux", "104"), "regulator": ("lyon", "201"), "duty head": ("marseille", "401")}
-#: Slow enough for somebody who looks for the first time to be quicker.
-WORKERS = (("regulate", "--person", "202", "--think-seconds", "20"),
-           ("acquire", "--acquire-seconds", "15"),
+Row = dict[str, Any]
+GUEST_HOSPITAL = generator.STAR
+REQUESTS_IN_STOCK = 2
+READINGS_IN_STOCK = 3
+#: A request that a guest made is left this long, for the guest to regulate it too.
+GUEST_SECONDS = 20
+#: The automatic colleagues. None of them is a person whom a link logs in.
+WORKERS = (("acquire", "--acquire-seconds", "3"),
            ("read", "--person", "102", "--person", "107", "--read-seconds", "45"))
+REGULATOR, HELD_READER = "202", 105
+STOCKED = "every role has something to do"
 
 
-def take_time(federation: Demonstration) -> None:
-    """People have the times of a real guard from now on, not those of an evening in half a minute."""
+def restore_timeouts(federation: Demonstration) -> None:
+    """Offers, claims and the duty expire as in a real guard from now on."""
     path = federation.path("night.toml")
     text = federation.vigie("directory", "show")
-    sample = os.path.join(os.path.dirname(os.path.dirname(HERE)), "config", "samples", "federation-3",
-                          "directory.toml")
-    with open(sample, encoding="utf-8") as file:
-        usual = file.read()
-    for rule in HASTENED:
-        found = re.search(rf'(?m)^{rule} = "[^"]*"', usual)
-        if found:
-            text = re.sub(rf'(?m)^{rule} = "[^"]*"', found.group(), text)
+    for rule, (_, usual) in SUSPENDED.items():
+        text = re.sub(rf'(?m)^{rule} = "[^"]*"', f'{rule} = "{usual}"', text)
     with open(path, "w", encoding="utf-8") as file:
         file.write(text)
     federation.vigie("directory", "apply", path)
 
 
-def open_boards(federation: Demonstration) -> dict[str, str]:
-    """A board a centre. @return By role: the link that logs the newcomer in."""
-    links: dict[str, str] = {}
-    for site in SITES:
-        mine = [(role, person) for role, (where, person) in GUESTS.items() if where == site]
-        files = [os.path.join(federation.path("people"), name)
-                 for _, person in mine for name in sorted(os.listdir(federation.path("people")))
-                 if name.startswith(person + "-") and name.endswith(".toml")]
-        name, log = "board-" + site, federation.log_file("board-" + site)
-        federation.run(name, [os.path.join(federation.bin, "vigie-board"),
-                              federation.path(site, "board.toml"),
-                              *itertools.chain(*(("--enter", file) for file in files))])
+def duty_head(federation: Demonstration) -> str:
+    """The person who holds the duty, since nobody else may decide anything. A free duty is taken."""
+    if not federation.ask("status")["duty"]["head"]:
+        federation.vigie("duty", "--person", "401", "--say", "adjoint 405")
+    name = federation.ask("status")["duty"]["head"]
+    return next(str(one["id"]) for one in federation.toml("directory.toml")["person"] if one["name"] == name)
 
-        def printed(log: str = log) -> list[str]:
-            with open(log, encoding="utf-8", errors="replace") as file:
-                return [line.split()[1] for line in file if line.startswith("enter ")]
-        wait_until(f"the board of {site}", lambda: len(printed()) >= len(files), 10, log)
-        links.update(zip((role for role, _ in mine), printed()[-len(files):]))
-    return links
+
+def open_board(federation: Demonstration, site: str, people: list[str]) -> list[str]:
+    """@return For each of `people`, the link that logs them in."""
+    names = sorted(os.listdir(federation.path("people")))
+    files = [federation.path("people", name) for person in people for name in names
+             if name.startswith(person + "-") and name.endswith(".toml")]
+    log = federation.log_file("board-" + site)
+    federation.run("board-" + site, [federation.program("vigie-board"), federation.path(site, "board.toml"),
+                                     *(word for file in files for word in ("--enter", file))])
+
+    def printed() -> list[str]:
+        with open(log, encoding="utf-8", errors="replace") as file:
+            return re.findall(r"(?m)^enter (\S+) ", file.read())
+    wait_until(f"the board of {site}", lambda: len(printed()) >= len(files), TIMEOUT, log)
+    return printed()[-len(files):]
+
+
+def begin(federation: Demonstration) -> dict[str, str]:
+    """Starts the boards and the night, and waits until there is work for all. @return A link by role."""
+    restore_timeouts(federation)
+    log = federation.log_file("night")
+    federation.run("night", [sys.executable, os.path.abspath(__file__), federation.folder, federation.bin])
+    (reader,) = open_board(federation, "bordeaux", ["104"])
+    (regulator,) = open_board(federation, "lyon", ["201"])
+    head, requester = open_board(federation, "marseille", [duty_head(federation), "501"])
+
+    def is_stocked() -> bool:
+        federation.check_alive()
+        with open(log, encoding="utf-8", errors="replace") as file:
+            return STOCKED in file.read()
+    wait_until("the night's first exams", is_stocked, TIMEOUT, log)
+    # A browser has one login per host name and port: under a second name, both can be open at once.
+    return {"reader": reader, "regulator": regulator, "duty head": head,
+            "hospital": requester.replace("127.0.0.1", "localhost", 1)}
+
+
+def orders(hospitals: list[generator.Hospital], first_seed: int) -> Iterator[generator.Message]:
+    """Single orders for a CT, without end. None is vital: a P0 would ring on every screen."""
+    kinds = [kind for kind in generator.KINDS if not kind.vital and kind.modality == "CT"]
+    for seed in itertools.count(first_seed, 2):
+        evening = generator.Evening(seed, generator.DEMO_HOSPITALS)
+        for _ in range(1000):
+            yield evening.message(0.0, evening.random.choice(hospitals), [evening.random.choice(kinds)])
+
+
+class Night:
+    def __init__(self, federation: Demonstration):
+        self.federation = federation
+        everywhere = generator.DEMO_HOSPITALS
+        self.orders = orders(everywhere, 50000)
+        self.guest_orders = orders([one for one in everywhere if one.name == GUEST_HOSPITAL], 50001)
+        self.sent: dict[str, generator.Message] = {}  # by exam
+        self.guest_requests: dict[str, float] = {}  # by exam: when it was first seen
+        self.cancel_asked = ""  # of the held reader's exam
+        self.protocols = federation.toml("directory.toml")["protocol"]
+        self.regulator = Client(federation, "night-regulator", ["regulate", "--person", REGULATOR],
+                                has_history=False)
+        self.reader = HeldReader(federation, "night-reader", HELD_READER, has_history=False)
+
+    def restock(self) -> bool:
+        """One round. @return Whether every role has something to do."""
+        rows = self.federation.ask("exams", "open")["exams"]
+        requested = sorted((row for row in rows if row["state"] == "REQUESTED"),
+                           key=lambda row: str(row["received_at"]))
+        has_question = any(row["state"] == "NEEDS_INFO" and row["establishment"] == GUEST_HOSPITAL
+                           for row in rows)
+        if not has_question:
+            self.regulate(self.send(next(self.guest_orders)), "question Créatinine et allergies connues ?",
+                          "ask_info")
+        for _ in range(len(requested), REQUESTS_IN_STOCK + 1):
+            self.send(next(self.orders))
+        self.feed_readers(rows, requested)
+        has_decision = self.keep_a_cancellation(rows)
+        has_reading = any(row["state"] == "READY" for row in rows)
+        return has_question and has_decision and has_reading and bool(requested)
+
+    def send(self, message: generator.Message) -> str:
+        exams = hospital.send(message.payload, self.federation.doors(message.hospital, message.door),
+                              TIMEOUT).ack.exams()
+        self.sent.update(dict.fromkeys(exams, message))
+        return str(exams[0]) if exams else ""
+
+    def feed_readers(self, rows: list[Row], requested: list[Row]) -> None:
+        coming = sum(row["state"] in ("PROTOCOLLED", "ACQUIRING", "READY") for row in rows)
+        own = [row["exam"] for row in requested if row["exam"] in self.sent]
+        now = time.monotonic()
+        guests = [row["exam"] for row in requested if row["exam"] not in self.sent
+                  and now - self.guest_requests.setdefault(row["exam"], now) > GUEST_SECONDS]
+        for exam in guests + own[:max(READINGS_IN_STOCK - coming, 0)]:
+            self.regulate(exam, f"accepter {self.protocol_for(exam)}", "accepted")
+
+    def protocol_for(self, exam: str) -> str:
+        detail = self.federation.ask("exam", exam)
+        return str(max(self.protocols, key=lambda one: (
+            one["modality"] == detail["modality"], one["region"] == detail["region"], not one.get("vital")
+        ))["code"])
+
+    def regulate(self, exam: str, line: str, done: str) -> None:
+        """Claims the request and types `line`. A guest may be quicker: then nothing is done."""
+        self.regulator.hears("request", exam=exam)
+        for typed, wanted in ((f"prendre {exam}", "claimed"), (line, done)):
+            self.regulator.said[:] = [row for row in self.regulator.said if row["op"] == "request"]
+            self.regulator.type(typed)
+            answers = (wanted, "refused", "refused_by_rule", "nothing", "usage")
+            answer = wait_until(f"the answer to `{typed}`", lambda: next(
+                (row for row in list(self.regulator.said) if row["op"] in answers), None),
+                TIMEOUT, self.regulator.log)
+            if answer["op"] != wanted:
+                return
+
+    def keep_a_cancellation(self, rows: list[Row]) -> bool:
+        """A hospital asks to cancel what the held reader reads, and the duty head decides. Once that is
+        decided the reader signs and takes another. @return Whether a decision is pending."""
+        exam = self.reader.in_hand()
+        if any(row["exam"] == exam and "cancel_asked" in row["flags"] for row in rows):
+            return True
+        if exam in self.sent and exam != self.cancel_asked:
+            self.cancel_asked = exam
+            self.send(generator.cancellation(self.sent[exam]))
+        elif exam and "cancel_asked" not in self.federation.ask("exam", exam)["flags"]:
+            self.reader.sign()
+        return False
 
 
 def main() -> int:
     folder, bin_dir = sys.argv[1:]
     federation = Demonstration(folder, bin_dir)
-    log = federation.log_file("night")
-    workers = [launch([os.path.join(bin_dir, "vigie"), "-C", federation.path("client.toml"), *words, "--auto",
-                       "--patience", "60"], log) for words in WORKERS]
-    try:
-        for seed in itertools.count(int(time.time())):
-            evening = generator.Evening(seed, generator.DEMO_HOSPITALS)
-            for message in evening.write(40, 1, generator.WARM_UP, generator.STAR):
-                time.sleep(EVERY)
-                hospital.send(message.payload, federation.doors(message.hospital, message.door))
-    except (OSError, Trouble, subprocess.SubprocessError) as error:
-        print(f"the night ends: {error}", flush=True)
-        return 1
-    finally:
-        for worker in workers:
-            worker.terminate()
-    return 0
+    for words in WORKERS:  # they end with this process
+        launch([federation.program("vigie"), "-C", federation.path("client.toml"), *words, "--auto",
+                "--patience", str(TIMEOUT)], federation.log_file("night"))
+    night, was_stocked = Night(federation), False
+    while night.regulator.is_alive() and night.reader.is_alive():
+        try:
+            if night.restock() and not was_stocked:
+                was_stocked = True
+                print(STOCKED, flush=True)
+        except (OSError, Trouble, subprocess.SubprocessError) as error:  # a guest may kill a node
+            print(f"the night's round failed: {error}", flush=True)
+        time.sleep(2 if was_stocked else 0.2)
+    print("the night ends: one of its consoles has stopped", flush=True)
+    return 1
 
 
 if __name__ == "__main__":

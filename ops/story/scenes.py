@@ -2,25 +2,33 @@
 that is refused, a stroke phoned in, a colleague's opinion, an agreement that begins with the guard, a
 hand-over. Every line is said by a real `vigie` process."""
 import datetime
-import os
 import time
 import tomllib
-import zoneinfo
 
-from demonstration import Demonstration
-from federation import Trouble
-from federation.desk import Desk
+from clients import Client
+from demonstration import TIMEOUT, Demonstration
+from federation import Trouble, wait_until
+from generator import finess
 
 HOSPITAL = "ch-gap"
 EVENING_AGREEMENT = "compiegne-scanner-garde"
 
 
+def now() -> datetime.datetime:
+    return datetime.datetime.now(datetime.timezone.utc)
+
+
+def received_at(exam: dict) -> datetime.datetime:
+    """By the federation's clock, which decides about agreements and may lag behind now()."""
+    return datetime.datetime.fromisoformat(exam["received_at"])
+
+
 class Scenes:
     def __init__(self, federation: Demonstration, tell):
         self.federation, self.tell = federation, tell
-        self.desks: list[Desk] = []
+        self.desks: list[Client] = []
         self.number = 0
-        self.regulator: Desk | None = None
+        self.regulator: Client | None = None
 
     def play(self) -> None:
         try:
@@ -32,21 +40,19 @@ class Scenes:
             self.hand_the_duty_over()
         finally:
             for desk in self.desks:
-                desk.end()
+                desk.end(TIMEOUT)
 
     # --- what scenes are made of ------------------------------------------------------------------
 
-    def desk(self, *words: str) -> Desk:
-        fed = self.federation
-        desk = Desk(fed, *words, "--history", fed.path("histories"), "--patience", "30",
-                    log=fed.path("people", f"{words[0]}-typed.log"))
+    def desk(self, *words: str) -> Client:
+        desk = Client(self.federation, f"{words[0]}-typed", list(words))
         self.desks.append(desk)
         desk.hears("attached")
         return desk
 
-    def leave(self, desk: Desk) -> None:
+    def leave(self, desk: Client) -> None:
         self.desks.remove(desk)
-        desk.end()
+        desk.end(TIMEOUT)
 
     def order(self) -> str:
         self.number += 1
@@ -55,7 +61,7 @@ class Scenes:
     def submit(self, *words: str) -> dict:
         return self.federation.rows("submit", *words)[0]
 
-    def accept(self, regulator: Desk, exam: str, protocol: str, urgency: str = "") -> None:
+    def accept(self, regulator: Client, exam: str, protocol: str, urgency: str = "") -> None:
         regulator.hears("request", exam=exam)
         regulator.type(f"prendre {exam}")
         regulator.hears("claimed", exam=exam)
@@ -85,13 +91,12 @@ class Scenes:
     def take_the_duty(self) -> None:
         self.federation.vigie("duty", "--person", "401", "--say", "adjoint 405")
         duty = self.federation.ask("status")["duty"]
-        self.tell("lyon", f"{duty['head']} has the duty of the federation, number {duty['number']}; "
-                          f"deputy {duty['deputy']}")
+        self.tell("lyon", f"{duty['head']} takes the duty, with {duty['deputy']} as deputy")
 
     def refuse_an_ultrasound(self) -> None:
         row = self.submit("-e", HOSPITAL, "-o", self.order(), "--modality", "US", "--age", "child",
                           "--procedure", "ECHO ABDOMEN")
-        self.tell("room", f"{row['exam']}: an ultrasound is not read at a distance: {row['text']}")
+        self.tell("room", f"{row['exam']}: an ultrasound is refused, with a referral: {row['text']}")
         if self.state(row["exam"])["state"] != "REFUSED" or not row["text"]:
             raise Trouble("an ultrasound was not refused with its recourse centre")
 
@@ -107,18 +112,16 @@ class Scenes:
         self.tell("lyon", f"the assistant notes a call: {exam}, a stroke, before its order exists")
         self.accept(regulator, exam, "AVC-TDM v3")
         self.make(exam)
-        reader = self.desk("read", "--person", "104")
-        offered = reader.hears("offered")
+        reader = self.desk("read", "--person", "104", "--accept-at-once")
+        offered = self.state(reader.hears("reading")["exam"])
         if offered["exam"] != exam:
             raise Trouble(f"{offered['exam']} was offered before the stroke {exam}")
         self.tell("room", f"{exam} is {offered['urgency']} by its protocol and jumps {len(waiting)} "
                           "exams that wait")
-        reader.type("accepter")
-        reader.hears("reading", exam=exam)
         self.join_the_order(regulator, exam)
         self.ask_a_colleague(reader, exam, waiting)
 
-    def join_the_order(self, regulator: Desk, exam: str) -> None:
+    def join_the_order(self, regulator: Client, exam: str) -> None:
         order = self.order()
         regulator.type(f"relier {exam} {HOSPITAL} {HOSPITAL}-ris {order}")
         regulator.hears("link_order", exam=exam)
@@ -127,55 +130,61 @@ class Scenes:
             raise Trouble(f"the order {order} became {again['exam']} beside {exam}")
         self.tell("hospital", f"its order {order} comes later and is the same exam {exam}")
 
-    def ask_a_colleague(self, reader: Desk, exam: str, waiting: list[str]) -> None:
+    def ask_a_colleague(self, reader: Client, exam: str, waiting: list[str]) -> None:
         reader.type(f"avis {exam} thrombus du tronc basilaire ?")
         child = reader.hears("ask_read")["exam"]
-        colleague = self.desk("read", "--person", "102")
-        offered = colleague.hears("offered")["exam"]
+        colleague = self.desk("read", "--person", "102", "--accept-at-once")
+        offered = colleague.hears("reading")["exam"]
         if offered != child:
             raise Trouble(f"{offered} was offered to the colleague, not the opinion {child}")
-        colleague.type("accepter")
-        colleague.hears("reading", exam=child)
-        colleague.type("signer thrombus confirmé")
-        colleague.hears("signed", exam=child)
-        reader.type("signer occlusion du tronc basilaire, avis concordant")
-        reader.hears("signed", exam=exam)
-        self.tell("room", f"{colleague.said[0]['who']} gave an opinion, {child}; the report of {exam} is "
-                          f"signed by {reader.said[0]['who']} alone")
-        for desk in (reader, colleague):  # what waited is read
-            self.read_on(desk, waiting)
+        colleague.sign("thrombus confirmé")
+        reader.sign("occlusion du tronc basilaire, avis concordant")
+        self.tell("room", f"{colleague.hears('attached')['who']} gives an opinion; "
+                          f"{reader.hears('attached')['who']} signs the report of {exam}")
+        self.read_all([reader, colleague], waiting)
 
-    def read_on(self, desk: Desk, waiting: list[str]) -> None:
-        """Reads what he is offered until none of `waiting` waits."""
-        done = {row["exam"] for row in desk.said if row["op"] == "signed"}
-        while any(self.state(exam)["state"] in ("READY", "OFFERED", "READING") for exam in waiting):
-            offered = next((row["exam"] for row in list(desk.said)
-                            if row["op"] == "offered" and row["exam"] not in done), None)
-            if not offered:
-                if all(self.state(exam)["state"] != "READY" for exam in waiting):
-                    return  # the other one has it
-                time.sleep(0.05)
-                continue
-            desk.type("accepter")
-            desk.hears("reading", exam=offered)
-            desk.type("signer rien à signaler")
-            desk.hears("signed", exam=offered)
-            done.add(offered)
+    def read_all(self, readers: list[Client], waiting: list[str]) -> None:
+        """The readers sign what they are offered until each of `waiting` is signed."""
+        left = set(waiting)
+        while left:
+            reader, exam = wait_until(f"an offer of {', '.join(sorted(left))}", lambda: next(
+                ((one, one.in_hand()) for one in readers if one.in_hand() in left), None), TIMEOUT)
+            reader.sign("rien à signaler")
+            left.remove(exam)
 
     def agree_with_compiegne(self) -> datetime.datetime:
-        """CT in the guard only, which begins with the next minute: in a zone where that is in the
-        evening. @return when."""
-        now = datetime.datetime.now(datetime.timezone.utc)
-        begins = now.replace(second=0, microsecond=0) + datetime.timedelta(minutes=1)
-        if (begins - now).total_seconds() < 8:
-            begins += datetime.timedelta(minutes=1)
-        hours = (18 - begins.hour + 12) % 24 - 12  # its local time is six something
+        """A CT of Compiègne just before its guard, and so without agreement. A machine that is too slow
+        to order in time tries again with a later guard. @return When the guard begins."""
+        self.add_compiegne()
+        for margin in (5, 60, TIMEOUT):
+            begins = (now() + datetime.timedelta(seconds=margin + 60)).replace(second=0, microsecond=0)
+            self.set_guard(begins)
+            exam = self.state(self.submit("-e", "ch-compiegne", "-o", self.order())["exam"])
+            if received_at(exam) < begins:
+                break
+        if "no_agreement" not in exam["flags"]:
+            raise Trouble(f"{exam['exam']} came before the guard and is under {exam['agreement']}")
+        self.tell("room", f"{exam['exam']}: a CT of Compiègne before its guard ({begins:%H:%M} UTC) has no "
+                          "agreement; the regulator decides")
+        return begins
+
+    def set_guard(self, begins: datetime.datetime) -> None:
+        """Compiègne's guard begins then, in a zone where that is between 18:00 and 19:00."""
+        hours = (18 - begins.hour + 12) % 24 - 12
         zone = f"Etc/GMT{'-' if hours >= 0 else '+'}{abs(hours)}" if hours else "Etc/GMT"
-        local = begins.astimezone(zoneinfo.ZoneInfo(zone))
+        self.federation.edit("directory.toml", (
+            r'(name = "compiegne"\n)zone = .*\nguard_begin = .*',
+            rf'\1zone = "{zone}"\nguard_begin = "{18 * 60 + begins.minute} min"'))
+        version = self.federation.toml("directory.toml")["version"]
+        self.federation.edit("directory.toml", (rf"(?m)\A((?:.*\n)*?)version = {version}$",
+                                                rf"\1version = {version + 1}"))
+        self.federation.vigie("directory", "apply", self.federation.path("directory.toml"))
+
+    def add_compiegne(self) -> None:
+        """To the directory's file: a hospital with an agreement for CT during its guard only."""
         text = self.federation.vigie("directory", "show")
         shown = tomllib.loads(text)
         names = ", ".join(f'"{e["name"]}"' for e in shown["establishment"])
-        text = text.replace(f"version = {shown['version']}\n", f"version = {shown['version'] + 1}\n", 1)
         common = 'name = "commune scanner et IRM"\n'
         text = text.replace(common, f"{common}establishments = [{names}]\n", 1)
         text = text.replace("[rules]", f"""[[entity]]
@@ -186,14 +195,15 @@ kind = "public"
 [[calendar]]
 id = 60
 name = "compiegne"
-zone = "{zone}"
-guard_begin = "{local.hour * 60 + local.minute} min"
+zone = "Europe/Paris"
+guard_begin = "18 h"
 guard_end = "8 h"
 
 [[establishment]]
 id = 60
 name = "ch-compiegne"
 legal_entity = "ch-compiegne"
+finess = "{finess(60)}"
 calendar = "compiegne"
 doors = ["lyon", "bordeaux"]
 
@@ -209,26 +219,21 @@ requester = {{ by = "direction de ch-compiegne", on = 2026-01-05 }}
 provider = {{ by = "direction de la garde", on = 2026-01-05 }}
 
 [rules]""", 1)
-        path = self.federation.path("directory-compiegne.toml")
-        with open(path, "w", encoding="utf-8") as file:
+        with open(self.federation.path("directory.toml"), "w", encoding="utf-8") as file:
             file.write(text)
-        self.federation.vigie("directory", "apply", path)
-        os.replace(path, self.federation.path("directory.toml"))
-        by_day = self.submit("-e", "ch-compiegne", "-o", self.order())["exam"]
-        exam = self.state(by_day)
-        if "no_agreement" not in exam["flags"]:
-            raise Trouble(f"{by_day} came before the guard and is under {exam['agreement']}")
-        self.tell("room", f"{by_day}, a CT of Compiègne by day: no agreement, the regulator decides; its "
-                          f"guard begins at {local:%H:%M} there, {begins:%H:%M} UTC")
-        return begins
 
     def begin_the_guard(self, begins: datetime.datetime) -> None:
-        left = (begins - datetime.datetime.now(datetime.timezone.utc)).total_seconds()
-        time.sleep(max(left, 0) + 1.5)  # the federation's clock is within a second of ours
-        exam = self.state(self.submit("-e", "ch-compiegne", "-o", self.order())["exam"])
+        if (left := (begins - now()).total_seconds()) > 5:
+            self.tell("room", f"waiting {left:.0f} s for the guard of Compiègne to begin")
+        time.sleep(max(left, 0) + 1)
+
+        def ordered_in_the_guard() -> dict | None:
+            exam = self.state(self.submit("-e", "ch-compiegne", "-o", self.order())["exam"])
+            return exam if received_at(exam) >= begins else None
+        exam = wait_until("the guard of Compiègne", ordered_in_the_guard, TIMEOUT, every=2)
         if exam["agreement"] != EVENING_AGREEMENT:
             raise Trouble(f"{exam['exam']} came in the guard and is under {exam['agreement'] or 'none'}")
-        self.tell("room", f"{exam['exam']}, the same in its guard: {exam['agreement']}")
+        self.tell("room", f"{exam['exam']}: the same CT during the guard is covered by {exam['agreement']}")
 
     def hand_the_duty_over(self) -> None:
         fed = self.federation
@@ -238,8 +243,8 @@ provider = {{ by = "direction de la garde", on = 2026-01-05 }}
         duty = fed.ask("status")["duty"]
         if duty["number"] != 2:
             raise Trouble(f"the duty was not handed over: {duty}")
-        self.tell("bordeaux", f"{duty['head']} takes the duty, number {duty['number']}, having seen what is "
-                              f"open: {', '.join(exams)}")
+        self.tell("bordeaux", f"{duty['head']} takes over the duty after reviewing the open exams: "
+                              f"{', '.join(exams)}")
         regulator = self.regulator
         for exam in exams:  # Compiègne's two are no longer wanted
             regulator.hears("request", exam=exam)

@@ -4,8 +4,8 @@ import time
 from collections import defaultdict
 
 import hospital
-from demonstration import Demonstration
-from federation import Trouble
+from demonstration import TIMEOUT, Demonstration
+from federation import Trouble, wait_until
 from generator import Message
 from report import Teller
 
@@ -15,6 +15,7 @@ class Senders:
 
     def __init__(self, federation: Demonstration, teller: Teller):
         self.federation, self.teller = federation, teller
+        self.lock = threading.Lock()
         self.answered = 0
         self.failed: list[str] = []  # no answer, or a wrong one
         self.refused: list[str] = []
@@ -23,16 +24,18 @@ class Senders:
     def send(self, message: Message, door: str | None = None) -> hospital.Sent:
         """Sends one message by `door`, else the hospital's own, else whoever answers."""
         doors = self.federation.doors(message.hospital, door or message.door)
-        sent = hospital.send(message.payload, doors)
+        sent = hospital.send(message.payload, doors, TIMEOUT)
         if sent.ack.answers != message.control_id:
             self.failed.append(f"{message.control_id}: the acknowledgement names {sent.ack.answers!r}")
         if sent.ack.code in ("AE", "AR", "CE", "CR"):
             self.refused.append(f"{message.control_id}: {sent.ack.code} {sent.ack.error}")
         exams = " ".join(sent.ack.exams()) or sent.ack.error
         again = f", try {sent.tries}" if sent.tries > 1 else ""
-        self.teller.line(sent.door, f"{message.hospital} sends {message.control_id} ({message.what}): "
-                                    f"{sent.ack.code} {exams} in {sent.ms} ms{again}")
-        self.answered += 1
+        tell = self.teller.detail if sent.ack.accepted else self.teller.line
+        tell(sent.door, f"{message.hospital} sends {message.control_id} ({message.what}): "
+                        f"{sent.ack.code} {exams} in {sent.ms} ms{again}")
+        with self.lock:
+            self.answered += 1
         return sent
 
     def start(self, messages: list[Message]) -> None:
@@ -54,6 +57,13 @@ class Senders:
             except Exception as error:  # a thread must not end in silence
                 self.failed.append(f"{message.control_id}: {error}")
                 self.teller.line("PROBLEM", f"{message.hospital}: {error}")
+
+    def wait_for_answers(self, count: int) -> None:
+        """Until `count` more messages are answered, or nothing is left to send."""
+        wanted = self.answered + count
+        wait_until(f"{count} more orders to be answered",
+                   lambda: self.answered >= wanted or not any(one.is_alive() for one in self.threads),
+                   TIMEOUT, every=0.02)
 
     def wait(self, seconds: float) -> None:
         end = time.monotonic() + seconds

@@ -1,7 +1,9 @@
 #!/usr/bin/python3
 """The story's own reading and writing: orders, acknowledgements, failures in histories."""
+import io
 import json
 import os
+import re
 import sys
 import tempfile
 import unittest
@@ -13,6 +15,7 @@ sys.path.insert(0, os.path.join(ROOT, "ops", "story"))
 import generator  # noqa: E402
 import hl7_text  # noqa: E402
 import history  # noqa: E402
+import progress  # noqa: E402
 
 
 def evening(seed):
@@ -46,6 +49,37 @@ class Generator(unittest.TestCase):
         self.assertTrue(any(b"\r" not in p for p in payloads))
         self.assertTrue(any(b"OMI^O23" in p for p in payloads))
         self.assertTrue(any("LEFÈVRE".encode("latin-1")[3:] in p and b"8859" in p for p in payloads))
+
+    def test_given_names_agree_with_the_sex(self):
+        women = {"Chlo", "Zo", "H", "In", "Ma"}  # up to the first accent, whatever the character set
+        for message in [m for seed in range(20) for m in evening(seed)]:
+            given = re.match("[A-Za-z]+", hl7_text.field(message.payload, "PID", 5).split("^")[1])[0]
+            self.assertEqual(hl7_text.field(message.payload, "PID", 8), "F" if given in women else "M")
+
+    def test_a_cancellation_is_a_new_message_about_the_same_order(self):
+        for order in evening(5):
+            cancel = generator.cancellation(order).payload
+            self.assertEqual(hl7_text.field(cancel, "ORC", 1), "CA")
+            self.assertEqual(hl7_text.field(cancel, "ORC", 2), hl7_text.field(order.payload, "ORC", 2))
+            self.assertNotEqual(hl7_text.control_id(cancel), order.control_id)
+
+
+class Progress(unittest.TestCase):
+    STEPS = [f"[{n} of 200, {n}.5 s] Building CXX object {n}.o\n" for n in range(1, 201)]
+
+    def shown(self, lines):
+        out = io.StringIO()
+        progress.follow(lines, "Building", out)
+        return out.getvalue().splitlines()
+
+    def test_without_a_terminal_a_build_takes_six_lines(self):
+        shown = self.shown(["a warning\n", *self.STEPS])
+        self.assertEqual(len(shown), 6)
+        self.assertIn("#" * progress.WIDTH + "] 200 of 200", shown[-1])
+
+    def test_a_failed_build_shows_the_compiler_messages(self):
+        shown = self.shown([*self.STEPS[:3], "FAILED: a.o\n", "a.cpp:1: error: no such type\n"])
+        self.assertEqual(shown[-2:], ["FAILED: a.o", "a.cpp:1: error: no such type"])
 
 
 class Texts(unittest.TestCase):
