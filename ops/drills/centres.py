@@ -30,7 +30,7 @@ def two_of_five_are_gone(stage: Stage) -> None:
 
 
 def line_is_cut(stage: Stage) -> None:
-    """A centre's line to the others is cut; who is on call reaches all of them."""
+    """A centre is partitioned from its peers; monitoring still reaches all."""
     for other in ("lyon", "bordeaux"):
         stage.net.cut("marseille", other)
 
@@ -58,7 +58,7 @@ LOST = Scene("lost", ("lyon", "bordeaux", "marseille"), (
 
 
 def leaders_stand_still(stage: Stage) -> None:
-    """Five times the node that leads stands still for three seconds."""
+    """The leader freezes five times, for three seconds each."""
     for _ in range(5):
         stand_still(stage.nodes[leader(stage)])
 
@@ -76,7 +76,7 @@ def release(stage: Stage, site: str, program: str) -> None:
 
 
 def one_is_another_release(stage: Stage) -> None:
-    """A centre's program says that it is another version."""
+    """A node reports a different version."""
     program = stage.path("vigied-other")
     code = Path(stage.program("vigied")).read_bytes()
     version = stage.type("lyon", "vigied --version")[1].strip().encode()
@@ -106,7 +106,7 @@ FIVE = Scene("five", ("lyon", "bordeaux", "marseille", "toulouse", "nice"), (
 
 
 def job_has_another_name(stage: Stage) -> None:
-    """Somebody gives the job of the nodes another name."""
+    """The Prometheus job is renamed."""
     stage.edit("prometheus/prometheus.yml", ("job_name: vigie", "job_name: nodes"))
     stage.type(OFFICE, RESTART)
 
@@ -121,7 +121,7 @@ def few_events_are_kept(stage: Stage) -> None:
 
 
 def screen_sleeps(stage: Stage) -> None:
-    """A screen sleeps for longer than its centre keeps events."""
+    """A client is paused for longer than events are retained."""
     desk = stage.desk("201", "regulate")
     exam(stage, "E1", "-e", "ch-gap")
     desk.hears("request")
@@ -152,7 +152,7 @@ class Silence(Drill):
 
 
 def nobody_watches(stage: Stage) -> None:
-    """Prometheus and Alertmanager of a centre end; its watchdog misses two calls."""
+    """A centre's Prometheus and Alertmanager stop; its watchdog misses two calls."""
     wait_until("the first call", lambda: stage.calls("VigieWatchdog", 0), 120, every=1)
     stage.stop_watch()
 

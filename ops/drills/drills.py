@@ -6,6 +6,6 @@ from people import DOORS, FIGURES, HOSPITALS, OFFERS, REQUESTS, WAITS
 SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, DOORS, REQUESTS, WAITS, FIGURES, OFFERS, HOSPITALS)
 #: Alerts that nobody can set off on one machine, and why.
 NOT_HERE = {
-    "VigieReaderInterrupted": "only a fault of the program disturbs who reads, and none is known",
-    "VigieCalendarsEnd": "calendars reach a year ahead, and the federation's time does not leap",
-    "VigieCanarySlow": "it looks back three days"}
+    "VigieReaderInterrupted": "only a bug can interrupt a reader, and none is known",
+    "VigieCalendarsEnd": "calendars reach a year ahead, and federation time cannot jump",
+    "VigieCanarySlow": "the rule looks back three days"}

@@ -35,7 +35,7 @@ def slow(stage: Stage, milliseconds: int) -> None:
 
 
 def most_disks_are_slow(stage: Stage) -> None:
-    """Writes take two seconds at both centres that do not lead."""
+    """Writes take two seconds on both followers."""
     lead(stage, "lyon")
     slow(stage, 2000)
 
@@ -69,7 +69,7 @@ REJOIN = (At("lyon", "systemctl stop vigied"), At("lyon", "vigie journal kept da
 
 
 def archive_is_damaged(stage: Stage) -> None:
-    """A bit of a centre's archive changes on its disk."""
+    """A bit flips in a centre's archive on disk."""
     wait_until("exams that are closed", lambda: sum(
         float(line.rpartition(" ")[2]) for line in stage.http("lyon", "/metrics").splitlines()
         if line.startswith("vigie_exams_reported_total")) > 400, 300, every=2)
@@ -109,7 +109,7 @@ DISKS = Scene("disks", ("lyon", "bordeaux", "marseille"), (
 
 
 def one_disk_is_filled(stage: Stage) -> None:
-    """A centre takes no requests: its disk is full."""
+    """A centre's disk is full, so it accepts no requests."""
     time.sleep(60)  # the first test exam has come through
     fill(stage, "lyon")
 
@@ -128,7 +128,7 @@ CANARY = Scene("canary", ("lyon",), ((Drill("VigieCanaryFails", one_disk_is_fill
 
 
 def node_ends_again_and_again(stage: Stage) -> None:
-    """A centre's node is killed three times within a minute, and started anew."""
+    """A node is killed and restarted three times within a minute."""
     for _ in range(3):
         stage.nodes["marseille"].kill()
         stage.nodes["marseille"].start()
@@ -143,7 +143,7 @@ def folder_is_wiped(stage: Stage) -> None:
 
 
 def entry_ends_the_node(stage: Stage) -> None:
-    """A centre's node ends three times while it applies one entry."""
+    """A node crashes three times while applying one entry."""
     node = stage.nodes["bordeaux"]
     entry = int(node.metrics()["vigie_raft_applied_index"]) + 40  # none that it applies in between
     for _ in range(3):
@@ -162,7 +162,7 @@ PHONE = b"0499887766"
 
 
 def memory_fails(stage: Stage) -> None:
-    """One centre is away, and at one of the two others a byte of an exam changes in memory."""
+    """One centre is down, and a byte of an exam changes in another's memory."""
     stage.nodes["marseille"].kill()
     lead(stage, "lyon")  # what a leader has in memory is sent to others
     exam = stage.rows("submit", "-e", "ch-gap", "-o", "M1", "--phone", PHONE.decode())[0]["exam"]
@@ -189,7 +189,7 @@ def it_is_outvoted(stage: Stage) -> None:
 
 
 def clock_is_wrong(stage: Stage) -> None:
-    """A centre's clock goes two seconds off."""
+    """A centre's clock is two seconds off."""
     stage.nodes["marseille"].levers.set("wall_offset_ms", 2000)
 
 

@@ -51,7 +51,7 @@ def hospital_takes_no_reports(stage: Stage) -> None:
 
 
 def hospital_is_silent(_stage: Stage) -> None:
-    """A hospital's system that speaks every minute says nothing."""
+    """A feed that normally sends every minute goes silent."""
 
 
 def hospital_speaks(stage: Stage) -> None:
@@ -66,7 +66,7 @@ def hospital_speaks(stage: Stage) -> None:
 
 
 def key_is_not_let_in(stage: Stage) -> dict[str, str]:
-    """Somebody tries again and again with a key that nobody let in."""
+    """A client keeps connecting with an unknown key."""
     stage.vigie("key", "new", stage.path("new.key"), config=None)
     public = stage.rows("key", "show", stage.path("new.key"), config=None)[0]["public"]
     text = re.sub('key_file = .*', 'key_file = "new.key"', Path(stage.path("client.toml")).read_text("utf-8"))
@@ -82,7 +82,7 @@ def they_come_in(stage: Stage) -> None:
 
 
 def key_ends_soon(stage: Stage) -> dict[str, str]:
-    """A reader's key ends in ten days."""
+    """A reader's key expires in ten days."""
     file = stage.path("keys", "109-lecteur-thorax-marseille.key")
     public = stage.rows("key", "show", file, config=None)[0]["public"]
     end = time.strftime("%Y-%m-%d", time.gmtime(time.time() + 10 * 86400))
@@ -91,7 +91,7 @@ def key_ends_soon(stage: Stage) -> dict[str, str]:
 
 
 def nobody_could_read_backups(stage: Stage) -> None:
-    """A centre makes no backup: it has no key for it."""
+    """A centre has no backup key, so it makes no backup."""
     os.mkdir(stage.path("lyon", "backups"))
 
 
@@ -102,7 +102,7 @@ def backups_have_a_key(stage: Stage) -> None:
 
 
 def certificate_ends_soon(_stage: Stage) -> None:
-    """The certificate of a hospital's connection ends in ten days."""
+    """A feed's certificate expires in ten days."""
 
 
 def certificate_is_renewed(stage: Stage) -> None:
@@ -111,7 +111,7 @@ def certificate_is_renewed(stage: Stage) -> None:
 
 
 def duty_head_is_gone(stage: Stage) -> None:
-    """The duty head's screen ends, and there is no deputy."""
+    """The duty head's console exits, and there is no deputy."""
     stage.desk("401", "duty")
     stage.desks.pop(("401", "duty")).end()
 
@@ -159,12 +159,12 @@ REQUESTS = Scene("requests", ("lyon",), ((
 
 
 def vital_exam_waits(stage: Stage) -> dict[str, str]:
-    """No reader takes a vital exam."""
+    """No reader accepts a p0 exam."""
     return ready(stage, "W1", "p0")
 
 
 def exam_waits(stage: Stage) -> dict[str, str]:
-    """An exam waits, and no reader sits at a desk."""
+    """An exam waits, and no reader is logged in."""
     return ready(stage, "W2", "p2")
 
 
@@ -208,7 +208,7 @@ WAITS = Scene("waits", ("lyon",), (
 
 
 def exam_is_read_late(stage: Stage) -> None:
-    """An urgent exam is read later than its class allows (here a minute)."""
+    """An urgent exam misses its target (set to one minute)."""
     exam(stage, "L1", "-e", "ch-gap", "--urgency", "p1")
     work(stage, 1, read=False)
     time.sleep(65)
@@ -223,7 +223,7 @@ def more_readers_come(stage: Stage) -> None:
 
 
 def report_comes_late(stage: Stage) -> dict[str, str]:
-    """The duty head gives an exam to another reader, and the one who had it signs it all the same."""
+    """The duty head reassigns an exam, and its first reader signs anyway."""
     found = ready(stage, "T1", "p2")["LYS-001Q"]
     first, second, duty = stage.desk("101", "read"), stage.desk("102", "read"), stage.desk("401", "duty")
     duty.type(f"confier {found} 101 présent")
@@ -248,7 +248,7 @@ FIGURES = Scene("figures", ("lyon",), (
 
 
 def readers_do_not_answer(stage: Stage) -> None:
-    """Readers sit at their desks, and answer no offer."""
+    """Readers are logged in but answer no offer."""
     for person in range(101, 110):
         stage.desk(str(person), "read")
     for number in range(12):

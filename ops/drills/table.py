@@ -1,10 +1,10 @@
-"""The table of ops/docs/drills.md."""
+"""The table of alert drills in ops/docs/benchmarks.md."""
 import re
 
 from drill import DOCS, Played, told
 
-PAGE = DOCS / "drills.md"
-HEAD = ["| alert | what breaks | called after | over after | left out |", "|---|---|---|---|---|"]
+PAGE = DOCS / "benchmarks.md"
+HEAD = ["| Alert | Fault | Paged after | Resolved after | Rule shortened |", "|---|---|---|---|---|"]
 
 
 def rows(played: list[Played], not_here: dict[str, str]) -> dict[str, str]:
@@ -16,7 +16,7 @@ def rows(played: list[Played], not_here: dict[str, str]) -> dict[str, str]:
         made[drill.name] = (f"| `{drill.alert}`{drill.name.removeprefix(drill.alert)} | {told(drill.breaks)} "
                             f"| {one.called:.0f} s | {one.mended:.0f} s | {left} |")
     for name, why in not_here.items():
-        made[name] = f"| `{name}` | not on one machine: {why} | | | |"
+        made[name] = f"| `{name}` | not drilled: {why} | | | |"
     return dict(sorted(made.items()))
 
 

@@ -8,7 +8,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 DOCS = ROOT / 'ops/docs'
 FOLDERS = ('.ci', 'actors', 'config', 'messages', 'nodes', 'ops', 'storage', 'tests')
 NAMED = re.compile(rb'\b(ops/docs/[\w/-]+\.\w+)')
-#: Pages name their neighbours, and those at the top, without a folder: `chaos.md`.
+#: Pages name their neighbours, and those at the top, without a folder: `testing.md`.
 NEIGHBOUR = re.compile(r'`([\w-]+\.md)`')
 LINK = re.compile(r'\]\((?!\w+:)([^)\s#]*)(?:#([^)\s]*))?\)')
 

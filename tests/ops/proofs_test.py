@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """The pages that say what proves what: every test and story that they name exists, every row names one
-or says why not yet, and a test that proves a requirement names it in a comment above itself."""
+or is marked as not implemented, and a test that proves a requirement names it in a comment above itself."""
 import glob
 import itertools
 import os
@@ -10,7 +10,7 @@ import unittest
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 NAME = re.compile(r"`([A-Z]\w+\.[A-Z]\w+|test_\w+|scenarios/\w+\.txt)`")
 DEFINED = re.compile(r"TEST(?:_F|_P)?\((\w+), *(\w+)|    def (test_\w+)")
-WHY_NOT = "not yet, because"
+NOT_IMPLEMENTED = "Not implemented."
 
 
 def read(path):
@@ -35,10 +35,10 @@ def defined():
 
 
 def rows(page):
-    """Cells of each row of a page's tables, but for headers and headings."""
+    """Cells of each row of a page's tables, but for headers."""
     for line in read(os.path.join(ROOT, "ops", "docs", page)).splitlines():
         cells = [cell.strip() for cell in line.split("|")[1:-1]]
-        if cells and not re.match(r"---|id$|no\.$|item$|\*\*", cells[0]):
+        if cells and not re.match(r"---|Id$|No\.$|Input$", cells[0]):
             yield cells
 
 
@@ -55,7 +55,7 @@ class Proofs(unittest.TestCase):
         for cells in rows(page):
             names = NAME.findall(" ".join(cells))
             with self.subTest(page=page, row=cells[0]):
-                self.assertTrue(names or WHY_NOT in cells[-1], "names no test and no reason")
+                self.assertTrue(names or cells[-1] == NOT_IMPLEMENTED, "names no test")
                 for name in names:
                     self.assertTrue(name in self.tests, f"there is no {name}")
             seen.append(cells[0])
