@@ -1,12 +1,21 @@
 // The stored form of a draft, and how the versions of two tabs are combined without losing either.
 
 /**
- * @typedef {{text?: string, value?: any, branch?: string, edit?: number}} Version text or value (a
- * form); branch: one run of edits in one tab; edit: counts them
- * @typedef {Version & {report?: string, others?: Version[], epoch?: import('./types').Epoch,
- * about?: string}} Content report: the id under which this very text is sent; others: other tabs'
- * versions
+ * @typedef {object} Version
+ * @property {string} [text]
+ * @property {any} [value] of a form, in place of a text
+ * @property {string} [branch] names one run of edits in one tab
+ * @property {number} [edit] counts the edits
  */
+/**
+ * @typedef {object} Details
+ * @property {string} [report] the id under which this very text is sent
+ * @property {Version[]} [others] what other tabs wrote
+ * @property {string} [about] the patient, for the list of drafts
+ * @property {import('./types').Epoch} [epoch] of the reading for which a report was written
+ * @property {number} [basis] the version of the report from which a correction started
+ */
+/** @typedef {Version & Details} Content */
 
 /** @param {Version | null} version */
 export function valueOf(version) {

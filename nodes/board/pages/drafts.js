@@ -183,11 +183,24 @@ export class Draft {
  * @param {string} exam
  * @param {string} purpose
  */
-export function draftOf(exam, purpose) {
+function draftOf(exam, purpose) {
   const key = `${exam} ${purpose}`;
   const draft = drafts.get(key) || new Draft(exam, purpose);
   drafts.set(key, draft);
   return draft;
+}
+
+/**
+ * Deletes a stored draft with all its versions. Refused if it has changed since `revision`.
+ * @param {string} exam
+ * @param {string} purpose
+ * @param {number} revision
+ */
+export async function discardDraft(exam, purpose, revision) {
+  const draft = draftOf(exam, purpose);
+  await call(`${draft.path}&revision=${revision}`, undefined, 'DELETE')
+      .finally(() => draftsStored.emit());
+  await draft.sync();
 }
 
 /**

@@ -38,7 +38,7 @@ export interface Row {
 }
 export interface Report {
   report: string; version: number; kind: string; author: string; site: string; at: string;
-  critical?: string; settled: boolean; text?: string;
+  index?: number; critical?: string; settled: boolean; text?: string;
 }
 export interface Note { at: string; event: string; said?: string; by: string; text: string }
 export interface Opinion {

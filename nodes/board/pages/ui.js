@@ -443,6 +443,17 @@ export function useReply(link, path, concerns) {
 }
 
 /**
+ * Asks again every few seconds, for what changes without an event for this role.
+ * @param {() => void} again
+ */
+export function usePolling(again) {
+  React.useEffect(() => {
+    const timer = setInterval(again, 5000);
+    return () => clearInterval(timer);
+  }, [again]);
+}
+
+/**
  * One exam as it is now.
  * @param {Link} link
  * @param {string} number empty: none
@@ -506,9 +517,11 @@ export function patientAge(sealed) {
   return [sex, old, date[3] ? `· ${date[3]}/${date[2]}/${date[1]}` : ''].join(' ').trim();
 }
 
+const warningCodes = ['cut', 'hold', 'identity'];
+
 /**
- * What the hospital sent, a row per item whatever its code: the question first, the fields that
- * have no place of their own last.
+ * What the hospital sent, a row per item whatever its code: warnings and the question first, the
+ * fields that have no place of their own last.
  * @param {{sealed?: Sealed, answers?: string[], without?: string[]}} props
  */
 export function Context(props) {
@@ -518,7 +531,10 @@ export function Context(props) {
       one.code === 'region' && /^\d+$/.test(one.text);
   const others = items.filter((one) => one.code === 'other' || isBareCode(one));
   const rows = items.filter((one) => !others.includes(one));
-  rows.sort((a, b) => Number(b.code === 'question') - Number(a.code === 'question'));
+  const rank = (/** @type {string} */ code) => warningCodes.includes(code) ? 0 :
+      code === 'question'                                                  ? 1 :
+                                                                             2;
+  rows.sort((a, b) => rank(a.code) - rank(b.code));
   const answers = (props.answers || []).map((text) => ({code: 'answer', text}));
   const labelled = (/** @type {{code: string, text: string}} */ one) =>
       one.code === 'other' ? one.text : `${say('context_' + one.code)} : ${one.text}`;
@@ -527,7 +543,8 @@ export function Context(props) {
       ...rows.concat(answers).map(
           (one) =>
               h(Line, {label: say('context_' + one.code)},
-                one.code === 'cut' ? h('span', {className: 'warn'}, one.text) : one.text)),
+                warningCodes.includes(one.code) ? h('span', {className: 'warn'}, one.text) :
+                                                  one.text)),
       others.length > 0 && h(Line, {label: say('context_other')}, others.map(labelled).join('\n')));
 }
 

@@ -183,6 +183,8 @@ const words = {
   context_other: ['Autres informations de la demande', 'Other information in the request'],
   context_changed: ['Modifié', 'Changed'],
   context_instruction: ['Consigne', 'Instruction'],
+  context_hold: ['Mise en attente', 'On hold'],
+  context_outdated: ['Message antérieur, non appliqué', 'Older message, not applied'],
   context_implant: ['Implants', 'Implants'],
   context_precaution: ['Précautions', 'Precautions'],
   context_document: ['Document', 'Document'],

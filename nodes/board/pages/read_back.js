@@ -1,0 +1,240 @@
+// The last look at a text before it is signed: the patient and the side, the text exactly as the
+// hospital will decode it, and whatever the board found suspect in it.
+
+import {criticalCode, ExamHead, NoteLines, patientLine} from './exam_facts.js';
+import {AckChange, owesAck} from './exam_history.js';
+import {call} from './link.js';
+import {Button, Dialog, excessBytes, Field, h, Trouble, useAction, useExam} from './ui.js';
+import {addWords, placeName, say} from './words.js';
+
+/** @typedef {import('./types').Card} Card */
+/** @typedef {import('./types').Exam} Exam */
+/** @typedef {import('./link.js').Link} Link */
+/** @typedef {{text: string, altered: boolean, warnings: string[]}} Decoded */
+
+addWords({
+  back_title: ['Relecture avant signature', 'Read back before signing'],
+  sign_now: ['Signer et envoyer', 'Sign and send'],
+  preliminary_now: ['Envoyer en provisoire', 'Send as preliminary'],
+  is_critical: [
+    'Résultat critique : l’hôpital doit en accuser réception',
+    'Critical result: the hospital has to acknowledge it'
+  ],
+  critical_code: ['Lequel (AVC, EP, HSA…)', 'Which (stroke, PE, SAH…)'],
+  back_altered: [
+    'Certains caractères sont transcrits pour le système de l’hôpital. Voici ce qu’il recevra.',
+    'Some characters are spelled differently for the hospital’s system. This is what it will receive.'
+  ],
+  confirm_opposite_side: [
+    'Ce texte ne cite que le CÔTÉ OPPOSÉ à celui de la demande. Je confirme le côté.',
+    'This text names only the side OPPOSITE to the request’s. I confirm the side.'
+  ],
+  confirm_empty_conclusion: [
+    'La CONCLUSION est vide. Je signe sans conclusion.',
+    'The CONCLUSION is empty. I sign without one.'
+  ],
+  confirm_changed: [
+    'L’hôpital a modifié cet examen. Mon texte en tient compte.',
+    'The hospital has changed this exam. My text takes that into account.'
+  ],
+  confirm_other_version: [
+    'La version écrite dans un autre onglet n’est pas dans ce texte. Je signe sans elle.',
+    'The version written in another tab is not in this text. I sign without it.'
+  ],
+  goes_final: [
+    'Ce texte devient le compte rendu et part à {0}. Il pourra être complété ou rectifié, jamais effacé.',
+    'This text becomes the report and goes to {0}. It can be added to or corrected, never erased.'
+  ],
+  goes_late: [
+    'Cet examen ne vous est plus attribué. Votre texte est conservé ; il devient le compte rendu si personne d’autre ne lit.',
+    'This exam is no longer assigned to you. Your text is kept; it becomes the report if nobody else reads the exam.'
+  ],
+  goes_preliminary: [
+    '{0} voit ce texte sur son tableau comme résultat provisoire. Le compte rendu reste à signer.',
+    '{0} sees this text on its board as a preliminary result. The report is still to be signed.'
+  ],
+  goes_addendum: [
+    'Cet addendum s’ajoute au compte rendu et part à {0}.',
+    'This addendum is added to the report and goes to {0}.'
+  ],
+  goes_correction: [
+    'Ce texte REMPLACE TOUT le compte rendu et part à {0}.',
+    'This text REPLACES THE WHOLE report and goes to {0}.'
+  ],
+  goes_replacement: [
+    'Ce texte remplace le compte rendu retiré de {1} et part à {0}.',
+    'This text replaces the withdrawn report of {1} and goes to {0}.'
+  ],
+  goes_opinion: [
+    'Votre réponse s’affiche dans l’examen {1}, où le demandeur la lit. Elle ne devient pas le compte rendu et n’est pas envoyée au système de {0}.',
+    'Your answer is shown in exam {1}, where the asker reads it. It does not become the report and is not sent to the system of {0}.'
+  ],
+});
+
+export const reportBytes = 32768;
+const criticalBytes = 128;
+
+/**
+ * Whether a text signed for this exam is an answer to a question, and not a report.
+ * @param {Card | Exam} exam
+ */
+export function isOpinion(exam) { return !!exam.parent && exam.purpose !== 'replacement'; }
+
+/**
+ * @param {Card | Exam} exam
+ * @param {string} kind
+ */
+function destination(exam, kind) {
+  const child = isOpinion(exam) ? 'opinion' : 'replacement';
+  const word = exam.parent && kind === 'final' ? child : kind;
+  return say('goes_' + word, placeName(exam.establishment), exam.parent || '');
+}
+
+/**
+ * The board's read-back of a text, asked again if the exam's side changes.
+ * @param {Card | Exam} exam
+ * @param {string} text
+ * @returns {{decoded?: Decoded, error?: string}}
+ */
+function useDecoded(exam, text) {
+  const question = React.useMemo(() => ({text}), [exam.exam, exam.side, text]);
+  const [reply, setReply] = React.useState(/** @type {any} */ ({}));
+  React.useEffect(() => {
+    let timer = 0;
+    let isWanted = true;
+    const ask = () => call(`exams/${exam.exam}/read-back`, question)
+                          .then((decoded) => isWanted && setReply({question, decoded}), (error) => {
+                            if (!isWanted) return;
+                            setReply({question, error: error.message || say('unreachable')});
+                            if (error.code !== 'bad_value') timer = window.setTimeout(ask, 1000);
+                          });
+    ask();
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [question]);
+  return reply.question === question ? reply : {};
+}
+
+/** @param {{label: string, isOn: boolean, onChange: () => void, confirm?: string}} props */
+function Check({label, isOn, onChange, confirm}) {
+  return h(
+      'label', {className: confirm ? 'check warn' : 'check'},
+      h('input', {type: 'checkbox', checked: isOn, onChange, 'data-confirm': confirm}), ' ', label);
+}
+
+/**
+ * @typedef {object} ReadBackProps
+ * @property {Card | Exam} exam
+ * @property {Link} link
+ * @property {string} kind final, late, preliminary, addendum or correction
+ * @property {string} text as typed; it does not change while the dialog is open
+ * @property {boolean} [hasOtherVersion] another tab wrote something else
+ * @property {boolean} [isSigned] another reader's text, which is adopted as it is
+ * @property {(critical: string) => Promise<any>} onSend
+ * @property {() => void} onClose
+ */
+
+/** @param {ReadBackProps} props */
+export function ReadBack(props) {
+  const {link, kind, text} = props;
+  const [details, again] = useExam(link, props.exam.exam);
+  const exam = details || props.exam;
+  const {decoded, error} = useDecoded(exam, text);
+  const [isCritical, setIsCritical] = React.useState(false);
+  const [code, setCode] = React.useState('');
+  const [confirmed, setConfirmed] = React.useState(/** @type {string[]} */ ([]));
+  React.useEffect(() => setConfirmed([]), [exam.side, exam.procedure, exam.modality]);
+  const [state, run] = useAction();
+
+  const isChanged = (exam.flags || []).includes('unacked_change');
+  const warnings = [
+    ...(decoded ? decoded.warnings : []),
+    ...(isChanged && details && !owesAck(details) ? ['changed'] : []),
+    ...(props.hasOtherVersion ? ['other_version'] : [])
+  ];
+  const isReady = !!decoded && !(isChanged && (!details || owesAck(details))) &&
+      warnings.every((one) => confirmed.includes(one)) &&
+      !(isCritical && excessBytes(code, criticalBytes));
+  const toggle = (/** @type {string} */ warning) => setConfirmed(
+      (all) => all.includes(warning) ? all.filter((one) => one !== warning) : [...all, warning]);
+  const actions = h(Button, {
+    label: say(kind === 'preliminary' ? 'preliminary_now' : 'sign_now'),
+    kind: 'main',
+    disabled: !isReady || state.isBusy,
+    onClick: () => run(() => props.onSend(isCritical ? code.trim() || criticalCode : ''))
+  });
+  // An opinion is read on the board, as it was typed.
+  const shown = decoded && (isOpinion(exam) ? text : decoded.text);
+  return h(
+      Dialog, {
+        title: say('back_title'),
+        exam: exam.exam,
+        region: 'read-back',
+        isWide: true,
+        onClose: props.onClose,
+        actions
+      },
+      h('p', {className: 'patient'}, patientLine(exam)), h(ExamHead, {exam}),
+      h(AckChange, {exam: details, link, onDone: again}),
+      details &&
+          h('dl', null,
+            h(NoteLines, {notes: details.notes, event: 'ResultTold', label: say('exam_phoned')})),
+      h('p', {className: kind === 'late' || kind === 'correction' ? 'warn' : ''},
+        destination(exam, kind)),
+      decoded && shown !== text && h('p', {className: 'warn'}, say('back_altered')),
+      h('div', {tabIndex: 0, 'data-first': true},
+        decoded   ? h('pre', {className: 'report'}, shown) :
+            error ? h(Trouble, {text: error}) :
+                    say('loading')),
+      !props.isSigned && h(Check, {
+        label: say('is_critical'),
+        isOn: isCritical,
+        onChange: () => setIsCritical(!isCritical)
+      }),
+      isCritical &&
+          h(Field,
+            {label: say('critical_code'), value: code, onChange: setCode, maxBytes: criticalBytes}),
+      ...warnings.map((one) => h(Check, {
+                        key: one,
+                        label: say('confirm_' + one),
+                        isOn: confirmed.includes(one),
+                        onChange: () => toggle(one),
+                        confirm: one
+                      })),
+      h(Trouble, {text: state.text}));
+}
+
+/**
+ * @typedef {{kind: string, text: string, report: string, hasOtherVersion: boolean, forget: () =>
+ * void}} Snapshot
+ */
+
+/**
+ * Fixes what is read back and signed: the draft itself may still change, from another tab.
+ * @param {import('./drafts.js').DraftHandle<string>} draft with content
+ * @param {string} kind
+ * @param {string} text
+ * @returns {Snapshot} forget() deletes the draft unless it has changed since
+ */
+export function snapshotOf({source}, kind, text) {
+  const {report, others} = source.content || {};
+  const forget = () => {
+    if (source.content && source.content.report === report) source.clear();
+  };
+  return {kind, text, report: report || '', hasOtherVersion: !!others && others.length > 0, forget};
+}
+
+/**
+ * Deletes a draft that the exam already has as a version: the reply to its signature was lost.
+ * @param {import('./drafts.js').DraftHandle<string>} draft
+ * @param {Exam | null} exam
+ */
+export function useForgetSigned({source}, exam) {
+  const id = source.content && source.content.report;
+  const isSigned = !!exam && exam.reports.some((one) => one.report === id && one.version > 0);
+  React.useEffect(() => {
+    if (isSigned) source.clear();
+  }, [isSigned, source]);
+}
