@@ -1,34 +1,39 @@
 // The duty head's screen: is anything vital waiting, and what is to be decided; then the room, who
 // reads, the duty, the roster. Site leads, support, observers and administrators look at the same.
 
+import {useDialogStack} from './dialog_stack.js';
 import {Ask} from './duty_ask.js';
 import {useDesk} from './duty_data.js';
 import {decisionsOf} from './duty_decide.js';
 import {Decisions} from './duty_decisions.js';
-import {Guard, openGuard, openSheet} from './duty_guard.js';
-import {isCalled, useLateRings, useRings} from './duty_rings.js';
+import {Guard, openGuard} from './duty_guard.js';
+import {useDecisionAlarm, useRings} from './duty_rings.js';
 import {Readers, Room, vitals} from './duty_room.js';
 import {Roster} from './duty_roster.js';
+import {openSheet} from './duty_sheet.js';
 import {openExam} from './duty_steps.js';
+import {CutNote} from './exam_lists.js';
 import {call, command} from './link.js';
 import {age, Button, h, useKeys} from './ui.js';
-import {addWords, say} from './words.js';
+import {addWords, say, sayCount} from './words.js';
+
 
 
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./duty_data.js').Desk} Desk */
 /** @typedef {import('./duty_rings.js').Notice} Notice */
-/** @typedef {(desk: Desk) => any} Draw */
+
 
 addWords({
   duty_vital_none: ['Aucun P0 sans lecteur', 'No P0 without a reader'],
-  duty_vital_offered: ['{0} P0 proposé, pas encore accepté', '{0} P0 offered, not accepted yet'],
+  duty_vital_offered: ['{0} P0 proposés, pas encore acceptés', '{0} P0 offered, not accepted yet'],
+  duty_vital_offered_one:
+      ['{0} P0 proposé, pas encore accepté', '{0} P0 offered, not accepted yet'],
   duty_vital_others: ['P0 en cours : {0}', 'P0 under way: {0}'],
   duty_vital_waits: ['{0} P0 SANS LECTEUR', '{0} P0 WITHOUT A READER'],
   duty_to_decide: ['{0} à décider', '{0} to decide'],
   duty_find: ['Chercher', 'Find'],
   duty_number: ['Numéro d’examen', 'Exam number'],
-  duty_mute: ['Le son est coupé : activer', 'Sound is off: turn it on'],
   duty_next: ['Décision suivante', 'Next decision'],
   duty_gone: ['LA GARDE N’EST PLUS À VOUS', 'THE DUTY IS NO LONGER YOURS'],
   duty_news: ['Vient d’arriver', 'Just now'],
@@ -36,7 +41,7 @@ addWords({
 
 /** @param {import('./app.js').ScreenProps} props */
 export function Duty({me, link}) {
-  const [dialogs, open] = useDialogs();
+  const [drawDialog, open] = useDialogStack();
   const {notices, tell, drop, isOwn} = useRings(link);
   const known = useDesk(link, me);
   /** @type {Desk} */
@@ -52,8 +57,7 @@ export function Duty({me, link}) {
         })
   });
   const all = decisionsOf(desk);
-  const dialog = dialogs[dialogs.length - 1];
-  useLateRings(link, all);
+  useDecisionAlarm(link, all);
   const had = React.useRef(false);
   React.useEffect(() => {
     if (had.current && desk.status && !desk.heads) tell(say('duty_gone'));
@@ -68,32 +72,13 @@ export function Duty({me, link}) {
   if (!desk.isThere) return h('p', {className: 'empty'}, say('loading'));
   return h(
       'div', {className: 'duty'}, h(First, {desk, count: all.length}),
+      h(CutNote, {lists: desk.lists}),
       h('div', {className: 'duty-columns'},
         h('div', {className: 'duty-first-column'}, h(Decisions, {desk, all}),
           h(News, {desk, notices, drop}), h(Guard, {desk})),
         h('div', null, h(Room, {desk, onSheet: () => openSheet(desk)}), h(Roster, {desk})),
         h('div', null, h(Readers, {desk}))),
-      dialog && h(React.Fragment, {key: dialogs.length}, dialog(desk)));
-}
-
-/**
- * One over the other; only the last is drawn. When it is closed the one below comes back, and after
- * all of them the keyboard is where it was.
- * @returns {[Draw[], (draw: Draw | null) => void]} and what opens one, or closes the last
- */
-function useDialogs() {
-  const [dialogs, setDialogs] = React.useState(/** @type {Draw[]} */ ([]));
-  const before = React.useRef(/** @type {HTMLElement | null} */ (null));
-  const isOpen = dialogs.length > 0;
-  React.useEffect(() => {
-    if (!isOpen && before.current && before.current.isConnected) before.current.focus();
-  }, [isOpen]);
-  const open = (/** @type {Draw | null} */ draw) => {
-    if (!isOpen && draw)
-      before.current = /** @type {HTMLElement | null} */ (document.activeElement);
-    setDialogs((all) => draw ? all.concat(draw) : all.slice(0, -1));
-  };
-  return [dialogs, open];
+      drawDialog(desk));
 }
 
 /** The keyboard goes to the first button of the next decision, and round. */
@@ -131,19 +116,15 @@ function openFind(desk) {
 function First({desk, count}) {
   const now = vitals(desk);
   const isVital = now.waiting > 0;
-  const touched = /** @type {any} */ (navigator).userActivation;
-  const isMute = isCalled(desk.link) && !!touched && !touched.hasBeenActive;
   return h(
-      'div', {className: 'duty-first' + (isVital ? ' is-vital' : '')},
+      'div', {className: 'duty-first' + (isVital ? ' is-vital' : ''), 'data-region': 'vital'},
       h('b', {role: isVital ? 'alert' : 'status'},
         isVital         ? say('duty_vital_waits', now.waiting) :
-            now.offered ? say('duty_vital_offered', now.offered) :
+            now.offered ? sayCount('duty_vital_offered', now.offered) :
                           say('duty_vital_none')),
-      isVital && h('b', {className: 'number'}, age(now.oldest)),
-      isVital && now.offered > 0 && h('span', null, say('duty_vital_offered', now.offered)),
+      isVital && now.oldest >= 0 && h('b', {className: 'number'}, age(now.oldest)),
+      isVital && now.offered > 0 && h('span', null, sayCount('duty_vital_offered', now.offered)),
       now.others > 0 && h('span', null, say('duty_vital_others', now.others)),
-      // Browsers play nothing before somebody has pressed something.
-      isMute && h(Button, {label: say('duty_mute'), onClick: () => {}}),
       h('span', {className: 'duty-buttons'},
         h(Button, {label: say('duty_to_decide', count), hint: 'd', onClick: nextDecision}),
         h(Button, {label: say('duty_find'), hint: 'f', onClick: () => openFind(desk)})));

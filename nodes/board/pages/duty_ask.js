@@ -1,6 +1,7 @@
 // Asks in words before something happens: what will happen, why, and whatever else is needed.
 
-import {Dialog, Field, h, Trouble, useAction} from './ui.js';
+import {useDraft} from './drafts.js';
+import {Dialog, DraftStatus, Field, h, Trouble, useAction} from './ui.js';
 import {say} from './words.js';
 
 /** @typedef {import('./types').Json} Json */
@@ -12,24 +13,48 @@ import {say} from './words.js';
 /** @typedef {{[key: string]: string}} Values By the fields' keys. */
 /**
  * @typedef {{title: string, text?: any, fields: Wanted[], confirm: string, kind?: 'main' |
- * 'danger', isWide?: boolean, children?: any}} Question text: what will happen
+ * 'danger', isWide?: boolean, children?: any, exam?: string, purpose?: string}} Question
+ * text: what will happen; purpose: what is typed is saved as a draft of the exam under this name
  */
 /** @typedef {import('./duty_data.js').Desk} Desk */
 
 let nextForm = 1;
 
 /**
- * The keyboard begins in the first field, and Enter confirms.
- * @param {Question & {onClose: () => void, onConfirm: (values: Values) => Promise<any>}} props
- *     onConfirm: closes by itself
+ * @typedef {Question & {onClose: () => void, onConfirm: (values: Values) => Promise<any>}}
+ * AskProps
  */
-export function Ask(props) {
-  const [values, setValues] = React.useState(() => {
-    /** @type {{[key: string]: string}} */
-    const first = {};
-    for (const one of props.fields) first[one.key] = one.value || '';
-    return first;
-  });
+
+/**
+ * The keyboard begins in the first field, and Enter confirms.
+ * @param {AskProps} props onConfirm: closes by itself
+ */
+export function Ask(props) { return h(props.purpose ? SavedAsk : AskForm, props); }
+
+/** @param {AskProps} props */
+function SavedAsk(props) {
+  const draft = useDraft(props.exam || '', props.purpose || '', /** @type {Values} */ ({}));
+  const onConfirm = (/** @type {Values} */ values) =>
+      props.onConfirm(values).then(() => draft.clear());
+  return h(AskForm, Object.assign({}, props, {draft, onConfirm}));
+}
+
+/**
+ * Only typed fields go into the draft: a choice that was saved may no longer be offered.
+ * @param {AskProps & {draft?: import('./drafts.js').DraftHandle<Values>}} props
+ */
+function AskForm(props) {
+  const {draft} = props;
+  const [local, setLocal] = React.useState(
+      () => /** @type {Values} */ (
+          Object.fromEntries(props.fields.map((one) => [one.key, one.value || '']))));
+  const saved = draft ? draft.value : {};
+  const values = Object.fromEntries(
+      props.fields.map((one) => [one.key, (one.key in saved ? saved : local)[one.key] || '']));
+  const set = (/** @type {Wanted} */ field, /** @type {string} */ value) => {
+    const change = (/** @type {Values} */ all) => Object.assign({}, all, {[field.key]: value});
+    return draft && !field.options ? draft.set(change) : setLocal(change);
+  };
   const [state, run] = useAction();
   const id = React.useRef('ask-' + nextForm++).current;
   const isWhole = props.fields.every((one) => one.isOptional || values[one.key].trim());
@@ -46,7 +71,13 @@ export function Ask(props) {
       },
         props.confirm);
   return h(
-      Dialog, {title: props.title, onClose: props.onClose, actions: confirm, isWide: props.isWide},
+      Dialog, {
+        title: props.title,
+        onClose: props.onClose,
+        actions: confirm,
+        isWide: props.isWide,
+        exam: props.exam
+      },
       props.text && h('p', null, props.text),
       h('form', {id, onSubmit: send}, props.children,
         ...props.fields.map(
@@ -60,10 +91,9 @@ export function Ask(props) {
               isLong: one.isLong,
               hint: one.hint,
               isFirst: i === 0,
-              onChange: (/** @type {string} */ value) =>
-                  setValues((all) => Object.assign({}, all, {[one.key]: value}))
+              onChange: (/** @type {string} */ value) => set(one, value)
             }))),
-      h(Trouble, {text: state.text}));
+      draft && h(DraftStatus, {draft}), h(Trouble, {text: state.text}));
 }
 
 /**

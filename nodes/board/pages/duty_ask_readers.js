@@ -3,7 +3,7 @@
 import {Ask} from './duty_ask.js';
 import {openShift} from './duty_roster.js';
 import {age, Button, h, useReply} from './ui.js';
-import {addWords, say} from './words.js';
+import {addWords, placeName, say} from './words.js';
 
 /** @typedef {import('./types').Row} Row */
 /** @typedef {import('./types').Json} Json */
@@ -23,7 +23,8 @@ addWords({
     'Nobody at a desk can read it. Call a reader, or add one to the roster.'
   ],
   duty_add_to_roster: ['Mettre {0} au tableau', 'Put {0} on the roster'],
-  duty_who_roster: ['{0} à un poste, mais hors du tableau', '{0} at a desk, but not on the roster'],
+  duty_who_roster:
+      ['à un poste, mais hors du tableau : {0}', '{0} at a desk, but not on the roster'],
   duty_ask_free: ['Confier à {0}', 'Give to {0}'],
   duty_ask_rest: ['Réveiller {0}', 'Wake {0}'],
   duty_ask_away: ['Rappeler {0}', 'Call back {0}'],
@@ -66,11 +67,6 @@ addWords({
   duty_not_shift_end: ['fin de garde trop proche', 'shift ends too soon'],
 });
 
-/**
- * When this page asked whom for which exam, so that the next one is proposed then.
- * @type {Map<string, number>}
- */
-const askedAt = new Map();
 const hows = ['free', 'rest', 'aside', 'away', 'busy'];  // who is away may be far
 
 /**
@@ -129,7 +125,7 @@ export function AskSome({desk, row, at}) {
   const all = candidates(desk, row, able).filter((one) => one.how !== 'busy');
   const first = all.length ? at % all.length : 0;
   const wasAsked = (/** @type {Candidate} */ one) =>
-      askedAt.has(`${row.exam} ${one.reader.reader}`);
+      desk.askedAt.has(`${row.exam} ${one.reader.reader}`);
   const some = all.slice(first)
                    .concat(all.slice(0, first))
                    .sort((a, b) => Number(wasAsked(a)) - Number(wasAsked(b)))
@@ -152,7 +148,7 @@ export function AskSome({desk, row, at}) {
 
 /** @param {{desk: Desk, row: Row, one: Candidate, isFirst: boolean}} props */
 function AskOne({desk, row, one, isFirst}) {
-  const at = askedAt.get(`${row.exam} ${one.reader.reader}`);
+  const at = desk.askedAt.get(`${row.exam} ${one.reader.reader}`);
   return h(
       'li', null, h(Button, {
         label: say('duty_ask_' + one.how, one.reader.reader),
@@ -160,7 +156,7 @@ function AskOne({desk, row, one, isFirst}) {
         onClick: () => openDirect(desk, row, one.reader.reader)
       }),
       at && h('span', {className: 'warn'}, say('duty_asked_ago', age(desk.now - at))),
-      h('span', {className: 'soft'}, doing(desk, one), ' · ', one.reader.site),
+      h('span', {className: 'soft'}, doing(desk, one), ' · ', placeName(one.reader.site)),
       one.how !== 'free' && one.phone && h(Phone, {number: one.phone}));
 }
 
@@ -184,7 +180,7 @@ function DirectDialog({desk, row, first}) {
   const able = /** @type {Able | null} */ (why && why.waits ? why.waits.readers : null);
   const all = candidates(desk, row, able);
   const [chosen, setChosen] = React.useState(first);
-  const one = all.find((other) => other.reader.reader === chosen) || all[0];
+  const one = chosen ? all.find((other) => other.reader.reader === chosen) : all[0];
   // The keyboard begins at who is proposed: Enter confirms, arrows choose another.
   React.useEffect(() => {
     const radio =
@@ -199,6 +195,7 @@ function DirectDialog({desk, row, first}) {
   return h(
       Ask, {
         title: `${say('duty_step_direct')} · ${row.exam}`,
+        exam: row.exam,
         fields: [{
           key: 'reason',
           label: say('reason'),
@@ -207,24 +204,26 @@ function DirectDialog({desk, row, first}) {
         confirm: one ? say('duty_ask_' + one.how, name) : say('duty_step_direct'),
         onClose: () => desk.open(null),
         onConfirm: (/** @type {import('./duty_ask.js').Values} */ values) =>
-            desk.send('direct', {exam: row.exam, reader: name, reason: values.reason}).then(() => {
-              askedAt.set(`${row.exam} ${name}`, desk.now);
-              desk.tell(say('duty_asked', row.exam, name));
-              desk.open(null);
-            })
+            desk.send('direct', {exam: row.exam, reader: name || chosen, reason: values.reason})
+                .then(() => {
+                  desk.askedAt.set(`${row.exam} ${name}`, desk.now);
+                  desk.tell(say('duty_asked', row.exam, name));
+                  desk.open(null);
+                })
       },
       h('fieldset', {className: 'duty-choice'}, h('legend', null, say('duty_who')),
         all.length === 0 && h('p', {className: 'warn'}, say('duty_who_nobody')),
         ...all.map(
-            (other) => h(
-                'label', {key: other.reader.reader}, h('input', {
-                  type: 'radio',
-                  name: 'duty-reader',
-                  checked: other === one,
-                  onChange: () => setChosen(other.reader.reader)
-                }),
-                h('span', null, h('b', null, other.reader.reader), ' ',
-                  h('span', {className: 'soft'}, doing(desk, other), ' · ', other.reader.site))))),
+            (other) =>
+                h('label', {key: other.reader.reader}, h('input', {
+                    type: 'radio',
+                    name: 'duty-reader',
+                    checked: other === one,
+                    onChange: () => setChosen(other.reader.reader)
+                  }),
+                  h('span', null, h('b', null, other.reader.reader), ' ',
+                    h('span', {className: 'soft'}, doing(desk, other), ' · ',
+                      placeName(other.reader.site)))))),
       one &&
           h('p', {role: 'status'}, say('duty_will_' + one.how, name), ' ',
             (one.how === 'rest' || one.how === 'away') && one.phone &&

@@ -1,5 +1,6 @@
 // What the duty head's screen knows of the room, kept up to date. No picture of anything.
 
+import {countOf, isFinished, useExamList} from './exam_lists.js';
 import {call} from './link.js';
 import {useDirectory, useReply, useTicks} from './ui.js';
 
@@ -9,6 +10,7 @@ import {useDirectory, useReply, useTicks} from './ui.js';
 /** @typedef {import('./types').Directory} Directory */
 /** @typedef {import('./types').Event} Event */
 /** @typedef {import('./link.js').Link} Link */
+/** @typedef {import('./exam_lists.js').ExamList} ExamList */
 /**
  * @typedef {{reader: string, role: string, site: string, state: string, exam: string, units:
  *     number}} Reader
@@ -22,8 +24,10 @@ import {useDirectory, useReply, useTicks} from './ui.js';
  * rows: Row[], isThere: boolean, readers: Reader[], roster: Json, incidents: Json, late: Row[],
  * tasks: Row[], since: Map<string, number>, able: Map<string, Able>, duty: Json, heads: boolean,
  * open: (dialog: ((desk: Desk) => any) | null) => void, tell: (text: string) => void,
- * send: (name: string, fields: Json) => Promise<Json>}} Desk
- * rows: all that has no report; heads: the duty is this person's
+ * send: (name: string, fields: Json) => Promise<Json>, room: ExamList, lists: ExamList[],
+ * askedAt: Map<string, number>}} Desk
+ * rows: the listed part of `room`, the exams without a report; heads: the duty is this person's;
+ * askedAt: when this screen asked which reader for which exam
  */
 /**
  * Who could read an exam if he were free, and what keeps the others from it.
@@ -33,6 +37,7 @@ import {useDirectory, useReply, useTicks} from './ui.js';
 const waits = new Set(['READY', 'OFFERED']);
 export const classes = ['p0', 'p1', 'p2', 'p3'];
 const askedAgain = 20000;
+const supportPollMs = 5000;
 
 /** @param {Row} row */
 export const isRead = (row) => row.state === 'READING' || row.state === 'PRELIMINARY';
@@ -74,7 +79,16 @@ export function standing(desk, urgency) {
   // A vital one should not wait at all.
   const tightFrom = urgency === 'p0' ? 0 : wanted * 0.6;
   const word = !wanted || oldest <= tightFrom ? 'ok' : oldest < wanted ? 'tight' : 'late';
-  return {waiting: waiting.length, oldest, wanted, word, read: own.filter(isRead).length};
+  const count = countOf(desk.room, {urgency, states: Array.from(waits)});
+  const isPartial = count > waiting.length;  // an older one may be among the unlisted
+  return {
+    waiting: count,
+    oldest,
+    isPartial,
+    wanted,
+    word: isPartial && word !== 'late' ? 'unlisted' : word,
+    read: countOf(desk.room, {urgency, states: ['READING', 'PRELIMINARY']})
+  };
 }
 
 /**
@@ -128,8 +142,19 @@ function useAble(rows) {
 }
 
 const finals = new Set(['ReportLate', 'LateSettled', 'ReportValidated', 'ExamDelivered']);
-/** @type {Row[]} */
-const none = [];
+
+/**
+ * Support may not subscribe to events, which carry patient data, so its screen polls.
+ * @param {Link} link
+ * @param {(() => void)[]} reloads
+ */
+function useSupportPolling(link, reloads) {
+  React.useEffect(() => {
+    if (link.role !== 'support') return undefined;
+    const timer = setInterval(() => reloads.forEach((reload) => reload()), supportPollMs);
+    return () => clearInterval(timer);
+  }, [link]);
+}
 
 /**
  * All that the board says, kept up to date.
@@ -138,35 +163,40 @@ const none = [];
  */
 export function useDesk(link, me) {
   useTicks();
-  const role = '&role=' + link.role;
   const isFinal = (/** @type {Event} */ event) => finals.has(event.kind);
-  const [status] = useReply(link, 'status');
-  const [open] = useReply(link, 'exams?of=open' + role);
-  const [readers] = useReply(link, 'readers');
+  const [status, reloadStatus] = useReply(link, 'status');
+  const room = useExamList(link, 'open');
+  const [readers, reloadReaders] = useReply(link, 'readers');
   const [roster] = useReply(link, 'roster?of=7');
-  const [incidents] = useReply(link, 'incidents');
-  const [tasks] = useReply(link, 'exams?of=tasks' + role);
+  const [incidents, reloadIncidents] = useReply(link, 'incidents');
+  const tasks = useExamList(link, 'tasks');
   // A late report may lie beside a signed one, too.
-  const [signed] = useReply(link, 'exams?of=VALIDATED' + role, isFinal);
-  const [delivered] = useReply(link, 'exams?of=DELIVERED' + role, isFinal);
+  const signed = useExamList(link, 'VALIDATED', isFinal);
+  const delivered = useExamList(link, 'DELIVERED', isFinal);
+  useSupportPolling(
+      link, [reloadStatus, reloadReaders, reloadIncidents, room.reload, tasks.reload]);
+  const askedAt = React.useRef(/** @type {Map<string, number>} */ (new Map())).current;
   const directory = useDirectory();
-  const rows = /** @type {Row[]} */ (open ? open.exams : none);
+  const {rows} = room;
   const since = useSince(rows);
   const able = useAble(rows);
-  const all = rows.concat(signed ? signed.exams : none, delivered ? delivered.exams : none);
+  const all = rows.filter((row) => !isFinished(row)).concat(signed.rows, delivered.rows);
   const duty = (status && status.duty) || {};
   return {
     now: link.now(),
     status,
     directory,
     rows,
-    isThere: !!open && !!status,
+    room,
+    lists: [room, tasks],
+    askedAt,
+    isThere: room.isLoaded && !!status,
     readers: /** @type {Reader[]} */ (readers ? readers.readers : [])
                  .filter((/** @type {Reader} */ one) => one.role === 'reader'),
     roster: roster || {shifts: [], understaffed: []},
     incidents: incidents || {},
     late: all.filter((row) => row.flags.includes('late_report')),
-    tasks: /** @type {Row[]} */ (tasks ? tasks.exams : none),
+    tasks: tasks.rows,
     since,
     able,
     duty,

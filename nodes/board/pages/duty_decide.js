@@ -1,6 +1,8 @@
 // What the duty head has to decide: what the room knows, sorted by how much it hurries.
 
 import {classes, deadline, mayTake} from './duty_data.js';
+import {isFinished} from './exam_lists.js';
+
 
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./types').Row} Row */
@@ -52,7 +54,7 @@ function troubleOf(desk, row) {
 function ofExams(desk) {
   /** @type {Decision[]} */
   const all = [];
-  for (const row of desk.rows) {
+  for (const row of desk.rows.filter((one) => !isFinished(one))) {
     const trouble = troubleOf(desk, row);
     if (!trouble) continue;
     const since = Date.parse(row.ready_at || row.received_at);
@@ -60,6 +62,10 @@ function ofExams(desk) {
   }
   return all;
 }
+
+const hurrying = new Set([
+  'critical_result', 'call_reader', 'new_report', 'urgency_asked', 'review_change', 'ack_change'
+]);
 
 /** Told with their hospital, by who looks after deliveries one by one. */
 const ofDelivery = new Set(['undelivered', 'call_hospital']);
@@ -76,10 +82,11 @@ function ofTasks(desk) {
   const all = [];
   for (const row of desk.tasks) {
     for (const task of row.tasks) {
-      if (!task.overdue && task.owner !== (isSupport ? 'support' : 'duty_head')) continue;
+      const isOwn =
+          task.owner === (isSupport ? 'support' : 'duty_head') || task.task === 'undelivered';
+      if (!task.overdue && !isOwn) continue;
       if (owed.includes(row.exam) && ofDelivery.has(task.task)) continue;
-      const hurries = task.task === 'critical_result' || task.task === 'call_reader';
-      const rank = hurries ? 3 : task.owner === 'duty_head' ? 8 : 10;
+      const rank = hurrying.has(task.task) ? 3 : task.owner === 'duty_head' ? 8 : 10;
       all.push({
         id: task.task + row.exam,
         kind: 'task',
@@ -102,9 +109,11 @@ function byHospital(deliveries) {
   /** @type {Map<string, Json>} */
   const all = new Map();
   for (const one of deliveries) {
-    const known = all.get(one.establishment) || Object.assign({}, one, {exams: []});
+    const known =
+        all.get(one.establishment) || Object.assign({}, one, {exams: [], hasReport: false});
     all.set(one.establishment, Object.assign(known, {
-      exams: known.exams.concat(one.exam),
+      exams: known.exams.includes(one.exam) ? known.exams : known.exams.concat(one.exam),
+      hasReport: known.hasReport || one.version > 0,
       urgency: one.urgency < known.urgency ? one.urgency : known.urgency,
       since: one.since < known.since ? one.since : known.since
     }));
@@ -181,7 +190,8 @@ export function decisionsOf(desk) {
                                row
                              }));
   const tasks = ofTasks(desk);
-  const told = tasks.map((one) => one.row && one.row.exam);
+  const told = tasks.filter((one) => one.about && ofDelivery.has(one.about.task))
+                   .map((one) => one.row && one.row.exam);
   const incidents = ofIncidents(desk, told);
   const all = duty.concat(ofExams(desk), late, tasks, incidents, ofRoster(desk))
                   .sort((a, b) => a.rank - b.rank || a.since - b.since);

@@ -4,14 +4,17 @@ import {AskSome, Phone} from './duty_ask_readers.js';
 import {deadline, isOfferedDuty, isRead} from './duty_data.js';
 import {openGuard} from './duty_guard.js';
 import {mayChange, openShift} from './duty_roster.js';
-import {openExam, openTask, StepButton} from './duty_steps.js';
-import {ExamHead} from './exam.js';
+import {openExam, openTask, ResendAll, StepButton} from './duty_steps.js';
+import {Replacement} from './duty_withdrawal.js';
+import {ExamHead, Side} from './exam.js';
+import {kindText, PhonedResults, reportsInForce, ReportTexts, TaskReason} from './exam_brief.js';
 import {age, Button, Dialog, h, moment, Trouble, Urgency, useAction, useExam} from './ui.js';
-import {addWords, say} from './words.js';
+import {addWords, placeName, say} from './words.js';
+
 
 /** @typedef {import('./types').Row} Row */
 /** @typedef {import('./types').Json} Json */
-/** @typedef {import('./types').Exam} Exam */
+
 /** @typedef {import('./types').Report} Report */
 /** @typedef {import('./duty_data.js').Desk} Desk */
 /** @typedef {import('./duty_decide.js').Decision} Decision */
@@ -47,7 +50,15 @@ addWords({
   duty_task_undelivered: ['Compte rendu non remis', 'Report not delivered'],
   duty_task_call_hospital: ['Appeler l’hôpital', 'Call the hospital'],
   duty_task_images_after_report: ['Images venues après le compte rendu', 'Images after the report'],
-  duty_task_new_report: ['Un nouveau compte rendu est à faire', 'A new report is needed'],
+  duty_task_new_report: ['COMPTE RENDU RETIRÉ, à refaire', 'REPORT WITHDRAWN, a new one is needed'],
+  duty_task_urgency_asked: ['L’hôpital demande P0', 'The hospital asks for P0'],
+  duty_task_review_change:
+      ['Demande modifiée après le protocole', 'Request changed after the protocol'],
+  duty_task_ack_change:
+      ['Demande modifiée, pas vue par le signataire', 'Request changed, not seen by the author'],
+  duty_notice_undelivered: [
+    'Avis de refus ou d’annulation non remis', 'Notice of refusal or cancellation not delivered'
+  ],
   duty_task_hand_over: ['Garde finie à l’hôpital, pas lu', 'The hospital’s guard is over, unread'],
   duty_two_patients: ['Ce sont deux patients', 'They are two patients'],
   duty_task_identity: ['Deux patients, un numéro', 'Two patients, one number'],
@@ -83,6 +94,11 @@ addWords({
 const vital = 1;      // of a rank: never folded
 const shownEach = 3;  // of a kind, then a button shows the others
 const shownExams = 2;
+/** @type {{[task: string]: string}} The step that resolves a task. */
+const remedies = {
+  undelivered: 'resend',
+  urgency_asked: 'urgency'
+};
 
 /** @param {{desk: Desk, all: Decision[]}} props */
 export function Decisions({desk, all}) {
@@ -103,8 +119,13 @@ export function Decisions({desk, all}) {
       all.length === 0 && h('p', {className: 'soft'}, say('duty_decisions_none')),
       h('ol', null,
         ...shown.map(
-            (one) => h(
-                'li', {key: one.id, className: 'duty-' + one.kind}, h(DecisionCard, {desk, one})))),
+            (one) =>
+                h('li', {
+                  key: one.id,
+                  className: `duty-${one.kind} ${one.group}`,
+                  'data-exam': one.row && one.row.exam
+                },
+                  h(DecisionCard, {desk, one})))),
       h('div', {className: 'actions'},
         ...more.map((kind) => h(Button, {
                       key: kind,
@@ -145,16 +166,22 @@ function hospitalOf(desk, name) {
 /** @param {{desk: Desk, one: Decision, row: Row}} props */
 function ExamCard({desk, one, row}) {
   const task = one.kind === 'task' ? /** @type {import('./types').Task} */ (one.about) : null;
-  const title = task ? say('duty_task_' + task.task) : say('duty_kind_' + one.kind);
+  const isNotice =
+      !!task && task.task === 'undelivered' && ['REFUSED', 'CANCELLED'].includes(row.state);
+  const title = isNotice ? say('duty_notice_undelivered') :
+      task               ? say('duty_task_' + task.task) :
+                           say('duty_kind_' + one.kind);
   const hospital = hospitalOf(desk, row.establishment);
   return h(
       React.Fragment, null,
       h('p', {className: 'duty-head'}, h(Urgency, {value: row.urgency}), h('b', null, title),
-        h('span', null, row.establishment),
-        h('span', {className: 'soft'}, row.modality, ' · ', say('state_' + row.state), ' · ',
+        h('span', null, placeName(row.establishment)), h(Side, {exam: row}),
+        h('span', {className: 'soft'}, kindText(row), ' · ', say('state_' + row.state), ' · ',
           task ? say('duty_owner', say('role_' + task.owner)) : howLong(desk, one, row)),
         task && task.overdue && h('span', {className: 'warn'}, say('duty_task_late')),
         task && hospital && hospital.phone && h(Phone, {number: hospital.phone})),
+      task && h(TaskReason, {link: desk.link, row, task: task.task}),
+      task && task.task === 'new_report' && h(Replacement, {desk, row, task}),
       (one.kind === 'p0' || one.kind === 'nobody') && desk.heads &&
           h(AskSome, {desk, row, at: one.at || 0}),
       h('div', {className: 'actions'}, h(Solutions, {desk, one, row}),
@@ -189,9 +216,15 @@ function Solutions({desk, one, row}) {
   const task = /** @type {import('./types').Task} */ (one.about);
   if (task.task === 'hand_over')
     return h(React.Fragment, null, step('keep', 'main'), h(StepButton, {desk, row, name: 'give'}));
+  if (task.task === 'new_report') return null;  // a new report closes it
   const isMine = desk.heads || task.owner === desk.link.role;
   const label = say(task.task === 'identity' ? 'duty_two_patients' : 'duty_step_done');
-  return isMine && h(Button, {label, kind: 'main', onClick: () => openTask(desk, row, task)});
+  const remedy = remedies[task.task];
+  return h(
+      React.Fragment, null, remedy && step(remedy, 'main'),
+      isMine &&
+          h(Button,
+            {label, kind: remedy ? 'plain' : 'main', onClick: () => openTask(desk, row, task)}));
 }
 
 /** @param {{desk: Desk, one: Decision, about: Json}} props */
@@ -200,11 +233,12 @@ function Incident({desk, one, about}) {
   const hospital = hospitalOf(desk, about.establishment);
   const phone = (centre && centre.phone) || (hospital && hospital.phone);
   const exams = /** @type {string[]} */ (about.exams || (about.exam ? [about.exam] : []));
+  const isNotice = one.kind === 'deliveries' && !about.hasReport;
   const isGone = one.kind === 'centres' && about.draining && about.reachable;
   const facts = one.kind === 'understaffed' ?
       say('duty_few', about.agreement, about.readers, about.readers_min) :
       [
-        about.site, about.establishment, about.author,
+        placeName(about.site), placeName(about.establishment), about.author,
         about.recipient && say('delivery_' + about.state), about.detail,
         about.since && say('duty_since', age(desk.now - one.since)), isGone && say('duty_draining')
       ].filter(Boolean)
@@ -212,9 +246,9 @@ function Incident({desk, one, about}) {
   return h(
       React.Fragment, null,
       h('p', {className: 'duty-head'}, about.urgency && h(Urgency, {value: about.urgency}),
-        h('b', null, say('duty_kind_' + one.kind)), h('span', {className: 'soft'}, facts),
-        phone && h(Phone, {number: phone})),
-      h('div', {className: 'actions'},
+        h('b', null, say(isNotice ? 'duty_notice_undelivered' : 'duty_kind_' + one.kind)),
+        h('span', {className: 'soft'}, facts), phone && h(Phone, {number: phone})),
+      h('div', {className: 'actions'}, one.kind === 'deliveries' && h(ResendAll, {desk, exams}),
         ...exams.slice(0, shownExams).map((exam) => h(Button, {
                                             key: exam,
                                             label: `${say('duty_see')} ${exam}`,
@@ -244,7 +278,8 @@ function Absent({desk, about}) {
   return h(
       React.Fragment, null,
       h('p', {className: 'duty-head'}, h('b', null, say('duty_kind_absent')),
-        h('span', null, say('duty_expected', about.reader, about.site, moment(about.from))),
+        h('span', null,
+          say('duty_expected', about.reader, placeName(about.site), moment(about.from))),
         centre && centre.phone && h(Phone, {number: centre.phone})),
       may &&
           h('div', {className: 'actions'}, h(Button, {
@@ -258,30 +293,22 @@ function Absent({desk, about}) {
 
 // A late report, beside what is in force.
 
-/**
- * @param {Exam} exam
- * @returns {Report | undefined}
- */
-function inForce(exam) {
-  const known = exam.reports.filter((one) => one.kind !== 'late');
-  return known[known.length - 1];
-}
-
-/** @param {{report: Report | undefined, title: string, otherwise: string}} props */
-function Text({report, title, otherwise}) {
+/** @param {{reports: Report[], title: string, otherwise: string}} props */
+function Text({reports, title, otherwise}) {
   return h(
       'section', {'aria-label': title}, h('h3', null, title),
-      h('p', {className: 'soft'},
-        report ? `${say('report_' + report.kind)} · ${report.author} · ${moment(report.at)}` :
-                 otherwise),
-      report && h('pre', {className: 'report', tabIndex: 0}, report.text || ''));
+      reports.length === 0 && h('p', {className: 'soft'}, otherwise), h(ReportTexts, {reports}));
 }
 
 /** @param {{desk: Desk, number: string}} props */
 function LateDialog({desk, number}) {
   const [exam, again] = useExam(desk.link, number);
   const [state, run] = useAction();
-  const late = exam ? exam.reports.find((one) => one.kind === 'late' && !one.settled) : undefined;
+  // The text that was shown first is the one that is settled, whatever arrives meanwhile.
+  const shown = React.useRef('');
+  const unsettled = exam ? exam.reports.filter((one) => one.kind === 'late' && !one.settled) : [];
+  if (!shown.current && unsettled.length) shown.current = unsettled[0].report;
+  const late = unsettled.find((one) => one.report === shown.current);
   const close = () => desk.open(null);
   const settle = (/** @type {boolean} */ adopt) =>
       run(() => desk.send('settle_late', {exam: number, report: late ? late.report : '', adopt})
@@ -298,6 +325,7 @@ function LateDialog({desk, number}) {
                     disabled: state.isBusy,
                     onClick: () => settle(false)
                   }),
+        exam && !mayAdopt && h(StepButton, {desk, row: exam, name: 'read'}),
         mayAdopt && h(Button, {
           label: say('duty_adopt'),
           kind: 'main',
@@ -305,14 +333,22 @@ function LateDialog({desk, number}) {
           onClick: () => settle(true)
         }));
   return h(
-      Dialog,
-      {title: `${say('duty_kind_late_report')} · ${number}`, isWide: true, onClose: close, actions},
-      exam && h(ExamHead, {exam}),
+      Dialog, {
+        title: `${say('duty_kind_late_report')} · ${number}`,
+        exam: number,
+        isWide: true,
+        onClose: close,
+        actions
+      },
+      exam && h(ExamHead, {exam}), exam && h(PhonedResults, {exam}),
       exam &&
-          h('div', {className: 'duty-beside'},
-            h(Text, {report: late, title: say('duty_late_new'), otherwise: say('nothing')}),
+          h('div', {className: 'duty-beside'}, h(Text, {
+              reports: late ? [late] : [],
+              title: say('duty_late_new'),
+              otherwise: say('nothing')
+            }),
             h(Text, {
-              report: inForce(exam),
+              reports: reportsInForce(exam),
               title: say('duty_in_force'),
               otherwise: exam.reader ? say('duty_no_text', exam.reader) : say('duty_no_reader_text')
             })),

@@ -1,12 +1,12 @@
 // The duty itself: whose it is, who has it next, and the hand-over with all that is open.
 
 import {openAsk} from './duty_ask.js';
-import {classes, isOfferedDuty, mayTake, untilTaken} from './duty_data.js';
-import {openExam} from './duty_steps.js';
-import {age, Button, Dialog, h, moment, Trouble, Urgency, useAction} from './ui.js';
+import {isOfferedDuty, mayTake, untilTaken} from './duty_data.js';
+import {OpenExams} from './duty_sheet.js';
+import {age, Button, Dialog, h, moment, Trouble, useAction} from './ui.js';
 import {addWords, say} from './words.js';
 
-/** @typedef {import('./types').Row} Row */
+
 /** @typedef {import('./duty_data.js').Desk} Desk */
 
 addWords({
@@ -48,16 +48,8 @@ addWords({
   ],
   duty_passed: ['La garde est proposée à {0}', 'The duty is offered to {0}'],
   duty_deputy_named: ['Adjoint : {0}', 'Deputy: {0}'],
-  duty_open: ['{0} ouverts : {1}', '{0} open: {1}'],
   duty_person: ['Personne', 'Person'],
   duty_take_back: ['Ne plus la proposer', 'Offer it no longer'],
-  duty_open_none: ['Rien n’est ouvert.', 'Nothing is open.'],
-  duty_keep_all: ['Garder les {0} dont la garde est finie', 'Keep the {0} whose guard is over'],
-  duty_keep_all_how: [
-    'La garde de leur hôpital est finie et personne ne les a lus : ils sont lus ici quand même.',
-    'Their hospital’s guard is over and nobody has read them: they are read here all the same.'
-  ],
-  duty_keep_why: ['lus par la garde', 'read by the guard'],
   duty_nobody: ['personne', 'nobody'],
 });
 
@@ -133,7 +125,7 @@ export function openGuard(desk) {
               fields: [personField(now, 'to')],
               confirm: say('duty_pass'),
               isWide: true,
-              children: h(ByHospital, {desk: now, rows: now.rows}),
+              children: h(OpenExams, {desk: now}),
               run: (values) => now.send('offer_duty', {number: now.duty.number, to: values.to}),
               done: (values) => say('duty_passed', nameOf(now, values.to))
             }));
@@ -200,79 +192,5 @@ function TakeDialog({desk}) {
               {label: say('duty_take_seen'), kind: 'main', disabled: state.isBusy, onClick: take})
       },
       h('p', null, say(desk.duty.head ? 'duty_take_how' : 'duty_take_free', desk.duty.head)),
-      h(ByHospital, {desk, rows: desk.rows}), h(Trouble, {text: state.text}));
-}
-
-/**
- * All that is open, by hospital: how a guard is handed over.
- * @param {{desk: Desk, rows: Row[]}} props
- */
-export function ByHospital({desk, rows}) {
-  /** @type {Map<string, Row[]>} */
-  const hospitals = new Map();
-  for (const row of rows) {
-    hospitals.set(row.establishment, (hospitals.get(row.establishment) || []).concat(row));
-  }
-  if (rows.length === 0) return h('p', {className: 'soft'}, say('duty_open_none'));
-  const counts = classes.map(
-      (one) => `${one.toUpperCase()} ${rows.filter((row) => row.urgency === one).length}`);
-  const lists = Array.from(hospitals.keys()).sort().map((name) => {
-    const own = (hospitals.get(name) || []).sort((a, b) => a.urgency.localeCompare(b.urgency));
-    return h(
-        'section', {key: name}, h('h3', null, `${name} ${own.length}`),
-        h('ul', {className: 'duty-list'},
-          ...own.map((row) => h(OpenRow, {key: row.exam, desk, row}))));
-  });
-  return h(
-      React.Fragment, null, h('p', null, say('duty_open', rows.length, counts.join(' · '))),
-      h(KeepAll, {desk, rows}),
-      h('div',
-        {className: 'duty-sheet', tabIndex: 0, role: 'region', 'aria-label': say('duty_sheet')},
-        ...lists));
-}
-
-/**
- * What hospitals leave at the end of their guard, in one go.
- * @param {{desk: Desk, rows: Row[]}} props
- */
-function KeepAll({desk, rows}) {
-  const left = rows.filter((row) => row.tasks.some((task) => task.task === 'hand_over'));
-  if (!desk.heads || left.length === 0) return null;
-  const label = say('duty_keep_all', left.length);
-  const keep = async (/** @type {string} */ reason) => {
-    for (const {exam} of left) await desk.send('hand_over', {exam, kept: true, reason});
-  };
-  return h(Button, {
-    label,
-    onClick: () => openAsk(
-        desk, () => ({
-                title: label,
-                text: say('duty_keep_all_how'),
-                fields: [{key: 'reason', label: say('reason'), value: say('duty_keep_why')}],
-                confirm: label,
-                run: (values) => keep(values.reason),
-                done: () => label
-              }))
-  });
-}
-
-/** @param {{desk: Desk, row: Row}} props */
-function OpenRow({desk, row}) {
-  const since = Date.parse(row.ready_at || row.received_at);
-  return h(
-      'li', null, h(Urgency, {value: row.urgency}),
-      h(Button, {label: row.exam, onClick: () => openExam(desk, row.exam)}),
-      h('span', null, row.modality, ' · ', say('state_' + row.state)),
-      row.reader && h('span', {className: 'soft'}, row.reader),
-      h('span', {className: 'number soft'}, age(desk.now - since)));
-}
-
-/**
- * @param {Desk} desk
- */
-export function openSheet(desk) {
-  desk.open(
-      (now) =>
-          h(Dialog, {title: say('duty_sheet'), isWide: true, onClose: () => now.open(null)},
-            h(ByHospital, {desk: now, rows: now.rows})));
+      h(OpenExams, {desk}), h(Trouble, {text: state.text}));
 }

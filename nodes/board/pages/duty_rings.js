@@ -1,9 +1,10 @@
 // What a duty head is called for, as at the command line's desk: vital things ring until somebody
 // touches the page, others once.
 
-import {ring, silence} from './sound.js';
+import {useAlarm} from './alarms.js';
+import {chime} from './sound.js';
 import {clock, useMessages} from './ui.js';
-import {addWords, knows, say, sayEvent} from './words.js';
+import {addWords, knows, placeName, say, sayEvent} from './words.js';
 
 /** @typedef {import('./types').Event} Event */
 /** @typedef {import('./duty_decide.js').Decision} Decision */
@@ -58,22 +59,18 @@ function rings(event) {
 }
 
 /** @param {Event} event */
-function isVital(event) {
-  return asksVital(event) || (event.kind === 'ExamWithoutReader' && event.urgency === 'p0');
-}
-
-/** @param {Event} event */
 function textOf(event) {
   const said = asksVital(event) ? say('duty_asks_vital') : sayEvent(event).replace(/ ?:$/, '');
   // Codes have words; what somebody wrote is shown as it is, and numbers mean nothing to people.
   const text = event.text || '';
-  const note = knows('duty_note_' + text) ? say('duty_note_' + text) :
-      knows('duty_task_' + text)          ? say('duty_task_' + text) :
-      /^\d+$/.test(text)                  ? '' :
-                                            text;
+  const note = knows('duty_note_' + text)          ? say('duty_note_' + text) :
+      knows('duty_task_' + text)                   ? say('duty_task_' + text) :
+      knows('duty_purpose_' + text)                ? say('duty_purpose_' + text) :
+      /^(\d+|p[0-3]|[a-z]+(_[a-z]+)+)$/.test(text) ? '' :
+                                                     text;
   const about = event.exam ?
-      [event.exam, event.urgency.toUpperCase(), event.card && event.card.establishment] :
-      [event.site, event.by];
+      [event.exam, event.urgency.toUpperCase(), event.card && placeName(event.card.establishment)] :
+      [placeName(event.site), event.by];
   return [said].concat(/** @type {string[]} */ (about), note).filter(Boolean).join(' · ');
 }
 
@@ -81,36 +78,46 @@ function textOf(event) {
  * Others look on in silence.
  * @param {Link} link
  */
-export const isCalled = (link) => link.role === 'duty_head' || link.role === 'site_lead';
+const isCalled = (link) => link.role === 'duty_head' || link.role === 'site_lead';
 
-function ringOnce() {
-  ring('p1');
-  setTimeout(silence, 100);
+const reminderMs = 60000;
+
+/**
+ * Calls `onTouch` at every key and click: the person is at the screen.
+ * @param {() => void} onTouch
+ */
+function useTouch(onTouch) {
+  React.useEffect(() => {
+    const kinds = ['keydown', 'pointerdown'];
+    kinds.forEach((kind) => addEventListener(kind, onTouch));
+    return () => kinds.forEach((kind) => removeEventListener(kind, onTouch));
+  }, []);
 }
 
 /**
- * What rang once may have been missed: what nobody has in hand rings each minute, a vital one until
- * somebody touches the page.
+ * A single ring may be missed, so pressing decisions ring again each minute: a vital one until the
+ * page is touched, the others once.
  * @param {Link} link
  * @param {Decision[]} decisions
  */
-export function useLateRings(link, decisions) {
-  const hasVital = decisions.some((one) => one.kind === 'p0' || one.kind === 'unregulated');
-  const isUrgent = decisions.some(
-      (one) => one.kind === 'overdue' && !!one.row && ['p0', 'p1'].includes(one.row.urgency));
+export function useDecisionAlarm(link, decisions) {
+  const isPressing = (/** @type {Decision} */ one) => one.group === 'duty_task_new_report' ||
+      (one.kind === 'overdue' && !!one.row && ['p0', 'p1'].includes(one.row.urgency));
+  const vital = decisions.filter((one) => one.kind === 'p0' || one.kind === 'unregulated');
+  const first = isCalled(link) ? vital[0] || decisions.find(isPressing) : undefined;
+  const id = first ? `${first.id} ${vital.length}` : '';
+  const [isHeard, setIsHeard] = React.useState(false);
+  useTouch(() => setIsHeard(true));
   React.useEffect(() => {
-    if (!isCalled(link) || (!hasVital && !isUrgent)) return undefined;
-    const remind = hasVital ? () => ring('p0') : ringOnce;
-    remind();
-    const timer = setInterval(remind, 60000);
-    return () => {
-      clearInterval(timer);
-      silence();
-    };
-  }, [hasVital, isUrgent]);
+    if (!id) return undefined;
+    setIsHeard(false);
+    const timer = setInterval(vital.length ? () => setIsHeard(false) : chime, reminderMs);
+    return () => clearInterval(timer);
+  }, [id]);
+  useAlarm(first ? say(first.group || '') : '', vital.length ? (isHeard ? '' : 'p0') : 'once', id);
 }
 
-let nextNotice = 1;
+
 
 /**
  * The last of what rang; `tell` adds a line, `drop` takes one away, and `isOwn` takes away what the
@@ -120,11 +127,15 @@ let nextNotice = 1;
 export function useRings(link) {
   const [notices, setNotices] = React.useState(/** @type {Notice[]} */ ([]));
   const own = React.useRef(/** @type {Set<string>} */ (new Set())).current;
+  const lastId = React.useRef(0);
+  const [vital, setVital] = React.useState('');  // the title of a vital event that is not heard yet
+  useAlarm(vital, 'p0');
+  useTouch(() => setVital(''));
   const add = (/** @type {string} */ text, /** @type {Event} */ event) => {
     const isDecision = !!event && decided.has(event.kind);
     const index = event && event.index ? String(event.index) : '';
     const exam = (event && event.exam) || '';
-    const notice = {id: nextNotice++, index, at: clock(link.now()), text, exam, isDecision};
+    const notice = {id: ++lastId.current, index, at: clock(link.now()), text, exam, isDecision};
     setNotices((all) => [notice].concat(all).slice(0, 6));
   };
   useMessages(link, (message) => {
@@ -132,18 +143,9 @@ export function useRings(link) {
     const heard = message.events.filter((event) => !own.has(String(event.index)) && rings(event));
     for (const event of heard) add(textOf(event), event);
     if (heard.length === 0 || !isCalled(link)) return;
-    if (heard.some(isVital)) return ring('p0');
-    ringOnce();
+    if (heard.some(asksVital)) return setVital(say('duty_task_urgency_asked'));
+    chime();
   });
-  React.useEffect(() => {
-    addEventListener('keydown', silence);
-    addEventListener('pointerdown', silence);
-    return () => {
-      removeEventListener('keydown', silence);
-      removeEventListener('pointerdown', silence);
-      silence();
-    };
-  }, []);
   const without = (/** @type {(one: Notice) => boolean} */ isGone) =>
       setNotices((all) => all.filter((one) => !isGone(one)));
   return {

@@ -4,8 +4,11 @@ import {openAsk} from './duty_ask.js';
 import {Phone} from './duty_ask_readers.js';
 import {classes, standing} from './duty_data.js';
 import {openExam} from './duty_steps.js';
+import {Side} from './exam.js';
+import {countOf} from './exam_lists.js';
 import {age, Button, clock, h} from './ui.js';
-import {addWords, say} from './words.js';
+import {addWords, placeName, say, sayCount} from './words.js';
+
 
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./duty_data.js').Desk} Desk */
@@ -26,9 +29,12 @@ addWords({
   duty_before: ['Avant lecture', 'Before reading'],
   duty_readers: ['Lecteurs', 'Readers'],
   duty_counts: [
-    '{0} lisent · {1} libres · {2} en pause · {3} au repos',
-    '{0} read · {1} free · {2} away · {3} rest'
+    '{0} en lecture · {1} · {2} en pause · {3} au repos',
+    '{0} reading · {1} · {2} away · {3} resting'
   ],
+  duty_free: ['{0} libres', '{0} free'],
+  duty_free_one: ['{0} libre', '{0} free'],
+  duty_unlisted: ['liste incomplète', 'list incomplete'],
   duty_leaving: ['Fin de garde dans l’heure : {0}', 'Shift ends within the hour: {0}'],
   duty_nobody_there: ['Personne à un poste.', 'Nobody at a desk.'],
   duty_in_READING: ['lit', 'reads'],
@@ -54,6 +60,7 @@ addWords({
   duty_works_normal: ['normal', 'normally'],
   duty_works_degraded: ['dégradé', 'degraded'],
   duty_closed: ['{0} postes fermés', '{0} posts closed'],
+  duty_closed_one: ['{0} poste fermé', '{0} post closed'],
   duty_unreachable: ['INJOIGNABLE', 'OUT OF REACH'],
   duty_sheet: ['Tous les examens ouverts', 'All open exams'],
 });
@@ -61,6 +68,7 @@ addWords({
 const wordClass = {
   ok: 'good',
   tight: 'warn',
+  unlisted: 'warn',
   late: 'bad'
 };
 const readingStates = new Set(['READING', 'PRELIMINARY', 'OFFERED', 'SUSPENDED']);
@@ -70,7 +78,7 @@ const longWork = 480;  // minutes, from when on readers err more
 /** @param {{desk: Desk, onSheet: () => void}} props */
 export function Room({desk, onSheet}) {
   const before = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING', 'HELD']
-                     .map((state) => [state, desk.rows.filter((row) => row.state === state).length])
+                     .map((state) => [state, countOf(desk.room, {states: [state]})])
                      .filter(([, count]) => count);
   return h(
       'section', {className: 'panel', 'aria-labelledby': 'duty-room'},
@@ -86,19 +94,22 @@ export function Room({desk, onSheet}) {
             before.map(([state, count]) => `${say('state_' + state)} ${count}`).join(' · ')),
       h('div', {className: 'actions'},
         h(Button,
-          {label: `${say('duty_sheet')} ${desk.rows.length}`, hint: 'l', onClick: onSheet})));
+          {label: `${say('duty_sheet')} ${countOf(desk.room, {})}`, hint: 'l', onClick: onSheet})));
 }
 
 /** @param {{desk: Desk, urgency: string}} props */
 function ClassRow({desk, urgency}) {
   const now = standing(desk, urgency);
-  const word = /** @type {'ok' | 'tight' | 'late'} */ (now.word);
+  const word = /** @type {keyof typeof wordClass} */ (now.word);
   return h(
       'tr', null,
       h('th', {scope: 'row'}, h('b', {className: 'urgency ' + urgency}, urgency.toUpperCase()), ' ',
         say(urgency)),
       h('td', {className: 'number'}, h('b', null, String(now.waiting))),
-      h('td', null, h('span', {className: 'number'}, now.waiting ? age(now.oldest) : '–'), ' ',
+      h('td', null,
+        h('span', {className: 'number'},
+          now.waiting ? (now.isPartial ? '≥ ' : '') + age(now.oldest) : '–'),
+        ' ',
         now.wanted > 0 &&
             h('span', {className: 'soft number'}, say('duty_of', now.wanted / 60000))),
       h('td', {className: wordClass[word]}, say('duty_' + word)),
@@ -111,7 +122,7 @@ function ClassRow({desk, urgency}) {
 export function Readers({desk}) {
   const is = (/** @type {string[]} */ states) =>
       desk.readers.filter((one) => states.includes(one.state)).length;
-  const counts = [is(Array.from(readingStates)), is(['free']), is(['away']), is(['rest'])];
+  const counts = [is(Array.from(readingStates)), sayCount('duty_free', is(['free'])), is(['away']), is(['rest'])];
   const leaving = desk.roster.shifts
                       .filter(
                           (/** @type {Shift} */ one) =>
@@ -136,11 +147,11 @@ function Centre({desk, site}) {
   const known = desk.directory && desk.directory.sites.find((one) => one.id === site.id);
   const may = desk.heads || (desk.link.role === 'site_lead' && site.site === desk.me.site);
   return h(
-      'section', {className: 'duty-centre', 'aria-label': site.site},
-      h('div', {className: 'duty-head'}, h('h3', null, site.site),
+      'section', {className: 'duty-centre', 'aria-label': placeName(site.site)},
+      h('div', {className: 'duty-head'}, h('h3', null, placeName(site.site)),
         site.mode !== 'CONNECTED' && h('b', {className: 'bad'}, say('duty_unreachable')),
         site.closed_posts > 0 &&
-            h('span', {className: 'warn'}, say('duty_closed', site.closed_posts)),
+            h('span', {className: 'warn'}, sayCount('duty_closed', site.closed_posts)),
         site.degraded && h('span', {className: 'warn'}, say('duty_works_degraded')),
         known && known.phone && h(Phone, {number: known.phone}),
         may && h(Button, {label: say('duty_centre'), onClick: () => openCentre(desk, site)})),
@@ -172,6 +183,7 @@ function Reading({desk, row, isOffered}) {
       h('b', {className: 'urgency ' + row.urgency, title: say(row.urgency)},
         row.urgency.toUpperCase()),
       h(Button, {label: row.exam, title: say('duty_see'), onClick: () => openExam(desk, row.exam)}),
+      h(Side, {exam: row}),
       since && !isOffered && h('span', {className: 'number'}, age(desk.now - since)));
 }
 
@@ -228,7 +240,7 @@ function openCentre(desk, site) {
     {key: 'reason', label: say('reason')}
   ];
   openAsk(desk, (now) => ({
-                  title: `${say('duty_centre')} · ${site.site}`,
+                  title: `${say('duty_centre')} · ${placeName(site.site)}`,
                   text: say('duty_centre_how'),
                   fields,
                   confirm: say('duty_centre'),
@@ -238,7 +250,7 @@ function openCentre(desk, site) {
                     degraded: values.works === 'degraded',
                     reason: values.reason
                   }),
-                  done: () => `${say('duty_centre')} : ${site.site}`
+                  done: () => `${say('duty_centre')} : ${placeName(site.site)}`
                 }));
 }
 
@@ -247,10 +259,15 @@ function openCentre(desk, site) {
  * @param {Desk} desk
  */
 export function vitals(desk) {
-  const own = desk.rows.filter((row) => row.urgency === 'p0');
-  const waiting = own.filter((row) => row.state === 'READY');
-  const oldest = Math.min(...waiting.map((row) => Date.parse(row.ready_at)));
-  const offered = own.filter((row) => row.state === 'OFFERED').length;
-  const others = own.length - waiting.length - offered;
-  return {waiting: waiting.length, oldest: desk.now - oldest, offered, others};
+  const count = (/** @type {string[] | undefined} */ states) =>
+      countOf(desk.room, {urgency: 'p0', states});
+  const listed = desk.rows.filter((row) => row.urgency === 'p0' && row.state === 'READY');
+  const oldest = Math.min(...listed.map((row) => Date.parse(row.ready_at)));
+  const waiting = count(['READY']), offered = count(['OFFERED']);
+  return {
+    waiting,
+    oldest: listed.length ? Math.max(0, desk.now - oldest) : -1,
+    offered,
+    others: count(undefined) - waiting - offered
+  };
 }

@@ -2,7 +2,7 @@
 
 import {openAsk} from './duty_ask.js';
 import {Button, Dialog, h, moment} from './ui.js';
-import {addWords, say} from './words.js';
+import {addWords, placeName, say} from './words.js';
 
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./duty_data.js').Desk} Desk */
@@ -123,7 +123,7 @@ function fieldsOf(desk, what, shift, whom) {
     key: 'site',
     label: say('duty_site'),
     value: whom ? whom.site : own[0],
-    options: choices(own)
+    options: own.map((one) => [one, placeName(one)])
   };
   return /** @type {Wanted[]} */ ([]).concat(
       isNew || what === 'replace' ? who : [], isNew ? where : [],
@@ -167,7 +167,7 @@ export function openShift(desk, what, shift = {}, whom) {
       (now) => ({
         title: [say('duty_shift_' + what), shift.reader].filter(Boolean).join(' · '),
         text:
-            h(React.Fragment, null, say('duty_shift_how_' + what, shift.reader),
+            h(React.Fragment, null, say('duty_shift_how_' + what, shift.reader || ''),
               bindsAnew && h('span', {className: 'warn'}, ' ', say('duty_binds'))),
         fields: fieldsOf(now, what, shift, whom),
         confirm: say('duty_shift_' + what),
@@ -216,7 +216,7 @@ function ShiftRow({desk, shift}) {
       h('span', {className: shift.state === 'absent' ? 'bad' : 'soft'},
         say('duty_shift_' + shift.state)),
       h('span', {className: 'soft'},
-        `${shift.site} ${moment(shift.from)} – ${moment(shift.until)}`),
+        `${placeName(shift.site)} ${moment(shift.from)} – ${moment(shift.until)}`),
       may && h(Button, {label: say('duty_change'), onClick: () => openChoice(desk, shift)}));
 }
 
@@ -232,7 +232,7 @@ function openChoice(desk, shift) {
   desk.open(
       (now) =>
           h(Dialog, {
-            title: `${shift.reader} · ${shift.site}`,
+            title: `${shift.reader} · ${placeName(shift.site)}`,
             onClose: () => now.open(null),
             actions: ['replace', 'hours', 'strike'].map((what) => h(Button, {
                                                           key: what,

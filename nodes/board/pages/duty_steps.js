@@ -4,8 +4,10 @@ import {openAsk} from './duty_ask.js';
 import {openDirect} from './duty_ask_readers.js';
 import {isRead} from './duty_data.js';
 import {ExamDialog} from './exam.js';
+import {ExamBrief, PhonedResults} from './exam_brief.js';
 import {Button, h, useExam, useKeys} from './ui.js';
-import {addWords, say} from './words.js';
+import {addWords, say, sayCount} from './words.js';
+
 
 /** @typedef {import('./types').Row} Row */
 /** @typedef {import('./types').Json} Json */
@@ -101,10 +103,24 @@ addWords({
     'L’examen clos redevient signé : son auteur peut compléter ou rectifier le compte rendu.',
     'The closed exam is signed once more: its author can add to the report or correct it.'
   ],
+  duty_step_resend: ['Renvoyer à l’hôpital', 'Send to the hospital again'],
+  duty_how_resend: [
+    'Ce que l’hôpital n’a pas reçu lui est renvoyé ; s’il a tout reçu, la dernière version.',
+    'What the hospital has not received is sent again; if it has everything, the newest version.'
+  ],
+  duty_resend_all: ['Renvoyer les {0} examens', 'Send the {0} exams again'],
+  duty_resend_all_one: ['Renvoyer à l’hôpital', 'Send to the hospital again'],
+  duty_resend_asked:
+      ['Renvoi demandé, pas encore remis : {0}', 'Queued again, not delivered yet: {0}'],
   duty_step_done: ['C’est fait', 'It is done'],
   duty_how_done: [
     'La tâche disparaît pour tous. Dites comment elle a été faite.',
     'The task goes away for everybody. Say how it was done.'
+  ],
+  duty_no_new_report: ['Clore sans nouveau compte rendu', 'Close without a new report'],
+  duty_how_no_new_report: [
+    'Ce patient n’a aucun compte rendu valable, et plus rien ne le rappellera. Dites qui lit ses images.',
+    'This patient has no valid report, and no reminder will follow. Say who reads the images.'
   ],
   duty_done: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
 });
@@ -205,6 +221,7 @@ const steps = {
     wants: () => [{key: 'to', label: say('duty_told_to')}, {key: 'text', label: say('duty_told')}]
   },
   read: {key: 'v', command: 'ask_read', wants: readingFields, make: readingOf},
+  resend: {key: 'z', command: 'resend_report', wants: reason},
   reopen: {key: 'o', command: 'reopen', wants: reason, suits: (row) => row.state === 'CLOSED'},
   abandon: {
     key: 'x',
@@ -215,6 +232,14 @@ const steps = {
     suits: (row) => ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO', 'PROTOCOLLED'].includes(row.state)
   },
 };
+
+/**
+ * Steps are for the person who has the duty; support may resend.
+ * @param {Desk} desk
+ * @param {string} name
+ */
+export const mayStep = (desk, name) =>
+    desk.heads || (name === 'resend' && desk.link.role === 'support');
 
 /**
  * @param {Row} row
@@ -241,15 +266,41 @@ function openStep(desk, row, name) {
       desk,
       (now) => ({
         title: `${say('duty_step_' + name)} · ${row.exam}`,
+        exam: row.exam,
+        purpose: 'duty_' + name,
         text: say('duty_how_' + name, about),
+        children:
+            h(ExamBrief,
+              {link: now.link, row, more: name === 'take_over' ? PhonedResults : undefined}),
         fields: (step.wants || reason)(row, now),
         confirm: say('duty_step_' + name),
         kind: step.kind,
         run: (values) => now.send(
             step.command,
             Object.assign({exam: row.exam}, step.fields, step.make ? step.make(values) : values)),
-        done: () => say('duty_done', row.exam, say('duty_step_' + name))
+        done: () => name === 'resend' ? say('duty_resend_asked', row.exam) :
+                                        say('duty_done', row.exam, say('duty_step_' + name))
       }));
+}
+
+/**
+ * Resends all that one hospital has not received.
+ * @param {{desk: Desk, exams: string[]}} props
+ */
+export function ResendAll({desk, exams}) {
+  if (!mayStep(desk, 'resend')) return null;
+  const label = sayCount('duty_resend_all', exams.length);
+  const ask = (/** @type {Desk} */ now) => ({
+    title: label,
+    text: `${exams.join(', ')}. ${say('duty_how_resend')}`,
+    fields: reason(),
+    confirm: label,
+    run: async (/** @type {Json} */ values) => {
+      for (const exam of exams) await now.send('resend_report', {exam, reason: values.reason});
+    },
+    done: () => say('duty_resend_asked', exams.join(', '))
+  });
+  return h(Button, {label, kind: 'main', onClick: () => openAsk(desk, ask)});
 }
 
 /**
@@ -258,15 +309,19 @@ function openStep(desk, row, name) {
  * @param {Task} task
  */
 export function openTask(desk, row, task) {
-  openAsk(desk, (now) => ({
-                  title: `${say('duty_task_' + task.task)} · ${row.exam}`,
-                  text: say('duty_how_done'),
-                  fields: reason(),
-                  confirm: say('duty_step_done'),
-                  run: (values) => now.send(
-                      'close_task', {exam: row.exam, task: task.task, reason: values.reason}),
-                  done: () => say('duty_done', row.exam, say('duty_task_' + task.task))
-                }));
+  openAsk(
+      desk, (now) => ({
+              title: `${say('duty_task_' + task.task)} · ${row.exam}`,
+              exam: row.exam,
+              purpose: 'close_' + task.task,
+              text: say(task.task === 'new_report' ? 'duty_how_no_new_report' : 'duty_how_done'),
+              children: h(ExamBrief, {link: now.link, row}),
+              fields: reason(),
+              confirm: say(task.task === 'new_report' ? 'duty_no_new_report' : 'duty_step_done'),
+              run: (values) =>
+                  now.send('close_task', {exam: row.exam, task: task.task, reason: values.reason}),
+              done: () => say('duty_done', row.exam, say('duty_task_' + task.task))
+            }));
 }
 
 /**
@@ -274,7 +329,7 @@ export function openTask(desk, row, task) {
  * @param {{desk: Desk, row: Row, name: string, kind?: 'main' | 'danger', hint?: string}} props
  */
 export function StepButton({desk, row, name, kind, hint}) {
-  if (!desk.heads || !allowsStep(row, name)) return null;
+  if (!mayStep(desk, name) || !allowsStep(row, name)) return null;
   return h(Button, {
     label: say('duty_step_' + name),
     kind: kind || steps[name].kind,
@@ -298,8 +353,8 @@ export function openExam(desk, number) {
 /** @param {{desk: Desk, number: string}} props */
 function ExamSteps({desk, number}) {
   const [exam] = useExam(desk.link, number);
-  if (!exam || !desk.heads) return null;
-  const may = Object.keys(steps).filter((name) => allowsStep(exam, name));
+  if (!exam) return null;
+  const may = Object.keys(steps).filter((name) => mayStep(desk, name) && allowsStep(exam, name));
   return h(
       React.Fragment, null,
       ...may.map(

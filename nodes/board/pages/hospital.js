@@ -1,15 +1,19 @@
 // A hospital's screen. For who asks: what needs them, exams under way, reports. For who makes the
 // images see hospital_making.js.
 
-import {OpenExam} from './hospital_actions.js';
-import {Top, useAlarm, useTold} from './hospital_alarm.js';
-import {byUrgency, isOver, isSigned, nameOf, reportsOf, since, useExams, useSeen} from './hospital_exams.js';
-import {emptyForm, formOf} from './hospital_form.js';
+import {countUnfinished, CutNote} from './exam_lists.js';
+import {OpenExam, useShownExam} from './hospital_actions.js';
+import {Top, useRinging, useTold} from './hospital_alarm.js';
+import {isOver, isSigned, isWithdrawn, nameOf, reportsOf, since, useExams, useSeen} from './hospital_exams.js';
+import {formOf} from './hospital_form.js';
 import {Making} from './hospital_making.js';
 import {Needs, needsOf, Who} from './hospital_needs.js';
-import {RequestForm} from './hospital_request.js';
-import {age, Button, clock, h, moment, Urgency, useDirectory, useKeys, useTicks} from './ui.js';
-import {addWords, say} from './words.js';
+import {RequestForm, useRequestDraft} from './hospital_request.js';
+import {SecondQuestion} from './hospital_results.js';
+import {UrgencyAnswer, useGuardPhone} from './hospital_urgency.js';
+import {age, Button, clock, h, moment, Urgency, useKeys, useTicks} from './ui.js';
+import {addWords, say, sayCount} from './words.js';
+
 
 
 /** @typedef {import('./hospital_exams.js').HospitalExam} HospitalExam */
@@ -29,6 +33,8 @@ addWords({
   hospital_version: ['{0} versions', '{0} versions'],
   hospital_find: ['Chercher un patient', 'Find a patient'],
   hospital_more: ['Montrer les {0} autres', 'Show {0} more'],
+  hospital_more_one: ['Montrer le dernier', 'Show {0} more'],
+  hospital_draft: ['Brouillon non envoyé : {0}', 'Draft not sent: {0}'],
   hospital_go: ['Aller à ce qui vous attend', 'Go to what waits for you'],
   hospital_call_to_add: [
     '{0} : la demande est venue d’ailleurs. Complétez-la là-bas, ou appelez la garde : {1}',
@@ -41,114 +47,128 @@ export function Hospital({me, link}) {
   return h(link.role === 'technologist' ? Making : Asking, {me, link});
 }
 
-/**
- * The phone of the centre that the board is of: somebody answers.
- * @param {string} site
- */
-function useGuardPhone(site) {
-  const directory = useDirectory();
-  const own = directory && directory.sites.find((one) => one.name === site);
-  return own ? own.phone : '';
-}
-
 /** @param {import('./app.js').ScreenProps} props */
 function Asking({me, link}) {
-  const exams = useExams(link, me.establishment);
+  const [exams, list] = useExams(link, me.establishment);
   const [isSeen, see] = useSeen();
-  const [open, setOpen] = React.useState('');
+  const [shown, setShown] = useShownExam(exams);
   const [told, setTold] = useTold();
-  const [form, setForm] = React.useState(emptyForm);
-  const [isAsking, setIsAsking] = React.useState(false);
+  const [asking, setAsking] = useRequestForm();
   const phone = useGuardPhone(me.site);
-  const all = exams || [];
-  const needs = needsOf(all, isSeen, me.name);
-  const isKnown = !!exams && all.every((exam) => exam.timeline);
-  const [ringing, hear] = useAlarm(needs.map(alarmOf), isKnown);
-  const ask = () => setIsAsking(true);
-  const go = () => {
-    const first = document.querySelector('.hospital-need input, .hospital-need button');
-    if (first) /** @type {HTMLElement} */
-      (first).focus();
-  };
+  const [openedAt] = React.useState(link.now());
+  const needs = needsOf(exams, isSeen, me.name);
+  const [ringing, hear] = useRinging(needs.flatMap((need) => alarmsOf(need, openedAt)));
+  const ask = () => setAsking(asking || {});
   useKeys([
     {key: 'n', label: say('hospital_new'), run: ask},
-    {key: 'a', label: say('hospital_go'), run: go},
+    {key: 'a', label: say('hospital_go'), run: goToNeed},
     {key: 's', label: say('hospital_heard'), run: hear},
   ]);
   const show = (/** @type {HospitalExam} */ exam) => {
     const last = reportsOf(exam)[0];
     if (last) see(`${exam.exam} report ${last.report}`);
-    setOpen(exam.exam);
+    setShown(exam);
   };
   const add = (/** @type {HospitalExam} */ exam) => {
     const known = formOf(exam);
-    setOpen('');
-    if (!known) return setTold(say('hospital_call_to_add', nameOf(exam), phone));
-    setForm(known);
-    return ask();
+    setShown(null);
+    return known ? setAsking({known}) : setTold(say('hospital_call_to_add', nameOf(exam), phone));
   };
-  const shown = all.find((exam) => exam.exam === open);
-  const wide = all.length > 0 ? 'hospital-columns' : '';
   return h(
       React.Fragment, null, h(Top, {ringing, onHeard: hear, told}),
-      !isAsking &&
-          h('div', {className: 'actions hospital-ask'},
-            h('button', {type: 'button', className: 'button main big', onClick: ask},
-              say('hospital_new'), h('kbd', {'aria-hidden': true}, 'N'))),
       h(Needs,
         {link, needs, phone, onSeen: see, onOpen: (/** @type {Need} */ need) => show(need.exam)}),
-      isAsking && h(RequestForm, {
-        key: form.id,
-        hospital: me.establishment,
-        exams: all,
-        form,
-        onChange: setForm,
-        onSent: (/** @type {string} */ text) => {
-          setTold(text);
-          setForm(emptyForm());
-          setIsAsking(false);
-        },
-        onClose: () => setIsAsking(false)
-      }),
-      !exams ? h('p', {className: 'empty'}, say('loading')) :
-               h('div', {className: wide}, h(UnderWay, {link, exams: all, onOpen: show}),
-                 h(Read, {exams: all, isSeen, onOpen: show})),
+      !asking && h(AskButton, {onClick: ask}), asking && h(RequestForm, {
+                                                 key: asking.known ? asking.known.exam : '',
+                                                 hospital: me.establishment,
+                                                 exams,
+                                                 known: asking.known,
+                                                 onSent: (/** @type {string} */ text) => {
+                                                   setTold(text);
+                                                   setAsking(null);
+                                                 },
+                                                 onClose: () => setAsking(null)
+                                               }),
+      h(CutNote, {lists: [list]}),
+      !list.isLoaded ? h('p', {className: 'empty'}, say('loading')) :
+                       h('div', {className: exams.length > 0 ? 'hospital-columns' : ''},
+                         h(UnderWay, {link, exams, list, phone, onOpen: show}),
+                         h(Read, {exams, isSeen, onOpen: show})),
       shown && h(OpenExam, {
-        key: open,
+        key: shown.exam,
         link,
         exam: shown,
+        phone,
         onTell: setTold,
-        onClose: () => setOpen(''),
-        onAdd: isOver(shown) ? undefined : () => add(shown)
+        onClose: () => setShown(null),
+        onAdd: isOver(shown) || shown.parent ? undefined : () => add(shown)
       }));
+}
+
+function goToNeed() {
+  const first = /** @type {HTMLElement | null} */ (
+      document.querySelector('.hospital-need input, .hospital-need button'));
+  if (first) first.focus();
+}
+
+/**
+ * @typedef {{known?: import('./hospital_form.js').Form}} OpenForm known: the request to complete
+ */
+
+/**
+ * Which form is open. A page that is loaded again opens the request that was being written.
+ * @returns {[OpenForm | null, (form: OpenForm | null) => void]}
+ */
+function useRequestForm() {
+  const [asking, setAsking] = React.useState(/** @type {OpenForm | null} */ (null));
+  const draft = useRequestDraft();
+  React.useEffect(() => {
+    const isIdle = document.activeElement === document.body;
+    if (draft.isLoaded && draft.value.id && isIdle) setAsking((before) => before || {});
+  }, [draft.isLoaded]);
+  return [asking, setAsking];
+}
+
+/** @param {{onClick: () => void}} props */
+function AskButton({onClick}) {
+  const {value} = useRequestDraft();
+  return h(
+      'div', {className: 'actions hospital-ask'},
+      h('button', {type: 'button', className: 'button main big', onClick}, say('hospital_new'),
+        h('kbd', {'aria-hidden': true}, 'N')),
+      value.id && h('p', {className: 'warn'}, say('hospital_draft', value.name || say('unknown'))));
 }
 
 /**
  * @param {Need} need
- * @returns {import('./hospital_alarm.js').Alarm}
+ * @param {number} openedAt reports from before the page was opened do not chime
+ * @returns {import('./hospital_alarm.js').Alarm[]}
  */
-function alarmOf(need) {
-  return {
-    key: need.key,
-    text: `${say('hospital_need_' + need.kind)}, ${nameOf(need.exam)}`,
-    isVital: need.kind === 'critical',
-    isOnce: need.kind === 'report'
-  };
+function alarmsOf({kind, key, exam, isNoted}, openedAt) {
+  const isOnce = kind === 'report' || kind === 'second';
+  if (isNoted || (isOnce && Date.parse(since(exam)) < openedAt)) return [];
+  const isVital = kind === 'critical' || kind === 'withdrawn';
+  return [{key, title: say('hospital_need_' + kind), patient: nameOf(exam), isVital, isOnce}];
 }
 
 /**
  * Where each exam stands, the most urgent first.
- * @param {{link: Link, exams: HospitalExam[], onOpen: (exam: HospitalExam) => void}} props
+ * @param {{link: Link, exams: HospitalExam[], list: import('./exam_lists.js').ExamList, phone:
+ *     string, onOpen: (exam: HospitalExam) => void}} props
  */
-function UnderWay({link, exams, onOpen}) {
+function UnderWay({link, exams, list, phone, onOpen}) {
   useTicks(10000);
-  const open = exams.filter((exam) => !isOver(exam)).sort(byUrgency);
+  const open = exams.filter((exam) => !isOver(exam));
   return h(
       'section', {className: 'panel'},
-      h('h2', null, `${say('hospital_under_way')} · ${open.length}`),
+      h('h2', null,
+        `${say('hospital_under_way')} · ${list.isCut ? countUnfinished(list) : open.length}`),
       open.length === 0 && h('p', {className: 'empty'}, say('hospital_none_under_way')),
       h('ul', {className: 'hospital-list'},
-        ...open.map((exam) => h('li', {key: exam.exam}, h(Stand, {link, exam, onOpen})))));
+        ...open.map(
+            (exam) =>
+                h('li', {key: exam.exam, 'data-exam': exam.exam},
+                  h(Stand, {link, exam, phone, onOpen})))));
 }
 
 /**
@@ -163,8 +183,11 @@ function Expected({exam, now}) {
       ' · ' + say(isLate ? 'hospital_late' : 'hospital_until', clock(exam.deadline_at)));
 }
 
-/** @param {{link: Link, exam: HospitalExam, onOpen: (exam: HospitalExam) => void}} props */
-function Stand({link, exam, onOpen}) {
+/**
+ * @param {{link: Link, exam: HospitalExam, phone: string, onOpen: (exam: HospitalExam) => void}}
+ *     props
+ */
+function Stand({link, exam, phone, onOpen}) {
   const what = say('hospital_at_' + exam.state);
   const who = exam.state === 'READING' && exam.reader ? ` (${exam.reader})` : '';
   return h(
@@ -173,7 +196,8 @@ function Stand({link, exam, onOpen}) {
       h('span', {className: 'hospital-stand'}, what + who + ' ',
         h('span', {className: 'soft'},
           say('hospital_since', age(link.now() - Date.parse(since(exam))))),
-        h(Expected, {exam, now: link.now()})));
+        h(Expected, {exam, now: link.now()})),
+      h(UrgencyAnswer, {exam, phone}), h(SecondQuestion, {exam}));
 }
 
 const shownFirst = 20;
@@ -205,9 +229,12 @@ function Read({exams, isSeen, onOpen}) {
       }),
       all.length === 0 && h('p', {className: 'empty'}, say('hospital_no_reports')),
       h('ul', {className: 'hospital-list'},
-        ...some.map((exam) => h('li', {key: exam.exam}, h(ReadRow, {exam, isSeen, onOpen})))),
+        ...some.map(
+            (exam) =>
+                h('li', {key: exam.exam, 'data-exam': exam.exam},
+                  h(ReadRow, {exam, isSeen, onOpen})))),
       all.length > some.length && h(Button, {
-        label: say('hospital_more', all.length - some.length),
+        label: sayCount('hospital_more', all.length - some.length),
         onClick: () => setIsWhole(true)
       }));
 }
@@ -223,8 +250,11 @@ function ReadRow({exam, isSeen, onOpen}) {
   const kind = last && last.kind !== 'final' ? ' · ' + say('report_' + last.kind) : '';
   return h(
       'button', {type: 'button', className: 'hospital-row', onClick: () => onOpen(exam)},
-      h(Who, {exam}), isNew && h('b', {className: 'warn'}, say('hospital_unread')),
+      h(Who, {exam}),
+      isWithdrawn(exam) ? h('b', {className: 'bad'}, say('report_withdrawal')) :
+                          isNew && h('b', {className: 'warn'}, say('hospital_unread')),
       h('span', {className: 'hospital-stand soft'}, moment(since(exam)) + kind,
         last && ` · ${last.author}`,
-        reports.length > 1 && ' · ' + say('hospital_version', reports.length)));
+        reports.length > 1 && ' · ' + say('hospital_version', reports.length)),
+      h(SecondQuestion, {exam}));
 }

@@ -2,28 +2,19 @@
 
 import {ExamDialog} from './exam.js';
 import {DialogKeys} from './hospital_alarm.js';
-import {nameOf} from './hospital_exams.js';
+import {nameOf, reportsOf} from './hospital_exams.js';
+import {Raise} from './hospital_urgency.js';
 import {command} from './link.js';
 import {AskText, Button, h} from './ui.js';
 import {addWords, say} from './words.js';
 
-/** @typedef {import('./types').Exam} Exam */
+
+
 /** @typedef {import('./hospital_exams.js').HospitalExam} HospitalExam */
 /** @typedef {import('./link.js').Link} Link */
 
 addWords({
-  hospital_raise: ['Plus urgent', 'More urgent'],
-  hospital_raise_how: [
-    'Les régulateurs et le lecteur le voient tout de suite. Une urgence se relève, elle ne redescend pas d’ici.',
-    'Regulators and reader see it at once. An urgency is raised; it is not lowered from here.'
-  ],
-  hospital_raise_p1:
-      ['P1 urgent : avant les examens rapides', 'P1 emergent: before those that are urgent'],
-  hospital_raise_p0: [
-    'P0 vital : les régulateurs sont sonnés et décident, P1 en attendant',
-    'P0 vital: rings the regulators, who decide; P1 meanwhile'
-  ],
-  hospital_raise_why: ['Ce qui a changé', 'What has changed'],
+  hospital_print: ['Imprimer', 'Print'],
   hospital_drop: ['Plus besoin de l’examen', 'Exam no longer needed'],
   hospital_drop_before: [
     '{0} : la demande est annulée tout de suite, l’examen n’est pas fait.',
@@ -39,6 +30,10 @@ addWords({
   hospital_second_how: [
     'Un autre radiologue relit les images. Le premier compte rendu reste.',
     'Another radiologist reads the images. The first report stays.'
+  ],
+  hospital_second_asked: [
+    '{0} : seconde lecture demandée, la réponse arrivera ici',
+    '{0}: second reading asked for, the answer will arrive here'
   ],
   hospital_give: ['Au service de jour', 'To the day service'],
   hospital_give_how: [
@@ -71,34 +66,6 @@ async function drop(link, exam, reason) {
 }
 
 /**
- * @param {{link: Link, exam: HospitalExam, onTell: (text: string) => void, onClose: () => void}}
- *     props
- */
-function Raise({link, exam, onTell, onClose}) {
-  const [urgency, setUrgency] = React.useState(exam.urgency === 'p1' ? 'p0' : 'p1');
-  const send = (/** @type {string} */ reason) =>
-      command('set_urgency', link.role, {exam: exam.exam, urgency, reason})
-          .then(() => onTell(`${nameOf(exam)} · ${say('hospital_raise_' + urgency)}`));
-  const levels = exam.urgency === 'p1' ? ['p0'] : ['p1', 'p0'];
-  return h(AskText, {
-    title: `${say('hospital_raise')} · ${nameOf(exam)}`,
-    label: say('hospital_raise_why'),
-    text:
-        h(React.Fragment, null, say('hospital_raise_how'),
-          h('span', {className: 'hospital-choices', role: 'group'},
-            ...levels.map((one) => h(Button, {
-                            key: one,
-                            label: say('hospital_raise_' + one),
-                            isPressed: one === urgency,
-                            onClick: () => setUrgency(one)
-                          })))),
-    confirm: say('hospital_raise'),
-    onConfirm: send,
-    onClose
-  });
-}
-
-/**
  * What each of the other steps asks and does.
  * @param {Link} link
  * @param {HospitalExam} exam
@@ -121,7 +88,7 @@ function steps(link, exam, onTell) {
       text: say('hospital_second_how'),
       onConfirm: (/** @type {string} */ question) =>
           command('ask_read', link.role, {exam: exam.exam, purpose: 'second_opinion', question})
-              .then(tellDone('second'))
+              .then(() => onTell(say('hospital_second_asked', name)))
     },
     give: {
       label: say('hospital_give_to'),
@@ -143,11 +110,25 @@ const offered = [
 ];
 
 /**
- * All of an exam, and what may be done with it.
- * @param {{link: Link, exam: HospitalExam, onTell: (text: string) => void, onClose: () => void,
- *     onAdd?: () => void}} props onAdd: opens its request once more
+ * The exam that the user has chosen. It stays when an event takes it off the list.
+ * @param {HospitalExam[]} exams
+ * @returns {[HospitalExam | null, (exam: HospitalExam | null) => void]}
  */
-export function OpenExam({link, exam, onTell, onClose, onAdd}) {
+export function useShownExam(exams) {
+  const [chosen, choose] = React.useState(/** @type {HospitalExam | null} */ (null));
+  const listed = chosen && exams.find((exam) => exam.exam === chosen.exam);
+  React.useEffect(() => {
+    if (listed) choose((before) => before && before.exam === listed.exam ? listed : before);
+  }, [listed]);
+  return [listed || chosen, choose];
+}
+
+/**
+ * All of an exam, and what may be done with it.
+ * @param {{link: Link, exam: HospitalExam, phone: string, onTell: (text: string) => void, onClose:
+ *     () => void, onAdd?: () => void}} props onAdd: opens its request once more
+ */
+export function OpenExam({link, exam, phone, onTell, onClose, onAdd}) {
   const [asked, setAsked] = React.useState('');
   const isVital = exam.urgency === 'p0';
   const mine = offered.filter(
@@ -156,6 +137,8 @@ export function OpenExam({link, exam, onTell, onClose, onAdd}) {
   const keys =
       mine.map(([step, key]) => ({key, label: say('hospital_' + step), run: () => setAsked(step)}));
   if (onAdd) keys.push({key: 'c', label: say('hospital_add'), run: onAdd});
+  if (reportsOf(exam).length)
+    keys.push({key: 'p', label: say('hospital_print'), run: () => print()});
   const done = (/** @type {string} */ text) => {
     onTell(text);
     onClose();
@@ -172,11 +155,14 @@ export function OpenExam({link, exam, onTell, onClose, onAdd}) {
       React.Fragment, null,
       h(ExamDialog, {number: exam.exam, link, onClose}, h(DialogKeys, {key: 'keys', keys}),
         ...buttons),
-      asked === 'raise' && h(Raise, {link, exam, onTell: done, onClose: close}),
+      asked === 'raise' && h(Raise, {link, exam, phone, onTell: done, onClose: close}),
       asked && asked !== 'raise' &&
           h(AskText,
             Object.assign(
                 {
+                  exam: exam.exam,
+                  purpose: asked,
+                  maxBytes: 128,
                   title: `${say('hospital_' + asked)} · ${nameOf(exam)}`,
                   confirm: say('hospital_' + asked),
                   onClose: close

@@ -1,12 +1,13 @@
-// What rings at a hospital: gently until somebody has heard it, otherwise when a life is at stake.
+// What rings at a hospital, and the bar that stays in sight to say why.
 
-import {ring, silence} from './sound.js';
+import {useAlarm} from './alarms.js';
 import {Button, h, useKeys} from './ui.js';
 import {addWords, say} from './words.js';
 
 /**
- * @typedef {{key: string, text: string, isVital?: boolean, isOnce?: boolean}} Alarm isOnce: a
- *     chime, nothing that waits
+ * `title` also goes to the tab and the desktop, `patient` stays on the page. isOnce: one chime.
+ * @typedef {{key: string, title: string, patient: string, isVital?: boolean, isOnce?: boolean}}
+ *     Alarm
  */
 
 addWords({
@@ -14,39 +15,21 @@ addWords({
   hospital_heard: ['Couper le son', 'Silence'],
 });
 
-const chime = 1500;
-
 /**
- * Rings for what is new, until it is heard or has gone.
+ * Rings for each alarm until it is silenced or resolved.
  * @param {Alarm[]} alarms
- * @param {boolean} isReady false: what there is is not known yet
  * @returns {[Alarm[], () => void]} those that ring, and what silences them
  */
-export function useAlarm(alarms, isReady) {
-  const [heard, setHeard] = React.useState(/** @type {Set<string> | null} */ (null));
-  const isNew = (/** @type {Alarm} */ one) => !!heard && !heard.has(one.key);
-  const ringing = isReady ? alarms.filter((one) => !one.isOnce && isNew(one)) : [];
-  const chiming = isReady && alarms.some((one) => one.isOnce && isNew(one));
-  const hear = () =>
-      setHeard((before) => new Set([...(before || []), ...alarms.map((one) => one.key)]));
-  React.useEffect(() => {
-    // Reports of before this page was opened are no news.
-    if (isReady && !heard)
-      setHeard(new Set(alarms.filter((one) => one.isOnce).map((one) => one.key)));
-  }, [isReady]);
-  const isVital = ringing.some((one) => one.isVital);
-  const isOn = ringing.length > 0;
-  React.useEffect(() => {
-    if (!isOn && !chiming) return undefined;
-    ring(isVital ? 'p0' : 'p2');
-    if (isOn) return silence;
-    const timer = setTimeout(hear, chime);
-    return () => {
-      clearTimeout(timer);
-      silence();
-    };
-  }, [isOn, isVital, chiming]);
-  return [ringing, hear];
+export function useRinging(alarms) {
+  const [heard, setHeard] = React.useState(/** @type {Set<string>} */ (new Set()));
+  const fresh = alarms.filter((one) => !heard.has(one.key));
+  const ringing =
+      fresh.filter((one) => !one.isOnce).sort((a, b) => Number(!!b.isVital) - Number(!!a.isVital));
+  const [first] = ringing;
+  const news = fresh.find((one) => one.isOnce);
+  useAlarm(first ? first.title : '', first && first.isVital ? 'p0' : 'p2', first && first.key);
+  useAlarm(news ? news.title : '', 'once', news && news.key);
+  return [ringing, () => setHeard(new Set([...heard, ...alarms.map((one) => one.key)]))];
 }
 
 const toldFor = 20000;
@@ -69,13 +52,16 @@ export function useTold() {
  * @param {{ringing: Alarm[], onHeard: () => void, told: string}} props
  */
 export function Top({ringing, onHeard, told}) {
-  const first = ringing.find((one) => one.isVital) || ringing[0];
+  const [first] = ringing;
   return h(
       'div', {className: 'hospital-top'},
       h('div', {role: 'alert'},
         first &&
-            h('div', {className: first.isVital ? 'hospital-ring vital' : 'hospital-ring'},
-              h('b', null, first.text),
+            h('div', {
+              className: first.isVital ? 'hospital-ring vital' : 'hospital-ring',
+              'data-region': 'alarm'
+            },
+              h('b', null, `${first.title}, ${first.patient}`),
               ringing.length > 1 && say('hospital_and_more', ringing.length - 1), ' ',
               h(Button, {label: say('hospital_heard'), hint: 's', onClick: onHeard}))),
       h('p', {role: 'status', className: 'hospital-told'}, told));

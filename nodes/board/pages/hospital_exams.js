@@ -1,8 +1,9 @@
 // A hospital's exams as its screens show them: each with its patient, where it stands and since
 // when, and what was seen of it at this computer.
 
-import {call} from './link.js';
-import {patientName, useMessages, useReply} from './ui.js';
+import {isFinished, useExamList} from './exam_lists.js';
+import {call, personalKey} from './link.js';
+import {patientName, useMessages} from './ui.js';
 import {addWords, say} from './words.js';
 
 /** @typedef {import('./types').Exam} Exam */
@@ -36,6 +37,7 @@ addWords({
   hospital_at_DELIVERED: ['Compte rendu signé', 'Report signed'],
   hospital_at_REFUSED: ['Refusé', 'Refused'],
   hospital_at_CANCELLED: ['Annulé', 'Cancelled'],
+  hospital_at_CLOSED: ['Clos', 'Closed'],
   hospital_because_joined: [
     'réuni à une autre demande du même examen, rien n’est annulé',
     'joined to another request of the same exam, nothing is cancelled'
@@ -125,13 +127,10 @@ export function reportsOf(exam) {
   return (exam.reports || []).filter((one) => one.kind !== 'late').reverse();
 }
 
-/**
- * Most urgent first, then who came first.
- * @param {HospitalExam} a
- * @param {HospitalExam} b
- */
-export function byUrgency(a, b) {
-  return a.urgency.localeCompare(b.urgency) || a.received_at.localeCompare(b.received_at);
+/** @param {HospitalExam} exam */
+export function isWithdrawn(exam) {
+  const [last] = reportsOf(exam);
+  return !!last && last.kind === 'withdrawal';
 }
 
 const atOnce = 4;
@@ -161,9 +160,12 @@ class Details {
     if (!this.resting.has(number)) this.want(number);
   }
 
-  /** @param {string} number */
-  want(number) {
-    this.wanted.add(number);
+  /**
+   * @param {string} number
+   * @param {boolean} [isNews] it goes before the backlog of a long list
+   */
+  want(number, isNews) {
+    this.wanted = isNews ? new Set([number, ...this.wanted]) : this.wanted.add(number);
     this.next();
   }
 
@@ -189,16 +191,28 @@ class Details {
 }
 
 /**
- * What readers ask of each other is theirs; a second reading is what the hospital asked for.
+ * What readers ask of each other is theirs. A second reading is what the hospital asked for; a
+ * replacement matters until its text has become the next version of the withdrawn report.
  * @param {Row} row
  */
-function isOfHospital(row) { return !row.parent || row.purpose === 'second_opinion'; }
+function isOfHospital(row) {
+  return !row.parent || row.purpose === 'second_opinion' ||
+      (row.purpose === 'replacement' && !isFinished(row));
+}
+
+/** @param {Row} row */
+const stamp = (row) =>
+    JSON.stringify([row.state, row.urgency, row.flags, row.side, row.tasks.length]);
+
+/** @param {Row} row */
+const isPressing = (row) => row.flags.includes('critical') || row.tasks.length > 0 ||
+    row.state === 'NEEDS_INFO' || (row.urgency === 'p0' && !isFinished(row));
 
 /**
  * All exams of the hospital, as they are now.
  * @param {Link} link
  * @param {string} hospital
- * @returns {HospitalExam[] | null} null: not there yet
+ * @returns {[HospitalExam[], import('./exam_lists.js').ExamList]} most urgent first, and their list
  */
 export function useExams(link, hospital) {
   const [known, setKnown] = React.useState(/** @type {{[number: string]: Exam}} */ ({}));
@@ -206,50 +220,55 @@ export function useExams(link, hospital) {
       () => new Details(
           link.role, (exam) => setKnown((all) => Object.assign({}, all, {[exam.exam]: exam}))),
       [link]);
-  const path = `exams?of=${encodeURIComponent(hospital)}&role=${link.role}`;
-  const [list] = useReply(link, path, (event) => !!event.exam);
-  const rows = /** @type {Row[] | null} */ (list && list.exams);
+  const list = useExamList(link, hospital, (event) => !!event.exam);
+  const {rows} = list;
   React.useEffect(() => {
-    const fresh =
-        (/** @type {any[]} */ (rows || [])).filter((row) => isOfHospital(row) && !known[row.exam]);
-    // What may need somebody comes first.
-    const isOpen = (/** @type {Row} */ row) => !isSigned(row) || row.flags.includes('critical');
-    fresh.filter(isOpen).concat(fresh.reverse()).forEach((row) => details.wantFirst(row.exam));
+    // Details that lag behind their row are asked for again: a request may have failed.
+    const isCurrent = (/** @type {Row} */ row) =>
+        !!known[row.exam] && stamp(known[row.exam]) === stamp(row);
+    const wanted = rows.filter((row) => isOfHospital(row) && !isCurrent(row));
+    wanted.filter(isPressing).forEach((row) => details.want(row.exam, true));
+    wanted.forEach((row) => details.wantFirst(row.exam));
   }, [rows]);
   useMessages(link, (message) => {
     if (message.op === 'view') Object.keys(known).forEach((number) => details.want(number));
     if (message.op !== 'events') return;
     for (const event of message.events)
-      if (event.exam) details.want(event.exam);
+      if (event.exam) details.want(event.exam, true);
   });
-  return React.useMemo(
-      () => rows &&
+  const exams = React.useMemo(
+      () =>
           rows.filter(isOfHospital)
               .map((row) => /** @type {HospitalExam} */ (Object.assign({}, row, known[row.exam]))),
       [rows, known]);
+  return [exams, list];
 }
 
 const seenKey = 'vigie.hospital_seen';
 const seenMost = 1000;
 
-/** @returns {string[]} */
+/**
+ * Earlier releases kept one list for the computer, under the bare key.
+ * @returns {string[]}
+ */
 function readSeen() {
   try {
-    return JSON.parse(localStorage.getItem(seenKey) || '[]');
+    return JSON.parse(
+        localStorage.getItem(personalKey(seenKey)) || localStorage.getItem(seenKey) || '[]');
   } catch (error) {
     return [];
   }
 }
 
 /**
- * What was read or put away at this computer: numbers only, never a name.
+ * What this person read or put away at this computer: numbers only, never a name.
  * @returns {[(what: string) => boolean, (...what: string[]) => void]}
  */
 export function useSeen() {
   const [seen, setSeen] = React.useState(() => new Set(readSeen()));
   const see = (/** @type {string[]} */...what) => {
     const all = Array.from(new Set(readSeen().concat(what))).slice(-seenMost);
-    localStorage.setItem(seenKey, JSON.stringify(all));
+    localStorage.setItem(personalKey(seenKey), JSON.stringify(all));
     setSeen(new Set(all));
   };
   return [(what) => seen.has(what), see];

@@ -2,7 +2,9 @@
 
 import {isOver} from './hospital_exams.js';
 import {drawId} from './link.js';
+import {clinicalFields, clinicalFieldsOf} from './request_fields.js';
 import {addWords, say} from './words.js';
+
 
 /** @typedef {import('./hospital_exams.js').HospitalExam} HospitalExam */
 /**
@@ -13,6 +15,7 @@ import {addWords, say} from './words.js';
 addWords({
   hospital_missing_name: ['le nom', 'the name'],
   hospital_missing_what: ['l’examen', 'the examination'],
+  hospital_missing_side: ['le côté', 'the side'],
   hospital_missing_why: ['pourquoi', 'why'],
   hospital_missing_phone: ['le téléphone', 'the phone'],
   hospital_missing_birth: ['une date de naissance lisible', 'a birth date that can be read'],
@@ -35,13 +38,8 @@ export const kinds = [
   'CT_head', 'CT_stroke', 'CT_neck', 'CT_chest', 'CT_abdomen_pelvis', 'CT_spine', 'CT_limb',
   'CT_whole_body', 'MR_head', 'MR_spine', 'CR_chest', 'CR_limb', 'US_abdomen_pelvis'
 ];
-const phoneKey = 'vigie.hospital_phone';
-const idsKey = 'vigie.hospital_requests';
 
-/** @returns {Form} */
-export function emptyForm() {
-  return {id: drawId(), urgency: 'p2', phone: localStorage.getItem(phoneKey) || ''};
-}
+const idsKey = 'vigie.hospital_requests';
 
 /** Which form an exam came from: numbers, no patient. */
 /** @returns {{[exam: string]: string}} */
@@ -54,12 +52,20 @@ function sentIds() {
 }
 
 /**
- * Remembers for the next request whom to call, and for this one how to add to it.
- * @param {string} exam
+ * The id under which a form is sent. A new request never takes the id of one that was sent, from
+ * another tab for example: it would replace that patient's request.
  * @param {Form} form
  */
-export function remember(exam, {id, phone}) {
-  localStorage.setItem(phoneKey, phone);
+export function idOf(form) {
+  return !form.exam && Object.values(sentIds()).includes(form.id) ? drawId() : form.id;
+}
+
+/**
+ * Remembers how to add to a request.
+ * @param {string} exam
+ * @param {string} id
+ */
+export function remember(exam, id) {
   const all = Object.entries(Object.assign(sentIds(), {[exam]: id})).slice(-300);
   localStorage.setItem(idsKey, JSON.stringify(Object.fromEntries(all)));
 }
@@ -75,8 +81,9 @@ export function formOf(exam) {
   if (!id || !sealed) return null;
   const who = sealed.patient || {};
   const date = /^(\d{4})(\d\d)(\d\d)$/.exec(who.birth_date || '');
-  /** @type {Form} */
-  const form = {
+  const procedure = (exam.procedure || '').split('^')[1] || '';
+  const named = kinds.find((one) => say('hospital_ask_' + one) === procedure);
+  return Object.assign(clinicalFieldsOf(exam), {
     id,
     exam: exam.exam,
     urgency: exam.asked_urgency || exam.urgency,
@@ -85,13 +92,11 @@ export function formOf(exam) {
     birth: date ? `${date[3]}/${date[2]}/${date[1]}` : '',
     sex: who.sex || '',
     number: who.number || '',
-    kind: `${exam.modality}_${exam.region}`,
-    procedure: (exam.procedure || '').split('^')[1] || '',
+    kind: named || `${exam.modality}_${exam.region}`,
+    procedure: named ? '' : procedure,
     requester: (sealed.requester && sealed.requester.name) || '',
     phone: sealed.callback_phone || exam.callback_phone || '',
-  };
-  for (const one of sealed.context || []) form[one.code] = one.text;
-  return form;
+  });
 }
 
 /**
@@ -138,7 +143,8 @@ export function missing(form) {
   const has = (/** @type {string} */ key) => !!(form[key] || '').trim();
   return [
     !has('name') && 'name', has('birth') && !birthDate(form.birth) && 'birth',
-    !has('kind') && 'what', !has('question') && 'why', !has('phone') && 'phone'
+    !has('kind') && 'what', /limb$/.test(form.kind) && !has('side') && 'side',
+    !has('question') && 'why', !has('phone') && 'phone'
   ].filter(Boolean)
       .map((one) => say('hospital_missing_' + one));
 }
@@ -150,11 +156,8 @@ export function missing(form) {
 export function requestOf(form) {
   const [modality, ...region] = form.kind.split('_');
   const isStroke = form.kind === 'CT_stroke';
-  const texts =
-      ['side', 'question', 'history', 'allergy', 'creatinine', 'weight', 'requester', 'phone'];
-  /** @type {any} */
-  const out = {
-    id: form.id,
+  return Object.assign(clinicalFields(form), {
+    id: idOf(form),
     patient: {
       name: form.name.trim(),
       given: form.given,
@@ -167,10 +170,10 @@ export function requestOf(form) {
     procedure: form.procedure || say('hospital_ask_' + form.kind),
     urgency: form.urgency,
     instead_of_ultrasound: !!form.instead && wantsUltrasound(form),
-    pregnancy: mayBePregnant(form) ? form.pregnancy : '',
-  };
-  for (const key of texts) out[key] = (form[key] || '').trim();
-  return out;
+    pregnancy: mayBePregnant(form) ? form.pregnancy || '' : '',
+    requester: (form.requester || '').trim(),
+    phone: form.phone.trim(),
+  });
 }
 
 /**

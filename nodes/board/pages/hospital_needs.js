@@ -1,20 +1,34 @@
 // What waits for somebody at the hospital, above everything else: critical results, questions,
 // refusals, what was cancelled, reports that have just come.
 
-import {criticalCode, examText} from './exam.js';
-import {because, isGiven, isSigned, nameOf, questionOf, reportsOf, since} from './hospital_exams.js';
+import {useDraft} from './drafts.js';
+import {criticalCode, Side} from './exam.js';
+import {kindText} from './exam_brief.js';
+import {because, isGiven, isSigned, isWithdrawn, nameOf, questionOf, reportsOf, since} from './hospital_exams.js';
+import {Critical, NewText, Withdrawn} from './hospital_results.js';
 import {command} from './link.js';
-import {Button, clock, Field, h, patientAge, procedureText, Trouble, Urgency, useAction} from './ui.js';
-import {addWords, say} from './words.js';
+import {Button, clock, DraftStatus, Field, h, patientAge, procedureText, Trouble, Urgency, useAction} from './ui.js';
+import {addWords, say, sayCount} from './words.js';
+
 
 /** @typedef {import('./hospital_exams.js').HospitalExam} HospitalExam */
 /** @typedef {import('./link.js').Link} Link */
 /** @typedef {import('./types').Report} Report */
-/** @typedef {'critical' | 'question' | 'refused' | 'cancelled' | 'report'} NeedKind */
-/** @typedef {{kind: NeedKind, key: string, exam: HospitalExam}} Need key: of having been seen */
+/**
+ * @typedef {'critical' | 'withdrawn' | 'question' | 'refused' | 'cancelled' | 'replaced' |
+ * 'second' | 'report'} NeedKind
+ */
+/**
+ * @typedef {{kind: NeedKind, key: string, exam: HospitalExam, isNoted?: boolean, replacement?:
+ * HospitalExam}} Need key: of having been seen; isNoted: a withdrawal was noted, or a question
+ * answered; replacement: of a withdrawal
+ */
 
 addWords({
   hospital_need_critical: ['RÉSULTAT CRITIQUE', 'CRITICAL RESULT'],
+  hospital_need_withdrawn: ['COMPTE RENDU RETIRÉ', 'REPORT WITHDRAWN'],
+  hospital_need_replaced: ['COMPTE RENDU MODIFIÉ', 'REPORT CHANGED'],
+  hospital_need_second: ['Réponse à la seconde lecture', 'Answer of the second reading'],
   hospital_need_question: ['LE RÉGULATEUR DEMANDE', 'THE REGULATOR ASKS'],
   hospital_need_refused: ['EXAMEN REFUSÉ', 'EXAM REFUSED'],
   hospital_need_cancelled: ['EXAMEN ANNULÉ', 'EXAM CANCELLED'],
@@ -24,18 +38,15 @@ addWords({
     'An ultrasound cannot be read at a distance. To be sent to:'
   ],
   hospital_need_given: ['Lu par votre service de jour', 'Read by your day service'],
-  hospital_ack:
-      ['J’ai lu ce résultat, je m’en occupe', 'I have read this result and take care of it'],
-  hospital_ack_how: [
-    'Le radiologue et la garde voient que vous le savez. Sans cela, ils vous appellent.',
-    'Radiologist and guard see that you know it. Without that, they call you.'
-  ],
   hospital_answer: ['Votre réponse', 'Your answer'],
   hospital_answer_send: ['Répondre', 'Answer'],
   hospital_answer_how: ['L’examen attend cette réponse.', 'The exam waits for this answer.'],
+  hospital_answered:
+      ['Cette question n’attend plus de réponse.', 'This question no longer waits for an answer.'],
   hospital_put_away: ['Vu', 'Seen'],
   hospital_whole: ['Tout l’examen', 'All of the exam'],
   hospital_need_more: ['et {0} autres, plus bas', 'and {0} more, below'],
+  hospital_need_more_one: ['et un autre, plus bas', 'and one more, below'],
   hospital_all_seen: ['Tout marquer comme lu', 'Mark all as read'],
   hospital_call: ['Une question ? La garde : {0}', 'A question? The guard: {0}'],
 });
@@ -58,14 +69,19 @@ function needOf(exam, isSeen, me) {
   const need = (/** @type {NeedKind} */ kind, /** @type {string} */ about) =>
       ({kind, key: `${exam.exam} ${kind} ${about}`, exam});
   const last = reportsOf(exam)[0];
+  if (isWithdrawn(exam)) {
+    const withdrawn = need('withdrawn', last.report);
+    return Object.assign(withdrawn, {isNoted: isSeen(withdrawn.key)});
+  }
   if (exam.flags.includes('critical')) return need('critical', last ? last.report : '');
   const question = questionOf(exam);
   if (question) return need('question', String((exam.answers || []).length));
   const isOwnDoing = exam.timeline.some((one) => one.event === 'ExamCancelled' && one.by === me);
   const end = isOwnDoing ? undefined : ends[exam.state];
-  const found = end               ? need(end, since(exam)) :
-      last && hasNews(exam, last) ? need('report', last.report) :
-                                    null;
+  const found = end ? need(end, since(exam)) :
+      last && hasNews(exam, last) ?
+                      Object.assign(need('report', last.report), {kind: newsOf(exam, last)}) :
+                      null;
   return found && !isSeen(found.key) ? found : null;
 }
 
@@ -75,8 +91,20 @@ function needOf(exam, isSeen, me) {
  */
 function hasNews(exam, last) { return isSigned(exam) || last.kind === 'preliminary'; }
 
+/**
+ * A text that changes what the hospital has read is no ordinary arrival.
+ * @param {HospitalExam} exam
+ * @param {Report} last
+ * @returns {NeedKind}
+ */
+function newsOf(exam, last) {
+  if (exam.parent) return 'second';
+  return last.kind === 'correction' ? 'replaced' : 'report';
+}
+
 /** @type {NeedKind[]} */
-const order = ['critical', 'question', 'refused', 'cancelled', 'report'];
+const order =
+    ['critical', 'withdrawn', 'question', 'replaced', 'refused', 'cancelled', 'second', 'report'];
 
 /**
  * The most pressing first.
@@ -87,6 +115,10 @@ const order = ['critical', 'question', 'refused', 'cancelled', 'report'];
  */
 export function needsOf(exams, isSeen, me) {
   const all = /** @type {Need[]} */ (exams.map((exam) => needOf(exam, isSeen, me)).filter(Boolean));
+  for (const need of all.filter((one) => one.kind === 'withdrawn')) {
+    need.replacement =
+        exams.find((one) => one.parent === need.exam.exam && one.purpose === 'replacement');
+  }
   return all.sort(
       (a, b) => order.indexOf(a.kind) - order.indexOf(b.kind) ||
           since(b.exam).localeCompare(since(a.exam)));
@@ -112,8 +144,10 @@ export function WithPhones({text}) {
  * @param {HospitalExam} exam
  */
 export function whatOf(exam) {
-  const text = procedureText(exam.procedure) || examText(exam);
-  return exam.parent ? `${say('hospital_second')} · ${text}` : text;
+  const text = procedureText(exam.procedure) || kindText(exam);
+  if (!exam.parent) return text;
+  return `${say(exam.purpose === 'replacement' ? 'hospital_replacement' : 'hospital_second')} · ${
+      text}`;
 }
 
 /**
@@ -124,39 +158,24 @@ export function Who({exam}) {
   return h(
       'span', {className: 'hospital-who'}, h('b', null, nameOf(exam)), ' ',
       h('span', {className: 'soft'},
-        [patientAge(exam.sealed), whatOf(exam)].filter(Boolean).join(' · ')));
+        [patientAge(exam.sealed), whatOf(exam)].filter(Boolean).join(' · ')),
+      ' ', h(Side, {exam}));
 }
 
-/**
- * @param {{link: Link, exam: HospitalExam, onRead: () => void, children?: any}} props children:
- *     other actions
- */
-function Critical({link, exam, onRead, children}) {
-  const [state, run] = useAction();
-  const last = reportsOf(exam)[0];
-  const acknowledge = () =>
-      run(() => command('ack_critical', link.role, {exam: exam.exam}).then(onRead));
-  return h(
-      React.Fragment, null,
-      last && last.text !== undefined &&
-          h('pre', {className: 'report hospital-report', tabIndex: 0}, last.text),
-      last && h('p', {className: 'soft'}, `${last.author} ${clock(last.at)}`),
-      h('p', null, say('hospital_ack_how')),
-      h('div', {className: 'actions'},
-        h(Button,
-          {label: say('hospital_ack'), kind: 'main', onClick: acknowledge, disabled: state.isBusy}),
-        children),
-      h(Trouble, {text: state.text}));
-}
-
-/** @param {{link: Link, exam: HospitalExam, children?: any}} props */
-function Question({link, exam, children}) {
-  const [text, setText] = React.useState('');
+/** @param {{link: Link, exam: HospitalExam, onSeen?: () => void, children?: any}} props */
+function Question({link, exam, onSeen, children}) {
+  const draft = useDraft(exam.exam, 'answer_' + (exam.answers || []).length, '');
+  const {value: text, set: setText} = draft;
   const [state, run] = useAction();
   const send = (/** @type {any} */ event) => {
     event.preventDefault();
-    if (text.trim())
-      run(() => command('provide_info', link.role, {exam: exam.exam, text: text.trim()}));
+    if (!text.trim() || state.isBusy) return;
+    const field = event.currentTarget.querySelector('input');
+    run(async () => {
+      await command('provide_info', link.role, {exam: exam.exam, text: text.trim()});
+      field.blur();
+      draft.clear();
+    });
   };
   return h(
       'form', {onSubmit: send}, h('p', {className: 'hospital-question'}, questionOf(exam)),
@@ -164,14 +183,17 @@ function Question({link, exam, children}) {
         label: say('hospital_answer'),
         value: text,
         onChange: setText,
-        hint: exam.state === 'NEEDS_INFO' ? say('hospital_answer_how') : ''
+        purpose: 'answer',
+        hint: !onSeen                   ? say('hospital_answered') :
+            exam.state === 'NEEDS_INFO' ? say('hospital_answer_how') :
+                                          ''
       }),
       h('div', {className: 'actions'},
         h('button',
           {type: 'submit', className: 'button main', disabled: !text.trim() || state.isBusy},
           say('hospital_answer_send')),
         children),
-      h(Trouble, {text: state.text}));
+      h(DraftStatus, {draft}), h(Trouble, {text: state.text}));
 }
 
 /**
@@ -191,6 +213,17 @@ function Ended({exam, phone, onSeen, children}) {
         h(Button, {label: say('hospital_put_away'), onClick: onSeen}), children));
 }
 
+/** @type {{[kind: string]: any}} */
+const bodies = {
+  critical: Critical,
+  withdrawn: Withdrawn,
+  question: Question,
+  refused: Ended,
+  cancelled: Ended,
+  replaced: NewText,
+  second: NewText
+};
+
 /**
  * @param {{link: Link, need: Need, phone: string, onSeen: (key: string) => void, onOpen: () =>
  *     void}} props phone: the guard's
@@ -203,14 +236,21 @@ function NeedCard({link, need, phone, onSeen, onOpen}) {
   const isNamed = kind === 'critical' && exam.critical && exam.critical !== criticalCode;
   const code = isNamed ? ' · ' + exam.critical : '';
   return h(
-      'article', {className: 'panel hospital-need ' + kind},
+      'article',
+      {className: 'panel hospital-need ' + kind, 'data-exam': exam.exam, 'data-region': kind},
       h('header', null,
         h('h2', null, say('hospital_need_' + (isGiven(exam) ? 'given' : kind)) + code),
-        h(Urgency, {value: exam.urgency}), h('span', {className: 'soft'}, clock(since(exam)))),
-      h(Who, {exam}),
-      kind === 'critical'     ? h(Critical, {link, exam, onRead}, open) :
-          kind === 'question' ? h(Question, {link, exam}, open) :
-                                h(Ended, {exam, phone, onSeen: () => onSeen(need.key)}, open));
+        h(Urgency, {value: exam.urgency}), h(Who, {exam}),
+        h('span', {className: 'soft'}, clock(since(exam)))),
+      h(bodies[kind], {
+        link,
+        exam,
+        phone,
+        onRead,
+        replacement: need.replacement,
+        onSeen: need.isNoted ? undefined : () => onSeen(need.key)
+      },
+        open));
 }
 
 const newMost = 5;
@@ -228,16 +268,34 @@ function NewReports({needs, onOpen, onSeen}) {
         ...needs.slice(0, newMost)
             .map(
                 (need) =>
-                    h('li', {key: need.key},
+                    h('li', {key: need.key, 'data-exam': need.exam.exam},
                       h('button',
                         {type: 'button', className: 'hospital-row', onClick: () => onOpen(need)},
                         h(Who, {exam: need.exam}),
                         h('span', {className: 'soft'}, clock(since(need.exam))))))),
-      more > 0 && h('p', {className: 'soft'}, say('hospital_need_more', more)),
+      more > 0 && h('p', {className: 'soft'}, sayCount('hospital_need_more', more)),
       needs.length > 1 && h('div', {className: 'actions'}, h(Button, {
                               label: say('hospital_all_seen'),
                               onClick: () => onSeen(...needs.map((need) => need.key))
                             })));
+}
+
+/**
+ * A question that somebody else answers stays on screen while its field has the focus.
+ * @param {Need[]} needs
+ */
+function useKeptWhileTyping(needs) {
+  const shown = React.useRef(/** @type {Need[]} */ ([]));
+  const card = document.activeElement &&
+      document.activeElement.closest('[data-region=question]:has(input:focus)');
+  const at = shown.current.findIndex(
+      (one) =>
+          one.kind === 'question' && !!card && one.exam.exam === card.getAttribute('data-exam'));
+  const typed = /** @type {HTMLInputElement} */ (document.activeElement).value && shown.current[at];
+  shown.current = needs.slice();
+  if (typed && !needs.some((one) => one.key === typed.key))
+    shown.current.splice(at, 0, Object.assign({}, typed, {isNoted: true}));
+  return shown.current;
 }
 
 /**
@@ -246,7 +304,7 @@ function NewReports({needs, onOpen, onSeen}) {
  */
 export function Needs({link, needs, phone, onSeen, onOpen}) {
   const reports = needs.filter((need) => need.kind === 'report');
-  const others = needs.filter((need) => need.kind !== 'report');
+  const others = useKeptWhileTyping(needs.filter((need) => need.kind !== 'report'));
   return h(
       'div', {className: 'hospital-needs'},
       ...others.map(

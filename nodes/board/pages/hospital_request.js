@@ -1,12 +1,15 @@
 // Asking for an exam: a patient, what, why. Sent again with something else in it, the request is
 // completed.
 
+import {useDraft} from './drafts.js';
 import {nameOf} from './hospital_exams.js';
-import {birthDate, doubleOf, emptyForm, kinds, mayBePregnant, missing, remember, requestOf, wantsUltrasound, yearsOf} from './hospital_form.js';
+import {birthDate, doubleOf, kinds, mayBePregnant, missing, remember, requestOf, wantsUltrasound, yearsOf} from './hospital_form.js';
 import {whatOf, WithPhones} from './hospital_needs.js';
-import {call} from './link.js';
-import {Button, clock, Field, h, patientAge, Trouble, Urgency, useAction, useDirectory} from './ui.js';
+import {call, drawId} from './link.js';
+import {sideOptions, unitOf, unitOptions} from './request_fields.js';
+import {Button, clock, DraftStatus, Field, h, patientAge, Trouble, Urgency, useAction, useDirectory} from './ui.js';
 import {addWords, say} from './words.js';
+
 
 /** @typedef {import('./hospital_exams.js').HospitalExam} HospitalExam */
 /** @typedef {import('./hospital_form.js').Form} Form */
@@ -27,10 +30,6 @@ addWords({
   hospital_sex: ['Sexe', 'Sex'],
   hospital_what: ['Quel examen', 'Which examination'],
   hospital_procedure: ['Précisez, si besoin', 'Say more, if need be'],
-  hospital_side: ['Côté', 'Side'],
-  hospital_side_left: ['gauche', 'left'],
-  hospital_side_right: ['droit', 'right'],
-  hospital_side_both: ['les deux', 'both'],
   hospital_question:
       ['Pourquoi : que cherchez-vous, depuis quand ?', 'Why: what do you look for, since when?'],
   hospital_how_soon: ['Quand', 'How soon'],
@@ -43,7 +42,7 @@ addWords({
   hospital_soon_p3: ['Compte rendu {0} h après les images', 'Report {0} h after the images'],
   hospital_safety: ['Avant d’injecter', 'Before contrast is given'],
   hospital_allergy: ['Allergies (« non » si aucune)', 'Allergies (“no” if none)'],
-  hospital_creatinine: ['Créatinine (µmol/l)', 'Creatinine (µmol/l)'],
+  hospital_creatinine: ['Créatinine', 'Creatinine'],
   hospital_weight: ['Poids (kg)', 'Weight (kg)'],
   hospital_pregnancy: ['Grossesse', 'Pregnancy'],
   hospital_pregnancy_no: ['non', 'no'],
@@ -55,6 +54,10 @@ addWords({
   hospital_requester: ['Votre nom', 'Your name'],
   hospital_phone: ['Téléphone où vous répondez', 'Phone that you answer'],
   hospital_send: ['Envoyer la demande', 'Send the request'],
+  hospital_resumed: [
+    'Brouillon repris. Pour un autre patient, commencez par « Vider ».',
+    'Draft resumed. For another patient, start with “Clear”.'
+  ],
   hospital_later: ['Plus tard', 'Later'],
   hospital_clear: ['Vider', 'Clear'],
   hospital_missing: ['Il manque : {0}', 'Missing: {0}'],
@@ -179,10 +182,10 @@ function What(props) {
           h('label', {className: 'hospital-check'},
             h('input', {type: 'checkbox', checked: !!form.instead, onChange: toggle}), ' ',
             say('hospital_ultrasound_first')),
-      kind.endsWith('limb') && h(Choice, {
-        label: say('hospital_side'),
+      h(Choice, {
+        label: say('request_side'),
         value: form.side || '',
-        options: choices(['left', 'right', 'both'], 'hospital_side_'),
+        options: sideOptions(),
         onChange: set('side')
       }),
       field(props, 'question', {isLong: true, rows: 3, isWanted: true}), field(props, 'procedure'));
@@ -219,10 +222,19 @@ function HowSoon({form, set}) {
 function Safety(props) {
   const answers =
       choices(['no', 'maybe', 'yes'], 'hospital_pregnancy_').map(([, text]) => [text, text]);
-  const pregnancy = {options: [['', say('hospital_not_said')]].concat(answers)};
+  const {form} = props;
+  const isListed = !form.pregnancy || answers.some(([one]) => one === form.pregnancy);
+  const pregnancy = {
+    options: [['', say('hospital_not_said')]].concat(
+        answers, isListed ? [] : [[form.pregnancy, form.pregnancy]])
+  };
   return h(
       React.Fragment, null, h('h3', null, say('hospital_safety')),
-      h('div', {className: 'fields'}, field(props, 'allergy'), field(props, 'creatinine'),
+      h('div', {className: 'fields'}, field(props, 'allergy'),
+        field(props, 'implant', {label: say('request_implant')}), field(props, 'creatinine'),
+        field(
+            props, 'creatinine_unit',
+            {label: say('request_unit'), value: unitOf(form), options: unitOptions()}),
         field(props, 'weight'), mayBePregnant(props.form) && field(props, 'pregnancy', pregnancy)),
       field(props, 'history'));
 }
@@ -257,24 +269,50 @@ function goToMissing(box) {
     (first).focus();
 }
 
+/** The new request that this person has begun. */
+export function useRequestDraft() { return useDraft('', 'request', /** @type {Form} */ ({})); }
+
 /**
- * @param {{hospital: string, exams: HospitalExam[], form: Form, onChange: (form: Form) => void,
- *     onSent: (text: string) => void, onClose: () => void}} props
+ * The form's values: what was typed, over those of the request that is completed or the defaults.
+ * @param {Form | undefined} known
  */
-export function RequestForm({hospital, exams, form, onChange, onSent, onClose}) {
+function useForm(known) {
+  const draft = useDraft(known ? known.exam : '', 'request', /** @type {Form} */ ({}));
+  const lastPhone = useDraft('', 'callback_phone', '');
+  const form = Object.assign({urgency: 'p2', phone: lastPhone.value}, known, draft.value);
+  const set = (/** @type {string} */ key) => (/** @type {string} */ value) => draft.set(
+      (before) => Object.assign({id: known ? known.id : drawId()}, before, {[key]: value}));
+  const finish = () => {
+    if (form.phone !== lastPhone.value) lastPhone.set(form.phone);
+    draft.clear();
+  };
+  return {draft, form, set, finish};
+}
+
+/**
+ * @param {{hospital: string, exams: HospitalExam[], known?: Form, onSent: (text: string) => void,
+ *     onClose: () => void}} props known: the request to complete, as it was sent
+ */
+export function RequestForm({hospital, exams, known, onSent, onClose}) {
+  const {draft, form, set, finish} = useForm(known);
   const [state, run] = useAction();
   const [isTried, setIsTried] = React.useState(false);
+  const [isResumed, setIsResumed] = React.useState(!known && !!draft.value.id);
   const box = React.useRef(/** @type {HTMLElement | null} */ (null));
   useEscape(onClose);
-  const set = (/** @type {string} */ key) => (/** @type {string} */ value) =>
-      onChange(Object.assign({}, form, {[key]: value}));
   const send = async () => {
-    const answer = await call('requests', requestOf(form));
-    remember(answer.exam, form);
-    const more = answer.text === 'amended' ? '' : answer.text;
+    const request = requestOf(form);
+    const answer = await call('requests', request);
+    remember(answer.exam, request.id);
+    finish();
+    const more = /^[a-z_]*$/.test(answer.text || '') ? '' : answer.text;  // a code is for programs
     onSent(
         say(form.exam ? 'hospital_sent_more' : 'hospital_sent', form.name,
             [answer.exam, more].filter(Boolean).join(', ')));
+  };
+  const clear = () => {
+    setIsResumed(false);
+    draft.clear();
   };
   const lacks = missing(form);
   const submit = (/** @type {any} */ event) => {
@@ -292,13 +330,15 @@ export function RequestForm({hospital, exams, form, onChange, onSent, onClose}) 
         onSubmit: submit,
         noValidate: true,
         ref: box,
+        'data-exam': form.exam,
         'aria-label': title
       },
-      h('h2', null, title),
+      h('h2', null, title), isResumed && h('p', {className: 'warn'}, say('hospital_resumed')),
       h('div', {className: 'sides'},
         h('div', null, h(Patient, Object.assign({exams}, part)),
           h(What, Object.assign({hospital}, part))),
         h('div', null, h(HowSoon, part), h(Safety, part), h(You, part))),
+      h(DraftStatus, {draft}),
       h(Trouble,
         {text: isTried && lacks.length ? say('hospital_missing', lacks.join(', ')) : state.text}),
       h('div', {className: 'actions'},
@@ -306,5 +346,5 @@ export function RequestForm({hospital, exams, form, onChange, onSent, onClose}) 
           say('hospital_send')),
         h('button', {type: 'button', className: 'button', onClick: onClose}, say('hospital_later'),
           h('kbd', {'aria-hidden': true}, 'ESC')),
-        h(Button, {label: say('hospital_clear'), onClick: () => onChange(emptyForm())})));
+        h(Button, {label: say('hospital_clear'), onClick: clear})));
 }

@@ -3,15 +3,20 @@
 
 import './regulator_words.js';
 
-import {command} from './link.js';
+import {useDialogStack} from './dialog_stack.js';
+import {Side} from './exam.js';
+import {kindText} from './exam_brief.js';
+import {CutNote, useExamList} from './exam_lists.js';
+import {command, drawId} from './link.js';
 import {useDesk, useRinging} from './regulator_desk.js';
 import {Taken} from './regulator_exam.js';
 import {useDeskKeys} from './regulator_keys.js';
 import {Lists, Whole} from './regulator_lists.js';
-import {insteadOf, Phone} from './regulator_phone.js';
+import {callTitle, insteadOf, Phone, useCalls} from './regulator_phone.js';
 import {isSlow, isVital, received} from './regulator_room.js';
-import {age, Button, h, patientAge, procedureText, Trouble, Urgency, useAction, useTicks} from './ui.js';
-import {say} from './words.js';
+import {PressingTask, tasksOf, useTaskAlarm} from './regulator_tasks.js';
+import {age, Button, h, patientAge, patientName, procedureText, Trouble, Urgency, useAction, useTicks} from './ui.js';
+import {placeName, say} from './words.js';
 
 /** @typedef {import('./link.js').Link} Link */
 /** @typedef {import('./ui.js').Shortcut} Shortcut */
@@ -21,15 +26,33 @@ import {say} from './words.js';
 export function Regulator({me, link}) {
   const desk = useDesk(me, link);
   const {room, waiting, taken, inHand, fresh} = desk;
-  const [whole, setWhole] = React.useState('');
-  const [call, setCall] = React.useState(/** @type {{[key: string]: string} | null} */ (null));
+  const [drawDialog, openDialog] = useDialogStack();
+  const calls = useCalls();
+  const tasks = useExamList(link, 'tasks');
+  const todo = tasksOf(tasks.rows, link.role);
+  const [isTaskRinging, muteTasks] = useTaskAlarm(link, todo.first);
   const [said, setSaid] = React.useState({exam: '', urgency: ''});  // on the phone, here
   const [state, run] = useAction();
-  useRinging(room, fresh, !!inHand);
+  useRinging(room, fresh, !!inHand && !desk.lost);
 
   const take = (/** @type {string} */ exam) =>
       run(() => command('claim', link.role, {exam}).then(() => desk.choose(exam)));
   const isPhysician = link.role === 'regulator';
+  const close = () => openDialog(null);
+  const setWhole = (/** @type {string} */ number) => openDialog(() => h(Whole, {
+                                                                  number,
+                                                                  link,
+                                                                  open: openDialog,
+                                                                  onTaken: () => {
+                                                                    close();
+                                                                    desk.choose(number);
+                                                                  }
+                                                                }));
+  /** @param {{[key: string]: string}} first what is known of the call; with `id`, a saved one */
+  const setCall = (first) => {
+    const call = Object.assign({id: drawId()}, first);
+    openDialog(() => h(Phone, {link, first: call, onClose: close, onSent: sent}));
+  };
   /** @param {Item} item */
   const open = (item) => {
     const isMine = item.by === me.name && item.state === 'IN_REGULATION';
@@ -56,23 +79,45 @@ export function Regulator({me, link}) {
     {key: 't', label: say('reg_phone'), run: () => setCall({})},
     {key: 'p', label: say('reg_phone_vital'), run: () => setCall({urgency: 'p0'})},
     {key: 'l', label: say('reg_list'), run: toList},
-    {key: 'm', label: say('reg_mute'), run: desk.mute},
+    {
+      key: 'm',
+      label: say('reg_mute'),
+      run: () => {
+        desk.mute();
+        muteTasks();
+      }
+    },
   ];
   /** A physician goes on with what was said on the phone; it is in hand at once. */
   const sent = (/** @type {string} */ exam, /** @type {string} */ urgency) => {
-    setCall(null);
+    close();
     setSaid({exam, urgency});
     desk.tell(say('reg_entered', exam));
     if (isPhysician) take(exam);
   };
 
   return h(
-      React.Fragment, null, h(Top, {
+      React.Fragment, null,
+      h(Top, {
         common,
         canTake: waiting.length > 0 && !state.isBusy,
-        rings: fresh.size > 0,
+        rings: fresh.size > 0 || isTaskRinging,
         notices: desk.notices
-      }),
+      },
+        ...Object.values(calls.value).map((call) => h(Button, {
+                                            key: call.id,
+                                            label: say('reg_resume_call', callTitle(call)),
+                                            onClick: () => setCall(call)
+                                          }))),
+      h(CutNote, {lists: [tasks]}),
+      h('div', {className: 'reg-pressing-list'}, ...todo.first.map((one) => h(PressingTask, {
+                                                                     key: one.key,
+                                                                     todo: one,
+                                                                     link,
+                                                                     open: openDialog,
+                                                                     onOpen: setWhole,
+                                                                     onDone: tasks.reload
+                                                                   }))),
       h(Trouble, {text: state.text}),
       h('div', {className: 'columns reg-columns'},
         h(Waiting,
@@ -82,6 +127,8 @@ export function Regulator({me, link}) {
             key: inHand.exam,
             link,
             item: inHand,
+            lost: desk.lost,
+            onMore: () => setWhole(inHand.exam),
             urgency: said.exam === inHand.exam ? said.urgency : '',
             common,
             tell: desk.tell,
@@ -91,34 +138,28 @@ export function Regulator({me, link}) {
           h(Lists, {
             room,
             link,
+            todo: todo.others,
+            onTasksChanged: tasks.reload,
+            openDialog,
             onOpen: setWhole,
             onInstead: (/** @type {import('./types').Exam} */ exam) => setCall(insteadOf(exam))
           }))),
-      whole && h(Whole, {
-        number: whole,
-        link,
-        onClose: () => setWhole(''),
-        onTaken: (/** @type {string} */ exam) => {
-          setWhole('');
-          desk.choose(exam);
-        }
-      }),
-      call && h(Phone, {link, first: call, onClose: () => setCall(null), onSent: sent}));
+      drawDialog(null));
 }
 
 /**
  * What can be done at any time, and what was heard last.
  * @param {{common: Shortcut[], canTake: boolean, rings: boolean, notices:
- *     import('./regulator_desk.js').Notice[]}} props
+ *     import('./regulator_desk.js').Notice[], children?: any}} props
  */
-function Top({common, canTake, rings, notices}) {
+function Top({common, canTake, rings, notices, children}) {
   const button = (/** @type {string} */ key, /** @type {import('./types').Json} */ more) => {
     const one = common.find((shortcut) => shortcut.key === key);
     return one && h(Button, Object.assign({label: one.label, hint: key, onClick: one.run}, more));
   };
   return h(
       'div', {className: 'actions reg-top'}, button('n', {kind: 'main', disabled: !canTake}),
-      button('t', {}), button('p', {kind: 'danger'}), rings && button('m', {}),
+      button('t', {}), button('p', {kind: 'danger'}), rings && button('m', {}), children,
       h('div', {className: 'reg-notices', 'aria-live': 'polite'},
         ...notices.map(
             ({text, isNews}) =>
@@ -181,12 +222,6 @@ function Waiting({me, link, waiting, taken, chosen, fresh, onOpen}) {
                                 })))));
 }
 
-/** @param {import('./types').Card} card */
-function kindOf(card) {
-  const region = card.region && card.region !== 'unknown' ? say('region_' + card.region) : '';
-  return `${card.modality} ${region}`.trim();
-}
-
 /**
  * One request: how urgent, how old, who and why.
  * @param {{item: Item, now: number, isMine: boolean, isChosen: boolean, isFresh: boolean, onOpen:
@@ -205,10 +240,11 @@ function Request({item, now, isMine, isChosen, isFresh, onOpen}) {
         type: 'button',
         className: kind.filter(Boolean).join(' '),
         'aria-current': isChosen || undefined,
+        'data-exam': item.exam,
         onClick: () => onOpen(item)
       },
       h('span', {className: 'reg-first'}, h(Urgency, {value: item.urgency}),
-        h('b', {className: 'number'}, item.exam),
+        h('b', {className: 'number'}, item.exam), h(Side, {exam: card}),
         h('span', {
           className: 'number reg-age' + (isLate ? ' bad' : ''),
           title: isLate ? say('reg_too_long') : undefined
@@ -220,8 +256,8 @@ function Request({item, now, isMine, isChosen, isFresh, onOpen}) {
       h('span', {className: 'reg-last soft'},
         h('span', {className: 'reg-cut'},
           [
-            kindOf(card), patientAge(card.sealed).split(' · ')[0],
-            (card.establishment || '').toUpperCase()
+            patientName(card.sealed), kindText(card), patientAge(card.sealed).split(' · ')[0],
+            placeName(card.establishment)
           ].filter(Boolean)
               .join(' · ')),
         state === 'IN_REGULATION' && h('b', null, holder),

@@ -1,15 +1,24 @@
 // Whatever else may be done with an exam, a form each. What is offered is what the server allows.
 
+import {useDraft} from './drafts.js';
+import {Changes} from './exam.js';
+import {ExamLine} from './exam_brief.js';
 import {command} from './link.js';
 import {Join} from './regulator_join.js';
 import {choose} from './regulator_protocols.js';
-import {Button, Dialog, Field, h, Trouble, useAction, useDirectory} from './ui.js';
+import {exchangeOf, Risks, risksOf} from './regulator_safety.js';
+import {Button, Dialog, DraftStatus, Field, h, Trouble, useAction, useDirectory, useExam} from './ui.js';
 import {knows, say} from './words.js';
+
 
 /** @typedef {import('./types').Exam} Exam */
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./types').Directory} Directory */
 /** @typedef {import('./link.js').Link} Link */
+/**
+ * @typedef {(draw: (() => any) | null) => void} OpenDialog Opens a dialog; null closes the top
+ * one.
+ */
 /**
  * @typedef {{name: string, command: string, fields: string[], kind?: 'danger' | 'main', make?:
  * (exam: Exam) => Json, fits?: (exam: Exam) => boolean}} Act name: of its words; make: what else
@@ -32,10 +41,16 @@ const acts = [
     fits: (exam) => exam.protocol_acked < exam.protocol_version
   },
   {
+    name: 'ack_change',
+    command: 'ack_change',
+    fields: [],
+    make: ({modality, side, procedure}) => ({modality, side, procedure})
+  },
+  {
     name: 'acquisition_started',
     command: 'acquisition_started',
     fields: [],
-    fits: (exam) => exam.state === 'PROTOCOLLED'
+    fits: (exam) => exam.state === 'PROTOCOLLED' && !exam.flags.includes('unacked_change')
   },
   {
     name: 'partial',
@@ -152,9 +167,21 @@ function isWanted(field, values) {
 /**
  * @param {{act: Act, exam: Exam, link: Link, onClose: () => void, onDone: () => void}} props
  */
-export function ActDialog({act, exam, link, onClose, onDone}) {
+function ActDialog({act, exam, link, onClose, onDone}) {
   const directory = useDirectory();
-  const [values, setValues] = React.useState(/** @type {Json} */ ({}));
+  const [details] = useExam(link, exam.exam);
+  const draft = useDraft(exam.exam, 'act_' + act.name, /** @type {Json} */ ({}));
+  // Only typed fields go into the draft: a choice that was saved may no longer be offered.
+  const [chosen, setChosen] = React.useState(/** @type {Json} */ ({}));
+  const values = Object.assign({}, draft.value, chosen);
+  const set = (/** @type {string} */ field, /** @type {string} */ value) =>
+      (optionsOf(field, directory, exam) ? setChosen : draft.set)(
+          (/** @type {Json} */ before) => Object.assign({}, before, {[field]: value}));
+  const protocol = directory && directory.protocols.find((one) => one.code === chosen.protocol);
+  const risks = protocol && details ? risksOf(protocol, details.sealed, exchangeOf(details)) : [];
+  const riskKey = JSON.stringify([chosen.protocol, risks]);
+  const [confirmed, setConfirmed] = React.useState('');
+  const isSafe = !protocol || (!!details && (risks.length === 0 || confirmed === riskKey));
   const [state, run] = useAction();
   const fields = act.fields.filter(
       (field) => isWanted(field, values) || (field === 'region' && act.name !== 'ask_read'));
@@ -163,7 +190,8 @@ export function ActDialog({act, exam, link, onClose, onDone}) {
     if (values[field] !== undefined || !options || !options.length) return values[field] || '';
     return field === 'urgency' ? exam.urgency : options[0][0];
   };
-  const isReady = fields.every((field) => field === 'reader' || String(valueOf(field)).trim());
+  const isReady =
+      isSafe && fields.every((field) => field === 'reader' || String(valueOf(field)).trim());
   const send = () => {
     if (!isReady || state.isBusy) return;
     const said = Object.assign({exam: exam.exam}, act.make ? act.make(exam) : {});
@@ -171,19 +199,25 @@ export function ActDialog({act, exam, link, onClose, onDone}) {
       const value = String(valueOf(field)).trim();
       if (value) said[field === 'day' ? 'reason' : field] = value;
     }
-    run(() => command(act.command, link.role, said).then(onDone));
+    run(() => command(act.command, link.role, said).then(() => {
+      draft.clear();
+      onDone();
+    }));
   };
   const how = `reg_act_${act.name}_how`;
   const label = say('reg_act_' + act.name);
   return h(
       Dialog, {
         title: `${label} · ${exam.exam}`,
+        exam: exam.exam,
         onClose,
         actions:
             h(Button,
               {label, kind: act.kind || 'main', disabled: !isReady || state.isBusy, onClick: send})
       },
       knows(how) && h('p', null, say(how)),
+      h(ExamLine, {exam: act.name === 'ack_change' ? exam : details || exam}),
+      details && h(Changes, {exam: details, sealed: details.sealed}),
       h('form', {
         onSubmit: (/** @type {any} */ event) => {
           event.preventDefault();
@@ -195,36 +229,42 @@ export function ActDialog({act, exam, link, onClose, onDone}) {
               key: field,
               label: say(knows('reg_field_' + field) ? 'reg_field_' + field : 'reg_' + field),
               value: valueOf(field),
-              onChange: (/** @type {string} */ value) =>
-                  setValues((before) => Object.assign({}, before, {[field]: value})),
+              onChange: (/** @type {string} */ value) => set(field, value),
               options: optionsOf(field, directory, exam),
               isFirst: i === 0
             })),
         h('button', {type: 'submit', hidden: true})),
-      h(Trouble, {text: state.text}));
+      protocol && h(Risks, {protocol, risks}),
+      risks.length > 0 &&
+          h('label', {className: 'check'}, h('input', {
+              type: 'checkbox',
+              checked: confirmed === riskKey,
+              onChange: () => setConfirmed(confirmed === riskKey ? '' : riskKey)
+            }),
+            say('reg_risks_seen')),
+      h(DraftStatus, {draft}), h(Trouble, {text: state.text}));
 }
 
 /**
  * A button for each thing that may be done now.
- * @param {{exam: Exam, link: Link, only?: string[], onDone: (act: string) => void}} props only:
- *     these acts; onDone: told which
+ * @param {{exam: Exam, link: Link, open: OpenDialog, only?: string[], onDone: (act: string) =>
+ *     void}} props only: these acts; onDone: told which
  */
-export function ExamActs({exam, link, only, onDone}) {
-  const [act, setAct] = React.useState(/** @type {Act | null} */ (null));
-  const [isJoining, setIsJoining] = React.useState(false);
+export function ExamActs({exam, link, open, only, onDone}) {
   const [state, run] = useAction();
   const all = possible(exam).filter((one) => !only || only.includes(one.name));
-  const done = (/** @type {string} */ name) => {
-    setAct(null);
-    setIsJoining(false);
+  const onClose = () => open(null);
+  const done = (/** @type {string} */ name) => () => {
+    onClose();
     onDone(name);
   };
   /** @param {Act} one */
   const begin = (one) => {
     const asks = one.fields.length > 0 || knows(`reg_act_${one.name}_how`);
-    if (asks) return setAct(one);
+    if (asks)
+      return open(() => h(ActDialog, {act: one, exam, link, onClose, onDone: done(one.name)}));
     const fields = Object.assign({exam: exam.exam}, one.make ? one.make(exam) : {});
-    run(() => command(one.command, link.role, fields).then(() => done(one.name)));
+    run(() => command(one.command, link.role, fields).then(() => onDone(one.name)));
     return undefined;
   };
   return h(
@@ -235,12 +275,9 @@ export function ExamActs({exam, link, only, onDone}) {
                                          disabled: state.isBusy,
                                          onClick: () => begin(one)
                                        })),
-      !only && exam.allows.includes('link_order') &&
-          h(Button, {label: say('reg_join'), onClick: () => setIsJoining(true)}),
-      state.text && h(Trouble, {text: state.text}),
-      act &&
-          h(ActDialog,
-            {act, exam, link, onDone: () => done(act.name), onClose: () => setAct(null)}),
-      isJoining &&
-          h(Join, {exam, link, onDone: () => done('join'), onClose: () => setIsJoining(false)}));
+      !only && exam.allows.includes('link_order') && h(Button, {
+        label: say('reg_join'),
+        onClick: () => open(() => h(Join, {exam, link, onClose, onDone: done('join')}))
+      }),
+      state.text && h(Trouble, {text: state.text}));
 }

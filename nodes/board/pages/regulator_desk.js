@@ -1,8 +1,8 @@
 // The desk as it is now: what waits, what rings, what is in hand. Events change it as they come.
 
+import {useAlarm} from './alarms.js';
 import {newsOf} from './regulator_news.js';
 import {hear, inState, isVital} from './regulator_room.js';
-import {ring, silence} from './sound.js';
 import {clock, useMessages} from './ui.js';
 import {say, sayEvent} from './words.js';
 
@@ -13,13 +13,14 @@ import {say, sayEvent} from './words.js';
 /** @typedef {import('./regulator_room.js').Room} Room */
 /** @typedef {{text: string, isNews: boolean}} Notice */
 /**
- * @typedef {{room: Room, fresh: Set<string>, chosen: string, left: string, notices: Notice[],
- * isOpen: boolean}} Desk fresh: what rings; left: given out of hand here, while its event is still
- * on the way; isOpen: it has seen the whole room once
+ * @typedef {{room: Room, fresh: Set<string>, chosen: string, held: Item | undefined, lost: string,
+ *     notices: Notice[], isOpen: boolean}} Desk fresh: what rings; chosen: the request on screen,
+ * which only the user changes; held: its last known state; lost: why it is no longer this user's;
+ * isOpen: it has seen the whole room once
  */
 
 const shown = 2;
-const chime = 1500;
+
 
 /**
  * What rings after an event. Whoever opens the page is not rung for what all others know.
@@ -49,15 +50,18 @@ function keepOnly(room, view) {
 }
 
 /**
- * Was it taken out of this hand by somebody or something else?
+ * Follows the request on screen. It stays there when it is lost, with its open dialog.
  * @param {Desk} desk
- * @param {Event} event
- * @param {Item | undefined} before
+ * @param {Me} me
+ * @param {string} why what happened last
  */
-function isLost(desk, event, before) {
-  const item = desk.room.get(event.exam || '');
-  const was = !!before && before.state === 'IN_REGULATION';
-  return event.exam === desk.chosen && was && (!item || item.state !== 'IN_REGULATION');
+function followChosen(desk, me, why) {
+  const item = desk.room.get(desk.chosen);
+  if (item && item.state === 'IN_REGULATION' && (!item.by || item.by === me.name)) {
+    Object.assign(desk, {held: item, lost: ''});
+  } else if (desk.held && !desk.lost) {
+    desk.lost = say('reg_lost', desk.chosen, why);
+  }
 }
 
 /**
@@ -71,7 +75,8 @@ export function useDesk(me, link) {
                      room: new Map(),
                      fresh: new Set(),
                      chosen: '',
-                     left: '',
+                     held: undefined,
+                     lost: '',
                      notices: [],
                      isOpen: false
                    }))
@@ -86,6 +91,12 @@ export function useDesk(me, link) {
     notices: [{text: `${clock(link.now())} ${text}`, isNews}].concat(desk.notices).slice(0, shown)
   });
 
+  const choose = (/** @type {string} */ exam) => {
+    Object.assign(desk, {chosen: exam, held: undefined, lost: ''});
+    followChosen(desk, me, '');
+    set({});
+  };
+
   /**
    * @param {Event} event
    * @param {boolean} isLive
@@ -96,9 +107,7 @@ export function useDesk(me, link) {
     hear(desk.room, event);
     ringFor(desk, event, before);
     const isOwn = event.by === me.name;
-    const isGone = isLost(desk, event, before);
-    if (isGone && !isOwn) tell(say('reg_lost', exam, sayEvent(event)), true);
-    if (isGone) desk.chosen = '';
+    if (exam === desk.chosen) followChosen(desk, me, sayEvent(event));
     const heard = isLive && !isOwn && newsOf(event, desk.room.get(exam));
     if (heard) tell(heard, true);
   };
@@ -106,22 +115,25 @@ export function useDesk(me, link) {
     if (message.op !== 'view' && message.op !== 'events') return;
     if (message.op === 'view') keepOnly(desk.room, message.events);
     message.events.forEach((event) => follow(event, message.op === 'events'));
-    if (!desk.room.has(desk.chosen)) desk.chosen = '';
+    if (message.op === 'view') followChosen(desk, me, say('reg_by_other'));
+    // A page that is loaded again goes on with the request that was in hand.
+    const mine =
+        !desk.isOpen && inState(desk.room, 'IN_REGULATION').find((one) => one.by === me.name);
+    if (mine && !desk.chosen) choose(mine.exam);
     set({isOpen: true});
   });
 
-  const taken = inState(desk.room, 'IN_REGULATION');
-  const mine = taken.filter((one) => one.by === me.name && one.exam !== desk.left);
   return {
     waiting: inState(desk.room, 'REQUESTED'),
-    taken,
-    inHand: desk.room.get(desk.chosen) || mine[0],
+    taken: inState(desk.room, 'IN_REGULATION'),
+    inHand: desk.held,
+    lost: desk.lost,
     room: desk.room,
     fresh: desk.fresh,
     notices: desk.notices,
     tell,
-    choose: (/** @type {string} */ exam) => set({chosen: exam, left: ''}),
-    leave: (/** @type {string} */ exam) => set({chosen: '', left: exam}),
+    choose,
+    leave: (/** @type {string} */ exam) => exam === desk.chosen && choose(''),
     mute: () => set({fresh: new Set()}),
   };
 }
@@ -135,15 +147,11 @@ export function useDesk(me, link) {
  */
 export function useRinging(room, fresh, isBusy) {
   const loud = inState(room, 'REQUESTED').filter((one) => fresh.has(one.exam));
-  const sound = loud.some(isVital) ? 'p0' : loud.length && !isBusy ? 'p2' : '';
-  const last = Array.from(fresh).pop() || '';
-  React.useEffect(() => {
-    if (!sound && !last) return undefined;
-    ring(sound || 'p2');
-    const timer = sound ? 0 : setTimeout(silence, chime);
-    return () => {
-      clearTimeout(timer);
-      silence();
-    };
-  }, [sound, sound ? '' : last]);
+  const isUrgent = loud.some(isVital);
+  useAlarm(
+      loud.length ? say(isUrgent ? 'reg_vital' : 'reg_waiting') : '',
+      isUrgent   ? 'p0' :
+          isBusy ? 'once' :
+                   'p2',
+      Array.from(fresh).pop());
 }

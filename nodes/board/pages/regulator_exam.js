@@ -1,14 +1,16 @@
 // The request that was taken: who, why, what was asked; then its protocol and urgency.
 
-import {ExamDialog, ExamFacts, ExamHead} from './exam.js';
+import {Changes, ExamFacts, ExamHead} from './exam.js';
+import {ExamLine, kindText} from './exam_brief.js';
 import {command} from './link.js';
-import {ExamActs} from './regulator_acts.js';
 import {Question} from './regulator_ask.js';
 import {urgencyKeys, useDeskKeys} from './regulator_keys.js';
 import {choose, isDoubtful} from './regulator_protocols.js';
 import {isVital} from './regulator_room.js';
+import {exchangeOf, Risks, risksOf} from './regulator_safety.js';
 import {AskText, Button, Dialog, Field, h, moment, Trouble, useAction, useDirectory, useExam} from './ui.js';
 import {say} from './words.js';
+
 
 /** @typedef {import('./types').Card} Card */
 /** @typedef {import('./types').Exam} Exam */
@@ -34,21 +36,14 @@ export function withoutDoubt(exam) {
 }
 
 /**
- * What is in hand is not to be taken.
- * @param {Exam} exam
- */
-function withoutClaim(exam) {
-  return Object.assign({}, exam, {allows: exam.allows.filter((one) => one !== 'claim')});
-}
-
-/**
  * A claim lasts minutes, so that nobody's absence keeps a request: it is renewed while somebody is
  * there.
  * @param {Link} link
- * @param {string} exam
+ * @param {string} exam empty: none
  */
 function useClaim(link, exam) {
   React.useEffect(() => {
+    if (!exam) return undefined;
     let last = performance.now();
     const touch = () => { last = performance.now(); };
     const kinds = ['keydown', 'pointermove', 'pointerdown'];
@@ -64,30 +59,9 @@ function useClaim(link, exam) {
   }, [link, exam]);
 }
 
-/**
- * What was asked of the hospital, and beside it what it answered.
- * @param {Exam} exam
- * @returns {{at: string, question: string, answer: string}[]}
- */
-function exchange(exam) {
-  const asked = exam.notes.filter((one) => one.event === 'InfoRequested')
-                    .map((one) => ({at: one.at, question: one.text, answer: ''}));
-  const answered = exam.timeline.filter((one) => one.event === 'InfoProvided').slice(-8);
-  exam.answers.forEach((answer, i) => {
-    const at = answered[i] ? answered[i].at : '';
-    const of = asked.filter((one) => !at || one.at <= at).pop();
-    if (of) {
-      of.answer += (of.answer ? '\n' : '') + answer;
-    } else {
-      asked.unshift({at, question: '', answer});
-    }
-  });
-  return asked;
-}
-
 /** @param {{exam: Exam}} props */
 function Exchange({exam}) {
-  const all = exchange(exam);
+  const all = exchangeOf(exam);
   if (!all.length) return null;
   return h(
       'table', {className: 'reg-exchange', 'aria-label': say('reg_exchange')},
@@ -166,11 +140,19 @@ function Urgencies({urgency, isFixed, onChoose}) {
 }
 
 /**
- * @param {{link: Link, item: Item, urgency: string, common: Shortcut[], tell: (text: string) =>
- *     void, onLeft: () => void}} props urgency: that its caller was promised; onLeft: it is no
- *     longer in hand
+ * All that a protocol is chosen by, for comparison.
+ * @param {Card} card
  */
-export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
+function essentials({modality, region, procedure, side, sealed}) {
+  return JSON.stringify([modality, region, procedure, side, sealed]);
+}
+
+/**
+ * @param {{link: Link, item: Item, urgency: string, common: Shortcut[], tell: (text: string) =>
+ *     void, lost: string, onMore: () => void, onLeft: () => void}} props urgency: that its caller
+ * was promised; lost: why it can no longer be decided here; onLeft: it is no longer in hand
+ */
+export function Taken({link, item, urgency: promised, common, tell, lost, onMore, onLeft}) {
   const [details] = useExam(link, item.exam);
   const directory = useDirectory();
   const [state, run] = useAction();
@@ -181,7 +163,10 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
   const isPhysician = link.role === 'regulator';
   const {exam} = item;
   const card = withoutDoubt(item.card);
-  useClaim(link, exam);
+  const firstSeen = React.useRef(essentials(card)).current;
+  const [isDeciding, setIsDeciding] =
+      React.useState(false);  // then the event of its end is no news
+  useClaim(link, lost ? '' : exam);
   React.useEffect(() => {
     if (!top.current) return;
     top.current.focus({preventScroll: true});
@@ -206,17 +191,24 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
   const protocol = fitting.concat(others).find((one) => one.code === code) || fitting[0];
   const isFixed = !!protocol && protocol.vital;
   const urgency = isFixed ? 'p0' : wanted || item.urgency;
+  const exchange = details ? exchangeOf(details) :
+                             (card.answers || []).map((answer) => ({question: '', answer}));
+  const risks = protocol ? risksOf(protocol, card.sealed, exchange) : [];
+  const isChanged = essentials(card) !== firstSeen;
+  const isUnchecked = !details && exchange.length > 0;  // the questions are still loading
 
   /**
    * @param {string} name
    * @param {import('./types').Json} fields
    * @param {string} said
    */
-  const decide = (name, fields, said) =>
-      command(name, link.role, Object.assign({exam}, fields)).then(() => {
-        tell(said);
-        onLeft();
-      });
+  const decide = async (name, fields, said) => {
+    setIsDeciding(true);
+    await command(name, link.role, Object.assign({exam}, fields))
+        .finally(() => setIsDeciding(false));
+    tell(said);
+    onLeft();
+  };
   const accept = () => run(() => {
     const fields = {
       relevance: 'pertinent',
@@ -226,11 +218,12 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
       region: card.region ? undefined : protocol.region,
     };
     return decide(
-        'accept', fields, say('reg_accepted', exam, protocol.code, urgency.toUpperCase()));
+        'accept', fields, say('reg_accepted', exam, protocol.name, urgency.toUpperCase()));
   });
   const tryAccept = () => {
     if (!protocol || state.isBusy) return;
-    if (isDoubtful(protocol, card)) {
+    if (isDoubtful(protocol, card) || risks.length > 0 || isChanged || isUnchecked) {
+      setCode(protocol.code);
       setDialog('doubt');
     } else {
       accept();
@@ -247,11 +240,11 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
     ...fitting.map((one, i) => ({key: letters[i], label: one.code, run: () => setCode(one.code)})),
     ...urgencyKeys(setWanted),
   ];
-  useDeskKeys([
+  useDeskKeys(lost ? common : [
     ...(isPhysician ? physician : []),
     {key: 'q', label: say('reg_ask'), run: () => setDialog('question')},
     {key: 'x', label: say('reg_give_back'), run: giveBack},
-    {key: 'i', label: say('reg_more'), run: () => setDialog('more')},
+    {key: 'i', label: say('reg_more'), run: onMore},
     ...common,
   ]);
 
@@ -260,7 +253,11 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
   // Answers stand beside their questions, not among the facts.
   const facts = details && withoutDoubt(Object.assign({}, details, {answers: []}));
   return h(
-      'section', {className: 'panel reg-taken', ref: top, tabIndex: -1, 'aria-label': exam},
+      'section',
+      {className: 'panel reg-taken', ref: top, tabIndex: -1, 'aria-label': exam, 'data-exam': exam},
+      lost && !isDeciding &&
+          h('p', {className: 'reg-lost', role: 'alert'}, lost, ' ',
+            h(Button, {label: say('reg_put_away'), onClick: onLeft})),
       h(ExamHead, {exam: Object.assign({}, card, {urgency: item.urgency})},
         isVital(item) && item.urgency !== 'p0' && !card.flags.includes('asked_stat') &&
             h('span', {className: 'warn'}, '! ' + say('reg_vital'))),
@@ -268,13 +265,13 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
         h('div', null, h(ExamFacts, {exam: Object.assign({}, card, {answers: []}), details: facts}),
           details && h(Exchange, {exam: details})),
         isPhysician ?
-            h('div', null,
+            h('div', null, protocol && h(Risks, {protocol, risks}),
               h(Protocols,
                 {fitting, others, code: protocol ? protocol.code : '', onChoose: setCode}),
               h(Urgencies, {urgency, isFixed, onChoose: setWanted})) :
             h('p', {className: 'soft'}, say('reg_physician'))),
       h(Trouble, {text: state.text}),
-      h('div', {className: 'actions reg-decide'},
+      h('div', {className: 'actions reg-decide', hidden: !!lost},
         isPhysician && h(Button, {
           label: protocol ? say('reg_accept_as', protocol.code, urgency.toUpperCase()) :
                             say('reg_accept'),
@@ -289,13 +286,16 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
         isPhysician &&
             h(Button, {label: say('reg_hold_it'), hint: 'h', onClick: () => setDialog('hold')}),
         h(Button, {label: say('reg_give_back'), hint: 'x', onClick: giveBack}),
-        h(Button, {label: say('reg_more'), hint: 'i', onClick: () => setDialog('more')})),
+        h(Button, {label: say('reg_more'), hint: 'i', onClick: onMore})),
       dialog === 'question' && h(Question, {
+        exam,
         onClose: close,
         onConfirm: (/** @type {string} */ question) =>
             decide('ask_info', {question}, say('reg_asked', exam))
       }),
       dialog === 'refuse' && h(AskText, {
+        exam,
+        purpose: 'refuse',
         title: `${say('reg_refuse')} ${exam}`,
         text: say('reg_refuse_how', phone || '?'),
         label: say('reg_field_reason'),
@@ -307,6 +307,8 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
             decide('refuse', {reason, called_back: true}, say('reg_refused', exam))
       }),
       dialog === 'hold' && h(AskText, {
+        exam,
+        purpose: 'hold',
         title: `${say('reg_hold_it')} ${exam}`,
         text: say('reg_hold_how'),
         label: say('reg_field_reason'),
@@ -318,39 +320,38 @@ export function Taken({link, item, urgency: promised, common, tell, onLeft}) {
       dialog === 'doubt' && protocol && h(Doubt, {
         protocol,
         card,
+        risks,
+        isChanged,
         onClose: close,
         onConfirm: () => {
           close();
           accept();
         }
-      }),
-      dialog === 'more' &&
-          h(ExamDialog, {number: exam, link, onClose: close},
-            details && h(ExamActs, {exam: withoutClaim(details), link, onDone: close})));
+      }));
 }
 
 /**
- * @param {{protocol: Protocol, card: Card, onClose: () => void, onConfirm: () => void}} props
+ * Asks before a protocol that is of another kind than the request, or carries a risk.
+ * @param {{protocol: Protocol, card: Card, risks: {code: string, text: string}[], isChanged:
+ *     boolean, onClose: () => void, onConfirm: () => void}} props
  */
-function Doubt({protocol, card, onClose, onConfirm}) {
+function Doubt({protocol, card, risks, isChanged, onClose, onConfirm}) {
   // Enter, pressed once too often, goes back.
   React.useEffect(() => {
     const back = /** @type {HTMLElement | null} */ (
-        document.querySelector('dialog[open] > .actions > :last-child'));
+        document.querySelector('dialog[open] .actions:last-child > :last-child'));
     if (back) back.focus();
   }, []);
-  const what =
-      (/** @type {string} */ modality,
-       /** @type {string | undefined} */ region) => [modality, region && say('region_' + region)]
-                                                        .filter(Boolean)
-                                                        .join(' ');
   return h(
       Dialog, {
-        title: say('reg_doubt_title'),
+        title: `${say('reg_doubt_title')} ${protocol.name}`,
+        exam: card.exam,
         onClose,
         actions: h(Button, {label: say('reg_anyway'), kind: 'danger', onClick: onConfirm})
       },
-      h('p', null,
-        say('reg_doubt', protocol.code, what(protocol.modality, protocol.region),
-            what(card.modality, card.region))));
+      h(ExamLine, {exam: card}),
+      isChanged && h('p', {className: 'warn'}, say('reg_changed_meanwhile')),
+      isChanged && h(Changes, {exam: card, sealed: card.sealed}), h(Risks, {protocol, risks}),
+      isDoubtful(protocol, card) &&
+          h('p', null, say('reg_doubt', protocol.name, kindText(protocol), kindText(card))));
 }

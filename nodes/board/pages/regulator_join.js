@@ -1,9 +1,11 @@
 // Two exams that are one: a request on the phone and its order, or one patient under two numbers.
 
 import {examText} from './exam.js';
+import {isFinished} from './exam_lists.js';
 import {command} from './link.js';
 import {Button, Dialog, Field, h, moment, patientAge, patientName, Trouble, Urgency, useAction, useDirectory, useExam, useReply} from './ui.js';
 import {say} from './words.js';
+
 
 /** @typedef {import('./types').Exam} Exam */
 /** @typedef {import('./types').Row} Row */
@@ -28,7 +30,7 @@ function Candidate({number, link, onChoose}) {
   const about =
       [number, examText(exam), moment(exam.received_at), hasOrder(exam) && exam.placer_order];
   return h(
-      'div', {className: 'reg-row'}, h(Urgency, {value: exam.urgency}),
+      'div', {className: 'reg-row', 'data-exam': number}, h(Urgency, {value: exam.urgency}),
       h('div', {className: 'reg-text'}, h('b', null, patientName(exam.sealed) || say('unknown')),
         ' ', patientAge(exam.sealed), h('br'),
         h('span', {className: 'soft'}, about.filter(Boolean).join(' · '))),
@@ -39,7 +41,7 @@ function Candidate({number, link, onChoose}) {
  * @param {{exam: Exam | Row, link: Link, onClose: () => void, onDone: () => void}} props
  */
 export function Join({exam, link, onClose, onDone}) {
-  const [open] = useReply(link, 'exams?of=open');
+  const [open] = useReply(link, 'exams?of=' + encodeURIComponent(exam.establishment));
   const directory = useDirectory();
   const [number, setNumber] = React.useState('');
   const [typed, setTyped] = React.useState('');
@@ -48,10 +50,11 @@ export function Join({exam, link, onClose, onDone}) {
   const hospital =
       /** @type {any} */ (
           directory && directory.establishments.find((one) => one.name === exam.establishment));
-  const rows = /** @type {Json[]} */ (open ? open.exams : [])
-                   .filter(
-                       (one) => one.establishment === exam.establishment &&
-                           one.exam !== exam.exam && !one.parent);
+  const rows =
+      /** @type {Json[]} */ (open ? open.exams : [])
+          .filter(
+              (one) => one.establishment === exam.establishment && one.exam !== exam.exam &&
+                  !one.parent && !isFinished(/** @type {Row} */ (one)));
   // The same number first, then those with an order, then the newest.
   const isSame = (/** @type {Json} */ one) =>
       2 * Number(one.placer_order === exam.placer_order) + Number(hasOrder(one));
@@ -88,6 +91,7 @@ export function Join({exam, link, onClose, onDone}) {
     return h(
         Dialog, {
           key: 'both',
+          exam: exam.exam,
           title: say('reg_join_title', exam.exam),
           onClose: () => setOther(null),
           isWide: true,
@@ -97,7 +101,7 @@ export function Join({exam, link, onClose, onDone}) {
         h(Candidate, {number: other.exam, link}), h(Trouble, {text: state.text}));
   }
   return h(
-      Dialog, {title: say('reg_join_title', exam.exam), onClose, isWide: true},
+      Dialog, {title: say('reg_join_title', exam.exam), exam: exam.exam, onClose, isWide: true},
       h(Candidate, {number: exam.exam, link}),
       h('h3', null, say(rows.length ? 'reg_join_which' : 'reg_join_none')),
       ...rows.slice(0, shown).map(

@@ -1,18 +1,23 @@
 // Below the request in hand: what others owe an answer to, and what has to be looked after.
 
-import {ExamDialog} from './exam.js';
+import {ExamDialog, Side} from './exam.js';
+import {kindText, TaskReason} from './exam_brief.js';
+import {countOf, CutNote, useExamList} from './exam_lists.js';
 import {command} from './link.js';
 import {ExamActs} from './regulator_acts.js';
 import {withoutDoubt} from './regulator_exam.js';
 import {Join} from './regulator_join.js';
 import {taskText} from './regulator_news.js';
 import {inState, isAnnounced} from './regulator_room.js';
-import {age, AskText, Button, h, patientAge, patientName, procedureText, Trouble, Urgency, useAction, useDirectory, useExam, useReply, useTicks} from './ui.js';
-import {say} from './words.js';
+import {CloseTask} from './regulator_tasks.js';
+import {age, Button, h, patientAge, patientName, procedureText, Trouble, Urgency, useAction, useDirectory, useExam, useReply, useTicks} from './ui.js';
+import {modalityText, placeName, say, sayCount} from './words.js';
+
 
 /** @typedef {import('./types').Exam} Exam */
 /** @typedef {import('./types').Row} Row */
-/** @typedef {import('./types').Task} Task */
+/** @typedef {import('./regulator_acts.js').OpenDialog} OpenDialog */
+
 /** @typedef {import('./link.js').Link} Link */
 /** @typedef {import('./regulator_room.js').Item} Item */
 /** @typedef {import('./regulator_room.js').Room} Room */
@@ -25,82 +30,67 @@ const inHand = ['READING', 'PRELIMINARY', 'SUSPENDED'];
 
 /**
  * A list with its heading and count; the rest of a long one on demand; nothing when it is empty.
- * @param {{title: string, how?: string, rows: any[], isBad?: boolean, isCalm?: boolean}} props
+ * @param {{title: string, how?: string, rows: any[], isBad?: boolean, isCalm?: boolean, count?:
+ *     number}} props count: of the whole room
  */
-function Panel({title, how, rows, isBad, isCalm}) {
+function Panel({title, how, rows, isBad, isCalm, count}) {
   const [isWhole, setIsWhole] = React.useState(false);
-  if (!rows.length) return null;
+  if (!rows.length && !count) return null;
   const first = isCalm ? shownOfCalm : shownFirst;
   const more = rows.length - first;
   return h(
       'section', {className: 'panel'},
       h('h2', {className: isBad ? 'warn' : ''}, `${title} `,
-        h('span', {className: 'number'}, String(rows.length))),
+        h('span', {className: 'number'}, String(count || rows.length))),
       how && h('p', {className: 'soft'}, how), ...(isWhole ? rows : rows.slice(0, first)),
       more > 0 && !isWhole &&
-          h(Button, {label: say('reg_show_all', more), onClick: () => setIsWhole(true)}));
+          h(Button, {label: sayCount('reg_show_all', more), onClick: () => setIsWhole(true)}));
 }
 
 /**
  * One exam in a list: its number opens all of it.
- * @param {{exam: string, urgency: string, onOpen: (exam: string) => void, where?: string,
+ * @param {{exam: Row | import('./types').Card, urgency?: string, onOpen: (exam: string) => void,
  *     phone?: string, children?: any, actions?: any}} props children: what it is about
  */
-function Line({exam, urgency, onOpen, where, phone, children, actions}) {
+function Line({exam, urgency, onOpen, phone, children, actions}) {
   return h(
-      'div', {className: 'reg-row'}, h(Urgency, {value: urgency}),
-      h(Button, {label: exam, onClick: () => onOpen(exam)}),
+      'div', {className: 'reg-row', 'data-exam': exam.exam},
+      h(Urgency, {value: urgency || exam.urgency}),
+      h(Button, {label: exam.exam, onClick: () => onOpen(exam.exam)}), h(Side, {exam}),
       h('div', {className: 'reg-text'}, children, ' ',
-        h('span', {className: 'soft'}, (where || '').toUpperCase()), ' ',
+        h('span', {className: 'soft'}, placeName(exam.establishment)), ' ',
         phone && h('a', {href: 'tel:' + phone.replace(/[^+\d]/g, '')}, phone)),
       actions);
 }
 
-/**
- * May this role close the task?
- * @param {Task} task
- * @param {string} role
- */
-function isOurs(task, role) {
-  return task.owner === role || (role === 'regulator' && task.owner === 'assistant');
-}
-
-/**
- * @param {{row: Row, task: Task, link: Link, now: number, phone: string, onOpen: (exam: string) =>
- *     void, onDone: () => void}} props
- */
-function TaskLine({row, task, link, now, phone, onOpen, onDone}) {
-  const [dialog, setDialog] = React.useState('');
-  const close = () => setDialog('');
+/** @param {import('./regulator_tasks.js').TodoProps & {now: number, phone: string}} props */
+function TaskLine(props) {
+  const {todo: {row, task}, link, now, phone, open, onOpen, onDone} = props;
   const isSame = task.task === 'identity';
   const isLate = task.overdue || Date.parse(task.due_at) < now;
   const late = isLate && `${say('reg_late')} ${age(now - Date.parse(task.due_at))}`;
+  const words = isSame ? {label: say('reg_two_patients'), text: say('reg_two_how')} :
+                         {label: say('reg_done')};
+  const actions =
+      h(React.Fragment, null, isSame && h(JoinButton, {row, link, open, onDone}),
+        h(CloseTask, Object.assign(words, props)));
   return h(
-      Line, {
-        exam: row.exam,
-        urgency: row.urgency,
-        where: row.establishment,
-        phone,
-        onOpen,
-        actions:
-            h(React.Fragment, null,
-              isSame && h(Button, {label: say('reg_join'), onClick: () => setDialog('join')}),
-              h(Button, {
-                label: say(isSame ? 'reg_two_patients' : 'reg_done'),
-                onClick: () => setDialog('done')
-              }))
-      },
-      taskText(task.task), late && h('span', {className: 'bad'}, ` ${late}`),
-      dialog === 'join' && h(Join, {exam: row, link, onClose: close, onDone}),
-      dialog === 'done' && h(AskText, {
-        title: `${taskText(task.task)} · ${row.exam}`,
-        text: isSame ? say('reg_two_how') : undefined,
-        label: say('reg_done_how'),
-        confirm: say(isSame ? 'reg_two_patients' : 'reg_done'),
-        onClose: close,
-        onConfirm: (/** @type {string} */ reason) =>
-            command('close_task', link.role, {exam: row.exam, task: task.task, reason}).then(onDone)
-      }));
+      Line, {exam: row, phone, onOpen, actions}, taskText(task.task),
+      late && h('span', {className: 'bad'}, ` ${late}`),
+      h(TaskReason, {link, row, task: task.task}));
+}
+
+/** @param {{row: Row, link: Link, open: OpenDialog, onDone: () => void}} props */
+function JoinButton({row, link, open, onDone}) {
+  const onClose = () => open(null);
+  const joined = () => {
+    onClose();
+    onDone();
+  };
+  return h(Button, {
+    label: say('reg_join'),
+    onClick: () => open(() => h(Join, {exam: row, link, onClose, onDone: joined}))
+  });
 }
 
 /**
@@ -113,9 +103,7 @@ function Ultrasound({row, link, onOpen, onInstead}) {
   const name = exam && [patientName(exam.sealed), patientAge(exam.sealed)].filter(Boolean);
   return h(
       Line, {
-        exam: row.exam,
-        urgency: row.urgency,
-        where: row.establishment,
+        exam: row,
         phone: exam ? exam.callback_phone : '',
         onOpen,
         actions: exam && h(Button, {label: say('reg_instead'), onClick: () => onInstead(exam)})
@@ -133,13 +121,7 @@ function Asked({item, link, now, onOpen}) {
   const since = note ? Date.parse(note.at) : item.since;
   const isSlow = now - since > answerWithin;
   return h(
-      Line, {
-        exam: item.exam,
-        urgency: item.urgency,
-        where: item.card.establishment,
-        phone: item.card.callback_phone,
-        onOpen
-      },
+      Line, {exam: item.card, urgency: item.urgency, phone: item.card.callback_phone, onOpen},
       `« ${item.question || (note ? note.text : '…')} » `,
       h('span', {className: isSlow ? 'bad' : ''},
         say('reg_since', age(now - since)) + (isSlow ? ' !' : '')));
@@ -155,30 +137,31 @@ function Announced({item, link, onOpen}) {
   const {card} = item;
   return h(
       Line, {
-        exam: item.exam,
+        exam: card,
         urgency: item.urgency,
-        where: card.establishment,
         phone: card.callback_phone,
         onOpen,
         actions: link.role === 'regulator' &&
             h(Button, {label: say('reg_for_us'), disabled: state.isBusy, onClick: take})
       },
-      [patientName(card.sealed), card.modality, procedureText(card.procedure)].filter(Boolean).join(
-          ' · '),
+      [patientName(card.sealed), modalityText(card.modality), procedureText(card.procedure)]
+          .filter(Boolean)
+          .join(' · '),
       state.text && h(Trouble, {text: state.text}));
 }
 
 /**
  * @param {{room: Room, link: Link, onOpen: (exam: string) => void, onInstead: (exam: Exam) =>
- *     void}} props
+ * void, todo: import('./regulator_tasks.js').Todo[], onTasksChanged: () => void, openDialog:
+ * OpenDialog}} props
  */
-export function Lists({room, link, onOpen, onInstead}) {
+export function Lists(
+    {room, link, todo, onTasksChanged: againTasks, openDialog, onOpen, onInstead}) {
   useTicks(5000);
   const directory = useDirectory();
-  const role = `role=${link.role}`;
-  const [open, againOpen] = useReply(link, `exams?of=open&${role}`);
-  const [tasks, againTasks] = useReply(link, `exams?of=tasks&${role}`);
-  const [refused] = useReply(link, `exams?of=REFUSED&${role}`);
+  const open = useExamList(link, 'open');
+  const {rows, reload: againOpen} = open;
+  const [refused] = useReply(link, `exams?of=REFUSED&role=${link.role}`);
   React.useEffect(() => {
     const timer = setInterval(() => {
       againOpen();
@@ -188,7 +171,6 @@ export function Lists({room, link, onOpen, onInstead}) {
   }, [againOpen, againTasks]);
 
   const now = link.now();
-  const rows = /** @type {Row[]} */ (open ? open.exams : []);
   const phoneOf = (/** @type {string} */ name) => {
     const found = directory && directory.establishments.find((one) => one.name === name);
     return found ? found.phone : '';
@@ -202,25 +184,11 @@ export function Lists({room, link, onOpen, onInstead}) {
    * @param {any} [actions]
    */
   const line = (row, about, actions) =>
-      h(Line, {
-        key: row.exam,
-        exam: row.exam,
-        urgency: row.urgency,
-        where: row.establishment,
-        phone: phoneOf(row.establishment),
-        onOpen,
-        actions
-      },
-        row.modality, ' ', about || waited(row.received_at));
-  const acts = (/** @type {Row} */ row, /** @type {string[]} */ only) =>
-      h(ExamActs, {exam: /** @type {Exam} */ (row), link, only, onDone: againOpen});
+      h(Line, {key: row.exam, exam: row, phone: phoneOf(row.establishment), onOpen, actions},
+        kindText(row), ' ', about || waited(row.received_at));
+  const acts = (/** @type {Row} */ row, /** @type {string[]} */ only) => h(
+      ExamActs, {exam: /** @type {Exam} */ (row), link, open: openDialog, only, onDone: againOpen});
 
-  const todo =
-      /** @type {Row[]} */ (tasks ? tasks.exams : [])
-          .flatMap(
-              (row) =>
-                  row.tasks.filter((task) => isOurs(task, link.role)).map((task) => ({row, task})))
-          .sort((a, b) => a.task.due_at.localeCompare(b.task.due_at));
   const cancels =
       rows.filter((row) => row.flags.includes('cancel_asked') && !inHand.includes(row.state));
   const ultrasounds = /** @type {Row[]} */ (refused ? refused.exams : [])
@@ -230,7 +198,7 @@ export function Lists({room, link, onOpen, onInstead}) {
   const held = rows.filter((row) => row.state === 'HELD' && !row.flags.includes('announced'));
 
   return h(
-      'div', {className: 'reg-lists'}, h(Panel, {
+      'div', {className: 'reg-lists'}, h(CutNote, {lists: [open]}), h(Panel, {
         title: say('reg_cancels'),
         isBad: true,
         rows: cancels.map((row) => line(row, null, acts(row, ['grant', 'maintain'])))
@@ -238,13 +206,13 @@ export function Lists({room, link, onOpen, onInstead}) {
       h(Panel, {
         title: say('reg_tasks'),
         isBad: todo.some(({task}) => task.overdue),
-        rows: todo.map(({row, task}) => h(TaskLine, {
-                         key: row.exam + task.task,
-                         row,
-                         task,
+        rows: todo.map((one) => h(TaskLine, {
+                         key: one.key,
+                         todo: one,
+                         open: openDialog,
                          link,
                          now,
-                         phone: phoneOf(row.establishment),
+                         phone: phoneOf(one.row.establishment),
                          onOpen,
                          onDone: againTasks
                        }))
@@ -257,7 +225,8 @@ export function Lists({room, link, onOpen, onInstead}) {
       h(Panel, {
         title: say('reg_protocolled'),
         isCalm: true,
-        rows: rows.filter((row) => row.state === 'PROTOCOLLED').sort(oldest).map((row) => line(row))
+        count: countOf(open, {states: ['PROTOCOLLED']}),
+        rows: rows.filter((row) => row.state === 'PROTOCOLLED').map((row) => line(row))
       }),
       h(Panel, {
         title: say('reg_announced'),
@@ -269,21 +238,16 @@ export function Lists({room, link, onOpen, onInstead}) {
       h(Panel, {
         title: say('reg_to_join'),
         isCalm: true,
-        rows: rows.filter((row) => row.flags.includes('phoned'))
-                  .sort(oldest)
-                  .map((row) => h(Unjoined, {
-                         key: row.exam,
-                         row,
-                         link,
-                         onDone: againOpen,
-                         line: (/** @type {any} */ action) => line(row, null, action)
-                       }))
+        rows:
+            rows.filter((row) => row.flags.includes('phoned'))
+                .map(
+                    (row) => line(
+                        row, null, h(JoinButton, {row, link, open: openDialog, onDone: againOpen})))
       }),
       h(Panel, {
         title: say('reg_ultrasound'),
         how: say('reg_ultrasound_how'),
-        rows: ultrasounds.slice(0, shownFirst)
-                  .map((row) => h(Ultrasound, {key: row.exam, row, link, onOpen, onInstead}))
+        rows: ultrasounds.map((row) => h(Ultrasound, {key: row.exam, row, link, onOpen, onInstead}))
       }),
       h(Panel, {
         title: say('reg_held'),
@@ -293,33 +257,13 @@ export function Lists({room, link, onOpen, onInstead}) {
 }
 
 /**
- * A phone request whose order has not come, or has come as another exam.
- * @param {{row: Row, link: Link, onDone: () => void, line: (action: any) => any}} props
+ * All of an exam, with what may be done.
+ * @param {{number: string, link: Link, open: OpenDialog, onTaken: () => void}} props
  */
-function Unjoined({row, link, onDone, line}) {
-  const [isOpen, setIsOpen] = React.useState(false);
-  const close = () => setIsOpen(false);
-  return h(
-      React.Fragment, null,
-      line(h(Button, {label: say('reg_join'), onClick: () => setIsOpen(true)})), isOpen && h(Join, {
-                                                                                   exam: row,
-                                                                                   link,
-                                                                                   onClose: close,
-                                                                                   onDone: () => {
-                                                                                     close();
-                                                                                     onDone();
-                                                                                   }
-                                                                                 }));
-}
-
-/**
- * All of an exam that is not in hand, with what may be done.
- * @param {{number: string, link: Link, onClose: () => void, onTaken: (exam: string) => void}} props
- */
-export function Whole({number, link, onClose, onTaken}) {
+export function Whole({number, link, open, onTaken}) {
   const [exam, again] = useExam(link, number);
-  const done = (/** @type {string} */ act) => (act === 'claim' ? onTaken(number) : again());
+  const done = (/** @type {string} */ act) => (act === 'claim' ? onTaken() : again());
   return h(
-      ExamDialog, {number, link, onClose},
-      exam && h(ExamActs, {exam: withoutDoubt(exam), link, onDone: done}));
+      ExamDialog, {number, link, onClose: () => open(null)},
+      exam && h(ExamActs, {exam: withoutDoubt(exam), link, open, onDone: done}));
 }

@@ -8,13 +8,14 @@ import {knows, say, sayEvent} from './words.js';
 
 /** Support's and readers' own are theirs. */
 const ours = [
-  'call_technologist', 'find_patient', 'call_reader', 'critical_result', 'call_hospital', 'identity'
+  'call_technologist', 'find_patient', 'call_reader', 'critical_result', 'call_hospital',
+  'identity', 'urgency_asked', 'review_change'
 ];
 const read = ['READING', 'PRELIMINARY', 'SUSPENDED'];
 
 /** @param {string} task */
 export function taskText(task) {
-  return knows('reg_task_' + task) ? say('reg_task_' + task) : task.replace(/_/g, ' ');
+  return say((knows('reg_task_' + task) ? 'reg_task_' : 'task_') + task);
 }
 
 /**
@@ -37,6 +38,7 @@ export function newsOf(event, item) {
     return read.includes(event.state || '') ? '' : about(say('reg_cancels'));
   }
   if (event.kind === 'UrgencySet' && item && isVital(item)) return about(say('reg_vital'));
+  if (event.kind === 'RequestAmended' && item) return about(sayEvent(event));
   if (event.kind === 'InfoOverdue') return about(say('reg_no_answer'));
   return event.kind === 'ImagesStalled' ? about(sayEvent(event)) : '';
 }

@@ -1,12 +1,15 @@
 // A request on the phone, in 15 seconds by the keyboard alone: a few letters find the hospital and
 // the examination, the rest has a sensible value, Enter sends.
 
-import {call, drawId} from './link.js';
+import {useDraft} from './drafts.js';
+import {call} from './link.js';
 import {regions} from './regulator_acts.js';
 import {urgencyKeys} from './regulator_keys.js';
 import {chosenOf, Pick} from './regulator_pick.js';
-import {Button, Dialog, Field, h, Trouble, useAction, useDirectory, useKeys} from './ui.js';
-import {say} from './words.js';
+import {clinicalFields, clinicalFieldsOf, sideOptions, unitOf, unitOptions} from './request_fields.js';
+import {Button, Dialog, DraftStatus, Field, h, Trouble, useAction, useDirectory, useKeys} from './ui.js';
+import {modalityText, placeName, say} from './words.js';
+
 
 /** @typedef {import('./types').Exam} Exam */
 /** @typedef {import('./types').Json} Json */
@@ -15,7 +18,9 @@ import {say} from './words.js';
 /** @typedef {{[key: string]: string}} Form */
 
 const modalities = ['CT', 'MR', 'CR', 'US'];
-const details = ['allergy', 'creatinine', 'pregnancy', 'weight', 'number', 'order'];
+const details = [
+  'allergy', 'creatinine', 'creatinine_unit', 'pregnancy', 'implant', 'weight', 'number', 'order'
+];
 
 /** What is said on the phone, beside the catalogue's own names. */
 const spoken = /** @type {{[code: string]: string}} */ ({
@@ -35,7 +40,7 @@ const spoken = /** @type {{[code: string]: string}} */ ({
 /** @param {Directory | null} directory */
 function hospitalsOf(directory) {
   return (directory ? directory.establishments : [])
-      .map((one) => ({value: one.name, text: one.name.toUpperCase()}));
+      .map((one) => ({value: one.name, text: placeName(one.name)}));
 }
 
 /** @param {Directory | null} directory */
@@ -59,59 +64,52 @@ function examinationsOf(directory) {
 export function insteadOf(exam) {
   const sealed = exam.sealed || {};
   const who = sealed.patient || {};
-  const said = (/** @type {string} */ code) =>
-      (sealed.context || []).filter((one) => one.code === code).map((one) => one.text).join('\n');
   const born = /^(\d{4})(\d\d)(\d\d)$/.exec(who.birth_date || '');
-  return {
+  return Object.assign(clinicalFieldsOf(exam), {
     hospital: exam.establishment,
+    hospital_chosen: exam.establishment,
     name: who.usual_name || who.birth_name || '',
     given: who.given || '',
     birth: born ? `${born[3]}/${born[2]}/${born[1]}` : '',
     sex: who.sex || '',
     number: who.number || '',
-    question: said('question'),
-    allergy: said('allergy'),
     phone: exam.callback_phone,
     region: exam.region,
     urgency: exam.urgency,
     modality: 'CT',
     exam: exam.region ? say('reg_ct_of', say('region_' + exam.region)) : '',
     instead: exam.exam
-  };
+  });
 }
 
 /**
  * As the board is told it.
  * @param {Form} form
  * @param {Form} found hospital, procedure, modality, region, urgency, phone
- * @param {string} id
  */
-function requestOf(form, found, id) {
-  return {
-    id,
-    phoned: true,
-    establishment: found.hospital,
-    patient: {
-      name: form.name || say('reg_nobody'),
-      given: form.given || '',
-      birth_date: form.birth || '',
-      sex: form.sex || '',
-      number: form.number || ''
-    },
-    modality: found.modality,
-    region: found.region,
-    procedure: found.procedure,
-    urgency: found.urgency,
-    question: form.question || '',
-    phone: found.phone,
-    requester: form.caller || '',
-    allergy: form.allergy || '',
-    creatinine: form.creatinine || '',
-    pregnancy: form.pregnancy || '',
-    weight: form.weight || '',
-    order: form.order || '',
-    instead_of_ultrasound: !!form.instead
-  };
+function requestOf(form, found) {
+  return Object.assign(
+      {
+        id: form.id,
+        phoned: true,
+        establishment: found.hospital,
+        patient: {
+          name: form.name || say('reg_nobody'),
+          given: form.given || '',
+          birth_date: form.birth || '',
+          sex: form.sex || '',
+          number: form.number || ''
+        },
+        modality: found.modality,
+        region: found.region,
+        procedure: found.procedure,
+        urgency: found.urgency,
+        phone: found.phone,
+        requester: form.caller || '',
+        order: form.order || '',
+        instead_of_ultrasound: !!form.instead
+      },
+      clinicalFields(form));
 }
 
 /**
@@ -141,25 +139,57 @@ function readForm(form, directory) {
 }
 
 /**
+ * The calls that were begun and not sent, by their id. A new call never starts from another's text.
+ */
+export function useCalls() {
+  return useDraft('', 'phone', /** @type {{[id: string]: Form}} */ ({}));
+}
+
+/** @param {Form} form */
+export function callTitle(form) {
+  return [form.name, form.hospital].filter(Boolean).join(', ') || say('unknown');
+}
+
+/**
+ * One call among the saved ones.
+ * @param {Form} first
+ */
+function useCall(first) {
+  const draft = useCalls();
+  const set = (/** @type {string} */ key) => (/** @type {string} */ value) => draft.set(
+      (all) => Object.assign(
+          {}, all, {[first.id]: Object.assign({}, all[first.id] || first, {[key]: value})}));
+  const latest = React.useRef(draft);
+  latest.current = draft;
+  const discard = () => {
+    const others = Object.entries(latest.current.value).filter(([id]) => id !== first.id);
+    return others.length ? draft.set(Object.fromEntries(others)) : draft.clear();
+  };
+  return {draft, form: draft.value[first.id] || first, set, discard};
+}
+
+/**
  * @param {{link: Link, first: Form, onClose: () => void, onSent: (exam: string, urgency: string) =>
- *     void}} props first: what is known before anybody types
+ *     void}} props first: what is known before anybody types, and the `id` that makes a call sent
+ * twice one request
  */
 export function Phone({link, first, onClose, onSent}) {
   const directory = useDirectory();
-  const [form, setForm] = React.useState(first);
+  const {draft, form, set, discard} = useCall(first);
   const [recourse, setRecourse] = React.useState('');
   const [state, run] = useAction();
   const [missing, setMissing] = React.useState('');
-  const id = React.useRef(drawId()).current;  // sent twice it is one request
-  const set = (/** @type {string} */ key) => (/** @type {string} */ value) =>
-      setForm((before) => Object.assign({}, before, {[key]: value}));
   const {hospital, examination, found} = readForm(form, directory);
   const send = () => {
-    const lacks = !found.hospital ? 'hospital' : !found.procedure ? 'exam' : '';
+    const lacks = !found.hospital             ? 'hospital' :
+        !found.procedure                      ? 'exam' :
+        found.region === 'limb' && !form.side ? 'side' :
+                                                '';
     setMissing(lacks && say('reg_missing_' + lacks));
     if (lacks || state.isBusy) return;
     run(async () => {
-      const reply = await call(`requests?role=${link.role}`, requestOf(form, found, id));
+      const reply = await call(`requests?role=${link.role}`, requestOf(form, found));
+      discard();
       if (reply.text && found.modality === 'US') return setRecourse(reply.text);
       return onSent(reply.exam, found.urgency);
     });
@@ -174,17 +204,33 @@ export function Phone({link, first, onClose, onSent}) {
       h(Field,
         Object.assign(
             {key, label: say('reg_' + key), value: form[key] || '', onChange: set(key)}, more));
+  /** @type {Json} */
+  const special = {
+    creatinine_unit: {label: say('request_unit'), value: unitOf(form), options: unitOptions()},
+    implant: {label: say('request_implant')}
+  };
   return h(
       Dialog, {
         title: say('reg_phoned'),
         onClose,
         isWide: true,
-        actions: h(Button, {
-          label: `${say('reg_send')} (${found.urgency.toUpperCase()})`,
-          kind: 'main',
-          disabled: state.isBusy,
-          onClick: send
-        })
+        actions: [
+          h(Button, {
+            key: 'send',
+            label: `${say('reg_send')} (${found.urgency.toUpperCase()})`,
+            kind: 'main',
+            disabled: state.isBusy,
+            onClick: send
+          }),
+          h(Button, {
+            key: 'discard',
+            label: say('reg_discard_call'),
+            onClick: () => {
+              discard();
+              onClose();
+            }
+          })
+        ]
       },
       h('form', {
         onSubmit: (/** @type {any} */ event) => {
@@ -213,7 +259,8 @@ export function Phone({link, first, onClose, onSent}) {
           })),
         field('why', {value: form.question || '', onChange: set('question')}),
         h('div', {className: 'fields'}, field('name'), field('given'), field('birth'),
-          field('sex', {options: [['', '?'], ['F', say('sex_F')], ['M', say('sex_M')]]})),
+          field('sex', {options: [['', '?'], ['F', say('sex_F')], ['M', say('sex_M')]]}),
+          field('side', {label: say('request_side'), options: sideOptions()})),
         h('fieldset', {className: 'reg-choices across'}, h('legend', null, say('reg_urgency')),
           ...['p0', 'p1', 'p2', 'p3'].map(
               (one, i) =>
@@ -230,15 +277,18 @@ export function Phone({link, first, onClose, onSent}) {
         h('div', {className: 'fields'},
           field('phone_number', {value: found.phone, onChange: set('phone'), type: 'tel'}),
           field('who_calls', {value: form.caller || '', onChange: set('caller')}),
-          field('modality', {value: found.modality, options: modalities.map((one) => [one, one])}),
+          field(
+              'modality',
+              {value: found.modality, options: modalities.map((one) => [one, modalityText(one)])}),
           field('region', {
             value: found.region,
             options: [['', '–'], ...regions.map((one) => [one, say('region_' + one)])]
           })),
-        h('details', null, h('summary', null, say('reg_details')),
-          h('div', {className: 'fields'}, ...details.map((key) => field(key)))),
+        h('details', {open: details.some((key) => first[key])},
+          h('summary', null, say('reg_details')),
+          h('div', {className: 'fields'}, ...details.map((key) => field(key, special[key])))),
         h('button', {type: 'submit', hidden: true})),
-      h(Trouble, {text: missing || state.text}));
+      h(DraftStatus, {draft}), h(Trouble, {text: missing || state.text}));
 }
 
 /**

@@ -46,6 +46,14 @@ addWords({
     '{0} is for {1}, the request is {2}. The hospital would get that protocol.'
   ],
   reg_doubt_title: ['Ce protocole-là ?', 'That protocol?'],
+  reg_risks_contrast: ['{0} : injection prévue ou possible', '{0}: contrast is or may be given'],
+  reg_risks: ['{0} : à vérifier', '{0}: to be checked'],
+  reg_risks_seen: ['J’en ai tenu compte', 'I have taken this into account'],
+  reg_changed_meanwhile: [
+    'La demande a changé pendant que vous la lisiez.',
+    'The request changed while you were reading it.'
+  ],
+  reg_put_away: ['Fermer cette demande', 'Close this request'],
   reg_anyway: ['Accepter quand même', 'Accept all the same'],
   reg_physician: [
     'Le médecin régulateur accepte ou refuse. Tant que vous avez la demande, il ne peut pas la prendre : rendez-la.',
@@ -56,8 +64,10 @@ addWords({
     'La demande attend la réponse de l’hôpital, puis revient ici.',
     'The request waits for the hospital’s answer, then comes back here.'
   ],
-  reg_ask_left: ['encore {0} signes', '{0} letters left'],
-  reg_ask_long: ['{0} signes de trop', '{0} letters too many'],
+  reg_ask_left: ['encore {0} caractères', '{0} characters left'],
+  reg_ask_left_one: ['encore {0} caractère', '{0} character left'],
+  reg_ask_long: ['{0} caractères de trop', '{0} characters too many'],
+  reg_ask_long_one: ['{0} caractère de trop', '{0} character too many'],
   reg_asked: ['{0} : question posée', '{0}: question asked'],
   reg_refuse: ['Refuser', 'Refuse'],
   reg_refuse_how: [
@@ -107,6 +117,20 @@ addWords({
       ['compte rendu retiré, un nouveau est attendu', 'report withdrawn, a new one is wanted'],
   reg_task_hand_over:
       ['garde finie à l’hôpital, pas encore lu', 'guard over at the hospital, not read yet'],
+  reg_task_urgency_asked: ['L’HÔPITAL DEMANDE P0', 'THE HOSPITAL ASKS FOR P0'],
+  reg_task_review_change:
+      ['DEMANDE MODIFIÉE APRÈS LE PROTOCOLE', 'REQUEST CHANGED AFTER THE PROTOCOL'],
+  reg_grant_p0: ['Passer en P0', 'Raise to P0'],
+  reg_grant_why: ['à la demande de l’hôpital', 'as the hospital asked'],
+  reg_keep_urgency: ['Laisser en {0}', 'Keep at {0}'],
+  reg_keep_urgency_how:
+      ['L’hôpital voit que P0 n’est pas retenu.', 'The hospital sees that P0 is not granted.'],
+  reg_keep_protocol: ['Le protocole convient', 'The protocol still fits'],
+  reg_keep_protocol_how: [
+    'Le manipulateur ou le lecteur doit encore confirmer qu’il a vu la modification.',
+    'The technologist or the reader still has to acknowledge the change.'
+  ],
+  reg_for_physician: ['Le médecin régulateur décide.', 'The physician decides.'],
   reg_task_identity: ['même numéro, autre patient ?', 'same number, another patient?'],
   reg_two_patients: ['Deux patients', 'Two patients'],
   reg_two_how: [
@@ -130,7 +154,8 @@ addWords({
       ['Demandes par téléphone, prescription non reçue', 'Phone requests, order not received'],
   reg_join: ['Rattacher', 'Join'],
   reg_held: ['En attente', 'On hold'],
-  reg_show_all: ['les {0} autres', 'the other {0}'],
+  reg_show_all: ['Voir les {0} autres', 'Show {0} more'],
+  reg_show_all_one: ['Voir le dernier', 'Show {0} more'],
 
   // Joining two exams.
   reg_join_title: ['Rattacher {0}', 'Join {0}'],
@@ -177,9 +202,12 @@ addWords({
   reg_number: ['Numéro du patient à l’hôpital', 'The hospital’s patient number'],
   reg_order: ['Numéro de la demande à l’hôpital', 'The hospital’s order number'],
   reg_send: ['Enregistrer, puis accepter', 'Enter, then accept'],
+  reg_resume_call: ['Reprendre l’appel : {0}', 'Resume the call: {0}'],
+  reg_discard_call: ['Jeter ce brouillon', 'Discard this draft'],
   reg_no_match: ['aucun ne correspond', 'none fits'],
   reg_free_text: ['« {0} », comme c’est dit', '“{0}”, as it is said'],
   reg_missing_hospital: ['Il manque l’hôpital.', 'The hospital is missing.'],
+  reg_missing_side: ['Il manque le côté.', 'The side is missing.'],
   reg_missing_exam: ['Il manque l’examen.', 'The examination is missing.'],
   reg_nobody: ['INCONNU', 'UNKNOWN'],
   reg_entered: ['{0} enregistré', '{0} entered'],
@@ -198,6 +226,11 @@ addWords({
     'The hospital gets the new protocol and has to confirm it.'
   ],
   reg_act_ack_protocol: ['Protocole vu (dit au téléphone)', 'Protocol seen (said on the phone)'],
+  reg_act_ack_change: ['Modification vue (dit au téléphone)', 'Change seen (said on the phone)'],
+  reg_act_ack_change_how: [
+    'Le manipulateur vous a répété l’examen et le côté ci-dessous.',
+    'The technologist has repeated to you the examination and the side below.'
+  ],
   reg_act_acquisition_started:
       ['Examen commencé (dit au téléphone)', 'Exam begun (said on the phone)'],
   reg_act_partial: ['Lire avec ces images-là', 'Read with these images'],

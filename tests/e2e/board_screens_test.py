@@ -1,0 +1,475 @@
+#!/usr/bin/python3
+"""The hospital's, technologist's, regulator's and duty screens in Chromium: each workflow is followed to the
+screen at its other end. One browser plays one person at a time; the others act through the API.
+
+With VIGIE_PICTURES=DIR the screens are kept there as pictures."""
+import base64
+import glob
+import itertools
+import os
+import re
+import socketserver
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+from federation.board import Board  # noqa: E402
+from federation.browser import Browser  # noqa: E402
+
+HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
+HEAD, DEPUTY, SUPPORT, READER, SECOND_READER = "401", "405", "402", "101", "104"
+SECONDS = 90
+ESCAPE = "\ue00c"
+#: What must never be on a French screen: unfilled values, directory identifiers, event and task codes.
+CODES = re.compile(r"undefined|\bNaN\b|\bnull\b|\[object|\{\d\}|\b[A-Z][a-z]+(?:[A-Z][a-z]+)+\b"
+                   r"|\b[a-z]+_[a-z_]+\b|\b(?:CT|MR|CH-GAP)\b|(?<!urgences )(?<!manipulateurs )\bch-gap"
+                   r"|\b1 (?:autres|lisent|libres|examens)\b")
+
+
+class Screens(demo.Case):
+    ids = itertools.count(1)
+
+    @classmethod
+    def setUpClass(cls):
+        cls.browser = Browser(1366, 768)
+        cls.addClassCleanup(cls.browser.end)
+
+    def setUp(self):
+        self.nodes = self.federation("lyon")
+        self.nodes.start()
+        people = sorted(glob.glob(self.nodes.path("people", "*.toml")))
+        pages = os.path.join(demo.OPS, "..", "nodes", "board", "pages")
+        self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml"),
+                                 "--pages", pages, *(word for file in people for word in ("--enter", file))])
+
+        def links():
+            found = re.findall(r"(?m)^enter (\S+) (.*)$", self.nodes.log("board"))
+            return len(found) == len(people) and found
+        self.links = {os.path.basename(file).split("-")[0]: link
+                      for link, file in demo.wait_until("the board's links", links, SECONDS)}
+        self.boards = {}
+        self.resize(1366, 768)
+        self.addCleanup(self.browser.open, "about:blank")
+
+    def tearDown(self):
+        self.assertEqual([line for line in self.browser.complaints() if "WebSocket" not in line], [])
+
+    # Other people, through the API.
+
+    def api(self, person):
+        if person not in self.boards:
+            link = self.links[person]
+            self.boards[person] = Board(link[:link.index("/enter/")]).enter(link)
+        return self.boards[person]
+
+    def exam(self, number):
+        return self.api(REGULATOR).ask("exams/" + number)
+
+    def request(self, name, **more):
+        form = {"id": f"form {next(self.ids)}", "modality": "CT", "region": "head", "urgency": "p2",
+                "question": "Céphalées", "phone": "04 92 11 22 33",
+                "patient": {"name": name, "given": "Anne", "birth_date": "1961-02-03", "sex": "F"}}
+        return self.api(HOSPITAL).ask("requests", {**form, **more})["exam"]
+
+    def accept(self, exam, protocol="CRANE-TDM v2", urgency="p2"):
+        self.api(COLLEAGUE).do("claim", exam=exam)
+        self.api(COLLEAGUE).do("accept", exam=exam, relevance="yes", protocol=protocol, urgency=urgency)
+        return exam
+
+    def ready(self, name, urgency="p2"):
+        exam = self.accept(self.request(name), urgency=urgency)
+        self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=12)
+        return exam
+
+    def start_reading(self, person):
+        """@return The exam that the reader is offered and accepts."""
+        ear = self.api(person).listen("reader")
+        self.addCleanup(ear.close)
+        self.api(person).do("set_reader", mode="free")
+        exam = ear.hears("ReadOffered", SECONDS)["exam"]
+        self.api(person).do("accept_offer", exam=exam)
+        return exam
+
+    def sign(self, person, text, **more):
+        exam = self.start_reading(person)
+        self.api(person).do("sign", exam=exam, text=text, **more)
+        self.api(person).do("set_reader", mode="away")
+        return exam
+
+    def take_duty(self):
+        self.api(HEAD).do("take_duty", "duty_head", number=self.api(HEAD).ask("status")["duty"]["number"])
+
+    # The person at the browser.
+
+    def become(self, person):
+        self.browser.open(self.links[person])
+        self.reads("liaison ok")
+
+    def resize(self, width, height):
+        self.browser.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
+            "width": width, "height": height, "deviceScaleFactor": 1, "mobile": False})
+
+    def until(self, what, check):
+        return self.browser.wait(what, check, SECONDS)
+
+    def text(self, selector):
+        return self.browser.run("return [...document.querySelectorAll(arguments[0])]"
+                                ".map((one) => one.innerText).join('\\n')", selector)
+
+    def reads(self, text, selector="body"):
+        self.until(f"{text!r} in {selector}", lambda: text in self.text(selector))
+
+    def lacks(self, text, selector="body"):
+        self.until(f"no {text!r} in {selector}", lambda: text not in self.text(selector))
+
+    def press(self, text):
+        self.browser.press(text, SECONDS)
+
+    def click(self, selector):
+        def clicked():
+            return self.browser.run("const one = document.querySelector(arguments[0]);"
+                                    "if (one) { one.focus(); one.click(); } return !!one", selector)
+        self.until(selector, clicked)
+
+    def keys(self, text):
+        self.browser.driver.switch_to.active_element.send_keys(text)
+
+    def shortcut(self, letter):
+        self.keys("\ue00a" + letter)  # with Alt, which works right after typing too
+
+    def typed(self):
+        return self.browser.run("return [...document.querySelectorAll('input:not([type=radio]), textarea')]"
+                                ".map((one) => one.value).join('\\n')")
+
+    def saved(self):
+        self.until("the draft to be saved", lambda: self.text("[data-draft][data-state=saved]"))
+
+    def rings(self, title):
+        self.until(f"the alarm {title!r}", lambda: f"(!) {title}" in self.browser.driver.title)
+
+    def is_in_sight(self, selector):
+        return self.browser.run("""
+            const one = document.querySelector(arguments[0]);
+            const box = one.getBoundingClientRect();
+            const isUncut = [one, ...one.querySelectorAll('pre')].every(
+                (part) => part.scrollHeight <= part.clientHeight + 1);
+            const onTop = document.elementFromPoint(box.left + box.width / 2, box.top + 4);
+            return isUncut && one.contains(onTop) && box.top >= -1 && box.bottom <= innerHeight;""", selector)
+
+    def look(self, name):
+        """Checks the wording of the screen as it is now."""
+        if folder := os.environ.get("VIGIE_PICTURES"):
+            self.browser.picture(os.path.join(folder, name + ".png"))
+        self.assertEqual(CODES.findall(self.browser.shown()), [], name)
+
+    # Workflows.
+
+    def test_a_request_is_a_draft_of_one_person_and_arrives_with_its_side_and_risks(self):
+        self.become(HOSPITAL)
+        self.press("Demander un examen")
+        for label, text in (("Nom de naissance", "VASSEUR"), ("Pourquoi", "Ischémie du mollet"),
+                            ("Allergies", "IODE : choc"), ("Créatinine", "310"), ("Implant", "stent"),
+                            ("Téléphone", "04 92 55 66 77")):
+            self.browser.type(label, text)
+        self.press("Scanner membre")
+        self.press("Envoyer la demande")
+        self.reads("Il manque : le côté")
+        self.press("gauche")
+        self.saved()
+        self.become("502")
+        self.press("Demander un examen")
+        self.assertNotRegex(self.typed(), "VASSEUR|IODE|55 66")
+        self.become(HOSPITAL)
+        self.until("the form to come back", lambda: "VASSEUR" in self.typed())
+        self.look("request-form")
+        self.press("Envoyer la demande")
+        self.reads("GAUCHE", ".hospital-row")
+        self.press("Demander un examen")
+        self.assertEqual(self.typed().split("\n").count("04 92 55 66 77"), 1)
+        self.assertNotRegex(self.typed(), "VASSEUR|IODE|310")
+
+        self.become(REGULATOR)
+        self.reads("GAUCHE", ".reg-item")
+        self.press("Prendre la plus urgente")
+        self.reads("310 µmol/L", "[data-region=risks]")
+        self.look("regulator-risks")
+        self.shortcut("v")
+        self.reads("IODE : choc", "dialog")
+        self.look("regulator-confirm")
+        self.keys("\n")  # one key too many goes back
+        self.lacks("IODE", "dialog")
+        (row,) = self.api(REGULATOR).ask("exams?of=open")["exams"]
+        self.assertEqual((row["state"], row["side"]), ("IN_REGULATION", "left"))
+        self.shortcut("v")
+        self.press("Accepter quand même")
+        self.reads("accepté")
+
+        self.become(TECHNOLOGIST)
+        self.reads("IODE : choc", "[data-region=safety]")
+        self.reads("GAUCHE", ".hospital-now")
+
+    def test_a_phone_call_is_a_draft_that_the_next_call_does_not_inherit(self):
+        self.become(REGULATOR)
+        self.shortcut("t")
+        self.browser.type("Hôpital", "gap")
+        self.browser.type("Examen", "crane")
+        self.browser.type("Nom", "LAMBERT")
+        self.browser.type("Côté", "droit")
+        self.saved()
+        self.browser.driver.refresh()
+        self.press("Appel P0")
+        self.reads("Demande par téléphone", "dialog")
+        self.assertNotIn("LAMBERT", self.typed())
+        self.keys(ESCAPE)
+        self.press("Reprendre l’appel : LAMBERT")
+        self.look("phone-form")
+        self.press("Enregistrer, puis accepter")
+        self.reads("LAMBERT", ".reg-taken")
+        self.reads("DROIT", ".reg-taken")
+        self.lacks("Reprendre l’appel")
+
+    def test_events_do_not_change_the_exam_under_a_regulators_keys(self):
+        first, second = self.request("AUBRY"), self.request("BRUNET")
+        for exam in (first, second):
+            self.api(REGULATOR).do("claim", exam=exam)
+        self.become(REGULATOR)
+        self.reads("AUBRY", ".reg-taken")
+        self.shortcut("r")
+        self.keys("Déjà fait")
+        self.api(HOSPITAL).do("cancel", exam=first, reason="transféré")
+        self.reads("n’est plus à réguler", ".reg-taken")
+        self.keys(" hier")
+        self.assertIn("Déjà fait hier", self.typed())
+        self.keys(ESCAPE)
+        self.lacks("Refuser", "dialog")
+        self.shortcut("v")
+        self.click(f".reg-item[data-exam='{second}']")
+        self.reads("BRUNET", ".reg-taken")
+        self.shortcut("r")
+        self.reads(second, "dialog")
+        self.assertNotIn("Déjà fait", self.typed())
+        self.assertEqual(self.exam(second)["state"], "IN_REGULATION")
+
+    def test_a_changed_side_stops_the_technologist_and_reaches_the_regulator(self):
+        knee = {"id": "knee", "region": "limb", "procedure": "Scanner du genou"}
+        exam = self.accept(self.request("CARON", side="left", **knee), "MEMBRE-TDM v1")
+        other = self.accept(self.request("DUVAL"))
+        self.become(TECHNOLOGIST)
+        self.reads("GAUCHE", ".hospital-now")
+        self.request("CARON", side="right", **knee)
+        self.rings("DEMANDE MODIFIÉE")
+        self.assertRegex(self.text(".hospital-now").lower(), r"gauche\s*→\s*droit")
+        self.look("technologist-change")
+        self.shortcut("d")
+        self.assertIsNone(self.browser.find("Commencer", "button:enabled"))
+        self.assertIsNone(self.browser.find("Images complètes", "button:enabled"))
+        self.assertEqual(self.exam(exam)["state"], "PROTOCOLLED")
+        self.press("J’ai pris connaissance")
+        self.press("Commencer")
+        self.reads("Commencé à")
+        # The scanner's own message ends the exam; the next patient does not slide under the keys.
+        self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=80)
+        self.reads("n’est plus à réaliser", ".hospital-now")
+        self.shortcut("d")
+        self.press("Examen suivant")
+        self.reads("DUVAL", ".hospital-now")
+        self.assertEqual(self.exam(other)["state"], "PROTOCOLLED")
+
+        self.become(REGULATOR)
+        self.rings("DEMANDE MODIFIÉE")
+        self.reads("CARON", "[data-region=review_change]")
+        self.assertRegex(self.text("[data-region=review_change]").lower(), r"gauche\s*→\s*droit")
+        self.look("regulator-change")
+        self.press("Le protocole convient")
+        self.keys("même protocole\n")
+        self.lacks("CARON", "[data-region=review_change]")
+
+    def test_a_request_for_p0_rings_at_the_regulators_and_the_hospital_sees_the_answer(self):
+        exam = self.ready("FABRE")
+        self.start_reading(READER)
+        self.become(HOSPITAL)
+        self.click(f"[data-exam='{exam}'] .hospital-row")
+        self.press("Plus urgent")
+        self.press("P0 vital")
+        self.browser.type("Ce qui a changé", "Glasgow 7\n")
+        self.reads("P0 demandé, pas encore accordé", ".hospital-row")
+        self.look("hospital-p0-asked")
+
+        self.become(REGULATOR)
+        self.rings("L’HÔPITAL DEMANDE P0")
+        self.reads("Glasgow 7", "[data-region=urgency_asked]")
+        self.look("regulator-p0-asked")
+        self.press("Laisser en P1")
+        self.keys("déjà en lecture\n")
+        self.lacks("Glasgow 7")
+        self.become(HOSPITAL)
+        self.reads("P0 non retenu", ".hospital-row")
+
+        self.become(REGULATOR)
+        self.api(HOSPITAL).do("set_urgency", exam=exam, urgency="p0", reason="mydriase")
+        self.reads("mydriase", "[data-region=urgency_asked]")
+        self.press("Passer en P0")
+        self.lacks("mydriase")
+        self.assertEqual(self.exam(exam)["urgency"], "p0")
+
+    def test_a_withdrawal_is_an_alarm_until_the_new_reading_arrives(self):
+        self.ready("GIRAUD")
+        exam = self.sign(READER, "Examen normal.")
+        self.take_duty()
+        self.become(HOSPITAL)
+        self.reads("Comptes rendus arrivés")
+        self.api(READER).do("revise_report", exam=exam, kind="withdrawal", text="Images d’un autre patient")
+        self.rings("COMPTE RENDU RETIRÉ")
+        self.reads("Nouvelle lecture : Images reçues", "[data-region=withdrawn]")
+        self.assertNotIn("Comptes rendus arrivés", self.browser.shown())
+        self.look("hospital-withdrawal")
+        self.press("J’ai pris connaissance du retrait")
+        self.lacks("RETIRÉ", "[data-region=alarm]")
+        self.reads("Images d’un autre patient", "[data-region=withdrawn]")
+
+        self.become(HEAD)
+        self.reads("Nouvelle lecture", ".duty_task_new_report")
+        self.assertNotIn("C’est fait", self.text(".duty_task_new_report"))
+        self.look("duty-withdrawal")
+        self.sign(SECOND_READER, "Hématome sous-dural.")
+        self.lacks("RETIRÉ", ".duty-decisions")
+        self.become(HOSPITAL)
+        self.reads("Hématome sous-dural.", "[data-region=replaced]")
+        self.assertEqual(self.text("[data-region=withdrawn], [data-region=second]"), "")
+
+    def test_every_kind_of_critical_report_alarms_and_is_shown_whole(self):
+        exam = self.ready("HUET")
+        self.start_reading(READER)
+        self.become(HOSPITAL)
+        lines = "\n".join(f"Constatation {i} : sans particularité à ce niveau." for i in range(1, 12))
+        for command, fields, whole in (
+                ("preliminary", {"text": lines + "\nCONCLUSION : HSA probable"}, "HSA probable"),
+                ("sign", {"text": lines + "\nCONCLUSION : HSA certaine"}, "HSA certaine"),
+                ("revise_report", {"kind": "addendum", "text": "Anévrisme sylvien"}, "HSA certaine"),
+                ("revise_report", {"kind": "correction", "text": f"{lines}\n{lines}\nDissection"}, "Dissection")):
+            kind = fields.get("kind", command)
+            self.api(READER).do(command, exam=exam, critical="HSA", **fields)
+            self.rings("RÉSULTAT CRITIQUE")
+            self.reads(fields["text"].splitlines()[-1], "[data-region=critical]")
+            self.reads(whole, "[data-region=critical]")
+            self.look("critical-" + kind)
+            self.assertTrue(self.is_in_sight("[data-region=critical] .hospital-report"), kind)
+            self.press("J’ai lu ce résultat")
+            self.lacks("CRITIQUE", "[data-region=critical]")
+            self.assertNotIn("critical", self.exam(exam)["flags"])
+
+    def test_a_second_reading_keeps_its_question_and_a_long_report_prints_whole(self):
+        self.ready("IMBERT")
+        exam = self.sign(READER, "\n".join(f"Ligne {i}" for i in range(150)))
+        self.become(HOSPITAL)
+        self.click(f"[data-exam='{exam}'] .hospital-row")
+        self.reads("Ligne 149", "dialog")
+        self.look("hospital-exam")
+        pdf = base64.b64decode(self.browser.driver.execute_cdp_cmd("Page.printToPDF", {})["data"])
+        self.assertGreaterEqual(len(re.findall(rb"/Type /Page\b", pdf)), 3)  # 150 lines need three
+        self.press("Seconde lecture")
+        self.browser.type("Question", "Fracture du rocher ?\n")
+        self.reads("Votre question : Fracture du rocher ?", ".hospital-row")
+        self.sign(SECOND_READER, "Oui, à gauche.")
+        self.reads("Oui, à gauche.", "[data-region=second]")
+        self.reads("Fracture du rocher ?", "[data-region=second]")
+        self.look("hospital-second-reading")
+
+    def test_support_resends_a_report_and_a_notice_that_the_hospital_rejected(self):
+        hospital = Rejecting(self.nodes.toml("lyon", "site.toml")["feed"][0]["results"])
+        self.addCleanup(hospital.end)
+        self.ready("JOLY")
+        exam = self.sign(READER, "Examen normal.")
+        refused = self.request("KLEIN")
+        self.api(REGULATOR).do("claim", exam=refused)
+        self.api(REGULATOR).do("refuse", exam=refused, reason="déjà réalisé", called_back=True)
+        self.become(SUPPORT)
+        self.reads("Compte rendu non remis", f"li[data-exam='{exam}']")
+        self.reads("Avis de refus", f"li[data-exam='{refused}']")
+        self.look("support")
+        self.press("Voir " + exam)
+        self.reads("NON REMIS", "dialog")
+        self.assertNotIn("JOLY", self.browser.shown())
+        self.keys(ESCAPE)
+        hospital.code = "AA"
+        self.click(f"li[data-exam='{exam}'] .button.main")
+        self.browser.type("Motif", "interface réparée\n")
+        self.lacks(exam, ".duty-decisions")
+        self.assertEqual(self.exam(exam)["state"], "DELIVERED")
+
+        self.take_duty()
+        self.become(HEAD)
+        self.reads("Avis de refus", ".duty-decisions")
+        self.press("Renvoyer à l’hôpital")
+        self.browser.type("Motif", "interface réparée\n")
+        self.lacks("Avis de refus", ".duty-decisions")
+
+    def test_a_new_p0_stands_out_among_more_than_a_thousand_waiting_exams(self):
+        self.take_duty()
+        self.api(HOSPITAL)
+
+        def wait_for_reader(i):
+            self.api(HEAD).do("bypass", "duty_head", exam=self.request(f"P{i}"), reason="afflux")
+        with ThreadPoolExecutor(8) as pool:
+            list(pool.map(wait_for_reader, range(1005)))
+        self.become(HEAD)
+        self.reads("Aucun P0 sans lecteur")
+        stroke = self.ready("LEROY", "p0")
+        self.reads("1 P0 SANS LECTEUR", "[data-region=vital]")
+        self.rings("P0 SANS LECTEUR")
+        self.reads("1000 examens affichés sur 1006", "[data-region=list-cut]")
+        self.assertRegex(self.text(".duty-room"), r"P2[^\n]*\t1005\t")
+        self.look("duty-full")
+        self.press("Tous les examens ouverts 1006")
+        self.reads("P0 1 · P1 0 · P2 1005", "dialog")
+        self.reads("LISTE INCOMPLÈTE", "dialog")
+        self.assertIn(stroke, self.text("dialog li").splitlines()[0])
+        self.look("duty-sheet")
+        self.keys(ESCAPE)
+        self.resize(390, 844)
+        self.browser.run("scrollTo(0, document.body.scrollHeight)")
+        self.look("duty-phone")
+        self.assertGreater(self.browser.run("return scrollY"), 844)
+        self.assertTrue(self.is_in_sight("[data-region=vital]"))
+
+        self.resize(1366, 768)
+        self.api(HEAD).do("offer_duty", "duty_head", number=1, to=DEPUTY)
+        self.become(DEPUTY)
+        self.press("Prendre la garde")
+        self.press("J’ai vu, je prends la garde")
+        self.reads("La garde est à vous")
+        self.become(HOSPITAL)
+        self.reads("Examens en cours · 1006")
+        self.reads("LEROY", ".hospital-list li:first-child")
+
+
+class Rejecting(socketserver.ThreadingTCPServer):
+    """A hospital's result listener that answers every message with `code`."""
+    allow_reuse_address = daemon_threads = True
+    code = "AE"
+
+    class Connection(socketserver.BaseRequestHandler):
+        def handle(self):
+            pending = b""
+            while data := self.request.recv(65536):
+                *messages, pending = (pending + data).split(b"\x1c\r")
+                for message in messages:
+                    control = message.split(b"|")[9]
+                    self.request.sendall(b"\x0bMSH|^~\\&|H|H|VIGIE|VIGIE|||ACK^R01|A%s|P|2.5.1\rMSA|%s|%s\r\x1c\r"
+                                         % (control, self.server.code.encode(), control))
+
+    def __init__(self, address):
+        host, port = address.removeprefix("mllp://").split(":")
+        super().__init__((host, int(port)), self.Connection)
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    def end(self):
+        self.shutdown()
+        self.server_close()
+
+
+if __name__ == "__main__":
+    demo.main()
