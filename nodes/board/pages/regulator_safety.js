@@ -1,7 +1,7 @@
 // What a regulator confirms before giving a protocol to a patient with an allergy, a pregnancy, an
 // implant or a creatinine value.
 
-import {safetyCodes} from './exam.js';
+import {cautionsOf} from './exam.js';
 import {h} from './ui.js';
 import {say} from './words.js';
 
@@ -9,7 +9,7 @@ import {say} from './words.js';
 /** @typedef {import('./regulator_protocols.js').Protocol} Protocol */
 /** @typedef {{code: string, text: string}} Item */
 
-const plainNo = /^\s*(non?|aucune?s?( connue?s?)?|none|néant|ras|0|-)\s*$/i;
+const plainNo = /^\s*(non?|aucune?)\W*$/i;
 const aboutSafety = /allerg|iode|cr[ée]at|grossesse|enceinte|pregnan|pacemaker|implant/i;
 
 /**
@@ -35,9 +35,7 @@ export function mayUseContrast({modality, name}) {
 export function risksOf(protocol, sealed, exchange) {
   const bears = (/** @type {Item} */ {code}) => mayUseContrast(protocol) || code === 'pregnancy' ||
       (protocol.modality === 'MR' && (code === 'implant' || code === 'precaution'));
-  const items =
-      ((sealed && sealed.context) ||
-       []).filter((one) => safetyCodes.includes(one.code) && !plainNo.test(one.text) && bears(one));
+  const items = cautionsOf(sealed).filter(bears);
   const answers =
       exchange.filter((one) => one.answer && !plainNo.test(one.answer))
           .map((one) => ({code: 'answer', text: `${one.question} ${one.answer}`.trim()}))
