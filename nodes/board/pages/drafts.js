@@ -98,10 +98,14 @@ export class Draft {
 
   /** @param {Json} found a draft as the board has it */
   adopt(found) {
-    this.content = this.stored = found.content;
+    // Where this tab's text is kept beside another tab's, it stays the one that is edited here.
+    const others = /** @type {Version[]} */ ((found.content && found.content.others) || []);
+    const mine = others.some((one) => one.branch === this.branch) && this.content;
+    this.content = this.stored =
+        mine ? combine(Object.assign({}, mine, {others: []}), found.content) : found.content;
     this.revision = found.revision;
     this.savedAt = found.kept_at || '';
-    this.branch = drawId();
+    if (!mine) this.branch = drawId();
   }
 
   async save() {

@@ -173,21 +173,20 @@ function Revision({exam, link, onDone, kind, onClose}) {
 function Withdrawal({exam, link, onDone, onClose}) {
   const report = React.useRef(drawId()).current;
   const kind = 'withdrawal';
-  return h(
-      AskText, {
-        title: say('add_withdrawal'),
-        label: say('reason'),
-        text: say('revise_withdrawal'),
-        exam: exam.exam,
-        purpose: kind,
-        isLong: true,
-        confirm: say('add_withdrawal'),
-        kind: 'danger',
-        onConfirm: (/** @type {string} */ text) =>
-            command('revise_report', link.role, {exam: exam.exam, report, kind, text}).then(onDone),
-        onClose
-      },
-      h('p', {className: 'patient'}, patientLine(exam)));
+  return h(AskText, {
+    title: say('add_withdrawal'),
+    label: say('reason'),
+    text: say('revise_withdrawal'),
+    exam: exam.exam,
+    purpose: kind,
+    isLong: true,
+    confirm: say('add_withdrawal'),
+    kind: 'danger',
+    onConfirm: (/** @type {string} */ text) =>
+        command('revise_report', link.role, {exam: exam.exam, report, kind, text}).then(onDone),
+    patient: patientLine(exam),
+    onClose
+  });
 }
 
 /**

@@ -93,6 +93,10 @@ addWords({
   purpose_region: ['Lecture d’une région', 'Reading of one region'],
   purpose_replacement: ['Nouvelle lecture après retrait', 'New reading after a withdrawal'],
   question_supervised: ['Lecture à superviser', 'A reading to supervise'],
+  question_withdrawn: [
+    'Le compte rendu a été retiré : un nouveau est attendu',
+    'The report was withdrawn: a new one is needed'
+  ],
   question_protocol:
       ['Le protocole prévoit un second avis', 'The protocol calls for a second opinion'],
   opinions_title: ['Avis et autres lectures', 'Opinions and other readings'],

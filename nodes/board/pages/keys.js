@@ -19,6 +19,7 @@ const layers = [];
  */
 const boundAt = new Map();
 let typedAt = -Infinity;
+let strayAt = -Infinity;  // the last character that went to no field and no shortcut
 
 export const keySettings = {
   areSingle: () => localStorage.getItem('vigie.single_keys') !== 'off',
@@ -58,19 +59,32 @@ function shortcutOf(event) {
   return knownKeys().find((one) => keys.includes(one.key));
 }
 
+/**
+ * An unasked shortcut takes no key that may be meant for something else.
+ * @param {Shortcut} shortcut
+ * @param {KeyboardEvent} event
+ */
+function isUnexpected(shortcut, event) {
+  if (!shortcut.isUnasked) return false;
+  if (event.altKey) return isField(event.target);  // on a Mac, Alt and a letter is a character
+  const now = performance.now();
+  return now - (boundAt.get(shortcut.key) || 0) < unaskedDelayMs || now - strayAt < typingPauseMs;
+}
+
 /** @param {KeyboardEvent} event */
 function onKey(event) {
   if (event.ctrlKey || event.metaKey || !event.key) return;
-  const found = shortcutOf(event);
+  const isCharacter = event.key.length === 1;
   if (!event.altKey) {
-    const isTooNew = !!found && !!found.isUnasked &&
-        performance.now() - (boundAt.get(found.key) || 0) < unaskedDelayMs;
     // A sentence whose field has disappeared is still typing, for as long as it goes on.
-    const isText = isField(event.target) || (event.key.length === 1 && hasJustTyped());
-    if (isText) typedAt = performance.now();
-    if (isText || isTooNew || hasJustTyped() || !keySettings.areSingle()) return;
+    if (isField(event.target) || (isCharacter && hasJustTyped())) typedAt = performance.now();
+    if (hasJustTyped() || !keySettings.areSingle()) return;
   }
-  if (!found) return;
+  const found = shortcutOf(event);
+  if (!found || isUnexpected(found, event)) {
+    if (isCharacter) strayAt = performance.now();
+    return;
+  }
   event.preventDefault();
   if (!event.repeat) found.run();
 }

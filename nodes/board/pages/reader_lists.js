@@ -4,10 +4,10 @@
 import {valueOf, versionsOf} from './draft_versions.js';
 import {discardDraft, draftsStored} from './drafts.js';
 import {ExamDialog} from './exam.js';
-import {examText} from './exam_facts.js';
+import {examText, patientLine} from './exam_facts.js';
 import {command} from './link.js';
 import {StepDialog} from './reader_reading.js';
-import {age, Button, clock, Dialog, h, moment, Trouble, Urgency, useAction, useKeys, usePolling, useReply, useTicks} from './ui.js';
+import {age, Button, clock, Dialog, h, moment, Trouble, Urgency, useAction, useExam, useKeys, usePolling, useReply, useTicks} from './ui.js';
 import {knows, placeName, say} from './words.js';
 
 
@@ -21,6 +21,8 @@ import {knows, placeName, say} from './words.js';
 
 const reportsShown = 8;
 const revisions = ['addendum', 'correction', 'withdrawal'];
+/** The other drafts can be sent only while the exam is being read. */
+const resumable = ['report', 'told', ...revisions];
 
 /**
  * How the room stands, in a line.
@@ -134,7 +136,8 @@ export function OwnReports({me, link, onShow}) {
  *     () => void}} props shown.purpose: the draft to go on with
  */
 export function OwnExam({link, shown, tell, onClose}) {
-  const [isTelling, setIsTelling] = React.useState(false);
+  const [exam] = useExam(link, shown.exam);
+  const [isTelling, setIsTelling] = React.useState(shown.purpose === 'told');
   const revision = revisions.includes(shown.purpose) ? shown.purpose : '';
   return h(
       React.Fragment, null,
@@ -143,7 +146,7 @@ export function OwnExam({link, shown, tell, onClose}) {
       isTelling && h(StepDialog, {
         purpose: 'told',
         number: shown.exam,
-        about: '',
+        about: exam ? patientLine(exam) : '',
         onDone: tell,
         onClose: () => setIsTelling(false)
       }));
@@ -164,7 +167,10 @@ function DraftRow({draft, onContinue, onDiscard}) {
       'article', {'data-exam': draft.exam, 'data-purpose': draft.kind},
       h('h3', null, heading.filter(Boolean).join(' · ')),
       h('div', {className: 'excerpt', tabIndex: 0}, h(DraftTexts, {draft})),
-      h('div', {className: 'actions'}, h(Button, {label: say('go_on'), onClick: onContinue}),
+      h('div', {className: 'actions'}, h(Button, {
+          label: say(resumable.includes(draft.kind) ? 'go_on' : 'reader_view'),
+          onClick: onContinue
+        }),
         h(Button, {label: say('throw_away'), onClick: onDiscard})));
 }
 

@@ -144,19 +144,18 @@ export function StepDialog({purpose, number, about, epoch, onDone, onClose}) {
     await command(step.command, 'reader', Object.assign({exam: number}, step.fields(text, epoch)));
     onDone(`${number} : ${say(purpose)}, ${say('done')}`);
   };
-  return h(
-      AskText, {
-        title: say(purpose),
-        confirm: say(purpose),
-        label: say(step.label),
-        text: step.how && say(step.how),
-        exam: number,
-        purpose,
-        maxBytes: reasonBytes,
-        onConfirm,
-        onClose
-      },
-      h('p', {className: 'patient'}, [number, about].filter(Boolean).join(' · ')));
+  return h(AskText, {
+    title: `${say(purpose)} · ${number}`,
+    confirm: say(purpose),
+    label: say(step.label),
+    text: step.how && say(step.how),
+    exam: number,
+    purpose,
+    maxBytes: reasonBytes,
+    onConfirm,
+    patient: about,
+    onClose
+  });
 }
 
 /**

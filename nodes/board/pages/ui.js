@@ -149,10 +149,21 @@ export function Dialog(props) {
 }
 
 /**
- * @typedef {{title: string, label: string, confirm: string, text?: string, exam?: string, purpose?:
- * string, isLong?: boolean, maxBytes?: number, kind?: 'main' | 'danger', choices?: string[],
- * children?: any, onConfirm: (text: string) => Promise<any>, onClose: (answer?: any) => void}}
- * AskTextProps text: what will happen
+ * @typedef {object} AskTextProps
+ * @property {string} title
+ * @property {string} label
+ * @property {string} confirm
+ * @property {string} [text] what will happen
+ * @property {string} [exam]
+ * @property {string} [purpose]
+ * @property {string} [patient] shown at the top, and in the list of drafts
+ * @property {boolean} [isLong]
+ * @property {number} [maxBytes]
+ * @property {'main' | 'danger'} [kind]
+ * @property {string[]} [choices]
+ * @property {any} [children]
+ * @property {(text: string) => Promise<any>} onConfirm
+ * @property {(answer?: any) => void} onClose
  */
 
 /**
@@ -167,7 +178,7 @@ export function AskText(props) {
 
 /** @param {AskTextProps} props */
 function AskDraft(props) {
-  const draft = useDraft(props.exam || '', props.purpose || '', '');
+  const draft = useDraft(props.exam || '', props.purpose || '', '', {about: props.patient});
   const status = h(DraftStatus, {draft});
   return h(
       TextDialog, {props, value: draft.value, onChange: draft.set, onSent: draft.clear, status});
@@ -202,7 +213,8 @@ function TextDialog({props, value, onChange, onSent, status}) {
       h(Button,
         {label: props.confirm, kind: props.kind || 'main', disabled: !isReady, onClick: send});
   return h(
-      Dialog, {title, exam, onClose: props.onClose, actions}, props.children,
+      Dialog, {title, exam, onClose: props.onClose, actions},
+      props.patient && h('p', {className: 'patient'}, props.patient), props.children,
       props.text && h('p', null, props.text), h('form', {onSubmit}, h(Field, {
                                                   label,
                                                   value,
