@@ -33,6 +33,7 @@ pkg_check_modules(tcmalloc REQUIRED IMPORTED_TARGET libtcmalloc_minimal)
 pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(httplib REQUIRED IMPORTED_TARGET cpp-httplib)
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
+pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
 # React for browsers, as Debian has it (node-react, node-react-dom).
 find_file(REACT react.production.min.js PATHS /usr/share/nodejs/react/umd REQUIRED)
@@ -54,7 +55,7 @@ vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/replica DEPS messages/types)
 vigie_module(actors/core/hl7 DEPS messages/types PRIVATE_DEPS actors/core/calendar
-             EXTERNAL PkgConfig::sodium)
+             EXTERNAL PkgConfig::sodium PkgConfig::utf8proc)
 vigie_module(actors/core/desk DEPS messages/types)
 vigie_module(actors/core/delivery DEPS messages/types actors/core/calendar actors/core/hl7
              EXTERNAL PkgConfig::sodium)
@@ -273,6 +274,9 @@ vigie_script_test(e2e/board_people tests/e2e/board_people_test.py LABEL e2e TIME
                   ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_load tests/e2e/board_load_test.py LABEL e2e TIMEOUT 120 ALONE
                   ARGS "${CMAKE_BINARY_DIR}")
+foreach(name hl7_orders hl7_results board_api board_reader board_screens board_walk board_markers)
+  vigie_script_test(e2e/${name} tests/e2e/${name}_test.py LABEL e2e TIMEOUT 600 ARGS "${CMAKE_BINARY_DIR}")
+endforeach()
 vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(e2e/attack tests/e2e/attack_test.py LABEL e2e TIMEOUT 180 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE ARGS "${CMAKE_BINARY_DIR}")
