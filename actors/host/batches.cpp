@@ -5,6 +5,18 @@
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::actors {
+namespace {
+
+/// The person who refused or cancelled the exam; 0 if a rule or the hospital's system did.
+PersonId ended_by(const Exam& exam) {
+  for (const TimelineItem& item : exam.timeline) {
+    const auto kind = static_cast<EventKind>(item.event);
+    if (kind == EventKind::exam_refused || kind == EventKind::exam_cancelled) return item.by;
+  }
+  return {};
+}
+
+}  // namespace
 
 std::shared_ptr<const DeliveryJob> Batches::job_for(const Exam& exam,
                                                     const Delivery& delivery) const {
@@ -21,7 +33,8 @@ std::shared_ptr<const DeliveryJob> Batches::job_for(const Exam& exam,
   const auto version = std::find_if(exam.reports.begin(), exam.reports.end(), [&](const Report& r) {
     return is_version(r.kind) && r.version == delivery.version;
   });
-  const PersonId by = version == exam.reports.end() ? exam.reader : version->author;
+  const PersonId signer = version == exam.reports.end() ? exam.reader : version->author;
+  const PersonId by = delivery.version ? signer : ended_by(exam);
   if (const Person* author = directory().person(by)) {
     job->author = author->name;
     job->author_rpps = author->rpps;
@@ -31,24 +44,22 @@ std::shared_ptr<const DeliveryJob> Batches::job_for(const Exam& exam,
   return job;
 }
 
-/// The delivery that `event` is about, if it is owed still: one event makes one job, and all of an
-/// entry's make all of its.
+/// Adds a job for each delivery of the event's exam that this node still has to send, oldest first.
+/// The ledger ignores the jobs that it already has.
 void Batches::add_owed(const Event& event,
                        std::vector<std::shared_ptr<const DeliveryJob>>& owed) const {
   const Exam* exam = room_.state().exams().find(event.exam);
   if (!exam) return;
   for (const Delivery& d : exam->deliveries) {
     const bool ours = d.state == DeliveryState::pending && d.owner == settings_.self;
-    if (!ours || d.since != event.at) continue;
+    if (!ours) continue;
     auto job = job_for(*exam, d);
     if (!job) continue;
     const bool is_there = std::any_of(owed.begin(), owed.end(), [&](const auto& other) {
       return other->exam == job->exam && other->version == job->version &&
              other->recipient == job->recipient;
     });
-    if (is_there) continue;
-    owed.push_back(std::move(job));
-    return;
+    if (!is_there) owed.push_back(std::move(job));
   }
 }
 

@@ -131,15 +131,12 @@ void put_report(const Text& from, schema::ReportText::Builder out) {
   write_epoch(from.epoch, out.getEpoch());
   out.setReport(from.report.value);
   out.setText(data(from.text));
+  if (!from.critical.empty()) out.setCritical(text(from.critical));
 }
 
 void put(const Preliminary& from, CommandSlot to) { put_report(from, to.initPreliminary()); }
 
-void put(const Sign& from, CommandSlot to) {
-  auto out = to.initSign();
-  put_report(from, out);
-  if (!from.critical.empty()) out.setCritical(text(from.critical));
-}
+void put(const Sign& from, CommandSlot to) { put_report(from, to.initSign()); }
 
 template <class Text>  // Preliminary, Sign
 void take(s::ReportText::Reader from, Text& to) {
@@ -147,7 +144,7 @@ void take(s::ReportText::Reader from, Text& to) {
   to.epoch = take_epoch(from.getEpoch());
   to.report = {from.getReport()};
   to.text = take_data(from.getText(), limits::report_bytes, "text");
-  if constexpr (requires { to.critical; }) to.critical = take_name(from.getCritical(), "critical");
+  to.critical = take_name(from.getCritical(), "critical");
 }
 
 void put(const DeliveryResult& from, CommandSlot to) {
@@ -222,6 +219,7 @@ void put(const ReviseReport& from, CommandSlot to) {
   out.setReport(from.report.value);
   out.setKind(number<schema::ReportKind>(from.kind));
   out.setText(data(from.text));
+  if (!from.critical.empty()) out.setCritical(text(from.critical));
 }
 
 void take(s::ReviseReport::Reader from, ReviseReport& to) {
@@ -229,6 +227,37 @@ void take(s::ReviseReport::Reader from, ReviseReport& to) {
   to.report = {from.getReport()};
   to.kind = take_enum(from.getKind(), ReportKind::withdrawal, ReportKind::none);
   to.text = take_data(from.getText(), limits::report_bytes, "text");
+  to.critical = take_name(from.getCritical(), "critical");
+}
+
+void put(const ResendReport& from, CommandSlot to) {
+  auto out = to.initResendReport();
+  out.setExam(from.exam.value);
+  out.setVersion(from.version.value);
+  out.setReason(text(from.reason));
+  out.setRecord(data(from.record));
+}
+
+void take(s::ResendReport::Reader from, ResendReport& to) {
+  to.exam = {from.getExam()};
+  to.version = {from.getVersion()};
+  to.reason = take_name(from.getReason(), "reason");
+  to.record = take_data(from.getRecord(), limits::reopened_bytes, "record");
+}
+
+void put(const AckChange& from, CommandSlot to) {
+  auto out = to.initAckChange();
+  write(from.exam, out.initExam());
+  out.setModality(number<schema::Modality>(from.modality));
+  out.setSide(number<schema::Side>(from.side));
+  out.setProcedure(text(from.procedure));
+}
+
+void take(s::AckChange::Reader from, AckChange& to) {
+  read(from.getExam(), to.exam);
+  to.modality = take_enum(from.getModality(), Modality::other, Modality::unknown);
+  to.side = take_enum(from.getSide(), Side::both, Side::none);
+  to.procedure = take_text(from.getProcedure(), details_bytes, "procedure");
 }
 
 void put(const AckCritical& from, CommandSlot to) { write(from.exam, to.initAckCritical()); }

@@ -26,6 +26,7 @@ void put(const ExamCard& from, schema::ExamCard::Builder to) {
   to.setOfferedUntil(from.offered_until.value);
   to.setCallbackPhone(text(from.callback_phone));
   to.setSealed(data(from.sealed));
+  to.setSide(number<schema::Side>(from.side));
   to.setParent(from.parent.value);
   to.setPurpose(number<schema::Purpose>(from.purpose));
   if (!from.priors.empty()) write_texts(from.priors, to.initPriors(count(from.priors)));
@@ -56,7 +57,8 @@ void take(schema::ExamCard::Reader from, ExamCard& to) {
   to.callback_phone = take_name(from.getCallbackPhone(), "callbackPhone");
   to.sealed = take_data(from.getSealed(), limits::sealed_bytes, "sealed");
   to.parent = {from.getParent()};
-  to.purpose = take_enum(from.getPurpose(), Purpose::region, Purpose::none);
+  to.purpose = take_enum(from.getPurpose(), Purpose::replacement, Purpose::none);
+  to.side = take_enum(from.getSide(), Side::both, Side::none);
   read_texts(from.getPriors(), limits::priors_count, "priors", to.priors);
   const auto answers = from.getAnswers();
   to.answers.reserve(bounded(answers, limits::answers_count, "answers"));
@@ -152,7 +154,8 @@ void write(const Event& from, schema::Event::Builder to) {
 }
 
 void read(schema::Event::Reader from, Event& to) {
-  to.kind = take_enum(from.getKind(), EventKind::set_aside_asked, EventKind::none);
+  to.kind =
+      take_enum(from.getKind(), static_cast<EventKind>(event_kind_count - 1), EventKind::none);
   to.urgency = need_enum(from.getUrgency(), Urgency::p3, "urgency");
   to.state = take_enum(from.getState(), ExamState::suspended, ExamState::none);
   to.index = {from.getIndex()};

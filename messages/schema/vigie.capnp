@@ -426,6 +426,8 @@ struct Command {
     fileReport @57 :FileReport;
     readerContact @58 :ReaderContact;
     rotateKey @59 :RotateKey;
+    ackChange @60 :AckChange;
+    resendReport @61 :ResendReport;
   }
 }
 
@@ -612,7 +614,7 @@ struct ReportText {
   text @4 :Data $means(words);
   # At most `report`.
   critical @5 :Text;
-  # Of sign only: coded finding that the hospital must acknowledge.
+  # Coded finding that the hospital must acknowledge. A preliminary report has it from level 9 on.
 }
 
 struct ExamReason {
@@ -702,6 +704,30 @@ struct ReviseReport {
   kind @2 :ReportKind;
   text @3 :Data $means(words);
   # At most `report`.
+  critical @4 :Text;
+  # Coded finding that the hospital must acknowledge. From level 9 on; ignored for a withdrawal.
+}
+
+struct ResendReport {
+  # By support or the duty head, from level 9 on: makes deliveries pending again, also those of a closed exam.
+  # Later versions follow the one that is sent again, so that the hospital receives the newest text last.
+  exam @0 :UInt64 $means(exam);
+  version @1 :UInt16;
+  # 0: the deliveries that failed; if none failed, the newest version.
+  reason @2 :Text;
+  # Not empty; stored with the exam.
+  record @3 :Data;
+  # Left empty by clients, as in Reopen.
+}
+
+struct AckChange {
+  # From level 9 on: the technologist or reader who has the exam has seen a change that came after the protocol.
+  # The command repeats the values that were shown. It is refused as `stale` if the order has changed again.
+  exam @0 :ExamRef;
+  modality @1 :Modality;
+  side @2 :Side;
+  procedure @3 :Text;
+  # As in ExamCard; at most `details`.
 }
 
 enum ReportKind {
@@ -737,6 +763,12 @@ enum TaskKind {
   # Its guard is over and it is unread.
   identity @10;
   # Another patient's exam has its order number: the same patient (LinkOrder.same), or another?
+  reviewChange @11;
+  # Side, procedure or modality changed after the protocol.
+  ackChange @12;
+  # The report's author has not acknowledged such a change.
+  urgencyAsked @13;
+  # The hospital asks for a higher urgency than it may set.
 }
 
 struct CloseTask {
@@ -771,6 +803,8 @@ enum Purpose {
   # Of a reader who is not autonomous.
   region @5;
   # A part, of which the first reader composes the report.
+  replacement @6;
+  # After a withdrawal: its report becomes the parent's next version. AskRead cannot ask for it.
 }
 
 struct AskRead {
@@ -1142,7 +1176,8 @@ struct ExamCard {
   # 131072 its agreement's guard is full, 262144 its group is overloaded, 524288 an ultrasound would
   # have been the first choice, 1048576 without a protocol by the duty head's word, 2097152 its hospital
   # told of it and asked for nothing, 4194304 another patient's exam has its order number, 8388608 its
-  # hospital asked for more than it may: p1 until a regulator says otherwise.
+  # hospital asked for more than it may: p1 until a regulator says otherwise, 33554432 the order changed
+  # after the protocol and the change is not acknowledged (AckChange).
   establishment @9 :UInt32 $means(establishment);
   placerOrder @10 :Text;
   procedure @11 :Text;
@@ -1167,6 +1202,7 @@ struct ExamCard {
   # As in ExamRequest.
   answers @24 :List(Data) $means(words);
   # To questions about the request, oldest first: clinical text, as opaque as `sealed`. At most 8.
+  side @25 :Side;
 }
 
 enum EventKind {
@@ -1255,6 +1291,10 @@ enum EventKind {
   examReopened @81;
   setAsideAsked @82;
   # To a reader who reads: a P0 is for him (card), will he set his exam aside? `suspend` says yes.
+  procedureChanged @83;
+  # The order changed after the protocol. The text lists what changed: side, procedure, modality, region.
+  changeAcked @84;
+  resendAsked @85;
 }
 
 struct Event {

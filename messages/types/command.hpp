@@ -152,6 +152,7 @@ struct Preliminary {
   Epoch epoch;
   ReportId report;
   std::string text;
+  std::string critical = {};  ///< as in Sign
   bool operator==(const Preliminary&) const = default;
 };
 /// A validated report. Kept whatever its epoch (T16b).

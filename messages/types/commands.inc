@@ -105,11 +105,11 @@ COMMAND(AckProtocol, ack_protocol, own_exam, (technologist, assistant, gateway, 
 COMMAND(SetUrgency, set_urgency, own_exam_reason, (requester, technologist, gateway, node, regulator, duty_head),
         "another class, at once; a hospital only raises it, to p1 at most",
         "urgence changée")
-COMMAND(Hold, hold, exam_reason, (regulator, duty_head),
-        "pauses an exam; what is being read only the duty head",
+COMMAND(Hold, hold, exam_reason, (regulator, duty_head, node),
+        "pauses an exam; only the duty head once it is being read; a node, for the hospital, until acquisition",
         "mise en attente")
-COMMAND(Resume, resume, exam, (regulator, duty_head, reader),
-        "the exam goes on; for a reader what he had set aside",
+COMMAND(Resume, resume, exam, (regulator, duty_head, reader, node),
+        "ends a pause; a reader resumes the exam they set aside, a node the one that the hospital paused",
         "reprise")
 COMMAND(Suspend, suspend, nothing, (reader),
         "sets a p2 or p3 aside for a p0; it returns when that is signed",
@@ -185,3 +185,9 @@ COMMAND(RotateKey, rotate_key, nothing,
          administrator, agency),
         "another key beside the sender's own, or beside anybody's and a centre's for an administrator",
         "clé changée")
+COMMAND(AckChange, ack_change, own_exam, (technologist, assistant, gateway, reader),
+        "acknowledges a change of side, procedure or modality that came after the protocol",
+        "modification vue")
+COMMAND(ResendReport, resend_report, nothing, (support, duty_head),
+        "sends a report, or the notice of a refusal or cancellation, to the hospital again",
+        "renvoi demandé")

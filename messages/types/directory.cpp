@@ -36,8 +36,11 @@ Role owner_of(TaskKind kind) {
       return Role::support;
     case TaskKind::call_hospital:
     case TaskKind::identity:
+    case TaskKind::review_change:
+    case TaskKind::urgency_asked:
       return Role::regulator;
     case TaskKind::images_after_report:
+    case TaskKind::ack_change:
       return Role::reader;
     case TaskKind::new_report:
     case TaskKind::hand_over:

@@ -56,6 +56,7 @@ struct ExamCard {
   std::vector<std::string> answers;
   ExamId parent;  ///< of a reading once more
   Purpose purpose = Purpose::none;
+  Side side = Side::none;
 };
 
 struct Event {

@@ -20,11 +20,12 @@ constexpr std::array<std::string_view, filter_count> filters = {
     "eligible", "modality", "skill",      "age",      "group",  "site_unreachable",
     "not_free", "excluded", "privileges", "reserved", "roster", "shift_end"};
 constexpr std::array<std::string_view, task_kind_count> task_kinds = {
-    "none",        "call_technologist", "find_patient",        "call_reader", "critical_result",
-    "undelivered", "call_hospital",     "images_after_report", "new_report",  "hand_over",
-    "identity"};
-constexpr std::array<std::string_view, 6> purposes = {"none",           "opinion",     "recourse",
-                                                      "second_opinion", "supervision", "region"};
+    "none",        "call_technologist", "find_patient",        "call_reader",  "critical_result",
+    "undelivered", "call_hospital",     "images_after_report", "new_report",   "hand_over",
+    "identity",    "review_change",     "ack_change",          "urgency_asked"};
+constexpr std::array<std::string_view, 4> sides = {"", "left", "right", "both"};
+constexpr std::array<std::string_view, 7> purposes = {
+    "none", "opinion", "recourse", "second_opinion", "supervision", "region", "replacement"};
 constexpr std::array<std::string_view, 7> report_kinds = {
     "none", "preliminary", "final", "late", "addendum", "correction", "withdrawal"};
 
@@ -49,6 +50,7 @@ bool find_in(const Table& table, std::string_view name, Enum& out) {
 
 std::string_view name_of(Modality modality) { return name_in(modalities, modality); }
 std::string_view name_of(Region region) { return name_in(regions, region); }
+std::string_view name_of(Side side) { return name_in(sides, side); }
 std::string_view name_of(AgeClass age) {
   constexpr std::string_view names[] = {"", "adult", "child", "infant"};
   const auto at = static_cast<std::size_t>(age);
@@ -71,6 +73,11 @@ Modality modality_of(std::string_view name) {
 Region region_of(std::string_view name) {
   Region found = Region::unknown;
   find_in(regions, name, found);
+  return found;
+}
+Side side_of(std::string_view name) {
+  Side found = Side::none;
+  find_in(sides, name, found);
   return found;
 }
 bool urgency_of(std::string_view name, Urgency& out) { return find_in(urgencies, name, out); }

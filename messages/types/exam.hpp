@@ -88,6 +88,7 @@ enum class ExamFlag : std::uint32_t {
   other_patient = 4194304,         ///< another patient's exam has its number: is he the same?
   urgency_lowered = 8388608,       ///< its hospital asked for more than it may: P1 until regulated
   canary = 16777216,               ///< a centre tries whether orders come through: of no patient
+  unacked_change = 33554432,       ///< the order changed after the protocol; see AckChange
 };
 constexpr ExamFlag operator|(ExamFlag a, ExamFlag b) {
   return static_cast<ExamFlag>(static_cast<std::uint32_t>(a) | static_cast<std::uint32_t>(b));
@@ -160,7 +161,8 @@ struct Report {
 };
 
 enum class DeliveryState : std::uint8_t { pending, acked, failed };
-/// One line of the delivery ledger: a report version owed to a recipient.
+/// One line of the delivery ledger: a report version owed to a recipient. Version 0 is the notice
+/// that the exam was refused or cancelled.
 struct Delivery {
   ReportVersion version;
   std::uint8_t recipient = 0;  ///< position in the establishment's recipients
@@ -193,9 +195,12 @@ enum class TaskKind : std::uint8_t {
   images_after_report,  ///< the author looks at what came late (T30)
   new_report,           ///< the only report was withdrawn (T27)
   hand_over,            ///< its hospital's guard is over and it is unread: kept or given (O17)
-  identity              ///< its number is another patient's too: the same one, or another?
+  identity,             ///< its number is another patient's too: the same one, or another?
+  review_change,        ///< side, procedure or modality changed after the protocol
+  ack_change,           ///< the report's author has not acknowledged such a change
+  urgency_asked         ///< the hospital asks for a higher urgency than it may set
 };
-inline constexpr int task_kind_count = 11;
+inline constexpr int task_kind_count = 14;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
@@ -230,7 +235,8 @@ enum class Purpose : std::uint8_t {
   recourse,        ///< a subspecialty's (O16)
   second_opinion,  ///< on a finished exam (F13)
   supervision,     ///< of a reader who is not autonomous (R13)
-  region           ///< a part of a polytrauma, of which the parent's reader composes the report
+  region,          ///< a part of a polytrauma, of which the parent's reader composes the report
+  replacement      ///< after a withdrawal: its report becomes the parent's next version
 };
 
 /// A reader who was considered, with the terms of his score (lower total is better).
@@ -318,8 +324,8 @@ struct Exam {
   ExamState held_from = ExamState::none;
   std::uint16_t protocol_version = 0;  ///< 1 with the first protocol
   std::uint16_t protocol_acked = 0;    ///< newest that the technologist has acknowledged
-  FedTime cancel_asked_at;
-  PersonId reserved_for;  ///< nobody else is offered it before reserved_until
+  FedTime cancel_asked_at;  ///< stays set on an exam that was cancelled at its hospital's request
+  PersonId reserved_for;    ///< nobody else is offered it before reserved_until
   FedTime reserved_until;
   std::string critical;  ///< finding of the critical result, coded
   FedTime guard_until;   ///< its hospital's guard under which it came; 0: by day, or handed over
@@ -351,6 +357,7 @@ using ExamCounts = std::array<std::array<std::uint32_t, urgency_count>, exam_sta
 
 std::string_view name_of(Modality modality);  ///< DICOM code: CT, MR, ...; "" for unknown
 std::string_view name_of(Region region);
+std::string_view name_of(Side side);        ///< left, right, both; "" for none
 std::string_view name_of(AgeClass age);     ///< "" for unknown
 std::string_view name_of(Urgency urgency);  ///< p0..p3
 std::string_view name_of(Skill skill);
@@ -364,6 +371,7 @@ bool purpose_of(std::string_view name, Purpose& out);
 /// The reverse of name_of; `unknown`, `p2`, `general` when the text is none of them.
 Modality modality_of(std::string_view name);
 Region region_of(std::string_view name);
+Side side_of(std::string_view name);
 /// @return true and sets `out` when `name` is one of p0..p3.
 bool urgency_of(std::string_view name, Urgency& out);
 bool skill_of(std::string_view name, Skill& out);
@@ -371,6 +379,10 @@ bool skill_of(std::string_view name, Skill& out);
 /// True for states after which nothing but delivery, closing or archive happens.
 constexpr bool is_final(ExamState s) {
   return s == ExamState::validated || s == ExamState::delivered || s == ExamState::closed;
+}
+/// True for an exam that ended without a report.
+constexpr bool is_ended_unread(ExamState s) {
+  return s == ExamState::refused || s == ExamState::cancelled;
 }
 /// True when the exam is somebody's: READING or PRELIMINARY.
 constexpr bool is_in_hand(ExamState s) {

@@ -36,6 +36,15 @@ struct AckProtocol {
   std::uint16_t version = 0;
   bool operator==(const AckProtocol&) const = default;
 };
+/// The technologist or reader who has the exam has seen a change that came after the protocol.
+/// It repeats the values that were shown, so it cannot acknowledge a later change.
+struct AckChange {
+  ExamRef exam;
+  Modality modality = Modality::unknown;
+  Side side = Side::none;
+  std::string procedure;
+  bool operator==(const AckChange&) const = default;
+};
 /// T28: by a hospital upwards only, to p1 at most; by a regulator or the duty head to any class.
 struct SetUrgency {
   ExamRef exam;
@@ -133,7 +142,17 @@ struct ReviseReport {
   ReportId report;  ///< made by the client: sent twice it is one version
   ReportKind kind = ReportKind::none;
   std::string text;
+  std::string critical = {};  ///< as in Sign; ignored for a withdrawal
   bool operator==(const ReviseReport&) const = default;
+};
+/// Makes deliveries pending again. Later versions follow the one that is sent again, so that the
+/// hospital receives the newest text last.
+struct ResendReport {
+  ExamId exam;
+  ReportVersion version;  ///< 0: the deliveries that failed; if none failed, the newest version
+  std::string reason;
+  std::string record = {};  ///< of a closed exam, as in Reopen
+  bool operator==(const ResendReport&) const = default;
 };
 /// The hospital has taken note of the critical result.
 struct AckCritical {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <functional>
+#include <string>
 #include <vector>
 
 #include "messages/types/command.hpp"
@@ -15,6 +16,9 @@ struct ExamQuery {
   ExamRef ref;
   PatientKey patient;
   bool everybodys = false;  ///< all open exams with the number of `ref.key`, in its legal entity
+  /// The exams of `ref.key.legal_entity` whose patient had other numbers (has_former_numbers()),
+  /// and whose payload contains these bytes.
+  std::string sealed_has = {};
 };
 
 /// Reads the room as this node has applied it. It may lag behind other nodes: what is found is a

@@ -188,6 +188,14 @@ constexpr std::array reasons = {
               "le nœud n'applique plus rien"},
     ReasonRow{Why::node_leaderless, "node_leaderless", "the node has no leader",
               "le nœud n'a pas de majorité"},
+    ReasonRow{Why::changed_again, "changed_again", "the order has changed again: read it once more",
+              "la demande a encore changé : relisez-la"},
+    ReasonRow{Why::no_recipient, "no_recipient", "the hospital has no recipient in the directory",
+              "l'hôpital n'a aucun destinataire dans l'annuaire"},
+    ReasonRow{Why::no_such_version, "no_such_version", "the report has no version %1",
+              "le compte rendu n'a pas de version %1"},
+    ReasonRow{Why::rich_text, "rich_text", "the text is RTF: paste or save it as plain text",
+              "ce texte est au format RTF : collez-le ou enregistrez-le en texte brut"},
     ReasonRow{Why::not_tried, "not_tried", "not tried yet", "pas encore essayé"},
 };
 

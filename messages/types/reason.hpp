@@ -109,6 +109,10 @@ enum class Why : std::uint16_t {
   guard_not_over = 105,
   key_early = 106,
   key_ended = 107,
+  changed_again = 108,
+  no_recipient = 109,
+  no_such_version = 110,
+  rich_text = 111,
   // Why a client left a node.
   no_answer = 90,
   node_silent = 91,

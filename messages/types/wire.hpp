@@ -19,7 +19,7 @@ namespace vigie {
 inline constexpr std::uint16_t protocol_version_min = 1;
 inline constexpr std::uint16_t protocol_version = 1;
 /// The room's level that this build can apply.
-inline constexpr Level level_max{8};
+inline constexpr Level level_max{9};
 
 enum class NodeMode : std::uint8_t {
   starting,

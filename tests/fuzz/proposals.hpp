@@ -332,7 +332,11 @@ class Proposals {
   /// By whom it may be said, mostly.
   Command steering_command() {
     const ExamId id = exam();
-    switch (in_.below(24)) {
+    switch (in_.below(26)) {
+      case 24:
+        return AckChange{ref(), Modality::ct, static_cast<Side>(in_.below(4)), {}};
+      case 25:
+        return ResendReport{id, {in_.byte()}, reason()};
       case 0:
         return ReviseProtocol{id, in_.chance(50) ? "TDM" : "AVC", reason()};
       case 1:

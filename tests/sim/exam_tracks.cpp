@@ -35,6 +35,10 @@ bool is_for_reader(EventKind kind) {
     case EventKind::urgency_set:
     case EventKind::info_provided:
     case EventKind::cancel_refused:
+    case EventKind::procedure_changed:
+    case EventKind::change_acked:
+    case EventKind::critical_acked:
+    case EventKind::report_revised:
     case EventKind::reader_changed:
     case EventKind::session_attached:
     case EventKind::session_ended:

@@ -194,14 +194,18 @@ class Hospital final : public Person {
     wanted.clear();
   }
 
-  /// An order that changed: more urgent now (XO).
+  /// An order that changed: more urgent now, and perhaps of another side (XO).
   void amend() {
     auto at = open_.rbegin();
     while (at != open_.rend() && !at->second.accepted) ++at;
     if (at == open_.rend()) return;
     Request changed = at->second.submit.requests.front();
     changed.asked = Urgency::p1;
+    if (chance_.percent(50)) changed.side = chance_.percent(50) ? Side::left : Side::right;
     caller_.send(Amend{changed, "X" + std::to_string(at->first)});
+    if (chance_.percent(50)) {
+      caller_.send(AckChange{{{}, changed.key}, changed.modality, changed.side, changed.procedure});
+    }
   }
 
   /// For another patient: the exam stays whose it is.

@@ -328,7 +328,8 @@ void Reader::after_signing(ExamId exam) {
   if (town_.calm || !chance_.percent(12)) return;
   static constexpr ReportKind kinds[] = {ReportKind::addendum, ReportKind::correction,
                                          ReportKind::withdrawal};
-  const ReviseReport more{exam, ReportId{chance_.draw() | 1}, kinds[chance_.below(3)], "besides"};
+  ReviseReport more{exam, ReportId{chance_.draw() | 1}, kinds[chance_.below(3)], "besides"};
+  if (chance_.percent(20)) more.critical = "dissection";
   screen().caller.send(more);
   if (chance_.percent(10)) screen().caller.send(more);
 }

@@ -190,6 +190,10 @@ class Staff final : public Person {
       if (exam) caller_.send(Bypass{exam, "dying"});
     } else if (roll < 92) {
       hand_over(chance_.percent(80));
+    } else if (roll < 96) {
+      const ExamId exam = chance_.percent(25) ? town_.tracks.board().any_closed(chance_)
+                                              : any([](const Row& row) { return !is_open(row); });
+      if (exam) caller_.send(ResendReport{exam, {}, "not received"});
     }
   }
 

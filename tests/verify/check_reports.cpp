@@ -31,7 +31,7 @@ class HospitalSide {
       if (!arrived_.contains(index)) owed(exam, "signed", index);
     }
     for (const AckedDelivery& d : journals_.acked()) {
-      if (!delivered_.contains(d.exam)) owed(d.exam, "acknowledged", d.index);
+      if (d.version && !delivered_.contains(d.exam)) owed(d.exam, "acknowledged", d.index);
     }
     verdict_.reports_delivered = delivered_.size();
   }
@@ -85,7 +85,9 @@ class HospitalSide {
   /// Load without hospitals. What was owed to one cannot be checked then, which is never passed
   /// over.
   void no_listener() {
-    for (const AckedDelivery& d : journals_.acked()) delivered_.insert(d.exam);
+    for (const AckedDelivery& d : journals_.acked()) {
+      if (d.version) delivered_.insert(d.exam);
+    }
     std::set<ExamId> owed_exams;
     for (const auto& [index, exam] : signs_.known) {
       if (has_recipient(exam) && !is_child(exam)) owed_exams.insert(exam);
@@ -138,9 +140,22 @@ class HospitalSide {
         if (!preliminary) delivered_.insert(exam), arrived_.insert(text->index);
       }
     }
-    if (known) return;
+    if (known || is_replacement(r, exams)) return;
     if (any) return wrong("report_text", r.exam + " was signed with another text");
     if (complete) wrong("report_unsigned", "nobody signed " + r.exam);
+  }
+
+  /// After a withdrawal, the text signed for a child exam goes out as its parent's correction.
+  bool is_replacement(const HospitalReport& r, const std::vector<ExamId>& exams) {
+    const auto is_withdrawal = [](const ReportText* t) {
+      return t->kind == ReportKind::withdrawal;
+    };
+    const bool was_withdrawn = std::ranges::any_of(
+        exams, [&](ExamId exam) { return std::ranges::any_of(texts_[exam], is_withdrawal); });
+    return was_withdrawn && r.status == "C" &&
+           std::ranges::any_of(journals_.texts(), [&](const ReportText& text) {
+             return !text.preliminary && is_child(text.exam) && is_text_of(r, text.text);
+           });
   }
 
   /// As hospitals get it: an addendum alone, or with the text that it adds to.

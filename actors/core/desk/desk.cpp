@@ -54,6 +54,10 @@ bool is_for_reader(EventKind kind) {
     case EventKind::urgency_set:
     case EventKind::info_provided:
     case EventKind::cancel_refused:
+    case EventKind::procedure_changed:
+    case EventKind::change_acked:
+    case EventKind::critical_acked:
+    case EventKind::report_revised:
     case EventKind::reader_changed:
     case EventKind::session_attached:
     case EventKind::session_ended:
@@ -96,6 +100,8 @@ bool is_for_regulator(EventKind kind) {
     case EventKind::task_overdue:
     case EventKind::ai_received:
     case EventKind::exam_handed_over:
+    case EventKind::procedure_changed:
+    case EventKind::change_acked:
       return true;
     default:
       return false;
@@ -161,6 +167,9 @@ void EventDesk::keep_view(const Event& event) {
       const auto at = view_.find(session);
       const bool same = at != view_.end() && (!event.exam || at->second.exam == event.exam);
       if (same) view_.erase(at);
+    } else if (const auto at = view_.find(session); at != view_.end() && event.card) {
+      // A client that subscribes later must get the current order, not the one first offered.
+      if (at->second.exam == event.exam) at->second.card = event.card;
     }
   } else if (kind_ == Desk::regulator && event.exam) {
     const auto at = view_.find(event.exam.value);

@@ -26,13 +26,25 @@ Errc may_revise(const Context& ctx, const Exam& exam, ReportKind kind) {
   return is_author(exam, ctx.by) ? Errc::ok : Errc::not_holder;
 }
 
-void take_version(Context& ctx, Exam& exam, Report report) {
+}  // namespace
+
+void raise_critical(Context& ctx, Exam& exam, const Report& report) {
+  if (report.critical.empty()) return;
+  exam.critical = report.critical;
+  set_flag(exam, ExamFlag::critical, true);
+  open_task(ctx, exam, TaskKind::critical_result, ctx.rules().critical_ack);
+}
+
+void add_version(Context& ctx, Exam& exam, Report report) {
   const ReportKind kind = report.kind;
-  const ReportVersion version = report.version;
+  const ReportVersion version = report.version = next_version(exam);
+  const SessionId previous_author = responsible_reader(ctx.state, exam);
   exam.reports.push_back(std::move(report));
   enter(ctx, exam, ExamState::validated);  // T17's clock begins anew
   exam.delivered_at = {};
-  record(ctx, exam, EventKind::report_revised, std::string(name_of(kind)));
+  Event& event = record(ctx, exam, EventKind::report_revised, std::string(name_of(kind)));
+  if (levels::notifies_author(ctx.level())) event.session = previous_author;
+  raise_critical(ctx, exam, exam.reports.back());
   if (kind == ReportKind::withdrawal) {
     open_task(ctx, exam, TaskKind::new_report, ctx.rules().task);
   } else {
@@ -40,9 +52,9 @@ void take_version(Context& ctx, Exam& exam, Report report) {
     close_task(ctx, exam, TaskKind::images_after_report);
   }
   owe_deliveries(ctx, exam, version);
+  if (!levels::replaces_withdrawn_report(ctx.level())) return;
+  kind == ReportKind::withdrawal ? ask_replacement(ctx, exam.id) : cancel_replacement(ctx, exam);
 }
-
-}  // namespace
 
 Answer on_tell_result(Context& ctx, const TellResult& command) {
   const Exam* found = ctx.exam;
@@ -65,6 +77,7 @@ Answer on_revise_report(Context& ctx, const ReviseReport& command) {
     return refuse(Errc::bad_value, Why::report_parts);
   }
   if (command.text.size() > limits::report_bytes) return refuse(Errc::too_large);
+  if (is_refused_as_rtf(ctx, command.text)) return refuse(Errc::bad_value, Why::rich_text);
   const auto known = std::find_if(found->reports.begin(), found->reports.end(),
                                   [&](const Report& r) { return r.id == command.report; });
   if (known != found->reports.end()) {
@@ -87,8 +100,10 @@ Answer on_revise_report(Context& ctx, const ReviseReport& command) {
   Exam& exam = ctx.state.edit_exam(found->id);
   Report report = make_report(ctx, command.report, exam.epoch, command.text);
   report.kind = command.kind;
-  report.version = next_version(exam);
-  take_version(ctx, exam, std::move(report));
+  if (levels::marks_any_report_critical(ctx.level()) && command.kind != ReportKind::withdrawal) {
+    report.critical = command.critical;
+  }
+  add_version(ctx, exam, std::move(report));
   return done(exam);
 }
 
@@ -100,7 +115,8 @@ Answer on_ack_critical(Context& ctx, const AckCritical&) {
   }
   Exam& exam = ctx.state.edit_exam(found->id);
   set_flag(exam, ExamFlag::critical, false);
-  record(ctx, exam, EventKind::critical_acked);
+  Event& event = record(ctx, exam, EventKind::critical_acked);
+  if (levels::notifies_author(ctx.level())) event.session = responsible_reader(ctx.state, exam);
   close_task(ctx, exam, TaskKind::critical_result);
   return done(exam);
 }

@@ -40,6 +40,9 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     if (is_gone && !is_leaders_duty(proposal.command)) return Errc::unauthorised;
     const bool is_survivors = std::holds_alternative<ChangeSite>(proposal.command);
     if (is_survivors && !levels::hears_survivors(state.scalars().level)) return Errc::unauthorised;
+    const bool is_hold = std::holds_alternative<Hold>(proposal.command) ||
+                         std::holds_alternative<Resume>(proposal.command);
+    if (is_hold && !levels::lets_hospital_hold(state.scalars().level)) return Errc::unauthorised;
     role = Role::node;
   }
   return command_info(proposal.command.index()).is_for(role) ? Errc::ok : Errc::unauthorised;

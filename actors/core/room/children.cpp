@@ -58,8 +58,9 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
   set_flag(child, ExamFlag::bypassed, has(parent.flags, ExamFlag::bypassed));
   child.images = parent.images;
   child.received_at = child.images_at = child.first_image_at = ctx.at;
-  // Not by who read it already; of a split he may take a part.
-  if (command.purpose != Purpose::region) {
+  // Not by who read it already; of a split he may take a part. The author of a withdrawn report may
+  // be the only reader on duty.
+  if (command.purpose != Purpose::region && command.purpose != Purpose::replacement) {
     if (parent.reader) exclude(child, parent.reader);
     for (const Report& r : parent.reports) exclude(child, r.author);
   }
@@ -79,6 +80,15 @@ Exam& add_child(Context& ctx, const AskRead& command) {
   record(ctx, kept, EventKind::read_asked, std::string(name_of(command.purpose)));
   make_ready(ctx, kept);
   return kept;
+}
+
+/// The reading that replaces the withdrawn report of `parent`, while it is open; 0: there is none.
+ExamId open_replacement(const State& state, const Exam& parent) {
+  for (const ExamId id : parent.children) {
+    const Exam* child = state.exams().find(id);
+    if (child && child->purpose == Purpose::replacement && !is_over(*child)) return id;
+  }
+  return {};
 }
 
 }  // namespace
@@ -136,12 +146,35 @@ void child_was_read(Context& ctx, Exam& child) {
   if (!ctx.state.exams().find(child.parent)) return;
   Exam& parent = ctx.state.edit_exam(child.parent);
   record(ctx, parent, EventKind::child_read, std::string(name_of(child.purpose))).session =
-      in_hand_of(parent);
+      levels::notifies_author(ctx.level()) ? responsible_reader(ctx.state, parent)
+                                           : in_hand_of(parent);
+  if (child.purpose != Purpose::replacement) return;
+  Report report = child.reports.back();
+  report.kind = ReportKind::correction;
+  add_version(ctx, parent, std::move(report));
+}
+
+void ask_replacement(Context& ctx, ExamId parent) {
+  const Exam& exam = *ctx.state.exams().find(parent);
+  const bool has_space = exam.children.size() < limits::children_count &&
+                         exam.reports.size() < limits::reports_per_exam;
+  if (!has_space || open_replacement(ctx.state, exam)) return;
+  AskRead command;
+  command.exam = parent;
+  command.purpose = Purpose::replacement;
+  command.question = "withdrawn";
+  (void)add_child(ctx, command);
+}
+
+void cancel_replacement(Context& ctx, const Exam& parent) {
+  const ExamId id = open_replacement(ctx.state, parent);
+  if (id) cancel_exam(ctx, ctx.state.edit_exam(id), "parent");
 }
 
 Answer on_ask_read(Context& ctx, const AskRead& command) {
   const Exam* found = ctx.exam;
-  if (command.purpose == Purpose::none) return refuse(Errc::bad_value, Why::purpose);
+  if (command.purpose == Purpose::none || command.purpose == Purpose::replacement)
+    return refuse(Errc::bad_value, Why::purpose);
   if (!is_reason(command.question)) return refuse_reason();
   const bool without_region =
       command.purpose == Purpose::region && command.region == Region::unknown;

@@ -73,7 +73,19 @@ std::shared_ptr<const ExamCard> card_of(const Exam& exam) {
   card->answers = exam.answers;
   card->parent = exam.parent;
   card->purpose = exam.purpose;
+  card->side = exam.request.side;
   return card;
+}
+
+SessionId responsible_reader(const State& state, const Exam& exam) {
+  if (exam.state == ExamState::suspended) return exam.reader_session;
+  if (!is_final(exam.state)) return in_hand_of(exam);
+  const auto newest = std::find_if(exam.reports.rbegin(), exam.reports.rend(), [](const Report& r) {
+    return is_version(r.kind) && r.kind != ReportKind::withdrawal;
+  });
+  const PersonId author = newest == exam.reports.rend() ? exam.reader : newest->author;
+  const Session* session = state.session_of(author, Role::reader);
+  return session ? session->id : SessionId{};
 }
 
 void enter(Context& ctx, Exam& exam, ExamState state) {

@@ -116,6 +116,9 @@ std::shared_ptr<const ExamCard> card_of(const Exam& exam);
 inline bool is_reason(const std::string& text) {
   return !text.empty() && text.size() <= limits::name_bytes;
 }
+inline bool is_refused_as_rtf(const Context& ctx, std::string_view report) {
+  return levels::refuses_rich_text(ctx.level()) && report.find("{\\rtf") != std::string_view::npos;
+}
 inline Answer refuse_reason() { return refuse(Errc::bad_value, Why::reason_size); }
 
 /// Whose screen shows what happens to it: who has it in hand now, and nobody who had it (F7).
@@ -123,6 +126,9 @@ inline SessionId in_hand_of(const Exam& exam) {
   const bool given = is_in_hand(exam.state) || exam.state == ExamState::offered;
   return given ? exam.reader_session : SessionId{};
 }
+
+/// The session of the reader who has the exam, has set it aside or has signed it; 0: there is none.
+SessionId responsible_reader(const State& state, const Exam& exam);
 
 /// In a reader's hands, or set aside by him.
 inline bool is_being_read(const Exam& exam) {
@@ -166,6 +172,12 @@ void take_directory(Context& ctx, Directory directory);
 ExamId next_exam_id(Context& ctx);
 /// What its hospital only told of is wanted: from now on it is a request as any other.
 void take_announced(Context& ctx, Exam& exam);
+// order_changes.cpp
+/// Applies the side, procedure, modality and region of `newer` to an exam that has its protocol.
+/// An unknown or empty value changes nothing, except for the side if `is_side_final`.
+void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_side_final);
+/// Gives the open child exams of `parent` its current order and patient.
+void update_children(Context& ctx, const Exam& parent);
 // steering.cpp
 void change_urgency(Context& ctx, Exam& exam, Urgency urgency);
 /// Out of its reader's hand for good: his epoch is over. @return his session.
@@ -196,6 +208,10 @@ void ask_supervision(Context& ctx, ExamId exam);
 void invite_colleague(Context& ctx, ExamId exam);
 /// Its report goes to its parent.
 void child_was_read(Context& ctx, Exam& child);
+/// Starts the reading that replaces the withdrawn report of `parent`, unless one is under way.
+void ask_replacement(Context& ctx, ExamId parent);
+/// Cancels that reading if it is still open.
+void cancel_replacement(Context& ctx, const Exam& parent);
 // hand_over.cpp
 /// When the guard under which something comes now is over there; 0: by day, or not known.
 FedTime guard_end(const Context& ctx, EstablishmentId establishment);
@@ -267,9 +283,24 @@ void exclude(Exam& exam, PersonId reader);
 Answer keep_late(Context& ctx, Exam& exam, Report report);
 // after_report.cpp
 ReportVersion next_version(const Exam& exam);
+/// Adds `report`, whose kind is set, as the next version of a signed exam and delivers it.
+void add_version(Context& ctx, Exam& exam, Report report);
+/// Requires the hospital's acknowledgement if `report` has a critical result.
+void raise_critical(Context& ctx, Exam& exam, const Report& report);
+// reopen.cpp
+/// Decodes the archive record of a closed exam, after checking it against the stored hash.
+Result<Exam> read_archived(const Context& ctx, ExamId id, const std::string& record);
+/// Puts that exam back in the room as VALIDATED, with the reports that came while it was closed.
+Exam& reopen_exam(Context& ctx, Exam exam, const std::string& reason);
+// reports.cpp
 Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
 // delivery.cpp
 void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version);
+/// Queues the notice that `exam` was refused or cancelled for each recipient of its hospital.
+void owe_ending_notice(Context& ctx, Exam& exam);
+/// Makes `version` pending for one recipient, behind what that recipient still has to receive.
+void owe_delivery(Context& ctx, Exam& exam, const Establishment& hospital, std::uint8_t recipient,
+                  ReportVersion version);
 /// Names the next reachable door for what `exam` owes since `before` or earlier; with `owner`, only
 /// for what is its to deliver.
 void rename_owners(Context& ctx, Exam& exam, FedTime before, SiteId owner = {});

@@ -85,7 +85,8 @@ FedTime delivery_due(const Exam& exam, const Rules& rules) {
 }
 
 FedTime cancel_due(const Exam& exam, const Rules& rules) {
-  return exam.cancel_asked_at ? exam.cancel_asked_at + rules.cancel_answer : FedTime{};
+  const bool is_asked = has(exam.flags, ExamFlag::cancel_asked);
+  return is_asked ? exam.cancel_asked_at + rules.cancel_answer : FedTime{};
 }
 
 void offer_expired(Context& ctx, Exam& exam) {
@@ -181,6 +182,27 @@ void remind_of(Context& ctx, Exam& exam) {
 
 void close(Context& ctx, Exam& exam) { close_exam(ctx, exam.id); }
 
+/// A notice that is not acknowledged keeps its exam in the room until support closes its task.
+FedTime ending_notice_due(const Exam& exam, const Rules& rules) {
+  const FedTime next_owner = delivery_due(exam, rules);
+  if (!exam.tasks.empty()) return next_owner;
+  const bool is_unreported = next_owner && exam.reminders == 0;
+  return earlier(next_owner,
+                 exam.state_since + (is_unreported ? rules.undelivered : rules.close_after));
+}
+
+void ending_notice_waits(Context& ctx, Exam& exam) {
+  const Rules& rules = ctx.rules();
+  const bool is_unreported = delivery_due(exam, rules) && exam.reminders == 0;
+  if (is_unreported && exam.state_since + rules.undelivered <= ctx.at) {
+    exam.reminders = 1;
+    open_task(ctx, exam, TaskKind::undelivered, rules.task);
+  }
+  const bool may_close = !is_unreported && exam.tasks.empty();
+  if (may_close && exam.state_since + rules.close_after <= ctx.at) return close(ctx, exam);
+  rename_owners(ctx, exam, ctx.at - rules.delivery_owner_timeout);
+}
+
 /// What an exam's state is due for. Tasks and wishes to cancel have their own times.
 struct Deadline {
   FedTime at;  ///< 0: it waits for somebody
@@ -225,6 +247,7 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
     }
     case ExamState::refused:
     case ExamState::cancelled:
+      if (!is_delivered(exam)) return {ending_notice_due(exam, rules), ending_notice_waits};
       return {exam.state_since + rules.close_after, close};
     case ExamState::none:
     case ExamState::reading:

@@ -35,13 +35,32 @@ bool is_delivered(const Exam& exam) {
 }
 
 void delivered_if_complete(Context& ctx, Exam& exam) {
-  if (!is_delivered(exam) || exam.state != ExamState::validated) return;
+  const bool is_notice = is_ended_unread(exam.state);
+  if (!is_delivered(exam) || (exam.state != ExamState::validated && !is_notice)) return;
   set_flag(exam, ExamFlag::undelivered, false);
   close_task(ctx, exam, TaskKind::undelivered);
+  if (is_notice) return;
   close_task(ctx, exam, TaskKind::call_hospital);
   exam.delivered_at = ctx.at;
   enter(ctx, exam, ExamState::delivered);
   record(ctx, exam, EventKind::exam_delivered);
+}
+
+void owe_delivery(Context& ctx, Exam& exam, const Establishment& hospital, std::uint8_t recipient,
+                  ReportVersion version) {
+  std::erase_if(exam.deliveries, [&](const Delivery& d) {
+    return d.version == version && d.recipient == recipient;
+  });
+  Delivery delivery;
+  delivery.version = version;
+  delivery.recipient = recipient;
+  const Delivery* before =
+      levels::sends_in_order(ctx.level()) ? last_pending(exam, recipient) : nullptr;
+  // From door to door they go together.
+  delivery.owner = before ? before->owner : next_door(ctx.state, hospital.doors, SiteId{});
+  delivery.since = before ? before->since : ctx.at;
+  record(ctx, exam, EventKind::delivery_owed, hospital.recipients[recipient]).site = delivery.owner;
+  exam.deliveries.push_back(std::move(delivery));
 }
 
 void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version) {
@@ -50,21 +69,16 @@ void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version) {
     set_flag(exam, ExamFlag::undelivered, true);
     return;
   }
-  const std::size_t recipients = e->recipients.size();
-  for (std::size_t i = 0; i < recipients; ++i) {
-    Delivery delivery;
-    delivery.version = version;
-    delivery.recipient = static_cast<std::uint8_t>(i);
-    const Delivery* before =
-        levels::sends_in_order(ctx.level()) ? last_pending(exam, delivery.recipient) : nullptr;
-    // From door to door they go together.
-    delivery.owner = before ? before->owner : next_door(ctx.state, e->doors, SiteId{});
-    delivery.since = before ? before->since : ctx.at;
-    Event& event = record(ctx, exam, EventKind::delivery_owed, e->recipients[i]);
-    event.site = delivery.owner;
-    exam.deliveries.push_back(std::move(delivery));
+  for (std::size_t i = 0; i < e->recipients.size(); ++i) {
+    owe_delivery(ctx, exam, *e, static_cast<std::uint8_t>(i), version);
   }
   delivered_if_complete(ctx, exam);
+}
+
+void owe_ending_notice(Context& ctx, Exam& exam) {
+  const bool is_joined = exam.reason == joined_reason && !exam.cancel_asked_at;
+  const bool was_ordered = !exam.parent && !has(exam.flags, ExamFlag::announced) && !is_joined;
+  if (was_ordered && levels::delivers_ending_notice(ctx.level())) owe_deliveries(ctx, exam, {});
 }
 
 void rename_owners(Context& ctx, Exam& exam, FedTime before, SiteId owner) {
@@ -103,7 +117,7 @@ Answer on_delivery_result(Context& ctx, const DeliveryResult& command) {
     set_flag(exam, ExamFlag::undelivered, true);
     record(ctx, exam, EventKind::delivery_failed, delivery.detail);
     open_task(ctx, exam, TaskKind::undelivered, ctx.rules().task);
-    if (exam.urgency <= Urgency::p1)
+    if (exam.urgency <= Urgency::p1 && !is_ended_unread(exam.state))
       open_task(ctx, exam, TaskKind::call_hospital, ctx.rules().task);
   }
   return done(exam);

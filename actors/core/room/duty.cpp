@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/listing.hpp"
 
 namespace vigie::room {
 namespace {
@@ -39,13 +40,11 @@ bool is_lost_for_long(const Context& ctx, const Duty& duty) {
 Answer unseen(const Context& ctx, const Duty& duty, std::vector<ExamId> seen) {
   std::sort(seen.begin(), seen.end());
   std::size_t missing = 0;
-  std::size_t open = 0;
   ExamId first;
-  for (const auto& [id, slot] : ctx.state.exams().slots()) {
-    const Exam& exam = slot.record;
-    if (!is_open(exam)) continue;
-    if (++open > limits::hand_over_count) break;
-    if (exam.received_at > duty.offered_at) continue;
+  const auto is_listed = levels::lists_most_urgent(ctx.level()) ? awaits_report : is_open;
+  for (const ExamId id : list_exams(ctx.state, is_listed).exams) {
+    const Exam& exam = *ctx.state.exams().find(id);
+    if (!is_open(exam) || exam.received_at > duty.offered_at) continue;
     if (std::binary_search(seen.begin(), seen.end(), id)) continue;
     if (missing++ == 0) first = id;
   }

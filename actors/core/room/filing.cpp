@@ -14,7 +14,9 @@ Report late_report(const Context& ctx, const FileReport& command) {
       [&](const auto& c) {
         Epoch epoch;
         if constexpr (requires { c.epoch; }) epoch = c.epoch;
-        return make_report(ctx, c.report, epoch, c.text);
+        Report report = make_report(ctx, c.report, epoch, c.text);
+        if (levels::marks_any_report_critical(ctx.level())) report.critical = c.critical;
+        return report;
       },
       command.report);
 }

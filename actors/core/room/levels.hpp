@@ -31,6 +31,9 @@ constexpr bool closes_every_task(Level level) { return level >= Level{2}; }
 /// The number of a command that the room does not know yet: it is answered as a node of that level
 /// answers it, which knows no more than the number. 0: it is known.
 inline std::uint16_t unknown_before(Level level, const Command& command) {
+  if (level >= Level{9}) return 0;
+  if (std::holds_alternative<AckChange>(command)) return 60;
+  if (std::holds_alternative<ResendReport>(command)) return 61;
   if (level >= Level{7}) return 0;
   if (std::holds_alternative<RotateKey>(command)) return 59;
   if (level >= Level{3}) return 0;
@@ -125,5 +128,31 @@ constexpr bool hears_survivors(Level level) { return level >= of_survivors; }
 /// A decision names all readers who were not free. From 8 on only those who read nothing: of the
 /// others their exams say it, to who asks why (views::why).
 constexpr bool names_who_reads(Level level) { return level < Level{8}; }
+
+// Level 9 also knows `ack_change` and `resend_report` (unknown_before()).
+
+/// The newest side, procedure, modality and region of an order apply in every state, also to its
+/// open child exams. After the protocol a change must be reviewed and acknowledged.
+constexpr bool applies_newest_order(Level level) { return level >= Level{9}; }
+/// A preliminary report, an addendum and a correction can carry a critical result.
+constexpr bool marks_any_report_critical(Level level) { return level >= Level{9}; }
+/// A reader's subscription receives what happens to an exam after they have signed it.
+constexpr bool notifies_author(Level level) { return level >= Level{9}; }
+/// A hospital that asks for a higher urgency than it may set opens a task for the regulators.
+constexpr bool opens_urgency_task(Level level) { return level >= Level{9}; }
+/// A withdrawal starts a new reading, whose report replaces the withdrawn one.
+constexpr bool replaces_withdrawn_report(Level level) { return level >= Level{9}; }
+/// The notice of a refusal or cancellation is a delivery in the ledger, as a report is.
+constexpr bool delivers_ending_notice(Level level) { return level >= Level{9}; }
+/// When an order was sent is not part of its content (without_trailer()).
+constexpr bool ignores_sealed_trailer(Level level) { return level >= Level{9}; }
+/// A node pauses and resumes an order at its hospital's request.
+constexpr bool lets_hospital_hold(Level level) { return level >= Level{9}; }
+/// A change of an order can put its patient's identity in doubt, for a regulator to decide.
+constexpr bool doubts_identity_on_change(Level level) { return level >= Level{9}; }
+/// A report in RTF is refused: the hospital would receive its markup as text.
+constexpr bool refuses_rich_text(Level level) { return level >= Level{9}; }
+/// A list that is cut keeps the most urgent exams, and the duty is handed over with those seen.
+constexpr bool lists_most_urgent(Level level) { return level >= Level{9}; }
 
 }  // namespace vigie::room::levels

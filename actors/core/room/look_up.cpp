@@ -32,13 +32,26 @@ std::vector<Exam> everybodys(const State& state, const OrderKey& key) {
   return found;
 }
 
+std::vector<Exam> renumbered(const State& state, const ExamQuery& query) {
+  std::vector<Exam> found;
+  for (const ExamId id : state.renumbered()) {
+    const Exam& exam = *state.exams().find(id);
+    const bool matches = exam.request.key.legal_entity == query.ref.key.legal_entity &&
+                         exam.request.sealed.find(query.sealed_has) != std::string::npos;
+    if (matches) found.push_back(told(state, exam));
+  }
+  return found;
+}
+
 }  // namespace
 
 std::vector<std::vector<Exam>> look_up(const State& state, const std::vector<ExamQuery>& queries) {
   std::vector<std::vector<Exam>> found;
   for (const ExamQuery& query : queries) {
     std::vector<Exam>& list = found.emplace_back();
-    if (query.everybodys) {
+    if (!query.sealed_has.empty()) {
+      list = renumbered(state, query);
+    } else if (query.everybodys) {
       list = everybodys(state, query.ref.key);
     } else if (query.patient) {
       for (ExamId id : state.exams_of(query.patient)) {

@@ -24,6 +24,15 @@ void take_request(Context& ctx, Exam& exam, const Request& order, bool was_phone
   add_all(r.accessions, order.accessions, limits::accessions_count);
   add_all(r.studies, order.studies, limits::studies_count);
   if (!order.sealed.empty()) r.sealed = order.sealed;
+  const bool applies_newest = levels::applies_newest_order(ctx.level());
+  if (applies_newest && stage_of(exam) >= ExamState::protocolled) {
+    // A caller's words always differ from the order's code: only side and modality are compared.
+    Request compared = order;
+    compared.region = Region::unknown;
+    if (was_phoned && !order.procedure.empty()) r.procedure = order.procedure;
+    apply_late_change(ctx, exam, compared, false);
+  }
+  if (applies_newest && order.side != Side::none) r.side = order.side;
   if (!order.procedure.empty()) r.procedure = order.procedure;
   const bool has_caller = stays && !r.callback_phone.empty();
   if (!order.callback_phone.empty() && !has_caller) r.callback_phone = order.callback_phone;
@@ -74,6 +83,7 @@ Answer join(Context& ctx, const Exam& found, ExamId same, const std::string& sea
   Event& event = record(ctx, exam, EventKind::order_linked, order.key.number);
   event.card = card_of(exam);
   event.session = in_hand_of(exam);
+  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam);
   return done(exam);
 }
 
@@ -125,6 +135,7 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
   Event& event = record(ctx, exam, EventKind::order_linked, key.number);
   event.card = card_of(exam);
   event.session = in_hand_of(exam);
+  if (levels::applies_newest_order(ctx.level())) update_children(ctx, exam);
   return done(exam);
 }
 

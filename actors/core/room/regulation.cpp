@@ -184,6 +184,7 @@ Answer on_accept(Context& ctx, const Accept& command) {
   exam.claimed_until = {};
   set_protocol(ctx, exam, *protocol);
   record(ctx, exam, EventKind::protocol_assigned, protocol->code).card = card_of(exam);
+  close_task(ctx, exam, TaskKind::urgency_asked);
   images_came_before(ctx, exam);
   return done(exam);
 }
@@ -221,6 +222,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
     }
   }
   close_task(ctx, exam, TaskKind::call_technologist);
+  close_task(ctx, exam, TaskKind::review_change);
   note(ctx, exam, EventKind::protocol_revised, command.reason);
   set_protocol(ctx, exam, *protocol);
   record(ctx, exam, EventKind::protocol_revised, protocol->code).card = card_of(exam);
@@ -258,6 +260,7 @@ Answer on_refuse(Context& ctx, const Refuse& command) {
   exam.tasks.clear();
   enter(ctx, exam, ExamState::refused);
   record(ctx, exam, EventKind::exam_refused, command.reason);
+  owe_ending_notice(ctx, exam);
   return done(exam);
 }
 

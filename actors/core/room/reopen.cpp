@@ -25,28 +25,36 @@ void take_parked_in(Context& ctx, Exam& exam) {
 
 }  // namespace
 
-Answer on_reopen(Context& ctx, const Reopen& command) {
-  if (const Exam* here = ctx.state.exams().find(command.exam)) return wrong_state(*here);
-  if (!is_reason(command.reason)) return refuse_reason();
-  const OrderRecord* order = ctx.state.orders().find(command.exam);
-  if (!order || !order->closed_at) return refuse(Errc::unknown_exam);
-  if (order->unread) return refuse(Errc::wrong_state, Why::never_read);
-  if (command.record.empty() || hash_of(command.record) != order->record) {
-    return refuse(Errc::not_found, Why::record_elsewhere);
+Result<Exam> read_archived(const Context& ctx, ExamId id, const std::string& record) {
+  const OrderRecord* order = ctx.state.orders().find(id);
+  if (!order || !order->closed_at) return error_of(Errc::unknown_exam, Why::none);
+  if (order->unread) return error_of(Errc::wrong_state, Why::never_read);
+  if (record.empty() || hash_of(record) != order->record) {
+    return error_of(Errc::not_found, Why::record_elsewhere);
   }
   Exam exam;
-  Reader reader(command.record);
-  reader(exam);
-  if (!reader.ok() || !reader.at_end()) return refuse(Errc::corrupt, Why::record_damaged);
+  if (!from_canonical(record, exam)) return error_of(Errc::corrupt, Why::record_damaged);
+  return exam;
+}
+
+Exam& reopen_exam(Context& ctx, Exam exam, const std::string& reason) {
   Exam& back = ctx.state.insert_exam(std::move(exam));
   ctx.state.edit_order(back.id).closed_at = {};
   ++ctx.state.edit_scalars().reopened;
   back.delivered_at = {};
   enter(ctx, back, ExamState::validated);
-  note(ctx, back, EventKind::exam_reopened, command.reason);
+  note(ctx, back, EventKind::exam_reopened, reason);
   record(ctx, back, EventKind::exam_reopened).card = card_of(back);
   if (levels::takes_parked_in(ctx.level())) take_parked_in(ctx, back);
-  return done(back);
+  return back;
+}
+
+Answer on_reopen(Context& ctx, const Reopen& command) {
+  if (const Exam* here = ctx.state.exams().find(command.exam)) return wrong_state(*here);
+  if (!is_reason(command.reason)) return refuse_reason();
+  auto exam = read_archived(ctx, command.exam, command.record);
+  if (!exam) return refuse(exam.error());
+  return done(reopen_exam(ctx, std::move(*exam), command.reason));
 }
 
 }  // namespace vigie::room

@@ -88,16 +88,17 @@ void validate(Context& ctx, Exam& exam, Report report) {
   }
   exam.offered_until = {};
   exam.signed_at = ctx.at;
-  if (!report.critical.empty()) {
-    exam.critical = report.critical;
-    set_flag(exam, ExamFlag::critical, true);
-    open_task(ctx, exam, TaskKind::critical_result, ctx.rules().critical_ack);
-  }
+  // The text of a replacement, and so its critical result, reaches the hospital as its parent's.
+  if (exam.purpose != Purpose::replacement) raise_critical(ctx, exam, report);
   exam.reports.push_back(std::move(report));
   record(ctx, exam, EventKind::report_validated, std::to_string(version.value)).session =
       ctx.proposal.session;
   close_task(ctx, exam, TaskKind::call_reader);
   close_task(ctx, exam, TaskKind::hand_over);
+  close_task(ctx, exam, TaskKind::urgency_asked);
+  if (has(exam.flags, ExamFlag::unacked_change)) {
+    open_task(ctx, exam, TaskKind::ack_change, ctx.rules().task);
+  }
   refuse_cancel(ctx, exam, "read");
   if (exam.parent) {
     child_was_read(ctx, exam);
@@ -115,6 +116,8 @@ void keep_preliminary(Context& ctx, Exam& exam, Report report) {
   exam.reports.push_back(std::move(report));
   enter(ctx, exam, ExamState::preliminary);
   record(ctx, exam, EventKind::report_preliminary).session = ctx.proposal.session;
+  if (levels::marks_any_report_critical(ctx.level()))
+    raise_critical(ctx, exam, exam.reports.back());
 }
 
 /// A reading that must come first is not done: the text is kept, as preliminary where he holds it.
@@ -161,6 +164,7 @@ bool holds(const Context& ctx, const Exam& exam, const Epoch& epoch) {
 Answer on_preliminary(Context& ctx, const Preliminary& command) {
   const Exam* found = ctx.exam;
   if (command.text.size() > limits::report_bytes) return refuse(Errc::too_large);
+  if (is_refused_as_rtf(ctx, command.text)) return refuse(Errc::bad_value, Why::rich_text);
   if (!holds(ctx, *found, command.epoch) || !is_in_hand(found->state)) {
     Answer answer = refuse(Errc::stale);
     answer.epoch = found->epoch;
@@ -168,13 +172,16 @@ Answer on_preliminary(Context& ctx, const Preliminary& command) {
   }
   if (found->reports.size() >= limits::reports_per_exam) return refuse(Errc::limit_reached);
   Exam& exam = ctx.state.edit_exam(found->id);
-  keep_preliminary(ctx, exam, make_report(ctx, command.report, command.epoch, command.text));
+  Report report = make_report(ctx, command.report, command.epoch, command.text);
+  if (levels::marks_any_report_critical(ctx.level())) report.critical = command.critical;
+  keep_preliminary(ctx, exam, std::move(report));
   return done(exam);
 }
 
 Answer on_sign(Context& ctx, const Sign& command) {
   if (!command.report) return refuse(Errc::bad_value, Why::report_id);
   if (command.text.size() > limits::report_bytes) return refuse(Errc::too_large);
+  if (is_refused_as_rtf(ctx, command.text)) return refuse(Errc::bad_value, Why::rich_text);
   if (command.critical.size() > limits::name_bytes)
     return refuse(Errc::bad_value, Why::critical_size);
   Report report = make_report(ctx, command.report, command.epoch, command.text);

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "messages/types/sealed_marks.hpp"
 
 namespace vigie::room {
 namespace {
@@ -97,6 +98,7 @@ void refuse_ultrasound(Context& ctx, Exam& exam) {
   const std::string reason = reason_of(exam, ctx.directory());
   if (levels::writes_reasons(ctx.level())) exam.reason = reason;
   record(ctx, exam, EventKind::request_refused_by_rule, reason).card = card_of(exam);
+  owe_ending_notice(ctx, exam);
 }
 
 void begin(Context& ctx, Exam& exam) {
@@ -171,7 +173,10 @@ void take_corrections(Request& known, const Request& r, bool has_looked) {
 }
 
 /// @param has_looked Who changes it has looked at the exam: what is empty is meant so.
-void amend_request(Context& ctx, Exam& exam, const Request& r, bool has_looked = false) {
+/// @param is_side_final A request without a side removes the exam's side.
+void amend_request(Context& ctx, Exam& exam, const Request& r, bool has_looked = false,
+                   bool is_side_final = false) {
+  const bool applies_newest = levels::applies_newest_order(ctx.level());
   const bool before_protocol = stage_of(exam) < ExamState::protocolled;
   const Urgency asked = std::max(r.asked, Urgency::p1);
   if (asked < exam.urgency && !is_final(exam.state)) change_urgency(ctx, exam, asked);  // T28
@@ -189,6 +194,7 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, bool has_looked =
     }
     if (r.region != Region::unknown) exam.request.region = r.region;
     if (!r.procedure.empty()) exam.request.procedure = r.procedure;
+    if (applies_newest && (r.side != Side::none || is_side_final)) exam.request.side = r.side;
   } else {
     exam.flags = exam.flags | ExamFlag::amended;
   }
@@ -196,12 +202,22 @@ void amend_request(Context& ctx, Exam& exam, const Request& r, bool has_looked =
   if (levels::takes_whole_changes(ctx.level())) take_corrections(exam.request, r, has_looked);
   if (!r.sealed.empty()) exam.request.sealed = r.sealed;  // identity reaches the reader at once
   if (r.patient_key) ctx.state.set_patient(exam.id, r.patient_key);
+  // Nothing is acquired yet, so the order is refused as if it had named an ultrasound at first.
+  const bool is_ultrasound_now = applies_newest && r.modality == Modality::us &&
+                                 stage_of(exam) == ExamState::protocolled && !exam.first_image_at;
+  if (is_ultrasound_now) {
+    exam.request.modality = Modality::us;
+  } else if (applies_newest && !before_protocol) {
+    apply_late_change(ctx, exam, r, is_side_final);
+  }
   Event& event = record(ctx, exam, EventKind::request_amended);
   event.card = card_of(exam);
   event.session = in_hand_of(exam);
+  if (applies_newest) update_children(ctx, exam);
   const bool is_announced = has(exam.flags, ExamFlag::announced);
   if (is_announced) return;
-  if (before_protocol && exam.request.modality == Modality::us) refuse_ultrasound(ctx, exam);
+  if (is_ultrasound_now || (before_protocol && exam.request.modality == Modality::us))
+    refuse_ultrasound(ctx, exam);
 }
 
 /// Its hospital asks for what it had only told of.
@@ -211,6 +227,27 @@ void want(Context& ctx, Exam& exam, const Request& r) {
 }
 
 std::uint64_t message_hash(const std::string& message_id) { return hash_of(message_id).low; }
+
+Bits128 content_hash(const Context& ctx, const Request& request) {
+  const std::size_t content_bytes = without_trailer(request.sealed).size();
+  if (content_bytes == request.sealed.size() || !levels::ignores_sealed_trailer(ctx.level())) {
+    return hash_canonical(request);
+  }
+  Request content = request;
+  content.sealed.resize(content_bytes);
+  return hash_canonical(content);
+}
+
+/// True for a message that repeats the order at a later time and changes nothing else.
+bool only_moves_time(const Context& ctx, const Amend& command, const Request& known) {
+  const Request& r = command.request;
+  return levels::ignores_sealed_trailer(ctx.level()) && command.identity && command.seen &&
+         !has(r.flags, ExamFlag::other_patient) &&
+         without_trailer(r.sealed) == without_trailer(known.sealed) &&
+         r.patient_key == known.patient_key && r.side == known.side &&
+         r.procedure == known.procedure && r.modality == known.modality &&
+         r.age_class == known.age_class;
+}
 
 struct Known {
   enum class What { fresh, same, changed, new_generation } what = What::fresh;
@@ -241,7 +278,7 @@ std::string recourse_of(const Context& ctx, ExamId id) {
 
 Answer submit_one(Context& ctx, const Request& r, const Submit& command) {
   const Bits128 key = order_hash(r.key);
-  const Bits128 content = hash_canonical(r);
+  const Bits128 content = content_hash(ctx, r);
   const Known known = look_up(ctx, key, command.message_id, content);
   Answer answer;
   if (known.what == Known::What::same) {
@@ -331,7 +368,7 @@ Answer on_submit(Context& ctx, const Submit& command) {
   for (std::size_t i = 0; has_looked && i < command.requests.size(); ++i) {
     const Request& r = command.requests[i];
     const ExamId seen = i < command.seen.size() ? command.seen[i] : ExamId{};
-    const Known known = look_up(ctx, order_hash(r.key), command.message_id, hash_canonical(r));
+    const Known known = look_up(ctx, order_hash(r.key), command.message_id, content_hash(ctx, r));
     const bool came_since = known.what == Known::What::changed && known.order->exam != seen;
     if (came_since) return refuse(Errc::stale, Why::order, {r.key.number});
   }
@@ -367,7 +404,18 @@ Answer on_amend(Context& ctx, const Amend& command) {
                            command.seen != hash_of(found->request.sealed).low;
   if (is_outdated) return refuse(Errc::stale, Why::order, {command.request.key.number});
   Exam& exam = ctx.state.edit_exam(found->id);
-  amend_request(ctx, exam, command.request, command.seen != 0);
+  if (only_moves_time(ctx, command, exam.request)) {
+    exam.request.sealed = command.request.sealed;
+    return done_again(exam);
+  }
+  const bool doubts_identity = has(command.request.flags, ExamFlag::other_patient) &&
+                               levels::doubts_identity_on_change(ctx.level());
+  if (doubts_identity) set_flag(exam, ExamFlag::other_patient, true);
+  amend_request(ctx, exam, command.request, command.seen != 0,
+                command.seen != 0 && !command.identity);
+  if (doubts_identity && !is_ended_unread(exam.state)) {
+    open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
+  }
   if (!command.identity) want(ctx, exam, command.request);
   Answer answer = done(exam);
   answer.text = recourse_of(ctx, exam.id);
@@ -396,6 +444,7 @@ Answer on_cancel(Context& ctx, const Cancel& command) {
     return no;
   }
   Exam& exam = ctx.state.edit_exam(found->id);
+  if (!steers && levels::delivers_ending_notice(ctx.level())) exam.cancel_asked_at = ctx.at;
   cancel_exam(ctx, exam, reason);
   return done(exam);
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "messages/types/limits.hpp"
+#include "messages/types/sealed_marks.hpp"
 
 namespace vigie::room {
 namespace {
@@ -28,9 +29,9 @@ Millis oldest(const std::set<std::tuple<Urgency, FedTime, ExamId>>& by_age, Urge
 
 FedTime owed_since(const Exam& exam, const Delivery& delivery) {
   for (const Report& report : exam.reports) {
-    if (report.version == delivery.version) return report.at;
+    if (delivery.version && report.version == delivery.version) return report.at;
   }
-  return delivery.since;
+  return delivery.version ? delivery.since : exam.state_since;
 }
 
 Millis oldest_owed(const State& state, SiteId owner, FedTime now) {
@@ -214,6 +215,7 @@ void State::leave_place(ExamId id, const Indexed& place) {
   if (place.untouched) untouched_.erase({place.urgency, place.untouched, id});
   if (place.claimed) claimed_.erase({place.claimed, id});
   if (is_reported(place.state)) reported_.erase(id);
+  if (place.is_renumbered) renumbered_.erase(id);
   for (SiteId owner : place.owed) owed_.erase({owner, id});
   --counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
 }
@@ -222,6 +224,7 @@ State::Indexed State::place_of(const Exam& exam) const {
   Indexed place;
   place.state = exam.state;
   place.urgency = exam.urgency;
+  place.is_renumbered = has_former_numbers(exam.request.sealed);
   if (is_waiting(exam)) place.waiting = {routing::queue_key_of(exam), routing::rank_of(exam)};
   place.due = next_due(exam, directory_);
   if (is_waiting(exam) || exam.state == ExamState::offered) place.age = exam.ready_at;
@@ -243,6 +246,7 @@ void State::enter_place(ExamId id, const Indexed& place) {
   if (place.untouched) untouched_.emplace(place.urgency, place.untouched, id);
   if (place.claimed) claimed_.emplace(place.claimed, id);
   if (is_reported(place.state)) reported_.insert(id);
+  if (place.is_renumbered) renumbered_.insert(id);
   for (SiteId owner : place.owed) owed_.emplace(owner, id);
   ++counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
 }

@@ -100,6 +100,8 @@ class State {
   const ExamCounts& counts() const { return counts_; }
   /// Exams that are VALIDATED or DELIVERED.
   const std::set<ExamId>& reported() const { return reported_; }
+  /// Exams whose patient had other numbers before.
+  const std::set<ExamId>& renumbered() const { return renumbered_; }
   /// Waiting exams (READY, OFFERED) by urgency, oldest first.
   const std::set<std::tuple<Urgency, FedTime, ExamId>>& by_age() const { return by_age_; }
   /// Requests that no regulator has taken up (REQUESTED) by urgency, oldest first.
@@ -140,6 +142,7 @@ class State {
     FedTime age, untouched;
     SessionId claimed;
     std::vector<SiteId> owed;
+    bool is_renumbered = false;
     bool operator==(const Indexed&) const = default;
   };
   /// Where a reader's session stands in the indexes, as last indexed.
@@ -192,7 +195,7 @@ class State {
   Finder by_patient_;
   Finder by_order_;
   std::set<std::pair<SessionId, ExamId>> claimed_;
-  std::set<ExamId> reported_;
+  std::set<ExamId> reported_, renumbered_;
   std::map<std::pair<PersonId, Role>, SessionId> by_person_;
   std::set<std::pair<FedTime, ExamId>> closed_orders_;
   ExamCounts counts_{};

@@ -8,6 +8,10 @@
 namespace vigie::room {
 namespace {
 
+/// A hospital says that a life is at risk: after this long without an answer the duty head is
+/// alerted.
+constexpr Millis urgency_answer_max = 1_min;
+
 bool is_hospital(Role role) {
   return role == Role::requester || role == Role::technologist || role == Role::gateway ||
          role == Role::node;
@@ -17,6 +21,14 @@ bool is_hospital(Role role) {
 ExamState goes_on_from(ExamState stage) {
   if (stage == ExamState::in_regulation) return ExamState::requested;
   return std::min(stage, ExamState::ready);
+}
+
+/// A hospital releases only its own hold, never that of a regulator or the duty head.
+bool is_held_by_hospital(const Exam& exam) {
+  const auto hold = std::find_if(exam.notes.rbegin(), exam.notes.rend(), [](const Note& n) {
+    return n.event == static_cast<std::uint8_t>(EventKind::exam_held);
+  });
+  return hold != exam.notes.rend() && !hold->by && !has(exam.flags, ExamFlag::announced);
 }
 
 void go_on(Context& ctx, Exam& exam) {
@@ -69,9 +81,13 @@ std::vector<SessionId> end_cancelled(Context& ctx, Exam& exam, std::string reaso
   exam.regulator_session = {};
   exam.claimed_until = {};
   exam.tasks.clear();
+  const FedTime asked_at = exam.cancel_asked_at;
   forget_cancel(exam);
+  if (levels::delivers_ending_notice(ctx.level())) exam.cancel_asked_at = asked_at;
+  set_flag(exam, ExamFlag::unacked_change, false);
   enter(ctx, exam, ExamState::cancelled);
   record(ctx, exam, EventKind::exam_cancelled, exam.reason).session = session;
+  owe_ending_notice(ctx, exam);
   std::vector<SessionId> freed;
   if (session) freed.push_back(session);
   for (const ExamId id : exam.children) {
@@ -137,9 +153,12 @@ Answer on_set_urgency(Context& ctx, const SetUrgency& command) {
   const Urgency wanted = hospital ? std::max(command.urgency, Urgency::p1) : command.urgency;
   const bool is_capped = wanted > command.urgency && levels::tells_urgency(ctx.level());
   const bool is_same = wanted == found->urgency;
-  if (is_same && !is_capped) {
+  const bool is_answer = !hospital && has_task(*found, TaskKind::urgency_asked);
+  if (is_same && !is_capped && !is_answer) {
     return done_again(*found);
   }
+  const bool has_it_already = is_capped && command.urgency == found->urgency;
+  if (has_it_already && levels::opens_urgency_task(ctx.level())) return done_again(*found);
   if (hospital && wanted > found->urgency) {
     return refuse(Errc::bad_value, Why::only_rises);
   }
@@ -150,8 +169,12 @@ Answer on_set_urgency(Context& ctx, const SetUrgency& command) {
   Event& event = record(ctx, exam, EventKind::urgency_set, std::string(name_of(wanted)));
   event.card = card_of(exam);
   if (levels::tells_urgency(ctx.level())) event.session = in_hand_of(exam);
+  if (is_answer) close_task(ctx, exam, TaskKind::urgency_asked);
+  if (is_capped && levels::opens_urgency_task(ctx.level())) {
+    open_task(ctx, exam, TaskKind::urgency_asked, urgency_answer_max);
+  }
   Answer answer = done(exam);
-  answer.duplicate = is_same;
+  answer.duplicate = is_same && !is_answer;
   if (is_capped) explain(answer, Why::highest_of_hospital);
   return answer;
 }
@@ -185,6 +208,8 @@ Answer on_hold(Context& ctx, const Hold& command) {
     return done_again(*found);
   }
   if (!is_open(*found)) return wrong_state(*found);
+  const bool has_begun = stage_of(*found) > ExamState::protocolled || found->first_image_at;
+  if (ctx.role == Role::node && has_begun) return wrong_state(*found);
   // A reader is not interrupted by a regulator (F7).
   if (is_being_read(*found) && ctx.role != Role::duty_head) return wrong_state(*found);
   Exam& exam = ctx.state.edit_exam(found->id);
@@ -204,6 +229,7 @@ Answer on_resume(Context& ctx, const Resume&) {
   const Exam* found = ctx.exam;
   if (ctx.role == Role::reader) return resume_reading(ctx, *found);
   if (found->state != ExamState::held) return wrong_state(*found);
+  if (ctx.role == Role::node && !is_held_by_hospital(*found)) return wrong_state(*found);
   Exam& exam = ctx.state.edit_exam(found->id);
   go_on(ctx, exam);
   return done(exam);

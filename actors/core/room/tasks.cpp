@@ -71,6 +71,9 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::call_technologist) exam.protocol_acked = exam.protocol_version;
   if (command.task == TaskKind::critical_result) set_flag(exam, ExamFlag::critical, false);
   if (command.task == TaskKind::identity) set_flag(exam, ExamFlag::other_patient, false);
+  if (command.task == TaskKind::ack_change) set_flag(exam, ExamFlag::unacked_change, false);
+  if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
+  if (command.task == TaskKind::new_report) cancel_replacement(ctx, exam);
   return done(exam);
 }
 

@@ -100,7 +100,9 @@ Filter filter_for(const Directory& directory, const Queue& queue, const Exam& ex
   const Filter filter = filter_for(queue, reader);
   if (filter != Filter::eligible) return filter;
   const Request& asked = exam.request;
-  const bool supervises = exam.purpose == Purpose::supervision;
+  // A child exam is never supervised itself, and these two decide what the hospital receives.
+  const bool supervises =
+      exam.purpose == Purpose::supervision || exam.purpose == Purpose::replacement;
   const bool may_read = any_privilege(reader, [&](const Privilege& p) {
     return p.covers(asked.modality, asked.region, asked.age_class) &&
            (!supervises || p.status == PrivilegeStatus::autonomous);

@@ -1,5 +1,7 @@
 #include "actors/core/views/exam_view.hpp"
 
+#include <algorithm>
+
 #include "messages/types/exam_number.hpp"
 #include "messages/types/utf8.hpp"
 
@@ -25,6 +27,29 @@ Json tasks_of(const View& v, const Exam& e) {
                      {"overdue", t.is_overdue}});
   }
   return tasks;
+}
+
+/// The question and the answer of each child exam that is still in the room.
+Json opinions_of(const View& v, const Exam& parent) {
+  Json opinions = Json::array();
+  for (const ExamId id : parent.children) {
+    const Exam* child = v.state.exams().find(id);
+    if (!child) continue;
+    const auto question = std::ranges::find(
+        child->notes, static_cast<std::uint8_t>(EventKind::read_asked), &Note::event);
+    const bool has_question = question != child->notes.end();
+    const auto answer = std::ranges::find(child->reports, ReportKind::final_, &Report::kind);
+    const bool has_answer = answer != child->reports.end();
+    opinions.push_back({{"exam", exam_number(v.directory, id)},
+                        {"purpose", name_of(child->purpose)},
+                        {"state", name_of(child->state)},
+                        {"question", has_question ? question->text : std::string()},
+                        {"asked_by", v.person(has_question ? question->by : PersonId{})},
+                        {"reader", v.person(child->reader)},
+                        {"text", has_answer ? answer->text : std::string()},
+                        {"at", v.when(child->signed_at)}});
+  }
+  return opinions;
 }
 
 }  // namespace
@@ -54,7 +79,8 @@ Json flags_of(ExamFlag flags) {
       {ExamFlag::bypassed, "bypassed"},
       {ExamFlag::announced, "announced"},
       {ExamFlag::other_patient, "other_patient"},
-      {ExamFlag::urgency_lowered, "urgency_lowered"}};
+      {ExamFlag::urgency_lowered, "urgency_lowered"},
+      {ExamFlag::unacked_change, "unacked_change"}};
   Json list = Json::array();
   for (const auto& [flag, name] : names) {
     if (has(flags, flag)) list.push_back(name);
@@ -72,6 +98,9 @@ Json exam_row(const View& v, const Exam& e) {
       {"order_authority", e.request.key.authority},
       {"accession", e.request.accessions.empty() ? std::string{} : e.request.accessions.front()},
       {"modality", name_of(e.request.modality)},
+      {"region", name_of(e.request.region)},
+      {"side", name_of(e.request.side)},
+      {"procedure", e.request.procedure},
       {"urgency", name_of(e.urgency)},
       {"asked_urgency", name_of(e.request.asked)},
       {"state", name_of(e.state)},
@@ -103,8 +132,6 @@ Json delivery_row(const View& v, const Exam& e, const Delivery& d) {
 
 Json exam_detail(const View& v, const Exam& e) {
   Json row = exam_row(v, e);
-  row["region"] = name_of(e.request.region);
-  row["procedure"] = e.request.procedure;
   row["age_class"] = name_of(e.request.age_class);
   row["sealed"] = e.request.sealed;
   row["answers"] = e.answers;
@@ -126,6 +153,7 @@ Json exam_detail(const View& v, const Exam& e) {
   Json children = Json::array();
   for (const ExamId child : e.children) children.push_back(exam_number(v.directory, child));
   row["children"] = std::move(children);
+  row["opinions"] = opinions_of(v, e);
   Json notes = Json::array();
   for (const Note& n : e.notes) {
     notes.push_back({{"at", v.when(n.at)},

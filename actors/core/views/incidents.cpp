@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/listing.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
@@ -105,7 +106,6 @@ void Found::look_at_images(const View& v, const Exam& e) {
 
 /// It should have a report by now, or a regulator.
 void Found::look_at_wait(const View& v, const Exam& e) {
-  if (!room::is_late(e, v.directory, v.now) || !has_room(late)) return;
   late.push_back({{"exam", exam_number(v.directory, e.id)},
                   {"establishment", v.establishment(e.request.establishment)},
                   {"urgency", name_of(e.urgency)},
@@ -127,8 +127,11 @@ void Found::look_at_tasks(const View& v, const Exam& e) {
 
 Json incidents(const View& v) {
   Found found;
+  const room::Listing late = room::list_exams(
+      v.state, [&](const Exam& exam) { return room::is_late(exam, v.directory, v.now); });
+  found.is_complete = late.exams.size() == late.matching;
+  for (const ExamId id : late.exams) found.look_at_wait(v, *v.state.exams().find(id));
   for (const auto& [id, slot] : v.state.exams().slots()) {
-    found.look_at_wait(v, slot.record);
     found.look_at_deliveries(v, slot.record);
     found.look_at_images(v, slot.record);
     found.look_at_tasks(v, slot.record);

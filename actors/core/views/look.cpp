@@ -5,6 +5,7 @@
 #include <functional>
 #include <utility>
 
+#include "actors/core/room/listing.hpp"
 #include "actors/core/room/sight.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/figures.hpp"
@@ -12,7 +13,6 @@
 #include "actors/core/views/roster_view.hpp"
 #include "actors/core/views/why_view.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie::views {
 namespace {
@@ -24,7 +24,10 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
   const bool waits = std::any_of(e.reports.begin(), e.reports.end(), [&](const Report& r) {
     return r.author == author && r.kind == ReportKind::late && !r.settled;
   });
-  return waits ||
+  const bool awaits_acknowledgement =
+      is_final(e.state) && has(e.flags, ExamFlag::unacked_change | ExamFlag::critical) &&
+      std::ranges::any_of(e.reports, [&](const Report& r) { return r.author == author; });
+  return waits || awaits_acknowledgement ||
          (e.reader == author && std::any_of(e.children.begin(), e.children.end(), [&](ExamId id) {
             const Exam* child = v.state.exams().find(id);
             return child && child->purpose == Purpose::second_opinion && is_final(child->state);
@@ -75,9 +78,7 @@ Choice choice_of(const View& v, const std::string& filter, PersonId asker) {
   if (filter == "mine") {
     return [&v, asker](const Exam& e) { return asker && has_news_for(v, e, asker); };
   }
-  if (filter == "open") {
-    return [](const Exam& e) { return is_open(e) || room::has_task(e, TaskKind::new_report); };
-  }
+  if (filter == "open") return room::awaits_report;
   if (filter == "late") {
     return [&v](const Exam& e) { return room::is_late(e, v.directory, v.now); };
   }
@@ -87,16 +88,36 @@ Choice choice_of(const View& v, const std::string& filter, PersonId asker) {
   return with_words(v, filter);
 }
 
-Json exams(const View& v, const Choice& is_wanted, EstablishmentId hospital) {
-  Json rows = Json::array();
-  bool complete = true;
-  for (const auto& [id, slot] : v.state.exams().slots()) {
-    if (!room::is_seen(slot.record, hospital) || !is_wanted(slot.record)) continue;
-    complete = rows.size() < limits::hand_over_count;
-    if (!complete) break;
-    rows.push_back(exam_row(v, slot.record));
+/// By urgency, then by state; states without an exam are left out.
+Json counts_json(const ExamCounts& counts) {
+  Json by_urgency = Json::object();
+  for (std::size_t urgency = 0; urgency < urgency_count; ++urgency) {
+    Json by_state = Json::object();
+    for (std::size_t state = 0; state < counts.size(); ++state) {
+      const std::uint32_t count = counts[state][urgency];
+      if (count > 0) by_state[std::string(name_of(static_cast<ExamState>(state)))] = count;
+    }
+    by_urgency[std::string(name_of(static_cast<Urgency>(urgency)))] = std::move(by_state);
   }
-  return {{"as_of", v.as_of().value}, {"complete", complete}, {"exams", std::move(rows)}};
+  return by_urgency;
+}
+
+Json exams(const View& v, const Choice& is_wanted, EstablishmentId hospital, Sight sight) {
+  const room::Listing listing = room::list_exams(
+      v.state, [&](const Exam& exam) { return room::is_seen(exam, hospital) && is_wanted(exam); });
+  Json rows = Json::array();
+  for (const ExamId id : listing.exams) {
+    Json row = exam_row(v, *v.state.exams().find(id));
+    if (sight == Sight::unclinical) {
+      for (const char* clinical : {"region", "side", "procedure"}) row.erase(clinical);
+    }
+    rows.push_back(std::move(row));
+  }
+  return {{"as_of", v.as_of().value},
+          {"complete", listing.exams.size() == listing.matching},
+          {"matching", listing.matching},
+          {"counts", counts_json(listing.counts)},
+          {"exams", std::move(rows)}};
 }
 
 /// The exam that a person names: its number, or the hospital's order number.
@@ -191,7 +212,7 @@ Result<Json> look(const View& v, const Query& query, const PublicKey& by) {
     case QueryKind::exams: {
       const Choice is_wanted = choice_of(v, query.argument, asker);
       if (!is_wanted) return no(Errc::bad_value);
-      return exams(v, is_wanted, hospital);
+      return exams(v, is_wanted, hospital, sight);
     }
     case QueryKind::readers: {
       const auto person = number_in(query.argument, 0);

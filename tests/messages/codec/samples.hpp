@@ -228,6 +228,8 @@ inline std::vector<Command> commands() {
       FileReport{{31}, {5000}, Sign{exam, {0, 7}, {99}, "Conclusion : normal.", "AVC"}},
       ReaderContact{{71}, {2}, true},
       RotateKey{{41}, {7, 0, 9}, {1'767'225'600'000}},
+      AckChange{exam_ref(), Modality::mr, Side::right, "IRM^Genou^L"},
+      ResendReport{exam, {2}, "non reçu", std::string("\xff\x00", 2)},
   };
 }
 
@@ -268,7 +270,8 @@ inline ExamCard card() {
   c.callback_phone = "0492";
   c.sealed = "\xff\xfe sealed";
   c.parent = {77};
-  c.purpose = Purpose::region;
+  c.purpose = Purpose::replacement;
+  c.side = Side::left;
   c.priors = {"1.9"};
   c.answers = {"apixaban \xe9", "80"};
   return c;

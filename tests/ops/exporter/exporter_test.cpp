@@ -46,7 +46,7 @@ TEST(Exporter, AScrapeShowsEverySeriesAtZeroFromTheStart) {
         "vigie_raft_commit_duration_seconds_count{site=\"lyon\"} 0",
         "vigie_storage_sync_duration_seconds_bucket{site=\"lyon\",le=\"0.005\"} 0",
         "vigie_feed_messages_total{site=\"lyon\",feed=\"ch-gap-ris\"} 0",
-        "vigie_build_info{site=\"lyon\",level_max=\"8\",version=\"0.1.0\"} 1"}) {
+        "vigie_build_info{site=\"lyon\",level_max=\"9\",version=\"0.1.0\"} 1"}) {
     EXPECT_TRUE(has_line(got->body, line)) << line;
   }
   EXPECT_NE(got->body.find("process_resident_memory_bytes{site=\"lyon\"} "), std::string::npos);

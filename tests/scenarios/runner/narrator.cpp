@@ -89,6 +89,10 @@ void Narrator::ended(SiteId site) {
 
 void Narrator::delivered(SiteId door, const DeliveryJob& job) {
   invariants_.delivered(door, job);
+  if (!job.version) {
+    return trace_.say(capital(job.feed) + " receives the notice that " + labels_.of(job.exam) +
+                      " has ended, from " + name_of(cast_, door));
+  }
   trace_.say(capital(job.feed) + " receives the report of " + labels_.of(job.exam) + ", version " +
              std::to_string(job.version.value) + ", from " + name_of(cast_, door));
 }
@@ -222,7 +226,8 @@ std::string Narrator::words_of_reports(const Event& event, const actors::Host& h
     case EventKind::late_settled:
       return by + " settles the late report of " + x + ": " + event.text;
     case EventKind::delivery_owed:
-      return name_of(d, event.site) + " is to deliver the report of " + x + " to " +
+      return name_of(d, event.site) + " is to deliver the " +
+             (is_ended_unread(event.state) ? "ending notice" : "report") + " of " + x + " to " +
              capital(event.text);
     case EventKind::delivery_failed:
       return "the report of " + x + " was refused: " + event.text + "; support is told";

@@ -36,6 +36,8 @@ std::vector<Role> roles_for(const Command& command) {
   }
   if (name == "revise_protocol") return {R::regulator};
   if (name == "ack_protocol") return {R::technologist, R::assistant, R::gateway};
+  if (name == "ack_change") return {R::technologist, R::assistant, R::gateway, R::reader};
+  if (name == "resend_report") return {R::support, R::duty_head};
   if (name == "set_urgency") {
     return {R::requester, R::technologist, R::gateway, R::regulator, R::duty_head};
   }

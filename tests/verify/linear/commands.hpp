@@ -78,6 +78,8 @@ struct Commands {
   void operator()(const FileReport& c);
   void operator()(const ReaderContact& c);
   void operator()(const RotateKey& c);
+  void operator()(const AckChange& c);
+  void operator()(const ResendReport& c);
   void operator()(const UnknownCommand&) { must(false, {Errc::unknown_command}); }
   /// What changes the federation itself is not predicted; it may change the directory.
   template <class C>
@@ -114,6 +116,8 @@ struct Commands {
   /// Nobody was told, and the words do not decide.
   bool undecided() const;
   void set(ExamId id, Exam& exam, States to);
+  /// Predicts nothing; unless the command was refused, the exam may be in any state from here on.
+  void stop_following(ExamId id);
   void authorise();
   void authorise_node();
   void authorise_duty(const Model::Session& s);

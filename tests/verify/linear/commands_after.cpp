@@ -167,6 +167,7 @@ void Commands::take_child(const Exam& parent, ExamId id, const AskRead& c) {
 
 void Commands::revised(ExamId id, Exam& exam, const ReviseReport& c) {
   ++exam.finals;
+  exam.critical_maybe |= !c.critical.empty();
   exam.reports[c.report] = true;
   exam.authors[c.report] = who();
   exam.signers.insert(who());
@@ -209,7 +210,9 @@ void Commands::operator()(const AckCritical& c) {
   Exam* exam = named(c.exam);
   if (!exam) return;
   of_his_house(*exam);
-  must(exam->critical, {E::wrong_state}, "wrong_answer", "it has no critical result");
+  must(exam->critical || exam->critical_maybe, {E::wrong_state}, "wrong_answer",
+       "it has no critical result");
+  may(!exam->critical, {E::wrong_state});
   may((exam->may & ended) != 0, {E::unknown_exam, E::wrong_state});
 }
 
@@ -220,7 +223,8 @@ void Commands::operator()(const CloseTask& c) {
   reasoned(c.reason);
   may(true, {E::wrong_state, E::unauthorised});
   may((exam->may & ended) != 0, {E::unknown_exam});
-  must(c.task != TaskKind::critical_result || exam->critical, {E::wrong_state});
+  must(c.task != TaskKind::critical_result || exam->critical || exam->critical_maybe,
+       {E::wrong_state});
   if (c.task == TaskKind::hand_over) {
     must(is_to_hand_over(*exam), {E::wrong_state}, "wrong_answer", "it is not to be handed over");
     must(role() == Role::duty_head, {E::unauthorised, E::wrong_state});

@@ -233,6 +233,7 @@ void Commands::operator()(const Preliminary& c) {
   may(exam->reports.contains(c.report), {E::already_final, E::wrong_state});
   may(true, {E::limit_reached});
   exam->authors[c.report] = who();
+  exam->critical_maybe |= !c.critical.empty();
   if (done()) set(c.exam, *exam, bit(S::preliminary));
 }
 
@@ -274,6 +275,7 @@ void Commands::operator()(const Sign& c) {
   const States open = waits | his_to_read;
   exam->authors[c.report] = who;
   if (!c.critical.empty()) exam->criticals.insert(c.report);
+  exam->critical_maybe |= !c.critical.empty() && awaits_others(*exam, false);
   must((exam->may & open) != 0,
        {E::already_final, E::stale, E::wrong_state, E::unknown_exam, E::not_holder},
        (exam->may & signed_off) != 0 ? "double_effect" : "wrong_answer", "the exam's state");

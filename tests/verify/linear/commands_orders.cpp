@@ -231,6 +231,9 @@ void Commands::amend(ExamId id, Exam& exam, const Request& r) {
       (exam.stages() & before_images) != 0) {
     return m.blur(id, exam);  // another agreement, or none
   }
+  const bool reroutes = (r.modality != Modality::unknown && r.modality != exam.request.modality) ||
+                        (r.region != Region::unknown && r.region != exam.request.region);
+  if (reroutes && m.level_ >= Level{9}) return m.blur(id, exam);  // other readers are eligible
   const Urgency urgency = std::min(exam.urgency, std::max(r.asked, Urgency::p1));
   const bool may_rise = urgency < exam.urgency || !exam.urgency_known;
   // What was set aside is free then, as by SetUrgency.

@@ -106,11 +106,26 @@ void Commands::operator()(const FileReport& c) {
   if (Exam* exam = m.find(id)) m.blur(id, *exam);
 }
 
-/// T29: from then on nothing is said of it but that it is there.
-void Commands::operator()(const Reopen& c) {
+void Commands::stop_following(ExamId id) {
   out.predicted = false;
   if (seen && seen->code != E::ok) return;
-  if (Exam* exam = m.find(c.exam)) m.blur(c.exam, *exam);
+  if (Exam* exam = m.find(id)) m.blur(id, *exam);
+}
+
+/// T29: from then on nothing is said of it but that it is there.
+void Commands::operator()(const Reopen& c) { stop_following(c.exam); }
+
+/// The exam is VALIDATED again, also from the archive; the model does not follow it further.
+void Commands::operator()(const ResendReport& c) { stop_following(c.exam); }
+
+/// Changes no state of the exam. The model does not track which changes are unacknowledged.
+void Commands::operator()(const AckChange& c) {
+  may(m.level_ < Level{9}, {E::unknown_command});
+  Exam* exam = named(c.exam);
+  if (!exam) return;
+  of_his_house(*exam);
+  may(true, {E::stale, E::not_holder});
+  may((exam->may & ended) != 0, {E::unknown_exam});
 }
 
 /// T28: a hospital's goes up only, and to P1 at most.
@@ -122,6 +137,15 @@ void Commands::operator()(const SetUrgency& c) {
   state(*exam, everything & ~over, {E::wrong_state});
   const bool steers = role() == Role::regulator || role() == Role::duty_head;
   const Urgency wanted = steers ? c.urgency : std::max(c.urgency, Urgency::p1);
+  // From level 9 on, a hospital that asks for the P0 that its exam has is told that it is so.
+  if (m.level_ >= Level{9} && wanted != c.urgency) {
+    if (!exam->urgency_known) {
+      may(true, {E::bad_value});
+      if (done()) m.blur(id_, *exam);
+      return;
+    }
+    if (exam->urgency == c.urgency) return;
+  }
   must(steers || !exam->urgency_known || wanted <= exam->urgency, {E::bad_value}, "wrong_answer",
        "a hospital's urgency only rises");
   may(!steers && !exam->urgency_known, {E::bad_value});
@@ -129,6 +153,7 @@ void Commands::operator()(const SetUrgency& c) {
 }
 
 void Commands::operator()(const Hold& c) {
+  if (!p.session) return stop_following(c.exam);  // a hospital's hold, sent by its node
   Exam* exam = named(c.exam);
   if (!exam) return;
   reasoned(c.reason);
@@ -148,6 +173,7 @@ void Commands::operator()(const Hold& c) {
 }
 
 void Commands::operator()(const Resume& c) {
+  if (!p.session) return stop_following(c.exam);
   Exam* exam = named(c.exam);
   if (!exam) return;
   const bool reader = role() == Role::reader;

@@ -40,6 +40,7 @@ Prediction Model::apply(const Committed& entry, const Evidence& seen) {
       Commands commands{*this, p, seen.answer, out};
       commands.run();
     }
+    if (!seen.answer || seen.answer->code == Errc::ok) expect_replacement(p);
     follow_duty();
     if (seen.answer && out.predicted && !out.allows(seen.answer->code)) {
       const bool ok = seen.answer->code == Errc::ok;
@@ -57,6 +58,17 @@ Prediction Model::apply(const Committed& entry, const Evidence& seen) {
   for (const auto& [id, trail] : trail_before_) exams_[id].trail |= trail;
   take_shown(seen.shown, seen.given);
   return out;
+}
+
+/// From level 9 on a withdrawal may start a child exam, whose number no answer names. That child's
+/// report becomes the parent's, so the parent's state is unknown from here on.
+void Model::expect_replacement(const Proposal& p) {
+  const auto* filed = std::get_if<FileReport>(&p.command);
+  const auto* revision =
+      filed ? std::get_if<ReviseReport>(&filed->report) : std::get_if<ReviseReport>(&p.command);
+  if (level_ < Level{9} || !revision || revision->kind != ReportKind::withdrawal) return;
+  ++doors_[p.door].maybe;
+  if (Exam* parent = find(revision->exam)) blur(revision->exam, *parent);
 }
 
 void Model::fault(std::string_view kind, std::string what, ExamId exam) {

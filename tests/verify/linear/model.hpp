@@ -198,6 +198,7 @@ class Model {
   using Duties = std::vector<Duty>;
   void fault(std::string_view kind, std::string what, ExamId exam);
   void restart_offers();
+  void expect_replacement(const Proposal& p);
   void end_offer(ExamId id, Exam& exam);
   void fire_deadlines();
   void go(ExamId id, Exam& exam, States to);

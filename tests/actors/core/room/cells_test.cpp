@@ -266,6 +266,15 @@ const std::map<std::string, Make>& commands() {
          const auto& closed = s.night.archive;
          return Reopen{s.exam, "second look", closed.empty() ? "" : closed.back().bytes};
        }},
+      {"resend_report",
+       [](Scene& s) {
+         const auto& closed = s.night.archive;
+         return ResendReport{s.exam, {}, "not received", closed.empty() ? "" : closed.back().bytes};
+       }},
+      {"ack_change",
+       [](Scene& s) {
+         return AckChange{{s.exam, {}}, Modality::ct, Side::left, {}};
+       }},
       {"preliminary",
        [](Scene& s) {
          return Preliminary{s.exam, s.epoch(), {80}, "look"};
@@ -347,6 +356,11 @@ std::string outcome(const std::string& command, const std::string& role, const s
     const bool begun = state != "REQUESTED" && state != "IN_REGULATION" && state != "NEEDS_INFO" &&
                        state != "PROTOCOLLED";
     if (begun) scene.actor("requester").cancel(scene.exam);
+  }
+  if (command == "ack_change") {
+    Request corrected = order(scene);
+    corrected.side = Side::left;
+    scene.night.node(marseille, Amend{corrected, "MSG-4"});
   }
   if (command.starts_with("hand_over")) scene.night.wait(1_s);  // the guard is over
   const std::string was = scene.state(), before = scene.bytes();

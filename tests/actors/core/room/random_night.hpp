@@ -125,6 +125,7 @@ class Driver {
     r.modality = one_of(modalities);
     r.age_class = chance(10) ? AgeClass::child : AgeClass::adult;
     r.asked = static_cast<Urgency>(below(4));
+    r.side = static_cast<Side>(below(4));
     r.sealed = std::string(below(40), 's');
     r.patient_key = {0, below(4)};
     if (chance(20)) r.protocol = "RX v1";
@@ -246,7 +247,18 @@ class Driver {
   Command steering_command(const Session& s) {
     const ExamId id = of_mine(s);
     const PersonId reader = chance(80) ? one_of<PersonId>({p_anne, p_bruno, p_lea}) : PersonId{};
-    switch (below(28)) {
+    switch (below(31)) {
+      case 28: {
+        const Exam* changed = room_.state().exams().find(id);
+        const Request r = changed ? changed->request : Request{};
+        return AckChange{{id, {}}, r.modality, r.side, r.procedure};
+      }
+      case 29:
+        return ResendReport{exam(), {static_cast<std::uint16_t>(below(3))}, "r"};
+      case 30: {
+        const ArchivedExam closed = closed_.empty() ? ArchivedExam{} : one_of(closed_);
+        return ResendReport{closed.exam, {}, "r", closed.bytes};
+      }
       case 24:
         return Bypass{exam(), "r"};
       case 25:

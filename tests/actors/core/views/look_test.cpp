@@ -36,6 +36,29 @@ TEST(Look, SaysOfAListThatThereIsMore) {
   }
 }
 
+TEST(Look, CutListKeepsTheMostUrgentExamAndCountsAllAndTheDutyIsHandedOverWithIt) {
+  Night night;
+  night.is_checked = false;
+  for (std::size_t i = 0; i < limits::hand_over_count + 5; ++i) {
+    night.submit("A" + std::to_string(i));
+  }
+  const ExamId stroke = night.ready("STROKE", Urgency::p0);
+  const Json list = *ask(night, QueryKind::exams, "open");
+  EXPECT_EQ(list["exams"][0]["id"], std::to_string(stroke.value));
+  EXPECT_EQ(list["matching"], limits::hand_over_count + 6);
+  EXPECT_EQ(list["counts"]["p0"]["READY"], 1);
+  EXPECT_EQ(list["counts"]["p2"]["REQUESTED"], limits::hand_over_count + 5);
+  room::test::Actor& head = night.head();
+  head.say(OfferDuty{night.duty().number, room::test::p_head_2});
+  room::test::Actor& heir = night.actor(room::test::p_head_2, Role::duty_head, room::test::lyon);
+  TakeDuty take{night.duty().number, {}, {}};
+  for (const Json& row : list["exams"]) take.seen.push_back({std::stoull(row.value("id", ""))});
+  TakeDuty without_stroke = take;
+  std::erase(without_stroke.seen, stroke);
+  EXPECT_EQ(heir.say(without_stroke).code, Errc::bad_value);
+  EXPECT_EQ(heir.say(take).code, Errc::ok);
+}
+
 TEST(Look, ChoosesByStateUrgencyHospitalAndNumber) {
   Night night;
   const ExamId asked = night.submit("A1");

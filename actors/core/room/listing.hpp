@@ -1,0 +1,27 @@
+// Selects the exams of a list that cannot show all of them. Queries and the hand-over of the duty
+// use the same selection, so a duty head is never required to have seen an exam that was not
+// listed.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <vector>
+
+#include "actors/core/room/state.hpp"
+
+namespace vigie::room {
+
+struct Listing {
+  std::vector<ExamId> exams;  ///< at most limits::hand_over_count
+  std::size_t matching = 0;   ///< listed or not
+  ExamCounts counts{};        ///< of all matching exams
+};
+
+/// True if the exam has no report yet, or its report was withdrawn.
+bool awaits_report(const Exam& exam);
+
+/// The exams for which `matches` holds, by id. If they are too many, the most urgent ones in order
+/// of urgency; exams that need no more work come last. Cost: one pass over the room.
+Listing list_exams(const State& state, const std::function<bool(const Exam&)>& matches);
+
+}  // namespace vigie::room

@@ -1,0 +1,86 @@
+// Sends reports and ending notices again at the request of support or the duty head.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/core/room/context.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// The versions that the hospital should have, oldest first. An ending notice is version 0.
+std::vector<ReportVersion> deliverable_versions(const Exam& exam) {
+  std::vector<ReportVersion> versions;
+  if (is_ended_unread(exam.state) && !exam.deliveries.empty()) versions.emplace_back();
+  for (const Report& report : exam.reports) {
+    if (is_version(report.kind) && !exam.parent) versions.push_back(report.version);
+  }
+  return versions;
+}
+
+/// The first version to send again to `recipient`; nothing if that recipient is not concerned.
+std::optional<ReportVersion> first_to_resend(const Exam& exam, std::uint8_t recipient,
+                                             ReportVersion asked, ReportVersion newest) {
+  if (asked) return asked;
+  std::optional<ReportVersion> first;
+  bool has_failure = false;
+  for (const Delivery& delivery : exam.deliveries) {
+    if (delivery.state != DeliveryState::failed) continue;
+    has_failure = true;
+    if (delivery.recipient == recipient && (!first || delivery.version < *first)) {
+      first = delivery.version;
+    }
+  }
+  return has_failure ? first : newest;
+}
+
+void resend(Context& ctx, Exam& exam, const Establishment& hospital, ReportVersion asked) {
+  const std::vector<ReportVersion> versions = deliverable_versions(exam);
+  const Exam before = exam;
+  for (std::size_t i = 0; i < hospital.recipients.size(); ++i) {
+    const auto recipient = static_cast<std::uint8_t>(i);
+    const auto first = first_to_resend(before, recipient, asked, versions.back());
+    if (!first) continue;
+    std::erase_if(exam.deliveries, [&](const Delivery& delivery) {
+      return delivery.recipient == recipient && delivery.version >= *first;
+    });
+    for (const ReportVersion version : versions) {
+      if (version >= *first) owe_delivery(ctx, exam, hospital, recipient, version);
+    }
+  }
+}
+
+std::optional<Answer> why_not_resent(const Context& ctx, const Exam& exam, ReportVersion asked) {
+  const std::vector<ReportVersion> versions = deliverable_versions(exam);
+  if (versions.empty()) return wrong_state(exam);
+  if (asked && std::ranges::find(versions, asked) == versions.end()) {
+    return refuse(Errc::bad_value, Why::no_such_version, {std::to_string(asked.value)});
+  }
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  if (!hospital || hospital->recipients.empty()) return refuse(Errc::not_found, Why::no_recipient);
+  return std::nullopt;
+}
+
+}  // namespace
+
+Answer on_resend_report(Context& ctx, const ResendReport& command) {
+  if (!is_reason(command.reason)) return refuse_reason();
+  if (const Exam* open = ctx.state.exams().find(command.exam)) {
+    if (const auto refusal = why_not_resent(ctx, *open, command.version)) return *refusal;
+  } else {
+    auto archived = read_archived(ctx, command.exam, command.record);
+    if (!archived) return refuse(archived.error());
+    if (const auto refusal = why_not_resent(ctx, *archived, command.version)) return *refusal;
+    reopen_exam(ctx, std::move(*archived), command.reason);
+  }
+  Exam& exam = ctx.state.edit_exam(command.exam);
+  exam.delivered_at = {};
+  enter(ctx, exam, is_ended_unread(exam.state) ? exam.state : ExamState::validated);
+  note(ctx, exam, EventKind::resend_asked, command.reason);
+  record(ctx, exam, EventKind::resend_asked);
+  resend(ctx, exam, *ctx.directory().establishment(exam.request.establishment), command.version);
+  return done(exam);
+}
+
+}  // namespace vigie::room
