@@ -141,6 +141,7 @@ void add_lead(CLI::App& app, Globals& globals, int& code);
 void add_handover(CLI::App& app, Globals& globals, int& code);
 void add_roster(CLI::App& app, Globals& globals, int& code);
 void add_incidents(CLI::App& app, Globals& globals, int& code);
+void add_resend(CLI::App& app, Globals& globals, int& code);
 void add_figures(CLI::App& app, Globals& globals, int& code);
 void add_finding(CLI::App& app, Globals& globals, int& code);
 void add_watch(CLI::App& app, Globals& globals, int& code);

@@ -5,6 +5,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/link/curve.hpp"
+#include "nodes/vigie/exam_list.hpp"
 #include "nodes/vigie/exam_text.hpp"
 #include "nodes/vigie/hours.hpp"
 #include "nodes/vigie/lexicon.hpp"
@@ -273,6 +274,11 @@ bool DeskWorker::typed_anywhere(const std::string& line) {
   return true;
 }
 
+void DeskWorker::say_if_cut(const Json& reply) const {
+  const std::string note = cut_list_note(reply, Language::french);
+  if (!note.empty()) say("cut", {{"matching", reply.value("matching", Json())}}, note);
+}
+
 void DeskWorker::show(const Json& exam) {
   const auto id = place_.directory ? parse_exam_number(*place_.directory, exam.value("exam", ""))
                                    : Result<ExamId>(ExamId{});
@@ -456,6 +462,7 @@ void DeskWorker::obey(client::Session& session, Result<Command> typed,
                          : carry_out(session, written, tell);
                   }};
     errand.word = word_of(revision->kind) + ' ' + errand.exam;
+    errand.critical = revision->critical;
     return write(std::move(errand), revision->text);
   }
   if (typed && !(revision && revision->text.empty())) {

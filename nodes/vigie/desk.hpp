@@ -66,6 +66,8 @@ class DeskWorker : public Worker {
   bool has_kept() const { return kept_.any(); }
   /// Nobody leads: what this centre shows is of before.
   bool is_cut_off() const { return !cut_since_.empty() && !client_->news().has_leader; }
+  /// Prints a note if `reply`, a list of exams, leaves some out.
+  void say_if_cut(const Json& reply) const;
   /// What is shown next is of before, in a cut.
   void say_age() const;
   /// Sends what was typed: as long as it has no answer it is told, and `quitter` says that it is
@@ -84,7 +86,7 @@ class DeskWorker : public Worker {
     return typing_ ? typing_->kept_critical(exam) : std::string();
   }
   /// A text for `errand`: `begun` and what follows it, or "--report FILE".
-  void write(Errand errand, const std::string& begun);
+  virtual void write(Errand errand, const std::string& begun);
   /// Somebody types at a terminal, and can be asked what they mean.
   bool is_by_hand() const { return typing_ && typing_->is_by_hand(); }
   client::SessionHandler handler() override;

@@ -20,6 +20,7 @@ class Page {
 
   std::string text() {
     write_head();
+    for (const std::string& line : context_lines(context_of(exam_))) out_ << line << '\n';
     out_ << '\n';
     write_tasks();
     write_timeline();
@@ -55,6 +56,11 @@ class Page {
     return french.empty() ? french : "  " + (is_french_ ? french : age);
   }
 
+  std::string side() const {
+    const std::string name = field(exam_, "side");
+    return is_french_ || name.empty() ? side_text(name) : ", SIDE: " + name;
+  }
+
   /// ", ordre A100"
   std::string order() const {
     const std::string number = field(exam_, "placer_order");
@@ -69,7 +75,7 @@ class Page {
   void write_head() {
     out_ << field(exam_, "exam") << "  " << state() << "  " << field(exam_, "urgency") << " ("
          << say("asked ", "demandé ") << field(exam_, "asked_urgency") << ')' << child() << "  "
-         << field(exam_, "modality") << ' ' << named(exam_, "region", in_french) << "  "
+         << field(exam_, "modality") << ' ' << named(exam_, "region", in_french) << side() << "  "
          << field(exam_, "protocol") << '\n'
          << field(exam_, "establishment") << order() << say(", taken at ", ", reçu à ")
          << field(exam_, "origin_site");
@@ -125,10 +131,26 @@ class Page {
     }
     for (const Json& child : exam_.value("children", Json::array())) {
       out_ << say("another reading: ", "autre lecture : ") << text_of(child) << '\n';
+      write_opinion(text_of(child));
     }
     if (field(exam_, "parent").empty()) return;
     out_ << named(exam_, "purpose", in_french) << say(" on ", " sur ") << field(exam_, "parent")
          << '\n';
+  }
+
+  void write_opinion(const std::string& child) {
+    for (const Json& opinion : exam_.value("opinions", Json::array())) {
+      if (field(opinion, "exam") != child) continue;
+      out_ << "  " << label("question", "question") << field(opinion, "question") << '\n';
+      if (field(opinion, "text").empty()) continue;
+      out_ << "  " << say("answer by ", "réponse de ") << field(opinion, "reader") << '\n';
+      write_quoted(field(opinion, "text"));
+    }
+  }
+
+  void write_quoted(const std::string& text) {
+    std::istringstream lines(text);
+    for (std::string line; std::getline(lines, line);) out_ << "  | " << line << '\n';
   }
 
   void write_timeline() {
@@ -154,11 +176,12 @@ class Page {
         out_ << ", " << critical("critical: ", field(r, "critical"));
       }
       out_ << (is_withdrawn(exam_, r) ? say(" (withdrawn)", " (retiré)") : "") << '\n';
-      std::istringstream lines(field(r, "text"));
-      for (std::string line; std::getline(lines, line);) out_ << "  | " << line << '\n';
+      write_quoted(field(r, "text"));
     }
     for (const Json& d : exam_.value("deliveries", Json::array())) {
-      out_ << say("report version ", "compte rendu, version ") << field(d, "version")
+      const bool is_notice = d.value("version", 0) == 0;
+      out_ << (is_notice ? say("ending notice", "avis de refus ou d'annulation")
+                         : say("report version ", "compte rendu, version ") + field(d, "version"))
            << say(" to ", ", à ") << field(d, "recipient") << say(": ", " : ")
            << named(d, "state", in_french) << ' ' << field(d, "detail") << '\n';
     }
@@ -169,46 +192,14 @@ class Page {
   std::ostringstream out_;
 };
 
-/// A code of the context as the desks say it. What is missing there is said aloud.
-std::string_view word_of(std::string_view code) {
-  constexpr std::pair<std::string_view, std::string_view> words[] = {
-      {"identity", "IDENTITÉ"},   {"begun", "ATTENTION"},         {"cancelled", "ATTENTION"},
-      {"cut", "ATTENTION"},       {"document", "DOCUMENT JOINT"}, {"answer", "réponse"},
-      {"procedure", "examen"},    {"history", "antécédents"},     {"diagnosis", "diagnostic"},
-      {"pregnancy", "grossesse"}, {"allergy", "allergie"},        {"creatinine", "créatinine"},
-      {"weight", "poids"},        {"height", "taille"},           {"product", "produit"},
-      {"device", "appareil"},     {"viewer", "visionneuse"},      {"region", "région"},
-      {"side", "côté"},           {"performed", "réalisé"},       {"urgency", "urgence demandée"}};
-  for (const auto& [known, word] : words) {
-    if (known == code) return word;
-  }
-  return code;
-}
-
 }  // namespace
 
 std::string exam_text(const Json& exam, Language language) { return Page(exam, language).text(); }
 
-std::vector<hl7::ContextItem> context_of(const ExamCard& card) {
-  std::vector<hl7::ContextItem> context;
-  if (auto opened = hl7::unseal(card.sealed)) context = std::move(opened->context);
-  std::erase_if(context, [](const hl7::ContextItem& item) { return item.text.empty(); });
-  for (const std::string& answer : card.answers) context.push_back({"answer", answer});
-  return context;
-}
-
-Json context_json(const std::vector<hl7::ContextItem>& context) {
-  Json rows = Json::array();
-  for (const hl7::ContextItem& item : context) {
-    rows.push_back({{"code", item.code}, {"text", item.text}});
-  }
-  return rows;
-}
-
-std::string text_of(const std::vector<hl7::ContextItem>& context) {
+std::string newest_note(const Json& exam, EventKind kind) {
   std::string text;
-  for (const hl7::ContextItem& item : context) {
-    text += ", " + std::string(word_of(item.code)) + " : " + item.text;
+  for (const Json& note : exam.value("notes", Json::array())) {
+    if (field(note, "event") == name_of(kind)) text = field(note, "text");
   }
   return text;
 }

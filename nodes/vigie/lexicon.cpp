@@ -27,6 +27,9 @@ constexpr std::array tasks = {
     Entry{"new_report", "compte-rendu", "un nouveau compte rendu, l'autre est retiré"},
     Entry{"hand_over", "garde", "garde finie à l'hôpital"},
     Entry{"identity", "identite", "identité à vérifier"},
+    Entry{"review_change", "modification", "examen modifié après le protocole : à revoir"},
+    Entry{"ack_change", "relecture", "examen modifié : vérifier le compte rendu signé"},
+    Entry{"urgency_asked", "urgence", "l'hôpital demande une URGENCE VITALE"},
     // No task of the room, but somebody waits for an answer.
     Entry{"cancel_asked", "", "annulation demandée"}};
 
@@ -54,6 +57,10 @@ constexpr std::array others = {
     Entry{"opinion", "", "avis"}, Entry{"recourse", "", "recours"},
     Entry{"second_opinion", "", "seconde lecture"}, Entry{"supervision", "", "relecture"},
     Entry{"region", "", "une région"},
+    Entry{"replacement", "", "nouvelle lecture après rétractation"},
+    // Sides.
+    Entry{"left", "gauche", "GAUCHE"}, Entry{"right", "droit", "DROIT"},
+    Entry{"both", "bilateral", "BILATÉRAL"},
     // Reports, and what became of them.
     Entry{"preliminary", "", "préliminaire"}, Entry{"final", "", "final"},
     Entry{"late", "", "tardif, à côté de l'examen"}, Entry{"addendum", "", "complément"},
@@ -78,6 +85,11 @@ std::string task_said(std::string_view name) {
   return std::string(known ? known->reads : name);
 }
 
+std::string side_text(std::string_view side) {
+  if (side.empty()) return {};
+  return (side == name_of(Side::both) ? ", " : ", CÔTÉ ") + in_french(side);
+}
+
 std::string task_word(std::string_view name) {
   const Entry* known = entry_of(tasks, name);
   return std::string(known ? known->word : name);
@@ -86,6 +98,9 @@ std::string task_word(std::string_view name) {
 std::string task_decided_by(std::string_view name, const std::string& exam) {
   if (name == "hand_over") return "garder " + exam + " MOTIF ou donner " + exam + " A_QUI";
   if (name == "identity") return "meme-patient " + exam + " L_AUTRE ou autre-patient " + exam;
+  if (name == "urgency_asked") {
+    return "urgence " + exam + " p0 MOTIF ou fait " + exam + " urgence MOTIF";
+  }
   if (name != "cancel_asked") return {};
   return "annuler " + exam + " MOTIF ou maintenir " + exam + " MOTIF";
 }

@@ -10,6 +10,9 @@
 
 namespace vigie::cli {
 
+/// ", CÔTÉ GAUCHE", to append to a line about an exam; empty if `side` is.
+std::string side_text(std::string_view side);
+
 /// "appeler le manipulateur", of "call_technologist".
 std::string task_said(std::string_view name);
 /// What `fait` takes for it: "manipulateur".

@@ -29,6 +29,7 @@ int main(int argc, char** argv) {
   add_handover(app, globals, code);
   add_roster(app, globals, code);
   add_incidents(app, globals, code);
+  add_resend(app, globals, code);
   add_figures(app, globals, code);
   add_finding(app, globals, code);
   add_watch(app, globals, code);

@@ -14,6 +14,7 @@ std::vector<std::string> warnings_of(const ExamCard& card) {
   std::vector<std::string> warnings;
   if (has(card.flags, ExamFlag::bypassed)) warnings.emplace_back("bypassed");
   if (has(card.flags, ExamFlag::partial)) warnings.emplace_back("partial");
+  if (has(card.flags, ExamFlag::unacked_change)) warnings.emplace_back("unacked_change");
   return warnings;
 }
 
@@ -27,6 +28,7 @@ Json offer_json(const Place& place, const Event& event) {
   if (!event.card) return row;
   row["modality"] = name_of(event.card->modality);
   row["region"] = name_of(event.card->region);
+  row["side"] = name_of(event.card->side);
   row["placer_order"] = event.card->placer_order;
   row["protocol"] = event.card->protocol;
   row["priors"] = event.card->priors;
@@ -39,6 +41,7 @@ Json request_json(const Place& place, const ExamCard& card) {
   return {{"exam", place.exam(card.exam)},
           {"modality", name_of(card.modality)},
           {"region", name_of(card.region)},
+          {"side", name_of(card.side)},
           {"urgency", name_of(card.urgency)},
           {"placer_order", card.placer_order},
           {"procedure", card.procedure},
@@ -67,12 +70,14 @@ void name_phone(Json& row, const Place& place) {
 std::string offer_text(const Place& place, const ExamCard& card) {
   const Establishment* from =
       place.directory ? place.directory->establishment(card.establishment) : nullptr;
-  std::string text = std::string(name_of(card.modality)) + ' ' + card.protocol;
+  std::string text =
+      std::string(name_of(card.modality)) + ' ' + card.protocol + side_text(name_of(card.side));
   const std::string child = child_said(name_of(card.age_class));
   if (!child.empty()) text += ", " + child;
   if (!card.procedure.empty()) text += ", " + procedure_said(card.procedure);
   text += (from ? ", " + from->name : std::string()) + ", rappel " + card.callback_phone;
   if (has(card.flags, ExamFlag::cancel_asked)) text += ", ANNULATION DEMANDÉE";
+  if (has(card.flags, ExamFlag::unacked_change)) text += ", MODIFIÉ APRÈS LE PROTOCOLE";
   if (has(card.flags, ExamFlag::bypassed)) text += ", SANS PROTOCOLE";
   if (has(card.flags, ExamFlag::partial)) text += ", IMAGES INCOMPLÈTES";
   for (const std::string& prior : card.priors) text += ", antérieur " + prior;

@@ -5,6 +5,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/desk.hpp"
+#include "nodes/vigie/exam_list.hpp"
 #include "nodes/vigie/hours.hpp"
 #include "nodes/vigie/lexicon.hpp"
 #include "nodes/vigie/offer.hpp"
@@ -169,10 +170,11 @@ class Organiser : public DeskWorker {
     carry_out(*session_, std::move(command), [this](bool done) { end_step(done); });
   }
 
-  /// `then` hears what the reply has under `key`.
+  /// `then` hears what the reply has under `key`; nullptr: the whole reply.
   void ask(QueryKind kind, const std::string& argument, const char* key,
            std::function<void(const Json&)> then) {
     const auto take = [this, key, then](const Json& reply) {
+      if (!key) return then(reply);
       if (!reply.contains(key)) return wrong("le centre ne répond pas");
       then(reply[key]);
     };
@@ -302,7 +304,10 @@ class Organiser : public DeskWorker {
   // Exams.
 
   void ask_exams(const std::string& filter, std::function<void(const Json&)> then) {
-    ask(QueryKind::exams, filter, "exams", std::move(then));
+    ask(QueryKind::exams, filter, nullptr, [this, then = std::move(then)](const Json& reply) {
+      then(most_urgent_first(reply));
+      say_if_cut(reply);
+    });
   }
 
   void list(const std::string& filter) {
@@ -328,7 +333,7 @@ class Organiser : public DeskWorker {
   void show(const Json& row) {
     const std::string exam = row.value("exam", "");
     std::string text = exam + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
-                       row.value("establishment", "");
+                       row.value("establishment", "") + side_text(row.value("side", ""));
     Json called = row;
     name_phone(called, place_);
     const std::string phone = called.value("callback_phone", "");

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "nodes/vigie/exam_text.hpp"
+#include "nodes/vigie/lexicon.hpp"
 #include "nodes/vigie/offer.hpp"
+#include "nodes/vigie/sayings.hpp"
 
 namespace vigie::cli {
 
@@ -71,6 +73,17 @@ void RegulatorDesk::tell_pair(const Event& event, bool is_given) {
 void RegulatorDesk::ring(const Event& event) {
   const Ring told = pair_ring_of(event, place_, role_);
   say("rings", told.row, told.text);
+  if (event.kind == EventKind::request_amended && event.card) {
+    say("amended", request_json(place_, *event.card), "  " + text_of(*event.card));
+  }
+  if (asks_vital(event)) {
+    ask_quietly(QueryKind::exam, place_.exam(event.exam), [this](const Json& exam) {
+      const std::string number = exam.value("exam", "");
+      const std::string reason = newest_note(exam, EventKind::urgency_set);
+      say("heard", {{"exam", number}, {"event", name_of(EventKind::urgency_set)}, {"text", reason}},
+          number + ", motif de l'hôpital : " + reason);
+    });
+  }
   const bool is_about_question =
       event.kind == EventKind::info_overdue || event.kind == EventKind::info_provided;
   if (!is_about_question) return;
@@ -114,7 +127,7 @@ bool RegulatorDesk::is_announced(const Event& event) {
 std::string RegulatorDesk::text_of(const ExamCard& card) const {
   const Establishment* from = place_.directory->establishment(card.establishment);
   return on_one_line(request_text(place_.exam(card.exam), card, from ? from->name : "") +
-                     cli::text_of(context_of(card)));
+                     side_text(name_of(card.side)) + cli::text_of(context_of(card)));
 }
 
 void RegulatorDesk::left_waiting(const Event& event) {

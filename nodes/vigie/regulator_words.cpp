@@ -5,6 +5,7 @@
 
 #include "actors/core/hl7/match.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/vigie/exam_list.hpp"
 #include "nodes/vigie/exam_text.hpp"
 #include "nodes/vigie/lexicon.hpp"
 #include "nodes/vigie/offer.hpp"
@@ -151,7 +152,8 @@ std::set<std::string> RegulatorDesk::hospitals_of(LegalEntityId entity) const {
 void RegulatorDesk::list_tasks() {
   look_up(QueryKind::exams, "tasks", [this](const Json& reply) {
     bool any = false;
-    for (Json row : reply.value("exams", Json::array())) {
+    say_if_cut(reply);
+    for (Json row : most_urgent_first(reply)) {
       name_phone(row, place_);
       for (const Json& task : tasks_of(row)) {
         const std::string owner = task.value("owner", "");

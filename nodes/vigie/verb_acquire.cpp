@@ -9,8 +9,10 @@
 #include <utility>
 
 #include "messages/types/exam_number.hpp"
+#include "nodes/vigie/context_text.hpp"
 #include "nodes/vigie/desk.hpp"
 #include "nodes/vigie/hospital_text.hpp"
+#include "nodes/vigie/lexicon.hpp"
 #include "nodes/vigie/robots.hpp"
 #include "nodes/vigie/sayings.hpp"
 #include "nodes/vigie/words.hpp"
@@ -38,11 +40,12 @@ class Technologists : public DeskWorker {
   }
 
   std::vector<Help> help() const override {
-    std::vector<Help> all = {{"liste", "les examens à réaliser"},
-                             {"vu N [VERSION]", "le protocole est vu ; sans version : le dernier"},
-                             {"debut N", "l'examen commence"},
-                             {"images N RECUES [ATTENDUES]", "des images sont arrivées"},
-                             {"complet N IMAGES", "toutes les images sont là : aux lecteurs"}};
+    std::vector<Help> all = {
+        {"liste", "les examens à réaliser"},
+        {"vu N [VERSION]", "le protocole (sans version : le dernier) et la modification sont vus"},
+        {"debut N", "l'examen commence"},
+        {"images N RECUES [ATTENDUES]", "des images sont arrivées"},
+        {"complet N IMAGES", "toutes les images sont là : aux lecteurs"}};
     for (Help& word : words_of(Role::technologist)) all.push_back(std::move(word));
     return all;
   }
@@ -71,10 +74,16 @@ class Technologists : public DeskWorker {
         (event.state == ExamState::protocolled || event.state == ExamState::acquiring)) {
       schedule(event.exam, event.card->establishment);
     } else if (event.exam && event.state > ExamState::acquiring) {
+      changes_.erase(event.exam);
       const bool was_to_do = waiting_.erase(event.exam) > 0;
       if (was_to_do) is_given ? given(event.exam) : called_off(event);
     }
+    if (event.kind == EventKind::change_acked) changes_.erase(event.exam);
     if (event.exam) tell_urgency(event);
+    // The event follows ProcedureChanged, and also brings a new allergy or identity.
+    const bool is_amended =
+        event.kind == EventKind::request_amended || event.kind == EventKind::order_linked;
+    if (is_amended && waiting_.contains(event.exam)) tell_of(event.exam, "\aDEMANDE MODIFIÉE, ");
     const bool asks = event.kind == EventKind::info_requested || wants_images(event.kind) ||
                       event.kind == EventKind::protocol_revised;
     if (asks && event.exam) heard(event);
@@ -150,16 +159,40 @@ class Technologists : public DeskWorker {
   }
 
   /// With the protocol as it stands; where all images are there already nothing is to be done.
-  void tell_of(ExamId exam) {
-    look_up(QueryKind::exam, place_.exam(exam), [this, exam](const Json& row) {
+  void tell_of(ExamId exam, const std::string& heading = {}) {
+    look_up(QueryKind::exam, place_.exam(exam), [this, exam, heading](const Json& row) {
       const std::string state = row.value("state", "");
       if (state != "PROTOCOLLED" && state != "ACQUIRING") return;
       if (const auto at = waiting_.find(exam); at != waiting_.end()) {
         at->second = row.value("urgency", "");
       }
-      say("to_acquire", {{"exam", place_.exam(exam)}, {"protocol", row.value("protocol", "")}},
-          to_acquire_text(row));
+      const auto context = context_of(row);
+      say(heading.empty() ? "to_acquire" : "amended",
+          {{"exam", place_.exam(exam)},
+           {"protocol", row.value("protocol", "")},
+           {"procedure", row.value("procedure", "")},
+           {"side", row.value("side", "")},
+           {"context", context_json(context)}},
+          heading + to_acquire_text(row) + side_text(row.value("side", "")) + text_of(context));
+      note_change(exam, row);
     });
+  }
+
+  /// Remembers the values that were just shown, so that `vu` acknowledges exactly those.
+  void note_change(ExamId exam, const Json& row) {
+    if (!has_flag(row, "unacked_change")) return void(changes_.erase(exam));
+    changes_[exam] = {{exam, {}},
+                      modality_of(row.value("modality", "")),
+                      side_of(row.value("side", "")),
+                      row.value("procedure", "")};
+    ask_for_acknowledgement(exam);
+  }
+
+  void ask_for_acknowledgement(ExamId exam) const {
+    const std::string number = place_.exam(exam);
+    say("unacked_change", {{"exam", number}},
+        number + " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen et le côté, puis vu " +
+            number);
   }
 
   client::Session* session_for(EstablishmentId establishment) const {
@@ -212,6 +245,10 @@ class Technologists : public DeskWorker {
       return say_usage(verb + " : des nombres suivent le numéro (aide)");
     }
     const auto count = [&](std::size_t i) { return i < counts->size() ? (*counts)[i] : 0u; };
+    if (verb != "vu" && changes_.contains(*exam)) {
+      ask_for_acknowledgement(*exam);
+      if (is_by_hand()) return;  // a program cannot be asked: the reader acknowledges instead
+    }
     if (verb == "debut") {
       carry_out(session, AcquisitionStarted{{*exam, {}}});
     } else if (verb == "images") {
@@ -226,6 +263,9 @@ class Technologists : public DeskWorker {
   /// @param version 0: the last.
   void see(client::Session& session, ExamId exam, std::uint32_t version) {
     if (version > UINT16_MAX) return say_usage("vu : pas une version");
+    if (const auto change = changes_.find(exam); change != changes_.end()) {
+      carry_out(session, change->second);
+    }
     const auto send = [this, &session, exam](std::uint16_t seen) {
       carry_out(session, AckProtocol{{exam, {}}, seen});
     };
@@ -250,6 +290,7 @@ class Technologists : public DeskWorker {
 
   std::map<EstablishmentId, client::Session*> sessions_;
   std::map<ExamId, std::string> waiting_;  ///< and its urgency as they were told; empty: not yet
+  std::map<ExamId, AckChange> changes_;    ///< shown and not yet acknowledged
   DayService day_service_;
 };
 

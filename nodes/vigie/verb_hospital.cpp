@@ -6,6 +6,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/desk.hpp"
+#include "nodes/vigie/exam_list.hpp"
 #include "nodes/vigie/hospital_text.hpp"
 #include "nodes/vigie/sayings.hpp"
 #include "nodes/vigie/words.hpp"
@@ -79,7 +80,7 @@ class Hospital : public DeskWorker {
       static const std::set<std::string> ended = {"VALIDATED", "DELIVERED", "CLOSED", "REFUSED",
                                                   "CANCELLED"};
       bool any = false;
-      for (const Json& row : reply.value("exams", Json::array())) {
+      for (const Json& row : most_urgent_first(reply)) {
         if (!row.value("parent", "").empty()) continue;
         const std::string number = row.value("exam", ""), state = row.value("state", "");
         const bool is_to_be_acked = is_critical(row);
@@ -96,6 +97,7 @@ class Hospital : public DeskWorker {
         heard(asked);
       }
       if (!any) say("empty", {}, "rien en cours");
+      say_if_cut(reply);
     });
   }
 

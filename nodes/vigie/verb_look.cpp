@@ -3,6 +3,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "nodes/vigie/exam_list.hpp"
 #include "nodes/vigie/exam_text.hpp"
 #include "nodes/vigie/hours.hpp"
 #include "nodes/vigie/look.hpp"
@@ -112,6 +113,7 @@ int status(const Globals& globals, bool check) {
 
 /// The filter that a node knows by another writing: a state, an urgency, a hospital. Empty: none.
 std::string known_filter(const Place& place, const std::string& typed) {
+  if (typed.empty()) return {};
   const std::string wanted = slug(typed);
   for (const char* word : {"open", "late", "left", "tasks", "p0", "p1", "p2", "p3"}) {
     if (wanted == word) return word;
@@ -163,19 +165,21 @@ int exams(const Globals& globals, const std::string& filter) {
   if (!got) return complain(got.error());
   if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
   std::vector<std::vector<std::string>> rows = {
-      {"EXAM", "URG", "STATE", "MOD", "HOSPITAL", "ORDER", "DOOR", "READ AT", "READER",
+      {"EXAM", "URG", "STATE", "MOD", "SIDE", "HOSPITAL", "ORDER", "DOOR", "READ AT", "READER",
        "RECEIVED (" + zone_text(utc_now()) + ')', "READY", "DEADLINE", "FLAGS"}};
-  for (const Json& r : (*got)["exams"]) {
+  for (const Json& r : most_urgent_first(*got)) {
     std::string flags;
     for (const Json& flag : r["flags"]) flags += (flags.empty() ? "" : ",") + text_of(flag);
     for (const Json& task : r["tasks"]) flags += (flags.empty() ? "!" : ",!") + field(task, "task");
     rows.push_back({field(r, "exam"), field(r, "urgency"), field(r, "state"), field(r, "modality"),
-                    field(r, "establishment"), field(r, "placer_order"), field(r, "origin_site"),
-                    field(r, "reading_site"), field(r, "reader"), clock(r, "received_at"),
-                    clock(r, "ready_at"), clock(r, "deadline_at"), flags});
+                    field(r, "side"), field(r, "establishment"), field(r, "placer_order"),
+                    field(r, "origin_site"), field(r, "reading_site"), field(r, "reader"),
+                    clock(r, "received_at"), clock(r, "ready_at"), clock(r, "deadline_at"), flags});
   }
   if (rows.size() > 1) {
     print_table(rows);
+    const std::string note = cut_list_note(*got, Language::english);
+    if (!note.empty()) std::cout << note << "; name a filter to see the others\n";
   } else {
     std::cout << (filter == "tasks" ? "nothing to do"
                   : filter.empty()  ? "no exam"
@@ -245,7 +249,9 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
 
   auto argument = std::make_shared<std::string>();
   auto* list = app.add_subcommand(
-      "exams", "the room: a row for each exam that is in it\nClosed exams are not in it.");
+      "exams",
+      "list the exams in the waiting room, most urgent first\nClosed exams are not listed. At most "
+      "1,000 rows are shown; the last line says when there are more.");
   list->add_option(
       "FILTER", *argument,
       "a state (READY, READING...), p0 to p3, tasks, open (without a report), late (and "

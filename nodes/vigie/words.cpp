@@ -268,6 +268,8 @@ constexpr std::array words = {
     Word{"sans-protocole", "N MOTIF", "h", with_reason<Bypass>,
          "aux lecteurs tout de suite, sans protocole"},
     Word{"rouvrir", "N MOTIF", "h", with_reason<Reopen>, "un examen clos"},
+    Word{"renvoyer", "N MOTIF", "h", with_reason<ResendReport>,
+         "envoyer de nouveau le compte rendu à l'hôpital"},
     Word{"epingler", "N MOTIF", "h", [](Rest& r) { return pin(r, true); }, "avant tous les p1"},
     Word{"desepingler", "N MOTIF", "h", [](Rest& r) { return pin(r, false); }, "à sa place"},
     Word{"garder", "N MOTIF", "rh", [](Rest& r) { return hand_over(r, true); },

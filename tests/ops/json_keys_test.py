@@ -25,9 +25,9 @@ SECTIONS = {
 }
 SECTIONS |= {f'nodes/vigie/verb_{verb}.cpp': ('Other verbs',) for verb in (
     'backup', 'doctor', 'feed', 'finding', 'init', 'journal', 'kept', 'key', 'level', 'recover', 'replay',
-    'restore', 'site', 'submit', 'verify', 'watch')}
+    'resend', 'restore', 'site', 'submit', 'verify', 'watch')}
 #: Words of people, not of programs; names; and figures that have their own page.
-LEFT_OUT = {'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'strokes.cpp', 'words.cpp'}
+LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'strokes.cpp', 'words.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.
 WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\})'
 PAIR = re.compile(r'\{"([a-z][a-z0-9_]*)",(?!' + WORDS + ')')
