@@ -113,4 +113,19 @@ std::vector<ReportSection> sections_of(std::string_view text) {
   return out;
 }
 
+bool is_conclusion_empty(std::string_view text) {
+  const std::vector<Heading> headings = headings_in(text);
+  for (std::size_t i = 0; i < headings.size(); ++i) {
+    if (headings[i].kind != &conclusion) continue;
+    const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
+    if (capitals(text.substr(headings[i].end, end - headings[i].end)).empty()) return true;
+  }
+  // The last of several examinations, and English reports, have headings that do not cut.
+  const std::string words = ' ' + capitals(text);
+  const bool ends_in_colon =
+      text.substr(0, text.find_last_not_of(section_blanks) + 1).ends_with(':');
+  return words == " " ||
+         (ends_in_colon && (words.ends_with(" CONCLUSION") || words.ends_with(" IMPRESSION")));
+}
+
 }  // namespace vigie::hl7

@@ -14,4 +14,8 @@ namespace vigie::hl7 {
 /// What stands before the first heading is the report's own; a text without any is all results.
 std::vector<ReportSection> sections_of(std::string_view text);
 
+/// No letter or digit follows the conclusion's heading, or the text has none at all. A report
+/// without that heading is not judged.
+bool is_conclusion_empty(std::string_view text);
+
 }  // namespace vigie::hl7

@@ -1,0 +1,24 @@
+#include "actors/core/hl7/read_back.hpp"
+
+#include "actors/core/hl7/report_sections.hpp"
+#include "actors/core/hl7/report_sides.hpp"
+#include "actors/core/hl7/sealed.hpp"
+#include "actors/core/hl7/spelling.hpp"
+
+namespace vigie::hl7 {
+
+bool is_rtf(std::string_view text) { return text.find("{\\rtf") != std::string_view::npos; }
+
+Result<ReadBack> read_back(std::string_view sealed, Side side, std::string_view typed) {
+  ReadBack out;
+  out.text = spelled(typed, repertoire_named(unsealed(sealed).charset));
+  if (is_rtf(out.text)) return error_of(Errc::bad_value, Why::rich_text);
+  out.is_altered = out.text != typed;
+  const bool has_one_side = side == Side::left || side == Side::right;
+  const Side opposite = side == Side::left ? Side::right : Side::left;
+  out.names_only_opposite_side = has_one_side && sides_in_report(out.text) == opposite;
+  out.has_empty_conclusion = is_conclusion_empty(out.text);
+  return out;
+}
+
+}  // namespace vigie::hl7
