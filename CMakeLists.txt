@@ -171,7 +171,8 @@ vigie_test(nodes/board DEPS messages/codec messages/schema actors/core/hl7 actor
            nodes/link
            BESIDE nodes/board/allowed.cpp nodes/board/form.cpp nodes/board/logins.cpp nodes/board/moments.cpp
                   nodes/board/people.cpp nodes/board/schema_json.cpp nodes/board/schema_parts.cpp
-                  nodes/board/sealed_json.cpp nodes/board/vault.cpp
+                  nodes/board/sealed_json.cpp nodes/board/vault.cpp nodes/board/drafts.cpp
+                  nodes/board/exam_list.cpp nodes/board/files.cpp nodes/board/form_check.cpp
            EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)

@@ -68,7 +68,7 @@ constexpr Rule rules[] = {
     {"revise_report", Roles::of(Role::reader, Role::duty_head), "VALIDATED DELIVERED"},
     {"ack_critical",
      Roles::of(Role::requester, Role::technologist, Role::assistant, Role::regulator),
-     "VALIDATED DELIVERED"},
+     "READY OFFERED READING PRELIMINARY VALIDATED DELIVERED CANCELLED HELD SUSPENDED"},
     {"link_order", Roles::of(Role::assistant, Role::regulator), until_closed},
     {"ask_read", Roles::of(Role::regulator, Role::duty_head),
      "READY OFFERED READING PRELIMINARY VALIDATED DELIVERED"},
@@ -79,6 +79,11 @@ constexpr Rule rules[] = {
      "REQUESTED IN_REGULATION NEEDS_INFO PROTOCOLLED ACQUIRING READY OFFERED HELD"},
     {"bypass", Roles::of(Role::duty_head),
      "REQUESTED IN_REGULATION NEEDS_INFO PROTOCOLLED ACQUIRING"},
+    {"ack_change", Roles::of(Role::technologist, Role::assistant),
+     "REQUESTED IN_REGULATION NEEDS_INFO PROTOCOLLED ACQUIRING HELD"},
+    {"ack_change", Roles::of(Role::reader), "READING PRELIMINARY SUSPENDED VALIDATED DELIVERED"},
+    {"resend_report", Roles::of(Role::support, Role::duty_head),
+     "VALIDATED DELIVERED CLOSED REFUSED CANCELLED"},
 };
 
 bool names(std::string_view list, std::string_view word) {
@@ -101,8 +106,28 @@ bool has_flag(const Json& exam, std::string_view flag) {
 bool has_occasion(const Json& exam, std::string_view command) {
   if (command == "answer_cancel") return has_flag(exam, "cancel_asked");
   if (command == "ack_critical") return has_flag(exam, "critical");
+  if (command == "ack_change") return has_flag(exam, "unacked_change");
+  if (command == "resend_report") return exam.value("parent", "").empty();
   if (command == "link_order") return has_flag(exam, "phoned");
   return true;
+}
+
+/// Whether `name` reads the exam or has signed a version of its report.
+bool is_readers(const Json& exam, std::string_view name) {
+  if (exam.value("reader", "") == name) return true;
+  const std::string state = exam.value("state", "");
+  const auto reports = exam.find("reports");
+  if (reports == exam.end() || !names("VALIDATED DELIVERED", state)) return false;
+  return std::any_of(reports->begin(), reports->end(), [&](const Json& report) {
+    return report.value("author", "") == name &&
+           names("final addendum correction withdrawal", report.value("kind", ""));
+  });
+}
+
+/// A change to an exam that was put on hold after its images were complete waits for the reader.
+bool waits_for_reader(const Json& exam, std::string_view command) {
+  return command == "ack_change" && exam.value("state", "") == "HELD" &&
+         !exam.value("ready_at", Json()).is_null();
 }
 
 }  // namespace
@@ -116,11 +141,12 @@ std::string_view states_for(std::string_view command, Role role) {
 
 std::vector<std::string_view> allowed(const Json& exam, Set<Role> roles, std::string_view name) {
   const std::string state = exam.value("state", "");
-  const bool is_in_hand = exam.value("reader", "") == name;
+  const bool is_in_hand = is_readers(exam, name);
   std::vector<std::string_view> out;
   for (const Rule& rule : rules) {
     const bool is_said = !out.empty() && out.back() == rule.command;
     if (is_said || !names(rule.states, state) || !has_occasion(exam, rule.command)) continue;
+    if (waits_for_reader(exam, rule.command)) continue;
     Roles mine{static_cast<std::uint16_t>(roles.bits & rule.roles.bits)};
     const Roles readers = Roles::of(Role::reader);
     if (!is_in_hand) mine.bits = static_cast<std::uint16_t>(mine.bits & ~readers.bits);

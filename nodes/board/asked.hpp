@@ -6,7 +6,6 @@
 #include <string_view>
 
 #include "nodes/board/schema_json.hpp"
-#include "nodes/board/web.hpp"
 
 namespace vigie::board {
 
@@ -15,8 +14,5 @@ std::size_t number_in(const std::string& text, std::size_t otherwise);
 /// Discarded where it is none. Nothing of what is nested deeper than anybody has use for: it would
 /// be copied, level by level.
 Json json_in(std::string_view text);
-/// Sorts and cuts a list of `reply` as the request wants it: ?sort=KEY or -KEY, ?page=1&size=50;
-/// and says how many there are in all.
-void cut(Json& reply, const char* list, const WebRequest& request);
 
 }  // namespace vigie::board

@@ -1,47 +1,55 @@
 #include "nodes/board/board.hpp"
 
-#include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "actors/core/views/view.hpp"
-#include "messages/types/exam_number.hpp"
 #include "nodes/board/allowed.hpp"
 #include "nodes/board/asked.hpp"
-#include "nodes/board/form.hpp"
+#include "nodes/board/call.hpp"
+#include "nodes/board/exam_list.hpp"
 #include "nodes/board/moments.hpp"
 #include "nodes/board/pages.hpp"
 #include "nodes/board/reference.hpp"
 #include "nodes/board/sealed_json.hpp"
+#include "nodes/board/vault.hpp"
 
 namespace vigie::board {
 namespace {
 
 constexpr std::string_view api = "/api/v1/";
-constexpr Millis answer_patience{20'000};
 constexpr Millis directory_lasts{300'000};  ///< then somebody's connection is asked again
 constexpr std::size_t packed_from = 16 * 1024;
 
-WebAnswer good(const Json& body) {
-  return {200, "application/json", body.dump(-1, ' ', false, Json::error_handler_t::replace), {}};
+/// What stands for {name} if `path` fits `pattern`; empty for a pattern without one.
+std::optional<std::string> match(std::string_view pattern, std::string_view path) {
+  constexpr std::string_view placeholder = "{name}";
+  const std::size_t at = pattern.find(placeholder);
+  if (at == std::string_view::npos) {
+    return path == pattern ? std::optional(std::string()) : std::nullopt;
+  }
+  const std::string_view tail = pattern.substr(at + placeholder.size());
+  const bool fits = path.size() > at + tail.size() && path.starts_with(pattern.substr(0, at)) &&
+                    path.ends_with(tail);
+  if (!fits) return std::nullopt;
+  return std::string(path.substr(at, path.size() - at - tail.size()));
+}
+
+/// Browsers write cacheable responses to disk, where patient data would outlive the login.
+Reply uncached(Reply reply) {
+  return [reply = std::move(reply)](WebAnswer answer) {
+    answer.headers.emplace_back("Cache-Control", "no-store");
+    reply(std::move(answer));
+  };
 }
 
 }  // namespace
 
-struct Board::Call {
-  std::shared_ptr<const WebRequest> kept;  ///< for as long as an answer takes
-  const WebRequest& request;
-  Reply reply;
-  Guest& guest;
-  Json body;
-  std::string rest;  ///< of the path, behind the route's
-  void answer(const Json& body_of_answer) const { reply(good(body_of_answer)); }
-  void refuse(const Error& error) const { reply(refusal(request, error)); }
-};
-
 struct Board::Route {
-  std::string_view method, path;  ///< "exams/": what follows is `rest`
+  std::string_view method, path;  ///< {name} in the path becomes Call::rest
   Handler handler;
   std::string_view does;
+  std::vector<std::string_view> parameters = {};  ///< of the query
 };
 
 const std::vector<Board::Route>& Board::routes() {
@@ -50,29 +58,39 @@ const std::vector<Board::Route>& Board::routes() {
       {"GET", "directory", &Board::tell_directory, "centres, hospitals, people, protocols"},
       {"GET", "openapi.json", &Board::tell_api, "this document"},
       {"GET", "status", &Board::ask, "the centres, the waiting room by urgency, who has the duty"},
-      {"GET", "exams", &Board::ask,
-       "a list: of=open, late, left, mine, tasks, a state, an urgency, a hospital or a number; "
-       "sort=KEY "
-       "or -KEY; page, size; role: whose `allows`"},
-      {"GET", "exams/", &Board::ask, "one exam with all that is known of it"},
-      {"GET", "why/", &Board::ask, "why an exam went where it is"},
-      {"GET", "readers", &Board::ask, "who sits at a desk"},
-      {"GET", "roster", &Board::ask, "who is on guard: of=DAYS"},
+      {"GET",
+       "exams",
+       &Board::ask,
+       "a list, most urgent first: of=open, late, left, mine, tasks, a state, an urgency, a "
+       "hospital or a number",
+       {"of", "sort", "page", "size", "role"}},
+      {"GET", "exams/{name}", &Board::ask, "one exam with all that is known of it", {"role"}},
+      {"POST", "exams/{name}/read-back", &Board::read_back,
+       "text: returns it as the hospital will read it, with warnings"},
+      {"GET", "why/{name}", &Board::ask, "why an exam went where it is"},
+      {"GET", "readers", &Board::ask, "the readers who are connected: of=PERSON's number", {"of"}},
+      {"GET", "roster", &Board::ask, "who is on guard: of=DAYS", {"of"}},
       {"GET", "incidents", &Board::ask, "what does not work"},
-      {"GET", "figures", &Board::ask, "counts and times of an area: of=AREA"},
+      {"GET", "figures", &Board::ask, "counts and times of an area: of=AREA", {"of"}},
       {"GET", "kept", &Board::ask, "your reports that a centre keeps until somebody leads"},
-      {"POST", "commands/", &Board::carry_out, "a command; role=ROLE: in which role"},
-      {"POST", "requests", &Board::request_exam, "asks for an exam, as a form"},
-      {"GET", "drafts", &Board::tell_drafts, "your reports that are not signed"},
-      {"GET", "drafts/", &Board::tell_draft, "that of one exam"},
-      {"PUT", "drafts/", &Board::keep_draft, "keeps it; answered once it is on the disk"},
-      {"DELETE", "drafts/", &Board::drop_draft, "throws it away"},
+      {"POST", "commands/{name}", &Board::carry_out, "a command"},
+      {"POST", "requests", &Board::request_exam, "asks for an exam, as a form", {"role"}},
+      {"GET", "drafts", &Board::list_drafts, "your drafts, newest first", {"kind"}},
+      {"GET", "drafts/{name}", &Board::get_draft, "one draft and its revision", {"kind"}},
+      {"PUT",
+       "drafts/{name}",
+       &Board::put_draft,
+       "stores the body as the draft, durably",
+       {"kind", "revision"}},
+      {"DELETE", "drafts/{name}", &Board::delete_draft, "deletes the draft", {"kind", "revision"}},
   };
   return all;
 }
 
 Board::Board(settings::BoardSettings settings, People people)
-    : settings_(std::move(settings)), people_(std::move(people)) {}
+    : settings_(std::move(settings)),
+      people_(std::move(people)),
+      drafts_(settings_.data / "drafts") {}
 
 Board::~Board() = default;
 
@@ -112,11 +130,13 @@ void Board::begin(Web& web) {
 // From a request to whoever answers it.
 
 void Board::take(const WebRequest& request, const Reply& reply) {
-  if (!request.path.starts_with(api)) return tell_page(request, reply);
+  if (!request.path.starts_with("/api/")) return tell_page(request, reply);
+  const Reply respond = uncached(reply);
+  if (!request.path.starts_with(api)) return tell_page(request, respond);
   try {
-    take_call(request, reply);
+    take_call(request, respond);
   } catch (const Json::exception& wrong) {  // a text where a number is wanted, for example
-    reply(refusal(request, bad_value(wrong.what())));
+    respond(refusal(request, bad_value(wrong.what())));
   }
 }
 
@@ -130,22 +150,24 @@ void Board::take_call(const WebRequest& request, const Reply& reply) {
   if (changes && !body.is_object()) {
     return reply(refusal(request, bad_value("the body is no JSON object")));
   }
+  const std::string path = request.path.substr(api.size());
+  if (path != "login" && path != "enrol" && reception_->is_for_other_person(request)) {
+    return reply(refusal(
+        request, 401, "other_person", "another person has logged in on this browser: log in again",
+        "une autre personne s'est connectée sur ce navigateur : reconnectez-vous"));
+  }
   if (take_at_door(request, body, reply)) return;
   WebAnswer why;
   Guest* guest = reception_->guest(request, why);
   if (!guest) return reply(why);
-  const std::string path = request.path.substr(api.size());
   bool is_path = false;
   for (const Route& route : routes()) {
-    const bool takes_rest = route.path.ends_with('/');
-    const bool is_it = takes_rest ? path.starts_with(route.path) && path.size() > route.path.size()
-                                  : path == route.path;
-    is_path = is_path || is_it;
-    if (!is_it || route.method != request.method) continue;
+    auto name = match(route.path, path);
+    is_path = is_path || name;
+    if (!name || route.method != request.method) continue;
     auto kept = std::make_shared<WebRequest>(request);
     kept->body.clear();
-    return (this->*route.handler)({kept, *kept, reply, *guest, std::move(body),
-                                   takes_rest ? path.substr(route.path.size()) : std::string()});
+    return (this->*route.handler)({kept, *kept, reply, *guest, std::move(body), std::move(*name)});
   }
   reply(is_path ? refusal(request, 405, "bad_method", "another method is wanted here",
                           "une autre méthode est attendue ici")
@@ -228,6 +250,7 @@ void Board::tell_me(const Call& call) {
                {"site", settings_.site},
                {"federation", settings_.federation},
                {"lock_after_ms", settings_.lock_after.value},
+               {"draft_key", browser_key(call.guest.keys.secret_key)},
                {"now", views::iso_utc(utc_now())}});
 }
 
@@ -240,9 +263,10 @@ void Board::tell_api(const Call& call) {
       {"POST", "lock", "until the password is typed again"},
       {"POST", "unlock", "password"},
       {"POST", "logout", "ends this login"},
-      {"GET", "events", "a WebSocket: role=ROLE, from=CURSOR (nodes/board/README.md)"}};
+      {"GET", "events", "a WebSocket (nodes/board/README.md)", {"role", "from"}}};
   for (const Route& route : routes()) {
-    if (route.path != "commands/") all.push_back({route.method, route.path, route.does});
+    if (route.handler == &Board::carry_out) continue;  // described one by one, from the schema
+    all.push_back({route.method, route.path, route.does, route.parameters});
   }
   call.answer(reference(all));
 }
@@ -273,7 +297,8 @@ void Board::ask(const Call& call) {
         WebAnswer why;
         Guest* guest = reception_->guest(*request, why);
         if (!guest || guest->account != account) return reply(why);
-        complete(json, {request, *request, reply, *guest, {}, {}}, kind);
+        const auto completed = complete(json, {request, *request, reply, *guest, {}, {}}, kind);
+        if (!completed) return reply(refusal(*request, completed.error()));
         WebAnswer answer = good(json);
         const bool is_packed = answer.body.size() >= packed_from &&
                                request->header("accept-encoding").find("gzip") != std::string::npos;
@@ -286,7 +311,7 @@ void Board::ask(const Call& call) {
 }
 
 /// What the board adds: the time, what this person may do, what was sealed.
-void Board::complete(Json& reply, const Call& call, QueryKind kind) const {
+Result<void> Board::complete(Json& reply, const Call& call, QueryKind kind) const {
   reply["now"] = views::iso_utc(utc_now());
   const std::string wanted = call.request.value("role"), name = name_of(call.guest);
   Set<Role> roles = names_.roles_of(call.guest.person);
@@ -294,147 +319,20 @@ void Board::complete(Json& reply, const Call& call, QueryKind kind) const {
     roles = roles.contains(role) ? Set<Role>::of(role) : Set<Role>{};
   }
   if (kind == QueryKind::exams) {
-    cut(reply, "exams", call.request);
+    const WebRequest& request = call.request;
+    const auto arranged =
+        arrange_exams(reply, {request.value("sort"), request.value("page"), request.value("size")});
+    if (!arranged) return arranged;
     for (Json& row : reply["exams"]) row["allows"] = allowed(row, roles, name);
   }
-  if (kind != QueryKind::exam) return;
+  if (kind != QueryKind::exam) return {};
+  call.guest.recent.remember(reply);
+  add_french_labels(reply);
   reply["allows"] = allowed(reply, roles, name);
   if (const auto sealed = reply.find("sealed"); sealed != reply.end() && sealed->is_string()) {
     *sealed = sealed_json(sealed->get_ref<const std::string&>());
   }
-}
-
-// Commands.
-
-Result<Role> Board::role_for(const Call& call, std::string_view command) const {
-  const std::string wanted = call.request.value("role");
-  const Set<Role> mine = names_.roles_of(call.guest.person);
-  if (!wanted.empty()) {
-    Role role{};
-    if (!role_of(wanted, role)) return bad_value("role: " + wanted);
-    if (!mine.contains(role)) return error_of(Errc::unauthorised, Why::role_not_held);
-    return role;
-  }
-  for (std::size_t i = 1; i < std::variant_size_v<Command>; ++i) {
-    const CommandInfo& info = command_info(i);
-    if (info.name != command) continue;
-    for (int r = 1; r < role_count; ++r) {
-      const auto role = static_cast<Role>(r);
-      if (mine.contains(role) && info.is_for(role)) return role;
-    }
-  }
-  return error_of(Errc::unauthorised, Why::role_not_held);
-}
-
-void Board::carry_out(const Call& call) {
-  if (call.rest == "attach" || call.rest == "detach") {  // desks are this board's to open and close
-    return call.refuse({Errc::unknown_command, call.rest});
-  }
-  const auto role = role_for(call, call.rest);
-  Json fields = call.body;
-  // What scripts need not care for: which assignment, and which text is which.
-  const bool names_report =
-      call.rest == "sign" || call.rest == "preliminary" || call.rest == "revise_report";
-  if (names_report && !fields.contains("report")) {
-    fields["report"] = std::to_string(client::draw_id());
-  }
-  auto command = words_.command(call.rest, fields);
-  if (!command) return call.refuse(command.error());
-  if (!role) return call.refuse(role.error());
-  if (!fields.contains("epoch")) {
-    const auto [exam, epoch] = call.guest.seat->in_hand(*role);
-    std::visit(
-        [&, exam = exam, epoch = epoch](auto& c) {
-          if constexpr (requires {
-                          c.epoch = epoch;
-                          c.exam == exam;
-                        }) {
-            if (c.exam == exam) c.epoch = epoch;
-          }
-        },
-        *command);
-  }
-  send(call, *role, std::move(*command));
-}
-
-void Board::request_exam(const Call& call) {
-  Json form = call.body;
-  const Person* person = names_.directory()->person(call.guest.person);
-  const Establishment* own =
-      person ? names_.directory()->establishment(person->establishment) : nullptr;
-  if (own && !form.contains("establishment")) form["establishment"] = own->name;
-  auto submit = request_in(form, *names_.directory(), utc_now());
-  if (!submit) return call.refuse(submit.error());
-  const auto role = role_for(call, "submit");
-  if (!role) return call.refuse(role.error());
-  send(call, *role, std::move(*submit));
-}
-
-void Board::send(const Call& call, Role role, Command command) {
-  const auto request = call.kept;
-  const auto told = std::make_shared<bool>(false);
-  const auto done = [this, request, told, reply = call.reply](const Answer& answer) {
-    if (std::exchange(*told, true)) return;
-    const Directory& names = *names_.directory();
-    const bool is_done = answer.code == Errc::ok;
-    WebAnswer out = is_done ? good(Json::object())
-                            : refusal(*request, Error{answer.code, answer.text, answer.reason});
-    Json body = Json::parse(out.body);
-    if (is_done) body = {{"code", "ok"}};
-    const std::string words = vigie::text_of(answer.reason, language_of(*request));
-    if (is_done && !answer.text.empty()) body["text"] = words.empty() ? answer.text : words;
-    if (answer.exam) body["exam"] = exam_number(names, answer.exam);
-    for (const ExamId exam : answer.exams) body["exams"].push_back(exam_number(names, exam));
-    body["index"] = answer.index.value;
-    body["duplicate"] = answer.duplicate;
-    out.body = body.dump(-1, ' ', false, Json::error_handler_t::replace);
-    reply(std::move(out));
-  };
-  const auto late = [request, told, reply = call.reply] {
-    if (std::exchange(*told, true)) return;
-    reply(refusal(*request, 503, "on_its_way",
-                  "no answer yet: it is on its way, and done once a centre decides",
-                  "pas encore de réponse : c'est en route, et fait dès qu'un centre décide"));
-  };
-  const std::uint64_t number = next_answer_++;
-  answers_[number] = web_->after(answer_patience, [this, number, late] {
-    late();
-    answers_.erase(number);
-  });
-  call.guest.seat->send(role, std::move(command), done, [request, told, reply = call.reply] {
-    if (std::exchange(*told, true)) return;
-    reply(refusal(*request, Error{Errc::kept, ""}));
-  });
-}
-
-// Drafts.
-
-void Board::tell_drafts(const Call& call) {
-  call.answer({{"drafts", people_.drafts(call.guest.keys)}});
-}
-
-void Board::tell_draft(const Call& call) {
-  call.answer({{"exam", call.rest}, {"content", people_.draft(call.guest.keys, call.rest)}});
-}
-
-void Board::keep_draft(const Call& call) {
-  const std::function<Result<void>()> keep = [this, keys = call.guest.keys, exam = call.rest,
-                                              content = call.body] {
-    return people_.keep_draft(keys, exam, content);
-  };
-  const auto request = call.kept;
-  disk_->ask<Result<void>>(keep, [request, reply = call.reply](const Result<void>& kept) {
-    if (!kept) return reply(refusal(*request, kept.error()));
-    reply(good({{"code", "ok"}, {"kept_at", views::iso_utc(utc_now())}}));
-  });
-}
-
-void Board::drop_draft(const Call& call) {
-  const std::function<int()> drop = [this, keys = call.guest.keys, exam = call.rest] {
-    people_.drop_draft(keys, exam);
-    return 0;
-  };
-  disk_->ask<int>(drop, [reply = call.reply](int) { reply(good({{"code", "ok"}})); });
+  return {};
 }
 
 void Board::sweep() {

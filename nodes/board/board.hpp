@@ -7,11 +7,13 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "config/settings/board_file.hpp"
+#include "nodes/board/drafts.hpp"
 #include "nodes/board/names.hpp"
 #include "nodes/board/people.hpp"
 #include "nodes/board/reception.hpp"
@@ -51,21 +53,23 @@ class Board {
   void ask(const Call& call);
   void carry_out(const Call& call);
   void request_exam(const Call& call);
-  void tell_drafts(const Call& call);
-  void tell_draft(const Call& call);
-  void keep_draft(const Call& call);
-  void drop_draft(const Call& call);
+  void read_back(const Call& call);
+  void list_drafts(const Call& call);
+  void get_draft(const Call& call);
+  void put_draft(const Call& call);
+  void delete_draft(const Call& call);
 
   void send(const Call& call, Role role, Command command);
   /// The role in which the asker says `command`. @errors unauthorised.
   Result<Role> role_for(const Call& call, std::string_view command) const;
   std::string name_of(const Guest& guest) const;
-  void complete(Json& reply, const Call& call, QueryKind kind) const;
+  Result<void> complete(Json& reply, const Call& call, QueryKind kind) const;
 
   void sweep();
 
   settings::BoardSettings settings_;
   People people_;
+  Drafts drafts_;  ///< used on the thread of disk_ only
   SchemaJson words_;
   Names names_{words_};
   std::unique_ptr<Reception> reception_;

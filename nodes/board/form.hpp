@@ -8,12 +8,9 @@
 
 namespace vigie::board {
 
-/// Keys of `form`, all texts but the last two, any may be left out but modality and establishment:
-/// establishment, order (the hospital's number), id (drawn by whoever asks: twice the same is one
-/// request), patient {name, given, birth_date, sex, number}, modality, region, side, procedure,
-/// question, history, allergy, creatinine, weight, pregnancy, requester, phone, urgency; phoned,
-/// instead_of_ultrasound.
-/// @errors bad_value: which key, and what it may be.
-Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime now);
+/// nodes/board/README.md lists the keys of `form`; only modality and establishment are required.
+/// @errors unknown_establishment; bad_value: see field_error().
+Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime now,
+                          Language language = Language::english);
 
 }  // namespace vigie::board

@@ -112,6 +112,16 @@ Login* Reception::login(const WebRequest& request) {
   return logins_.find(token_in(request), client::boot_now());
 }
 
+bool Reception::is_for_other_person(const WebRequest& request) {
+  const Login* mine = login(request);
+  const Guest* guest = mine ? guest_of(*mine) : nullptr;
+  if (!guest) return false;
+  const auto differs = [person = std::to_string(guest->person.value)](const std::string& named) {
+    return !named.empty() && named != person;
+  };
+  return differs(request.header("x-vigie-person")) || differs(request.value("as"));
+}
+
 Guest* Reception::guest_of(const Login& login) { return guest_named(login.person); }
 
 Guest* Reception::guest_named(const std::string& account) {
@@ -252,11 +262,15 @@ void Reception::open(const WebRequest& request, const Account& account, const li
       confirmed.is_confirmed = true;
       (void)people_.keep(confirmed);  // it is asked for again next time
     }
-    welcome(at->second, {200, "application/json", Json{{"code", "ok"}}.dump(), {}}, reply);
+    welcome(request, at->second, {200, "application/json", Json{{"code", "ok"}}.dump(), {}}, reply);
   });
 }
 
-void Reception::welcome(Guest& guest, WebAnswer answer, const Reply& reply) {
+void Reception::welcome(const WebRequest& request, Guest& guest, WebAnswer answer,
+                        const Reply& reply) {
+  // The new cookie replaces the previous person's, whose open sockets must not go on receiving.
+  const Login* previous = login(request);
+  if (previous && previous->person != guest.account) logins_.drop(token_in(request));
   const std::string token = draw_token();
   logins_.add(token, guest.account, client::boot_now());
   answer.headers.push_back(cookie(token));
@@ -321,7 +335,10 @@ void Reception::unlock(const WebRequest& request, const Json& body, const Reply&
 
 void Reception::log_out(const WebRequest& request, const Reply& reply) {
   logins_.drop(token_in(request));
-  reply({200, "application/json", Json{{"code", "ok"}}.dump(), {cookie({})}});
+  reply({200,
+         "application/json",
+         Json{{"code", "ok"}}.dump(),
+         {cookie({}), {"Clear-Site-Data", "\"cache\""}}});
 }
 
 // Demonstrations.
@@ -343,7 +360,7 @@ bool Reception::enter(const WebRequest& request, const Reply& reply) {
       login_patience, [this, request, reply, name = door->second](Result<PersonId> person) {
         if (!person) return reply(refusal(request, person.error()));
         guests_.at(name).person = *person;
-        welcome(guests_.at(name), {303, "text/plain", "", {{"Location", "/"}}}, reply);
+        welcome(request, guests_.at(name), {303, "text/plain", "", {{"Location", "/"}}}, reply);
       });
   return true;
 }

@@ -13,6 +13,7 @@
 #include "config/settings/board_file.hpp"
 #include "nodes/board/logins.hpp"
 #include "nodes/board/people.hpp"
+#include "nodes/board/recent_exams.hpp"
 #include "nodes/board/seat.hpp"
 #include "nodes/board/web.hpp"
 #include "nodes/board/worker.hpp"
@@ -25,6 +26,7 @@ struct Guest {
   PersonId person;
   std::unique_ptr<Seat> seat;
   BootTime used;  ///< last asked for something
+  RecentExams recent;
 };
 
 /// `text` in the language of whoever asked, with its code.
@@ -46,6 +48,9 @@ class Reception {
   Guest* guest(const WebRequest& request, WebAnswer& why);
   /// Their login, locked or not. Nothing: nobody.
   Login* login(const WebRequest& request);
+  /// True if the request names the person it acts for (X-Vigie-Person, or ?as=) and its cookie is
+  /// another person's. All tabs of a browser share one cookie, so a stale tab sends the newest.
+  bool is_for_other_person(const WebRequest& request);
   Guest* guest_of(const Login& login);
   /// By their account; null: nobody of that name is there.
   Guest* guest_named(const std::string& account);
@@ -76,7 +81,7 @@ class Reception {
              std::function<void(const Account&, const link::KeyPair&)> then);
   void open(const WebRequest& request, const Account& account, const link::KeyPair& keys,
             const std::string& post, const Reply& reply);
-  void welcome(Guest& guest, WebAnswer answer, const Reply& reply);
+  void welcome(const WebRequest& request, Guest& guest, WebAnswer answer, const Reply& reply);
   Guest& seat_for(const std::string& name, const link::KeyPair& keys, const std::string& post);
   bool has_door(const std::string& account) const;
   std::string token_in(const WebRequest& request) const;

@@ -108,6 +108,34 @@ std::string roles_of(const CommandInfo& info) {
 
 Json answer_of(const char* text) { return {{"200", {{"description", text}}}}; }
 
+Json query_parameter(std::string_view name) {
+  static const std::map<std::string_view, const char*> meanings = {
+      {"as", "Your `person` from `me`: refused if the cookie is another's. Or X-Vigie-Person."},
+      {"from", "The cursor to resume after."},
+      {"kind", "The kind of draft; default: report. In a list, `all` selects every kind."},
+      {"of", "What to select."},
+      {"page", "From 1."},
+      {"revision", "The revision that you last saw, 0 for none: 409 if another is stored."},
+      {"role", "Which of your roles to act in."},
+      {"size", "Rows per page."},
+      {"sort", "A key of the rows; -KEY for descending order."}};
+  return {{"name", name},
+          {"in", "query"},
+          {"description", meanings.at(name)},
+          {"schema", {{"type", "string"}}}};
+}
+
+Json parameters_of(const DescribedRoute& route) {
+  Json all = Json::array();
+  if (route.path.find("{name}") != std::string_view::npos) {
+    all.push_back(
+        {{"name", "name"}, {"in", "path"}, {"required", true}, {"schema", {{"type", "string"}}}});
+  }
+  for (const std::string_view name : route.parameters) all.push_back(query_parameter(name));
+  if (route.path != "login" && route.path != "enrol") all.push_back(query_parameter("as"));
+  return all;
+}
+
 /// An exam may be named where the command is about nothing else.
 Json body_of(capnp::StructSchema::Field field) {
   const bool is_exam_alone =
@@ -124,19 +152,12 @@ Json reference(const std::vector<DescribedRoute>& routes) {
   const Comments comments;
   Json paths = Json::object();
   for (const DescribedRoute& route : routes) {
-    std::string path = "/api/v1/" + std::string(route.path);
-    const bool has_rest = path.ends_with('/');
-    if (has_rest) path += "{name}";
+    const std::string path = "/api/v1/" + std::string(route.path);
     std::string method = with_underscores(route.method).substr(0, 1);
     for (const char c : route.method.substr(1)) method += static_cast<char>(c + ('a' - 'A'));
-    Json one = {{"summary", route.does}, {"responses", answer_of("JSON")}};
-    if (has_rest) {
-      one["parameters"] = Json::array({{{"name", "name"},
-                                        {"in", "path"},
-                                        {"required", true},
-                                        {"schema", {{"type", "string"}}}}});
-    }
-    paths[path][method] = std::move(one);
+    paths[path][method] = {{"summary", route.does},
+                           {"parameters", parameters_of(route)},
+                           {"responses", answer_of("JSON")}};
   }
   SchemaParts parts;
   const auto commands = capnp::Schema::from<schema::Command>();
@@ -150,6 +171,7 @@ Json reference(const std::vector<DescribedRoute>& routes) {
     paths["/api/v1/commands/" + std::string(info.name)]["post"] = {
         {"summary", info.does},
         {"description", "By: " + roles_of(info)},
+        {"parameters", parameters_of({"POST", "commands", {}, {"role"}})},
         {"requestBody", body_of(field)},
         {"responses", answer_of("Done. What is refused is answered with `code` and `text`.")}};
   }

@@ -11,6 +11,7 @@ namespace vigie::board {
 
 struct DescribedRoute {
   std::string_view method, path, does;
+  std::vector<std::string_view> parameters = {};  ///< of the query, besides `as`
 };
 Json reference(const std::vector<DescribedRoute>& routes);
 

@@ -60,7 +60,9 @@ class EnumWords : public JsonCodec::Handler<capnp::DynamicEnum> {
     output.setString(input.getRaw() < words_.size() ? words_[input.getRaw()].c_str() : "");
   }
   capnp::DynamicEnum decode(const JsonCodec&, JsonText::Reader input) const override {
-    const std::string wanted = plain(text_in(input));
+    std::string wanted = plain(text_in(input));
+    // Exam rows have DICOM's name for this modality, and ack_change repeats what a row shows.
+    if (wanted == "ot" && short_name(schema_) == "Modality") wanted = "other";
     for (std::size_t i = 0; i < words_.size(); ++i) {
       if (plain(words_[i]) == wanted) return {schema_, static_cast<std::uint16_t>(i)};
     }

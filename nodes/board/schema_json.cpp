@@ -121,7 +121,26 @@ void tidy(Json& json) {
   }
 }
 
+std::string_view french_label(EventKind kind) {
+  const std::string_view french = french_of(kind);
+  return french.substr(0, french.find(" :"));
+}
+
 }  // namespace
+
+void add_french_labels(Json& detail) {
+  for (const char* list : {"timeline", "notes"}) {
+    const auto items = detail.find(list);
+    if (items == detail.end()) continue;
+    for (Json& item : *items) {
+      const std::string event = item.value("event", "");
+      for (std::size_t number = 1; number < event_kind_count; ++number) {
+        const auto kind = static_cast<EventKind>(number);
+        if (name_of(kind) == event) item["said"] = french_label(kind);
+      }
+    }
+  }
+}
 
 std::string with_underscores(std::string_view name) {
   std::string out;
@@ -292,8 +311,7 @@ Json SchemaJson::events(const std::vector<Event>& events) const {
     const kj::String text = codec_->json.encode(event);
     out.push_back(renamed(Json::parse(text.begin(), text.end()), with_underscores));
     tidy(out.back());
-    const std::string_view french = french_of(events[out.size() - 1].kind);
-    out.back()["said"] = french.substr(0, french.find(" :"));
+    out.back()["said"] = french_label(events[out.size() - 1].kind);
   }
   return out;
 }

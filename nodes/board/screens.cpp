@@ -16,6 +16,10 @@ constexpr Millis beat_every{2'500};
 }  // namespace
 
 void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& web_socket) {
+  if (reception_.is_for_other_person(request)) {
+    web_socket->send(Json{{"op", "logged_out"}}.dump());
+    return web_socket->close();
+  }
   const Login* login = reception_.login(request);
   Guest* guest = login ? reception_.guest_of(*login) : nullptr;
   Role role{};

@@ -1,11 +1,28 @@
 #include "nodes/board/sealed_json.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <utility>
+#include <vector>
 
 #include "actors/core/hl7/sealed.hpp"
 
 namespace vigie::board {
+namespace {
+
+/// The first component of each repetition of a PID-3.
+std::vector<std::string> former_numbers_in(const std::string& field) {
+  std::vector<std::string> numbers;
+  std::istringstream repetitions(field);
+  for (std::string one; std::getline(repetitions, one, '~');) {
+    one.resize(std::min(one.find('^'), one.size()));
+    if (!one.empty()) numbers.push_back(std::move(one));
+  }
+  return numbers;
+}
+
+}  // namespace
 
 std::string clean(const std::string& text) {
   const std::string dumped = Json(text).dump(-1, ' ', false, Json::error_handler_t::replace);
@@ -28,6 +45,10 @@ Json sealed_json(std::string_view sealed) {
   say(patient, "number", who.ipp);
   say(patient, "ins", who.ins);
   say(patient, "status", who.status);
+  say(patient, "visit", who.visit);
+  for (const std::string& number : former_numbers_in(opened.former)) {
+    patient["former_numbers"].push_back(clean(number));
+  }
   if (!patient.empty()) patient["validated"] = who.validated;
   if (!patient.empty()) out["patient"] = std::move(patient);
   Json requester = Json::object();
@@ -50,6 +71,7 @@ Json sealed_json(std::string_view sealed) {
         {{"label", clean(one.label)}, {"type", clean(one.type)}, {"size_bytes", one.size_bytes}});
   }
   if (!documents.empty()) out["documents"] = std::move(documents);
+  if (opened.cut) out["cut"] = true;
   return out;
 }
 

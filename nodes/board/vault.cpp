@@ -52,12 +52,13 @@ std::optional<SymmetricKey> key_of(std::string_view password, const SealedKey& s
   return key;
 }
 
-SymmetricKey text_key(const link::SecretKey& secret) {
-  static constexpr std::string_view what = "vigie draft";
+SymmetricKey derived_key(const link::SecretKey& secret, std::string_view what) {
   SymmetricKey key{};
   crypto_generichash(key.data(), key.size(), raw(what), what.size(), secret.data(), secret.size());
   return key;
 }
+
+SymmetricKey text_key(const link::SecretKey& secret) { return derived_key(secret, "vigie draft"); }
 
 }  // namespace
 
@@ -95,6 +96,11 @@ std::optional<std::string> open_text(const link::SecretKey& key, std::string_vie
   if (sealed.size() < crypto_secretbox_NONCEBYTES) return std::nullopt;
   return open_box(sealed.substr(crypto_secretbox_NONCEBYTES),
                   sealed.substr(0, crypto_secretbox_NONCEBYTES), text_key(key));
+}
+
+std::string browser_key(const link::SecretKey& key) {
+  const SymmetricKey derived = derived_key(key, "vigie browser storage");
+  return to_hex({reinterpret_cast<const char*>(derived.data()), derived.size()});
 }
 
 std::string draw_token(std::size_t count) { return to_hex(random(count)); }

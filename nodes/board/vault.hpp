@@ -25,6 +25,10 @@ std::string seal_text(const link::SecretKey& key, std::string_view text);
 /// Nothing: it is not of that key, or damaged.
 std::optional<std::string> open_text(const link::SecretKey& key, std::string_view sealed);
 
+/// 64 hexadecimal digits with which a page encrypts text that it could not save yet. It is derived
+/// from `key`, and opens nothing that the board stores.
+std::string browser_key(const link::SecretKey& key);
+
 /// `count` random bytes as text that may stand in a URL.
 std::string draw_token(std::size_t count = 32);
 /// Names a file by what it is of, so that the name tells nothing.

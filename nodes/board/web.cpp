@@ -286,7 +286,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     write({status,
            "application/json",
            "{\"code\": \"bad_request\", \"text\": \"" + text + "\"}",
-           {{"Connection", "close"}}});
+           {{"Connection", "close"}, {"Cache-Control", "no-store"}}});
   }
 
   void end() {

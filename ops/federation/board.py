@@ -44,10 +44,11 @@ class Board:
     def do(self, command: str, role: str = "", **fields: Any) -> dict[str, Any]:
         return self.ask(f"commands/{command}" + (f"?role={role}" if role else ""), fields)
 
-    def listen(self, role: str) -> "Ear":
+    def listen(self, role: str, query: str = "") -> "Ear":
+        """@param query More parameters, as "&from=12"."""
         cookie = "; ".join(f"{c.name}={c.value}" for c in self.jar)
-        return Ear(self.address.replace("http", "ws", 1) + "/api/v1/events?role=" + role, cookie,
-                   self.address)
+        return Ear(self.address.replace("http", "ws", 1) + "/api/v1/events?role=" + role + query,
+                   cookie, self.address)
 
 
 class Ear:

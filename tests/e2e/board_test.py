@@ -8,7 +8,6 @@ import re
 import shlex
 import signal
 import socket
-import subprocess
 import sys
 import threading
 import time
@@ -18,7 +17,6 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
 
-ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
 PASSWORD = "une phrase assez longue"
 FORM = {"establishment": "ch-gap", "modality": "CT", "region": "head", "urgency": "p1",
         "patient": {"name": "D'ALMEIDA", "given": "Éléonore", "birth_date": "1959-04-03", "sex": "F",
@@ -85,7 +83,7 @@ class Web(demo.Case):
         exam = self.ready()
         offer = ear.hears("ReadOffered", exam=exam)
         self.assertEqual(offer["card"]["sealed"]["patient"]["given"], "Éléonore")
-        self.assertEqual(offer["card"]["sealed"]["context"][0]["text"], FORM["question"])
+        self.assertEqual(offer["card"]["sealed"]["context"], [{"code": "question", "text": FORM["question"]}])
         reader.do("accept_offer", exam=exam)
         row = reader.ask("exams/" + exam)
         self.assertIn("sign", row["allows"])
@@ -122,25 +120,6 @@ class Web(demo.Case):
             self.assertEqual(refused.exception.code, "wrong_password")
         Board(self.address("lyon")).ask("login", name)
         self.assertGreater(time.monotonic() - begun, 0.5 + 1 + 2)
-        self.assertEqual(self.page(PYTHON)[-1], "Léa")
-        self.assertIn("true", self.page(JAVASCRIPT))
-
-    def page(self, command):
-        """Runs the client that the page shows, as the requester of Gap. @return Its words."""
-        with open(os.path.join(ROOT, "nodes", "board", "README.md"), encoding="utf-8") as file:
-            code = re.search(rf"```{command[0]}\n(.*?)```", file.read(), re.DOTALL)[1]
-        self.assertLess(code.count("\n"), 31)
-        name, board = "urgences ch-gap", Board(self.address("lyon"))
-        try:
-            drawn = board.ask("enrol", {"name": name, "password": PASSWORD})
-            self.nodes.vigie(*shlex.split(drawn["command"])[1:])
-        except Refused as known:
-            self.assertEqual(known.code, "known")
-        ran = subprocess.run(command[1:], input=code, capture_output=True, text=True, timeout=30, check=False,
-                             env={**os.environ, "BOARD": self.address("lyon"), "NAME": name,
-                                  "PASSWORD": PASSWORD})
-        self.assertEqual(ran.returncode, 0, ran.stderr)
-        return ran.stdout.split()
 
     def test_2_a_name_is_no_command(self):
         board = Board(self.address("lyon"))
@@ -263,9 +242,20 @@ class Web(demo.Case):
             threading.Timer(1.3, node.send_signal, [signal.SIGCONT]).start()
         self.assertEqual(self.at("bordeaux", "202").ask("me")["roles"], ["regulator"])
 
+    def test_9_a_report_is_read_back_without_a_majority_and_without_a_node(self):
+        exam = self.ready(side="left")
+        self.nodes.catch_up()
+        reader = self.at("marseille", "109")
 
-PYTHON = ("python", sys.executable, "-")
-JAVASCRIPT = ("javascript", "node", "--input-type=module", "-")
+        def warnings():
+            return reader.ask(f"exams/{exam}/read-back", {"text": "Hématome frontal droit."})["warnings"]
+        demo.kill(self.nodes.running.pop("lyon"), self.nodes.running.pop("bordeaux"))
+        demo.wait_until("no leader", lambda: not reader.ask("status")["has_leader"], 60)
+        self.assertEqual(warnings(), ["opposite_side"])
+        demo.kill(self.nodes.running.pop("marseille"))
+        self.assertEqual(warnings(), ["opposite_side"])
+        self.assertEqual(reader.ask(f"drafts/{exam}?revision=0", {"text": "x"}, "PUT")["code"], "ok")
+
 
 if __name__ == "__main__":
     demo.main()

@@ -70,10 +70,13 @@ TEST(Allowed, ScreensOfferWhatTheRoomTakes) {
       "submit", "amend", "file_report", "delivery_result", "add_finding", "close_task", "reopen"};
   const std::set<Role> people = {Role::requester, Role::technologist, Role::regulator,
                                  Role::assistant, Role::reader,       Role::duty_head};
+  // These depend on a flag that the table's exams do not all have: see the tests below.
+  const std::set<std::string> by_flag = {"ack_change", "ack_critical"};
   int compared = 0;
   for (const auto& [right, states] : rights) {
     const auto& [command, role] = right;
-    if (not_offered.contains(command) || !people.contains(role)) continue;
+    if (not_offered.contains(command) || by_flag.contains(command) || !people.contains(role))
+      continue;
     const auto offered = split(std::string(states_for(command, role)), ' ');
     EXPECT_EQ(std::set<std::string>(offered.begin(), offered.end()), states)
         << command << " by " << name_of(role);
@@ -88,6 +91,41 @@ TEST(Allowed, AnExamIsItsReaders) {
   const auto hers = allowed(exam, reader, "Anne"), his = allowed(exam, reader, "Bruno");
   EXPECT_NE(std::find(hers.begin(), hers.end(), "sign"), hers.end());
   EXPECT_TRUE(his.empty());
+}
+
+bool offers(const Json& exam, Role role, std::string_view name, std::string_view command) {
+  const auto all = allowed(exam, Set<Role>::of(role), name);
+  return std::find(all.begin(), all.end(), command) != all.end();
+}
+
+TEST(Allowed, AChangeIsAcknowledgedByThePersonWhoHasTheExam) {
+  const auto who = [](const char* state, bool has_images, const char* flag = "unacked_change") {
+    const Json exam = {{"state", state},
+                       {"reader", has_images ? "Anne" : ""},
+                       {"ready_at", has_images ? Json("2026-01-01T00:00:00Z") : Json()},
+                       {"flags", Json::array({flag})},
+                       {"reports", Json::array({{{"kind", "correction"}, {"author", "Bruno"}},
+                                                {{"kind", "late"}, {"author", "Chloé"}}})}};
+    std::string all = offers(exam, Role::technologist, "Théo", "ack_change") ? "T" : "";
+    for (const char* reader : {"Anne", "Bruno", "Chloé"}) {
+      if (offers(exam, Role::reader, reader, "ack_change")) all += reader[0];
+    }
+    return all;
+  };
+  for (const char* state : {"PROTOCOLLED", "ACQUIRING", "HELD"}) EXPECT_EQ(who(state, false), "T");
+  for (const char* state : {"READY", "OFFERED", "HELD"}) EXPECT_EQ(who(state, true), "");
+  for (const char* state : {"READING", "PRELIMINARY"}) EXPECT_EQ(who(state, true), "A");
+  for (const char* state : {"VALIDATED", "DELIVERED"}) EXPECT_EQ(who(state, true), "AB");
+  EXPECT_EQ(who("READING", true, "amended"), "");
+}
+
+TEST(Allowed, ACriticalPreliminaryCanBeAcknowledgedWhereverTheExamGoesNext) {
+  for (const char* state : {"PRELIMINARY", "READY", "SUSPENDED", "CANCELLED", "DELIVERED"}) {
+    Json exam = {{"state", state}, {"flags", Json::array()}};
+    EXPECT_FALSE(offers(exam, Role::requester, "Gap", "ack_critical")) << state;
+    exam["flags"].push_back("critical");
+    EXPECT_TRUE(offers(exam, Role::requester, "Gap", "ack_critical")) << state;
+  }
 }
 
 TEST(Allowed, WhatWasNotAskedIsNotAnswered) {

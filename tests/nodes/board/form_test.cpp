@@ -43,6 +43,14 @@ Json form() {
           {"urgency", "p1"}};
 }
 
+std::string context_texts(const Json& sealed, std::string_view code) {
+  std::string all;
+  for (const Json& item : sealed["context"]) {
+    if (item["code"] == code) all += item["text"].get<std::string>();
+  }
+  return all;
+}
+
 TEST(RequestForm, IsReadAsAHospitalsOrder) {
   const auto submit = request_in(form(), directory(), now);
   ASSERT_TRUE(submit) << submit.error().what;
@@ -59,8 +67,37 @@ TEST(RequestForm, IsReadAsAHospitalsOrder) {
   const Json sealed = sealed_json(request.sealed);
   EXPECT_EQ(sealed["patient"]["birth_name"], "D'ALMEIDA & FILS|X^Y");
   EXPECT_EQ(sealed["patient"]["birth_date"], "20230403");
-  const Json& context = sealed["context"];
-  EXPECT_EQ(context[0]["text"], "Chute de 2 m\nGlasgow 13 ?");
+  EXPECT_EQ(context_texts(sealed, "question"), "Chute de 2 m\nGlasgow 13 ?");
+  EXPECT_EQ(context_texts(sealed, "other"), "") << "the board's own HL7 fields are shown";
+}
+
+TEST(RequestForm, EverySafetyAnswerIsShownUnderItsOwnCode) {
+  Json filled = form();
+  const std::vector<std::string> codes = {"allergy", "pregnancy", "implant", "precaution",
+                                          "history"};
+  for (const std::string& code : codes) filled[code] = "réponse | " + code;
+  filled["creatinine"] = 310;
+  filled["creatinine_unit"] = "µmol/L";
+  const Json sealed = sealed_json(request_in(filled, directory(), now)->requests[0].sealed);
+  for (const std::string& code : codes) EXPECT_EQ(context_texts(sealed, code), "réponse | " + code);
+  EXPECT_EQ(context_texts(sealed, "creatinine"), "310 µmol/L");
+}
+
+TEST(RequestForm, NoKeyIsIgnored) {
+  const auto field_at_fault = [](const char* pointer, const Json& value) {
+    Json wrong = form();
+    wrong[Json::json_pointer(pointer)] = value;
+    const auto submit = request_in(wrong, directory(), now);
+    return submit ? "taken" : submit.error().reason.about.at(0);
+  };
+  EXPECT_EQ(field_at_fault("/urgancy", "p0"), "urgancy");
+  EXPECT_EQ(field_at_fault("/patient/birthdate", "1959-04-03"), "patient.birthdate");
+  EXPECT_EQ(field_at_fault("/patient", "MARTIN"), "patient");
+  EXPECT_EQ(field_at_fault("/allergy", Json::array({"iode"})), "allergy");
+  EXPECT_EQ(field_at_fault("/phoned", "yes"), "phoned");
+  for (const char* key : {"/patient", "/phoned", "/allergy"}) {
+    EXPECT_EQ(field_at_fault(key, Json()), "taken") << key;
+  }
 }
 
 TEST(RequestForm, ADayOfBirthIsReadAsPeopleWriteIt) {
@@ -68,13 +105,23 @@ TEST(RequestForm, ADayOfBirthIsReadAsPeopleWriteIt) {
     Json other = form();
     other["patient"]["birth_date"] = typed;
     const auto submit = request_in(other, directory(), now);
+    if (!submit) return "refused " + submit.error().reason.about.at(0);
     return sealed_json(submit->requests[0].sealed)["patient"].value("birth_date", "");
   };
-  for (const char* typed : {"1952-04-03", "3/4/52", "03.04.1952", "3 4 1952", "19520403"}) {
+  for (const char* typed : {"1952-04-03", "3/4/52", "03.04.1952", "3 4 1952", "19520403",
+                            "03041952", " 1952-04-03T00:00:00Z"}) {
     EXPECT_EQ(read(typed), "19520403") << typed;
   }
   EXPECT_EQ(read("3/4/21"), "20210403");
-  EXPECT_EQ(read("31/2/1952"), "19520231") << "what a hospital wrote of who has no known day";
+  EXPECT_EQ(read("31/12/25"), "19251231");
+  EXPECT_EQ(read("2025-12-23"), "20251223") << "born today";
+  EXPECT_EQ(read("1952"), "1952");
+  EXPECT_EQ(read("environ 80 ans"), "environ 80 ans");
+  for (const char* typed :
+       {"31/2/1952", "2099-01-01", "2025-12-26", "20990101", "1852-04-03", "2099", "1952-13-01",
+        "3/4", "3/4/952", "3/4/19520", "99999999999999999999"}) {
+    EXPECT_EQ(read(typed), "refused patient.birth_date") << typed;
+  }
 }
 
 TEST(RequestForm, SentTwiceIsOneRequest) {

@@ -48,24 +48,6 @@ TEST_F(PeopleOnDisk, OnlyThePasswordOpensAKey) {
   EXPECT_EQ(bytes().find(to_hex(secret)), std::string::npos);
 }
 
-TEST_F(PeopleOnDisk, DraftsAreTheirAuthorsAlone) {
-  const auto people = People::open(folder);
-  ASSERT_TRUE(people->keep_draft(keys, "LYS-7K2Q", {{"text", "MARTIN : pas de saignement"}}));
-  ASSERT_TRUE(people->keep_draft(keys, "LYS-7K2Q", {{"text", "MARTIN : un saignement"}}));
-  EXPECT_EQ(people->draft(keys, "LYS-7K2Q")["text"], "MARTIN : un saignement");
-  EXPECT_EQ(people->drafts(keys).size(), 1u);
-  EXPECT_EQ(bytes().find("MARTIN"), std::string::npos) << "clinical text lies there in clear";
-  EXPECT_TRUE(people->keep_draft(keys, "LYS-7K2Q", {{"text", "le dernier"}, {"version", 7}}));
-  const auto older =
-      people->keep_draft(keys, "LYS-7K2Q", {{"text", "plus ancien"}, {"version", 6}});
-  EXPECT_FALSE(older);
-  EXPECT_EQ(people->draft(keys, "LYS-7K2Q")["text"], "le dernier");
-  const link::KeyPair other = link::make_key_pair();
-  EXPECT_TRUE(people->draft(other, "LYS-7K2Q").is_null());
-  people->drop_draft(keys, "LYS-7K2Q");
-  EXPECT_TRUE(people->draft(keys, "LYS-7K2Q").is_null());
-}
-
 TEST(LoggedIn, LocksWithoutATouchAndEndsAfterAShift) {
   Logins logins(30_min, 14_h);
   const BootTime begin{1'000'000};

@@ -1,0 +1,143 @@
+// The routes that change the waiting room: commands and the request form.
+#include <memory>
+#include <utility>
+#include <variant>
+
+#include "actors/core/hl7/read_back.hpp"
+#include "messages/types/exam_number.hpp"
+#include "nodes/board/board.hpp"
+#include "nodes/board/call.hpp"
+#include "nodes/board/form.hpp"
+#include "nodes/board/moments.hpp"
+
+namespace vigie::board {
+namespace {
+
+constexpr Millis answer_patience{20'000};
+
+std::string report_text(const Json& fields) {
+  const auto text = fields.find("text");
+  return text != fields.end() && text->is_string() ? text->get<std::string>() : std::string();
+}
+
+/// The refusal of a form, with the key at fault as `field`.
+WebAnswer form_refusal(const WebRequest& request, const Error& error) {
+  WebAnswer answer = refusal(request, error);
+  if (error.reason.about.empty()) return answer;
+  Json body = Json::parse(answer.body);
+  body["field"] = error.reason.about.front();
+  answer.body = dumped(body);
+  return answer;
+}
+
+}  // namespace
+
+Result<Role> Board::role_for(const Call& call, std::string_view command) const {
+  const std::string wanted = call.request.value("role");
+  const Set<Role> mine = names_.roles_of(call.guest.person);
+  if (!wanted.empty()) {
+    Role role{};
+    if (!role_of(wanted, role)) return bad_value("role: " + wanted);
+    if (!mine.contains(role)) return error_of(Errc::unauthorised, Why::role_not_held);
+    return role;
+  }
+  for (std::size_t i = 1; i < std::variant_size_v<Command>; ++i) {
+    const CommandInfo& info = command_info(i);
+    if (info.name != command) continue;
+    for (int r = 1; r < role_count; ++r) {
+      const auto role = static_cast<Role>(r);
+      if (mine.contains(role) && info.is_for(role)) return role;
+    }
+  }
+  return error_of(Errc::unauthorised, Why::role_not_held);
+}
+
+void Board::carry_out(const Call& call) {
+  if (call.rest == "attach" || call.rest == "detach") {  // desks are this board's to open and close
+    return call.refuse({Errc::unknown_command, call.rest});
+  }
+  const auto role = role_for(call, call.rest);
+  Json fields = call.body;
+  // What scripts need not care for: which assignment, and which text is which.
+  const bool names_report =
+      call.rest == "sign" || call.rest == "preliminary" || call.rest == "revise_report";
+  if (names_report && !fields.contains("report")) {
+    fields["report"] = std::to_string(client::draw_id());
+  }
+  auto command = words_.command(call.rest, fields);
+  if (!command) return call.refuse(command.error());
+  if (!role) return call.refuse(role.error());
+  if (names_report && hl7::is_rtf(report_text(fields))) {
+    return call.refuse(error_of(Errc::bad_value, Why::rich_text));
+  }
+  if (!fields.contains("epoch")) {
+    const auto [exam, epoch] = call.guest.seat->in_hand(*role);
+    std::visit(
+        [&, exam = exam, epoch = epoch](auto& c) {
+          if constexpr (requires {
+                          c.epoch = epoch;
+                          c.exam == exam;
+                        }) {
+            if (c.exam == exam) c.epoch = epoch;
+          }
+        },
+        *command);
+  }
+  send(call, *role, std::move(*command));
+}
+
+void Board::request_exam(const Call& call) {
+  Json form = call.body;
+  const Person* person = names_.directory()->person(call.guest.person);
+  const Establishment* own =
+      person ? names_.directory()->establishment(person->establishment) : nullptr;
+  if (own && !form.contains("establishment")) form["establishment"] = own->name;
+  auto submit = request_in(form, *names_.directory(), utc_now(), language_of(call.request));
+  if (!submit) return call.reply(form_refusal(call.request, submit.error()));
+  const auto role = role_for(call, "submit");
+  if (!role) return call.refuse(role.error());
+  send(call, *role, std::move(*submit));
+}
+
+void Board::send(const Call& call, Role role, Command command) {
+  const auto request = call.kept;
+  const auto told = std::make_shared<bool>(false);
+  const auto done = [this, request, told, reply = call.reply](const Answer& answer) {
+    if (std::exchange(*told, true)) return;
+    const Directory& names = *names_.directory();
+    const bool is_done = answer.code == Errc::ok;
+    WebAnswer out = is_done ? good(Json::object())
+                            : refusal(*request, Error{answer.code, answer.text, answer.reason});
+    Json body = Json::parse(out.body);
+    if (is_done) body = {{"code", "ok"}};
+    const std::string words = vigie::text_of(answer.reason, language_of(*request));
+    if (is_done && !answer.text.empty()) body["text"] = words.empty() ? answer.text : words;
+    if (is_done && answer.reason.why != Why::none) {
+      body["why"] = vigie::name_of(answer.reason.why);
+      body["about"] = answer.reason.about;
+    }
+    if (answer.exam) body["exam"] = exam_number(names, answer.exam);
+    for (const ExamId exam : answer.exams) body["exams"].push_back(exam_number(names, exam));
+    body["index"] = answer.index.value;
+    body["duplicate"] = answer.duplicate;
+    out.body = dumped(body);
+    reply(std::move(out));
+  };
+  const auto late = [request, told, reply = call.reply] {
+    if (std::exchange(*told, true)) return;
+    reply(refusal(*request, 503, "on_its_way",
+                  "no answer yet: it is on its way, and done once a centre decides",
+                  "pas encore de réponse : c'est en route, et fait dès qu'un centre décide"));
+  };
+  const std::uint64_t number = next_answer_++;
+  answers_[number] = web_->after(answer_patience, [this, number, late] {
+    late();
+    answers_.erase(number);
+  });
+  call.guest.seat->send(role, std::move(command), done, [request, told, reply = call.reply] {
+    if (std::exchange(*told, true)) return;
+    reply(refusal(*request, Error{Errc::kept, ""}));
+  });
+}
+
+}  // namespace vigie::board

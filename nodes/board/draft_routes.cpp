@@ -1,0 +1,102 @@
+// The routes under drafts/. Reads go through the disk thread too, so that they see every write
+// that was requested before them.
+#include <cstdint>
+#include <limits>
+#include <optional>
+#include <utility>
+
+#include "actors/core/views/view.hpp"
+#include "nodes/board/asked.hpp"
+#include "nodes/board/board.hpp"
+#include "nodes/board/call.hpp"
+#include "nodes/board/drafts.hpp"
+#include "nodes/board/moments.hpp"
+
+namespace vigie::board {
+namespace {
+
+struct DraftRequest {
+  DraftKey key;
+  std::optional<std::uint64_t> revision;
+};
+
+std::string draft_kind_in(const WebRequest& request) {
+  const std::string kind = request.value("kind");
+  return kind.empty() ? std::string(report_draft) : kind;
+}
+
+Result<DraftRequest> draft_request(const WebRequest& request, const std::string& subject) {
+  DraftRequest wanted{{subject, draft_kind_in(request)}, std::nullopt};
+  if (const auto checked = check(wanted.key); !checked) return checked.error();
+  if (!request.query.contains("revision")) return wanted;
+  constexpr std::size_t unreadable = std::numeric_limits<std::size_t>::max();
+  wanted.revision = number_in(request.value("revision"), unreadable);
+  if (*wanted.revision == unreadable) return bad_value("revision: a number, 0 for a new draft");
+  return wanted;
+}
+
+Json draft_json(const Draft& draft) {
+  return {{"exam", draft.key.subject},
+          {"kind", draft.key.kind},
+          {"revision", draft.revision},
+          {"content", draft.content},
+          {"kept_at", draft.kept_at.value != 0 ? Json(views::iso_utc(draft.kept_at)) : Json()}};
+}
+
+/// A conflict carries the stored draft, so that the page can show both texts.
+WebAnswer draft_refusal(const WebRequest& request, const Error& error, const Draft& stored) {
+  if (error.code != Errc::stale) return refusal(request, error);
+  WebAnswer answer = refusal(request, 409, "stale", "this draft was changed in another window",
+                             "ce brouillon a été modifié dans une autre fenêtre");
+  Json body = Json::parse(answer.body);
+  body["draft"] = draft_json(stored);
+  answer.body = dumped(body);
+  return answer;
+}
+
+}  // namespace
+
+void Board::list_drafts(const Call& call) {
+  const auto list = [this, author = call.guest.keys, kind = draft_kind_in(call.request)] {
+    Json rows = Json::array();
+    for (const Draft& draft : drafts_.list(author, kind)) rows.push_back(draft_json(draft));
+    return good({{"drafts", std::move(rows)}});
+  };
+  disk_->ask<WebAnswer>(list, call.reply);
+}
+
+void Board::get_draft(const Call& call) {
+  const auto wanted = draft_request(call.request, call.rest);
+  if (!wanted) return call.refuse(wanted.error());
+  const auto get = [this, author = call.guest.keys, key = wanted->key] {
+    return good(draft_json(drafts_.get(author, key)));
+  };
+  disk_->ask<WebAnswer>(get, call.reply);
+}
+
+void Board::put_draft(const Call& call) {
+  const auto wanted = draft_request(call.request, call.rest);
+  if (!wanted) return call.refuse(wanted.error());
+  const auto put = [this, author = call.guest.keys, draft = *wanted, content = call.body,
+                    request = call.kept] {
+    const auto stored = drafts_.put(author, draft.key, content, draft.revision, utc_now());
+    if (!stored) return draft_refusal(*request, stored.error(), drafts_.get(author, draft.key));
+    return good({{"code", "ok"},
+                 {"revision", stored->revision},
+                 {"kept_at", views::iso_utc(stored->kept_at.value ? stored->kept_at : utc_now())}});
+  };
+  disk_->ask<WebAnswer>(put, call.reply);
+}
+
+void Board::delete_draft(const Call& call) {
+  const auto wanted = draft_request(call.request, call.rest);
+  if (!wanted) return call.refuse(wanted.error());
+  const auto remove = [this, author = call.guest.keys, draft = *wanted, request = call.kept] {
+    const auto removed = drafts_.remove(author, draft.key, draft.revision);
+    if (!removed) return draft_refusal(*request, removed.error(), drafts_.get(author, draft.key));
+    return good({{"code", "ok"}, {"revision", 0}});
+  };
+  disk_->ask<WebAnswer>(remove, call.reply);
+}
+
+}  // namespace vigie::board

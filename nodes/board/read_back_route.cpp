@@ -1,0 +1,50 @@
+// POST exams/NUMBER/read-back: a report as the hospital will decode it, before it is signed.
+// It needs only a query, which a centre answers from its own state even when it is cut off.
+#include "actors/core/hl7/read_back.hpp"
+#include "nodes/board/board.hpp"
+#include "nodes/board/call.hpp"
+#include "nodes/board/recent_exams.hpp"
+
+namespace vigie::board {
+namespace {
+
+bool is_passing(Errc code) { return code >= Errc::no_leader && code <= Errc::unreachable; }
+
+WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& exam,
+                           const std::string& text) {
+  if (hl7::is_rtf(text)) return refusal(request, error_of(Errc::bad_value, Why::rich_text));
+  const auto read = hl7::read_back(exam.sealed, side_of(exam.side), text);
+  if (!read) return refusal(request, read.error());
+  Json warnings = Json::array();
+  if (read->names_only_opposite_side) warnings.push_back("opposite_side");
+  if (read->has_empty_conclusion) warnings.push_back("empty_conclusion");
+  return good({{"text", read->text}, {"altered", read->is_altered}, {"warnings", warnings}});
+}
+
+}  // namespace
+
+void Board::read_back(const Call& call) {
+  const auto typed = call.body.find("text");
+  if (typed == call.body.end() || !typed->is_string()) {
+    return call.refuse(bad_value("text: the report, as a string"));
+  }
+  const RecentExams::Entry* recent = call.guest.recent.find(call.rest);
+  if (recent && !call.guest.seat->is_up() && call.guest.seat->client()) {
+    return call.reply(read_back_answer(call.request, *recent, typed->get<std::string>()));
+  }
+  const auto respond = [this, request = call.kept, reply = call.reply, exam = call.rest,
+                        text = typed->get<std::string>()](const QueryReply& found) {
+    WebAnswer why;
+    Guest* guest = reception_->guest(*request, why);
+    if (!guest) return reply(why);
+    const bool is_found = found.code == Errc::ok;
+    const RecentExams::Entry* known = nullptr;
+    if (is_found) known = guest->recent.remember(Json::parse(found.json, nullptr, false));
+    if (is_passing(found.code)) known = guest->recent.find(exam);
+    if (known) return reply(read_back_answer(*request, *known, text));
+    reply(refusal(*request, Error{is_found ? Errc::unauthorised : found.code, {}}));
+  };
+  call.guest.seat->ask(QueryKind::exam, call.rest, respond);
+}
+
+}  // namespace vigie::board
