@@ -25,7 +25,7 @@ import {useDirectory, useReply, useTicks} from './ui.js';
  * tasks: Row[], since: Map<string, number>, able: Map<string, Able>, duty: Json, heads: boolean,
  * open: (dialog: ((desk: Desk) => any) | null) => void, tell: (text: string) => void,
  * send: (name: string, fields: Json) => Promise<Json>, room: ExamList, lists: ExamList[],
- * askedAt: Map<string, number>}} Desk
+ * askedAt: Map<string, number>, mayLackDecisions: boolean}} Desk
  * rows: the listed part of `room`, the exams without a report; heads: the duty is this person's;
  * askedAt: when this screen asked which reader for which exam
  */
@@ -189,6 +189,8 @@ export function useDesk(link, me) {
     rows,
     room,
     lists: [room, tasks],
+    mayLackDecisions:
+        signed.isCut || delivered.isCut || (!!incidents && incidents.complete === false),
     askedAt,
     isThere: room.isLoaded && !!status,
     readers: /** @type {Reader[]} */ (readers ? readers.readers : [])

@@ -24,6 +24,10 @@ addWords({
   duty_watched: ['Ce que le chef de garde décide', 'What the duty head decides'],
   duty_decisions_none: ['Rien à décider.', 'Nothing to decide.'],
   duty_more: ['{1} : encore {0}', '{1}: {0} more'],
+  duty_may_lack: [
+    'LISTE INCOMPLÈTE : il peut manquer des retards, des incidents ou des comptes rendus tardifs.',
+    'INCOMPLETE LIST: delays, incidents or late reports may be missing.'
+  ],
   duty_see: ['Voir', 'See'],
   duty_compare: ['Comparer les textes', 'Compare the texts'],
   duty_kind_p0: ['P0 SANS LECTEUR', 'P0 WITHOUT A READER'],
@@ -116,6 +120,7 @@ export function Decisions({desk, all}) {
       'section', {className: 'panel duty-decisions', 'aria-labelledby': 'duty-decisions'},
       h('h2', {id: 'duty-decisions', tabIndex: -1},
         `${say(desk.heads ? 'duty_decisions' : 'duty_watched')} ${all.length}`),
+      desk.mayLackDecisions && h('p', {className: 'warn'}, say('duty_may_lack')),
       all.length === 0 && h('p', {className: 'soft'}, say('duty_decisions_none')),
       h('ol', null,
         ...shown.map(

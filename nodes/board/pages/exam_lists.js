@@ -74,13 +74,13 @@ export const countUnfinished = (list) => countOf(list, {}) - countOf(list, {stat
 /**
  * A list that follows the events, most urgent first.
  * @param {Link} link
- * @param {string} filter the API's `of`
+ * @param {string} filter the API's `of`; empty: nothing is asked
  * @param {(event: import('./types').Event) => boolean} [concerns] the events that reload it
  * @returns {ExamList}
  */
 export function useExamList(link, filter, concerns) {
   const path = (/** @type {string} */ of) => `exams?of=${encodeURIComponent(of)}&role=${link.role}`;
-  const [reply, reload] = useReply(link, path(filter), concerns);
+  const [reply, reload] = useReply(link, filter && path(filter), concerns);
   // A node of an older release cuts by age and may leave out a new P0.
   const isCutByAge = !!reply && reply.complete === false && !reply.counts && filter === 'open';
   const [vital] = useReply(link, isCutByAge ? path('p0') : '', concerns);

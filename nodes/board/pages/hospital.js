@@ -64,20 +64,24 @@ function Asking({me, link}) {
     {key: 'a', label: say('hospital_go'), run: goToNeed},
     {key: 's', label: say('hospital_heard'), run: hear},
   ]);
-  const show = (/** @type {HospitalExam} */ exam) => {
-    const last = reportsOf(exam)[0];
-    if (last) see(`${exam.exam} report ${last.report}`);
-    setShown(exam);
-  };
+  // The report that is on screen when the details are there counts as read; a later one does not.
+  React.useEffect(() => {
+    const [last] = shown ? reportsOf(shown) : [];
+    if (shown && last) see(`${shown.exam} report ${last.report}`);
+  }, [shown && shown.timeline && shown.exam]);
   const add = (/** @type {HospitalExam} */ exam) => {
     const known = formOf(exam);
     setShown(null);
     return known ? setAsking({known}) : setTold(say('hospital_call_to_add', nameOf(exam), phone));
   };
   return h(
-      React.Fragment, null, h(Top, {ringing, onHeard: hear, told}),
-      h(Needs,
-        {link, needs, phone, onSeen: see, onOpen: (/** @type {Need} */ need) => show(need.exam)}),
+      React.Fragment, null, h(Top, {ringing, onHeard: hear, told}), h(Needs, {
+        link,
+        needs,
+        phone,
+        onSeen: see,
+        onOpen: (/** @type {Need} */ need) => setShown(need.exam)
+      }),
       !asking && h(AskButton, {onClick: ask}), asking && h(RequestForm, {
                                                  key: asking.known ? asking.known.exam : '',
                                                  hospital: me.establishment,
@@ -92,8 +96,8 @@ function Asking({me, link}) {
       h(CutNote, {lists: [list]}),
       !list.isLoaded ? h('p', {className: 'empty'}, say('loading')) :
                        h('div', {className: exams.length > 0 ? 'hospital-columns' : ''},
-                         h(UnderWay, {link, exams, list, phone, onOpen: show}),
-                         h(Read, {exams, isSeen, onOpen: show})),
+                         h(UnderWay, {link, exams, list, phone, onOpen: setShown}),
+                         h(Read, {exams, isSeen, onOpen: setShown})),
       shown && h(OpenExam, {
         key: shown.exam,
         link,

@@ -221,7 +221,13 @@ export function useExams(link, hospital) {
           link.role, (exam) => setKnown((all) => Object.assign({}, all, {[exam.exam]: exam}))),
       [link]);
   const list = useExamList(link, hospital, (event) => !!event.exam);
-  const {rows} = list;
+  // A cut list keeps open exams first: it may lack a critical result or a withdrawal.
+  const tasks = useExamList(link, list.isCut ? 'tasks' : '', (event) => !!event.exam);
+  const rows = React.useMemo(() => {
+    const listed = new Set(list.rows.map((row) => row.exam));
+    return list.rows.concat(
+        tasks.rows.filter((row) => row.establishment === hospital && !listed.has(row.exam)));
+  }, [list, tasks]);
   React.useEffect(() => {
     // Details that lag behind their row are asked for again: a request may have failed.
     const isCurrent = (/** @type {Row} */ row) =>

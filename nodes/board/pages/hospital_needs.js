@@ -240,8 +240,8 @@ function NeedCard({link, need, phone, onSeen, onOpen}) {
       {className: 'panel hospital-need ' + kind, 'data-exam': exam.exam, 'data-region': kind},
       h('header', null,
         h('h2', null, say('hospital_need_' + (isGiven(exam) ? 'given' : kind)) + code),
-        h(Urgency, {value: exam.urgency}), h(Who, {exam}),
-        h('span', {className: 'soft'}, clock(since(exam)))),
+        h(Urgency, {value: exam.urgency}), h('span', {className: 'soft'}, clock(since(exam))),
+        h(Who, {exam})),
       h(bodies[kind], {
         link,
         exam,

@@ -178,7 +178,7 @@ function ActDialog({act, exam, link, onClose, onDone}) {
       (optionsOf(field, directory, exam) ? setChosen : draft.set)(
           (/** @type {Json} */ before) => Object.assign({}, before, {[field]: value}));
   const protocol = directory && directory.protocols.find((one) => one.code === chosen.protocol);
-  const risks = protocol && details ? risksOf(protocol, details.sealed, exchangeOf(details)) : [];
+  const risks = protocol && details ? risksOf(protocol, [details.sealed], exchangeOf(details)) : [];
   const riskKey = JSON.stringify([chosen.protocol, risks]);
   const [confirmed, setConfirmed] = React.useState('');
   const isSafe = !protocol || (!!details && (risks.length === 0 || confirmed === riskKey));

@@ -193,7 +193,9 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
   const urgency = isFixed ? 'p0' : wanted || item.urgency;
   const exchange = details ? exchangeOf(details) :
                              (card.answers || []).map((answer) => ({question: '', answer}));
-  const risks = protocol ? risksOf(protocol, card.sealed, exchange) : [];
+  const risks = protocol ?
+      risksOf(protocol, [card.sealed, details ? details.sealed : undefined], exchange) :
+      [];
   const isChanged = essentials(card) !== firstSeen;
   const isUnchecked = !details && exchange.length > 0;  // the questions are still loading
 

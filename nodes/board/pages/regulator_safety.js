@@ -28,19 +28,21 @@ export function mayUseContrast({modality, name}) {
 /**
  * The safety items that bear on a protocol, and the hospital's answers on the same subjects.
  * @param {Protocol} protocol
- * @param {Sealed | undefined} sealed
+ * @param {(Sealed | undefined)[]} payloads of the card and of the details: either may be the newer
  * @param {{question: string, answer: string}[]} exchange
  * @returns {Item[]}
  */
-export function risksOf(protocol, sealed, exchange) {
+export function risksOf(protocol, payloads, exchange) {
   const bears = (/** @type {Item} */ {code}) => mayUseContrast(protocol) || code === 'pregnancy' ||
       (protocol.modality === 'MR' && (code === 'implant' || code === 'precaution'));
-  const items = cautionsOf(sealed).filter(bears);
+  const items = new Map(payloads.flatMap((one) => cautionsOf(one))
+                            .filter(bears)
+                            .map((one) => [one.code + one.text, one]));
   const answers =
       exchange.filter((one) => one.answer && !plainNo.test(one.answer))
           .map((one) => ({code: 'answer', text: `${one.question} ${one.answer}`.trim()}))
           .filter((one) => aboutSafety.test(one.text));
-  return items.concat(answers);
+  return [...items.values(), ...answers];
 }
 
 /**
