@@ -12,7 +12,6 @@ bool is_passing(Errc code) { return code >= Errc::no_leader && code <= Errc::unr
 
 WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& exam,
                            const std::string& text) {
-  if (hl7::is_rtf(text)) return refusal(request, error_of(Errc::bad_value, Why::rich_text));
   const auto read = hl7::read_back(exam.sealed, side_of(exam.side), text);
   if (!read) return refusal(request, read.error());
   Json warnings = Json::array();

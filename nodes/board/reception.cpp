@@ -57,6 +57,7 @@ WebAnswer refusal(const WebRequest& request, const Error& error) {
   const int number = static_cast<int>(error.code);
   const int status = error.code == Errc::unauthorised ? 403
                      : error.code == Errc::kept       ? 202
+                     : error.code == Errc::not_found  ? 404
                      : number < 20                    ? 400
                      : number < 50                    ? 409
                      : number < 70                    ? 503

@@ -92,3 +92,4 @@ class Ear:
 
     def close(self) -> None:
         self.socket.close()
+        self.socket.shutdown()  # close() does nothing once the board has closed its end
