@@ -36,10 +36,12 @@ std::optional<std::string> match(std::string_view pattern, std::string_view path
 }
 
 /// Browsers write cacheable responses to disk, where patient data would outlive the login.
-Reply uncached(Reply reply) {
-  return [reply = std::move(reply)](WebAnswer answer) {
+/// The connection is released with the response: timeouts and unanswered queries hold copies of
+/// this function for much longer, and would use up the server's limit of connections.
+Reply api_reply(Reply reply) {
+  return [pending = std::make_shared<Reply>(std::move(reply))](WebAnswer answer) {
     answer.headers.emplace_back("Cache-Control", "no-store");
-    reply(std::move(answer));
+    if (const Reply send = std::exchange(*pending, nullptr)) send(std::move(answer));
   };
 }
 
@@ -131,7 +133,7 @@ void Board::begin(Web& web) {
 
 void Board::take(const WebRequest& request, const Reply& reply) {
   if (!request.path.starts_with("/api/")) return tell_page(request, reply);
-  const Reply respond = uncached(reply);
+  const Reply respond = api_reply(reply);
   if (!request.path.starts_with(api)) return tell_page(request, respond);
   try {
     take_call(request, respond);
