@@ -42,8 +42,8 @@ Refusal clinical_refusal(std::string text);
 enum class AckClass : std::uint8_t {
   delivered,    ///< AA
   waiting,      ///< CA: it is kept; the application may still refuse it
-  failed,       ///< AE, CE, CR: no retry; support, and a call for P0-P1
-  retry_later,  ///< AR: back off, the same MSH-10; failed after 10
+  failed,       ///< AE, CE, CR: delivery::rejection_in() decides whether it is retried
+  retry_later,  ///< AR: back off, the same MSH-10
   mismatch,     ///< another MSA-2, or not an answer: close, reconnect, send again
 };
 struct AckReading {

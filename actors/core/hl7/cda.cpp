@@ -7,6 +7,7 @@
 #include "actors/core/hl7/charset.hpp"
 #include "actors/core/hl7/message.hpp"
 #include "actors/core/hl7/oid.hpp"
+#include "actors/core/hl7/report_order.hpp"
 #include "actors/core/hl7/xml.hpp"
 
 namespace vigie::hl7 {
@@ -71,7 +72,8 @@ class CdaWriter {
     const std::string asked = piece(sealed_.procedure, '^', 2).empty()
                                   ? sealed_.procedure
                                   : std::string(piece(sealed_.procedure, '^', 2));
-    const std::string title = "CR d'imagerie médicale" + (asked.empty() ? "" : " - " + asked);
+    std::string title = "CR d'imagerie médicale" + (asked.empty() ? "" : " - " + asked);
+    if (content_.side != Side::none) title += " - " + std::string(side_words(content_.side));
     return xml_element("realmCode", {{"code", "FR"}}) +
            xml_element("typeId",
                        {{"root", "2.16.840.1.113883.1.3"}, {"extension", "POCD_HD000040"}}) +

@@ -11,7 +11,7 @@ bool is_rtf(std::string_view text) { return text.find("{\\rtf") != std::string_v
 
 Result<ReadBack> read_back(std::string_view sealed, Side side, std::string_view typed) {
   ReadBack out;
-  out.text = spelled(typed, repertoire_named(unsealed(sealed).charset));
+  out.text = spelled(typed, repertoire_named(unsealed(sealed).repertoire));
   if (is_rtf(out.text)) return error_of(Errc::bad_value, Why::rich_text);
   out.is_altered = out.text != typed;
   const bool has_one_side = side == Side::left || side == Side::right;

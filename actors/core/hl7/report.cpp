@@ -7,7 +7,10 @@
 #include "actors/core/hl7/cda.hpp"
 #include "actors/core/hl7/charset.hpp"
 #include "actors/core/hl7/message.hpp"
+#include "actors/core/hl7/report_charset.hpp"
+#include "actors/core/hl7/report_order.hpp"
 #include "actors/core/hl7/report_sections.hpp"
+#include "actors/core/hl7/spelling.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -83,7 +86,9 @@ class SegmentText {
   std::array<std::string, 48> fields_;
 };
 
-std::string plain(std::string_view text) { return escape(text, Separators{}); }
+std::string plain(std::string_view text) {
+  return escape(spelled(text, Repertoire::unicode), Separators{});
+}
 
 /// A hospital's own segment without its nulls: back there, "" would delete what it has.
 std::string without_nulls(std::string_view segment) {
@@ -105,10 +110,9 @@ std::string either(const std::string& first, const std::string& second, const st
   return either(either(first, second), last);
 }
 
-/// The feed's, else the one in which the order came, else that of the hospital's other messages.
-Charset charset_for(const Sealed& sealed, const Feed& feed) {
-  const Charset written = feed.written.value_or(Charset::utf8);
-  return feed.charset.value_or(charset_of(sealed.charset).value_or(written));
+/// A text as OBX-5. Two quotation marks alone would be HL7's null.
+std::string text_value(std::string_view text) {
+  return text == "\"\"" ? "\\X22\\\\X22\\" : escape(text, Separators{}, "\\.br\\");
 }
 
 /// Writes one message. Lives as long as its inputs.
@@ -130,15 +134,20 @@ class ReportWriter {
     for (const std::string& study : content_.studies) {
       out += observation("ST", "113014^DICOM Study^DCM", "", plain(study), "O").text();
     }
-    return out + texts() + document();
+    out += remarks();
+    out += texts();
+    return out + document();
   }
 
  private:
   bool is_tlr() const { return feed_.profile == FeedProfile::tlr; }
 
+  bool is_before_2_4() const {
+    return feed_.version == "2.1" || feed_.version == "2.2" || feed_.version == "2.3" ||
+           feed_.version == "2.3.1";
+  }
+
   std::string msh() const {
-    const bool structured = feed_.version != "2.1" && feed_.version != "2.2" &&
-                            feed_.version != "2.3" && feed_.version != "2.3.1";
     std::string profile = sealed_.profile;
     if (is_tlr() && profile.empty()) {
       profile = tlr_profile;
@@ -157,7 +166,7 @@ class ReportWriter {
         .set(4, sealed_.sending_application)
         .set(5, sealed_.sending_facility)
         .set(6, timestamp(content_.sent_at))
-        .set(8, structured ? "ORU^R01^ORU_R01" : "ORU^R01")
+        .set(8, is_before_2_4() ? "ORU^R01" : "ORU^R01^ORU_R01")
         .set(9, plain(content_.message_id))
         .set(10, sealed_.processing_id.empty() ? "P" : sealed_.processing_id)
         .set(11, feed_.version)
@@ -229,12 +238,14 @@ class ReportWriter {
   std::string obr() const {
     const bool answer = is_tlr() && is_answer(content_.event);
     const Clinician& reader = content_.reader;
+    const std::string side = side_field(content_.side, '^');
     SegmentText line("OBR");
     line.set(1, "1")
         .set(2, either(sealed_.obr2, sealed_.orc2))
         .set(3, either(sealed_.obr3, sealed_.orc3, plain(content_.exam_number)))
-        .set(4, answer ? std::string(tlr_answer) : sealed_.obr4)
+        .set(4, answer ? std::string(tlr_answer) : procedure_field(sealed_, content_))
         .set(7, timestamp(content_.exam_time))
+        .set(15, side.empty() ? "" : "^^^^" + side_field(content_.side, '&'))
         .set(16, answer                              ? xcn(reader)
                  : is_tlr() && sealed_.obr16.empty() ? sealed_.orc12
                                                      : sealed_.obr16)
@@ -243,7 +254,8 @@ class ReportWriter {
         .set(21, has_filler_number() ? plain(content_.exam_number) : "")
         .set(24, sealed_.obr24)
         .set(25, row_.result_status)
-        .set(31, sealed_.obr31);
+        .set(31, sealed_.obr31)
+        .set(46, is_before_2_4() ? "" : side);
     if (!is_answer(content_.event)) {
       line.set(22, timestamp(content_.signed_at));
       if (reader != Clinician{}) {
@@ -267,14 +279,33 @@ class ReportWriter {
 
   std::string protocol() {
     return observation("FT", "PROTOCOLE_IMAGERIE^Protocole d'imagerie médicale^TLR_OBSERVATION", "",
-                       escape(content_.protocol, Separators{}, "\\.br\\"), row_.observation)
+                       text_value(content_.protocol), row_.observation)
         .text();
+  }
+
+  /// OBX-8. AA is "critically abnormal" (HL7 table 0078).
+  std::string_view abnormal_flag() const { return content_.critical.empty() ? "" : "AA"; }
+
+  /// The critical finding and the side in words, for systems that show nothing but observations.
+  std::string remarks() {
+    std::string out;
+    if (!content_.critical.empty()) {
+      out += signed_observation("ST", "RESULTAT_CRITIQUE^Résultat critique^L", "",
+                                plain(critical_words(content_.critical)));
+    }
+    if (content_.side != Side::none) {
+      out += observation("ST", "20228-3^Latéralité^LN", "", side_words(content_.side),
+                         row_.observation)
+                 .text();
+    }
+    return out;
   }
 
   /// OBX with the reader and the time of signing.
   std::string signed_observation(std::string_view type, std::string_view code,
                                  std::string_view sub_id, std::string_view value) {
     return observation(type, code, sub_id, value, row_.observation)
+        .set(8, abnormal_flag())
         .set(14, timestamp(content_.signed_at))
         .set(16, xcn(content_.reader))
         .text();
@@ -283,13 +314,14 @@ class ReportWriter {
   /// One FT, or one TX a line.
   std::string text_block(std::string_view code, std::string_view text) {
     if (feed_.text == FeedText::ft) {
-      return signed_observation("FT", code, "", escape(text, Separators{}, "\\.br\\"));
+      return signed_observation("FT", code, "", text_value(text));
     }
     std::string out;
     int number = 0;
     while (true) {
       const std::size_t end = text.find('\n');
-      out += signed_observation("TX", code, std::to_string(++number), plain(text.substr(0, end)));
+      out +=
+          signed_observation("TX", code, std::to_string(++number), text_value(text.substr(0, end)));
       if (end == std::string_view::npos) {
         return out;
       }
@@ -362,6 +394,7 @@ class ReportWriter {
         content_.cda.empty() ? cda_document(sealed_, content_, feed_, whole_text()) : content_.cda;
     std::string out = observation("ED", report_code, "", "^TEXT^XML^Base64^" + to_base64(bytes),
                                   document_status())
+                          .set(8, abnormal_flag())
                           .set(14, timestamp(content_.signed_at))
                           .set(16, xcn(content_.reader))
                           .text();
@@ -408,7 +441,10 @@ Result<std::string> build_report(std::string_view sealed, const ReportContent& c
   if (!opened) {
     return opened.error();
   }
-  return encode(ReportWriter(*opened, content, feed).write(), charset_for(*opened, feed));
+  const Charset charset = charset_for(*opened, feed);
+  ReportContent sent = with_texts_spelled(content, *opened, charset);
+  sent.side = side_to_report(*opened, content);
+  return encode_message(ReportWriter(*opened, sent, feed).write(), charset);
 }
 
 }  // namespace vigie::hl7

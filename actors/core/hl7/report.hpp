@@ -56,17 +56,20 @@ struct ReportContent {
   std::string text;                     ///< whole current text; UTF-8, lines cut by '\n'
   std::string addendum;                 ///< only its own text
   std::vector<ReportSection> sections;  ///< when the feed asks for them; empty: as `text` has them
-  std::string protocol;                 ///< text for the technologist, of accepted
-  std::string reason;                   ///< of refused, cancelled, cannot_cancel, withdrawn
-  std::string recourse;                 ///< centre and phone, of refused
-  std::string cda;                      ///< document bytes; empty: made of `document`
+  std::string critical;                 ///< the critical finding, coded; empty: none
+  std::string procedure;   ///< code^text^scheme, plain: for an order that has no OBR-4 to echo
+  Side side = Side::none;  ///< for an order whose payload names none
+  std::string protocol;    ///< text for the technologist, of accepted
+  std::string reason;      ///< of refused, cancelled, cannot_cancel, withdrawn
+  std::string recourse;    ///< centre and phone, of refused
+  std::string cda;         ///< document bytes; empty: made of `document`
   ReportDocument document;
 };
 
 /// The whole text once `addendum` has come to it: it stands first.
 std::string with_addendum(std::string_view addendum, std::string_view text);
 
-/// The message, in the feed's character set, unframed.
+/// The message, in the feed's character set, unframed. Its texts are those of read_back().
 /// @errors Errc::malformed: `sealed` cannot be opened. Errc::bad_value: no message id.
 Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
                                  const Feed& feed);

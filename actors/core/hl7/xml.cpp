@@ -42,9 +42,7 @@ std::string xml_text(std::string_view plain) {
         out += "&quot;";
         break;
       default:
-        if (!is_xml_control(c)) {
-          out.push_back(c);
-        }
+        out.push_back(is_xml_control(c) ? ' ' : c);
     }
   }
   return out;

@@ -7,7 +7,8 @@
 
 namespace vigie::hl7 {
 
-/// `plain` as character data: what people typed stays text. What XML 1.0 cannot hold is left out.
+/// `plain` as character data: what people typed stays text. Control characters become spaces;
+/// U+FFFE and U+FFFF are left out.
 std::string xml_text(std::string_view plain);
 
 struct XmlAttribute {

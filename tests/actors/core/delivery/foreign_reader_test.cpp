@@ -6,12 +6,17 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <optional>
+#include <random>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "actors/core/hl7/ack.hpp"
+#include "actors/core/hl7/read_back.hpp"
 #include "actors/core/hl7/report.hpp"
+#include "actors/core/hl7/report_sections.hpp"
+#include "actors/core/hl7/unicode.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -33,6 +38,11 @@ class ForeignReader {
     std::ofstream(folder_ / (name + ".hl7"), std::ios::binary) << message;
     std::ofstream out(folder_ / (name + ".want"));
     for (const auto& [place, value] : wanted) out << place << '=' << value << '\n';
+  }
+  /// The message's FT or TX observations, and its document, must hold exactly these bytes.
+  void add_exact(const std::string& name, const std::string& message, const std::string& text) {
+    add(name, message, {});
+    std::ofstream(folder_ / (name + ".text"), std::ios::binary) << text;
   }
   bool agrees() const {
     const std::string script = "tests/actors/core/delivery/read_messages.py ";
@@ -119,6 +129,95 @@ TEST(ForeignReader, ReadsReportsAndNoticesOfEveryKind) {
       if (one.has_text) wanted.emplace_back("text", lines);
       reader.add(name + "-" + one.name, *message, wanted);
     }
+  }
+  EXPECT_TRUE(reader.agrees());
+}
+
+/// Mostly what word processors produce and HL7 escapes, with characters of every plane between.
+std::string random_report(std::mt19937& random) {
+  static const std::vector<std::string> pieces = {"\nTECHNIQUE : ",
+                                                  "\nConclusion\n",
+                                                  "\r\n",
+                                                  "\r",
+                                                  "\v",
+                                                  "\u2028",
+                                                  "\n\"\"\n",
+                                                  " ",
+                                                  "2",
+                                                  "37",
+                                                  "cm",
+                                                  "é",
+                                                  "e\u0301",
+                                                  "œ",
+                                                  "½",
+                                                  "²",
+                                                  "⁻",
+                                                  "₁",
+                                                  "≥",
+                                                  "↑",
+                                                  "\uF0B7",
+                                                  "\u00A0",
+                                                  "\u200B",
+                                                  "\\",
+                                                  "\\.br\\",
+                                                  "|",
+                                                  "^",
+                                                  "~",
+                                                  "&",
+                                                  "\x1C"};
+  constexpr std::pair<char32_t, char32_t> ranges[] = {
+      {0, 0x100}, {0x100, 0x400}, {0x2000, 0x2800}, {0x2800, 0xD800}, {0xE000, 0x110000}};
+  std::string text;
+  for (auto count = 1 + random() % 60; count > 0; --count) {
+    const auto [first, end] = ranges[random() % std::size(ranges)];
+    const char32_t any = first + static_cast<char32_t>(random() % (end - first));
+    text += random() % 3 == 0 ? unicode::to_utf8({&any, 1}) : pieces[random() % pieces.size()];
+  }
+  return text;
+}
+
+/// An order and a recipient whose settings are drawn independently, as the listener stamps them.
+std::pair<std::string, Feed> random_route(std::mt19937& random) {
+  constexpr std::optional<Charset> sets[] = {
+      {}, Charset::utf8, Charset::latin1, Charset::latin9, Charset::windows1252, Charset::ascii};
+  Feed feed;
+  feed.charset = random() % 2 == 0 ? std::nullopt : sets[random() % 6];
+  feed.written = sets[random() % 5];
+  Sealed order = unsealed(some_order());
+  if (const auto written = sets[random() % 5]) order.charset = name_of(*written);
+  const bool is_sole_recipient = random() % 4 != 0 || feed.charset == Charset::ascii;
+  order.repertoire =
+      repertoire_stamp(order.charset, feed.charset,
+                       is_sole_recipient ? Repertoire::unicode : Repertoire::common_latin);
+  return {seal(std::move(order)).value(), feed};
+}
+
+std::string without_headings(const std::string& text) {
+  std::string out;
+  for (const ReportSection& section : sections_of(text)) out += section.text + '\n';
+  return out.substr(0, out.size() - 1);
+}
+
+TEST(ForeignReader, DecodesExactlyTheTextOfTheReadBack) {
+  ForeignReader reader;
+  for (unsigned seed = 0; seed < 1200; ++seed) {
+    std::mt19937 random(seed);
+    auto [order, feed] = random_route(random);
+    feed.text = random() % 2 == 0 ? FeedText::ft : FeedText::tx;
+    feed.addendum = FeedAddendum::append;
+    feed.sections = seed % 4 == 1;
+    feed.cda = seed % 4 == 2;
+    ReportContent content;
+    content.event = seed % 4 == 3 ? ReportEvent::addendum : ReportEvent::validated;
+    content.message_id = "8F3A";
+    content.document.series = "S";
+    content.text = content.addendum = random_report(random);
+    const ReadBack shown = read_back(order, Side::none, content.text).value();
+    ASSERT_FALSE(read_back(order, Side::none, shown.text)->is_altered) << "seed " << seed;
+    const std::string message = build_report(order, content, feed).value();
+    ASSERT_EQ(message.find("|ED|") != std::string::npos, feed.cda) << "seed " << seed;
+    reader.add_exact("seed-" + std::to_string(seed), message,
+                     feed.sections ? without_headings(shown.text) : shown.text);
   }
   EXPECT_TRUE(reader.agrees());
 }

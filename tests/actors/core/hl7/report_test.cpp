@@ -24,7 +24,9 @@ ReportContent content_of(ReportEvent event) {
 }
 std::string report(const ReportContent& content, const Feed& feed = gap_feed(),
                    const std::vector<std::string>& order = plain_order()) {
-  const auto out = build_report(order_of(order).request.sealed, content, feed);
+  Sealed sealed = unsealed(order_of(order).request.sealed);
+  sealed.repertoire = repertoire_stamp(sealed.charset, {}, Repertoire::unicode);
+  const auto out = build_report(*seal(sealed), content, feed);
   EXPECT_TRUE(out);
   return out ? *out : std::string{};
 }
@@ -225,6 +227,8 @@ TEST(Report, IsInTheSetThatTheHospitalWrites) {
   EXPECT_EQ(set_for(""), "UNICODE UTF-8");
   feed.written = Charset::latin1;
   EXPECT_EQ(set_for(""), "8859/1") << "an order in ASCII does not tell: its other messages do";
+  sealed.feed_charset = "8859/15";
+  EXPECT_EQ(set_for(""), "8859/15") << "as the centre that took the order had learned";
   EXPECT_EQ(set_for("UNICODE UTF-8"), "UNICODE UTF-8");
   EXPECT_EQ(set_for("8859/15"), "8859/15");
   const auto text = build_report(*seal(sealed), content_of(ReportEvent::validated), feed);
@@ -273,6 +277,54 @@ TEST(Report, TimestampsAreLocalWithTheirOffset) {
   EXPECT_EQ(timestamp({{951'782'400'000}, -150}), "20000228213000-0230");
   EXPECT_EQ(timestamp({{1'767'225'599'000}, 240}), "20260101035959+0400");
   EXPECT_EQ(timestamp({}), "");
+}
+
+TEST(Report, NamesTheSideInItsFieldsAndInWords) {
+  ReportContent content = content_of(ReportEvent::validated);
+  content.side = Side::left;
+  const Message message = parsed(report(content));
+  EXPECT_EQ(message.get("OBR", 15, 1, 5), "L");
+  EXPECT_EQ(message.get("OBR", 46, 1, 0), "L^Gauche^HL70495");
+  EXPECT_EQ(message.text(message.find("OBX", 3), 5), "Côté gauche");
+}
+
+TEST(Report, NeverNamesASideThatTheHospitalHasCorrected) {
+  ReportContent content = content_of(ReportEvent::validated);
+  content.side = Side::left;  // as a room under older rules keeps it
+  Sealed sealed;
+  sealed.obr4 = "R1^TDM du coude droit^L";
+  const auto side = [&] {
+    return parsed(*build_report(*seal(sealed), content, {})).get("OBR", 46);
+  };
+  EXPECT_EQ(side(), "");
+  sealed.version = {Side::right, SideOrigin::wording};
+  EXPECT_EQ(side(), "R");
+}
+
+TEST(Report, ACriticalResultIsFlaggedOnEveryTextAndNamed) {
+  Feed feed = gap_feed();
+  feed.text = FeedText::tx;
+  for (const ReportEvent event : {ReportEvent::preliminary, ReportEvent::validated,
+                                  ReportEvent::corrected, ReportEvent::addendum}) {
+    ReportContent content = content_of(event);
+    content.critical = "EP";
+    const Message message = parsed(report(content, feed));
+    EXPECT_EQ(message.text(message.find("OBX", 3), 5), "RÉSULTAT CRITIQUE : EP");
+    for (const int number : {3, 4, 5})
+      EXPECT_EQ(message.text(message.find("OBX", number), 8), "AA");
+  }
+}
+
+TEST(Report, NamesAndReasonsAreSpelledLikeTheText) {
+  Feed feed = gap_feed();
+  feed.charset = Charset::latin9;
+  ReportContent content = content_of(ReportEvent::refused);
+  content.reason = "leucocytes 3\v2×10⁹";
+  const auto order = with(plain_order(), "PID", 5, "ŞAHİN^Wiesława⁴");
+  const Message message = parsed(report(content, feed, order));
+  EXPECT_EQ(message.get("PID", 5), "SAHIN");
+  EXPECT_EQ(message.get("PID", 5, 1, 2), "Wieslawa^4");
+  EXPECT_EQ(message.get("ORC", 16, 1, 2), "leucocytes 3 2×10^9");
 }
 
 }  // namespace
