@@ -25,6 +25,7 @@ struct Sent {
   delivery::DeliveryKey key;
   SendOutcome outcome;
   std::string detail;
+  std::shared_ptr<const DeliveryJob> job;
 };
 struct Answered {
   delivery::DeliveryKey key;
@@ -76,7 +77,9 @@ void log_outcome(const DeliveryJob& job, SendOutcome outcome) {
   if (outcome == SendOutcome::withdrawn) return;
   const bool is_there = outcome == SendOutcome::delivered;
   const auto level = is_there ? telemetry::log_info : telemetry::log_warning;
-  level(is_there ? "report_delivered" : "report_not_delivered",
+  const char* delivered = job.version ? "report_delivered" : "ending_delivered";
+  const char* not_delivered = job.version ? "report_not_delivered" : "ending_not_delivered";
+  level(is_there ? delivered : not_delivered,
         {{"exam", job.exam_number},
          {"version", job.version},
          {"feed", job.feed},
@@ -90,7 +93,7 @@ void carry_out(DeliveryActor* self, const delivery::Send& effect) {
                                         job = effect.job](SendOutcome outcome, std::string detail) {
     log_outcome(*job, outcome);
     caf::anon_send(actor, sent_atom::value,
-                   std::make_shared<const Sent>(Sent{key, outcome, std::move(detail)}));
+                   std::make_shared<const Sent>(Sent{key, outcome, std::move(detail), job}));
   });
 }
 void carry_out(DeliveryActor* self, const delivery::Withdraw& effect) {
@@ -107,12 +110,14 @@ void carry_out(DeliveryActor* self, const delivery::Effects& effects) {
   }
 }
 
-/// Protocols and preliminary reports that some feeds want to hear of, as they happen.
+/// Protocols and preliminary reports that some feeds want to hear of, as they happen; and
+/// cancellations, which outdate such notices.
 void notify(DeliveryActor* self, const AppliedBatch& batch) {
   if (batch.fresh || !batch.live) return;
   for (const Event& event : batch.events) {
-    const bool told =
-        event.kind == EventKind::protocol_assigned || event.kind == EventKind::report_preliminary;
+    const bool told = event.kind == EventKind::protocol_assigned ||
+                      event.kind == EventKind::report_preliminary ||
+                      event.kind == EventKind::exam_cancelled;
     if (told) self->state.sender->notify(event.exam, event.kind);
   }
 }
@@ -152,7 +157,7 @@ caf::behavior delivery_behavior(DeliveryActor* self, SiteId site, Intake* intake
       [self](sent_atom, const SentPtr& sent) {
         guarded(self, [&](delivery::Ledger& ledger) {
           delivery::Effects effects;
-          ledger.sent(sent->key, sent->outcome, sent->detail, effects);
+          ledger.sent(sent->key, sent->outcome, sent->detail, effects, sent->job.get());
           carry_out(self, effects);
         });
       },

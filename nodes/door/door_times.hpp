@@ -19,7 +19,8 @@ struct DoorTimes {
   Millis backoff_first_max = 10_s;  ///< in the first minute of trouble; to connect, always
   Millis backoff_max = 5_min;       ///< of a report that is not taken
   Millis trouble_first = 1_min;
-  int refusals_max = 10;  ///< answers AR, then the delivery has failed
+  int refusals_max = 10;    ///< answers AR, then the delivery has failed
+  int temporary_max = 300;  ///< the same, of temporary rejections: about a day
   int connections_per_feed = 8;
   /// Of messages that are not finished or not begun, over all connections: one of the largest and
   /// many usual ones. Beyond it, whoever holds most is sent away.

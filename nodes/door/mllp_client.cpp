@@ -30,8 +30,9 @@ BootTime now() {
 }
 
 delivery::Patience patience_of(const DoorTimes& times) {
-  return {times.ack_max,           times.application_max, times.slow_after,    times.backoff_min,
-          times.backoff_first_max, times.backoff_max,     times.trouble_first, times.refusals_max};
+  return {times.ack_max,       times.application_max,   times.slow_after,
+          times.backoff_min,   times.backoff_first_max, times.backoff_max,
+          times.trouble_first, times.refusals_max,      times.temporary_max};
 }
 
 /// IPv4, host byte order; 0: not found. May take seconds: not on the loop's thread.
@@ -77,11 +78,12 @@ void MllpClient::tell(const std::function<void(delivery::Steps&)>& what) {
   });
 }
 
-void MllpClient::enqueue(const std::string& id, ExamId exam, std::string bytes, Done done) {
+void MllpClient::enqueue(const std::string& id, ExamId exam, std::string bytes, Done done,
+                         bool is_notice) {
   Message& message = messages_[id];
   message.bytes = std::move(bytes);
   message.done.push_back(std::move(done));
-  tell([&](delivery::Steps& out) { courier_.add(id, exam, now(), out); });
+  tell([&](delivery::Steps& out) { courier_.add(id, exam, now(), out, is_notice); });
 }
 
 void MllpClient::withdraw(const std::string& id) {

@@ -39,7 +39,9 @@ class MllpClient {
   /// From the next connection on.
   void renew(std::shared_ptr<TlsContext> tls) { tls_ = std::move(tls); }
   /// Takes a message to send. @param id Its MSH-10; one that waits already is sent once.
-  void enqueue(const std::string& id, ExamId exam, std::string bytes, Done done);
+  /// @param is_notice As in delivery::Courier::add().
+  void enqueue(const std::string& id, ExamId exam, std::string bytes, Done done,
+               bool is_notice = false);
   /// Takes a waiting message back (outcome `withdrawn`); one whose answer is awaited stays.
   void withdraw(const std::string& id);
   bool has(const std::string& id) const { return messages_.contains(id); }

@@ -9,13 +9,17 @@
 #include <future>
 #include <map>
 #include <thread>
+#include <tuple>
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
+#include "actors/core/hl7/sealed.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/door/certificates.hpp"
+#include "nodes/door/feed_files.hpp"
 #include "nodes/door/mllp_client.hpp"
 #include "nodes/door/mllp_server.hpp"
+#include "nodes/door/recipient_rules.hpp"
 #include "nodes/hospital/clocks.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/silence.hpp"
@@ -38,7 +42,7 @@ void ignore_broken_pipes() {
 }  // namespace
 
 DoorSettings door_settings(const settings::SiteSettings& site) {
-  return {site.id, site.site, site.federation, site.mode, site.feeds, {}};
+  return {site.id, site.site, site.federation, site.mode, site.feeds, {}, site.data_dir};
 }
 
 struct MllpDoor::Implementation {
@@ -48,6 +52,7 @@ struct MllpDoor::Implementation {
         lookup(exam_lookup),
         metrics(door_metrics),
         certificates(door_metrics),
+        files(settings.data_dir),
         trial(settings.self),
         feed_intake({intake, exam_lookup, loop.inbox()}, trial, settings.federation, door_metrics,
                     [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
@@ -57,11 +62,14 @@ struct MllpDoor::Implementation {
   Result<void> open();
   void renew(const std::string& feed, FeedCertificates certificates);
   void set_directory(std::shared_ptr<const Directory> directory);
+  void map(hospital::LiveFeed& feed);
+  void store_learned_sets();
   void send(const DeliveryJob& job, MllpClient::Done done);
   void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient);
   bool may_want(EventKind event) const;
   void notify(const Exam& exam, EventKind event);
   void tell(hospital::LiveFeed& feed, const hospital::Notice& notice, bool tries);
+  void withdraw_notices(ExamId exam);
   hospital::LiveFeed* feed_named(std::string_view name);
   MllpClient* client_of(const hospital::LiveFeed& feed);
 
@@ -69,6 +77,7 @@ struct MllpDoor::Implementation {
   ExamLookup& lookup;
   telemetry::DoorMetrics& metrics;
   Certificates certificates;  ///< not the loop's
+  FeedFiles files;
   Loop loop;
   hospital::TrialRoom trial;
   hospital::FeedIntake feed_intake;
@@ -81,6 +90,8 @@ struct MllpDoor::Implementation {
   /// Jobs in the clients' hands: what withdraw() knows them by, and their MSH-10.
   std::map<std::tuple<ExamId, ReportVersion, std::uint8_t>, std::pair<MllpClient*, std::string>>
       jobs;
+  /// Notices that a cancellation would outdate, by exam and MSH-10.
+  std::map<std::pair<ExamId, std::string>, MllpClient*> notices;
   std::thread thread;
 };
 
@@ -121,19 +132,34 @@ void MllpDoor::Implementation::set_directory(std::shared_ptr<const Directory> ch
                                  [](const auto& feed) { return feed->settings.trial; });
   if (tries) trial.set_directory(*directory);
   clocks.set_directory(directory);
-  for (const auto& feed : feeds) {
-    const bool ours = hospital::is_door(feed->settings, *directory, settings.site);
-    const auto written = feed->feed ? feed->feed->written : std::nullopt;
-    feed->feed = ours ? std::optional(hospital::map_feed(feed->settings, *directory, settings.mode))
-                      : std::nullopt;
-    if (ours) feed->feed->written = written;
-    if (!ours || feed->feed->establishments.size() < feed->settings.establishments.size()) {
-      telemetry::log_warning(
-          "feed_incomplete",
-          {{"feed", feed->settings.name}, {"door", ours}, {"directory", directory->version}});
-    }
-    if (ours && feed->feed->establishments.empty()) feed->feed.reset();
-    if (feed->feed) feed->clock = clocks.of(feed->feed->establishments.front().id);
+  store_learned_sets();
+  for (const auto& feed : feeds) map(*feed);
+  if (directory->establishments.empty()) return;  // not founded yet
+  const settings::ReportRoutes routes = settings::routes_of(*directory);
+  if (files.keep(routes)) {
+    log_recipient_faults(settings::recipient_faults(settings.feeds, settings.site, routes));
+  }
+}
+
+void MllpDoor::Implementation::map(hospital::LiveFeed& live) {
+  const bool ours = hospital::is_door(live.settings, *directory, settings.site);
+  live.feed = ours ? std::optional(hospital::map_feed(live.settings, *directory, settings.mode))
+                   : std::nullopt;
+  if (!ours || live.feed->establishments.size() < live.settings.establishments.size()) {
+    telemetry::log_warning(
+        "feed_incomplete",
+        {{"feed", live.settings.name}, {"door", ours}, {"directory", directory->version}});
+  }
+  if (ours && live.feed->establishments.empty()) live.feed.reset();
+  if (!live.feed) return;
+  live.feed->written = files.learned(live.settings.name);
+  live.feed->repertoire_max = repertoire_max_of(*live.feed, settings.feeds, *directory);
+  live.clock = clocks.of(live.feed->establishments.front().id);
+}
+
+void MllpDoor::Implementation::store_learned_sets() {
+  for (const auto& live : feeds) {
+    if (live->feed && live->feed->written) files.learn(live->settings.name, *live->feed->written);
   }
 }
 
@@ -150,10 +176,16 @@ MllpClient* MllpDoor::Implementation::client_of(const hospital::LiveFeed& feed) 
 
 void MllpDoor::Implementation::send(const DeliveryJob& job, MllpClient::Done done) {
   hospital::LiveFeed* feed = feed_named(job.feed);
+  if (feed != nullptr && feed->feed && delivery::is_told_by_acknowledgement(job, *feed->feed)) {
+    return done(SendOutcome::delivered, "told in the acknowledgement");
+  }
   MllpClient* client = feed != nullptr && feed->feed ? client_of(*feed) : nullptr;
   if (client == nullptr) {
     telemetry::log_warning("report_without_feed", {{"feed", job.feed}, {"exam", job.exam_number}});
     return done(SendOutcome::unknown_feed, {});
+  }
+  if (!feed->feed->written) {  // another centre has taken its orders so far
+    feed->feed->written = hl7::charset_of(hl7::unsealed(job.record.request.sealed).charset);
   }
   auto message =
       delivery::report_message(job, *feed->feed, clocks.of(job.record.request.establishment));
@@ -165,8 +197,10 @@ void MllpDoor::Implementation::send(const DeliveryJob& job, MllpClient::Done don
   const auto key = std::tuple(job.exam, job.version, job.recipient);
   jobs[key] = {client, message->id};
   client->enqueue(message->id, job.exam, std::move(message->bytes),
-                  [this, key, done = std::move(done)](SendOutcome outcome, std::string detail) {
-                    jobs.erase(key);
+                  [this, key, id = message->id, done = std::move(done)](SendOutcome outcome,
+                                                                        std::string detail) {
+                    const auto at = jobs.find(key);  // a resend may have taken its place
+                    if (at != jobs.end() && at->second.second == id) jobs.erase(at);
                     done(outcome, std::move(detail));
                   });
 }
@@ -184,6 +218,11 @@ void MllpDoor::Implementation::tell(hospital::LiveFeed& feed, const hospital::No
                                     bool tries) {
   MllpClient* client = client_of(feed);
   if (client == nullptr || !feed.feed || client->waiting() >= notices_waiting_max) return;
+  const bool is_ending =
+      notice.event == hl7::ReportEvent::refused || notice.event == hl7::ReportEvent::cancelled;
+  if (is_ending && !tries && is_ending_in_ledger(notice.exam, feed.settings.name, *directory))
+    return;
+  if (!is_ending && is_ended_unread(notice.exam.state)) return;
   const std::string number = exam_number(tries ? *trial.directory() : *directory, notice.exam.id);
   const Millis utc_offset{tries ? 0 : utc_offset_ms.load()};
   const UtcTime since{(notice.exam.state_since + utc_offset).value};
@@ -195,11 +234,22 @@ void MllpDoor::Implementation::tell(hospital::LiveFeed& feed, const hospital::No
     return;
   }
   if (client->has(message->id)) return;
-  client->enqueue(message->id, notice.exam.id, std::move(message->bytes),
-                  [number, name = feed.settings.name](SendOutcome outcome, const std::string&) {
-                    if (outcome == SendOutcome::delivered) return;
-                    telemetry::log_warning("notice_failed", {{"feed", name}, {"exam", number}});
-                  });
+  const auto key = std::pair(notice.exam.id, message->id);
+  if (!is_ending && !tries) notices[key] = client;
+  const auto done = [this, key, number, name = feed.settings.name](SendOutcome outcome,
+                                                                   const std::string&) {
+    notices.erase(key);
+    if (outcome != SendOutcome::failed) return;
+    telemetry::log_warning("notice_failed", {{"feed", name}, {"exam", number}});
+  };
+  client->enqueue(message->id, notice.exam.id, std::move(message->bytes), done, true);
+}
+
+/// "It will be read" must not reach a hospital after another centre's "it is cancelled".
+void MllpDoor::Implementation::withdraw_notices(ExamId exam) {
+  for (const auto& [key, client] : std::map(notices)) {
+    if (key.first == exam) client->withdraw(key.second);
+  }
 }
 
 bool MllpDoor::Implementation::may_want(EventKind event) const {
@@ -249,6 +299,7 @@ void MllpDoor::stop() {
   if (!implementation_->thread.joinable()) return;
   implementation_->loop.inbox()->post([this] { implementation_->loop.stop(); });
   implementation_->thread.join();
+  implementation_->store_learned_sets();
   implementation_->loop.inbox()->close();
   implementation_->server.reset();
   implementation_->clients.clear();
@@ -267,6 +318,7 @@ void MllpDoor::second_passed() {
   implementation_->loop.inbox()->post([this] {
     for (const auto& feed : implementation_->feeds)
       hospital::watch_silence(*feed, implementation_->metrics);
+    implementation_->store_learned_sets();
   });
 }
 
@@ -296,6 +348,9 @@ void MllpDoor::withdraw(ExamId exam, ReportVersion version, std::uint8_t recipie
 }
 
 void MllpDoor::notify(ExamId exam, EventKind event) {
+  if (event == EventKind::exam_cancelled) {
+    implementation_->loop.inbox()->post([this, exam] { implementation_->withdraw_notices(exam); });
+  }
   if (!implementation_->may_want(event)) return;  // spares the room a look for each exam
   implementation_->lookup.find({{{exam, {}}, {}}},
                                [this, event, inbox = implementation_->loop.inbox()](auto found) {

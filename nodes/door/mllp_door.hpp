@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -30,6 +31,7 @@ struct DoorSettings {
   FederationMode mode = FederationMode::production;
   std::vector<settings::FeedSettings> feeds;
   DoorTimes times;
+  std::filesystem::path data_dir = {};  ///< for FeedFiles; empty: nothing is stored
 };
 /// The part of a site's settings that the door needs.
 DoorSettings door_settings(const settings::SiteSettings& site);

@@ -160,6 +160,7 @@ bool SitePorts::concerns_delivery(const AppliedBatch& batch) const {
       case EventKind::exam_closed:
         return true;
       case EventKind::exam_delivered:
+      case EventKind::exam_cancelled:
         return !settings_.feeds.empty();
       default:
         return false;

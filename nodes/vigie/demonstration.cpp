@@ -259,7 +259,7 @@ settings::FeedSettings Demonstration::feed(std::size_t site, const Establishment
   feed.establishments = {place.name};
   const auto port = wish_.base_port + 100 * (static_cast<int>(site) + 1) + number;
   feed.listen = {"127.0.0.1", static_cast<std::uint16_t>(port)};
-  feed.results = settings::ResultsAddress{false, wish_.reports};
+  if (!place.recipients.empty()) feed.results = settings::ResultsAddress{false, wish_.reports};
   std::string upper;
   for (const char c : place.name) {
     if (c != '-') upper += static_cast<char>(std::toupper(static_cast<unsigned char>(c)));

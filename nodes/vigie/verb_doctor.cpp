@@ -9,6 +9,7 @@
 
 #include "config/settings/expiries.hpp"
 #include "config/settings/named_files.hpp"
+#include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
 #include "nodes/vigie/cli.hpp"
 #include "nodes/vigie/troubles.hpp"
@@ -71,6 +72,27 @@ void look_at_backup(Findings& out, const settings::SiteSettings& site) {
   out.judge(made != 0 && hours < hours_max, words, {words, "ops/docs/runbook-backup.md"});
 }
 
+void look_at_recipients(Findings& out, const settings::SiteSettings& site) {
+  const auto routes = settings::load_routes(site);
+  if (!routes) return;
+  const auto faults = settings::recipient_faults(site.feeds, site.site, *routes);
+  for (const settings::RecipientFault& fault : faults) {
+    out.troubles.push_back({site.site + ": " + fault.text, "ops/docs/hl7-results.md#recipients"});
+  }
+  if (faults.empty())
+    out.fine.push_back("recipients: the feeds of " + site.site + " match the directory");
+}
+
+/// In a folder of `vigie init`, the centres' settings are beside the client file.
+void look_at_recipients_nearby(Findings& out, const Globals& globals) {
+  const auto place = open_place(globals);
+  if (!place) return;
+  for (const settings::Centre& centre : place->client.centres) {
+    const auto site = settings::load_site(place->folder() / centre.site / "site.toml");
+    if (site) look_at_recipients(out, *site);
+  }
+}
+
 /// What only this machine knows.
 void look_at_machine(Findings& out, const fs::path& file) {
   const auto site = settings::load_site(file);
@@ -88,6 +110,7 @@ void look_at_machine(Findings& out, const fs::path& file) {
     out.troubles.push_back({e.words, "ops/docs/runbook-alerts.md#vigiecertificateends"});
   }
   if (ending.empty()) out.fine.emplace_back("certificates: none ends within 30 days");
+  look_at_recipients(out, *site);
   look_at_clock(out);
   look_at_backup(out, *site);
 }
@@ -116,7 +139,7 @@ int look_at_federation(Findings& out, const Globals& globals) {
 int examine(const Globals& globals, std::string file) {
   Findings out;
   if (file.empty() && fs::exists(installed_site)) file = installed_site;
-  if (!file.empty()) look_at_machine(out, file);
+  file.empty() ? look_at_recipients_nearby(out, globals) : look_at_machine(out, file);
   const int code = look_at_federation(out, globals);
   Json troubles = Json::array();
   std::string text;
@@ -137,7 +160,8 @@ void add_doctor(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "doctor",
       "look at a centre and at its federation: what is wrong, and which page to open\nOn the "
-      "centre's machine also its settings, key, disk, clock and certificates. Changes nothing. "
+      "centre's machine also its settings, key, disk, clock, certificates and recipients. Changes "
+      "nothing. "
       "Exit 0: all is well; 75: something is to be looked at; 69: no service.");
   verb->fallthrough();
   verb->add_option(

@@ -8,6 +8,7 @@
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/hl7/sealed.hpp"
 #include "config/settings/directory_file.hpp"
+#include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
 #include "nodes/door/mllp_client.hpp"
 #include "nodes/hospital/clocks.hpp"
@@ -52,6 +53,16 @@ Result<std::vector<fs::path>> site_files(const Globals& globals, const FeedTestW
                "no centre's site.toml beside the client file: name it with --site"};
 }
 
+/// A test that arrives would prove nothing about a feed that is sent no real report.
+Result<void> check_is_recipient(const settings::SiteSettings& site, const std::string& feed) {
+  const auto routes = settings::load_routes(site);
+  if (!routes) return {};
+  for (const auto& fault : settings::recipient_faults(site.feeds, site.site, *routes)) {
+    if (fault.feed == feed && fault.is_error) return Error{Errc::bad_configuration, fault.text};
+  }
+  return {};
+}
+
 Result<FoundFeed> find_feed(const Globals& globals, const FeedTestWish& wish) {
   const auto files = site_files(globals, wish);
   if (!files) return files.error();
@@ -68,6 +79,7 @@ Result<FoundFeed> find_feed(const Globals& globals, const FeedTestWish& wish) {
         return Error{Errc::bad_configuration,
                      file.string() + ": feed " + feed.name + " has no results address"};
       }
+      if (auto routed = check_is_recipient(*site, feed.name); !routed) return routed.error();
       FoundFeed found{feed, site->mode, {}};
       if (site->directory_file.empty()) return found;
       auto directory = settings::load_directory(site->directory_file);
@@ -128,7 +140,7 @@ std::optional<HospitalAnswer> deliver(const hospital::LiveFeed& live,
                                       delivery::Outgoing message, Millis patience) {
   std::optional<HospitalAnswer> answer;
   door::DoorTimes times;
-  times.refusals_max = 1;  // "later" is an answer, too
+  times.refusals_max = times.temporary_max = 1;  // "later" is an answer, too
   door::Loop loop;
   door::MllpClient client(loop, times, live, std::move(certificates));
   client.enqueue(message.id, {}, std::move(message.bytes),
@@ -193,7 +205,7 @@ void add_feed(CLI::App& app, Globals& globals, int& code) {
       "test",
       "send a report that is marked as a test, and print what the hospital answers\nTo the feed's "
       "results address, as its node would: run it where the node runs, as its user. Exit 0: taken, "
-      "65: refused, 69: no answer.");
+      "65: refused, 69: no answer, 78: the directory does not name the feed as a recipient.");
   test->fallthrough();
   auto wish = std::make_shared<FeedTestWish>();
   test->add_option("NAME", wish->feed, "the feed's name")->required();

@@ -12,6 +12,7 @@
 #include <string>
 
 #include "config/settings/expiries.hpp"
+#include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
 #include "nodes/site/site.hpp"
 #include "nodes/vigied/free_memory.hpp"
@@ -56,6 +57,26 @@ void warn_of_certificates(const vigie::settings::SiteSettings& settings) {
   for (const auto& [words, has_ended] : vigie::settings::expiries(settings.feeds, now)) {
     std::fprintf(stderr, "vigied: %s: %s\n", has_ended ? "error" : "warning", words.c_str());
   }
+}
+
+/// Only --check refuses these: a node that stopped for them would take no orders either.
+/// @return false: reports would not reach a hospital.
+bool check_recipients(const vigie::settings::SiteSettings& settings) {
+  const auto routes = vigie::settings::load_routes(settings);
+  if (!routes) {
+    if (settings.feeds.empty()) return true;
+    std::fputs("vigied: warning: recipients not checked: this centre has no directory yet\n",
+               stderr);
+    return true;
+  }
+  bool is_sound = true;
+  for (const auto& fault :
+       vigie::settings::recipient_faults(settings.feeds, settings.site, *routes)) {
+    std::fprintf(stderr, "vigied: %s: %s\n", fault.is_error ? "error" : "warning",
+                 fault.text.c_str());
+    is_sound = is_sound && !fault.is_error;
+  }
+  return is_sound;
 }
 
 /// Gives free memory back each second meanwhile. @return The signal; -1: none came.
@@ -109,7 +130,7 @@ int main(int argc, char** argv) {
   std::string path;
   bool check = false;
   app.add_option("SITE.toml", path, "the centre's settings (config/samples/site.toml)")->required();
-  app.add_flag("--check", check, "only check the settings");
+  app.add_flag("--check", check, "only check the settings, and that feeds and recipients agree");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
@@ -133,7 +154,7 @@ int main(int argc, char** argv) {
   if (!settings) return refuse(settings.error());
   if (check) {
     warn_of_certificates(*settings);
-    return 0;
+    return check_recipients(*settings) ? 0 : exit_code(vigie::Errc::bad_configuration);
   }
   vigie::telemetry::LogLevel level = vigie::telemetry::LogLevel::info;
   vigie::telemetry::log_level_of(settings->log_level, level);

@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "actors/core/delivery/rejection.hpp"
+
 namespace vigie::delivery {
 namespace {
 
@@ -18,6 +20,20 @@ std::string answer_of(const hl7::AckReading& ack) {
 }
 std::string detail_of(const hl7::AckReading& ack) {
   return ack.code + (ack.text.empty() ? "" : " " + ack.text);
+}
+
+int tries_max(Rejection rejection, const Patience& patience) {
+  switch (rejection) {
+    case Rejection::permanent:
+      break;
+    case Rejection::unexplained:
+      return std::min(unexplained_max, patience.refusals_max);
+    case Rejection::deferred:
+      return patience.refusals_max;
+    case Rejection::temporary:
+      return patience.temporary_max;
+  }
+  return 1;
 }
 
 }  // namespace
@@ -36,12 +52,13 @@ Courier::Place Courier::find(std::string_view id) {
                       [&](const Report& r) { return r.id == id; });
 }
 
-void Courier::add(std::string id, ExamId exam, BootTime now, Steps& out) {
+void Courier::add(std::string id, ExamId exam, BootTime now, Steps& out, bool is_notice) {
   if (find(id) == reports_.end()) {
     Report& report = reports_.emplace_back();
     report.id = std::move(id);
     report.exam = exam;
     report.due = now;
+    report.is_notice = is_notice;
   }
   go_on(now, out);
 }
@@ -61,7 +78,7 @@ std::vector<const Courier::Report*> Courier::sendable() const {
   for (const Report& report : reports_) {
     if (seen.contains(report.exam)) continue;
     if (report.stage == Stage::waiting) out.push_back(&report);
-    const bool is_given_up = report.is_unanswered && report.stage == Stage::waiting;
+    const bool is_given_up = report.gives_way && report.stage == Stage::waiting;
     if (!is_given_up) seen.insert(report.exam);
   }
   return out;
@@ -107,7 +124,9 @@ void Courier::drop_before(const std::string& id, Steps& out) {
     if (report->exam != exam) {
       ++report;
     } else {
-      settle(report, SendOutcome::failed, "none", silence, out);
+      const bool was_rejected = !report->rejection.empty();
+      settle(report, SendOutcome::failed, was_rejected ? "superseded" : "none",
+             was_rejected ? report->rejection : silence, out);
       report = reports_.begin();
     }
   }
@@ -145,25 +164,29 @@ void Courier::take_answer(Place report, const hl7::AckReading& ack, BootTime now
     case hl7::AckClass::delivered:
       settle(report, SendOutcome::delivered, answer_of(ack), detail_of(ack), out);
       break;
-    case hl7::AckClass::failed:
-      settle(report, SendOutcome::failed, answer_of(ack), detail_of(ack), out);
-      break;
     case hl7::AckClass::waiting:
       if (report->stage == Stage::sent) report->due = now + patience_.application_max;
       if (!is_late) report->stage = Stage::committed;
       return;
+    case hl7::AckClass::failed:
     case hl7::AckClass::retry_later:
-      if (is_late) return;
-      if (++report->refusals >= patience_.refusals_max) {
-        settle(report, SendOutcome::failed, answer_of(ack), detail_of(ack), out);
-      } else {
-        set_aside(*report, answer_of(ack), now, out);
-      }
+      if (is_late && rejection_in(ack) != Rejection::permanent) return;
+      take_rejection(report, ack, now, out);
       break;
     case hl7::AckClass::mismatch:
       return;
   }
   if (one_each_) hang_up({}, now, out);
+}
+
+void Courier::take_rejection(Place report, const hl7::AckReading& ack, BootTime now, Steps& out) {
+  if (++report->refusals >= tries_max(rejection_in(ack), patience_)) {
+    return settle(report, SendOutcome::failed, answer_of(ack), detail_of(ack), out);
+  }
+  report->rejection = detail_of(ack);
+  // Some systems call every fault temporary: a correction must not wait behind it for a day.
+  if (report->is_notice || report->refusals >= patience_.refusals_max) report->gives_way = true;
+  set_aside(*report, answer_of(ack), now, out);
 }
 
 /// Whose answer it was cannot be known here. All go again at once, each alone on its connection.
@@ -238,7 +261,7 @@ void Courier::settle(Place report, SendOutcome outcome, std::string answer, std:
 
 void Courier::set_aside(Report& report, const std::string& why, BootTime now, Steps& out) {
   report.stage = Stage::waiting;
-  report.is_unanswered = report.is_unanswered || why == silence;
+  report.gives_way = report.gives_way || why == silence;
   report.due = report.trouble.again_at(now, patience_, patience_.backoff_max);
   out.emplace_back(SetAside{report.id, why});
 }

@@ -35,7 +35,12 @@ struct Patience {
   Millis backoff_max;        ///< later, of a report that is not taken
   Millis trouble_first;      ///< how long that while is
   int refusals_max = 1;      ///< answers AR, then the delivery has failed
+  int temporary_max = 1;     ///< the same, of rejections that are known to be temporary
 };
+
+/// Tries of a message that is rejected without a known cause. They take 15 seconds, so that the
+/// failure is raised before the room hands the delivery to another centre.
+inline constexpr int unexplained_max = 5;
 
 /// Reports on their way at once, unanswered or committed.
 inline constexpr std::ptrdiff_t on_its_way_max = 32;
@@ -70,7 +75,8 @@ class Courier {
   explicit Courier(const Patience& patience) : patience_(patience) {}
 
   /// @param id MSH-10. One that is there already is sent once.
-  void add(std::string id, ExamId exam, BootTime now, Steps& out);
+  /// @param is_notice Once rejected, it gives way to the next message of its exam.
+  void add(std::string id, ExamId exam, BootTime now, Steps& out, bool is_notice = false);
   /// @return false: it is on its way, or unknown.
   bool withdraw(std::string_view id);
 
@@ -100,7 +106,9 @@ class Courier {
     Stage stage = Stage::waiting;
     BootTime sent_at;
     int refusals = 0;
-    bool is_unanswered = false;  ///< once: the next of its exam does not wait for it
+    bool is_notice = false;
+    bool gives_way = false;  ///< the next of its exam does not wait for it
+    std::string rejection;   ///< the hospital's last one; empty: there was none
     Trouble trouble;
   };
   using Place = std::deque<Report>::iterator;
@@ -110,6 +118,7 @@ class Courier {
   std::vector<const Report*> sendable() const;
   BootTime room_from() const;
   void take_answer(Place report, const hl7::AckReading& ack, BootTime now, Steps& out);
+  void take_rejection(Place report, const hl7::AckReading& ack, BootTime now, Steps& out);
   void drop_before(const std::string& id, Steps& out);
   void misnamed(BootTime now, Steps& out);
   void give_up_waiting(BootTime now, Steps& out);

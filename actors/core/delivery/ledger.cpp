@@ -3,6 +3,8 @@
 #include <set>
 #include <utility>
 
+#include "actors/core/delivery/resend.hpp"
+
 namespace vigie::delivery {
 namespace {
 
@@ -40,7 +42,23 @@ void Ledger::applied(const AppliedBatch& batch, Effects& out) {
       }
     }
   }
+  for (const auto& job : batch.owed) {
+    forget_before_resend(key_of(*job), resend_asked_at(job->record), out);
+  }
   for (const auto& job : batch.owed) owe(job, batch.to, out);
+}
+
+/// A resend starts afresh and in version order, whatever is acknowledged or backing off.
+void Ledger::forget_before_resend(DeliveryKey key, FedTime asked_at, Effects& out) {
+  const auto done = acknowledged_.find(key);
+  if (done != acknowledged_.end() && done->second.resend_asked_at < asked_at) {
+    acknowledged_.erase(done);
+  }
+  const auto known = entries_.find(key);
+  if (known != entries_.end() && resend_asked_at(known->second.job->record) < asked_at) {
+    take_away(key, known->second, out);
+    entries_.erase(known);
+  }
 }
 
 void Ledger::owe(const std::shared_ptr<const DeliveryJob>& job, LogIndex at, Effects& out) {
@@ -55,7 +73,7 @@ void Ledger::owe(const std::shared_ptr<const DeliveryJob>& job, LogIndex at, Eff
   entry.since = at;
   if (const auto done = acknowledged_.find(key); done != acknowledged_.end()) {
     entry.proposing = true;
-    entry.result = done->second;
+    entry.result = done->second.result;
     out.emplace_back(Propose{key, entry.result, false});
   } else {
     out.emplace_back(Send{key, job});
@@ -80,17 +98,19 @@ void Ledger::forget_exam(ExamId exam, Effects& out) {
   }
 }
 
-void Ledger::sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effects& out) {
+void Ledger::sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effects& out,
+                  const DeliveryJob* job) {
   const auto at = entries_.find(key);
   if (at == entries_.end() || at->second.proposing) return;
   Entry& entry = at->second;
+  if (job != nullptr && job != entry.job.get()) return;
   const bool delivered = outcome == SendOutcome::delivered;
   const bool failed = outcome == SendOutcome::failed && !entry.withdrawn;
   if (delivered || failed) {  // delivered is a fact, whoever owns it by now
     entry.proposing = true;
     const auto what = delivered ? DeliveryOutcome::acked : DeliveryOutcome::failed;
     entry.result = result_of(key, what, std::move(detail));
-    if (delivered) remember(key, entry.result);
+    if (delivered) remember(key, entry);
     out.emplace_back(Propose{key, entry.result, false});
   } else if (outcome == SendOutcome::withdrawn && !entry.withdrawn) {
     out.emplace_back(Send{key, entry.job});  // it came back to us meanwhile
@@ -112,8 +132,9 @@ void Ledger::answered(DeliveryKey key, Errc code, Effects& out) {
   entries_.erase(at);
 }
 
-void Ledger::remember(DeliveryKey key, const DeliveryResult& result) {
-  if (!acknowledged_.emplace(key, result).second) return;
+void Ledger::remember(DeliveryKey key, const Entry& entry) {
+  const Acknowledged done{entry.result, resend_asked_at(entry.job->record)};
+  if (!acknowledged_.emplace(key, done).second) return;
   acknowledged_order_.push_back(key);
   while (acknowledged_order_.size() > acknowledged_count_max) {
     acknowledged_.erase(acknowledged_order_.front());

@@ -4,7 +4,8 @@
 //
 // Everything here is derived from the room (design D14) and forgotten with the process: after a
 // restart the room says again what is owed, and the same bytes are sent again. Within a process a
-// report that was acknowledged is never sent twice. Pure: no clock, no socket.
+// report that was acknowledged is never sent twice, unless support asks for that. Pure: no clock,
+// no socket.
 #pragma once
 
 #include <cstdint>
@@ -56,7 +57,9 @@ class Ledger {
   /// in hand and still owed goes on undisturbed.
   void applied(const AppliedBatch& batch, Effects& out);
   /// The sender is done with `key`.
-  void sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effects& out);
+  /// @param job That of the Send. The outcome of one that a resend has replaced is ignored.
+  void sent(DeliveryKey key, SendOutcome outcome, std::string detail, Effects& out,
+            const DeliveryJob* job = nullptr);
   /// The room answered a Propose.
   void answered(DeliveryKey key, Errc code, Effects& out);
 
@@ -71,16 +74,21 @@ class Ledger {
     bool proposing = false;
     DeliveryResult result;  ///< once proposing
   };
+  struct Acknowledged {
+    DeliveryResult result;
+    FedTime resend_asked_at;  ///< of the job that was acknowledged
+  };
   using Entries = std::map<DeliveryKey, Entry>;
 
   void owe(const std::shared_ptr<const DeliveryJob>& job, LogIndex at, Effects& out);
+  void forget_before_resend(DeliveryKey key, FedTime asked_at, Effects& out);
   void take_away(DeliveryKey key, Entry& entry, Effects& out);
   void forget_exam(ExamId exam, Effects& out);
-  void remember(DeliveryKey key, const DeliveryResult& result);
+  void remember(DeliveryKey key, const Entry& entry);
 
   SiteId self_;
   Entries entries_;
-  std::map<DeliveryKey, DeliveryResult> acknowledged_;
+  std::map<DeliveryKey, Acknowledged> acknowledged_;
   std::deque<DeliveryKey> acknowledged_order_;
 };
 

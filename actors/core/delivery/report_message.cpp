@@ -6,9 +6,11 @@
 #include <array>
 #include <vector>
 
+#include "actors/core/delivery/resend.hpp"
 #include "actors/core/hl7/charset.hpp"
 #include "actors/core/hl7/codes.hpp"
 #include "actors/core/hl7/message.hpp"
+#include "actors/core/hl7/read_back.hpp"
 #include "actors/core/hl7/sealed.hpp"
 
 namespace vigie::delivery {
@@ -44,8 +46,14 @@ std::vector<const Report*> before(const Exam& exam, const Report& report) {
 }
 
 /// As it was signed. Some workstations send another encoding than they should: who reads the report
-/// is told how it was read.
+/// is told how it was read. RTF is refused at signing; what older rules let through is sent as it
+/// is, since a conversion could change its meaning unseen.
 std::string text_of(const Report& report) {
+  if (hl7::is_utf8(report.text) && hl7::is_rtf(report.text)) {
+    return report.text +
+           "\n(Ce compte rendu a été signé au format RTF. S'il est illisible, appelez le "
+           "radiologue.)";
+  }
   if (hl7::is_utf8(report.text)) return report.text;
   return hl7::decode_message(report.text, {}, '~', {}).text +
          "\n(Ce texte est arrivé dans un autre encodage que l'UTF-8 : il a été lu comme du "
@@ -64,14 +72,31 @@ std::string text_before(const Exam& exam, const Report& report) {
   return text;
 }
 
-/// The feed decides whether an addendum goes alone or before the whole text.
-void set_texts(const Exam& exam, const Report& report, hl7::ReportContent& content) {
-  content.text = text_of(report);
-  if (report.kind == ReportKind::addendum) {
-    content.addendum = content.text;
-    content.text = text_before(exam, report);
+/// The critical finding of the text that stood before `report`; empty: none.
+std::string critical_before(const Exam& exam, const Report& report) {
+  std::string finding;
+  for (const Report* r : before(exam, report)) {
+    if (r->kind != ReportKind::addendum || !r->critical.empty()) finding = r->critical;
   }
-  if (report.kind == ReportKind::withdrawal) content.reason = content.text;
+  return finding;
+}
+
+/// The feed decides whether an addendum goes alone or before the whole text. A whole text that was
+/// critical stays so: it replaces the flagged one in the hospital's system.
+void set_texts(const Exam& exam, const Report& report, const hl7::Feed& feed,
+               hl7::ReportContent& content) {
+  content.text = text_of(report);
+  if (report.kind == ReportKind::withdrawal) {
+    content.reason = content.text;
+    return;
+  }
+  content.critical = report.critical;
+  if (report.kind != ReportKind::addendum) return;
+  content.addendum = content.text;
+  content.text = text_before(exam, report);
+  if (content.critical.empty() && feed.addendum == FeedAddendum::whole) {
+    content.critical = critical_before(exam, report);
+  }
 }
 
 /// "Dr Anne LE GALL": family names are in capitals. Of another form all is the family's.
@@ -126,6 +151,8 @@ Result<std::string> sealed_of(const Exam& exam) {
 
 Result<Outgoing> build(const Exam& exam, hl7::ReportContent content, const hl7::Feed& feed) {
   content.studies = exam.request.studies;
+  content.procedure = exam.request.procedure;
+  content.side = exam.request.side;
   const auto sealed = sealed_of(exam);
   if (!sealed) return sealed.error();
   auto bytes = hl7::build_report(*sealed, content, feed);
@@ -133,14 +160,27 @@ Result<Outgoing> build(const Exam& exam, hl7::ReportContent content, const hl7::
   return Outgoing{content.message_id, std::move(bytes).value()};
 }
 
+/// Why an exam ended unread, and for an ultrasound where to go instead.
+void set_ending_reason(const Exam& exam, hl7::ReportContent& content) {
+  const bool is_handed_over = std::ranges::any_of(exam.notes, [&](const Note& note) {
+    return note.event == static_cast<std::uint8_t>(EventKind::exam_handed_over) &&
+           note.text == exam.reason;
+  });
+  if (exam.request.modality == Modality::us && exam.state != ExamState::cancelled) {
+    content.reason = "Échographie non réalisée en téléradiologie";
+    content.recourse = exam.reason;
+  } else if (is_handed_over) {
+    content.reason = "Non interprété par la garde, remis au service de jour : " + exam.reason;
+  } else {
+    content.reason = exam.reason;
+  }
+}
+
 void fill_notice(const Exam& exam, const Directory* directory, hl7::ReportContent& content) {
   content.reader = clinician(directory, exam.regulator);
   switch (content.event) {
     case hl7::ReportEvent::refused:
-      content.recourse = exam.request.modality == Modality::us ? exam.reason : std::string{};
-      content.reason = exam.request.modality == Modality::us
-                           ? "Échographie non réalisée en téléradiologie"
-                           : exam.reason;
+      set_ending_reason(exam, content);
       break;
     case hl7::ReportEvent::cannot_cancel:
       content.reason = is_final(exam.state) ? "Examen déjà interprété"
@@ -156,6 +196,7 @@ void fill_notice(const Exam& exam, const Directory* directory, hl7::ReportConten
       for (const Report& r : exam.reports) {
         if (r.kind != ReportKind::preliminary) continue;
         content.text = text_of(r);
+        content.critical = r.critical;
         content.reader = clinician(directory, r.author);
       }
       break;
@@ -191,7 +232,39 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
   return out;
 }
 
+/// Exam numbers begin anew in a new federation; when the exam came does not. A resend has an id of
+/// its own, or an interface engine that remembers the first would acknowledge it and drop it.
+std::string id_of(const DeliveryJob& job) {
+  const FedTime resent = resend_asked_at(job.record);
+  return message_id(job.exam_number, job.version, job.feed,
+                    "received@" + std::to_string(job.record.received_at.value) +
+                        (resent ? " resent@" + std::to_string(resent.value) : ""));
+}
+
+/// Version 0: CR if the hospital asked for the cancellation, else OC.
+Result<Outgoing> ending_message(const DeliveryJob& job, Millis utc_offset, const hl7::Feed& feed,
+                                const LocalClock& clock) {
+  const Exam& exam = job.record;
+  const bool was_asked = exam.state == ExamState::cancelled && exam.cancel_asked_at;
+  hl7::ReportContent content;
+  content.event = was_asked ? hl7::ReportEvent::cancelled : hl7::ReportEvent::refused;
+  content.message_id = id_of(job);
+  content.exam_number = job.exam_number;
+  content.sent_at = clock.at(to_utc(exam.state_since, utc_offset));
+  content.exam_time = exam_time(exam, utc_offset, clock);
+  content.reader = clinician(job.author, job.author_rpps);
+  set_ending_reason(exam, content);
+  return build(exam, std::move(content), feed);
+}
+
 }  // namespace
+
+bool is_told_by_acknowledgement(const DeliveryJob& job, const hl7::Feed& feed) {
+  const Exam& exam = job.record;
+  if (job.version || feed.refusal != FeedRefusal::ae || resend_asked_at(exam)) return false;
+  return exam.state == ExamState::refused ? exam.request.modality == Modality::us
+                                          : exam.cancel_asked_at == exam.state_since;
+}
 
 std::string message_id(std::string_view exam_number, ReportVersion version,
                        std::string_view recipient, std::string_view what) {
@@ -212,21 +285,22 @@ std::string message_id(std::string_view exam_number, ReportVersion version,
 
 Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
                                 const LocalClock& clock) {
+  const Millis utc_offset{job.signed_at.value - job.record.signed_at.value};
+  if (!job.version && is_ended_unread(job.record.state)) {
+    return ending_message(job, utc_offset, feed, clock);
+  }
   const Report* report = version_of(job.record, job.version);
   if (report == nullptr) {
     return Error{Errc::not_found, "no report version " + std::to_string(job.version.value)};
   }
-  const Millis utc_offset{job.signed_at.value - job.record.signed_at.value};
   hl7::ReportContent content;
   content.event = event_of(*report);
-  // Exam numbers begin anew in a new federation; when the exam came does not.
-  content.message_id = message_id(job.exam_number, job.version, job.feed,
-                                  "received@" + std::to_string(job.record.received_at.value));
+  content.message_id = id_of(job);
   content.exam_number = job.exam_number;
   content.signed_at = content.sent_at = clock.at(to_utc(report->at, utc_offset));
   content.exam_time = exam_time(job.record, utc_offset, clock);
   content.reader = clinician(job.author, job.author_rpps);
-  set_texts(job.record, *report, content);
+  set_texts(job.record, *report, feed, content);
   if (feed.cda) content.document = document_of(job, *report);
   return build(job.record, std::move(content), feed);
 }
@@ -237,7 +311,12 @@ Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
                                 const Directory* directory) {
   hl7::ReportContent content;
   content.event = event;
-  const std::int64_t became = (at - utc_offset).value;  // the same after the clock is corrected
+  std::int64_t became = (at - utc_offset).value;  // the same after the clock is corrected
+  for (const Report& report : exam.reports) {     // a second preliminary report is another message
+    const bool is_it =
+        event == hl7::ReportEvent::preliminary && report.kind == ReportKind::preliminary;
+    if (is_it) became = std::max(became, report.at.value);
+  }
   content.message_id = message_id(exam_number, {}, feed.name,
                                   std::string(name_of(event)) + "@" + std::to_string(became));
   content.exam_number = exam_number;

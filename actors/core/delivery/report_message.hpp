@@ -25,10 +25,15 @@ struct Outgoing {
   std::string bytes;
 };
 
-/// The report of `job`: MSH-7 is when that version was signed.
+/// The report of `job`: MSH-7 is when that version was signed. Version 0 is the notice that the
+/// exam was refused or cancelled.
 /// @errors Errc::not_found: the exam has no such version. Those of hl7::build_report.
 Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
                                 const LocalClock& clock = {});
+
+/// The job is the notice of an ending that this feed (refusal = "ae") has already read in the
+/// acknowledgement of its own message: a refused ultrasound, or a cancel that took effect at once.
+bool is_told_by_acknowledgement(const DeliveryJob& job, const hl7::Feed& feed);
 
 /// What a hospital is told beside reports: refused, cancelled or not, a protocol, a preliminary.
 /// @param at When that became so; MSH-7.

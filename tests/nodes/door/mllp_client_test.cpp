@@ -218,7 +218,7 @@ TEST(MllpClient, AnErrorAfterACommitAcceptIsAFailure) {
   Socket results = hospital.accept();
   const std::string report = results.next().value_or("");
   results.message(ack_to(report, "CA"));
-  results.message(ack_to(report, "AE"));
+  results.message(ack_to(report, "AE") + "ERR|||101\r");
   EXPECT_EQ(outcomes.at(0), (std::pair{SendOutcome::failed, std::string("AE")}));
 }
 
@@ -235,7 +235,7 @@ TEST(MllpClient, AHospitalWhoseAnswersNameNothingGetsOneConnectionAReport) {
   for (const char* code : {"AA", "AE"}) {
     Socket own = hospital.accept();
     EXPECT_EQ(own.next().value_or("") == first, code == std::string("AA"));
-    own.message(ack_to(first, code, "?"));
+    own.message(ack_to(first, code, "?") + "ERR|||101\r");
     EXPECT_TRUE(own.is_closed());
   }
   EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);

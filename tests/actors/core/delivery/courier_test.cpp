@@ -10,12 +10,12 @@
 namespace vigie::delivery {
 namespace {
 
-constexpr Patience patience{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min, 10};
+constexpr Patience patience{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min, 10, 40};
 
 class CourierTest : public ::testing::Test {
  protected:
-  void add(const std::string& id, std::uint64_t exam) {
-    act([&](Steps& out) { courier_.add(id, ExamId{exam}, now_, out); });
+  void add(const std::string& id, std::uint64_t exam, bool is_notice = false) {
+    act([&](Steps& out) { courier_.add(id, ExamId{exam}, now_, out, is_notice); });
   }
   void opened() {
     act([&](Steps& out) { courier_.opened(now_, out); });
@@ -24,9 +24,10 @@ class CourierTest : public ::testing::Test {
     act([&](Steps& out) { courier_.lost("connection lost", now_, out); });
   }
   /// A hospital's answer that names `id`.
-  void answered(const std::string& code, const std::string& id) {
-    const std::string frame = "MSH|^~\\&|H|H|V|V|||ACK|1|P|2.5\rMSA|" + code + "|" + id +
-                              "|dit\rERR|||207^Application internal error\r";
+  void answered(const std::string& code, const std::string& id, const std::string& error = "102",
+                const std::string& said = "dit") {
+    const std::string frame = "MSH|^~\\&|H|H|V|V|||ACK|1|P|2.5\rMSA|" + code + "|" + id + "|" +
+                              said + "\rERR|||" + error + "\r";
     const auto ack = hl7::parse_ack(frame, {}, {});
     act([&](Steps& out) { courier_.answered(ack, now_, out); });
   }
@@ -87,9 +88,9 @@ TEST_F(CourierTest, AnErrorAfterTheCommitAnswerIsAFailure) {
   EXPECT_EQ(done(), "send R2");
   pass(4_s);
   answered("AE", "R1");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE 207]");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102]");
   answered("AA", "R2");
-  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 207]");
+  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 102]");
 }
 
 TEST_F(CourierTest, APreliminaryReportWithoutAnswerDoesNotKeepTheSignedOne) {
@@ -103,7 +104,7 @@ TEST_F(CourierTest, APreliminaryReportWithoutAnswerDoesNotKeepTheSignedOne) {
   pass(28_s);
   EXPECT_EQ(done(), "P1 later: no answer in time, P1 failed: no answer in time [none], send F1");
   answered("AA", "F1");
-  EXPECT_EQ(done(), "F1 delivered: AA dit [AA 207]");
+  EXPECT_EQ(done(), "F1 delivered: AA dit [AA 102]");
 }
 
 TEST_F(CourierTest, ARefusalUnderAnotherNameIsOfWhatWasCommittedToo) {
@@ -115,7 +116,7 @@ TEST_F(CourierTest, ARefusalUnderAnotherNameIsOfWhatWasCommittedToo) {
   opened();
   EXPECT_EQ(done(), "send R1");
   answered("AE", "ITS-OWN");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE 207], hang up");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102], hang up");
 }
 
 TEST_F(CourierTest, AConnectionThatEndsAfterTheCommitAnswerIsSilence) {
@@ -137,11 +138,11 @@ TEST_F(CourierTest, WhereAnswersNameNothingEachReportHasItsOwnConnection) {
     opened();
     EXPECT_EQ(done(), "send R1");
     answered("AA", name);
-    EXPECT_EQ(done(), "R1 delivered: AA dit [AA 207], hang up, connect");
+    EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102], hang up, connect");
     opened();
     EXPECT_EQ(done(), "send R2");
     answered("AE", name);
-    EXPECT_EQ(done(), "R2 failed: AE dit [AE 207], hang up");
+    EXPECT_EQ(done(), "R2 failed: AE dit [AE 102], hang up");
   }
 }
 
@@ -153,7 +154,7 @@ TEST_F(CourierTest, ASecondAnswerToTheReportBeforeCountsForNone) {
   answered("AE", "R1");
   EXPECT_EQ(done(), "");
   answered("AA", "R2");
-  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 207]");
+  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 102]");
 }
 
 TEST_F(CourierTest, WhateverAHospitalDoesNotTakeTheNextReportGoesOn) {
@@ -161,9 +162,9 @@ TEST_F(CourierTest, WhateverAHospitalDoesNotTakeTheNextReportGoesOn) {
   opened();
   for (const std::uint64_t exam : {2, 3, 4, 5}) add("R" + std::to_string(exam), exam);
   answered("AE", "R1");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE 207], send R2");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102], send R2");
   answered("AR", "R2");
-  EXPECT_EQ(done(), "R2 later: AR 207, send R3");
+  EXPECT_EQ(done(), "R2 later: AR 102, send R3");
   pass(30_s);
   EXPECT_EQ(done(), "R3 later: no answer in time, hang up, connect");
   opened();
@@ -173,7 +174,7 @@ TEST_F(CourierTest, WhateverAHospitalDoesNotTakeTheNextReportGoesOn) {
   opened();
   EXPECT_EQ(done(), "send R5");
   answered("AA", "R5");
-  EXPECT_EQ(done(), "R5 delivered: AA dit [AA 207], send R2");
+  EXPECT_EQ(done(), "R5 delivered: AA dit [AA 102], send R2");
 }
 
 TEST_F(CourierTest, WhereNothingIsAnsweredEachReportArrivesAllTheSame) {
@@ -199,7 +200,7 @@ TEST_F(CourierTest, AReportThatAloneGetsNoAnswerIsTriedAgainBesideTheOthers) {
   pass(2_s);
   EXPECT_EQ(done(), "send R2");
   answered("AA", "R2");
-  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 207]");
+  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 102]");
   pass(2_s);
   EXPECT_EQ(done(), "send R3");
   answered("AA", "R3");
@@ -217,7 +218,7 @@ TEST_F(CourierTest, ASlowHospitalGetsNoReportTwice) {
     EXPECT_EQ(done().find("later"), std::string::npos) << second << ": " << done();
     if (second % 12 == 0) answered("AA", "R" + std::to_string(second / 12));
   }
-  EXPECT_EQ(done(), "R5 delivered: AA dit [AA 207]");
+  EXPECT_EQ(done(), "R5 delivered: AA dit [AA 102]");
   EXPECT_EQ(courier_.next_due(), std::nullopt);
 }
 
@@ -230,7 +231,7 @@ TEST_F(CourierTest, AnAnswerThatComesAfterAllCounts) {
   pass(28_s);
   EXPECT_EQ(done(), "R1 later: no answer in time");
   answered("AE", "R1");
-  EXPECT_EQ(done(), "R1 failed: AE dit [AE 207]");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102]");
 }
 
 TEST_F(CourierTest, ANewReportDoesNotWaitForOneThatIsTriedAgain) {
@@ -255,11 +256,11 @@ TEST_F(CourierTest, ACorrectionWaitsForWhatItCorrects) {
   opened();
   add("R1-corrected", 1);
   answered("AR", "R1");
-  EXPECT_EQ(done(), "R1 later: AR 207");
+  EXPECT_EQ(done(), "R1 later: AR 102");
   pass(1_s);
   EXPECT_EQ(done(), "send R1");
   answered("AA", "R1");
-  EXPECT_EQ(done(), "R1 delivered: AA dit [AA 207], send R1-corrected");
+  EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102], send R1-corrected");
 }
 
 TEST_F(CourierTest, AHospitalThatIsDownIsTriedEveryTenSecondsHoweverLong) {
@@ -285,7 +286,54 @@ TEST_F(CourierTest, OnlyWhatIsNotOnItsWayIsTakenBack) {
   EXPECT_TRUE(courier_.withdraw("R2"));
   EXPECT_FALSE(courier_.withdraw("R2"));
   answered("AA", "R1");
-  EXPECT_EQ(done(), "R1 delivered: AA dit [AA 207]");
+  EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102]");
+}
+
+TEST_F(CourierTest, OnlyAPermanentRejectionFailsAtOnce) {
+  const auto tries = [this](const char* code, const char* error, const char* said) {
+    courier_ = Courier(patience);
+    add("R1", 1);
+    opened();
+    for (int count = 1; count < 100; ++count) {
+      answered(code, "R1", error, said);
+      if (!courier_.next_due()) return count;
+      EXPECT_GE(*courier_.next_due() - now_, std::min(1_s * count, 10_s)) << "it backs off";
+      pass(*courier_.next_due() - now_);
+      EXPECT_EQ(done(), "send R1");
+    }
+    return 0;
+  };
+  for (const char* code : {"AE", "AR", "CE", "CR"}) {
+    EXPECT_EQ(tries(code, "206", ""), 40) << code;
+    EXPECT_EQ(tries(code, "207", ""), 40) << code;
+    EXPECT_EQ(tries(code, "", "Dossier verrouillé"), 40) << code;
+  }
+  EXPECT_EQ(tries("AR", "", ""), 10);
+  EXPECT_EQ(tries("CR", "", ""), unexplained_max);
+  EXPECT_EQ(tries("AE", "9001", "erreur"), unexplained_max);
+  EXPECT_EQ(tries("AE", "101", ""), 1);
+  EXPECT_EQ(tries("CE", "", "Patient inconnu"), 1);
+}
+
+TEST_F(CourierTest, ACorrectionReplacesAReportThatStaysRejected) {
+  add("R1", 1);
+  opened();
+  add("R2", 1);
+  for (int i = 1; i < patience.refusals_max; ++i) {
+    answered("AE", "R1", "207");
+    pass(*courier_.next_due() - now_);
+    EXPECT_EQ(done(), "send R1");
+  }
+  answered("AE", "R1", "207");
+  EXPECT_EQ(done(), "R1 later: AE 207, R1 failed: AE dit [superseded], send R2");
+}
+
+TEST_F(CourierTest, ARejectedNoticeDoesNotDelayTheReport) {
+  add("P1", 1, true);
+  opened();
+  answered("AE", "P1", "206");
+  add("F1", 1);
+  EXPECT_EQ(done(), "P1 failed: AE dit [superseded], send F1");
 }
 
 }  // namespace

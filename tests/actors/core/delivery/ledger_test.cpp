@@ -29,7 +29,11 @@ class LedgerTest : public ::testing::Test {
     applied.fresh = fresh;
     for (Event& event : events) event.index = applied.to;
     applied.events = std::move(events);
-    for (const DeliveryKey& key : owed) applied.owed.push_back(job_of(key));
+    for (const DeliveryKey& key : owed) {
+      auto job = std::make_shared<DeliveryJob>(*job_of(key));
+      job->record.notes = notes_;
+      applied.owed.push_back(std::move(job));
+    }
     effects_.clear();
     ledger_.applied(applied, effects_);
   }
@@ -40,6 +44,9 @@ class LedgerTest : public ::testing::Test {
   void answered(DeliveryKey key, Errc code) {
     effects_.clear();
     ledger_.answered(key, code, effects_);
+  }
+  void ask_to_resend() {
+    notes_.push_back({static_cast<std::uint8_t>(EventKind::resend_asked), {}, FedTime{5}, "perdu"});
   }
   static Event owed_at(SiteId site, ExamId exam) {
     Event event;
@@ -62,6 +69,7 @@ class LedgerTest : public ::testing::Test {
 
   Ledger ledger_{here};
   Effects effects_;
+  std::vector<Note> notes_;  ///< of every exam
   std::uint64_t index_ = 10;
 };
 
@@ -212,6 +220,35 @@ TEST_F(LedgerTest, AnswersToNothingAreIgnored) {
   sent(first, SendOutcome::delivered);
   answered(first, Errc::ok);
   EXPECT_TRUE(effects_.empty());
+}
+
+TEST_F(LedgerTest, AResendSendsAgainWhatWasAcknowledged) {
+  batch({first});
+  sent(first, SendOutcome::delivered);
+  answered(first, Errc::ok);
+  ask_to_resend();
+  batch({first});
+  EXPECT_TRUE(only<Send>());
+  sent(first, SendOutcome::delivered);
+  answered(first, Errc::ok);
+  batch({first});
+  EXPECT_TRUE(only<Propose>()) << "once";
+}
+
+TEST_F(LedgerTest, AResendPutsAWaitingLaterVersionBehindTheEarlierOne) {
+  constexpr DeliveryKey corrected{{1}, {2}, 0};
+  batch({corrected});
+  const auto replaced = only<Send>()->job;
+  ask_to_resend();
+  batch({first, corrected});
+  ASSERT_EQ(effects_.size(), 3u);
+  EXPECT_EQ(std::get<Withdraw>(effects_[0]).key, corrected);
+  EXPECT_EQ(std::get<Send>(effects_[1]).key, first);
+  EXPECT_EQ(std::get<Send>(effects_[2]).key, corrected);
+  effects_.clear();
+  ledger_.sent(corrected, SendOutcome::withdrawn, {}, effects_, replaced.get());
+  EXPECT_TRUE(effects_.empty());
+  EXPECT_EQ(ledger_.outstanding(), 2u);
 }
 
 }  // namespace

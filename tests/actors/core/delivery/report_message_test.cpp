@@ -245,5 +245,72 @@ TEST(ReportMessage, TheHospitalsClockMayChange) {
   EXPECT_EQ(clock.hour(UtcTime{1'773'486'000'000}), 8);
 }
 
+hl7::Message message_of(const DeliveryJob& of, const hl7::Feed& to = feed()) {
+  return hl7::Message::parse(report_message(of, to).value().bytes, {}).value();
+}
+
+DeliveryJob ending_job(ExamState state, FedTime cancel_asked_at = {}) {
+  DeliveryJob out = job();
+  out.version = {};
+  out.record.reports.clear();
+  out.record.state = state;
+  out.record.state_since = FedTime{1'773'486'000'000};
+  out.record.cancel_asked_at = cancel_asked_at;
+  out.record.reason = "non indiqué";
+  return out;
+}
+
+TEST(ReportMessage, VersionZeroSaysHowTheOrderEnded) {
+  const auto said = [](const DeliveryJob& of) {
+    const hl7::Message message = message_of(of);
+    return message.get("ORC", 1) + ' ' + message.get("OBR", 25) + ' ' +
+           message.get("ORC", 16, 1, 2);
+  };
+  EXPECT_EQ(said(ending_job(ExamState::refused)), "OC X non indiqué");
+  EXPECT_EQ(said(ending_job(ExamState::cancelled)), "OC X non indiqué");
+  EXPECT_EQ(said(ending_job(ExamState::cancelled, FedTime{1})), "CR X non indiqué");
+}
+
+TEST(ReportMessage, AFeedThatIsRefusedByAcknowledgementIsToldOfLaterEndingsOnly) {
+  hl7::Feed by_ack = feed();
+  by_ack.refusal = FeedRefusal::ae;
+  const DeliveryJob at_once = ending_job(ExamState::cancelled, FedTime{1'773'486'000'000});
+  EXPECT_TRUE(is_told_by_acknowledgement(at_once, by_ack));
+  EXPECT_FALSE(is_told_by_acknowledgement(at_once, feed()));
+  EXPECT_FALSE(is_told_by_acknowledgement(ending_job(ExamState::cancelled, FedTime{1}), by_ack));
+  EXPECT_FALSE(is_told_by_acknowledgement(ending_job(ExamState::refused), by_ack));
+}
+
+TEST(ReportMessage, AWholeTextStaysCriticalUntilItIsCorrected) {
+  DeliveryJob later = job();
+  later.record.reports[0].critical = "EP";
+  Report second = job().record.reports[0];
+  later.version = second.version = ReportVersion{2};
+  const auto flag = [&](ReportKind kind, FeedAddendum style) {
+    second.kind = kind;
+    DeliveryJob with = later;
+    with.record.reports.push_back(second);
+    hl7::Feed to = feed();
+    to.addendum = style;
+    const hl7::Message message = message_of(with, to);
+    return message.text(&message.segments().back(), 8);
+  };
+  EXPECT_EQ(flag(ReportKind::addendum, FeedAddendum::whole), "AA");
+  EXPECT_EQ(flag(ReportKind::addendum, FeedAddendum::append), "");
+  EXPECT_EQ(flag(ReportKind::correction, FeedAddendum::whole), "");
+  second.critical = "HSA";
+  EXPECT_EQ(flag(ReportKind::addendum, FeedAddendum::append), "AA");
+  EXPECT_EQ(flag(ReportKind::correction, FeedAddendum::whole), "AA");
+  EXPECT_EQ(flag(ReportKind::withdrawal, FeedAddendum::whole), "");
+}
+
+TEST(ReportMessage, RtfThatOlderRulesLetThroughIsSentWithANotice) {
+  DeliveryJob rich = job();
+  rich.record.reports[0].text = "{\\rtf1 Normal}";
+  const hl7::Message message = message_of(rich);
+  EXPECT_TRUE(message.text(&message.segments().back(), 5)
+                  .starts_with("{\\rtf1 Normal}\n(Ce compte rendu a été signé au format RTF"));
+}
+
 }  // namespace
 }  // namespace vigie::delivery
