@@ -70,6 +70,7 @@ void ReaderDesk::happened(const Event& event) {
   const bool is_old = (written != written_.end() && written->second == event.epoch) ||
                       is_kept(place_.exam(event.exam));
   if (is_old && is_given(event.kind)) return;
+  if (event.kind != EventKind::set_aside_asked) note_order(event);
   switch (event.kind) {
     case EventKind::read_offered:
       return offered(event);
@@ -149,6 +150,7 @@ void ReaderDesk::heard(const Event& event) {
   if (event.kind == EventKind::child_read) {
     return news_.look_at_readings(place_.exam(event.exam));
   }
+  if (event.kind == EventKind::change_acked && event.by == place_.client.person) return;
   if (event.kind == EventKind::report_late) {
     return ask_quietly(QueryKind::exam, place_.exam(event.exam),
                        [this](const Json& exam) { tell_beside(exam); });
@@ -160,6 +162,14 @@ void ReaderDesk::heard(const Event& event) {
       {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
       (is_vital ? "\a!! " : "") + said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event) +
           (is_new ? " : " + offer_text(place_, *event.card) : ""));
+  if (event.kind == EventKind::procedure_changed && event.card) tell_order(place_.exam(event.exam));
+}
+
+void ReaderDesk::tell_news(const std::string& op, const Json& row, const std::string& text) {
+  say(op, row, text);
+  if (op != "heard" || row.value("event", "") != name_of(EventKind::child_read)) return;
+  ask_quietly(QueryKind::exam, row.value("exam", ""),
+              [this](const Json& exam) { tell_opinions(exam); });
 }
 
 void ReaderDesk::tell_beside(const Json& exam) {
@@ -201,8 +211,10 @@ void ReaderDesk::tell_question() {
     const Json asked = question_json(row);
     if (!asked.is_null()) say("question", asked, question_text(asked));
     tell_questions(row);
+    tell_opinions(row);
     tell_beside(row);
   };
+  tell_order(place_.exam(hand_->exam));
   ask_quietly(QueryKind::exam, place_.exam(hand_->exam), tell);
 }
 

@@ -3,13 +3,16 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "nodes/vigie/between_exams.hpp"
 #include "nodes/vigie/desk.hpp"
+#include "nodes/vigie/report_review.hpp"
 
 namespace vigie::cli {
 
@@ -21,7 +24,7 @@ class ReaderDesk : public DeskWorker {
                  ask_quietly(kind, argument, then);
                },
                [this](const std::string& op, const Json& row, const std::string& text) {
-                 say(op, row, text);
+                 tell_news(op, row, text);
                },
                place_.name, place_.client.person,
                [this](const std::string& exam) { return is_kept(exam); }}) {}
@@ -36,6 +39,14 @@ class ReaderDesk : public DeskWorker {
     bool signing = false;
     ReportId report;
     bool lost = false;  ///< another may read it now; what he signs is kept as late
+  };
+
+  /// An exam about which a text may be written.
+  struct Watched {
+    KnownOrder order;
+    std::optional<KnownOrder> shown;  ///< as the last change was printed
+    std::optional<KnownOrder> seen;   ///< as `vu` acknowledged it
+    std::string report;               ///< current_report()
   };
 
   std::string left_behind() const override;
@@ -98,7 +109,10 @@ class ReaderDesk : public DeskWorker {
   void of_hand(const std::string& verb, const std::string& rest);
   /// The exam whose report was begun, as it is in hand by then; or as it was, when it is another's.
   Hand still(const Hand& begun) const;
-  void write_preliminary(const Hand& begun_in, const std::string& begun);
+  /// @param is_critical `begun` may start with the finding's code.
+  void write_preliminary(const Hand& begun_in, const std::string& begun, bool is_critical);
+  /// An addendum or correction is critical if its word says so, or if its draft was.
+  void mark_critical(ReviseReport& revision, bool is_critical) const;
   void write_final(const std::string& begun, const std::string& critical);
   /// With --report: a file that nobody has written anew is not signed for the next exam, too.
   void sign_file();
@@ -107,6 +121,28 @@ class ReaderDesk : public DeskWorker {
   void leave(const Command& command);
   void set_mode(ReaderMode mode);
   void end() override;
+  /// ", RÉSULTAT CRITIQUE EP" and `end`; empty if there is no finding.
+  static std::string critical_mark(const std::string& critical, const std::string& end = ",");
+  void tell_news(const std::string& op, const Json& row, const std::string& text);
+
+  // In reader_review.cpp. Exams are named by their numbers.
+  void note_order(const Event& event);
+  void fetch_order(const std::string& number, const std::function<void()>& then);
+  /// Prints the side, and a change that waits for `vu`.
+  void tell_order(const std::string& number);
+  void tell_change(const std::string& number);
+  /// `vu [N]`. A change that this console has not printed yet is printed first.
+  void type_seen(const std::string& rest);
+  void acknowledge_change(const std::string& number);
+  /// Each answered question of `exam`, a reply to QueryKind::exam, once.
+  void tell_opinions(const Json& exam);
+  /// Adds the read-back at a terminal, and the warnings in a pipe.
+  void write(Errand errand, const std::string& begun) override;
+  /// @param word The console word that began the text.
+  Review review(const std::string& number, const std::string& word, const std::string& text);
+  void send_from_pipe(const Errand& errand, const std::string& text,
+                      const std::function<void(bool)>& told);
+  void warn_program(const std::string& number, const std::string& text);
 
   client::Session* session_ = nullptr;
   std::optional<Hand> hand_;
@@ -120,6 +156,8 @@ class ReaderDesk : public DeskWorker {
   ExamId wanted_;  ///< a P0 for which he was asked to set his exam aside
   ExamId aside_;   ///< set aside for a P0: it is his still
   BootTime remind_at_;
+  std::map<std::string, Watched> orders_;
+  std::set<std::string> told_opinions_;
   BetweenExams news_;
   BootTime look_around_at_;
 };

@@ -18,6 +18,10 @@ std::vector<Help> ReaderDesk::help() const {
       {"signer TEXTE", "le compte rendu final", true},
       {"critique [CODE] TEXTE",
        "le compte rendu final, que l'hôpital doit accuser ; CODE : AVC, EP, HSA, I60.9...", true},
+      {"preliminaire-critique [CODE] TEXTE", "un préliminaire que l'hôpital doit accuser", true},
+      {"completer-critique N [CODE] TEXTE", "un complément que l'hôpital doit accuser", true},
+      {"rectifier-critique N [CODE] TEXTE", "une rectification que l'hôpital doit accuser", true},
+      {"vu [N]", "vous avez pris connaissance de la modification de la demande"},
       {"tardif N TEXTE", "d'un examen qui était à vous et ne l'est plus", true},
       {"renoncer MOTIF", "l'examen retourne à la file, un autre le lit"},
       {"aparte", "le mettre de côté : un p0 attend"},
@@ -36,7 +40,15 @@ void ReaderDesk::typed(const std::string& line) {
   const auto blank = line.find(' ');
   const std::string verb = line.substr(0, blank);
   const std::string rest = blank == std::string::npos ? std::string() : line.substr(blank + 1);
-  if (verb == "libre")
+  const bool is_critical = verb == "completer-critique" || verb == "rectifier-critique";
+  auto told = command_in(is_critical ? verb.substr(0, verb.find('-')) + ' ' + rest : line,
+                         Role::reader, place_);
+  if (auto* revision = told && *told ? std::get_if<ReviseReport>(&**told) : nullptr) {
+    mark_critical(*revision, is_critical);
+  }
+  if (verb == "vu")
+    type_seen(rest);
+  else if (verb == "libre")
     set_mode(ReaderMode::free);
   else if (verb == "absent")
     set_mode(ReaderMode::away);
@@ -49,7 +61,7 @@ void ReaderDesk::typed(const std::string& line) {
                rest.find(' ') == std::string::npos ? "" : rest.substr(rest.find(' ') + 1), {});
   else if (verb == "adopter" || verb == "ecarter")
     settle_late(*session_, rest, verb == "adopter");
-  else if (auto told = command_in(line, Role::reader, place_))
+  else if (told)
     ask(std::move(*told));
   else if (!is_of_hand(verb))
     say_words(line);
@@ -60,12 +72,14 @@ void ReaderDesk::typed(const std::string& line) {
 }
 
 void ReaderDesk::without_hand(const std::string& verb, const std::string& line) {
-  const bool is_text = verb == "signer" || verb == "critique" || verb == "preliminaire";
+  const bool is_text = verb == "signer" || verb == "critique" || verb.starts_with("preliminaire");
   const bool is_in = session_->state() == client::Session::State::live;
   const std::string held = is_in ? std::string() : news_.only_held();
   if (is_text && !held.empty()) {
     const std::string text = verb == line ? std::string() : line.substr(verb.size() + 1);
-    if (verb == "preliminaire") return write_preliminary(held_now(held), text);
+    if (verb.starts_with("preliminaire")) {
+      return write_preliminary(held_now(held), text, verb != "preliminaire");
+    }
     const Critical typed = verb == "signer" ? Critical{{}, text} : critical_in(text, is_by_hand());
     return write_late(held, typed.text, typed.code);
   }
@@ -88,9 +102,9 @@ void ReaderDesk::ask(Result<Command> typed) {
 }
 
 bool ReaderDesk::is_of_hand(const std::string& verb) {
-  static const std::set<std::string> all = {"accepter", "decliner", "preliminaire",
-                                            "signer",   "critique", "renoncer",
-                                            "rendre",   "aparte",   "manque"};
+  static const std::set<std::string> all = {
+      "accepter", "decliner", "preliminaire", "signer", "critique",
+      "renoncer", "rendre",   "aparte",       "manque", "preliminaire-critique"};
   return all.contains(verb);
 }
 
@@ -120,22 +134,17 @@ void ReaderDesk::of_hand(const std::string& verb, const std::string& rest) {
   if (verb == "manque") {
     return carry_out(*session_, WantImages{hand_->exam, hand_->epoch, rest});
   }
-  if (verb == "preliminaire") return write_preliminary(*hand_, rest);
+  if (verb.starts_with("preliminaire"))
+    return write_preliminary(*hand_, rest, verb != "preliminaire");
   if (verb == "signer" && rest.empty() && !flags_.report.empty()) return sign_file();
   if (verb == "signer") return write_final(rest, {});
   const Critical typed = critical_in(rest, is_by_hand());
   write_final(typed.text, typed.code);
 }
 
-namespace {
-
-/// ", RÉSULTAT CRITIQUE EP,"
-std::string critical_mark(const std::string& critical) {
-  if (critical.empty()) return {};
-  return ", " + critical_said(critical) + ',';
+std::string ReaderDesk::critical_mark(const std::string& critical, const std::string& end) {
+  return critical.empty() ? std::string() : ", " + critical_said(critical) + end;
 }
-
-}  // namespace
 
 ReaderDesk::Hand ReaderDesk::still(const Hand& begun) const {
   return hand_ && hand_->exam == begun.exam && hand_->accepted ? *hand_ : begun;
@@ -159,14 +168,26 @@ std::string ReaderDesk::critical_of(const std::string& number, const std::string
   return names_code || kept.empty() ? code_typed : kept;
 }
 
-void ReaderDesk::write_preliminary(const Hand& begun_in, const std::string& begun) {
-  const auto send = [this, hand = begun_in](const std::string& text, auto told) {
+void ReaderDesk::mark_critical(ReviseReport& revision, bool is_critical) const {
+  if (revision.kind == ReportKind::withdrawal) return;
+  const Critical typed =
+      is_critical ? critical_in(revision.text, is_by_hand()) : Critical{{}, revision.text};
+  revision.text = typed.text;
+  revision.critical = critical_of(place_.exam(revision.exam), typed.text, typed.code);
+}
+
+void ReaderDesk::write_preliminary(const Hand& begun_in, const std::string& begun,
+                                   bool is_critical) {
+  const std::string number = place_.exam(begun_in.exam);
+  const Critical typed = is_critical ? critical_in(begun, is_by_hand()) : Critical{{}, begun};
+  const std::string critical = critical_of(number, typed.text, typed.code);
+  const auto send = [this, hand = begun_in, critical](const std::string& text, auto told) {
     const Hand now = still(hand);
     const ReportId report{client::draw_id()};
-    carry_out(*session_, Preliminary{now.exam, now.epoch, report, text}, told);
+    carry_out(*session_, Preliminary{now.exam, now.epoch, report, text, critical}, told);
   };
-  const std::string number = place_.exam(begun_in.exam);
-  write({number, "compte rendu préliminaire de " + number, send, {}, "preliminaire"}, begun);
+  const std::string what = "compte rendu préliminaire" + critical_mark(critical) + " de " + number;
+  write({number, what, send, critical, "preliminaire"}, typed.text);
 }
 
 void ReaderDesk::write_final(const std::string& begun, const std::string& code_typed) {

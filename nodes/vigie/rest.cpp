@@ -19,7 +19,7 @@ std::string Rest::word() {
 
 std::string Rest::line() {
   std::string all;
-  std::getline(in_ >> std::ws, all);
+  std::getline(in_ >> std::ws, all, '\0');  // a typed line can hold a word processor's line break
   return all;
 }
 

@@ -47,11 +47,16 @@ std::string_view encoding_of(std::string_view bytes) {
 
 std::string plain(std::string_view text) {
   if (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
+  static constexpr std::string_view line_ends[] = {"\r\n",     "\r",     "\v",    "\f",
+                                                   "\xc2\x85", "\u2028", "\u2029"};
   std::string out;
   out.reserve(text.size());
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const bool is_windows_end = text[i] == '\r' && i + 1 < text.size() && text[i + 1] == '\n';
-    if (!is_windows_end) out += text[i] == '\r' ? '\n' : text[i];
+  while (!text.empty()) {
+    const auto* end = std::find_if(std::begin(line_ends), std::end(line_ends),
+                                   [&](std::string_view one) { return text.starts_with(one); });
+    const bool is_end = end != std::end(line_ends);
+    out += is_end ? '\n' : text.front();
+    text.remove_prefix(is_end ? end->size() : 1);
   }
   return out;
 }

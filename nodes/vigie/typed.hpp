@@ -14,7 +14,7 @@ namespace vigie::cli {
 /// "binaire".
 std::string_view encoding_of(std::string_view bytes);
 
-/// UTF-8 text with lines ended by '\n' alone, and without a byte-order mark.
+/// UTF-8 text with lines ended by '\n' alone, whatever ended them, and without a byte-order mark.
 std::string plain(std::string_view text);
 /// plain() of what was pasted, as a terminal sends it. Of a Windows text some (xterm, tmux) make
 /// two line ends of each: where all are in pairs, they are halved.

@@ -61,6 +61,7 @@ void Typing::note(const std::string& number) {
 void Typing::poll() {
   if (editor_) return look_at_editor();
   if (!terminal_) return read_pipe();
+  if (writing_.is_open()) ask();  // a reply from the node may have changed what is asked
   while (!has_ended_ && !editor_) {
     const auto typed = terminal_->typed();
     if (!typed) return;

@@ -69,6 +69,7 @@ void Writing::begin(Errand errand, const std::string& begun, const std::string& 
   is_resumed_ = false;
   if (!confirms_ && has_lines_) return send();
   stage_ = Stage::gathering;
+  prepare();
   if (!has_lines_ && resumes()) return;
   save();
   say_(errand_.what + " : " +
@@ -88,6 +89,7 @@ bool Writing::resumes() {
   }
   if (before.text.empty()) return false;
   text_ = before.text;
+  has_lines_ = true;
   finish();
   if (before.what != errand_.what) say_("ce texte était : " + before.what);
   return true;
@@ -96,14 +98,35 @@ bool Writing::resumes() {
 void Writing::begin_whole(Errand errand, const std::string& text) {
   errand_ = std::move(errand);
   text_ = text;
+  has_lines_ = true;
   is_resumed_ = false;
+  prepare();
   finish();
   save();
 }
 
+void Writing::prepare() {
+  const std::uint64_t number = ++errands_;
+  if (!errand_.prepare) return;
+  errand_.prepare([this, number](const std::string& start) {
+    if (number == errands_) prepared(start);
+  });
+}
+
+void Writing::prepared(const std::string& start) {
+  if (stage_ == Stage::asking && review() != shown_) return show();
+  if (stage_ != Stage::gathering || has_lines_ || start.empty()) return;
+  text_ = start;
+  finish();
+}
+
 std::string Writing::prompt() const {
   if (stage_ == Stage::gathering) return "« . » termine | ";
-  return fault().empty() ? "oui / non / modifier / jeter ? " : "modifier / non / jeter ? ";
+  if (!fault().empty()) return "modifier / non / jeter ? ";
+  const std::string first = !shown_.change.empty()  ? "vu"
+                            : shown_.doubts.empty() ? "oui"
+                                                    : "confirmer";
+  return first + " / non / modifier / jeter ? ";
 }
 
 bool Writing::take(const std::string& line) {
@@ -118,8 +141,13 @@ bool Writing::take(const std::string& line) {
     return true;
   }
   const std::string wrong = fault();
-  if (wrong.empty() && (answer == "oui" || answer == "o")) {
-    send();
+  if (wrong.empty() && (answer == "oui" || answer == "o" || answer == "confirmer")) {
+    confirm(answer == "confirmer");
+  } else if (answer == "vu" && !shown_.change.empty()) {
+    if (review().change == shown_.change) errand_.acknowledge();
+    show();
+  } else if (answer == "retaper") {
+    start_over();
   } else if (answer == "non" || answer == "n") {
     put_aside();
   } else if (answer == "jeter") {
@@ -131,6 +159,30 @@ bool Writing::take(const std::string& line) {
         "l'effacer");
   }
   return false;
+}
+
+void Writing::confirm(bool overrides_doubts) {
+  if (review() != shown_) {
+    say_("rien n'est envoyé : la demande a changé depuis cette relecture");
+    return show();
+  }
+  if (!shown_.change.empty()) {
+    return say_(
+        "rien n'est envoyé : la demande a été modifiée ; vu : vous en avez pris connaissance");
+  }
+  if (!shown_.doubts.empty() && !overrides_doubts) {
+    return say_("rien n'est envoyé : " + shown_.doubts.front().text +
+                " ; confirmer : l'envoyer quand même ; modifier : le corriger");
+  }
+  send();
+}
+
+/// Only of a text that the errand supplied: what was typed is dropped by `jeter` alone.
+void Writing::start_over() {
+  if (has_lines_) return say_("retaper : ce texte est le vôtre, modifier ou jeter");
+  text_.clear();
+  stage_ = Stage::gathering;
+  say_(errand_.what + " : tapez-le ou collez-le ; une ligne « . » seule le termine");
 }
 
 void Writing::paste(const std::string& lines) {
@@ -146,6 +198,7 @@ void Writing::add(const std::string& lines) {
 }
 
 void Writing::finish() {
+  shown_ = {};
   const std::string wrong = fault();
   stage_ = confirms_ ? Stage::asking : Stage::none;
   is_unwanted_ = false;
@@ -156,6 +209,7 @@ void Writing::finish() {
 
 void Writing::replace(const std::string& text) {
   text_ = encoding_of(text) == "UTF-8" ? without_last_end(plain(text)) : text;
+  has_lines_ = true;
   save();
   finish();
 }
@@ -239,14 +293,30 @@ std::string Writing::fault() const {
   if (is_blank(text_)) return "rien n'est écrit";
   const std::string_view encoding = encoding_of(text_);
   if (encoding != "UTF-8") return "ce texte est en " + std::string(encoding) + ", pas en UTF-8";
-  if (text_.size() <= limits::report_bytes) return {};
+  if (text_.size() <= limits::report_bytes) return shown_.refusal;
   return size_of(text_) + " : " + std::to_string(limits::report_bytes) + " octets au plus";
 }
 
-void Writing::show() const {
+Review Writing::review() const {
+  if (errand_.review) return errand_.review(text_);
+  Review as_typed;
+  as_typed.text = text_;
+  return as_typed;
+}
+
+void Writing::show() {
+  shown_ = review();
   const std::string wrong = fault();
   if (!wrong.empty()) return say_(errand_.what + " : " + wrong);
-  say_(errand_.what + " :\n" + framed(text_) + errand_.what + ", " + size_of(text_));
+  std::string all =
+      errand_.what + " :\n" + framed(shown_.text) + errand_.what + ", " + size_of(text_);
+  if (shown_.is_respelled) {
+    all += "\ndes caractères sont écrits autrement pour l'hôpital : il lira le texte ci-dessus";
+  }
+  for (const std::string& note : shown_.notes) all += '\n' + note;
+  for (const Review::Doubt& doubt : shown_.doubts) all += "\n!! ATTENTION : " + doubt.text;
+  if (!shown_.change.empty()) all += "\n!! " + shown_.change;
+  say_(all);
 }
 
 void Writing::send() {

@@ -9,8 +9,24 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace vigie::cli {
+
+/// What is shown of a text before it is sent, and what stands in its way.
+struct Review {
+  struct Doubt {
+    std::string code, text;
+    bool operator==(const Doubt&) const = default;
+  };
+  std::string text;           ///< as the hospital will read it
+  bool is_respelled = false;  ///< some characters are written otherwise in `text`
+  std::string refusal;        ///< why it cannot be sent; empty: it can
+  std::string change;         ///< of the order: `vu` must come first; empty: none waits
+  std::vector<std::string> notes;
+  std::vector<Doubt> doubts;  ///< `oui` is not enough, it takes `confirmer`
+  bool operator==(const Review&) const = default;
+};
 
 /// What a text is for, and who takes it. It stays what it was when the text was begun, whatever
 /// becomes of the exam.
@@ -22,6 +38,13 @@ struct Errand {
   std::string critical{};  ///< code of a critical result; empty: it is none
   /// What is typed to go on with it: "signer" as long as the exam is in hand, "rectifier LYS-7K2Q".
   std::string word{};
+  /// Called when the text is shown and again when it is confirmed; null: it is shown as it is.
+  std::function<Review(const std::string& text)> review{};
+  /// Answers Review::change.
+  std::function<void()> acknowledge{};
+  /// Fetches what review() needs. `prepared` gets the text to start from, which may be empty.
+  using Prepared = std::function<void(const std::string& start)>;
+  std::function<void(const Prepared& prepared)> prepare{};
 };
 
 /// What somebody wrote and no centre is known to have.
@@ -91,7 +114,13 @@ class Writing {
 
   /// Why it cannot be sent; empty: it can.
   std::string fault() const;
-  void show() const;
+  Review review() const;
+  void show();
+  /// `oui` or `confirmer`: sends the text if nothing has changed since it was shown.
+  void confirm(bool overrides_doubts);
+  void start_over();
+  void prepare();
+  void prepared(const std::string& start);
   void send();
   void add(const std::string& lines);
   /// Goes on with what is kept for the exam, or is on its way. @return false: there is nothing
@@ -111,8 +140,10 @@ class Writing {
   Stage stage_ = Stage::none;
   Errand errand_;
   std::string text_;
-  bool has_lines_ = false;   ///< what is added is a line after those of text_
-  bool is_resumed_ = false;  ///< text_ was kept for its exam, and takes the place of that
+  Review shown_;
+  std::uint64_t errands_ = 0;  ///< begun so far: tells a late prepared() from a current one
+  bool has_lines_ = false;     ///< what is added is a line after those of text_
+  bool is_resumed_ = false;    ///< text_ was kept for its exam, and takes the place of that
   bool has_left_ = false;
   bool is_unwanted_ = false;  ///< they were asked whether it is to be thrown away
   Drafts kept_;               ///< set aside

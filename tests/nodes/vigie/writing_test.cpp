@@ -265,5 +265,54 @@ TEST_F(WritingTest, FromAPipeALineIsSentAtOnceAndATextWhenItEnds) {
   EXPECT_EQ(sent_.size(), 2u);
 }
 
+TEST_F(WritingTest, TheReadBackIsShownAndADoubtTakesItsOwnWord) {
+  Errand reviewed = errand();
+  reviewed.review = [](const std::string&) {
+    Review review;
+    review.text = ">= 3";
+    review.doubts = {{"opposite_side", "autre côté"}};
+    return review;
+  };
+  Writing writing = by_hand();
+  writing.begin_whole(reviewed, "≥ 3");
+  EXPECT_TRUE(says("  | >= 3\n") && says("autre côté")) << said_;
+  writing.take("oui");
+  EXPECT_TRUE(sent_.empty());
+  writing.take("confirmer");
+  EXPECT_EQ(sent_, std::vector<std::string>{"LYS-1: ≥ 3"});
+}
+
+TEST_F(WritingTest, AChangeThatArrivesAfterTheReadBackStopsTheSignature) {
+  Review now;
+  Errand reviewed = errand();
+  reviewed.review = [&](const std::string&) { return now; };
+  reviewed.acknowledge = [&] { now.change.clear(); };
+  Writing writing = by_hand();
+  writing.begin_whole(reviewed, "Normal");
+  now.change = "gauche → droit";
+  for (const char* answer : {"oui", "oui", "confirmer"}) writing.take(answer);
+  now.change = "droit → bilatéral";
+  for (const char* answer : {"vu", "oui"}) writing.take(answer);  // it had not been shown
+  EXPECT_TRUE(sent_.empty());
+  for (const char* answer : {"vu", "oui"}) writing.take(answer);
+  EXPECT_EQ(sent_.size(), 1u);
+}
+
+TEST_F(WritingTest, AStartingTextNeverReplacesWhatWasTyped) {
+  Errand::Prepared prepared;
+  Errand correction = errand();
+  correction.prepare = [&](const Errand::Prepared& then) { prepared = then; };
+  Writing writing = by_hand();
+  writing.begin(correction, "");
+  prepared("Ancien");
+  EXPECT_EQ(writing.text(), "Ancien");
+  writing.take("retaper");
+  writing.take("Nouveau");
+  prepared("Ancien");
+  writing.take(".");
+  writing.take("retaper");
+  EXPECT_EQ(writing.text(), "Nouveau");
+}
+
 }  // namespace
 }  // namespace vigie::cli
