@@ -1,0 +1,349 @@
+#!/usr/bin/python3
+"""What a hospital's system receives from real nodes: the signed text in its character set, the side,
+critical results, the end of every order, retries and resends. Messages are decoded by python3-hl7."""
+import os
+import re
+import socket
+import subprocess
+import sys
+import threading
+
+import hl7
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+from story import hl7_text  # noqa: E402
+from typing_test import Screen  # noqa: E402
+
+FEED = "ch-gap-ris"
+ENCODINGS = {"UNICODE UTF-8": "utf-8", "8859/1": "latin-1", "8859/15": "iso8859-15", "ASCII": "ascii"}
+PATIENCE = 90
+
+
+def decoded(data):
+    return hl7.parse(data.decode(ENCODINGS[hl7_text.field(data, "MSH", 18)]))
+
+
+def value(message, segment, number):
+    found = message.segment(segment)
+    return str(found[number]) if number < len(found) else ""
+
+
+def observations(message, *types):
+    return [segment for segment in message if str(segment[0]) == "OBX" and str(segment[2]) in types]
+
+
+def text_of(message):
+    lines = [message.unescape(str(segment[5])) for segment in observations(message, "FT", "TX")]
+    return "\n".join(lines).replace("\r", "\n")
+
+
+def order(number, control="NW", procedure="TDM abdomen", name="ROUX^Anaïs", charset="UNICODE UTF-8"):
+    head = rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|||ORM^O01|{control}-{number}|P|2.5.1||||||{charset}"
+    text = "\r".join((head, f"PID|1||P{number}^^^CHGAP^PI||{name}^^^^^L||19710305|F", "PV1|1|E",
+                      f"ORC|{control}|{number}", f"OBR|1|{number}||T1^{procedure}^L" + "|" * 20 + "CT", ""))
+    return text.encode(ENCODINGS.get(charset, "latin-1"))
+
+
+class Hospital:
+    """Keeps what it receives. `rejections` holds, by order number, the answers to give before AA."""
+
+    def __init__(self):
+        self.received, self.rejections, self.is_silent = [], {}, False
+        self.socket = socket.create_server(("127.0.0.1", 0))
+        threading.Thread(target=self.listen, daemon=True).start()
+
+    def listen(self):
+        try:
+            while True:
+                threading.Thread(target=self.serve, args=(self.socket.accept()[0],), daemon=True).start()
+        except OSError:
+            pass  # the test has closed the socket
+
+    def serve(self, connection):
+        data = b""
+        with connection:
+            try:
+                while piece := connection.recv(65536):
+                    *frames, data = (data + piece).split(hl7_text.END)
+                    for frame in frames:
+                        self.answer(connection, frame[frame.find(hl7_text.START) + 1:])
+            except OSError:
+                pass  # the node has hung up
+
+    def answer(self, connection, data):
+        if self.is_silent:
+            return
+        message = decoded(data)
+        waiting = self.rejections.get(value(message, "ORC", 2))
+        code, error = waiting.pop(0) if waiting else ("AA", "0")
+        self.received.append(message)
+        connection.sendall(hl7_text.framed(
+            f"MSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||ACK|A1|P|2.5.1\rMSA|{code}|{value(message, 'MSH', 10)}\r"
+            f"ERR|||{error}\r".encode()))
+
+    def about(self, number, count=1):
+        """All messages about an order, once there are `count`."""
+        def found():
+            return [message for message in list(self.received) if value(message, "ORC", 2) == number]
+        demo.wait_until(f"{count} messages about {number}", lambda: len(found()) >= count, PATIENCE)
+        return found()
+
+
+class Guard(demo.Case):
+    """A federation whose feeds report to one Hospital, and the steps of an exam."""
+    sites = ("lyon",)
+
+    def setUp(self):
+        self.hospital = Hospital()
+        self.addCleanup(self.hospital.socket.close)
+        self.nodes = self.federation(*self.sites)
+        address = f'results = "mllp://127.0.0.1:{self.hospital.socket.getsockname()[1]}"'
+        for site in self.sites:
+            self.nodes.write(site, re.sub(r"(?m)^results = .*", address, self.nodes.text(site)))
+
+    def send(self, message, site="lyon"):
+        """@return The exam that the acknowledgement names."""
+        with socket.create_connection(("127.0.0.1", self.nodes.port(site, FEED)), PATIENCE) as mllp:
+            mllp.sendall(hl7_text.framed(message))
+            answer = mllp.recv(65536).decode("latin-1")
+        self.assertIn("MSA|AA|", answer)
+        return re.search(r"exam=(\S+)", answer)[1]
+
+    def regulate(self):
+        self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
+
+    def make_ready(self):
+        self.regulate()
+        self.nodes.vigie("acquire", "--auto", "--count", "1", "--acquire-seconds", "0")
+
+    def reading(self, exam):
+        """A program at a reader's console that holds `exam`."""
+        self.make_ready()
+        reader = self.desk(self.nodes, "read")
+        reader.hears("offered", PATIENCE, exam=exam)
+        reader.type("accepter")
+        reader.hears("reading", PATIENCE, exam=exam)
+        return reader
+
+    def reaches(self, exam, what, check):
+        demo.wait_until(f"{exam} to be {what}", lambda: check(self.nodes.ask("exam", exam)), PATIENCE)
+
+    def settles(self, exam, state="acked"):
+        self.reaches(exam, state, lambda row: {d["state"] for d in row["deliveries"]} == {state})
+
+    def restart(self):
+        self.nodes.stop("lyon")
+        self.nodes.start()
+
+
+class Reports(Guard):
+    def test_a_program_is_warned_and_the_hospital_reads_that_form(self):
+        self.nodes.start()
+        exam = self.send(order("R1", procedure="TDM du rein gauche", charset="8859/15"))
+        reader = self.reading(exam)
+        reader.type("signer {\\rtf1\\ansi Normal}")
+        reader.hears("refused", PATIENCE, why="rich_text")
+        reader.type("signer Rein droit : kystes 4\v5¾ cm, œde\u0300me ↓. Conclusion :")
+        shown = reader.hears("warning", PATIENCE, warning="altered")["text"]
+        self.assertEqual(shown, "Rein droit : kystes 4\n5 3/4 cm, œdème (en baisse). Conclusion :")
+        for warning in ("opposite_side", "empty_conclusion"):
+            reader.hears("warning", PATIENCE, warning=warning)
+        (report,) = self.hospital.about("R1")
+        self.assertEqual((text_of(report), value(report, "MSH", 18)), (shown, "8859/15"))
+        self.assertEqual(value(report, "OBR", 46), "L^Gauche^HL70495")
+        reader.type(f"completer {exam} un\u2028deux")
+        self.assertTrue(text_of(self.hospital.about("R1", 2)[1]).startswith("ADDENDUM\nun\ndeux\n"))
+
+    def test_every_kind_of_report_can_be_critical(self):
+        self.nodes.start()
+        exam = self.send(order("C1"))
+        reader = self.reading(exam)
+        steps = [("preliminaire-critique AAA rupture", "AAA"), ("preliminaire stable", ""),
+                 ("signer Normal", ""), (f"completer-critique {exam} EP embolie", "EP"),
+                 (f"rectifier {exam} Normal enfin", ""), (f"rectifier-critique {exam} PNO air", "PNO")]
+        for count, (line, finding) in enumerate(steps, 1):
+            reader.type(line)
+            report = self.hospital.about("C1", count)[-1]
+            self.assertEqual(str(observations(report, "FT")[0][8]), "AA" if finding else "", line)
+            named = [str(segment[5]) for segment in observations(report, "ST") if "CRITIQUE" in str(segment)]
+            self.assertEqual(named, [f"RÉSULTAT CRITIQUE : {finding}"] if finding else [], line)
+
+    def test_a_locked_record_is_retried_and_support_resends_what_failed(self):
+        self.nodes.start()
+        self.hospital.rejections["L1"] = [("AE", "206"), ("CR", "207"), ("AE", "101")]
+        exam = self.send(order("L1"))
+        self.reading(exam).type("signer Normal")
+        self.settles(exam, "failed")
+        self.assertEqual(len({str(message) for message in self.hospital.about("L1", 3)}), 1)
+        for count in (4, 5):  # the second time it was acknowledged already
+            self.nodes.vigie("resend", exam)
+            self.assertEqual(text_of(self.hospital.about("L1", count)[-1]), "Normal")
+            self.reaches(exam, "delivered", lambda row: row["state"] == "DELIVERED")
+        self.assertEqual(len({value(message, "MSH", 10) for message in self.hospital.about("L1")}), 3)
+
+    def test_a_learned_character_set_survives_a_restart(self):
+        self.nodes.start()
+        self.nodes.vigie("duty", "--say", f"abandonner {self.send(order('S1', charset=''))} essai")
+        self.hospital.about("S1")
+        self.settles("S1")
+        self.restart()
+        self.reading(self.send(order("S2", name="ROUX^Paul", charset=""))).type("signer Lésion")
+        (report,) = self.hospital.about("S2")
+        self.assertEqual((value(report, "MSH", 18), text_of(report)), ("8859/1", "Lésion"))
+
+
+class Console(Guard):
+    sites = ("lyon", "bordeaux", "marseille")
+
+    def test_a_reader_sees_the_change_the_read_back_and_the_current_report(self):
+        self.nodes.start()
+        screen = Screen(self.nodes, "read")
+        self.addCleanup(screen.end)
+        screen.sees("session ouverte")
+        exam = self.send(order("V1", procedure="TDM du rein gauche", charset="8859/1"), "marseille")
+        self.make_ready()
+        at = screen.sees(">>> CÔTÉ GAUCHE <<<")
+
+        def types(line, seen):
+            nonlocal at
+            screen.type(line + "\r")
+            at = screen.sees(seen, at)
+
+        types("accepter", f"lecture de {exam}")
+        types("signer Kyste du rein gauche ≥ 3 cm", "termine |")
+        types(".", "  | Kyste du rein gauche >= 3 cm")
+        self.send(order("V1", "XO", "TDM du rein droit", charset="8859/1"), "marseille")
+        at = screen.sees("gauche → droit", screen.sees(">>> CÔTÉ DROIT <<<", at))
+        types("oui", "vu / non")
+        types("confirmer", "rien n'est envoyé : la demande a été modifiée")
+        types("vu", "confirmer / non")
+        types("oui", "ne nomme que l'autre côté ; confirmer")
+        self.reaches(exam, "acknowledged", lambda row: "unacked_change" not in row["flags"])
+        self.assertEqual(self.nodes.ask("exam", exam)["reports"], [])
+        types("confirmer", "compte rendu signé")
+        (report,) = self.hospital.about("V1")
+        self.assertEqual(text_of(report), "Kyste du rein gauche >= 3 cm")
+        self.assertEqual(value(report, "OBR", 4), "T1^TDM du rein droit^L")
+        self.assertEqual(value(report, "OBR", 46), "R^Droit^HL70495")
+        types(f"rectifier {exam}", "  | Kyste du rein gauche >= 3 cm")
+        types("retaper", "termine |")
+        types("Kyste du rein droit de 3 cm", "termine |")
+        types(".", "REMPLACE tout")
+        types("oui", "rectification du compte rendu")
+        self.assertEqual(text_of(self.hospital.about("V1", 2)[1]), "Kyste du rein droit de 3 cm")
+
+    def test_another_centre_delivers_in_the_learned_character_set(self):
+        self.nodes.edit("directory.toml",
+                        (r'(name = "ch-gap"\n(?:.+\n)*?doors = ).*', r'\1["lyon", "bordeaux"]'))
+        self.nodes.start()
+        self.nodes.catch_up()
+        first = self.send(order("D1", charset=""), "bordeaux")
+        exam = self.send(order("D2", name="ROUX^Paul", charset=""), "bordeaux")
+        self.nodes.vigie("duty", "--say", f"attente {first} plus tard")
+        self.reading(exam).type("signer Lésion")
+        self.assertEqual(value(self.hospital.about("D2")[0], "MSH", 18), "8859/1")
+        self.reaches(exam, "sent by lyon", lambda row: row["deliveries"][0]["owner"] == "lyon")
+
+    def test_the_reader_who_asked_is_shown_the_opinion(self):
+        self.nodes.start()
+        exam = self.send(order("O1"), "marseille")
+        reader = self.reading(exam)
+        reader.type(f"avis {exam} est-ce un abcès ?")
+        colleague = self.desk(self.nodes, "read", "--person", "105")
+        self.assertEqual(colleague.hears("question", PATIENCE, parent=exam)["text"], "est-ce un abcès ?")
+        colleague.type("accepter")
+        colleague.hears("reading", PATIENCE)
+        colleague.type("signer Oui, à drainer")
+        reader.hears("opinion", PATIENCE, parent=exam, question="est-ce un abcès ?", text="Oui, à drainer")
+
+
+class Endings(Guard):
+    def notices(self, exam, number):
+        """ORC-1 and the reason of each message, once the ledger is settled."""
+        self.settles(exam)
+        return [(value(message, "ORC", 1), value(message, "ORC", 16).lstrip("^"))
+                for message in self.hospital.about(number)]
+
+    def begun_and_cancelled(self, number):
+        exam = self.send(order(number))
+        self.regulate()
+        self.send(order(number, "SC").replace(f"ORC|SC|{number}".encode(), f"ORC|SC|{number}|||IP".encode()))
+        self.send(order(number, "CA"))
+        self.assertEqual(value(self.hospital.about(number)[0], "ORC", 1), "UC")
+        return exam
+
+    def test_the_hospital_is_told_once_whoever_ends_the_order(self):
+        self.nodes.start()
+        exam = self.send(order("E1"))
+        regulator = self.desk(self.nodes, "regulate")
+        regulator.hears("attached", PATIENCE)
+        regulator.type(f"prendre {exam}")
+        regulator.hears("claimed", PATIENCE)
+        regulator.type("refuser déjà fait hier")
+        self.assertEqual(self.notices(exam, "E1"), [("OC", "déjà fait hier")])
+        regulator.end()
+        exam = self.send(order("E2"))
+        self.send(order("E2", "CA"))
+        self.assertEqual([control for control, _ in self.notices(exam, "E2")], ["CR"])
+        exam = self.send(order("E3").replace(b"|CT\r", b"|US\r"))
+        self.assertEqual([control for control, _ in self.notices(exam, "E3")], ["OC"])
+        exam = self.begun_and_cancelled("E4")
+        self.nodes.vigie("duty", "--say", f"annuler {exam} accord")
+        self.assertEqual([control for control, _ in self.notices(exam, "E4")], ["UC", "CR"])
+        self.assertEqual(len(self.hospital.received), 5, "no notice came twice")
+
+    def test_a_cancel_that_is_refused_is_followed_by_the_report(self):
+        self.nodes.start()
+        exam = self.begun_and_cancelled("K1")
+        self.nodes.vigie("duty", "--say", f"maintenir {exam} images faites")
+        self.send(order("K1", "SC").replace(b"ORC|SC|K1", b"ORC|SC|K1|||CM").replace(b"SC-K1", b"CM-K1"))
+        self.nodes.vigie("read", "--auto", "--count", "1", "--read-seconds", "0")
+        self.assertEqual([control for control, _ in self.notices(exam, "K1")], ["UC", "RE"])
+
+    def test_an_ending_is_still_sent_after_a_restart(self):
+        self.nodes.start()
+        self.hospital.is_silent = True
+        exam = self.send(order("A1"))
+        self.nodes.vigie("duty", "--say", f"abandonner {exam} patient transféré")
+        self.nodes.stop("lyon")
+        self.hospital.is_silent = False
+        self.nodes.start()
+        self.assertEqual(self.notices(exam, "A1")[-1], ("OC", "patient transféré"))
+
+
+class Recipients(Guard):
+    def check(self):
+        ran = subprocess.run([self.nodes.program("vigied"), "--check", self.nodes.settings("lyon")],
+                             capture_output=True, text=True, timeout=PATIENCE, check=False)
+        return ran.returncode, ran.stderr
+
+    def test_a_feed_that_is_nobodys_recipient_is_refused_but_its_node_starts(self):
+        remedy = f'recipients = ["{FEED}"]'
+        self.assertEqual(self.check(), (0, ""))
+        self.nodes.edit("directory.toml", (re.escape(remedy), "recipients = []"))
+        self.assertEqual(self.check()[0], 78)
+        self.assertIn(remedy, self.check()[1])
+        self.nodes.vigie("feed", "test", FEED, code=78)
+        self.assertEqual(self.hospital.received, [])
+        self.nodes.start()
+        demo.wait_until("the error", lambda: re.search(r"error.*reports_not_routed", self.nodes.log("lyon")))
+        for words in ((), (self.nodes.settings("lyon"),)):
+            self.assertIn(remedy, self.nodes.vigie("doctor", *words, code=75))
+
+    def test_a_change_of_the_live_directory_is_checked(self):
+        self.nodes.start()
+        self.nodes.edit("lyon/site.toml", (r"(?m)^directory = .*\n", ""))  # as install.md advises
+        live = self.nodes.vigie("directory", "show").replace(f'["{FEED}"]', '["dpi"]')
+        with open(self.nodes.path("edited.toml"), "w", encoding="utf-8") as file:
+            file.write(live)
+        self.nodes.vigie("directory", "apply", self.nodes.path("edited.toml"))
+        demo.wait_until("the error", lambda: "not_routed feed=dpi" in self.nodes.log("lyon"), PATIENCE)
+        code, said = self.check()
+        self.assertEqual(code, 78)
+        self.assertIn("dpi is a recipient of ch-gap, but this centre has no [[feed]]", said)
+
+
+if __name__ == "__main__":
+    demo.main()
