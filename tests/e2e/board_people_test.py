@@ -68,6 +68,15 @@ class People(board_test.Web):
         reader.reads("enregistré")
 
         # Away for a moment: locked, and nothing typed is lost.
+        reader.press("Résultat dit au téléphone")  # it locks by itself too, over any dialog
+        reader.type("À qui", "Dr Roux")
+        reader.wait_for("fetch('/api/v1/lock', {method: 'POST', body: '{}'}).then(() => true)")
+        reader.type("Mot de passe", READER["password"])
+        reader.press("Déverrouiller")
+        reader.type("À qui", " : rien")
+        self.assertEqual(reader.run("return document.querySelector('[data-purpose=told]').value"),
+                         "Dr Roux : rien")
+        reader.press("Retour")
         reader.press("Menu")
         reader.press("Verrouiller")
         reader.reads("Écran verrouillé")
@@ -99,7 +108,8 @@ class People(board_test.Web):
         written = ("Pas de saignement.", "Pas de fracture.", "À revoir", "à 24 h.")
         for text in written:
             again.reads(text)
-        again.run("[...document.querySelectorAll('dialog input[type=checkbox]')][0].click()")
+        again.press("Résultat critique")
+        again.press("La CONCLUSION est vide")
         again.press("Signer et envoyer")
         again.reads("signé et envoyé")
 

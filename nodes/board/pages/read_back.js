@@ -4,7 +4,7 @@
 import {criticalCode, ExamHead, NoteLines, patientLine} from './exam_facts.js';
 import {AckChange, owesAck} from './exam_history.js';
 import {call} from './link.js';
-import {Button, Dialog, excessBytes, Field, h, Trouble, useAction, useExam} from './ui.js';
+import {Button, Dialog, excessBytes, Field, h, Line, Trouble, useAction, useExam} from './ui.js';
 import {addWords, placeName, say} from './words.js';
 
 /** @typedef {import('./types').Card} Card */
@@ -21,6 +21,7 @@ addWords({
     'Critical result: the hospital has to acknowledge it'
   ],
   critical_code: ['Lequel (AVC, EP, HSA…)', 'Which (stroke, PE, SAH…)'],
+  back_text_of: ['Texte de {0}', 'Text of {0}'],
   back_altered: [
     'Certains caractères sont transcrits pour le système de l’hôpital. Voici ce qu’il recevra.',
     'Some characters are spelled differently for the hospital’s system. This is what it will receive.'
@@ -125,6 +126,22 @@ function Check({label, isOn, onChange, confirm}) {
 }
 
 /**
+ * Phoned results and other readers' texts, which the new text must not contradict unknowingly.
+ * @param {{exam: Exam}} props
+ */
+function AlreadySaid({exam}) {
+  const texts = exam.reports.filter(
+      ({kind, author, settled}) => author !== exam.reader &&
+          (kind === 'late' ? !settled : kind === 'preliminary' && !exam.signed_at));
+  return h(
+      'dl', null, h(NoteLines, {notes: exam.notes, event: 'ResultTold', label: say('exam_phoned')}),
+      ...texts.map(
+          (one) =>
+              h(Line, {label: say('back_text_of', one.author)},
+                h('span', {className: 'warn'}, one.text))));
+}
+
+/**
  * @typedef {object} ReadBackProps
  * @property {Card | Exam} exam
  * @property {Link} link
@@ -178,9 +195,7 @@ export function ReadBack(props) {
       },
       h('p', {className: 'patient'}, patientLine(exam)), h(ExamHead, {exam}),
       h(AckChange, {exam: details, link, onDone: again}),
-      details &&
-          h('dl', null,
-            h(NoteLines, {notes: details.notes, event: 'ResultTold', label: say('exam_phoned')})),
+      details && !props.isSigned && h(AlreadySaid, {exam: details}),
       h('p', {className: kind === 'late' || kind === 'correction' ? 'warn' : ''},
         destination(exam, kind)),
       decoded && shown !== text && h('p', {className: 'warn'}, say('back_altered')),

@@ -141,6 +141,8 @@ export function Reader({me, link}) {
     if (held && (!opened || opened.exam === held.exam || wanted === held.exam)) setOpened(held);
     if (!held) setUrgent('');
   }, [held, opened, wanted]);
+  // A new exam starts at the top of the page, but an offer does not move a text that is open.
+  React.useEffect(() => { window.scrollTo(0, 0); }, [(opened || offer || {exam: ''}).exam]);
   const isAssigned = !!held && !!opened && held.exam === opened.exam;
 
   const show = (/** @type {string} */ exam, purpose = '') => setShown({exam, purpose});

@@ -123,7 +123,7 @@ export function Dialog(props) {
     dialog.showModal();
     const first = /** @type {HTMLElement | null} */ (dialog.querySelector('[data-first]'));
     if (first) first.focus({preventScroll: true});
-    dialog.scrollTop = 0;
+    /** @type {Element} */ (dialog.querySelector('.dialog-body')).scrollTop = 0;
     dispatchEvent(new CustomEvent('vigie-dialog'));
     return () => {
       if (before && before.isConnected) before.focus();
@@ -143,7 +143,7 @@ export function Dialog(props) {
         },
       },
       h('p', {className: 'dialog-alarm', role: 'status'}, alarms.join(' · ')),
-      h('h2', {id: title}, props.title), props.children,
+      h('h2', {id: title}, props.title), h('div', {className: 'dialog-body'}, props.children),
       h('div', {className: 'actions'}, props.actions,
         h(Button, {label: say(props.actions ? 'back' : 'close'), onClick: () => props.onClose()})));
 }

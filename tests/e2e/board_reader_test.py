@@ -1,0 +1,431 @@
+#!/usr/bin/python3
+"""The reader's screen and the pages' shared code in Chromium, with its normal autoplay policy.
+
+VIGIE_PICTURES=DIR keeps screenshots there."""
+import base64
+import itertools
+import json
+import os
+import random
+import re
+import shlex
+import sys
+import unittest
+
+from selenium.webdriver import ActionChains, Keys
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import board_test  # noqa: E402
+import demo  # noqa: E402
+from federation.board import Board  # noqa: E402
+from federation.browser import Browser  # noqa: E402
+
+READER, COLLEAGUE, REGULATOR, TECHNOLOGIST, HEAD, HOSPITAL = "101", "104", "201", "301", "401", "501"
+TIMEOUT = 90
+ORDERS = itertools.count(7001)
+
+
+class Window(Browser):
+    def wait(self, what, check, seconds=0):
+        return super().wait(what, check, TIMEOUT)
+
+    def element(self, selector):
+        return self.wait(selector, lambda: self.run(
+            "return [...document.querySelectorAll(arguments[0])].pop()", selector))
+
+    def has(self, selector):
+        return self.run("return !!document.querySelector(arguments[0])", selector)
+
+    def reads_in(self, region, *texts):
+        for text in texts:
+            self.wait(f"{text!r} in {region}", lambda t=text: t in self.run(
+                "return [...document.querySelectorAll(arguments[0])].map((one) => one.innerText).join()",
+                f"[data-region={region}]"))
+
+    def field(self, purpose):
+        return self.element(f":is(input, textarea)[data-purpose={purpose}]")
+
+    def value(self, purpose):
+        return self.field(purpose).get_property("value")
+
+    def write(self, purpose, text):
+        """Replaces the field's text."""
+        self.field(purpose).send_keys(Keys.CONTROL, "a", Keys.NULL, text)
+
+    def saved(self, purpose):
+        self.element(f"[data-draft={purpose}][data-state=saved]")
+
+    def keys(self, text):
+        """To wherever the focus is."""
+        ActionChains(self.driver).send_keys(text).perform()
+
+    def is_enabled(self, label):
+        return bool(self.find(label, "button:enabled"))
+
+    def show(self, exam):
+        self.element(f"button[data-exam='{exam}']").click()
+
+    def snapshot(self, name):
+        if folder := os.environ.get("VIGIE_PICTURES"):
+            self.picture(os.path.join(folder, name + ".png"))
+
+
+class ReaderScreen(board_test.Web):
+    @classmethod
+    def setUpClass(cls):
+        cls.nodes = demo.Nodes("lyon")
+        cls.addClassCleanup(cls.nodes.end)
+        cls.nodes.edit("directory.toml", (r'(?m)^(offer_timeout\w*) = "\d+ s"', r'\1 = "120 s"'))
+        cls.nodes.start()
+        cls.nodes.listen()
+        cls.doors = {"lyon": cls.serve("lyon")}
+        head = cls().api(HEAD)
+        head.do("take_duty", number=head.ask("status")["duty"]["number"])
+        cls.page = Window(1366, 768)
+        cls.addClassCleanup(cls.page.end)
+
+    def setUp(self):
+        self.enter(READER)
+
+    def tearDown(self):
+        complaints = self.page.complaints()
+        self.page.open("about:blank")
+        head = self.api(HEAD)
+        for row in head.ask("exams?of=open")["exams"]:
+            if row["state"] in ("READY", "OFFERED", "READING", "PRELIMINARY"):
+                head.do("hold", "duty_head", exam=row["exam"], reason="fin du test")
+        self.assertEqual([line for line in complaints if "WebSocket connection" not in line], [])
+
+    def api(self, person):
+        return self.at("lyon", person)
+
+    def enter(self, person):
+        self.page.open(self.doors["lyon"][person])
+        self.page.reads("liaison ok")
+
+    def order(self, name, **more):
+        """An exam that waits for a reader; `self.form` is its request."""
+        number = str(next(ORDERS))
+        patient = {**board_test.FORM["patient"], "name": name, "number": number}
+        self.form = {**board_test.FORM, "order": number, "patient": patient, "question": "Chute", **more}
+        exam = self.api(HOSPITAL).ask("requests", self.form)["exam"]
+        regulator = self.api(REGULATOR)
+        regulator.do("claim", exam=exam)
+        regulator.do("accept", exam=exam, relevance="yes", protocol="CRANE-TDM v2", urgency="p2")
+        self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=12)
+        return exam
+
+    def accept(self, exam, person=READER):
+        self.api(person).do("set_reader", mode="free")
+        self.page.element(f"[data-region=offer][data-exam='{exam}']")
+        self.page.press("Accepter")
+        self.page.element(f"[data-region=reading][data-exam='{exam}'] textarea")
+        return exam
+
+    def sign(self, text):
+        self.page.write("report", text)
+        self.page.press("Relire et signer")
+        self.page.press("Signer et envoyer")
+        self.page.wait("the editor to close", lambda: not self.page.has("textarea"))
+
+    def detail(self, exam):
+        return self.api(HEAD).ask("exams/" + exam)
+
+    def drafts(self, exam, person=READER):
+        return json.dumps([one for one in self.api(person).ask("drafts?kind=all")["drafts"]
+                           if one["exam"] == exam], ensure_ascii=False)
+
+    def test_an_offer_is_never_silent(self):
+        page = self.page
+        page.driver.execute_cdp_cmd("Browser.grantPermissions", {"permissions": ["notifications"]})
+        page.driver.refresh()
+        page.reads_in("sound-blocked", "LE SON EST BLOQUÉ")
+        page.run("""window.notified = [];
+                    window.Notification = class extends Notification {
+                      constructor(...all) { super(...all); notified.push(all); } };""")
+        self.api(READER).do("set_reader", mode="free")
+        self.order("SILENCE")
+        page.wait("the tab's title", lambda: "Examen proposé" in page.driver.title)
+        page.snapshot("offer")
+        notified = json.dumps(page.run("return notified"), ensure_ascii=False)
+        self.assertIn("Examen proposé P2", notified)
+        self.assertNotIn("SILENCE", notified + page.driver.title)
+        self.assertIn("vigie.screen", json.dumps(page.wait_for("navigator.locks.query()")["held"]))
+        page.press("Accepter")
+        page.wait("the banner to go", lambda: not page.has("[data-region=sound-blocked]"))
+        page.wait("the title to be calm", lambda: "proposé" not in page.driver.title)
+
+    def test_a_dialogs_text_stays_with_its_exam(self):
+        page = self.page
+        first = self.accept(self.order("PREMIER"))
+        page.press("Résultat dit au téléphone")
+        page.write("told", "Dr Roux : hématome" + Keys.ENTER)
+        page.reads("Dit au téléphone")
+        page.press("Demander un avis")
+        page.write("opinion", "question en suspens")
+        page.press("Retour")
+        self.sign("Hématome.")
+        page.reads_in("drafts", "question en suspens")
+        second = self.accept(self.order("SECOND"))
+        for label, purpose in (("Résultat dit", "told"), ("Demander un avis", "opinion")):
+            page.press(label)
+            self.assertEqual(page.value(purpose), "")
+            page.press("Retour")
+        self.assertNotIn("suspens", page.shown())
+        self.assertNotIn("hématome", self.drafts(first).lower())
+        self.assertEqual(self.drafts(second), "[]")
+
+    def test_an_offer_leaves_an_addendum_alone(self):
+        page = self.page
+        first = self.accept(self.order("ADDENDUM"))
+        self.sign("Pas de saignement.")
+        page.show(first)
+        page.press("Compléter")
+        page.write("addendum", "Dissection ")
+        second = self.order("SUIVANT")
+        page.element(f"[data-region=offer][data-exam='{second}']")
+        page.keys("aortique, à adresser")
+        page.snapshot("addendum-under-offer")
+        self.assertEqual(page.value("addendum"), "Dissection aortique, à adresser")
+        self.assertEqual(self.detail(second)["state"], "OFFERED")
+        self.assertIn("Examen proposé", page.element("dialog[open]").text)
+
+        page.saved("addendum")
+        page.driver.refresh()
+        page.element(f"article[data-exam='{first}'][data-purpose=addendum] button:first-child").click()
+        page.press("Relire")
+        page.press("Résultat critique")
+        page.press("Signer et envoyer")
+        page.reads_in("reports", "Dissection aortique, à adresser", "EN ATTENTE")
+        self.api(HOSPITAL).do("ack_critical", exam=first)
+        page.reads_in("reports", "Accusé de réception : urgences ch-gap")
+        page.element("summary").click()
+        page.snapshot("exam-dialog")
+        self.assertEqual(re.findall(r"[A-Z][a-z]+[A-Z]\w+|undefined", page.shown()), [])
+        page.press("Compléter")
+        self.assertEqual(page.value("addendum"), "")
+
+    def test_a_lost_exam_stays_open_and_the_next_reader_sees_what_was_said(self):
+        page = self.page
+        exam = self.accept(self.order("REPRIS"))
+        self.api(READER).do("tell_result", exam=exam, to="Dr Roux", text="hématome extradural")
+        page.write("report", "Lentille ")
+        self.api(HEAD).do("take_over", "duty_head", exam=exam, reason="injoignable")
+        page.element("[data-region=late]")
+        page.keys("biconvexe à droite.")
+        self.assertEqual(page.value("report"), "Lentille biconvexe à droite.")
+        page.press("Relire et signer")
+        colleague, ear = self.sit_down("lyon", COLLEAGUE)
+        ear.hears("ReadOffered", TIMEOUT, exam=exam)
+        colleague.do("accept_offer", exam=exam)
+        page.press("Signer et envoyer")
+        page.reads("NON ENVOYÉ")
+        self.enter(COLLEAGUE)
+        page.reads_in("reading", "hématome extradural", "Lentille biconvexe à droite.", "injoignable")
+        page.snapshot("second-reader")
+        page.write("report", "Normal.")
+        page.press("Relire et signer")
+        page.reads_in("read-back", "hématome extradural", "Lentille biconvexe à droite.")
+        colleague.do("set_reader", mode="away")
+
+    def test_two_tabs_keep_both_texts(self):
+        page = self.page
+        exam = self.accept(self.order("ONGLETS"))
+        page.write("report", "Début.")
+        page.saved("report")
+        # Another tab saves while this one keeps the focus, as in two windows side by side.
+        other = self.api(READER)
+        revision = other.ask("drafts/" + exam)["revision"]
+        other.ask(f"drafts/{exam}?revision={revision}", {"text": "Début. Fracture du rocher."}, "PUT")
+        page.keys(" Pneumencéphalie.")
+        page.reads_in("other-version", "Fracture du rocher.")
+        page.saved("report")
+        page.snapshot("two-tabs")
+        for text in ("Fracture du rocher.", "Pneumencéphalie."):
+            self.assertIn(text, self.drafts(exam))
+        page.press("Relire et signer")
+        page.element("[data-confirm=other_version]")
+        page.press("Retour")
+        page.press("Ajouter à mon texte")
+        page.press("Relire et signer")
+        page.press("Signer et envoyer")
+        page.reads("signé et envoyé")
+        self.assertRegex(self.detail(exam)["reports"][0]["text"], "(?s)Pneumencéphalie.*Fracture du rocher")
+        page.wait("the draft to go", lambda: self.drafts(exam) == "[]")
+
+    def test_two_real_tabs_lose_no_word_in_any_order(self):
+        page, driver = self.page, self.page.driver
+        exam = self.accept(self.order("ALTERNANCE"))
+        tabs = [driver.current_window_handle]
+        driver.switch_to.new_window("tab")
+        tabs.append(driver.current_window_handle)
+        self.addCleanup(lambda: (driver.switch_to.window(tabs[1]), driver.close(),
+                                 driver.switch_to.window(tabs[0])))
+        page.open(self.address("lyon"))
+        words, chance = [f"mot{i}x" for i in range(10)], random.Random(1)
+        for word in words:
+            driver.switch_to.window(chance.choice(tabs))
+            page.field("report").send_keys(" " + word)
+            if chance.random() < 0.5:
+                page.saved("report")
+        page.wait("every word to be stored", lambda: all(word in self.drafts(exam) for word in words))
+        for tab in tabs:
+            driver.switch_to.window(tab)
+            page.saved("report")
+            page.open("about:blank")
+        self.assertEqual([word for word in words if word not in self.drafts(exam)], [])
+
+    def test_typing_outside_a_field_does_not_answer_an_offer(self):
+        page = self.page
+        self.api(READER).do("set_reader", mode="free")
+        exam = self.order("CLAVIER")
+        page.reads("encore 11")  # the offer's keys are live by now
+        page.keys("la radio de la rate")
+        self.assertEqual(self.detail(exam)["state"], "OFFERED")
+        self.assertFalse(page.has("dialog"))
+        ActionChains(page.driver).key_down(Keys.ALT).send_keys("a").key_up(Keys.ALT).perform()
+        page.element("[data-region=reading]")
+
+    def test_a_draft_of_the_previous_release_opens(self):
+        exam = self.order("ANCIEN")
+        self.api(READER).ask("drafts/" + exam, {
+            "text": "Texte d'hier.", "report": "77", "epoch": {}, "about": "ANCIEN", "version": 12}, "PUT")
+        self.accept(exam)
+        self.assertEqual(self.page.value("report"), "Texte d'hier.")
+        self.page.keys(" Suite.")
+        self.page.wait("it to be saved", lambda: "Texte d'hier. Suite." in self.drafts(exam))
+
+    def test_the_next_login_sees_nothing_and_unsaved_text_waits_for_its_author(self):
+        page = self.page
+        support = {"name": "support technique", "password": board_test.PASSWORD}
+        self.nodes.vigie(*shlex.split(Board(self.address("lyon")).ask("enrol", support)["command"])[1:])
+        exam = self.accept(self.order("CONFIDENTIEL"))
+        demo.kill(self.nodes.running.pop("board-lyon"))
+        page.write("report", "Texte secret")
+        page.element("[data-draft=report][data-state=unsaved]")
+        self.doors["lyon"] = self.serve("lyon")
+        page.type("Nom", support["name"])
+        page.type("Mot de passe", support["password"])
+        self.assertNotRegex(page.driver.page_source, "CONFIDENTIEL|secret")
+        page.press("Entrer")
+        page.element("body[data-person='support technique']")
+        storage = page.run("return JSON.stringify([localStorage, sessionStorage])")
+        self.assertNotRegex(page.driver.page_source + storage, "CONFIDENTIEL|secret")
+        self.assertEqual(self.drafts(exam, "402"), "[]")
+        self.enter(READER)
+        page.wait("the text to be saved", lambda: "Texte secret" in self.drafts(exam))
+        page.wait("the browser's copy to go", lambda: "unsaved" not in page.run(
+            "return JSON.stringify(localStorage)"))
+
+    def test_a_changed_side_is_acknowledged_and_the_read_back_is_what_is_sent(self):
+        page = self.page
+        exam = self.accept(self.order("CÔTÉ", side="left", allergy="Iode : choc", creatinine="310",
+                                      creatinine_unit="µmol/L", implant="Stimulateur cardiaque"))
+        page.reads_in("safety", "Iode : choc", "310 µmol/L", "Stimulateur cardiaque")
+        self.assertIn("TECHNIQUE :\nTDM crâne sans injection\n", page.value("report"))
+        page.write("report", "RÉSULTATS :\nLe\u0301sion du rocher gauche." + "\n." * 30 + "\nCONCLUSION :")
+        self.api(HOSPITAL).ask("requests", {**self.form, "side": "right"})
+        page.reads_in("ack-change", "GAUCHE → DROIT")
+        page.driver.refresh()
+        page.element("[data-side=right]")
+        page.reads_in("ack-change", "J’ai pris connaissance")
+        page.snapshot("changed-side")
+        self.assertFalse(page.is_enabled("Relire et signer"))
+        page.press("J’ai pris connaissance")
+        page.press("Relire et signer")
+        shown = page.element("dialog pre.report").get_property("textContent")
+        page.snapshot("read-back")
+        self.assertEqual(page.element(".dialog-body").get_property("scrollTop"), 0)
+        for warning in ("opposite_side", "empty_conclusion"):
+            self.assertFalse(page.is_enabled("Signer et envoyer"))
+            page.element(f"[data-confirm={warning}]").click()
+        page.press("Signer et envoyer")
+        page.reads("signé et envoyé")
+        signed = self.detail(exam)["reports"][0]["text"]
+        self.assertEqual(self.api(READER).ask(f"exams/{exam}/read-back", {"text": signed})["text"], shown)
+        self.assertIn("Lésion", shown)  # composed, unlike what was typed
+
+    def test_a_correction_starts_from_the_report_and_a_withdrawal_gets_a_new_reading(self):
+        page = self.page
+        exam = self.accept(self.order("RECTIFIÉ"))
+        self.sign("Embolie. VD/VG 1,4.")
+        self.api(READER).do("revise_report", exam=exam, kind="addendum", text="Infarctus.")
+        self.api(READER).do("set_reader", mode="away")
+        page.show(exam)
+        page.reads_in("reports", "Infarctus.")
+        page.press("Rectifier")
+        self.assertRegex(page.value("correction"), r"(?s)^Embolie. VD/VG 1,4.*Infarctus.$")
+        self.assertFalse(page.is_enabled("Relire"))
+        page.write("correction", "Embolie. VD/VG 1,2.")
+        page.press("Relire")
+        page.reads_in("read-back", "RECTIFIÉ", "REMPLACE TOUT", "VD/VG 1,2.")
+        page.press("Signer et envoyer")
+        page.press("Retirer")
+        page.write("withdrawal", "Images d'un autre patient")
+        page.press("Retirer")
+        page.reads_in("reports", "RETIRÉ")
+
+        self.enter(COLLEAGUE)
+        self.accept(self.detail(exam)["children"][0], COLLEAGUE)
+        page.reads_in("reading", "Nouvelle lecture après retrait", "Images d'un autre patient")
+        page.snapshot("replacement")
+        self.assertNotIn("VD/VG 1,2", page.shown())
+        self.sign("Examen normal.")
+        newest = self.detail(exam)["reports"][-1]
+        self.assertEqual((newest["kind"], newest["text"]), ("correction", "Examen normal."))
+        self.api(COLLEAGUE).do("set_reader", mode="away")
+
+    def test_an_opinion_reaches_both_ends(self):
+        page = self.page
+        exam = self.accept(self.order("AVIS"))
+        self.api(HOSPITAL).do("set_urgency", exam=exam, urgency="p1", reason="Glasgow 7")
+        page.reads_in("reading", "Glasgow 7")
+        page.press("Demander un avis")
+        page.write("opinion", "Thrombose du sinus ?" + Keys.ENTER)
+        page.reads_in("opinions", "Thrombose du sinus ?", "Pas de réponse")
+        self.addCleanup(self.api(READER).listen("reader").close)  # the asker stays connected
+
+        self.enter(COLLEAGUE)
+        self.accept(self.detail(exam)["children"][0], COLLEAGUE)
+        page.reads_in("question", "Thrombose du sinus ?", "lecteur neuro Lyon")
+        page.write("report", "Sinus perméable.")
+        page.press("Relire et signer")
+        page.reads_in("read-back", "ne devient pas le compte rendu")
+        page.press("Signer et envoyer")
+        page.reads("transmise au demandeur")
+        self.api(COLLEAGUE).do("set_reader", mode="away")
+        self.enter(READER)
+        page.reads_in("opinions", "Thrombose du sinus ?", "Sinus perméable.", "lecteur neuro Bordeaux")
+        page.snapshot("opinion-answered")
+
+    def printed_pages(self, name):
+        pdf = base64.b64decode(self.page.driver.execute_cdp_cmd("Page.printToPDF", {})["data"])
+        if folder := os.environ.get("VIGIE_PICTURES"):
+            with open(os.path.join(folder, name + ".pdf"), "wb") as file:
+                file.write(pdf)
+        return len(re.findall(rb"/Type /Page\b", pdf))
+
+    def test_printing_never_cuts_a_report(self):
+        page = self.page
+        exam = self.order("IMPRIMÉ")
+        text = "".join(f"Ligne {i}\n" for i in range(240))  # at most 60 lines fit on a sheet
+        self.api(READER).ask("drafts/" + exam, {"text": text, "report": "78"}, "PUT")
+        self.accept(exam)
+        self.assertGreaterEqual(self.printed_pages("editor"), 5)
+        page.press("Relire et signer")
+        page.reads_in("read-back", "Ligne 239")
+        self.assertGreaterEqual(self.printed_pages("read-back"), 5)
+        page.press("Signer et envoyer")
+        page.show(exam)
+        page.reads_in("reports", "Ligne 239")
+        self.assertGreaterEqual(self.printed_pages("signed"), 5)
+
+
+def load_tests(_loader, _tests, _pattern):
+    """Without the tests that it inherits."""
+    return unittest.TestSuite(ReaderScreen(name) for name in vars(ReaderScreen) if name.startswith("test_"))
+
+
+if __name__ == "__main__":
+    demo.main()
