@@ -21,7 +21,7 @@ from federation.browser import Browser  # noqa: E402
 
 HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
 HEAD, DEPUTY, SUPPORT, READER, SECOND_READER = "401", "405", "402", "101", "104"
-SECONDS = 90
+SECONDS = int(os.environ.get("VIGIE_WAIT", "90"))
 ESCAPE = "\ue00c"
 #: What must never be on a French screen: unfilled values, directory identifiers, event and task codes.
 CODES = re.compile(r"undefined|\bNaN\b|\bnull\b|\[object|\{\d\}|\b[A-Z][a-z]+(?:[A-Z][a-z]+)+\b"
@@ -194,7 +194,8 @@ class Screens(demo.Case):
         self.become(REGULATOR)
         self.reads("GAUCHE", ".reg-item")
         self.press("Prendre la plus urgente")
-        self.reads("310 µmol/L", "[data-region=risks]")
+        self.reads("310 µmol/L", "[data-region=safety]")
+        self.reads("injection prévue ou possible", "[data-region=risks]")
         self.look("regulator-risks")
         self.shortcut("v")
         self.reads("IODE : choc", "dialog")
@@ -286,6 +287,24 @@ class Screens(demo.Case):
         self.press("Le protocole convient")
         self.keys("même protocole\n")
         self.lacks("CARON", "[data-region=review_change]")
+
+    def test_fields_without_a_place_are_shown_to_regulator_and_technologist(self):
+        path = self.nodes.path("order.hl7")
+        with open(path, "w", encoding="utf-8", newline="") as file:
+            file.write("\r".join((
+                "MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M1|P|2.5.1|||||FRA|UNICODE UTF-8",
+                "PID|||7001^^^CH-GAP^PI||ETIENNE^Paul||19500607|M", "ORC|NW|CMD7001",
+                "OBR|1|CMD7001||^Scanner du crâne|||||||||Chute|||||||||||CT", "ZXY|1|Venir avec son tuteur")))
+        (row,) = self.nodes.rows("submit", "--hl7", path, "--establishment", "ch-gap")
+        self.become(REGULATOR)
+        self.press("Prendre la plus urgente")
+        self.reads("Venir avec son tuteur", ".reg-taken")
+        self.reads("Autres informations de la demande", ".reg-taken")
+        self.shortcut("v")  # one key is enough without a risk
+        self.reads(row["exam"] + " accepté")
+        self.become(TECHNOLOGIST)
+        self.reads("Venir avec son tuteur", ".hospital-now")
+        self.reads("Autres informations de la demande", ".hospital-now")
 
     def test_a_request_for_p0_rings_at_the_regulators_and_the_hospital_sees_the_answer(self):
         exam = self.ready("FABRE")

@@ -119,7 +119,8 @@ export function Decisions({desk, all}) {
   return h(
       'section', {className: 'panel duty-decisions', 'aria-labelledby': 'duty-decisions'},
       h('h2', {id: 'duty-decisions', tabIndex: -1},
-        `${say(desk.heads ? 'duty_decisions' : 'duty_watched')} ${all.length}`),
+        `${say(desk.heads || desk.link.role === 'support' ? 'duty_decisions' : 'duty_watched')} ${
+            all.length}`),
       desk.mayLackDecisions && h('p', {className: 'warn'}, say('duty_may_lack')),
       all.length === 0 && h('p', {className: 'soft'}, say('duty_decisions_none')),
       h('ol', null,
@@ -244,7 +245,7 @@ function Incident({desk, one, about}) {
       say('duty_few', about.agreement, about.readers, about.readers_min) :
       [
         placeName(about.site), placeName(about.establishment), about.author,
-        about.recipient && say('delivery_' + about.state), about.detail,
+        about.recipient && say('delivery_' + about.state),
         about.since && say('duty_since', age(desk.now - one.since)), isGone && say('duty_draining')
       ].filter(Boolean)
           .join(' · ');

@@ -1,6 +1,6 @@
 // Short views of an exam for list rows and confirmation dialogs.
 
-import {Changes, sayCritical, Side} from './exam.js';
+import {Changes, ExamNotes, examText, sayCritical, Side} from './exam.js';
 import {h, moment, patientAge, patientName, useExam} from './ui.js';
 import {addWords, knows, modalityText, placeName, say} from './words.js';
 
@@ -100,14 +100,26 @@ export function ExamBrief({link, row, more}) {
 }
 
 /**
+ * Old and new values. The room notes those that changed after the protocol, whatever the source.
+ * @param {{exam: Exam}} props
+ */
+export function ChangedValues({exam}) {
+  const notes = notesOf(exam, 'ProcedureChanged');
+  if (!notes.length) return h(Changes, {exam});
+  return h(
+      'div', {className: 'callout changed-values', 'data-region': 'changes'},
+      h('b', null, examText(exam)), h(ExamNotes, {exam: Object.assign({}, exam, {notes})}));
+}
+
+/**
  * Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn.
  * @type {{[task: string]: (props: {exam: Exam}) => any}}
  */
 const reasons = {
   urgency_asked: ({exam}) =>
       notesOf(exam, 'UrgencySet').slice(-1).map((note) => h(Quote, {key: 0, note})),
-  review_change: ({exam}) => h(Changes, {exam, sealed: exam.sealed}),
-  ack_change: ({exam}) => h(Changes, {exam, sealed: exam.sealed}),
+  review_change: ChangedValues,
+  ack_change: ChangedValues,
   new_report: ({exam}) => h(ReportTexts, {reports: reportsInForce(exam)}),
   critical_result: ({exam}) =>
       exam.critical ? h('p', {className: 'bad'}, sayCritical(exam.critical)) : null,

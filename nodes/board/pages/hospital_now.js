@@ -99,7 +99,7 @@ export function Now({link, exam, isSeen, see, onHeard, onOpen, onTell, onNext}) 
       h('p', null, [patientAge(exam.sealed), whatOf(exam)].filter(Boolean).join(' · '), ' ',
         h(Side, {exam})),
       h(Changes, {exam, sealed: exam.sealed}),
-      !isOver && h(AckChange, {exam, link, onDone: onHeard}),
+      !isOver && h(AckChange, {exam, link, onDone: () => {}}),
       more &&
           h('p', {className: 'hospital-more', role: 'alert'}, h('b', null, say('making_more')),
             h('br'), more),

@@ -34,8 +34,8 @@ addWords({
       ['Pourquoi : que cherchez-vous, depuis quand ?', 'Why: what do you look for, since when?'],
   hospital_how_soon: ['Quand', 'How soon'],
   hospital_soon_p0: [
-    'En danger de mort : les régulateurs sont sonnés tout de suite',
-    'Life in danger: the regulators are rung at once'
+    'En danger de mort : le régulateur confirme. Téléphonez aussi.',
+    'Life in danger: the regulator confirms. Phone as well.'
   ],
   hospital_soon_p1: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
   hospital_soon_p2: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
@@ -54,10 +54,9 @@ addWords({
   hospital_requester: ['Votre nom', 'Your name'],
   hospital_phone: ['Téléphone où vous répondez', 'Phone that you answer'],
   hospital_send: ['Envoyer la demande', 'Send the request'],
-  hospital_resumed: [
-    'Brouillon repris. Pour un autre patient, commencez par « Vider ».',
-    'Draft resumed. For another patient, start with “Clear”.'
-  ],
+  hospital_resumed:
+      ['Brouillon repris. Est-ce le même patient ?', 'Draft resumed. Is it the same patient?'],
+  hospital_other_patient: ['Non : repartir à vide', 'No: start empty'],
   hospital_later: ['Plus tard', 'Later'],
   hospital_clear: ['Vider', 'Clear'],
   hospital_missing: ['Il manque : {0}', 'Missing: {0}'],
@@ -333,11 +332,14 @@ export function RequestForm({hospital, exams, known, onSent, onClose}) {
         'data-exam': form.exam,
         'aria-label': title
       },
-      h('h2', null, title), isResumed && h('p', {className: 'warn'}, say('hospital_resumed')),
+      h('h2', null, title),
+      isResumed &&
+          h('p', {className: 'warn'}, say('hospital_resumed'), ' ',
+            h(Button, {label: say('hospital_other_patient'), onClick: clear})),
       h('div', {className: 'sides'},
         h('div', null, h(Patient, Object.assign({exams}, part)),
           h(What, Object.assign({hospital}, part))),
-        h('div', null, h(HowSoon, part), h(Safety, part), h(You, part))),
+        h('div', null, !known && h(HowSoon, part), h(Safety, part), h(You, part))),
       h(DraftStatus, {draft}),
       h(Trouble,
         {text: isTried && lacks.length ? say('hospital_missing', lacks.join(', ')) : state.text}),

@@ -110,14 +110,15 @@ export function Regulator({me, link}) {
                                             onClick: () => setCall(call)
                                           }))),
       h(CutNote, {lists: [tasks]}),
-      h('div', {className: 'reg-pressing-list'}, ...todo.first.map((one) => h(PressingTask, {
-                                                                     key: one.key,
-                                                                     todo: one,
-                                                                     link,
-                                                                     open: openDialog,
-                                                                     onOpen: setWhole,
-                                                                     onDone: tasks.reload
-                                                                   }))),
+      h('div', {className: 'reg-pressing-list' + (isTaskRinging ? ' ringing' : '')},
+        ...todo.first.map((one) => h(PressingTask, {
+                            key: one.key,
+                            todo: one,
+                            link,
+                            open: openDialog,
+                            onOpen: setWhole,
+                            onDone: tasks.reload
+                          }))),
       h(Trouble, {text: state.text}),
       h('div', {className: 'columns reg-columns'},
         h(Waiting,

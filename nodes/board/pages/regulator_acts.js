@@ -1,8 +1,7 @@
 // Whatever else may be done with an exam, a form each. What is offered is what the server allows.
 
 import {useDraft} from './drafts.js';
-import {Changes} from './exam.js';
-import {ExamLine} from './exam_brief.js';
+import {ChangedValues, ExamLine} from './exam_brief.js';
 import {command} from './link.js';
 import {Join} from './regulator_join.js';
 import {choose} from './regulator_protocols.js';
@@ -217,7 +216,7 @@ function ActDialog({act, exam, link, onClose, onDone}) {
       },
       knows(how) && h('p', null, say(how)),
       h(ExamLine, {exam: act.name === 'ack_change' ? exam : details || exam}),
-      details && h(Changes, {exam: details, sealed: details.sealed}),
+      details && h(ChangedValues, {exam: details}),
       h('form', {
         onSubmit: (/** @type {any} */ event) => {
           event.preventDefault();
@@ -231,6 +230,7 @@ function ActDialog({act, exam, link, onClose, onDone}) {
               value: valueOf(field),
               onChange: (/** @type {string} */ value) => set(field, value),
               options: optionsOf(field, directory, exam),
+              maxBytes: act.name === 'provide_info' ? undefined : 128,
               isFirst: i === 0
             })),
         h('button', {type: 'submit', hidden: true})),

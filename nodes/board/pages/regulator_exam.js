@@ -7,7 +7,7 @@ import {Question} from './regulator_ask.js';
 import {urgencyKeys, useDeskKeys} from './regulator_keys.js';
 import {choose, isDoubtful} from './regulator_protocols.js';
 import {isVital} from './regulator_room.js';
-import {exchangeOf, Risks, risksOf} from './regulator_safety.js';
+import {exchangeOf, Risks, risksOf, riskTitle} from './regulator_safety.js';
 import {AskText, Button, Dialog, Field, h, moment, Trouble, useAction, useDirectory, useExam} from './ui.js';
 import {say} from './words.js';
 
@@ -106,7 +106,7 @@ function Protocols({fitting, others, code, onChoose}) {
                 isChosen: one.code === code,
                 onChoose: () => onChoose(one.code)
               },
-                h('b', null, one.code), ' ', h('span', {className: 'soft'}, one.name))),
+                h('b', null, one.name), ' ', h('span', {className: 'soft'}, one.code))),
       others.length > 0 && h(Field, {
         label: say('reg_other_protocols'),
         value: isOther ? code : '',
@@ -174,18 +174,6 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
     const isSeen = at >= 0 && at < innerHeight / 2;
     if (!isSeen) top.current.scrollIntoView({block: 'start'});
   }, []);
-
-  // A long text scrolls in its place, by keyboard, too.
-  React.useEffect(() => {
-    if (!top.current) return;
-    top.current.querySelectorAll('dd').forEach((place) => {
-      if (place.scrollHeight > place.clientHeight + 1) {
-        place.tabIndex = 0;
-      } else {
-        place.removeAttribute('tabindex');
-      }
-    });
-  });
 
   const {fitting, others} = choose(directory ? directory.protocols : [], card);
   const protocol = fitting.concat(others).find((one) => one.code === code) || fitting[0];
@@ -267,15 +255,19 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
         h('div', null, h(ExamFacts, {exam: Object.assign({}, card, {answers: []}), details: facts}),
           details && h(Exchange, {exam: details})),
         isPhysician ?
-            h('div', null, protocol && h(Risks, {protocol, risks}),
+            h('div', null,
               h(Protocols,
                 {fitting, others, code: protocol ? protocol.code : '', onChoose: setCode}),
               h(Urgencies, {urgency, isFixed, onChoose: setWanted})) :
             h('p', {className: 'soft'}, say('reg_physician'))),
       h(Trouble, {text: state.text}),
       h('div', {className: 'actions reg-decide', hidden: !!lost},
+        isPhysician && risks.length > 0 &&
+            h('p', {className: 'reg-risks', 'data-region': 'risks'},
+              h('b', null, riskTitle(protocol)), ' · ',
+              [...new Set(risks.map((one) => say('context_' + one.code)))].join(', ')),
         isPhysician && h(Button, {
-          label: protocol ? say('reg_accept_as', protocol.code, urgency.toUpperCase()) :
+          label: protocol ? say('reg_accept_as', protocol.name, urgency.toUpperCase()) :
                             say('reg_accept'),
           hint: 'v',
           kind: 'main',
@@ -298,6 +290,7 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
       dialog === 'refuse' && h(AskText, {
         exam,
         purpose: 'refuse',
+        maxBytes: 128,
         title: `${say('reg_refuse')} ${exam}`,
         text: say('reg_refuse_how', phone || '?'),
         label: say('reg_field_reason'),
@@ -311,6 +304,7 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
       dialog === 'hold' && h(AskText, {
         exam,
         purpose: 'hold',
+        maxBytes: 128,
         title: `${say('reg_hold_it')} ${exam}`,
         text: say('reg_hold_how'),
         label: say('reg_field_reason'),

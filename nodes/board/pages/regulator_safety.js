@@ -66,13 +66,16 @@ export function exchangeOf(exam) {
   return asked;
 }
 
+/** @param {Protocol} protocol */
+export function riskTitle(protocol) {
+  return say(mayUseContrast(protocol) ? 'reg_risks_contrast' : 'reg_risks', protocol.name);
+}
+
 /** @param {{protocol: Protocol, risks: Item[]}} props */
 export function Risks({protocol, risks}) {
   if (!risks.length) return null;
   return h(
-      'div', {className: 'reg-risks', 'data-region': 'risks'},
-      h('b', null,
-        say(mayUseContrast(protocol) ? 'reg_risks_contrast' : 'reg_risks', protocol.name)),
+      'div', {className: 'reg-risks', 'data-region': 'risks'}, h('b', null, riskTitle(protocol)),
       ...risks.map(
           (one, i) =>
               h('p', {key: i}, `${say('context_' + one.code)} : `, h('b', null, one.text))));

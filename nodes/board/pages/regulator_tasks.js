@@ -75,6 +75,7 @@ export function CloseTask({todo: {row, task}, link, open, onDone, label, text}) 
     title: `${taskText(task.task)} · ${row.exam}`,
     text,
     label: say(pressing.includes(task.task) ? 'reason' : 'reg_done_how'),
+    maxBytes: 128,
     confirm: label,
     onClose: () => open(null),
     onConfirm: (/** @type {string} */ reason) =>
