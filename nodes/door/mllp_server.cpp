@@ -170,8 +170,38 @@ void MllpServer::ready(ConnectionId id, std::uint32_t events) {
 
 std::size_t MllpServer::Connection::held_bytes() const {
   std::size_t bytes = reader.held_bytes();
-  for (const hospital::Frame& frame : frames) bytes += frame.content.size();
+  for (const Waiting& waiting : frames) bytes += waiting.frame.content.size();
   return bytes;
+}
+
+void MllpServer::Connection::add(hospital::Frame frame) {
+  auto batch = std::make_shared<hl7::Batch>(hl7::split_batch(frame.content));
+  if (!batch->is_batch()) return frames.push_back({std::move(frame), {}});
+  std::vector<std::string> messages = std::exchange(batch->messages, {});
+  if (frame.too_long || messages.size() > hl7::batch_messages_max) {
+    // None of it is taken. The refusal names the first message.
+    return frames.push_back({{messages.empty() ? frame.content : messages.front(), true}, {}});
+  }
+  if (messages.empty()) messages.emplace_back();  // an empty batch is answered by an empty one
+  for (std::string& message : messages) {
+    frames.push_back({{std::move(message), false}, {batch, &message == &messages.back()}});
+  }
+}
+
+std::string MllpServer::Connection::answer(const Turn& turn) {
+  const std::vector<std::string>& messages = turn.reply->messages;
+  const hl7::Batch* batch = turn.framing.batch.get();
+  std::string out;
+  if (batch == nullptr) {
+    for (const std::string& message : messages) out += hl7::frame(message);
+    return out;
+  }
+  batch_answers.insert(batch_answers.end(), messages.begin(), messages.end());
+  if (!turn.framing.is_last || turn.reply->reset) return out;
+  out = hl7::answer_opening(*batch);
+  for (const std::string& message : batch_answers) out += message;
+  out += hl7::answer_closing(*batch, std::exchange(batch_answers, {}).size());
+  return out.empty() ? out : hl7::frame(out);
 }
 
 /// Keeps what all senders together have us hold within bounds: who holds most goes, and sends
@@ -200,7 +230,7 @@ bool MllpServer::take_bytes(Connection& connection) {
   }
   std::vector<hospital::Frame> frames;
   connection.reader.feed(bytes, frames);
-  for (hospital::Frame& frame : frames) connection.frames.push_back(std::move(frame));
+  for (hospital::Frame& frame : frames) connection.add(std::move(frame));
   return connection.reader.skipped_bytes() <= skipped_bytes_max;
 }
 
@@ -225,7 +255,11 @@ void MllpServer::begin_turns(ConnectionId id) {
   while (Connection* connection = find(id)) {
     if (!connection->next) {
       if (connection->frames.empty() || connection->turns.size() >= turns_max) break;
-      connection->next = intake_.prepare(connection->candidates, connection->frames.front());
+      const Waiting& first = connection->frames.front();
+      const bool is_empty_batch = first.framing.batch && first.frame.content.empty();
+      connection->next = is_empty_batch ? hospital::Prepared{}
+                                        : intake_.prepare(connection->candidates, first.frame);
+      connection->next_framing = first.framing;
       connection->frames.pop_front();
     }
     const bool busy = !connection->turns.empty();
@@ -242,6 +276,8 @@ void MllpServer::begin(ConnectionId id, Connection& connection, hospital::Prepar
   Turn& turn = connection.turns.emplace_back();
   turn.number = number;
   turn.alone = prepared.alone;
+  turn.framing = std::move(connection.next_framing);
+  if (prepared.feed == nullptr) return replied(id, number, {});
   turn.deadline = loop_.after(times_.answer_max, [this, id] { close(id, Errc::timeout); });
   // May answer at once, and close: `connection` is not to be used after it.
   intake_.run(std::move(prepared),
@@ -269,9 +305,8 @@ void MllpServer::answer_in_order(ConnectionId id) {
   std::string out;
   bool last = false;
   while (!connection.turns.empty() && connection.turns.front().reply && !last) {
-    const hospital::Reply& reply = *connection.turns.front().reply;
-    for (const std::string& message : reply.messages) out += hl7::frame(message);
-    last = reply.reset;
+    out += connection.answer(connection.turns.front());
+    last = connection.turns.front().reply->reset;
     connection.turns.pop_front();
   }
   const bool written = out.empty() || connection.stream->write(out);

@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/core/hl7/batch.hpp"
 #include "nodes/door/door_times.hpp"
 #include "nodes/door/frame_reader.hpp"
 #include "nodes/door/loop.hpp"
@@ -53,8 +54,18 @@ class MllpServer {
     WatchId watch = 0;
     std::vector<hospital::LiveFeed*> feeds;
   };
+  /// Where a message stands in its frame. The answers to a batch go back in one frame.
+  struct Framing {
+    std::shared_ptr<const hl7::Batch> batch;  ///< its headers; null: the message came alone
+    bool is_last = true;
+  };
+  struct Waiting {
+    hospital::Frame frame;
+    Framing framing;
+  };
   /// A message whose answer is owed.
   struct Turn {
+    Framing framing;
     std::uint64_t number = 0;
     bool alone = false;
     std::optional<hospital::Reply> reply;
@@ -66,12 +77,17 @@ class MllpServer {
     FrameReader reader;
     WatchId watch = 0;
     TimerId frame_deadline = 0;
-    std::deque<hospital::Frame> frames;  ///< complete, not begun
+    std::deque<Waiting> frames;  ///< complete, not begun
+    Framing next_framing;
+    std::vector<std::string> batch_answers;  ///< so far, to the batch that is being answered
     std::optional<hospital::Prepared>
         next;                ///< the first of them, understood, waiting to run alone
     std::deque<Turn> turns;  ///< begun, not answered
     bool ended = false;      ///< the sender has finished; answers may still go
     std::size_t held_bytes() const;
+    void add(hospital::Frame frame);
+    /// What can be written now that `turn` has its reply.
+    std::string answer(const Turn& turn);
   };
   using ConnectionId = std::uint64_t;
 

@@ -27,10 +27,16 @@ std::string new_name_in(const Prepared& prepared) {
   return orders == nullptr ? std::string{} : orders->front().new_name;
 }
 
+bool begins_with(const Prepared& prepared, hl7::Action action) {
+  const auto* orders = std::get_if<std::vector<hl7::Order>>(&prepared.content);
+  return orders != nullptr && orders->front().action == action;
+}
+
 /// The message does not name a hospital of this feed: perhaps another's that shares the listener.
 bool is_of_another(const Prepared& prepared) {
   const auto* refusal = std::get_if<hl7::Refusal>(&prepared.content);
   return std::holds_alternative<Errc>(prepared.content) || !new_name_in(prepared).empty() ||
+         begins_with(prepared, hl7::Action::nothing) ||
          (refusal != nullptr && refusal->code == hl7::ErrorCode::unknown_key);
 }
 
@@ -79,7 +85,11 @@ Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Fra
     }
   }
   const std::string name = new_name_in(chosen);
-  if (!name.empty() && candidates.size() > 1) {
+  if (!name.empty() && candidates.size() > 1 && begins_with(chosen, hl7::Action::update_context)) {
+    hl7::Order nothing;
+    nothing.action = hl7::Action::nothing;
+    chosen.content = std::vector{std::move(nothing)};
+  } else if (!name.empty() && candidates.size() > 1) {
     chosen.content = hl7::unknown_hospital({"MSH", 1, 4}, name);
   } else if (!name.empty()) {
     tell_new_name(*chosen.feed, name);
@@ -138,6 +148,11 @@ void FeedIntake::run(Prepared prepared, std::function<void(Reply)> done) {
   const bool trial = prepared.feed->settings.trial;
   OrderRun::Context context{trial ? trial_.directory() : directory_, federation_,
                             prepared.feed->can_tell(), prepared.feed->settings.unknown_status};
+  const auto offset_minutes = [feed = prepared.feed](UtcTime utc) {
+    return feed->clock.offset_minutes(utc);
+  };
+  context.time = {offset_minutes, utc_now()};
+  context.merges = trial ? nullptr : &merges_;
   OrderRun::Ports ports = trial ? OrderRun::Ports{trial_, trial_, ports_.inbox} : ports_;
   auto order_run =
       std::make_shared<OrderRun>(std::move(ports), std::move(context), std::move(*orders));

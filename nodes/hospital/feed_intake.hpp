@@ -14,6 +14,7 @@
 #include "messages/types/directory.hpp"
 #include "nodes/hospital/frame.hpp"
 #include "nodes/hospital/live_feed.hpp"
+#include "nodes/hospital/merged_patients.hpp"
 #include "nodes/hospital/order_run.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
@@ -70,6 +71,7 @@ class FeedIntake {
   telemetry::DoorMetrics& metrics_;
   Tell tell_;
   std::shared_ptr<const Directory> directory_;
+  MergedPatients merges_;
   std::uint64_t answers_ = 0;
 };
 

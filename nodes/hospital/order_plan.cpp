@@ -2,17 +2,23 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
+#include "actors/core/hl7/changes.hpp"
+#include "actors/core/hl7/charset.hpp"
 #include "actors/core/hl7/match.hpp"
 #include "actors/core/hl7/same_patient.hpp"
 #include "actors/core/hl7/sealed.hpp"
 #include "actors/core/room/canonical.hpp"
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/levels.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
-#include "nodes/hospital/feed_map.hpp"
+#include "messages/types/sealed_marks.hpp"
 #include "nodes/hospital/order_run.hpp"
+#include "nodes/hospital/patient_updates.hpp"
+#include "nodes/hospital/revision.hpp"
 #include "nodes/hospital/sealed_edits.hpp"
 
 namespace vigie::hospital {
@@ -64,8 +70,13 @@ bool is_cancelled_by_hospital(const Exam& exam) {
 }
 
 bool is_unregulated(const Exam& exam) {
-  return exam.state == ExamState::requested || exam.state == ExamState::in_regulation ||
-         exam.state == ExamState::needs_info;
+  const ExamState state = has(exam.flags, ExamFlag::announced) ? exam.state : stage_of(exam);
+  return state == ExamState::requested || state == ExamState::in_regulation ||
+         state == ExamState::needs_info;
+}
+
+bool has_begun(const Exam& exam) {
+  return stage_of(exam) > ExamState::protocolled || exam.first_image_at;
 }
 
 /// Plain films are made before anybody is asked.
@@ -78,7 +89,8 @@ class Planner {
  public:
   Planner(const std::vector<Looked>& orders, const Surroundings& around)
       : orders_(orders), around_(around) {
-    for (const Looked& one : orders_) found_.push_back(hl7::match(*one.order, one.exams));
+    for (const Looked& one : orders_)
+      found_.push_back(hl7::match(*one.order, one.exams, around_.time));
     for (std::size_t i = 0; i < found_.size(); ++i) settle(i);
   }
 
@@ -89,7 +101,9 @@ class Planner {
     }
     // A change of what nobody asked for asks for it: what else is said of it comes after.
     const auto asks = [&](std::size_t i) {
-      return orders_[i].order->action == Action::amend && (!found_[i].exam || is_anew(i));
+      const Action action = orders_[i].order->action;
+      return (action == Action::amend && (!found_[i].exam || is_anew(i))) ||
+             (action == Action::release && !found_[i].exam);
     };
     for (const bool first : {true, false}) {
       for (std::size_t i = 0; i < orders_.size(); ++i) {
@@ -108,6 +122,7 @@ class Planner {
 
  private:
   bool knows_announced() const { return around_.level >= Level{2}; }
+  bool keeps_times() const { return room::levels::ignores_sealed_trailer(around_.level); }
 
   /// Sent again after its patient's record was corrected: what it says of the patient is outdated.
   bool is_known_message(std::size_t i) const {
@@ -122,7 +137,7 @@ class Planner {
     if (k == i || !found_[k].exam || found_[k].exam->id != found_[i].exam->id) return false;
     const int mine = found_[i].nearness, other = found_[k].nearness;
     const hl7::Order &order = *orders_[i].order, &before = *orders_[k].order;
-    const bool is_asked = order.action == Action::submit || order.action == Action::amend;
+    const bool is_asked = order.states_order;
     const bool are_two = hl7::is_under(order.request.key, before.request.key) ||
                          hl7::are_two(order.request, before.request);
     const bool is_second = k < i && is_asked && order.action == before.action && are_two;
@@ -138,6 +153,14 @@ class Planner {
     }
   }
 
+  /// Older than the last word of the same system, so that no two clocks are compared.
+  bool is_overtaken(const hl7::Order& order, const Exam& exam) const {
+    const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
+    const hl7::Sealed said = hl7::unsealed(order.request.sealed);
+    return known.sending_application == said.sending_application &&
+           hl7::is_older(order.time, known.order_time, around_.time);
+  }
+
   /// A change of what its hospital cancelled, or of what has ended unread and is something else
   /// now, asks for it anew: a CT in the place of an ultrasound; or where it says more: "annulé par
   /// erreur".
@@ -145,6 +168,9 @@ class Planner {
     const hl7::Order& order = *orders_[i].order;
     const Exam* exam = found_[i].exam;
     if (!exam || !is_ended(*exam) || !order.can_be_request) return false;
+    if (order.action == Action::release ||
+        (is_cancelled_by_hospital(*exam) && is_overtaken(order, *exam)))
+      return false;
     const bool insists =
         is_cancelled_by_hospital(*exam) || tells_more(exam->request.sealed, order.request.sealed);
     return insists || hl7::are_two(exam->request, order.request);
@@ -196,14 +222,18 @@ class Planner {
       request.flags = request.flags | ExamFlag::identity_provisional;
       if (knows_announced()) request.flags = request.flags | mark | ExamFlag::reused_number;
     }
-    if (const Exam* named = found.exam ? nullptr : named_in(i)) {
+    if (!found.exam && orders_[i].successor) {
+      const bool is_sure = follow_merge(*orders_[i].successor, request);
+      if (!is_sure && knows_announced()) request.flags = request.flags | ExamFlag::other_patient;
+    } else if (const Exam* named = found.exam ? nullptr : named_in(i)) {
       request.sealed = of_patient(named->request.sealed, request.sealed);
     }
     if (found.exam && found.exam->request.patient_key &&
         found.exam->request.patient_key != order.request.patient_key) {
       request.patient_key = found.exam->request.patient_key;
       // Who names the exam's number beside their own knows more than its order did.
-      const bool is_older = key_in_record(order, *found.exam) != found.exam->request.patient_key;
+      const bool is_older =
+          key_in_record(order, *found.exam, around_.federation) != found.exam->request.patient_key;
       if (order.request.patient_key && is_older) {
         request.sealed = of_patient(found.exam->request.sealed, request.sealed);
       }
@@ -220,18 +250,43 @@ class Planner {
                 " a le même numéro : " + patient_in(another.request.sealed)};
   }
 
-  /// As it came: the room knows a message that it had before. Only what it says is news is laid
-  /// over what is known of the exam, with all that has come since.
-  void ask_for(std::size_t i, ExamFlag mark) {
-    submit_.message_id = orders_[i].order->message_id;
+  /// With the safety items of the order that it replaces or revives.
+  Request new_request(std::size_t i, ExamFlag mark) const {
+    const hl7::Order& order = *orders_[i].order;
     Request request = request_of(i, mark);
     request.sealed = without_nulls(request.sealed);
+    if (!keeps_times()) request.sealed = without_times(request.sealed);
+    for (std::size_t k = 0; k < orders_.size(); ++k) {
+      const bool is_replaced = order.is_replacement && orders_[k].order->is_replaced;
+      const bool is_revived = k == i && order.action == Action::amend;
+      if (found_[k].exam && (is_replaced || is_revived)) {
+        request.sealed = with_safety_of(found_[k].exam->request.sealed, request.sealed);
+      }
+    }
+    return request;
+  }
+
+  bool is_newer_version(const hl7::Order& order, const Exam& exam) const {
+    return keeps_times() && order.message_id != exam.message_id &&
+           hl7::is_older(hl7::unsealed(exam.request.sealed).order_time, order.time, around_.time);
+  }
+
+  /// As it came: the room knows a message that it had before. Only what it says is news, or what is
+  /// a newer version of the order, is laid over what is known of the exam.
+  void ask_for(std::size_t i, ExamFlag mark) {
+    const hl7::Order& order = *orders_[i].order;
+    submit_.message_id = order.message_id;
+    Request request = new_request(i, mark);
     const Exam* exam = found_[i].exam;
-    if (around_.is_news && exam && !hl7::is_over(exam->state)) {
-      request.sealed = merged(order_in(*exam), request.sealed);
-      keep_phone(request, *orders_[i].order, *exam);
+    const bool is_open = exam && !hl7::is_over(exam->state);
+    if (is_open && (around_.is_news || is_newer_version(order, *exam))) {
+      request = over(*exam, order, std::move(request));
+      keep_phone(request, order, *exam);
       keep_urgency(request, *exam);
-      if (!has_news(*exam, request)) return leave(exam->id);
+      const bool drops_side = request.side == Side::none && exam->request.side != Side::none;
+      if (!around_.is_news || drops_side || !has_news(*exam, request)) {
+        return change(order, *exam, std::move(request));
+      }
     }
     submit_.seen.push_back(around_.is_news ? seen(i, request.key) : ExamId{});
     submit_.requests.push_back(std::move(request));
@@ -264,13 +319,15 @@ class Planner {
     const hl7::Order& order = *orders_[i].order;
     switch (order.action) {
       case Action::amend_identity:
-        for (const Exam& exam : orders_[i].exams) {
-          if (hl7::is_over(exam.state) || !hl7::is_of_record(order, exam)) continue;
-          correct(order, exam, orders_[i].exams);
-        }
-        return {};
+      case Action::update_context:
+        return update_patient(orders_[i]), std::nullopt;
       case Action::amend:
+      case Action::release:
         return amend(i);
+      case Action::hold:
+        if (!found_[i].exam) return asked(order) ? std::nullopt : announce(i);
+        if (hl7::is_over(found_[i].exam->state)) return leave(found_[i].exam->id), std::nullopt;
+        return repeat(i, order.request.sealed), share(i), std::nullopt;
       case Action::cancel:
         return cancel(i);
       case Action::acquisition_started:
@@ -293,19 +350,25 @@ class Planner {
     if (std::find(all.begin(), all.end(), exam) == all.end()) plan_.unchanged.push_back(exam);
   }
 
-  void add(const hl7::Order& order, Command command) {
-    plan_.steps.push_back({std::move(command), &order});
+  void add(const hl7::Order& order, Command command, bool is_optional = false) {
+    plan_.steps.push_back({std::move(command), &order, is_optional});
   }
 
   /// As it will be once what is planned already is done.
-  const std::string& sealed_of(const Exam& exam) const {
+  const Request& request_in(const Exam& exam) const {
     const auto at = changed_.find(exam.id);
-    return at == changed_.end() ? exam.request.sealed : at->second;
+    return at == changed_.end() ? exam.request : at->second;
   }
-  /// The same, for an order to be laid over.
-  std::string order_in(const Exam& exam) const {
-    const bool is_told = has(exam.flags, ExamFlag::announced);
-    return is_told ? without_sender(sealed_of(exam)) : sealed_of(exam);
+  const std::string& sealed_of(const Exam& exam) const { return request_in(exam).sealed; }
+
+  /// `said` laid over the exam. Who orders what was only told of is who is answered.
+  Request over(const Exam& exam, const hl7::Order& order, Request said) const {
+    Request known = request_in(exam);
+    const hl7::Lateness late = lateness_of(order, known, around_.time);
+    if (has(exam.flags, ExamFlag::announced) && !has(said.flags, ExamFlag::announced)) {
+      known.sealed = without_sender(known.sealed);
+    }
+    return revised(known, std::move(said), late);
   }
 
   /// Does `request` say something that the exam's record has not, or ask for what another message
@@ -316,60 +379,85 @@ class Planner {
                       exam.message_id != orders_.front().order->message_id;
     const bool urges =
         has(request.flags, ExamFlag::asked_stat) && !has(exam.flags, ExamFlag::asked_stat);
-    return asks || urges || request.sealed != sealed_of(exam) || tells_more(exam.request, request);
+    const Request& known = request_in(exam);
+    return asks || urges || without_trailer(request.sealed) != without_trailer(known.sealed) ||
+           tells_more(known, request);
   }
 
-  /// The number by which the exam is found stays its own while the patient's record has it.
-  PatientKey key_in_record(const hl7::Order& order, const Exam& exam) const {
-    const auto record = hl7::unseal(order.request.sealed);
-    const auto numbers = record ? hl7::patient_numbers(*record) : decltype(order.numbers){};
-    const bool stays = std::any_of(numbers.begin(), numbers.end(), [&](const auto& one) {
-      return patient_key(around_.federation, order.request.key.legal_entity, one.number) ==
-             exam.request.patient_key;
-    });
-    return stays ? exam.request.patient_key : order.request.patient_key;
+  void propose(const hl7::Order& order, const Exam& exam, Request request, bool identity,
+               bool is_optional = false) {
+    const std::uint64_t seen = room::hash_of(sealed_of(exam)).low;  // for the room to compare
+    if (!request.sealed.empty()) changed_[exam.id] = request;
+    add(order, Amend{std::move(request), order.message_id, identity, seen}, is_optional);
   }
 
   void change(const hl7::Order& order, const Exam& exam, Request request, bool identity = false) {
     keep_phone(request, order, exam);
     keep_urgency(request, exam);
-    if (!has_news(exam, request)) return leave(exam.id);
-    const std::uint64_t seen = room::hash_of(sealed_of(exam)).low;  // for the room to compare
-    if (!request.sealed.empty()) changed_[exam.id] = request.sealed;
-    add(order, Amend{std::move(request), order.message_id, identity, seen});
+    if (!has_news(exam, request)) return move_time(order, exam, request.sealed), leave(exam.id);
+    follow_hold(order, exam, hl7::is_on_hold(hl7::unsealed(request.sealed)));
+    propose(order, exam, std::move(request), identity);
   }
 
-  /// A change named another patient than its order's exam has, and a regulator was to judge: now
-  /// the hospital has said that they are one.
-  static const Exam* first_of(const Exam& exam, const std::vector<Exam>& theirs) {
-    const auto is_first = [&](const Exam& other) {
-      return other.id != exam.id && !hl7::is_over(other.state) &&
-             hl7::has_number_of(exam.request.key, hl7::order_of_part(other.request.key));
-    };
-    const auto at = std::find_if(theirs.begin(), theirs.end(), is_first);
-    return has(exam.flags, ExamFlag::other_patient) && at != theirs.end() ? &*at : nullptr;
+  /// A message that says nothing new still outdates those before it. The room stores only its time.
+  void move_time(const hl7::Order& order, const Exam& exam, const std::string& sealed) {
+    const hl7::Sealed known = hl7::unsealed(sealed_of(exam)), now = hl7::unsealed(sealed);
+    const bool has_moved =
+        known.order_time != now.order_time || known.record_time != now.record_time;
+    if (!has_moved || !keeps_times()) return;
+    Request request = restated(exam, request_in(exam));
+    request.sealed = sealed;
+    propose(order, exam, std::move(request), true, true);
   }
 
-  /// The patient's identity, and nothing else.
-  void correct(const hl7::Order& order, const Exam& exam, const std::vector<Exam>& exams) {
-    Request request = exam.request;
-    // What the room made of it is not the hospital's to say.
-    request.flags = has(exam.flags, ExamFlag::announced) ? ExamFlag::announced : ExamFlag::none;
-    request.asked = Urgency::p3;
-    request.sealed = hl7::corrected(sealed_of(exam), order.request.sealed);
-    if (const Exam* first = first_of(exam, exams)) {
-      const std::string one = exam_number(around_.directory, first->id);
-      const std::string word =
-          "meme-patient " + exam_number(around_.directory, exam.id) + ' ' + one;
-      request.sealed = noted(request.sealed, {std::string(hl7::identity_note),
-                                              "même patient que " + one + ", dit l'hôpital ; " +
-                                                  word + " en fait un seul examen"});
+  /// Before the change that notes it, so that a message that is sent again finishes both. The room
+  /// pauses no exam that has begun, and resumes none that a person has paused.
+  void follow_hold(const hl7::Order& order, const Exam& exam, bool is_held) {
+    const bool was_held = hl7::is_on_hold(hl7::unsealed(sealed_of(exam)));
+    if (is_held == was_held || !room::levels::lets_hospital_hold(around_.level)) return;
+    if (is_held && exam.state != ExamState::held && !has_begun(exam)) {
+      const std::string why = order.reason.empty() ? "" : " : " + order.reason;
+      add(order,
+          Hold{exam.id,
+               std::string(hl7::truncate(std::string(hl7::held_text) + why, limits::name_bytes))},
+          true);
+    } else if (!is_held && exam.state == ExamState::held && resumed_.insert(exam.id).second) {
+      add(order, Resume{exam.id}, true);
     }
-    request.patient_key = key_in_record(order, exam);
-    if (order.request.age_class != AgeClass::unknown) {
-      request.age_class = order.request.age_class;
+  }
+
+  void update_patient(const Looked& looked) {
+    const hl7::Order& order = *looked.order;
+    for (const auto* list : {&looked.exams, &looked.renumbered}) {
+      for (Exam exam : *list) {
+        const auto is_same = [&](const Exam& other) { return other.id == exam.id; };
+        const bool is_current = list == &looked.exams;
+        if (hl7::is_over(exam.state) || exam.parent) continue;
+        if (!is_current && std::any_of(looked.exams.begin(), looked.exams.end(), is_same)) continue;
+        exam.request = request_in(exam);
+        auto request = is_current ? patient_update(order, exam, looked.exams, around_)
+                                  : context_update(order, exam, around_);
+        const bool concerns =
+            request && (order.action == Action::amend_identity || has_news(exam, *request));
+        if (concerns) change(order, exam, *std::move(request), true);
+      }
     }
-    change(order, exam, std::move(request), true);
+  }
+
+  /// Lays `sealed` over an exam of which it is not the order.
+  void add_context(const hl7::Order& order, const Exam& exam, const std::string& sealed) {
+    if (hl7::is_over(exam.state)) return;
+    Request request = restated(exam, request_in(exam));
+    request.sealed = sealed;
+    request = over(exam, order, std::move(request));
+    if (has_news(exam, request)) change(order, exam, std::move(request));
+  }
+
+  /// A message that fits several procedures of its order brings its context to each.
+  void share(std::size_t i) {
+    const hl7::Order& order = *orders_[i].order;
+    for (const Exam* part : found_[i].parts)
+      add_context(order, *part, context_only(order.request.sealed));
   }
 
   std::optional<hl7::Refusal> amend(std::size_t i) {
@@ -387,9 +475,12 @@ class Planner {
     }
     Request request = request_of(i, {});
     if (same_message) request.key = same_message->key;
-    request.sealed = merged(exam ? order_in(*exam) : same_message->sealed, request.sealed);
-    exam ? change(order, *exam, std::move(request))
-         : add(order, Amend{std::move(request), order.message_id, false, 0});
+    if (exam) {
+      change(order, *exam, over(*exam, order, std::move(request)));
+      share(i);
+    } else {
+      add(order, Amend{revised(*same_message, std::move(request), {}), order.message_id, false, 0});
+    }
     return {};
   }
 
@@ -401,8 +492,7 @@ class Planner {
     const bool is_request = around_.unknown_status == settings::FeedUnknownStatus::request &&
                             !found_[i].exam && !is_cancel;
     if (!is_request && !knows_announced()) return {};
-    Request request = request_of(i, ExamFlag::other_patient);
-    request.sealed = without_nulls(request.sealed);
+    Request request = new_request(i, ExamFlag::other_patient);
     request.images_complete = orders_[i].order->action == Action::acquisition_complete;
     if (!is_request) request.flags = request.flags | ExamFlag::announced;
     const ExamId there = seen(i, request.key);
@@ -442,6 +532,35 @@ class Planner {
            });
   }
 
+  /// The order that is replaced never came here; its replacement is wanted all the same.
+  bool is_replacing_unknown(std::size_t i) const {
+    const hl7::Order& order = *orders_[i].order;
+    const auto has_number = [&](const Exam& exam) {
+      return !hl7::is_over(exam.state) && hl7::has_number_of(exam.request.key, order.request.key);
+    };
+    return order.is_replaced && around_.is_sure &&
+           std::none_of(orders_[i].exams.begin(), orders_[i].exams.end(), has_number) &&
+           std::any_of(orders_.begin(), orders_.end(),
+                       [](const Looked& one) { return one.order->is_replacement; });
+  }
+
+  /// The cancel is older than the order's last version, or ends only one of its two sides: the exam
+  /// goes on, and shows it.
+  bool outlives_cancel(std::size_t i, const Exam& exam) {
+    const hl7::Order& order = *orders_[i].order;
+    const Side side = order.request.side;
+    if (is_overtaken(order, exam)) {
+      const auto note =
+          hl7::outdated_item("Annulation", order.reason.empty() ? "sans motif" : order.reason);
+      add_context(order, exam, noted(context_only(order.request.sealed), note));
+    } else if (request_in(exam).side == Side::both && (side == Side::left || side == Side::right)) {
+      add_context(order, exam, one_side_left(order.request.sealed, side));
+    } else {
+      return false;
+    }
+    return leave(exam.id), true;
+  }
+
   /// A cancel that names no procedure ends all that its number asked for.
   std::optional<hl7::Refusal> cancel(std::size_t i) {
     const hl7::Order& order = *orders_[i].order;
@@ -450,11 +569,18 @@ class Planner {
     if (is_moot) return leave(exam->id), std::nullopt;
     const bool is_known = exam || asked(order);
     if (!is_known && found_[i].another) return announce(i);
+    if (!is_known && is_replacing_unknown(i)) return {};
     if (!is_known) return refusal_of(Errc::unknown_key_order);
+    if (exam && !hl7::is_over(exam->state) && outlives_cancel(i, *exam)) return {};
     if (exam && names_a_part(order.request, exam->request)) {
       return hl7::Refusal{hl7::ErrorCode::table_value,
                           {"OBR", 1, 18},
                           "La demande a d'autres numéros d'examen : les annuler tous, ou aucun"};
+    }
+    if (exam && has_begun(*exam)) {  // it may be read all the same
+      add_context(order, *exam, context_only(order.request.sealed));
+    } else if (exam && !hl7::is_over(exam->state) && order.time) {
+      move_time(order, *exam, with_order_time(sealed_of(*exam), order.time));
     }
     add(order, Cancel{named(i), order.reason});
     for (const Exam* part : found_[i].parts) {
@@ -497,12 +623,14 @@ class Planner {
       if (!refusal || is_alone || !around_.is_sure) return refusal;
       return add(order, Cancel{}), std::nullopt;  // nobody's: refused at its turn, after the others
     }
+    if (exam) follow_hold(order, *exam, false);
     if (order.action == Action::acquisition_complete) {
       const bool is_other = exam && hl7::are_two(exam->request, order.request);
       const std::string sealed = exam && is_early(*exam)
                                      ? noted(order.request.sealed, {"begun", done_early})
                                      : order.request.sealed;
       if (is_other || (exam && tells_more(sealed_of(*exam), sealed))) repeat(i, sealed);
+      share(i);
       const Request& r = order.request;
       add(order, AcquisitionComplete{named(i), r.accessions, r.studies, 0, false});
       for (const Exam* part : found_[i].parts) {
@@ -510,6 +638,7 @@ class Planner {
       }
     } else if (exam && is_unregulated(*exam)) {
       repeat(i, noted(order.request.sealed, {"begun", "examen commencé avant la régulation"}));
+      share(i);
     } else {
       if (exam) follow_status(i, *exam, false);
       add(order, AcquisitionStarted{named(i)});
@@ -520,14 +649,16 @@ class Planner {
     return {};
   }
 
-  /// The numbers that an examination gets once it is planned: its report must name them.
+  /// The numbers that an examination gets once it is planned, which its report must name, and
+  /// whatever else a status brings.
   void follow_status(std::size_t i, const Exam& exam, bool is_all = true) {
     const std::string& sealed = orders_[i].order->request.sealed;
-    if (!hl7::is_over(exam.state) && tells_numbers(sealed_of(exam), sealed)) {
+    if (!hl7::is_over(exam.state) && tells_more(sealed_of(exam), sealed)) {
       repeat(i, sealed);
     } else if (is_all) {
       leave(exam.id);
     }
+    share(i);
   }
 
   /// What a message about a known exam tells of it besides.
@@ -536,24 +667,19 @@ class Planner {
     const Exam& exam = *found_[i].exam;
     if (hl7::is_over(exam.state)) return;  // another may have its number by now
     Request request = request_of(i, {});
-    const bool is_other = hl7::are_two(exam.request, request);
-    if (is_other) {
-      request.procedure = exam.request.procedure;
-      request.modality = exam.request.modality;
-      request.region = exam.request.region;
-      request.side = exam.request.side;
-    }
-    request.sealed = merged(sealed_of(exam), is_other ? without_procedure(sealed) : sealed);
+    const bool is_other = !order.states_order && hl7::are_two(request_in(exam), request);
+    request.sealed = is_other ? without_procedure(sealed, request_in(exam).side) : sealed;
     // News of what was only told of do not ask for it.
     if (has(exam.flags, ExamFlag::announced)) request.flags = request.flags | ExamFlag::announced;
-    change(order, exam, std::move(request));
+    change(order, exam, over(exam, order, std::move(request)));
   }
 
   const std::vector<Looked>& orders_;
   const Surroundings& around_;
-  std::vector<hl7::Match> found_;          ///< for each order
-  std::map<ExamId, std::string> changed_;  ///< what is planned to be said of them
-  std::map<std::size_t, ExamId> beside_;   ///< by order: another procedure's exam of its number
+  std::vector<hl7::Match> found_;         ///< for each order
+  std::map<ExamId, Request> changed_;     ///< what is planned to be said of them
+  std::map<std::size_t, ExamId> beside_;  ///< by order: another procedure's exam of its number
+  std::set<ExamId> resumed_;
   Submit submit_;
   std::vector<std::size_t> asked_;  ///< the order of each request of `submit_`
   Plan plan_;

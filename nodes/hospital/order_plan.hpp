@@ -3,16 +3,19 @@
 // and a regulator sees both.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
 
+#include "actors/core/hl7/message_time.hpp"
 #include "actors/core/hl7/order.hpp"
 #include "actors/core/hl7/refusal.hpp"
 #include "config/settings/feed_settings.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/exam_lookup.hpp"
+#include "nodes/hospital/merged_patients.hpp"
 
 namespace vigie::hospital {
 
@@ -20,11 +23,14 @@ namespace vigie::hospital {
 struct Looked {
   const hl7::Order* order = nullptr;
   std::vector<Exam> exams;
+  std::vector<Exam> renumbered = {};  ///< whose patient had the order's number before a merge
+  std::optional<Successor> successor = {};
 };
 
 struct Step {
   Command command;
   const hl7::Order* order;
+  bool is_optional = false;  ///< the message is taken even if the room refuses this
 };
 
 struct Plan {
@@ -41,6 +47,7 @@ struct Surroundings {
   /// The room has said that it did not have the message's new orders before, not as they are now.
   bool is_news = false;
   settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
+  hl7::TimeReference time = {};
 };
 
 /// What to look up before an order is planned.

@@ -9,8 +9,10 @@ namespace vigie::hospital {
 
 std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view federation) {
   if (order.action == hl7::Action::nothing) return {};
-  if (order.action == hl7::Action::amend_identity) {
-    std::vector<ExamQuery> theirs = {{{}, order.request.patient_key}};
+  const ExamQuery renumbered{
+      {{}, {order.request.key.legal_entity, {}, {}}, {}}, {}, false, order.patient_number};
+  if (hl7::is_about_patient(order.action)) {
+    std::vector<ExamQuery> theirs = {{{}, order.request.patient_key}, renumbered};
     const auto add = [&](const std::string& number) {
       const PatientKey key = patient_key(federation, order.request.key.legal_entity, number);
       const bool is_new = std::none_of(theirs.begin(), theirs.end(), [&](const ExamQuery& other) {
@@ -35,6 +37,7 @@ std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view fed
   const PatientKey& patient = order.request.patient_key;
   all.push_back(patient ? ExamQuery{{}, patient}
                         : ExamQuery{{{}, order.request.key, {}}, {}, true});
+  if (patient) all.push_back(renumbered);
   return all;
 }
 

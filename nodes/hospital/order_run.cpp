@@ -88,9 +88,9 @@ void OrderRun::start(std::function<void(Verdict)> done) {
 void OrderRun::look_up() {
   std::vector<ExamQuery> queries;
   looked_up_.clear();
-  for (const hl7::Order& order : orders_) {
-    for (ExamQuery& query : queries_for(order, context_.federation)) {
-      looked_up_.push_back(&order);
+  for (std::size_t i = 0; i < orders_.size(); ++i) {
+    for (ExamQuery& query : queries_for(orders_[i], context_.federation)) {
+      looked_up_.push_back({i, !query.sealed_has.empty()});
       queries.push_back(std::move(query));
     }
   }
@@ -118,20 +118,34 @@ bool OrderRun::untellable_ultrasound() const {
          std::any_of(all.begin(), all.end(), [](const auto* order) { return order->ultrasound; });
 }
 
-void OrderRun::planned(const Found& found) {
+std::vector<Looked> OrderRun::by_order(const Found& found) const {
   std::vector<Looked> looked;
   for (const hl7::Order& order : orders_) looked.push_back({&order, {}});
   for (std::size_t i = 0; i < looked_up_.size(); ++i) {
-    const auto of = static_cast<std::size_t>(looked_up_[i] - orders_.data());
+    Looked& one = looked[looked_up_[i].order];
     for (const Exam& exam : found[i]) {
-      auto& exams = looked[of].exams;
-      const bool is_listed = std::any_of(exams.begin(), exams.end(),
+      if (looked_up_[i].by_former_number) {
+        if (!had_number_of(exam, *one.order)) continue;
+        one.renumbered.push_back(exam);
+        if (hl7::is_about_patient(one.order->action)) continue;
+      }
+      const bool is_listed = std::any_of(one.exams.begin(), one.exams.end(),
                                          [&](const Exam& other) { return other.id == exam.id; });
-      if (!is_listed) exams.push_back(exam);
+      if (!is_listed) one.exams.push_back(exam);
     }
   }
+  for (Looked& one : looked) {
+    one.successor = successor_in(one.renumbered, *one.order);
+    if (!one.successor && context_.merges)
+      one.successor = context_.merges->successor_of(*one.order);
+  }
+  return looked;
+}
+
+void OrderRun::planned(const Found& found) {
+  const std::vector<Looked> looked = by_order(found);
   auto planned = plan(looked, {*context_.directory, context_.federation, ports_.lookup.level(),
-                               is_sure_, is_news_, context_.unknown_status});
+                               is_sure_, is_news_, context_.unknown_status, context_.time});
   if (const auto* refusal = std::get_if<hl7::Refusal>(&planned)) {
     const bool may_come = refusal->code == hl7::ErrorCode::unknown_key && !is_sure_;
     if (!may_come) return finish(*refusal);
@@ -159,7 +173,10 @@ void OrderRun::answered(const Answer& answer) {
   const hl7::Action action = steps_[step_].order->action;
   const bool asks = std::holds_alternative<Submit>(steps_[step_].command);
   if (asks && answer.code == Errc::stale && !std::exchange(is_news_, true)) return look_up();
-  const bool has_ended = action == hl7::Action::amend && answer.code == Errc::wrong_state;
+  const bool is_optional = steps_[step_].is_optional;
+  const bool changes = action == hl7::Action::amend || action == hl7::Action::submit ||
+                       action == hl7::Action::hold || action == hl7::Action::release;
+  const bool has_ended = changes && !is_optional && answer.code == Errc::wrong_state;
   const bool is_outdated =
       answer.code == Errc::other_patient || answer.code == Errc::stale || has_ended;
   if (is_outdated && ++looks_ < looks_max) return look_up();
@@ -174,7 +191,7 @@ void OrderRun::answered(const Answer& answer) {
   // It was so a moment ago; or it has begun and waits for its protocol, as its next message says.
   const bool tells = cancels || action == hl7::Action::acquisition_started ||
                      action == hl7::Action::acquisition_complete;
-  const bool moot = (action == hl7::Action::amend_identity && answer.code != Errc::ok) ||
+  const bool moot = ((hl7::is_about_patient(action) || is_optional) && answer.code != Errc::ok) ||
                     (tells && answer.code == Errc::wrong_state);
   if (answer.code != Errc::ok && !kept && !moot) return finish(refusal_of(answer.code));
   if (kept) {
@@ -225,6 +242,9 @@ void OrderRun::conclude(const std::vector<Exam>& exams) {
     } else if (among(cancelled_, exam.id) && context_.can_tell) {
       notices_.push_back({exam, hl7::ReportEvent::cancelled});
     }
+  }
+  for (const hl7::Order& order : orders_) {
+    if (context_.merges) context_.merges->remember(order);
   }
   hl7::Taken taken;
   for (const ExamId id : exams_) taken.exams.push_back(number_of(id));

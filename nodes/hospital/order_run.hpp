@@ -52,6 +52,8 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
     std::string federation;
     bool can_tell = false;  ///< the feed takes messages back (results, refusal = "message")
     settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
+    hl7::TimeReference time = {};
+    MergedPatients* merges = nullptr;  ///< outlives the run; may be null
   };
 
   OrderRun(Ports ports, Context context, std::vector<hl7::Order> orders);
@@ -63,6 +65,7 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   using Found = std::vector<std::vector<Exam>>;
 
   void look_up();
+  std::vector<Looked> by_order(const Found& found) const;
   void planned(const Found& found);
   void next_step();
   void answered(const Answer& answer);
@@ -78,7 +81,11 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   Ports ports_;
   Context context_;
   std::vector<hl7::Order> orders_;
-  std::vector<const hl7::Order*> looked_up_;  ///< one for each query
+  struct Queried {
+    std::size_t order = 0;
+    bool by_former_number = false;
+  };
+  std::vector<Queried> looked_up_;  ///< one for each query
   std::function<void(Verdict)> done_;
   std::vector<Step> steps_;
   std::size_t step_ = 0;

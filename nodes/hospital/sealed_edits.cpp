@@ -2,9 +2,13 @@
 
 #include <algorithm>
 #include <utility>
+#include <vector>
 
+#include "actors/core/hl7/changes.hpp"
+#include "actors/core/hl7/context_merge.hpp"
+#include "actors/core/hl7/laterality.hpp"
 #include "actors/core/hl7/match.hpp"
-#include "actors/core/hl7/message.hpp"
+#include "actors/core/hl7/side_words.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -19,6 +23,11 @@ std::string edited(const std::string& sealed, const Edit& edit) {
   return bytes ? std::move(bytes).value() : sealed;
 }
 
+bool is_about_procedure(const hl7::ContextItem& item) {
+  return item.code == "region" || item.code == "side" || item.code == "procedure" ||
+         item.text.starts_with(hl7::side_warning);
+}
+
 }  // namespace
 
 std::string noted(const std::string& sealed, const hl7::ContextItem& note) {
@@ -29,32 +38,82 @@ std::string noted(const std::string& sealed, const hl7::ContextItem& note) {
 }
 
 std::string without_nulls(const std::string& sealed) {
-  return edited(sealed,
-                [](hl7::Sealed& opened) { std::erase_if(opened.context, hl7::is_emptied); });
+  return edited(sealed, [](hl7::Sealed& opened) {
+    std::erase_if(opened.context, [](const hl7::ContextItem& item) {
+      return hl7::is_emptied(item) || item.text == hl7::released_text;
+    });
+  });
+}
+
+std::string without_times(const std::string& sealed) {
+  return edited(sealed, [](hl7::Sealed& opened) { opened.order_time = {}; });
+}
+
+std::string with_order_time(const std::string& sealed, const hl7::MessageTime& time) {
+  return edited(sealed, [&](hl7::Sealed& opened) { opened.order_time = time; });
+}
+
+std::string identity_only(const std::string& sealed) {
+  return edited(sealed, [](hl7::Sealed& opened) {
+    hl7::Sealed out;
+    out.pid = opened.pid;
+    out.identity = opened.identity;
+    out.identity.visit.clear();
+    out.former = opened.former;
+    opened = std::move(out);
+  });
+}
+
+std::string context_only(const std::string& sealed) {
+  return edited(sealed, [](hl7::Sealed& opened) {
+    hl7::Sealed out;
+    out.context = std::move(opened.context);
+    out.attachments = std::move(opened.attachments);
+    out.cut = opened.cut;
+    std::erase_if(out.context, is_about_procedure);
+    opened = std::move(out);
+  });
+}
+
+std::string with_safety_of(const std::string& known, const std::string& newer) {
+  std::vector<hl7::ContextItem> items = hl7::unsealed(known).context;
+  std::erase_if(items, [](const hl7::ContextItem& item) {
+    return !hl7::is_safety(item.code) || is_about_procedure(item);
+  });
+  return edited(newer, [&](hl7::Sealed& opened) {
+    hl7::merge_items(items, opened.context);
+    opened.context = items;
+  });
+}
+
+std::string one_side_left(const std::string& cancel, Side cancelled) {
+  return edited(context_only(cancel), [&](hl7::Sealed& opened) {
+    opened.version.side = cancelled == Side::left ? Side::right : Side::left;
+    opened.version.side_origin = hl7::SideOrigin::field;
+    opened.context.push_back({"side", "côté " +
+                                          std::string(hl7::side_in_french(opened.version.side)) +
+                                          " seul : l'hôpital a annulé l'autre"});
+  });
 }
 
 std::string without_sender(const std::string& sealed) {
   return edited(sealed, [](hl7::Sealed& opened) {
     using hl7::Sealed;
-    for (const auto part : {&Sealed::sending_application, &Sealed::sending_facility,
-                            &Sealed::receiving_application, &Sealed::receiving_facility,
-                            &Sealed::processing_id, &Sealed::profile, &Sealed::charset}) {
+    for (const auto part :
+         {&Sealed::sending_application, &Sealed::sending_facility, &Sealed::receiving_application,
+          &Sealed::receiving_facility, &Sealed::processing_id, &Sealed::profile, &Sealed::charset,
+          &Sealed::feed_charset, &Sealed::repertoire}) {
       (opened.*part).clear();
     }
   });
-}
-
-bool tells_numbers(const std::string& known, const std::string& newer) {
-  const hl7::Sealed before = hl7::unsealed(known);
-  const hl7::Sealed after = hl7::unsealed(hl7::merged(known, newer));
-  return before.orc3 != after.orc3 || before.obr3 != after.obr3 || before.obr18 != after.obr18;
 }
 
 bool tells_more(const std::string& known, const std::string& newer) {
   const auto before = hl7::unseal(known);
   const auto after = hl7::unseal(hl7::merged(known, newer));
   return before && after &&
-         (tells_numbers(known, newer) || before->context != after->context ||
+         (before->orc3 != after->orc3 || before->obr3 != after->obr3 ||
+          before->obr18 != after->obr18 || before->context != after->context ||
           before->attachments != after->attachments || before->identity != after->identity ||
           before->exam_time != after->exam_time);
 }
@@ -74,14 +133,18 @@ bool tells_more(const Request& known, const Request& newer) {
          differs(known.age_class, newer.age_class) || differs(known.patient_key, newer.patient_key);
 }
 
-std::string without_procedure(const std::string& sealed) {
-  return edited(sealed, [](hl7::Sealed& opened) {
-    std::erase_if(opened.context, [](const hl7::ContextItem& item) {
-      return item.code == "region" || item.code == "side";
-    });
-    const std::string_view words = hl7::piece(opened.procedure, '^', 2);
-    const std::string done(words.empty() ? hl7::piece(opened.procedure, '^', 1) : words);
+std::string without_procedure(const std::string& sealed, Side ordered) {
+  return edited(sealed, [&](hl7::Sealed& opened) {
+    std::erase_if(opened.context, is_about_procedure);
+    const std::string done = hl7::procedure_words(opened.procedure);
     if (!done.empty()) opened.context.push_back({"performed", done});
+    const Side side = std::exchange(opened.version, {}).side;
+    if (side != Side::none && ordered != Side::none && side != ordered) {
+      opened.context.push_back(
+          {"precaution",
+           std::string(hl7::side_warning) + "demandé " + std::string(hl7::side_in_french(ordered)) +
+               ", mais " + std::string(hl7::side_in_french(side)) + " selon un avis de l'hôpital"});
+    }
     opened.procedure.clear();
     opened.obr4.clear();
   });

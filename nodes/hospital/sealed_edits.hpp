@@ -17,10 +17,20 @@ std::string without_nulls(const std::string& sealed);
 std::string of_patient(const std::string& known, const std::string& newer);
 /// Who sent it is forgotten: it was no order, and whose order comes is answered.
 std::string without_sender(const std::string& sealed);
-/// What was done stands beside what was ordered, which stays as it is.
-std::string without_procedure(const std::string& sealed);
-/// Does `newer` bring the numbers that the report must name?
-bool tells_numbers(const std::string& known, const std::string& newer);
+/// Below level 9 a payload's times would make an order that is sent again a new one.
+std::string without_times(const std::string& sealed);
+/// `sealed` as it stands after a message of that time has confirmed it.
+std::string with_order_time(const std::string& sealed, const hl7::MessageTime& time);
+/// Only who the patient is, without their stay.
+std::string identity_only(const std::string& sealed);
+/// Only the context and documents that hold for any procedure of the order.
+std::string context_only(const std::string& sealed);
+/// `newer` with the allergies and other safety items of the order that it takes the place of.
+std::string with_safety_of(const std::string& known, const std::string& newer);
+/// A change that leaves of an exam of both sides the one that is not `cancelled`.
+std::string one_side_left(const std::string& cancel, Side cancelled);
+/// What was done stands beside what was ordered, which stays as it is; another side is a warning.
+std::string without_procedure(const std::string& sealed, Side ordered);
 /// Does `newer` say something that a reader or the report should have, and that `known` has not?
 bool tells_more(const std::string& known, const std::string& newer);
 /// The same, of what stands beside the sealed field.

@@ -29,8 +29,21 @@ inline Place orc_place(const Group& group, int field) {
 Checked<Kind> kind_of(const Message& message);
 
 /// Who a patient is has changed: A08 and A31, and the merges and new numbers of all versions (A18,
-/// A30, A34, A36, A39, A40, A46, A47).
+/// A30, A34, A36, A39, A40, A43, A46, A47).
 bool is_identity_event(std::string_view trigger);
+
+/// An account or a visit goes to the patient of the PID (A35, A41, A42, A44, A45, A49, A50).
+bool is_move_event(std::string_view trigger);
+
+/// What ORC-1 says beyond the action.
+struct Control {
+  bool states_order = false;    ///< NW, XO and their like; not a status
+  bool is_replaced = false;     ///< RP, RQ, RU
+  bool is_replacement = false;  ///< RO
+  bool is_held = false;         ///< HD, or ORC-5 HD
+  bool goes_on = false;         ///< RL, or an ORC-5 that an order on hold cannot have
+};
+Control control_of(const Group& group, Action action);
 
 /// What OBR-4.1 of profile tlr says; nullopt: nothing that decides.
 std::optional<Action> by_procedure(std::string_view code);

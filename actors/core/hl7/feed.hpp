@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/core/hl7/charset.hpp"
+#include "actors/core/hl7/repertoire.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/feed_style.hpp"
 #include "messages/types/ids.hpp"
@@ -43,6 +44,8 @@ struct Feed {
   std::optional<Charset> charset;  ///< read when MSH-18 is absent; written always
   /// The set of its last message beyond ASCII: an order that is ASCII alone is answered in it.
   std::optional<Charset> written;
+  /// What its hospitals' other recipients allow. The listener raises it if there are none.
+  Repertoire repertoire_max = Repertoire::common_latin;
   std::string version = "2.5.1";  ///< MSH-12 of what we send
   FeedText text = FeedText::ft;
   FeedAddendum addendum = FeedAddendum::whole;

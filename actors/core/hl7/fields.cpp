@@ -4,6 +4,7 @@
 
 #include "actors/core/hl7/charset.hpp"
 #include "actors/core/hl7/free_text.hpp"
+#include "actors/core/hl7/laterality.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
@@ -289,21 +290,16 @@ FoundRegion region_of_order(const Group& group) {
       out.region = region_of_code(code.value);
       out.region_found = {code.value, "OBX(REGION_ANATOMIQUE)-5.1"};
     }
-    if (out.side == Side::none && is_row(sub_id, '2')) {
-      out.side = side_of_code(code.value);
-      out.side_found = {code.value, "OBX(REGION_ANATOMIQUE)-5.1"};
-    }
   }
   if (const ProcedureRule* rule = rule_of(group)) {
     if (out.region == Region::unknown && rule->region != Region::unknown) {
       out.region = rule->region;
       out.region_found = {rule->code, "feed"};
     }
-    if (out.side == Side::none && rule->side != Side::none) {
-      out.side = rule->side;
-      out.side_found = {rule->code, "feed"};
-    }
   }
+  Laterality laterality = laterality_of(group);
+  out.side = laterality.side;
+  out.side_found = std::move(laterality.found);
   return out;
 }
 

@@ -62,7 +62,7 @@ struct FoundRegion {
   Side side = Side::none;
   Found region_found, side_found;
 };
-/// OBX REGION_ANATOMIQUE, n.1 region and n.2 side, Snomed CT (SCT, SNT) > procedure table.
+/// OBX REGION_ANATOMIQUE n.1, Snomed CT (SCT, SNT) > procedure table; the side: laterality_of().
 FoundRegion region_of_order(const Group& group);
 
 /// The most urgent of TQ1-9, OBR-27.6, ORC-7.6, OBR-5 and their repetitions, as sent; of equal ones

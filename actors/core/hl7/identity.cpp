@@ -123,9 +123,8 @@ std::string joined(const Message& message, const std::vector<std::string_view>& 
 int rank_of_number(const Group& group, std::string_view id) {
   const std::string type = group.message->part(id, 5);
   const std::string authority = group.message->part(id, 4);
-  const bool ins = group.message->part(id, 4, 2).starts_with(ins_root);
-  const bool typed = type == "PI" || type == "MR";
-  if (ins || !(typed || type.empty())) {
+  const NumberKind kind = kind_of_number(type, authority, group.message->part(id, 4, 2));
+  if (kind == NumberKind::national) {
     return 0;
   }
   const auto& hospitals = group.feed->establishments;
@@ -133,7 +132,21 @@ int rank_of_number(const Group& group, std::string_view id) {
                    std::any_of(hospitals.begin(), hospitals.end(), [&](const auto& hospital) {
                      return answers_to(hospital, authority);
                    });
-  return (own ? 4 : 0) + (type == "PI" ? 3 : type == "MR" ? 2 : 1);
+  return 8 * static_cast<int>(kind) + (own ? 4 : 0) + (type == "PI" ? 2 : type == "MR" ? 1 : 0);
+}
+
+Found best_number(const Group& group, const Segment* segment, int field) {
+  Found out{{}, std::string(segment->name) + "-" + std::to_string(field) + ".1"};
+  int best = 0;
+  for (const std::string_view id : group.message->repetitions(segment, field)) {
+    std::string value = group.message->part(id, 1);
+    const int rank = value.empty() ? 0 : rank_of_number(group, id);
+    if (rank > best) {
+      best = rank;
+      out.value = std::move(value);
+    }
+  }
+  return out;
 }
 
 /// A fax or an address, in XTN-2 or 3, or typed before the number.
@@ -177,17 +190,10 @@ Found patient_number(const Group& group, const Segment* segment, int field) {
   if (segment == nullptr) {
     return {};
   }
-  Found out{{}, std::string(segment->name) + "-" + std::to_string(field) + ".1"};
-  int best = 0;
-  for (const std::string_view id : group.message->repetitions(segment, field)) {
-    std::string value = group.message->part(id, 1);
-    const int rank = value.empty() ? 0 : rank_of_number(group, id);
-    if (rank > best) {
-      best = rank;
-      out.value = std::move(value);
-    }
-  }
-  return out;
+  const bool is_prior = segment->name == "MRG";
+  return first_of({best_number(group, segment, field),
+                   best_number(group, segment, is_prior ? 4 : 2),
+                   best_number(group, segment, is_prior ? 2 : 4)});
 }
 
 Identity identity_of(const Group& group) {

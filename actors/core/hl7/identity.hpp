@@ -11,7 +11,8 @@
 namespace vigie::hl7 {
 
 /// IPP: PID-3 (or MRG-1) with CX-5 PI or MR, the hospital's own before a region's; else the first
-/// without a type that is not an INS.
+/// without a type; else one of any type that is not national. Failing that PID-2 (MRG-4), then
+/// PID-4 (MRG-2).
 Found patient_number(const Group& group, const Segment* segment, int field);
 
 /// Everything readable of PID and PV1. Total: a missing PID gives an empty identity.

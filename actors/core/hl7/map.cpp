@@ -1,7 +1,6 @@
 #include "actors/core/hl7/map.hpp"
 
 #include <algorithm>
-#include <functional>
 #include <optional>
 #include <utility>
 
@@ -11,7 +10,10 @@
 #include "actors/core/hl7/fields.hpp"
 #include "actors/core/hl7/free_text.hpp"
 #include "actors/core/hl7/identity.hpp"
-#include "messages/types/assert.hpp"
+#include "actors/core/hl7/laterality.hpp"
+#include "actors/core/hl7/message_time.hpp"
+#include "actors/core/hl7/order_join.hpp"
+#include "actors/core/hl7/patient_event.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
@@ -58,7 +60,7 @@ std::string_view charset_in(const Message& message) {
   return tells ? name_of(*said) : std::string_view();
 }
 
-void seal_header(const Message& message, Sealed& out) {
+void seal_header(const Message& message, const Feed& feed, Sealed& out) {
   const auto field = [&](int n) { return standard(message.msh().field(n), message.separators()); };
   out.sending_application = field(3);
   out.sending_facility = field(4);
@@ -67,6 +69,14 @@ void seal_header(const Message& message, Sealed& out) {
   out.processing_id = field(11);
   out.profile = field(21);
   out.charset = charset_in(message);
+  if (out.charset.empty() && feed.written) out.feed_charset = name_of(*feed.written);
+  out.repertoire = repertoire_stamp(out.charset, feed.charset, feed.repertoire_max);
+}
+
+/// @param segment ORC or EVN, with the `field` that says when the event took place.
+MessageTime time_of(const Group& group, const Segment* segment, int field) {
+  return {valid_timestamp(group.text(segment, field)),
+          valid_timestamp(group.text(&group.message->msh(), 7))};
 }
 
 void seal_patient(const Group& group, Sealed& out) {
@@ -230,13 +240,21 @@ std::optional<Refusal> put_seal(Sealed sealed, Order& out) {
 }
 
 /// What stands beside the patient and the echo fields.
-void seal_rest(const Group& group, const Order& order, Sealed& out) {
+void seal_rest(const Group& group, const Order& order, Control control, Sealed& out) {
   out.requester = order.requester;
   out.callback_phone = order.request.callback_phone;
   out.procedure = order.request.procedure;
   // Before, TQ1-7 is when somebody wants it.
   out.exam_time = order.action == Action::acquisition_complete ? order.exam_time : std::string{};
   out.context = context_of(group);
+  const Laterality laterality = laterality_of(group);
+  if (control.is_held || control.goes_on) {
+    out.context.push_back(
+        {std::string(hold_code), std::string(control.is_held ? held_text : released_text)});
+  }
+  show_side(laterality, out.context);
+  out.version = {laterality.side, laterality.origin, order.request.modality, order.request.region};
+  if (order.states_order) out.order_time = order.time;
   if (order.action == Action::submit) {  // there is nothing yet that could be emptied
     std::erase_if(out.context, is_emptied);
   }
@@ -250,6 +268,11 @@ Checked<Order> map_group(const Group& group, const Kind& kind, Day today) {
     return action.refusal();
   }
   out.action = *action;
+  const Control control = control_of(group, out.action);
+  out.states_order = control.states_order;
+  out.is_replaced = control.is_replaced;
+  out.is_replacement = control.is_replacement;
+  out.time = time_of(group, group.orc, 9);
   out.can_be_request = group.pid != nullptr && group.obr != nullptr;
   out.message_id = group.message->text(&group.message->msh(), 10, 0);
   if (auto refusal = fill_key(group, out)) {
@@ -259,12 +282,12 @@ Checked<Order> map_group(const Group& group, const Kind& kind, Day today) {
     return *std::move(refusal);
   }
   Sealed sealed;
-  seal_header(*group.message, sealed);
+  seal_header(*group.message, *group.feed, sealed);
   seal_patient(group, sealed);
   seal_order(group, sealed);
   fill_patient(group, today, sealed.identity, out);
   fill_exam(group, out);
-  seal_rest(group, out, sealed);
+  seal_rest(group, out, control, sealed);
   out.content_hash = content_hash(group, out.action);
   if (auto refusal = put_seal(std::move(sealed), out)) {
     return *std::move(refusal);
@@ -272,9 +295,9 @@ Checked<Order> map_group(const Group& group, const Kind& kind, Day today) {
   return out;
 }
 
-Checked<Order> map_patient(const Group& group, Day today) {
+Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
   Order out;
-  out.action = Action::amend_identity;
+  out.time = time_of(group, group.message->find("EVN"), 2);
   out.message_id = group.message->text(&group.message->msh(), 10, 0);
   if (auto refusal = fill_key(group, out)) {
     return *std::move(refusal);
@@ -286,12 +309,7 @@ Checked<Order> map_patient(const Group& group, Day today) {
     return refuse(ErrorCode::required_field, {"PID", group.pid->occurrence, 3},
                   "Identifiant patient (IPP) absent");
   }
-  out.prior_patient_number = patient_number(group, group.mrg, 1).value;
-  out.numbers = patient_numbers(sealed);
-  if (group.mrg != nullptr) {
-    const auto before = patient_numbers(standard(group.mrg->field(1), group.message->separators()));
-    out.numbers.insert(out.numbers.end(), before.begin(), before.end());
-  }
+  read_patient_event(group, kind.trigger, sealed, out);
   out.content_hash = content_hash(group, out.action);
   if (auto refusal = put_seal(std::move(sealed), out)) {
     return *std::move(refusal);
@@ -299,100 +317,34 @@ Checked<Order> map_patient(const Group& group, Day today) {
   return out;
 }
 
-void add_missing(std::vector<std::string>& into, const std::vector<std::string>& from,
-                 std::size_t count_max) {
-  for (const std::string& one : from) {
-    if (into.size() < count_max && std::find(into.begin(), into.end(), one) == into.end()) {
-      into.push_back(one);
-    }
-  }
-}
-
-/// A procedure that both name has the words of the one that says them.
-void take_fuller(std::string& into, const std::string& next) {
-  if (next.size() > into.size()) {
-    into = next;
-  }
-}
-
-/// What `next` tells the reader beyond `into`: its texts and its documents.
-void join_context(Request& into, const Request& next) {
-  auto sealed = unseal(into.sealed);
-  auto other = unseal(next.sealed);
-  VIGIE_ASSERT(sealed && other);
-  take_fuller(sealed->procedure, other->procedure);
-  take_fuller(sealed->obr4, other->obr4);
-  const auto add_new = [](auto& all, auto& more, const auto& is_same) {
-    for (auto& one : more) {
-      if (std::none_of(all.begin(), all.end(),
-                       [&](const auto& old) { return is_same(old, one); })) {
-        all.push_back(std::move(one));
-      }
-    }
-  };
-  add_new(sealed->context, other->context, std::equal_to<>{});
-  add_new(sealed->attachments, other->attachments,
-          [](const Attachment& a, const Attachment& b) { return a.sha256 == b.sha256; });
-  if (auto bytes = seal(*std::move(sealed))) {
-    into.sealed = std::move(bytes).value();
-  }
-}
-
-/// Several studies of one procedure: the haste of the more urgent one counts.
-void join(Order& order, const Order& next) {
-  Request& request = order.request;
-  add_missing(request.accessions, next.request.accessions, limits::accessions_count);
-  add_missing(request.studies, next.request.studies, limits::studies_count);
-  join_context(request, next.request);
-  take_fuller(request.procedure, next.request.procedure);
-  order.reason = order.reason.empty() ? next.reason : order.reason;
-  request.asked = std::min(request.asked, next.request.asked);
-  if (request.side != next.request.side) {
-    const bool are_both = request.side != Side::none && next.request.side != Side::none;
-    request.side = are_both ? Side::both : std::max(request.side, next.request.side);
-  }
-  if (has(next.request.flags, ExamFlag::asked_stat)) {
-    request.flags = request.flags | ExamFlag::asked_stat;
-  }
-  order.content_hash.high ^= next.content_hash.high * 3;
-  order.content_hash.low ^= next.content_hash.low * 3;
-}
-
-/// Groups with one order number are one order with several studies, or several procedures: then
-/// each is an order, and all but the first have a key of their own.
-void add_order(std::vector<Order>& orders, Order next) {
-  std::vector<const Request*> beside;
-  bool has_filler = false;
-  for (Order& order : orders) {
-    if (order.action != next.action || !is_under(order.request.key, next.request.key)) {
-      continue;
-    }
-    const bool is_same_filler = order.filler == next.filler;
-    const bool are_filled = !order.filler.number.empty() && !next.filler.number.empty();
-    if ((is_same_filler || !are_filled) && !are_two(order.request, next.request)) {
-      return join(order, next);
-    }
-    beside.push_back(&order.request);
-    has_filler = has_filler || is_same_filler;
-  }
-  if (!beside.empty()) {
-    next.request.key = key_beside(beside, next.request.key, next.request);
-    // One filler number for both says nothing of the second.
-    next.filler = has_filler ? OrderKey{} : next.filler;
-  }
-  orders.push_back(std::move(next));
-}
-
-Checked<Order> nothing_of(const Message& message) {
+Checked<Order> nothing_of(const Message& message, const Feed& feed) {
   Order out;
   out.action = Action::nothing;
   out.message_id = message.text(&message.msh(), 10, 0);
   Sealed sealed;
-  seal_header(message, sealed);
+  seal_header(message, feed, sealed);
   if (auto refusal = put_seal(std::move(sealed), out)) {
     return *std::move(refusal);
   }
   return out;
+}
+
+/// An ADT event that is not about identity is never refused: hospitals send all of theirs, and
+/// most concern no exam.
+Checked<std::vector<Order>> map_other_event(const Message& message, const Feed& feed,
+                                            const Kind& kind, Day today) {
+  std::vector<Order> out;
+  for (const Group& group : patient_groups(message, feed)) {
+    if (auto order = map_patient(group, kind, today)) out.push_back(*std::move(order));
+  }
+  if (!out.empty()) {
+    return out;
+  }
+  auto nothing = nothing_of(message, feed);
+  if (!nothing) {
+    return nothing.refusal();
+  }
+  return std::vector<Order>{*std::move(nothing)};
 }
 
 }  // namespace
@@ -407,11 +359,7 @@ Checked<std::vector<Order>> map_message(const Message& message, const Feed& feed
   }
   const bool adt = kind->type == "ADT";
   if (adt && !is_identity_event(kind->trigger)) {
-    auto nothing = nothing_of(message);
-    if (!nothing) {
-      return nothing.refusal();
-    }
-    return std::vector<Order>{*std::move(nothing)};
+    return map_other_event(message, feed, *kind, today);
   }
   const auto groups = adt ? patient_groups(message, feed) : order_groups(message, feed);
   if (groups.empty() || groups.size() > limits::orders_per_message) {
@@ -422,7 +370,7 @@ Checked<std::vector<Order>> map_message(const Message& message, const Feed& feed
   }
   std::vector<Order> out;
   for (const Group& group : groups) {
-    auto order = adt ? map_patient(group, today) : map_group(group, *kind, today);
+    auto order = adt ? map_patient(group, *kind, today) : map_group(group, *kind, today);
     if (!order) {
       return order.refusal();
     }
@@ -432,6 +380,7 @@ Checked<std::vector<Order>> map_message(const Message& message, const Feed& feed
       add_order(out, *std::move(order));
     }
   }
+  pair_replacements(out);
   return out;
 }
 

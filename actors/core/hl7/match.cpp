@@ -6,6 +6,7 @@
 #include <string_view>
 #include <tuple>
 
+#include "actors/core/hl7/changes.hpp"
 #include "actors/core/hl7/codes.hpp"
 #include "actors/core/hl7/message.hpp"
 #include "actors/core/hl7/same_patient.hpp"
@@ -39,15 +40,17 @@ bool is_first(const OrderKey& key) { return key == order_of_part(key); }
 
 /// An order as exams are compared with it.
 struct Wanted {
-  explicit Wanted(const Order& said)
+  Wanted(const Order& said, const TimeReference& reference)
       : order(said),
+        time(reference),
         sealed(unsealed(said.request.sealed)),
         patient(patient_in(said.request, sealed)),
-        asked(asked_in(said.request.procedure, sealed)),
+        asked(asked_in(said.request, sealed)),
         own(key_of_patient(said)),
         is_anybody(names_nobody(said)) {}
 
   const Order& order;
+  const TimeReference& time;
   Sealed sealed;
   Patient patient;
   Asked asked;
@@ -90,6 +93,12 @@ Fit compare(const Asked& known, const Asked& said) {
   return is_whole ? Fit::whole : Fit::open;
 }
 
+/// What ends or is done on both sides is so on each.
+Asked as_covered(Asked known, const Wanted& wanted) {
+  if (wanted.asked.side == Side::both && !wanted.order.states_order) known.side = Side::none;
+  return known;
+}
+
 /// What an exam of the room says of itself, and how the order fits it.
 struct Known {
   Known(const Exam& about, const Wanted& wanted)
@@ -99,11 +108,17 @@ struct Known {
         filler(compare_fillers(sealed, wanted)),
         accession(compare(about.request.accessions, wanted.order.request.accessions)),
         study(compare(about.request.studies, wanted.order.request.studies)) {
-    // Once it has its protocol, what is said of it stands in the sealed text alone.
+    // Below level 9, what is said of it after its protocol stands in the sealed text alone.
     const std::string& first = about.request.procedure;
     const std::string& last = sealed.procedure.empty() ? first : sealed.procedure;
-    fit = std::max(compare(asked_in(first.empty() ? last : first, sealed), wanted.asked),
-                   compare(asked_in(last, sealed), wanted.asked));
+    Request request;
+    request.side = about.request.side;
+    for (const std::string& procedure : {first.empty() ? last : first, last}) {
+      request.procedure = procedure;
+      asked = asked_in(request, sealed);
+      fit = std::max(fit, compare(as_covered(asked, wanted), wanted.asked));
+    }
+    has_side = asked.side != Side::none && asked.side == wanted.asked.side;
     const OrderKey& key = about.request.key;
     if (about.state == ExamState::closed && !is_first(key)) fit = Fit::whole;
     if (is_listed() && fit < Fit::whole) fit = fit == Fit::none ? Fit::listed : Fit::numbered;
@@ -113,7 +128,9 @@ struct Known {
   Sealed sealed;
   Patient patient;
   Numbers filler, accession, study;
+  Asked asked;
   Fit fit = Fit::none;
+  bool has_side = false;  ///< the one that the order names
 
   bool is_listed() const { return accession == Numbers::same || study == Numbers::same; }
   bool has_placer() const {
@@ -121,7 +138,7 @@ struct Known {
   }
   /// What is over comes after what is read, and that after all others.
   int liveness() const { return is_over(exam->state) ? 0 : is_final(exam->state) ? 1 : 2; }
-  auto rank() const { return std::tuple(filler == Numbers::same, fit, liveness()); }
+  auto rank() const { return std::tuple(filler == Numbers::same, fit, has_side, liveness()); }
 };
 
 /// It came by no order, or stands for none since it is part of another exam.
@@ -193,13 +210,30 @@ bool has_number(const Exam& exam) {
   return exam.state != ExamState::cancelled && exam.state != ExamState::refused;
 }
 
-/// What the hospital wants to know, in capitals.
-std::string question_in(const Sealed& sealed) {
-  std::string out;
-  for (const ContextItem& item : sealed.context) {
-    if (item.code == "question") out += capitals(item.text) + ' ';
-  }
-  return out;
+/// The order asks something that the exam's did not. ORC-16 of a change says why it is changed.
+bool has_new_question(const Known& known, const Wanted& wanted) {
+  const auto &asked = known.sealed.context, &said = wanted.sealed.context;
+  return std::any_of(said.begin(), said.end(), [&](const ContextItem& item) {
+    const bool is_reason = !is_new(wanted.order) && item.text.find("(ORC-16)") != std::string::npos;
+    if (item.code != "question" || is_reason || is_emptied(item)) return false;
+    return std::none_of(asked.begin(), asked.end(), [&](const ContextItem& old) {
+      return old.code == item.code && capitals(old.text) == capitals(item.text);
+    });
+  });
+}
+
+/// A late or repeated copy of what the exam was before it was changed.
+bool is_superseded(const Known& known, const Wanted& wanted) {
+  const Order& order = wanted.order;
+  const auto& context = known.sealed.context;
+  const bool was_changed = std::any_of(context.begin(), context.end(), [](const ContextItem& item) {
+    return item.code == changed_code;
+  });
+  const bool is_repeated =
+      is_new(order) && was_changed && order.message_id == known.exam->message_id;
+  const bool may_be_version = !is_new(order) || known.fit >= Fit::reworded;
+  return is_repeated ||
+         (may_be_version && is_older(order.time, known.sealed.order_time, wanted.time));
 }
 
 /// The order is for a further procedure under the exam's number. Their own numbers tell, whatever
@@ -211,14 +245,17 @@ bool is_further(const Known& known, const Wanted& wanted) {
   // Some systems have one filler number for all procedures of an order.
   const bool is_shared =
       asks_another && (known.accession == Numbers::others || known.study == Numbers::others);
+  const bool is_other_side = are_two_sides(as_covered(known.asked, wanted), wanted.asked);
   if (known.filler == Numbers::others) return true;
+  if (order.action == Action::cancel && is_other_side && known.asked.side != Side::both)
+    return true;
   if (known.filler == Numbers::same && !is_shared) return false;
   const bool is_other =
       known.accession == Numbers::others || (asks_another && known.study == Numbers::others);
   if (is_other) return !known.is_listed() || known.fit == Fit::listed;
-  const std::string question = question_in(wanted.sealed);
-  const bool asks_anew = (is_new(order) || order.action == Action::amend) && !question.empty() &&
-                         question != question_in(known.sealed);
+  if (is_superseded(known, wanted) || (is_other_side && !is_new(order))) return false;
+  const bool asks_anew =
+      (is_new(order) || order.action == Action::amend) && has_new_question(known, wanted);
   return (asks_another || asks_anew) && is_final(known.exam->state) && !known.is_listed();
 }
 
@@ -235,7 +272,8 @@ bool is_replaced(const Known& known, const Exams& all) {
 /// Told of after an order: what becomes of it.
 bool is_news(const Order& order) {
   return order.action == Action::acquisition_started || order.action == Action::status ||
-         order.action == Action::acquisition_complete;
+         order.action == Action::acquisition_complete || order.action == Action::hold ||
+         order.action == Action::release;
 }
 
 /// One is a CT and the other a plain film: no wording of one examination.
@@ -282,7 +320,9 @@ Exams meant(const Exams& all, const Wanted& wanted) {
   const Known& one = *best.front();
   // A cancel of one procedure that fits several ends none; but all that came of one order because
   // its patient had two numbers.
-  const bool ends_one = wanted.order.action == Action::cancel && wanted.asked;
+  const bool ends_one =
+      wanted.order.action == Action::cancel && wanted.asked &&
+      !(wanted.asked.side == Side::both && !one.has_side && one.asked.side != Side::none);
   const auto asked = std::count_if(best.begin(), best.end(), [](const Known* known) {
     return !has(known->exam->flags, ExamFlag::other_patient);
   });
@@ -356,8 +396,8 @@ bool names_nobody(const Order& order) {
   return !order.request.patient_key && who.ipp.empty() && !has_name(who);
 }
 
-Match match(const Order& order, const std::vector<Exam>& exams) {
-  const Wanted wanted(order);
+Match match(const Order& order, const std::vector<Exam>& exams, const TimeReference& time) {
+  const Wanted wanted(order, time);
   std::vector<Known> all;
   for (const Exam& exam : exams) {
     if (!is_apart(exam)) all.emplace_back(exam, wanted);
@@ -375,7 +415,8 @@ Match match(const Order& order, const std::vector<Exam>& exams) {
   const Known& best = newest(found, wanted);
   if (is_expired(*best.exam) && order.action != Action::cancel) return out;
   out.exam = best.exam;
-  out.nearness = static_cast<int>(best.fit) + (best.filler == Numbers::same ? 100 : 0);
+  out.nearness = 2 * static_cast<int>(best.fit) + (best.has_side ? 1 : 0) +
+                 (best.filler == Numbers::same ? 100 : 0);
   for (const Known* known : found) {
     if (known != &best) out.parts.push_back(known->exam);
   }

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/core/hl7/message_time.hpp"
 #include "actors/core/hl7/order.hpp"
 #include "actors/core/hl7/sealed.hpp"
 #include "messages/types/exam.hpp"
@@ -28,7 +29,7 @@ struct Match {
 /// The one of `exams` that `order` means.
 /// @param exams What its numbers and its patient's may mean. Of what has left the room, which is
 /// known by its key alone, only what was looked for under that key.
-Match match(const Order& order, const std::vector<Exam>& exams);
+Match match(const Order& order, const std::vector<Exam>& exams, const TimeReference& time = {});
 
 /// Its message says nothing of a patient: only the number tells.
 bool names_nobody(const Order& order);

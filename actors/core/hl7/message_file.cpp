@@ -2,37 +2,14 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <utility>
 
+#include "actors/core/hl7/batch.hpp"
 #include "actors/core/hl7/mllp.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {
-
-constexpr std::string_view message_ends = "\r\n\x1C";
-/// Blanks, NUL, and the three bytes of a byte order mark.
-constexpr std::string_view says_nothing{" \t\r\n\0\xEF\xBB\xBF", 8};
-
-bool is_alphanumeric(char c) {
-  return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
-}
-
-/// Where bare messages begin: at lines that begin with "MSH" and a separator, marks before it
-/// included.
-std::vector<std::size_t> beginnings(std::string_view bytes) {
-  std::vector<std::size_t> found;
-  for (std::size_t at = bytes.find("MSH"); at != std::string_view::npos;
-       at = bytes.find("MSH", at + 3)) {
-    const std::size_t before = bytes.substr(0, at).find_last_of(message_ends);
-    const std::size_t line = before == std::string_view::npos ? 0 : before + 1;
-    const std::size_t word = bytes.find_first_not_of(says_nothing, line);
-    const char next = at + 3 < bytes.size() ? bytes[at + 3] : 'x';
-    if (word == at && next > ' ' && !is_alphanumeric(next)) {
-      found.push_back(line);
-    }
-  }
-  return found;
-}
 
 /// Bytes outside of frames that say something.
 std::size_t outside_frames(std::string_view bytes) {
@@ -51,9 +28,15 @@ std::size_t outside_frames(std::string_view bytes) {
 Result<MessageFile> split_framed(std::string_view bytes) {
   MessageFile file;
   MllpReader reader;
-  if (const auto read = reader.feed(bytes, file.messages); !read) {
+  std::vector<std::string> frames;
+  if (const auto read = reader.feed(bytes, frames); !read) {
     return Error{read.error().code, "an MLLP frame of more than " +
                                         std::to_string(limits::mllp_frame_bytes) + " bytes"};
+  }
+  for (std::string& frame : frames) {
+    Batch batch = split_batch(frame);
+    if (!batch.is_batch()) batch.messages = {std::move(frame)};
+    for (std::string& message : batch.messages) file.messages.push_back(std::move(message));
   }
   if (reader.in_frame()) {
     file.left_out = "the last MLLP frame has no end";
@@ -64,17 +47,11 @@ Result<MessageFile> split_framed(std::string_view bytes) {
 }
 
 MessageFile split_bare(std::string_view bytes) {
-  MessageFile file;
-  const auto begins = beginnings(bytes);
-  for (std::size_t i = 0; i < begins.size(); ++i) {
-    const std::size_t end = i + 1 < begins.size() ? begins[i + 1] : bytes.size();
-    file.messages.emplace_back(bytes.substr(begins[i], end - begins[i]));
-  }
-  const std::string_view before = bytes.substr(0, begins.empty() ? bytes.size() : begins.front());
-  const std::size_t word = std::min(before.find_first_not_of(says_nothing), before.size());
-  const std::string_view name = before.substr(word, 3);
-  if (!name.empty() && name != "FHS" && name != "BHS") {  // a batch's own headers are no message
-    file.left_out = std::to_string(before.size()) + " bytes before the first MSH";
+  Batch batch = split_batch(bytes);
+  MessageFile file{std::move(batch.messages), {}};
+  if (batch.stray_bytes > 0) {
+    file.left_out = std::to_string(batch.stray_bytes) + " bytes " +
+                    (batch.is_stray_first ? "before the first MSH" : "outside of any message");
   }
   return file;
 }

@@ -15,8 +15,8 @@ struct MessageFile {
   std::string left_out;  ///< what of the file is in no message, for people; empty: nothing
 };
 
-/// Framed or bare messages, segments ended by CR, LF or both. Byte order marks, blanks and NUL
-/// around a message say nothing and are not left out.
+/// Framed or bare messages, alone or in batches, segments ended by CR, LF or both. Byte order
+/// marks, blanks and NUL around a message say nothing and are not left out.
 /// @errors malformed: no message in it; too_large: a frame beyond what a door takes.
 Result<MessageFile> split_file(std::string_view bytes);
 

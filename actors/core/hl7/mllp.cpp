@@ -43,10 +43,12 @@ Result<void> MllpReader::feed(std::string_view bytes, std::vector<std::string>& 
 void MllpReader::take(std::vector<std::string>& frames) {
   // A sender that died in a message and began again: only the last start counts. A lone 0B is a
   // vertical tab of pasted text, and stays.
-  const std::size_t restart = frame_.rfind("\x0BMSH");
-  if (restart != std::string::npos) {
-    skipped_bytes_ += restart + 1;
-    frame_.erase(0, restart + 1);
+  for (const std::string_view header : {"MSH", "BHS|", "FHS|"}) {
+    const std::size_t restart = frame_.rfind(start_byte + std::string(header));
+    if (restart != std::string::npos) {
+      skipped_bytes_ += restart + 1;
+      frame_.erase(0, restart + 1);
+    }
   }
   if (!frame_.empty()) {
     frames.push_back(std::move(frame_));

@@ -1,7 +1,9 @@
 #include "actors/core/hl7/order.hpp"
 
 #include <algorithm>
+#include <initializer_list>
 #include <string>
+#include <utility>
 
 #include "actors/core/hl7/codes.hpp"
 #include "actors/core/hl7/context.hpp"
@@ -49,26 +51,64 @@ bool differ(const std::string& one, const std::string& other) {
 
 }  // namespace
 
+NumberKind kind_of_number(std::string_view type, std::string_view authority, std::string_view oid) {
+  const auto is_in = [&](std::initializer_list<std::string_view> types) {
+    return std::any_of(types.begin(), types.end(), [&](auto one) { return same_text(one, type); });
+  };
+  if (oid.starts_with(ins_root) || authority.starts_with("ASIP-SANTE-INS")) {
+    return NumberKind::national;
+  }
+  if (type.empty() || type == "PI" || type == "MR") return NumberKind::usual;
+  if (is_in({"PI", "MR", "IPP", "NIP", "MRN", "PT"})) return NumberKind::local_name;
+  if (is_in({"AN", "VN", "NDA", "IEP"})) return NumberKind::stay;
+  const bool is_national = type.starts_with("INS") || type.starts_with("NN") ||
+                           is_in({"NIR", "NIA", "NH", "NHS", "NI", "SS", "SSN", "NSS", "HC", "JHN",
+                                  "MA", "MC", "CZ", "PPN", "DL", "TAX"});
+  return is_national ? NumberKind::national : NumberKind::unusual;
+}
+
+std::string_view number_field(std::string_view pid) {
+  for (const int field : {3, 2, 4}) {
+    const std::string_view value = piece(pid, '|', field + 1);
+    if (!patient_numbers(value).empty()) return value;
+  }
+  return piece(pid, '|', 4);
+}
+
 std::vector<PatientNumber> patient_numbers(std::string_view field) {
   constexpr std::size_t numbers_max = 64;
   std::vector<PatientNumber> out;
+  NumberKind best = NumberKind::stay;
   for (const std::string_view id : split(field, '~', numbers_max)) {
-    const std::string_view number = piece(id, '^', 1), type = piece(id, '^', 5);
-    const std::string_view authority = piece(id, '^', 4);
+    const std::string_view number = piece(id, '^', 1), authority = piece(id, '^', 4);
     const std::string_view name = piece(authority, '&', 1), oid = piece(authority, '&', 2);
-    const bool is_patients = type.empty() || type == "PI" || type == "MR";
-    if (is_patients && !number.empty() && !oid.starts_with(ins_root)) {
-      out.push_back({std::string(number), std::string(name), std::string(oid)});
-    }
+    const NumberKind kind =
+        std::min(kind_of_number(piece(id, '^', 5), name, oid), NumberKind::local_name);
+    if (number.empty() || number == "\"\"" || kind < best) continue;
+    if (std::exchange(best, kind) < kind) out.clear();
+    out.push_back({std::string(number), std::string(name), std::string(oid)});
   }
   return out;
 }
 
 std::vector<PatientNumber> patient_numbers(const Sealed& sealed) {
-  auto all = patient_numbers(piece(sealed.pid, '|', 4));
+  auto all = patient_numbers(number_field(sealed.pid));
+  // Beside PID-3, PID-2 counts in other systems' numbers: equal digits alone prove nothing.
+  for (PatientNumber& one : patient_numbers(piece(sealed.pid, '|', 3))) {
+    const auto is_same = [&](const PatientNumber& other) { return other.number == one.number; };
+    if (std::any_of(all.begin(), all.end(), is_same)) continue;
+    if (one.authority.empty() && one.oid.empty()) one.authority = "PID-2";
+    all.push_back(std::move(one));
+  }
   const auto former = patient_numbers(sealed.former);
   all.insert(all.end(), former.begin(), former.end());
   return all;
+}
+
+bool is_on_hold(const Sealed& sealed) {
+  return std::any_of(sealed.context.begin(), sealed.context.end(), [](const ContextItem& item) {
+    return item.code == hold_code && item.text == held_text;
+  });
 }
 
 Asked asked_in(std::string_view procedure, const Sealed& sealed) {
@@ -77,6 +117,8 @@ Asked asked_in(std::string_view procedure, const Sealed& sealed) {
     out.code = code_of_procedure(procedure);
     out.words = capitals(piece(procedure, '^', 2));
   }
+  out.side = sealed.version.side;
+  out.is_side_stated = sealed.version.side_origin == SideOrigin::field;
   for (const ContextItem& item : sealed.context) {
     if (item.code == "region") {
       out.region += (out.region.empty() ? "" : " ") + capitals(item.text);
@@ -85,15 +127,30 @@ Asked asked_in(std::string_view procedure, const Sealed& sealed) {
   return out;
 }
 
+Asked asked_in(const Request& request, const Sealed& sealed) {
+  Asked out = asked_in(request.procedure, sealed);
+  if (sealed.version.side_origin == SideOrigin::none) {
+    out.side = request.side;
+    out.is_side_stated = true;
+  }
+  return out;
+}
+
+bool are_two_sides(const Asked& one, const Asked& other) {
+  const bool differs = one.side != Side::none && other.side != Side::none && one.side != other.side;
+  // Under one wording, a side that only the wording gives has been overruled by the other's field.
+  return differs && (one.words != other.words || (one.is_side_stated && other.is_side_stated));
+}
+
 bool are_two(const Asked& one, const Asked& other) {
   return differ(one.code, other.code) || differ(one.words, other.words) ||
-         differ(one.region, other.region);
+         differ(one.region, other.region) || are_two_sides(one, other);
 }
 
 bool are_two(const Request& one, const Request& other) {
   const bool are_known = one.modality != Modality::unknown && other.modality != Modality::unknown;
   const auto asked = [](const Request& request) {
-    return asked_in(request.procedure, unsealed(request.sealed));
+    return asked_in(request, unsealed(request.sealed));
   };
   return (are_known && one.modality != other.modality) || are_two(asked(one), asked(other));
 }
@@ -104,6 +161,7 @@ std::array<OrderKey, 2> keys_of_part(const OrderKey& order, const Request& reque
   std::string all = '^' + asked.code + ' ' + asked.words + ' ' + asked.region;
   all += ' ' + (sealed.obr3.empty() ? sealed.orc3 : sealed.obr3);
   for (const std::string& accession : request.accessions) all += ' ' + accession;
+  if (asked.is_side_stated) all += " side" + std::to_string(static_cast<int>(asked.side));
   return {key_of_part(order, code_in(request)), key_of_part(order, all)};
 }
 

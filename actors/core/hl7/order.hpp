@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,8 +28,12 @@ enum class Action : std::uint8_t {
   amend_identity,
   /// SC with a status that tells neither an end nor a beginning: of a known order it says nothing.
   status,
-  /// An ADT event that means nothing here (admission, discharge...): taken, and that is all.
+  /// An ADT event that names no patient of this feed: acknowledged, and that is all.
   nothing,
+  hold,     ///< ORC-1 HD: the hospital puts its order on hold
+  release,  ///< ORC-1 RL: it is wanted again
+  /// An ADT event that is not about identity: its clinical context goes to the patient's exams.
+  update_context,
 };
 std::string_view name_of(Action action);
 
@@ -45,14 +50,26 @@ struct PatientNumber {
   std::string number;
   std::string authority, oid;  ///< who gave it, by name and as an OID; each may be left out
 };
-/// Those of PID-3 or MRG-1, raw under the usual separators: of type PI or MR, or of none. No INS,
-/// and no number of a stay.
+/// What a CX is by its type (CX-5) and authority (CX-4), the surest patient number last.
+enum class NumberKind : std::uint8_t { national, stay, unusual, local_name, usual };
+NumberKind kind_of_number(std::string_view type, std::string_view authority, std::string_view oid);
+/// The field of a raw PID that holds the patient's number: PID-3, else PID-2, else PID-4.
+std::string_view number_field(std::string_view pid);
+/// Those of PID-3 or MRG-1, raw under the usual separators: of type PI, MR, IPP and the like, or of
+/// none; where there is no such number, those of any other type. Never a national one.
 std::vector<PatientNumber> patient_numbers(std::string_view field);
 /// Of a sealed PID.
 std::vector<PatientNumber> patient_numbers(const Sealed& sealed);
 
 inline constexpr int infant_below_years = 2;
 inline constexpr int adult_from_years = 16;
+
+/// The stay that an ADT message moves from one patient to another (A44, A45...).
+struct MovedStay {
+  std::vector<std::string> accounts;  ///< MRG-3, else PID-18
+  std::vector<std::string> visits;    ///< MRG-5, else PV1-19
+  bool is_visit = false;              ///< a visit moves, not the whole account
+};
 
 struct Order {
   Action action = Action::submit;
@@ -83,16 +100,38 @@ struct Order {
   bool ultrasound = false;  ///< the room refuses it; the answer is AA and an OC message
   /// First 128 bits of SHA-256 of all that the message says but MSH and EVN: "same content".
   Bits128 content_hash;
+  MessageTime time;
+  /// It states the order as it is now, also where it tells a status (XO with ORC-5 CM).
+  bool states_order = false;
+  bool is_replaced = false;     ///< a cancel by ORC-1 RP
+  bool is_replacement = false;  ///< a request by ORC-1 RO
+  std::optional<MovedStay> moved;
 };
+/// It comes from an ADT message.
+inline bool is_about_patient(Action action) {
+  return action == Action::amend_identity || action == Action::update_context;
+}
+
+/// Code of the context item that says whether the hospital has put its order on hold.
+inline constexpr std::string_view hold_code = "hold";
+inline constexpr std::string_view held_text = "demande mise en attente par l'hôpital",
+                                  released_text = "mise en attente levée par l'hôpital";
+bool is_on_hold(const Sealed& sealed);
 
 /// What is to be examined, for comparing: in capitals.
 struct Asked {
   std::string code;           ///< of the procedure; of a long code, or of a text alone, its hash
   std::string words, region;  ///< of the procedure, and of the part of the body
+  Side side = Side::none;
+  bool is_side_stated = false;  ///< by a field, not by the wording or the feed's table
   explicit operator bool() const { return !code.empty() || !region.empty(); }
 };
 /// @param procedure code^text^scheme: that of the request, or the one that was said last.
 Asked asked_in(std::string_view procedure, const Sealed& sealed);
+/// Of a request as it stands, with the side that its payload or else the room has.
+Asked asked_in(const Request& request, const Sealed& sealed);
+/// Both name a side, and not the same.
+bool are_two_sides(const Asked& one, const Asked& other);
 /// They are two examinations: something that both say differs.
 bool are_two(const Asked& one, const Asked& other);
 /// Likewise, with what they are made with.

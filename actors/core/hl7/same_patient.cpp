@@ -175,6 +175,11 @@ bool is_same_patient(const Patient& one, const Patient& other) {
   return is_same_name(one.who, other.who);
 }
 
+bool may_share_number(const std::vector<PatientNumber>& one,
+                      const std::vector<PatientNumber>& other) {
+  return share_number(one, other) != Shared::no;
+}
+
 bool is_of_record(const Order& record, const Exam& exam) {
   const Patient patient = patient_in(record.request, unsealed(record.request.sealed));
   const Patient known = patient_in(exam.request, unsealed(exam.request.sealed));

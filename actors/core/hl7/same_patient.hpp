@@ -26,6 +26,10 @@ bool are_two_people(const Identity& one, const Identity& other);
 bool is_same_patient(const Patient& one, const Patient& other);
 bool is_same_name(const Identity& one, const Identity& other);
 
+/// They have a number in common that no two authorities have given.
+bool may_share_number(const std::vector<PatientNumber>& one,
+                      const std::vector<PatientNumber>& other);
+
 /// Is `exam`, which was found by a number of the patient's record (ADT), theirs? Where the record
 /// has several, or the exam is of another hospital of the house, the number may be equal to another
 /// patient's: then whoever gave it counts. Where one of them leaves that out, it is theirs unless

@@ -2,14 +2,12 @@
 
 #include <algorithm>
 #include <charconv>
-#include <functional>
-#include <initializer_list>
-#include <iterator>
+#include <optional>
 #include <utility>
 
 #include "actors/core/hl7/charset.hpp"
 #include "actors/core/hl7/message.hpp"
-#include "actors/core/hl7/same_patient.hpp"
+#include "actors/core/hl7/sealed_fields.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
@@ -22,39 +20,14 @@ constexpr std::size_t cut_bytes_min = 64;  ///< a shorter start of a text says n
 constexpr std::pair<std::string_view, std::string_view> cut_notice = {
     "cut", "texte de la demande trop long, coupé : demander la suite à l'hôpital"};
 
-struct TextField {
-  std::string_view key;
-  std::string Sealed::*member;
-};
-/// Of the header: who is answered, and how.
-constexpr TextField header_fields[] = {{"msh3", &Sealed::sending_application},
-                                       {"msh4", &Sealed::sending_facility},
-                                       {"msh5", &Sealed::receiving_application},
-                                       {"msh6", &Sealed::receiving_facility},
-                                       {"msh11", &Sealed::processing_id},
-                                       {"msh18", &Sealed::charset},
-                                       {"msh21", &Sealed::profile}};
-constexpr TextField text_fields[] = {
-    {"pid", &Sealed::pid},
-    {"id.former", &Sealed::former},
-    {"pv1", &Sealed::pv1},
-    {"orc2", &Sealed::orc2},
-    {"orc3", &Sealed::orc3},
-    {"orc12", &Sealed::orc12},
-    {"orc17", &Sealed::orc17},
-    {"orc21", &Sealed::orc21},
-    {"obr2", &Sealed::obr2},
-    {"obr3", &Sealed::obr3},
-    {"obr4", &Sealed::obr4},
-    {"obr16", &Sealed::obr16},
-    {"obr18", &Sealed::obr18},
-    {"obr19", &Sealed::obr19},
-    {"obr24", &Sealed::obr24},
-    {"obr31", &Sealed::obr31},
-    {"phone", &Sealed::callback_phone},
-    {"procedure", &Sealed::procedure},
-    {"done", &Sealed::exam_time},
-};
+constexpr std::size_t time_bytes = 24;  ///< YYYYMMDDHHMMSS.SSSS+ZZZZ
+constexpr std::size_t charset_bytes = 16;
+/// Always reserved, so that where a text is cut does not depend on the trailer.
+constexpr std::size_t trailer_bytes = 272;
+constexpr std::pair<std::string_view, MessageTime Sealed::*> time_fields[] = {
+    {"sent.order", &Sealed::order_time},
+    {"sent.record", &Sealed::record_time},
+    {"sent.facts", &Sealed::facts_time}};
 
 struct IdentityField {
   std::string_view key;
@@ -155,20 +128,76 @@ std::string fixed_part(const Sealed& sealed) {
   return out;
 }
 
-/// Adds context while it fits, leaving `reserved` bytes. @return true when something was cut.
+/// Adds context while it fits, leaving `reserved` bytes. The start of each named item is served
+/// first, so that one long text does not push out all that follows it.
+/// @return true when something was cut.
 bool put_context(std::string& out, const std::vector<ContextItem>& items, std::size_t reserved) {
-  bool cut = false;
-  for (const ContextItem& item : items) {
-    const std::string line = on_one_line(item.text);
-    const std::size_t overhead = item.code.size() + 6 + reserved + out.size();
-    const std::size_t room = overhead < limits::sealed_bytes ? limits::sealed_bytes - overhead : 0;
-    if (line.size() <= room || room >= cut_bytes_min) {
-      out += "ctx." + item.code + "=";
-      out.append(start_of_line(line, room)).append("\n");
+  constexpr std::size_t start_bytes = 512;
+  std::vector<std::string> lines;
+  for (const ContextItem& item : items) lines.push_back(on_one_line(item.text));
+  std::vector<std::optional<std::string_view>> kept(items.size());
+  std::size_t left = limits::sealed_bytes - std::min(limits::sealed_bytes, out.size() + reserved);
+  for (const std::size_t bytes_max : {start_bytes, limits::sealed_bytes}) {
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      if (bytes_max == start_bytes && items[i].code == "other") continue;
+      const std::size_t overhead = items[i].code.size() + 6;
+      const std::size_t room = left + (kept[i] ? overhead + kept[i]->size() : 0);
+      if (room < overhead + std::min(lines[i].size(), cut_bytes_min)) continue;
+      kept[i] = start_of_line(lines[i], std::min(bytes_max, room - overhead));
+      left = room - overhead - kept[i]->size();
     }
-    cut = cut || line.size() > room;
+  }
+  bool cut = false;
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    if (kept[i]) out.append("ctx.").append(items[i].code).append("=").append(*kept[i]) += '\n';
+    cut = cut || !kept[i] || kept[i]->size() < lines[i].size();
   }
   return cut;
+}
+
+void put_trailer(std::string& out, const Sealed& sealed) {
+  for (const auto& [key, member] : time_fields) {
+    const MessageTime& time = sealed.*member;
+    if (time) {
+      put(out, key, time.event.substr(0, time_bytes) + '|' + time.sent.substr(0, time_bytes));
+    }
+  }
+  const OrderVersion& version = sealed.version;
+  const auto number = [](auto value) { return std::to_string(static_cast<int>(value)); };
+  if (version != OrderVersion{}) {
+    put(out, "sent.exam",
+        number(version.side) + '|' + number(version.side_origin) + '|' + number(version.modality) +
+            '|' + number(version.region));
+  }
+  put(out, "sent.charset", truncate(sealed.feed_charset, charset_bytes));
+  put(out, "sent.repertoire", truncate(sealed.repertoire, charset_bytes));
+}
+
+/// Piece `index` of `text` as an enumerator; one that this release does not know is 0.
+template <class Enum>
+Enum enumerator_in(std::string_view text, int index, Enum last) {
+  const std::string_view digits = piece(text, '|', index);
+  unsigned number = 0;
+  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), number);
+  const bool is_known = read.ec == std::errc{} && number <= static_cast<unsigned>(last);
+  return is_known ? static_cast<Enum>(number) : Enum{};
+}
+
+void read_trailer(std::string_view key, const std::string& value, Sealed& out) {
+  for (const auto& [name, member] : time_fields) {
+    if (name == key) {
+      out.*member = {std::string(piece(value, '|', 1)), std::string(piece(value, '|', 2))};
+    }
+  }
+  if (key == "sent.exam") {
+    out.version = {enumerator_in(value, 1, Side::both), enumerator_in(value, 2, SideOrigin::field),
+                   enumerator_in(value, 3, Modality::other),
+                   enumerator_in(value, 4, Region::whole_body)};
+  } else if (key == "sent.charset") {
+    out.feed_charset = value;
+  } else if (key == "sent.repertoire") {
+    out.repertoire = value;
+  }
 }
 
 /// What a reader must know of what they do not see: a document that came, a text that was cut. Told
@@ -230,6 +259,8 @@ bool read_line(std::string_view line, Sealed& out) {
   const std::string value = from_one_line(line.substr(at + 1));
   if (key.substr(0, 4) == "ctx.") {
     out.context.push_back({std::string(key.substr(4)), value});
+  } else if (key.starts_with("sent.")) {
+    read_trailer(key, value, out);
   } else if (key == "att") {
     return read_attachment(value, out.attachments.emplace_back());
   } else if (key == "cut") {
@@ -256,7 +287,7 @@ Result<std::string> seal(Sealed sealed) {
   const bool was_cut = renew_notices(sealed);
   std::string out = fixed_part(sealed);
   std::vector<std::string> notes;
-  std::size_t reserved = 8;  // "cut=1\n" and a spare
+  std::size_t reserved = trailer_bytes + 8;  // "cut=1\n" and a spare
   for (const Attachment& attachment : sealed.attachments) {
     notes.push_back(on_one_line(attachment_note(attachment)));
     reserved += notes.back().size() + 5;
@@ -288,6 +319,7 @@ Result<std::string> seal(Sealed sealed) {
   if (cut) {
     out += "cut=1\n";
   }
+  put_trailer(out, sealed);
   return out;
 }
 
@@ -312,184 +344,13 @@ Sealed unsealed(std::string_view bytes) {
   return opened ? std::move(opened).value() : Sealed{};
 }
 
-namespace {
-
-bool is_about_the_same(const ContextItem& a, const ContextItem& b) {
-  const auto label = [](const ContextItem& item) {
-    return std::string_view(item.text).substr(0, item.text.find(after_label));
-  };
-  return a.code == b.code && (a.code != observation_code || label(a) == label(b));
-}
-
-/// "A1" after "A1^DPI": a number without who gave it, a code without its words.
-bool is_start_of(std::string_view text, std::string_view known) {
-  return known.size() > text.size() && known.starts_with(text) && known[text.size()] == '^';
-}
-
-template <class Fields>
-void take_fields(const Fields& fields, const Sealed& newer, Sealed& out) {
-  for (const auto& [key, member] : fields) {
-    if (!(newer.*member).empty() && !is_start_of(newer.*member, out.*member)) {
-      out.*member = newer.*member;
-    }
-  }
-}
-
-/// `newer` leaves out what is known of the patient, as a PACS tells less than who ordered; or it is
-/// an order, and the hospital's record has said who they are.
-bool keeps_patient(const Sealed& newer, const Sealed& base) {
-  const Identity &said = newer.identity, &known = base.identity;
-  const auto leaves_out = [&](std::string Identity::*part) {
-    return (said.*part).empty() && !(known.*part).empty();
-  };
-  if (!has_name(known)) return false;
-  if (!has_name(said) || (base.by_record && !newer.by_record)) return true;
-  if (is_unnamed(said) && !is_unnamed(known)) return true;
-  const bool is_short = leaves_out(&Identity::birth_date) || leaves_out(&Identity::sex) ||
-                        leaves_out(&Identity::status);
-  if (newer.by_record) {
-    return is_short && is_same_name(said, known) && (said.ipp == known.ipp || said.ipp.empty());
-  }
-  const bool is_initial = said.given.size() < known.given.size() && is_same_name(said, known);
-  return !is_unnamed(known) &&
-         (is_short || is_initial || leaves_out(&Identity::ipp) || leaves_out(&Identity::given));
-}
-
-/// By whose header the order was made, or nobody's yet.
-bool is_who_ordered(const Sealed& speaker, const Sealed& order) {
-  const bool is_nobodys = order.sending_application.empty() && order.sending_facility.empty();
-  return is_nobodys || (speaker.sending_application == order.sending_application &&
-                        speaker.sending_facility == order.sending_facility);
-}
-
-constexpr std::size_t account_number = 18;  // PID-18
-
-/// `segment` with its field `number` as `from` has it.
-std::string with_field_of(std::string_view from, std::size_t number, std::string_view segment) {
-  const std::string_view value = piece(from, '|', static_cast<int>(number) + 1);
-  auto fields = split(segment, '|', number + 2);
-  fields.resize(std::max(fields.size(), value.empty() ? 0 : number + 1));
-  if (fields.size() > number) {
-    fields[number] = value;
-  }
-  std::string out;
-  for (const std::string_view field : fields) {
-    out.append(out.empty() ? "" : "|").append(field);
-  }
-  return out;
-}
-
-bool is_assumed(const ContextItem& item) {
-  return item.code == "side" && item.text.ends_with(assumed_mark);
-}
-
-/// What says nothing new leaves all as it stands.
-void merge_context(const Sealed& newer, std::vector<ContextItem>& context) {
-  const std::vector<ContextItem> known = context;
-  std::vector<ContextItem> said = newer.context;
-  const bool has_side = std::any_of(context.begin(), context.end(), [](const ContextItem& item) {
-    return item.code == "side" && !is_assumed(item);
-  });
-  if (has_side) {
-    std::erase_if(said, is_assumed);
-  }
-  std::erase_if(context, [&](const ContextItem& old) {
-    return (is_assumed(old) && !newer.procedure.empty()) ||
-           std::any_of(said.begin(), said.end(),
-                       [&](const ContextItem& item) { return is_about_the_same(item, old); });
-  });
-  std::copy_if(said.begin(), said.end(), std::back_inserter(context), std::not_fn(is_emptied));
-  if (std::is_permutation(context.begin(), context.end(), known.begin(), known.end())) {
-    context = known;
-  }
-}
-
-}  // namespace
-
 bool is_emptied(const ContextItem& item) {
-  return item.text.empty() || (item.code == observation_code && item.text.ends_with(after_label));
+  const bool is_labelled = item.code == observation_code || item.code == "other";
+  return item.text.empty() || (is_labelled && item.text.ends_with(after_label));
 }
 
 bool has_name(const Identity& who) {
   return !who.birth_name.empty() || !who.usual_name.empty() || !who.given.empty();
-}
-
-Sealed merge(const Sealed& base, const Sealed& newer) {
-  Sealed out = base;
-  if (is_who_ordered(newer, base)) {
-    take_fields(header_fields, newer, out);
-  }
-  take_fields(text_fields, newer, out);
-  const bool keeps_stay = newer.identity.visit.empty() && !base.identity.visit.empty();
-  if (!newer.pid.empty() && keeps_patient(newer, base)) {
-    out.pid = base.pid;
-  } else if (!newer.pid.empty()) {
-    out.identity = newer.identity;
-    out.by_record = newer.by_record;
-  }
-  if (keeps_stay) {
-    out.identity.visit = base.identity.visit;
-    out.pid = with_field_of(base.pid, account_number, out.pid);
-    out.pv1 = base.pv1.empty() ? out.pv1 : base.pv1;
-  }
-  if (newer.requester != Clinician{}) {
-    out.requester = newer.requester;
-  }
-  merge_context(newer, out.context);
-  for (const Attachment& attachment : newer.attachments) {
-    if (std::find(out.attachments.begin(), out.attachments.end(), attachment) ==
-        out.attachments.end()) {
-      out.attachments.push_back(attachment);
-    }
-  }
-  out.cut = base.cut || newer.cut;
-  return out;
-}
-
-std::string merged(const std::string& base, const std::string& newer) {
-  const auto known = unseal(base);
-  const auto change = unseal(newer);
-  if (!known || !change) {
-    return newer;
-  }
-  auto bytes = seal(merge(*known, *change));
-  return bytes ? std::move(bytes).value() : newer;
-}
-
-std::string former_numbers(std::initializer_list<const Sealed*> of, std::string_view pid) {
-  constexpr std::size_t bytes_max = 256;
-  const std::string_view now = piece(pid, '|', 4);
-  std::string out;
-  for (const Sealed* sealed : of) {
-    for (const std::string_view list :
-         {std::string_view(sealed->former), piece(sealed->pid, '|', 4)}) {
-      for (const std::string_view one : split(list, '~', 64)) {
-        const bool is_there = one.empty() || now.find(one) != std::string_view::npos ||
-                              out.find(one) != std::string::npos;
-        if (is_there || out.size() + one.size() >= bytes_max) continue;
-        out.append(out.empty() ? "" : "~").append(one);
-      }
-    }
-  }
-  return out;
-}
-
-std::string corrected(const std::string& base, const std::string& record) {
-  const auto known = unseal(base);
-  auto change = unseal(record);
-  if (!known || !change) {
-    return record;
-  }
-  const std::string& visit = change->identity.visit;
-  if (visit.empty() || visit != known->identity.visit) {
-    change->pid = with_field_of(known->pid, account_number, change->pid);
-    change->pv1.clear();
-    change->identity.visit.clear();
-  }
-  change->by_record = true;
-  change->former = former_numbers({&*known, &*change}, change->pid);
-  const auto bytes = seal(*std::move(change));
-  return merged(base, bytes ? *bytes : record);
 }
 
 }  // namespace vigie::hl7

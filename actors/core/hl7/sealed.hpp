@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/exam.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::hl7 {
@@ -58,6 +59,27 @@ struct Clinician {
   bool operator==(const Clinician&) const = default;
 };
 
+/// When a message was written: HL7 timestamps as sent. Either may be empty.
+struct MessageTime {
+  std::string event;  ///< ORC-9, or EVN-2 of an ADT message
+  std::string sent;   ///< MSH-7
+  explicit operator bool() const { return !event.empty() || !sent.empty(); }
+  bool operator==(const MessageTime&) const = default;
+};
+
+/// Where an order's side comes from, the weakest first. Numbers are stored.
+enum class SideOrigin : std::uint8_t { none, table, wording, field };
+
+/// What the hospital said last of the attributes that the room also holds. The room's values may
+/// differ: a regulator sets the modality, a protocol the region.
+struct OrderVersion {
+  Side side = Side::none;
+  SideOrigin side_origin = SideOrigin::none;
+  Modality modality = Modality::unknown;
+  Region region = Region::unknown;
+  bool operator==(const OrderVersion&) const = default;
+};
+
 /// Echo fields are raw, under the usual separators |^~\&; the others are plain text.
 struct Sealed {
   std::string sending_application, sending_facility;      ///< MSH-3, 4 of the order
@@ -79,6 +101,15 @@ struct Sealed {
   std::vector<ContextItem> context;
   std::vector<Attachment> attachments;
   bool cut = false;  ///< some context did not fit: ask the hospital
+  // The trailer, which is not part of the order's content: see without_trailer().
+  OrderVersion version;
+  MessageTime order_time;   ///< of the newest message that stated the order
+  MessageTime record_time;  ///< of the newest ADT message that stated the identity
+  MessageTime facts_time;   ///< of the newest ADT message that brought clinical context
+  /// The character set that the feed was known to write, for an order in plain ASCII.
+  std::string feed_charset;
+  /// The characters that its reports may use: see repertoire_stamp(). Empty: the common Latin ones.
+  std::string repertoire;
   bool operator==(const Sealed&) const = default;
 };
 
@@ -92,18 +123,25 @@ Result<Sealed> unseal(std::string_view bytes);
 /// Likewise; of what cannot be opened, nothing.
 Sealed unsealed(std::string_view bytes);
 
+/// In which respect a message is older than what is stored.
+struct Lateness {
+  bool order = false;  ///< it overwrites nothing
+  bool facts = false;  ///< it overwrites no fact about the patient (creatinine, pregnancy...)
+};
+
 /// `newer` over `base`, of one patient: an echo field that `newer` has replaces, unless it is only
 /// the start of what is known; so does an identity that tells as much, where no record has said it;
-/// context items are replaced by code (observations by their label, too) or added; one that is
-/// emptied takes them away. Who ordered stays who is answered, whoever else speaks of the order.
-/// For "examination done" and all that repeats only a part.
-Sealed merge(const Sealed& base, const Sealed& newer);
+/// context is merged by merge_items(). Nothing clinical goes without a trace: see changes.hpp. Who
+/// ordered stays who is answered, whoever else speaks of the order.
+Sealed merge(const Sealed& base, Sealed newer, Lateness late = {});
 /// The same, of bytes; `newer` where one of them cannot be opened or both are too large.
-std::string merged(const std::string& base, const std::string& newer);
+std::string merged(const std::string& base, const std::string& newer, Lateness late = {});
 /// The patient numbers that `of` have, but those of the segment `pid`.
 std::string former_numbers(std::initializer_list<const Sealed*> of, std::string_view pid);
 /// merged() of what a patient's record (ADT) says, whose numbers so far stay theirs. The stay that
 /// the order is of stays its own: a record that names none, or another, says nothing of it.
-std::string corrected(const std::string& base, const std::string& record);
+std::string corrected(const std::string& base, const std::string& record, Lateness late = {});
+/// The order is another patient's (ADT^A44): the record's identity replaces the order's entirely.
+std::string reassigned(const std::string& base, const std::string& record, Lateness late = {});
 
 }  // namespace vigie::hl7

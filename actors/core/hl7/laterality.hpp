@@ -1,0 +1,30 @@
+// The side of an order, from every place where a hospital may put it. Internal to the mapping.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "actors/core/hl7/group.hpp"
+#include "actors/core/hl7/sealed.hpp"
+
+namespace vigie::hl7 {
+
+/// Begins a `precaution` item that shows a contradiction about the side.
+inline constexpr std::string_view side_warning = "Côté à vérifier : ";
+
+struct Laterality {
+  Side side = Side::none;
+  SideOrigin origin = SideOrigin::none;
+  Found found;                ///< what said it; the source is "feed" for the procedure table
+  std::string contradiction;  ///< every place with its side, where they disagree; else empty
+};
+
+/// A field (OBR-15, OBR-45 to 47, OBX) > the wording of the procedure or region > the feed's table.
+/// Fields that contradict each other give no side: nobody may guess it.
+Laterality laterality_of(const Group& group);
+
+/// Puts the `side` item, and the warning if there is one, among an order's context.
+void show_side(const Laterality& laterality, std::vector<ContextItem>& context);
+
+}  // namespace vigie::hl7

@@ -1,0 +1,197 @@
+#include "nodes/hospital/patient_updates.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+
+#include "actors/core/hl7/changes.hpp"
+#include "actors/core/hl7/match.hpp"
+#include "actors/core/hl7/message.hpp"
+#include "actors/core/hl7/same_patient.hpp"
+#include "actors/core/room/levels.hpp"
+#include "messages/types/exam_number.hpp"
+#include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/revision.hpp"
+#include "nodes/hospital/sealed_edits.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+bool is_named(const hl7::Identity& who) { return hl7::has_name(who) && !hl7::is_unnamed(who); }
+
+enum class Moves : std::uint8_t { yes, no, perhaps };
+
+/// Is the exam of the stay that moves?
+Moves moves_with(const hl7::MovedStay& stay, const hl7::Sealed& exam) {
+  constexpr int account_piece = 19, visit_piece = 20;  // PID-18, PV1-19
+  const auto compare = [](const std::vector<std::string>& said, std::string_view field) {
+    const std::string_view number = hl7::piece(field, '^', 1);
+    if (said.empty() || number.empty()) return Moves::perhaps;
+    return std::find(said.begin(), said.end(), number) != said.end() ? Moves::yes : Moves::no;
+  };
+  const Moves by_account = compare(stay.accounts, hl7::piece(exam.pid, '|', account_piece));
+  const Moves by_visit = compare(stay.visits, hl7::piece(exam.pv1, '|', visit_piece));
+  if (stay.is_visit && by_visit != Moves::perhaps) return by_visit;
+  if (by_account == Moves::no ||
+      (by_account == Moves::yes && (!stay.is_visit || stay.visits.empty()))) {
+    return by_account;
+  }
+  // Many hospitals have one number for account and visit, and write it in either place.
+  const bool has_number = by_visit == Moves::yes ||
+                          compare(stay.accounts, exam.identity.visit) == Moves::yes ||
+                          compare(stay.visits, exam.identity.visit) == Moves::yes;
+  return has_number ? Moves::yes : Moves::perhaps;
+}
+
+/// A change named another patient than its order's exam has, and a regulator was to judge: now the
+/// hospital has said that they are one.
+const Exam* first_of(const Exam& exam, const std::vector<Exam>& theirs) {
+  const auto is_first = [&](const Exam& other) {
+    return other.id != exam.id && !hl7::is_over(other.state) &&
+           hl7::has_number_of(exam.request.key, hl7::order_of_part(other.request.key));
+  };
+  const auto at = std::find_if(theirs.begin(), theirs.end(), is_first);
+  return has(exam.flags, ExamFlag::other_patient) && at != theirs.end() ? &*at : nullptr;
+}
+
+class PatientUpdate {
+ public:
+  PatientUpdate(const hl7::Order& order, const Exam& exam, const Surroundings& around)
+      : order_(order),
+        exam_(exam),
+        around_(around),
+        known_(hl7::unsealed(exam.request.sealed)),
+        record_(hl7::unsealed(order.request.sealed)),
+        late_(lateness_of(order, exam.request, around.time)),
+        request_(restated(exam, exam.request)) {}
+
+  std::optional<Request> run(const std::vector<Exam>& theirs) {
+    const bool is_older = hl7::is_older(order_.time, known_.record_time, around_.time);
+    if (order_.moved &&
+        key_in_record(order_, exam_, around_.federation) != exam_.request.patient_key) {
+      const Moves moves = moves_with(*order_.moved, known_);
+      if (moves == Moves::no) return std::nullopt;
+      return moves == Moves::yes && !is_older ? move()
+                                              : doubt("un séjour de ce patient est celui de ");
+    }
+    if (is_older && !is_new_merge()) return add_context(true);
+    const bool names_unknown = !is_named(known_.identity) && is_named(record_.identity);
+    const bool states_identity = order_.action == hl7::Action::amend_identity && !order_.moved;
+    return states_identity || names_unknown ? correct(theirs) : add_context(false);
+  }
+
+  /// @param is_outdated The identity that it gives has been corrected since.
+  std::optional<Request> add_context(bool is_outdated) {
+    if (!hl7::unseal(exam_.request.sealed)) return std::nullopt;  // not ours to overwrite
+    if (!is_outdated && hl7::are_two_people(known_.identity, record_.identity)) {
+      return doubt("ce numéro de patient est celui de ");
+    }
+    hl7::Sealed said;
+    said.context = record_.context;
+    said.attachments = record_.attachments;
+    said.facts_time = record_.facts_time;
+    said.cut = record_.cut;
+    if (is_named(record_.identity) && !hl7::is_same_name(known_.identity, record_.identity)) {
+      const std::string name = hl7::name_and_birth(record_.identity);
+      said.context.push_back(
+          is_outdated ? hl7::outdated_item("Patient", name)
+                      : hl7::ContextItem{"other", "Identité selon le dernier mouvement : " + name});
+    }
+    return with(std::move(said));
+  }
+
+ private:
+  /// A merge holds whenever it arrives, unless a later one has undone it.
+  bool is_new_merge() const {
+    const auto former = hl7::patient_numbers(known_.former);
+    const bool is_undone = std::any_of(former.begin(), former.end(), [&](const auto& one) {
+      return one.number == order_.patient_number;
+    });
+    return known_.identity.ipp == order_.prior_patient_number && !known_.identity.ipp.empty() &&
+           order_.patient_number != order_.prior_patient_number && !is_undone;
+  }
+
+  Request with(hl7::Sealed said) {
+    if (auto bytes = hl7::seal(hl7::merge(known_, std::move(said), late_))) {
+      request_.sealed = std::move(bytes).value();
+    }
+    return request_;
+  }
+
+  Request for_record() {
+    request_.patient_key = key_in_record(order_, exam_, around_.federation);
+    if (order_.request.age_class != AgeClass::unknown)
+      request_.age_class = order_.request.age_class;
+    return request_;
+  }
+
+  Request correct(const std::vector<Exam>& theirs) {
+    request_.sealed = hl7::corrected(exam_.request.sealed, order_.request.sealed, late_);
+    if (const Exam* first = first_of(exam_, theirs)) {
+      const std::string one = exam_number(around_.directory, first->id);
+      const std::string word =
+          "meme-patient " + exam_number(around_.directory, exam_.id) + ' ' + one;
+      request_.sealed = noted(request_.sealed, {std::string(hl7::identity_note),
+                                                "même patient que " + one + ", dit l'hôpital ; " +
+                                                    word + " en fait un seul examen"});
+    }
+    return for_record();
+  }
+
+  Request move() {
+    request_.sealed = hl7::reassigned(exam_.request.sealed, order_.request.sealed, late_);
+    return for_record();
+  }
+
+  /// The message's clinical context may be another person's, so it is shown under their name.
+  Request doubt(std::string_view why) {
+    const std::string name = patient_in(order_.request.sealed);
+    hl7::Sealed said;
+    said.context.push_back({std::string(hl7::identity_note),
+                            "selon l'hôpital, " + std::string(why) + name + " (numéro " +
+                                order_.patient_number + ") : vérifier de qui est cet examen"});
+    for (const hl7::ContextItem& item : record_.context) {
+      if (hl7::is_emptied(item)) continue;
+      const std::string label(hl7::label_of_code(item.code));
+      said.context.push_back({"other", label + " au nom de " + name + " : " + item.text});
+    }
+    const bool is_news = std::find(known_.context.begin(), known_.context.end(),
+                                   said.context.front()) == known_.context.end();
+    if (is_news && room::levels::doubts_identity_on_change(around_.level)) {
+      request_.flags = request_.flags | ExamFlag::other_patient;
+    }
+    return with(std::move(said));
+  }
+
+  const hl7::Order& order_;
+  const Exam& exam_;
+  const Surroundings& around_;
+  hl7::Sealed known_, record_;
+  hl7::Lateness late_;
+  Request request_;
+};
+
+}  // namespace
+
+std::optional<Request> patient_update(const hl7::Order& order, const Exam& exam,
+                                      const std::vector<Exam>& theirs, const Surroundings& around) {
+  if (!hl7::is_of_record(order, exam)) return std::nullopt;
+  return PatientUpdate(order, exam, around).run(theirs);
+}
+
+std::optional<Request> context_update(const hl7::Order& order, const Exam& exam,
+                                      const Surroundings& around) {
+  return PatientUpdate(order, exam, around).add_context(false);
+}
+
+PatientKey key_in_record(const hl7::Order& order, const Exam& exam, std::string_view federation) {
+  const auto numbers = hl7::patient_numbers(hl7::unsealed(order.request.sealed));
+  const bool stays = std::any_of(numbers.begin(), numbers.end(), [&](const auto& one) {
+    return patient_key(federation, order.request.key.legal_entity, one.number) ==
+           exam.request.patient_key;
+  });
+  return stays ? exam.request.patient_key : order.request.patient_key;
+}
+
+}  // namespace vigie::hospital
