@@ -3,6 +3,7 @@
 
 #include <sys/eventfd.h>
 
+#include <algorithm>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -31,7 +32,7 @@ class Hospital final : public Intake, public ExamLookup {
 
   /// Segments after MSH, each ended by CR. @return what the hospital is answered.
   hl7::Answer send(const std::string& type, const std::string& segments) {
-    const std::string message = "MSH|^~\\&|RIS|TIMONE|VIGIE|GARDE|20260314210000||" + type + "|M" +
+    const std::string message = "MSH|^~\\&|RIS|TIMONE|VIGIE|GARDE|" + sent_at + "||" + type + "|M" +
                                 std::to_string(++sent_) + "|P|2.5.1\r" + segments;
     return take(message);
   }
@@ -42,6 +43,7 @@ class Hospital final : public Intake, public ExamLookup {
     if (!orders) return orders.refusal();
     hospital::OrderRun::Context context{std::make_shared<Directory>(night.room.directory()), "test",
                                         true, unknown_status};
+    context.merges = &merges;
     std::optional<hospital::Verdict> verdict;
     std::make_shared<hospital::OrderRun>(hospital::OrderRun::Ports{*this, *this, inbox_},
                                          std::move(context), std::move(orders).value())
@@ -54,6 +56,8 @@ class Hospital final : public Intake, public ExamLookup {
     EXPECT_TRUE(answer) << "not now: " << errc_name(std::get<Errc>(verdict->answer)) << message;
     return answer ? *answer : hl7::Answer();
   }
+  /// @param time HHMM, from now on.
+  Hospital& at(const std::string& time) { return sent_at = "20260314" + time + "00", *this; }
   hl7::Answer order(const std::string& segments) { return send("ORM^O01^ORM_O01", segments); }
 
   void propose(Command command, std::function<void(const Answer&)> done) override {
@@ -81,6 +85,8 @@ class Hospital final : public Intake, public ExamLookup {
 
   Night night;
   hl7::Feed feed;
+  std::string sent_at = "20260314210000";  ///< MSH-7 of what is sent next
+  hospital::MergedPatients merges;
   bool behind = false;              ///< the door's node has not applied anything yet, at one look
   std::function<void()> meanwhile;  ///< happens once, between a door's look and its command
   std::vector<hospital::Notice> told;  ///< beside the last answer
@@ -126,5 +132,46 @@ inline std::string context_of(const Exam& exam, std::string_view code) {
   }
   return {};
 }
+
+/// The texts of all items with that code, or of all items; a line each.
+inline std::string shown(const Exam& exam, std::string_view code = {}) {
+  std::string all;
+  for (const auto& item : hl7::unsealed(exam.request.sealed).context) {
+    if (code.empty() || item.code == code) all += item.text + "\n";
+  }
+  return all;
+}
+inline bool shows(const Exam& exam, std::string_view code, std::string_view text) {
+  return shown(exam, code).find(text) != std::string::npos;
+}
+inline bool has_task(const Exam& exam, TaskKind kind) {
+  return std::any_of(exam.tasks.begin(), exam.tasks.end(), [&](const Task& task) { return task.kind == kind; });
+}
+
+/// Order A1, of a limb. @param side OBR-46.
+inline std::string limb(const std::string& control, const std::string& side,
+                        const std::string& words = "Cheville", const std::string& question = {}) {
+  const auto caret = control.find('^');
+  const std::string status = caret == std::string::npos ? "" : control.substr(caret + 1);
+  return "ORC|" + control.substr(0, caret) + "|A1|||" + status + "\rOBR|1|A1||RX^" + words + "^L" +
+         std::string(9, '|') + question + std::string(11, '|') + "CT" + std::string(22, '|') + side + "\r";
+}
+
+/// Takes the only exam through its life, as far as `state`.
+inline void bring_to(Hospital& h, ExamState state) {
+  const ExamId exam = h.exams().at(0).id;
+  if (state >= ExamState::protocolled) h.night.accepted(exam);
+  if (state >= ExamState::ready) h.night.complete(exam);
+  if (state >= ExamState::offered) {
+    room::test::Actor& anne = h.night.read(room::test::p_anne);
+    anne.free();
+    if (state >= ExamState::reading) anne.accept_offer(exam);
+    if (state >= ExamState::validated) anne.sign(exam, exam.value);
+  }
+  if (state >= ExamState::delivered) h.night.acknowledge(exam);
+  ASSERT_EQ(h.exams()[0].state, state);
+}
+inline constexpr ExamState life[] = {ExamState::requested, ExamState::protocolled, ExamState::ready,
+    ExamState::offered, ExamState::reading, ExamState::validated, ExamState::delivered};
 
 }  // namespace vigie::orders
