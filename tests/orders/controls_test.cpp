@@ -40,8 +40,11 @@ TEST(Controls, AReplacementIsNeverLost) {
 
 TEST(Controls, AHoldPausesTheExamUntilItsHospitalGoesOn) {
   for (const char* hold : {"HD", "OH", "SC^HD", "XO^HD"}) {
-    for (const auto& [release, state] : {std::pair{"RL", ExamState::protocolled}, {"OE", ExamState::protocolled},
-          {"SC^SC", ExamState::protocolled}, {"SC^IP", ExamState::acquiring}, {"SC^CM", ExamState::ready}}) {
+    for (const auto& [release, state] : {std::pair{"RL", ExamState::protocolled},
+                                         {"OE", ExamState::protocolled},
+                                         {"SC^SC", ExamState::protocolled},
+                                         {"SC^IP", ExamState::acquiring},
+                                         {"SC^CM", ExamState::ready}}) {
       Hospital h;
       h.order(lea + orc("NW", "A1"));
       bring_to(h, ExamState::protocolled);

@@ -5,21 +5,25 @@ namespace vigie::orders {
 namespace {
 
 /// @param numbers PID-2, 3 and 4.
-std::string patient_with(const std::string& numbers, const std::string& name, const std::string& account = {}) {
+std::string patient_with(const std::string& numbers, const std::string& name,
+                         const std::string& account = {}) {
   return "PID|1|" + numbers + "|" + name + "|||M" + std::string(10, '|') + account + "\r";
 }
 std::string number_of(const Exam& exam) { return hl7::unsealed(exam.request.sealed).identity.ipp; }
 
 TEST(Following, APatientsOnlyNumberIsTheirsUnlessItIsNational) {
-  for (const char* numbers : {"|41^^^TIMONE^IPP|", "|41^^^^PT|", "|41^^^^XYZ|", "|41^^^^AN|", "41||", "||41",
-                              "41|1800175^^^^NH|", "|9^^^^AN~41^^^^LOC|"}) {
+  for (const char* numbers : {"|41^^^TIMONE^IPP|", "|41^^^^PT|", "|41^^^^XYZ|", "|41^^^^AN|",
+                              "41||", "||41", "41|1800175^^^^NH|", "|9^^^^AN~41^^^^LOC|"}) {
     Hospital h;
     h.order(patient_with(numbers, "INCONNU^X") + orc("NW", "A1"));
-    EXPECT_EQ(stored(h.send("ADT^A08", patient_with(numbers, "VIDAL^Marc"))), hl7::Stored::replicated) << numbers;
+    EXPECT_EQ(stored(h.send("ADT^A08", patient_with(numbers, "VIDAL^Marc"))),
+              hl7::Stored::replicated)
+        << numbers;
     EXPECT_EQ(Hospital::patient_of(h.exams().at(0)), "Marc") << numbers;
     EXPECT_EQ(number_of(h.exams()[0]), "41") << numbers;
   }
-  for (const char* numbers : {"|1800175^^^^INS|", "|1800175^^^^SS|", "|1800175^^^ASIP-SANTE-INS-C|"}) {
+  for (const char* numbers :
+       {"|1800175^^^^INS|", "|1800175^^^^SS|", "|1800175^^^ASIP-SANTE-INS-C|"}) {
     Hospital h;
     h.order(patient_with(numbers, "VIDAL^Marc") + orc("NW", "A1"));
     EXPECT_EQ(number_of(h.exams().at(0)), "") << numbers;
@@ -32,7 +36,8 @@ TEST(Following, OnlyTheStayThatMovesTakesItsExamsAlong) {
     h.order(patient_with("|41|", "VIDAL^Marc", account) + orc("NW", "A" + account));
   }
   for (int again = 0; again < 2; ++again) {
-    EXPECT_TRUE(is_taken(h.send("ADT^A44", patient_with("|52|", "PERRIN^Luc", "S1") + "MRG|41||S1\r")));
+    EXPECT_TRUE(
+        is_taken(h.send("ADT^A44", patient_with("|52|", "PERRIN^Luc", "S1") + "MRG|41||S1\r")));
   }
   const auto exams = h.exams();
   EXPECT_EQ(Hospital::patient_of(exams.at(0)), "Luc");
@@ -50,7 +55,8 @@ TEST(Following, OnlyTheStayThatMovesTakesItsExamsAlong) {
 TEST(Following, AVisitMovesWithoutTheRestOfItsAccount) {
   Hospital h;
   for (const std::string visit : {"V1", "V2"}) {
-    h.order(patient_with("|41|", "VIDAL^Marc", "S1") + "PV1|1|E" + std::string(17, '|') + visit + "\r" + orc("NW", visit));
+    h.order(patient_with("|41|", "VIDAL^Marc", "S1") + "PV1|1|E" + std::string(17, '|') + visit +
+            "\r" + orc("NW", visit));
   }
   h.send("ADT^A45", patient_with("|52|", "PERRIN^Luc", "S7") + "MRG|41||S1||V2\r");
   EXPECT_EQ(Hospital::patient_of(h.exams().at(0)), "Marc");
@@ -81,7 +87,8 @@ TEST(Following, AnOrderUnderAMergedNumberIsTheSurvivors) {
 }
 
 TEST(Following, SomebodyElseUnderAMergedNumberIsForTheRegulator) {
-  for (const std::string& other : {patient_with("|41|", "SIMON^Paul"), std::string("PID|1||41||INCONNUE^X|||F\r")}) {
+  for (const std::string& other :
+       {patient_with("|41|", "SIMON^Paul"), std::string("PID|1||41||INCONNUE^X|||F\r")}) {
     Hospital h;
     h.send("ADT^A40", patient_with("|52|", "PERRIN^Luc") + "MRG|41\r");
     h.order(other + orc("NW", "A2"));
@@ -92,7 +99,8 @@ TEST(Following, SomebodyElseUnderAMergedNumberIsForTheRegulator) {
 
 TEST(Following, ALateRecordOverwritesNeitherNameNorValue) {
   const auto record = [](const std::string& name, const std::string& creatinine) {
-    return patient_with("|41|", name) + "OBX|1|NM|2160-0^Creatinine^LN||" + creatinine + "|umol/L\r";
+    return patient_with("|41|", name) + "OBX|1|NM|2160-0^Creatinine^LN||" + creatinine +
+           "|umol/L\r";
   };
   Hospital h;
   h.order(patient_with("|41|", "INCONNU^X") + orc("NW", "A1"));
@@ -114,7 +122,8 @@ TEST(Following, AnyAdtEventBringsItsContextInEveryStateAndLeavesTheQuestion) {
       h.order(lea + limb("NW", "LT", "Pied", "entorse"));
       bring_to(h, state);
       EXPECT_EQ(stored(h.send("ADT^" + event, noe + "AL1|1||^latex\r")), hl7::Stored::nothing);
-      EXPECT_EQ(stored(h.send("ADT^" + event, lea + "PV2|||^malaise\rAL1|1||^iode\r")), hl7::Stored::replicated);
+      EXPECT_EQ(stored(h.send("ADT^" + event, lea + "PV2|||^malaise\rAL1|1||^iode\r")),
+                hl7::Stored::replicated);
       const Exam exam = h.exams().at(0);
       EXPECT_EQ(shown(exam, "allergy"), "iode\n") << event;
       EXPECT_EQ(shown(exam, "question"), "entorse\n") << event;

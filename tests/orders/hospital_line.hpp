@@ -145,7 +145,8 @@ inline bool shows(const Exam& exam, std::string_view code, std::string_view text
   return shown(exam, code).find(text) != std::string::npos;
 }
 inline bool has_task(const Exam& exam, TaskKind kind) {
-  return std::any_of(exam.tasks.begin(), exam.tasks.end(), [&](const Task& task) { return task.kind == kind; });
+  return std::any_of(exam.tasks.begin(), exam.tasks.end(),
+                     [&](const Task& task) { return task.kind == kind; });
 }
 
 /// Order A1, of a limb. @param side OBR-46.
@@ -154,7 +155,8 @@ inline std::string limb(const std::string& control, const std::string& side,
   const auto caret = control.find('^');
   const std::string status = caret == std::string::npos ? "" : control.substr(caret + 1);
   return "ORC|" + control.substr(0, caret) + "|A1|||" + status + "\rOBR|1|A1||RX^" + words + "^L" +
-         std::string(9, '|') + question + std::string(11, '|') + "CT" + std::string(22, '|') + side + "\r";
+         std::string(9, '|') + question + std::string(11, '|') + "CT" + std::string(22, '|') +
+         side + "\r";
 }
 
 /// Takes the only exam through its life, as far as `state`.
@@ -171,7 +173,8 @@ inline void bring_to(Hospital& h, ExamState state) {
   if (state >= ExamState::delivered) h.night.acknowledge(exam);
   ASSERT_EQ(h.exams()[0].state, state);
 }
-inline constexpr ExamState life[] = {ExamState::requested, ExamState::protocolled, ExamState::ready,
-    ExamState::offered, ExamState::reading, ExamState::validated, ExamState::delivered};
+inline constexpr ExamState life[] = {
+    ExamState::requested, ExamState::protocolled, ExamState::ready,    ExamState::offered,
+    ExamState::reading,   ExamState::validated,   ExamState::delivered};
 
 }  // namespace vigie::orders

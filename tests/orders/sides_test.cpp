@@ -15,14 +15,16 @@ std::vector<Side> open_sides(const Hospital& h) {
 TEST(Sides, EachSideIsAnExamAndIsCancelledAlone) {
   for (const bool is_worded : {false, true}) {
     const auto side = [&](const char* control, bool is_left) {
-      return is_worded ? limb(control, "", is_left ? "Main gauche" : "Main droite") : limb(control, is_left ? "LT" : "RT");
+      return is_worded ? limb(control, "", is_left ? "Main gauche" : "Main droite")
+                       : limb(control, is_left ? "LT" : "RT");
     };
     for (const bool cancels_left : {false, true}) {
       Hospital h;
       const std::string both = lea + side("NW", true) + side("NW", false);
       h.order(both);
       EXPECT_EQ(stored(h.order(both)), hl7::Stored::duplicate);
-      EXPECT_EQ(stored(h.order(lea + side("XO", false) + side("XO", true))), hl7::Stored::duplicate);
+      EXPECT_EQ(stored(h.order(lea + side("XO", false) + side("XO", true))),
+                hl7::Stored::duplicate);
       EXPECT_EQ(open_sides(h), (std::vector{Side::left, Side::right}));
       for (int again = 0; again < 2; ++again) {
         EXPECT_TRUE(is_taken(h.order(lea + side("CA", cancels_left))));
@@ -70,7 +72,8 @@ TEST(Sides, AStatusOfTheOtherSideIsAWarningAndNoChange) {
 }
 
 TEST(Sides, ASideGoesWithItsProcedureOrWithANull) {
-  for (const std::string& change : {orc("XO", "A1", "", "TDMC^Crâne^L"), limb("XO", "\"\""), orc("NW", "A1", "", "TDMC^Crâne^L")}) {
+  for (const std::string& change : {orc("XO", "A1", "", "TDMC^Crâne^L"), limb("XO", "\"\""),
+                                    orc("NW", "A1", "", "TDMC^Crâne^L")}) {
     Hospital h;
     h.order(lea + limb("NW", "LT"));
     h.order(lea + change);

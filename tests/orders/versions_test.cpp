@@ -16,9 +16,12 @@ TEST(Versions, ACorrectedSideWinsInEveryStateHoweverItIsSent) {
         if (is_new_order) continue;
         SCOPED_TRACE(std::string(name_of(state)) + " " + control + (is_worded ? " worded" : ""));
         Hospital h;
-        h.order(lea + (is_worded ? limb("NW", "", "Pied gauche", "entorse") : limb("NW", "LT", "Pied", "entorse")));
+        h.order(lea + (is_worded ? limb("NW", "", "Pied gauche", "entorse")
+                                 : limb("NW", "LT", "Pied", "entorse")));
         bring_to(h, state);
-        const std::string change = lea + (is_worded ? limb(control, "", "Pied droit", "entorse à droite") : limb(control, "RT", "Pied", "entorse à droite"));
+        const std::string change =
+            lea + (is_worded ? limb(control, "", "Pied droit", "entorse à droite")
+                             : limb(control, "RT", "Pied", "entorse à droite"));
         EXPECT_EQ(stored(h.at("2110").order(change)), hl7::Stored::replicated);
         ASSERT_EQ(h.exams().size(), 1u);
         const Exam exam = h.exams()[0];
@@ -36,9 +39,14 @@ TEST(Versions, ACorrectedSideWinsInEveryStateHoweverItIsSent) {
 }
 
 TEST(Versions, AMessageThatChangesNothingAsksForNoAcknowledgement) {
-  const std::vector<std::string> repeats = {
-      limb("XO", "LT"), limb("NW", "LT"), limb("XO", ""), limb("XO", "G", "CHEVILLE"), limb("SC^SC", "L"),
-      "ORC|XO|A1\r", "ORC|XO|A1\rOBR|1|A1||RX\rNTE|1||brancard\r", limb("SC^CM", "")};
+  const std::vector<std::string> repeats = {limb("XO", "LT"),
+                                            limb("NW", "LT"),
+                                            limb("XO", ""),
+                                            limb("XO", "G", "CHEVILLE"),
+                                            limb("SC^SC", "L"),
+                                            "ORC|XO|A1\r",
+                                            "ORC|XO|A1\rOBR|1|A1||RX\rNTE|1||brancard\r",
+                                            limb("SC^CM", "")};
   for (const std::string& repeat : repeats) {
     Hospital h;
     h.order(lea + limb("NW", "LT"));
@@ -55,14 +63,17 @@ TEST(Versions, InWhateverOrderTheyArriveTheNewestStandsAndAllAreSeen) {
   struct Version {
     const char *time, *control, *side, *question, *allergy;
   };
-  constexpr Version versions[] = {{"2100", "NW", "LT", "motif un", "latex"}, {"2110", "XO", "RT", "motif deux", "iode"},
-                                  {"2120", "XO", "50", "motif trois", "gadolinium"}, {"2130", "XO", "LT", "motif quatre", "iode"}};
+  constexpr Version versions[] = {{"2100", "NW", "LT", "motif un", "latex"},
+                                  {"2110", "XO", "RT", "motif deux", "iode"},
+                                  {"2120", "XO", "50", "motif trois", "gadolinium"},
+                                  {"2130", "XO", "LT", "motif quatre", "iode"}};
   std::array<std::size_t, 4> arrival = {0, 1, 2, 3};
   do {
     Hospital h;
     for (const std::size_t i : arrival) {
       const Version& v = versions[i];
-      EXPECT_TRUE(is_taken(h.at(v.time).order(lea + "AL1|1||^" + v.allergy + "\r" + limb(v.control, v.side, "Pied", v.question))));
+      EXPECT_TRUE(is_taken(h.at(v.time).order(lea + "AL1|1||^" + v.allergy + "\r" +
+                                              limb(v.control, v.side, "Pied", v.question))));
     }
     ASSERT_EQ(h.exams().size(), 1u);
     const Exam exam = h.exams()[0];
@@ -80,7 +91,8 @@ TEST(Versions, ALateChangeOverwritesNothingInAnyState) {
     Hospital h;
     h.order(lea + limb("NW", "LT", "Pied", "chute"));
     bring_to(h, state);
-    EXPECT_EQ(stored(h.at("2130").order(lea + limb("XO", "LT", "Pied", "chute"))), hl7::Stored::duplicate);
+    EXPECT_EQ(stored(h.at("2130").order(lea + limb("XO", "LT", "Pied", "chute"))),
+              hl7::Stored::duplicate);
     EXPECT_FALSE(has(h.exams()[0].flags, ExamFlag::amended)) << "only its time is new";
     h.at("2115").order(lea + limb("XO", "RT", "Main", "brûlure"));
     ASSERT_EQ(h.exams().size(), 1u) << name_of(state);
@@ -88,7 +100,8 @@ TEST(Versions, ALateChangeOverwritesNothingInAnyState) {
     EXPECT_EQ(exam.request.side, Side::left);
     EXPECT_EQ(hl7::unsealed(exam.request.sealed).obr4, "RX^Pied^L");
     EXPECT_FALSE(has(exam.flags, ExamFlag::unacked_change));
-    for (const char* said : {"droit", "Main", "brûlure"}) EXPECT_TRUE(shows(exam, "outdated", said));
+    for (const char* said : {"droit", "Main", "brûlure"})
+      EXPECT_TRUE(shows(exam, "outdated", said));
   }
 }
 
@@ -116,14 +129,17 @@ TEST(Versions, AnOrderSentAgainAtAnotherTimeIsTheSameEvenAfterItHasLeft) {
 
 TEST(Versions, NoLaterMessageErasesWhatAnEarlierOneSaid) {
   const auto facts = [](const std::string& n) {
-    return "NTE|1||note" + n + "\rAL1|1||^allergie" + n + "\rDG1|1||^diagnostic" + n + "\rOBX|1|NM|2160-0^Creatinine^LN||" +
-           n + "00|umol/L\rOBX|2|ST|GCS^Glasgow^L||score" + n + "\r";
+    return "NTE|1||note" + n + "\rAL1|1||^allergie" + n + "\rDG1|1||^diagnostic" + n +
+           "\rOBX|1|NM|2160-0^Creatinine^LN||" + n + "00|umol/L\rOBX|2|ST|GCS^Glasgow^L||score" +
+           n + "\r";
   };
-  for (const char* control : {"XO", "NW", "SC^SC", "SC^IP", "SC^CM", "HD", "RL", "A08", "A01", "A60"}) {
+  for (const char* control :
+       {"XO", "NW", "SC^SC", "SC^IP", "SC^CM", "HD", "RL", "A08", "A01", "A60"}) {
     Hospital h;
     h.order(lea + limb("NW", "") + facts("1"));
     h.at("2110");
-    control[0] == 'A' ? h.send(std::string("ADT^") + control, lea + facts("2")) : h.order(lea + limb(control, "") + facts("2"));
+    control[0] == 'A' ? h.send(std::string("ADT^") + control, lea + facts("2"))
+                      : h.order(lea + limb(control, "") + facts("2"));
     const Exam exam = h.exams().at(0);
     for (const std::string n : {"1", "2"}) {
       EXPECT_TRUE(shows(exam, "allergy", "allergie" + n)) << control << shown(exam);

@@ -7,7 +7,8 @@ namespace {
 
 /// -1: older, 1: newer, 0: nobody can tell.
 int age_order(const MessageTime& one, const MessageTime& other, const TimeReference& time = {}) {
-  return static_cast<int>(is_older(other, one, time)) - static_cast<int>(is_older(one, other, time));
+  return static_cast<int>(is_older(other, one, time)) -
+         static_cast<int>(is_older(one, other, time));
 }
 int sent_order(const char* one, const char* other, const TimeReference& time = {}) {
   return age_order({"", one}, {"", other}, time);
