@@ -577,8 +577,14 @@ class Planner {
                           {"OBR", 1, 18},
                           "La demande a d'autres numéros d'examen : les annuler tous, ou aucun"};
     }
-    if (exam && has_begun(*exam)) {  // it may be read all the same
-      add_context(order, *exam, context_only(order.request.sealed));
+    // The regulator was to say whether the order's first exam is this patient's: it may end, too.
+    const bool is_open = exam && !is_ended(*exam) && found_[i].another &&
+                         !has(exam->flags, ExamFlag::announced) &&
+                         has(exam->flags, ExamFlag::other_patient);
+    const bool goes_on = exam && !hl7::is_over(exam->state) && has_begun(*exam);
+    if (goes_on) {
+      const std::string said = context_only(order.request.sealed);
+      add_context(order, *exam, is_open ? noted(said, both(order, *found_[i].another)) : said);
     } else if (exam && !hl7::is_over(exam->state) && order.time) {
       move_time(order, *exam, with_order_time(sealed_of(*exam), order.time));
     }
@@ -586,11 +592,8 @@ class Planner {
     for (const Exam* part : found_[i].parts) {
       add(order, Cancel{{part->id, part->request.key, {}}, order.reason});
     }
-    // The regulator was to say whether the order's first exam is this patient's: it may end, too.
-    const bool is_open = exam && !is_ended(*exam) && found_[i].another &&
-                         !has(exam->flags, ExamFlag::announced) &&
-                         has(exam->flags, ExamFlag::other_patient);
-    if (auto asks = is_open ? announcement(i) : std::nullopt) add(order, std::move(*asks));
+    if (auto asks = is_open && !goes_on ? announcement(i) : std::nullopt)
+      add(order, std::move(*asks));
     return {};
   }
 

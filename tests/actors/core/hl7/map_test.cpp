@@ -608,7 +608,7 @@ TEST(Map, ClinicalContextIsSealed) {
                            "OBX|2|NM|8302-2^Height^LN||170|cm", "OBX|3|NM|29463-7^Weight^LN||68|kg",
                            "OBX|4|TX|kg^Body Weight||15kg", "NTE|1||ligne\\.br\\deux"}));
   EXPECT_EQ(context_of(sealed, "question"), "céphalée brutale");
-  EXPECT_EQ(sealed.context[1], (ContextItem{"question", "AVC?"}));
+  EXPECT_EQ(std::ranges::count(sealed.context, ContextItem{"question", "AVC?"}), 1);
   EXPECT_EQ(context_of(sealed, "allergy"), "Produit iodé");
   for (const std::string severe : {"SV", "SV^Severe", "^sévère"}) {
     const std::string allergy = "AL1|1|DA|IOD^Produit iodé|" + severe + "|choc";

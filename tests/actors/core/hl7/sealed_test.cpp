@@ -4,6 +4,7 @@
 
 #include "actors/core/hl7/charset.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/sealed_marks.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -34,6 +35,22 @@ TEST(Sealed, WhatIsSealedIsOpenedTheSame) {
   EXPECT_EQ(*seal(*opened), *bytes);
 }
 
+TEST(Sealed, TheTrailerIsKeptAndIsNoPartOfTheContent) {
+  Sealed plain = some();
+  plain.context.push_back({"note", "sent.order=1\nsent." + std::string(limits::sealed_bytes, 'x')});
+  Sealed sent = *unseal(*seal(plain));
+  const MessageTime longest{"20260314210000.1234+0100", "20260314210001.1234+0100"};
+  sent.order_time = sent.record_time = sent.facts_time = longest;
+  sent.version = {Side::both, SideOrigin::field, Modality::other, Region::whole_body};
+  sent.feed_charset = "UNICODE UTF-8";
+  sent.repertoire = "common_latin";
+  const std::string bytes = *seal(sent);
+  EXPECT_LE(bytes.size(), limits::sealed_bytes);
+  EXPECT_EQ(*unseal(bytes), sent);
+  EXPECT_EQ(without_trailer(bytes), *seal(plain));
+  EXPECT_EQ(unseal("vigie-sealed 1\nsent.exam=9|x|300\n")->version, OrderVersion{});
+}
+
 TEST(Sealed, LongContextIsCutAtASignAndMarked) {
   Sealed sealed = some();
   sealed.context = {{"question", "courte"}, {"note", std::string()}, {"history", "bref"}};
@@ -53,6 +70,7 @@ TEST(Sealed, LongContextIsCutAtASignAndMarked) {
   EXPECT_EQ(opened->context[2].text, "courte");
   EXPECT_EQ(sealed.context[1].text.substr(0, opened->context[3].text.size()),
             opened->context[3].text);
+  EXPECT_EQ(opened->context.at(4).text, "bref") << "a long text pushes out no short one";
   EXPECT_EQ(*seal(*opened), *bytes);               // told once, however often it is sealed
   EXPECT_EQ(opened->attachments[0].sha256, "ab");  // noted whatever the context's length
 }
@@ -98,7 +116,9 @@ TEST(Sealed, ACorrectedIdentityReplacesTheOldOneAndNothingElse) {
   EXPECT_EQ(merged.identity.ins, "");
   EXPECT_EQ(merged.identity.visit, "V1");
   EXPECT_EQ(merged.orc2, "A1^NS");
-  EXPECT_EQ(merged.context, some().context);
+  auto context = some().context;
+  context.push_back({"changed", "Patient : NÉE Zoé, 19800229 → AUTRE"});
+  EXPECT_EQ(merged.context, context);
 }
 
 TEST(Sealed, APatientsRecordLeavesTheOrdersStay) {
@@ -150,7 +170,11 @@ TEST(Sealed, AChangeReplacesWhatItSpeaksOfAndTakesAwayWhatItEmpties) {
                     {"note", "à jeun"}};
   Sealed change;
   change.context = {{"observation", "Glasgow : 9"}, {"observation", "Créatinine : "}, {"note", ""}};
-  const std::vector<ContextItem> after = {{"question", "AVC ?"}, {"observation", "Glasgow : 9"}};
+  const std::vector<ContextItem> after = {{"question", "AVC ?"},
+                                          {"observation", "Glasgow : 9"},
+                                          {"changed", "Créatinine : 80 → retiré"},
+                                          {"changed", "Glasgow : 15 → 9"},
+                                          {"changed", "Note : à jeun → retiré"}};
   EXPECT_EQ(merge(before, *unseal(*seal(change))).context, after);
 }
 
@@ -158,8 +182,9 @@ TEST(Sealed, ExaminationDoneAddsItsContext) {
   Sealed done;
   done.context = {{"product", "V08 80 ml"}, {"weight", "70 kg"}};
   const Sealed merged = merge(some(), done);
-  EXPECT_EQ(merged.context.size(), 4u);
-  EXPECT_EQ(merged.context[1].code, "question");
+  ASSERT_EQ(merged.context.size(), 5u);
+  EXPECT_EQ(merged.context[0].code, "question");
+  EXPECT_EQ(merged.context[4].text, "Poids : 68 kg → 70 kg");
   EXPECT_EQ(merged.context[3].text, "70 kg");
   EXPECT_EQ(merged.identity, some().identity);
 }
