@@ -16,7 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from federation.board import Board  # noqa: E402
+from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
 HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
@@ -396,6 +396,47 @@ class Screens(demo.Case):
         self.reads("Oui, à gauche.", "[data-region=second]")
         self.reads("Fracture du rocher ?", "[data-region=second]")
         self.look("hospital-second-reading")
+
+    def test_the_duty_head_sees_what_a_reader_phoned_before_taking_the_exam_and_when_comparing(self):
+        exam = self.ready("MOREL")
+        self.start_reading(READER)
+        epoch = self.exam(exam)["epoch"]
+        self.api(READER).do("tell_result", exam=exam, to="urgentiste", text="hématome extradural")
+        self.take_duty()
+        self.become(HEAD)
+        self.press(exam)
+        self.press("Retirer au lecteur")
+        self.reads("Déjà dit au téléphone", "dialog")
+        self.reads("hématome extradural", "dialog")
+        self.browser.type("Motif", "injoignable\n")
+        self.reads("attend un lecteur", "dialog")
+        self.keys(ESCAPE)
+        self.start_reading(SECOND_READER)
+        with self.assertRaises(Refused):  # it is kept as a late report
+            self.api(READER).do("sign", exam=exam, epoch=epoch, text="Hématome temporal droit.")
+        self.api(SECOND_READER).do("sign", exam=exam, text="Examen normal.")
+        self.press("Comparer les textes")
+        for text in ("hématome extradural", "Hématome temporal droit.", "Examen normal.", "Faire lire par"):
+            self.reads(text, "dialog")
+        self.look("duty-compare")
+
+    def test_a_question_stays_under_the_keys_when_a_colleague_answers_it(self):
+        exams = [self.request(name) for name in ("NOEL", "OLIVIER")]
+        for exam in exams:
+            self.api(REGULATOR).do("claim", exam=exam)
+            self.api(REGULATOR).do("ask_info", exam=exam, question="Allergie à l’iode ?")
+        self.become(HOSPITAL)
+        self.click(f"[data-exam='{exams[0]}'] input")
+        self.keys("oui")
+        self.api(TECHNOLOGIST).do("provide_info", exam=exams[0], text="urticaire géante")
+        self.reads("n’attend plus de réponse")
+        self.keys(", en 2019")
+        self.assertEqual(sorted(self.typed().split("\n")), ["", "oui, en 2019"])
+        self.become(REGULATOR)
+        self.press("Prendre la plus urgente")
+        self.press("TDM crâne et angio")
+        self.press("Accepter")
+        self.reads("urticaire géante", "dialog [data-region=risks]")
 
     def test_support_resends_a_report_and_a_notice_that_the_hospital_rejected(self):
         hospital = Rejecting(self.nodes.toml("lyon", "site.toml")["feed"][0]["results"])
