@@ -176,12 +176,31 @@ export function ReadBack(props) {
       !(isCritical && excessBytes(code, criticalBytes));
   const toggle = (/** @type {string} */ warning) => setConfirmed(
       (all) => all.includes(warning) ? all.filter((one) => one !== warning) : [...all, warning]);
-  const actions = h(Button, {
+  // Beside the button, and not under a text that may be longer than the screen.
+  const checks = h(
+      'div', {className: 'checks'}, !props.isSigned && h(Check, {
+        label: say('is_critical'),
+        isOn: isCritical,
+        onChange: () => setIsCritical(!isCritical)
+      }),
+      isCritical &&
+          h(Field,
+            {label: say('critical_code'), value: code, onChange: setCode, maxBytes: criticalBytes}),
+      ...warnings.map((one) => h(Check, {
+                        key: one,
+                        label: say('confirm_' + one),
+                        isOn: confirmed.includes(one),
+                        onChange: () => toggle(one),
+                        confirm: one
+                      })),
+      state.text && h(Trouble, {text: state.text}));
+  const button = h(Button, {
     label: say(kind === 'preliminary' ? 'preliminary_now' : 'sign_now'),
     kind: 'main',
     disabled: !isReady || state.isBusy,
     onClick: () => run(() => props.onSend(isCritical ? code.trim() || criticalCode : ''))
   });
+  const actions = h(React.Fragment, null, checks, button);
   // An opinion is read on the board, as it was typed.
   const shown = decoded && (isOpinion(exam) ? text : decoded.text);
   return h(
@@ -202,23 +221,7 @@ export function ReadBack(props) {
       h('div', {tabIndex: 0, 'data-first': true},
         decoded   ? h('pre', {className: 'report'}, shown) :
             error ? h(Trouble, {text: error}) :
-                    say('loading')),
-      !props.isSigned && h(Check, {
-        label: say('is_critical'),
-        isOn: isCritical,
-        onChange: () => setIsCritical(!isCritical)
-      }),
-      isCritical &&
-          h(Field,
-            {label: say('critical_code'), value: code, onChange: setCode, maxBytes: criticalBytes}),
-      ...warnings.map((one) => h(Check, {
-                        key: one,
-                        label: say('confirm_' + one),
-                        isOn: confirmed.includes(one),
-                        onChange: () => toggle(one),
-                        confirm: one
-                      })),
-      h(Trouble, {text: state.text}));
+                    say('loading')));
 }
 
 /**

@@ -345,7 +345,14 @@ export function Field(props) {
  * What went wrong, read out at once.
  * @param {{text: string}} props
  */
-export function Trouble(props) { return h('p', {className: 'trouble', role: 'alert'}, props.text); }
+export function Trouble(props) {
+  const box = React.useRef(/** @type {HTMLElement | null} */ (null));
+  React.useEffect(() => {  // a dialog's buttons are in sight even when its end is not
+    if (props.text && box.current && box.current.closest('dialog'))
+      box.current.scrollIntoView({block: 'nearest'});
+  }, [props.text]);
+  return h('p', {className: 'trouble', role: 'alert', ref: box}, props.text);
+}
 
 /**
  * Class of an exam: never by colour alone.

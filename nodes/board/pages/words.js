@@ -244,7 +244,7 @@ export function modalityText(code) {
 export function placeName(name) {
   if (!name || name !== name.toLowerCase()) return name || '';
   const spell = (/** @type {string} */ word, /** @type {number} */ i) => {
-    if (/^(ch|chu|chr|chru|chi|chs|ghu?|ght|hia|hcl|ap|hp|hm)$/.test(word))
+    if (/^(ch|chu|chr|chru|chi|chs|ghu?|ght|hia|hcl|ap|hp|hm|ris|dpi|pacs)$/.test(word))
       return word.toUpperCase();
     if (i > 0 && /^(de|du|des|la|le|les|sur|en|et)$/.test(word)) return word;
     return word === 'hopital' ? 'Hôpital' : word.charAt(0).toUpperCase() + word.slice(1);
