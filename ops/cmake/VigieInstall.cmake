@@ -26,20 +26,11 @@ install(CODE [[
   endforeach()
 ]] COMPONENT vigie)
 
-# The pages for who runs Vigie are the first table of ops/docs/README.md; the index is cut behind it.
-set(index "${CMAKE_SOURCE_DIR}/ops/docs/README.md")
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${index}")
-file(READ "${index}" text)
-string(REGEX REPLACE "\n## For who changes Vigie.*" "" text "${text}")
-file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/generated/docs/README.md" CONTENT "${text}" @ONLY)
-string(REGEX MATCHALL "\\([^)/]+\\.md\\) \\|" pages "${text}")
-list(TRANSFORM pages REPLACE ".(.*). ." "${CMAKE_SOURCE_DIR}/ops/docs/\\1")
-# And what those lead to.
-list(APPEND pages "${CMAKE_SOURCE_DIR}/ops/docs/format-history.md" "${CMAKE_SOURCE_DIR}/ops/docs/requirements.md")
-install(FILES "${CMAKE_BINARY_DIR}/generated/docs/README.md" ${pages} DESTINATION "${doc}/ops/docs" COMPONENT vigie)
+# The manual.
+install(DIRECTORY ops/docs DESTINATION "${doc}/ops" COMPONENT vigie)
 install(FILES messages/README.md DESTINATION "${doc}/messages" COMPONENT vigie)
 install(FILES nodes/board/README.md DESTINATION "${doc}/nodes/board" COMPONENT vigie)
-install(FILES CHANGELOG.md DESTINATION "${doc}" COMPONENT vigie)
+install(FILES README.md ARCHITECTURE.md CHANGELOG.md DESTINATION "${doc}" COMPONENT vigie)
 install(DIRECTORY config/samples DESTINATION "${doc}/config" COMPONENT vigie)
 
 # The client SDK: one static library of nodes/client and all that it is made of, and the headers that its own
