@@ -109,7 +109,6 @@ class People(board_test.Web):
         for text in written:
             again.reads(text)
         again.press("Résultat critique")
-        again.press("La CONCLUSION est vide")
         again.press("Signer et envoyer")
         again.reads("signé et envoyé")
 

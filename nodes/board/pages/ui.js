@@ -1,14 +1,13 @@
 // What all screens are made of: buttons with keys, dialogs, ages, urgencies, an exam's patient and
 // context. React as it ships, without a compiler: h(type, props, ...children).
 
-import {useAlarmTitles} from './alarms.js';
-import {valueOf} from './draft_versions.js';
-import {useDraft} from './drafts.js';
-import {useKeys} from './keys.js';
+import {h} from './controls.js';
 import {call} from './link.js';
-import {knows, say, sayCount} from './words.js';
+import {knows, say} from './words.js';
 
-export {useKeys};
+export {AskText, DraftStatus} from './ask_text.js';
+export {Button, Dialog, excessBytes, Field, h, Trouble, useAction} from './controls.js';
+export {useKeys} from './keys.js';
 
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./link.js').Link} Link */
@@ -19,8 +18,6 @@ export {useKeys};
 /** @typedef {import('./types').Directory} Directory */
 /** @typedef {import('./types').Message} Message */
 /** @typedef {import('./keys.js').Shortcut} Shortcut */
-
-export const h = React.createElement;
 
 // Time.
 
@@ -84,276 +81,6 @@ export function useExamState(exam, initial) {
   return [state.exam === exam ? state.value : initial, (value) => set({exam, value})];
 }
 
-// Parts.
-
-let nextId = 1;  // names fields and titles for who reads by ear
-
-/**
- * @param {{label: string, onClick: () => void, hint?: string, kind?: 'main' | 'danger' | 'plain',
- *          disabled?: boolean, isPressed?: boolean, title?: string}} props hint: its key
- */
-export function Button(props) {
-  return h(
-      'button', {
-        type: 'button',
-        className: 'button ' + (props.kind || 'plain'),
-        onClick: props.onClick,
-        disabled: props.disabled,
-        'aria-pressed': props.isPressed,
-        title: props.title,
-        'aria-keyshortcuts': props.hint && `Alt+${props.hint.toUpperCase()}`,
-      },
-      props.label, props.hint && h('kbd', {'aria-hidden': true}, props.hint.toUpperCase()));
-}
-
-/**
- * A modal dialog. It opens at its top; Escape closes it, and the focus returns to where it was. It
- * covers the screen, so it repeats the active alarms.
- * @param {{title: string, onClose: () => void, children?: any, actions?: any, isWide?: boolean,
- *     exam?: string, region?: string}} props
- */
-export function Dialog(props) {
-  const box = React.useRef(/** @type {HTMLDialogElement | null} */ (null));
-  const title = React.useRef('dialog-' + nextId++).current;
-  const alarms = useAlarmTitles();
-  useKeys([], true);
-  React.useEffect(() => {
-    const before = /** @type {HTMLElement | null} */ (document.activeElement);
-    const dialog = /** @type {HTMLDialogElement} */ (box.current);
-    dialog.showModal();
-    const first = /** @type {HTMLElement | null} */ (dialog.querySelector('[data-first]'));
-    if (first) first.focus({preventScroll: true});
-    /** @type {Element} */ (dialog.querySelector('.dialog-body')).scrollTop = 0;
-    dispatchEvent(new CustomEvent('vigie-dialog'));
-    return () => {
-      if (before && before.isConnected) before.focus();
-    };
-  }, []);
-  return h(
-      'dialog', {
-        ref: box,
-        className: props.isWide ? 'wide' : '',
-        'aria-labelledby': title,
-        'data-exam': props.exam || undefined,
-        'data-region': props.region,
-        onCancel: (/** @type {any} */ event) => {
-          event.preventDefault();
-          event.stopPropagation();  // a dialog below this one stays open
-          props.onClose();
-        },
-      },
-      h('p', {className: 'dialog-alarm', role: 'status'}, alarms.join(' · ')),
-      h('h2', {id: title}, props.title), h('div', {className: 'dialog-body'}, props.children),
-      h('div', {className: 'actions'}, props.actions,
-        h(Button, {label: say(props.actions ? 'back' : 'close'), onClick: () => props.onClose()})));
-}
-
-/**
- * @typedef {object} AskTextProps
- * @property {string} title
- * @property {string} label
- * @property {string} confirm
- * @property {string} [text] what will happen
- * @property {string} [exam]
- * @property {string} [purpose]
- * @property {string} [patient] shown at the top, and in the list of drafts
- * @property {boolean} [isLong]
- * @property {number} [maxBytes]
- * @property {'main' | 'danger'} [kind]
- * @property {string[]} [choices]
- * @property {any} [children]
- * @property {(text: string) => Promise<any>} onConfirm
- * @property {(answer?: any) => void} onClose
- */
-
-/**
- * Asks for a text: a reason, a question. With `purpose` the text is a draft for `exam`; without, it
- * ends with the dialog.
- * @param {AskTextProps} props
- */
-export function AskText(props) {
-  const key = `${props.exam} ${props.purpose} ${props.title}`;
-  return h(props.purpose ? AskDraft : AskOnce, Object.assign({key}, props));
-}
-
-/** @param {AskTextProps} props */
-function AskDraft(props) {
-  const draft = useDraft(props.exam || '', props.purpose || '', '', {about: props.patient});
-  const status = h(DraftStatus, {draft});
-  return h(
-      TextDialog, {props, value: draft.value, onChange: draft.set, onSent: draft.clear, status});
-}
-
-/** @param {AskTextProps} props */
-function AskOnce(props) {
-  const [value, onChange] = React.useState('');
-  return h(TextDialog, {props, value, onChange, onSent: () => {}});
-}
-
-/**
- * @param {{props: AskTextProps, value: string, onChange: (text: string) => void, onSent: () =>
- *     void, status?: any}} parts
- */
-function TextDialog({props, value, onChange, onSent, status}) {
-  const [state, run] = useAction();
-  const text = value.trim();
-  const isReady = !!text && !state.isBusy && !excessBytes(text, props.maxBytes);
-  const send = () => isReady && run(async () => {
-                       const answer = await props.onConfirm(text);
-                       onSent();
-                       props.onClose(answer);
-                     });
-  const onSubmit = (/** @type {any} */ event) => {
-    event.preventDefault();
-    event.stopPropagation();
-    send();
-  };
-  const {title, exam, label, isLong, maxBytes, purpose} = props;
-  const actions =
-      h(Button,
-        {label: props.confirm, kind: props.kind || 'main', disabled: !isReady, onClick: send});
-  return h(
-      Dialog, {title, exam, onClose: props.onClose, actions},
-      props.patient && h('p', {className: 'patient'}, props.patient), props.children,
-      props.text && h('p', null, props.text), h('form', {onSubmit}, h(Field, {
-                                                  label,
-                                                  value,
-                                                  onChange,
-                                                  isLong,
-                                                  maxBytes,
-                                                  purpose,
-                                                  isFirst: true,
-                                                  isReadOnly: state.isBusy,
-                                                  list: props.choices
-                                                })),
-      status, h(Trouble, {text: state.text}));
-}
-
-/**
- * Whether a draft is saved, and the versions that other tabs have written.
- * @param {{draft: import('./drafts.js').DraftHandle<any>, describe?: (value: any) => string}} props
- */
-export function DraftStatus({draft, describe}) {
-  const {source} = draft;
-  const at = source.savedAt && new Date(source.savedAt).toLocaleTimeString('fr-FR');
-  let [state, text] = source.content ? ['saved', say('saved', at)] : ['empty', ''];
-  if (source.content && !source.isSaved()) {
-    [state, text] = source.error ?
-        ['unsaved', say('unsaved', source.error.message || say('unreachable'))] :
-        ['saving', say('saving')];
-  }
-  return h(
-      React.Fragment, null,
-      h('p', {
-        className: 'draft-status ' + (state === 'unsaved' ? 'bad' : 'soft'),
-        role: state === 'unsaved' ? 'alert' : undefined,
-        'data-draft': source.purpose,
-        'data-exam': source.exam || undefined,
-        'data-state': state
-      },
-        text),
-      ...((source.content && source.content.others) || [])
-          .map((version) => h(OtherVersion, {draft, version, describe})));
-}
-
-/**
- * @param {any} value
- * @returns {string}
- */
-function describeForm(value) {
-  if (!value || typeof value !== 'object') return typeof value === 'string' ? value : '';
-  return Object.keys(value)
-      .filter((key) => key !== 'id')
-      .map((key) => describeForm(value[key]))
-      .filter(Boolean)
-      .join(' · ');
-}
-
-/**
- * @param {{draft: import('./drafts.js').DraftHandle<any>, version:
- *     import('./draft_versions.js').Version, describe?: (value: any) => string}} props
- */
-function OtherVersion({draft, version, describe}) {
-  const append = () => {
-    draft.set([draft.value, version.text].filter(Boolean).join('\n'));
-    draft.source.dismiss(version);
-  };
-  return h(
-      'div', {className: 'callout', 'data-region': 'other-version'},
-      h('p', {className: 'warn', role: 'alert'}, say('other_version')),
-      h('pre', {className: 'report'}, (describe || describeForm)(valueOf(version))),
-      h('div', {className: 'actions'},
-        version.text !== undefined && h(Button, {label: say('other_append'), onClick: append}),
-        h(Button, {label: say('other_swap'), onClick: () => draft.source.swap(version)}),
-        h(Button, {label: say('other_dismiss'), onClick: () => draft.source.dismiss(version)})));
-}
-
-/**
- * By how many bytes of UTF-8 a text exceeds its limit.
- * @param {string} text
- * @param {number} [maxBytes]
- */
-export function excessBytes(text, maxBytes) {
-  return maxBytes ? Math.max(0, new TextEncoder().encode(text).length - maxBytes) : 0;
-}
-
-/**
- * @param {{label: string, value: string, onChange: (value: string) => void, type?: string, isLong?:
- *     boolean, isFirst?: boolean, list?: string[], options?: [string, string][], hint?: string,
- *     rows?: number, isWanted?: boolean, isReadOnly?: boolean, autoComplete?: string, maxBytes?:
- *     number, purpose?: string}} props options: [value, text] to choose from
- */
-export function Field(props) {
-  const id = React.useRef('field-' + nextId++).current;
-  const common = {
-    id,
-    value: props.value,
-    autoFocus: props.isFirst,
-    'data-first': props.isFirst,
-    'data-purpose': props.purpose,
-    required: props.isWanted,
-    readOnly: props.isReadOnly,
-    autoComplete: props.autoComplete || 'off',
-    onChange: (/** @type {any} */ event) => props.onChange(event.target.value),
-  };
-  /** @type {any} */
-  let input;
-  if (props.options) {
-    input =
-        h('select', common,
-          ...props.options.map(([value, text]) => h('option', {key: value, value}, text)));
-  } else if (props.isLong) {
-    input = h('textarea', Object.assign({rows: props.rows || 4}, common));
-  } else {
-    input =
-        h('input',
-          Object.assign({type: props.type || 'text', list: props.list && id + '-list'}, common));
-  }
-  const excess = excessBytes(props.value, props.maxBytes);
-  return h(
-      'div', {className: 'field'}, h('label', {htmlFor: id}, props.label), input,
-      // A printed text area shows only the lines that fit in it.
-      props.isLong && h('pre', {className: 'print-only'}, props.value),
-      props.hint && h('small', null, props.hint),
-      excess > 0 && h(Trouble, {text: sayCount('too_long', excess)}),
-      props.list &&
-          h('datalist', {id: id + '-list'},
-            ...props.list.map((one) => h('option', {key: one, value: one}))));
-}
-
-/**
- * What went wrong, read out at once.
- * @param {{text: string}} props
- */
-export function Trouble(props) {
-  const box = React.useRef(/** @type {HTMLElement | null} */ (null));
-  React.useEffect(() => {  // a dialog's buttons are in sight even when its end is not
-    if (props.text && box.current && box.current.closest('dialog'))
-      box.current.scrollIntoView({block: 'nearest'});
-  }, [props.text]);
-  return h('p', {className: 'trouble', role: 'alert', ref: box}, props.text);
-}
-
 /**
  * Class of an exam: never by colour alone.
  * @param {{value: string}} props
@@ -367,38 +94,6 @@ export function Urgency(props) {
 // Asking the board.
 
 const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy']);
-
-/**
- * Runs one thing at a time, and has what was refused in words.
- * @returns {[{isBusy: boolean, text: string}, (what: () => Promise<any>) => Promise<boolean>]}
- */
-export function useAction() {
-  const [state, setState] = React.useState({isBusy: false, text: ''});
-  const isThere = React.useRef(true);
-  React.useEffect(() => {
-    isThere.current = true;
-    return () => { isThere.current = false; };
-  }, []);
-  /**
-   * @param {() => Promise<any>} what
-   * @returns {Promise<boolean>}
-   */
-  const run = async (what) => {
-    setState({isBusy: true, text: ''});
-    try {
-      await what();
-      if (isThere.current) setState({isBusy: false, text: ''});
-      return true;
-    } catch (error) {
-      const refused = /** @type {import('./link.js').Refused} */ (error);
-      const text =
-          refused.code === 'unreachable' ? say('unreachable') : refused.message || refused.code;
-      if (isThere.current) setState({isBusy: false, text});
-      return false;
-    }
-  };
-  return [state, run];
-}
 
 /**
  * Calls `hear` with each message of the link.
