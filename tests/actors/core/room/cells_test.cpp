@@ -358,7 +358,7 @@ std::string outcome(const std::string& command, const std::string& role, const s
     if (begun) scene.actor("requester").cancel(scene.exam);
   }
   if (command == "ack_change") {
-    Request corrected = order(scene);
+    Request corrected = scene.night.request("A1");
     corrected.side = Side::left;
     scene.night.node(marseille, Amend{corrected, "MSG-4"});
   }

@@ -175,6 +175,7 @@ TEST(Children, AreCancelledWithTheirParentAndCountedByThemselves) {
   night.requester().cancel(exam);
   anne.say(AnswerCancel{exam, true, "wrong patient"});
   EXPECT_EQ(night.state(child), ExamState::cancelled);
+  night.node(marseille, DeliveryResult{exam, {}, 0, DeliveryOutcome::acked, "AA"});  // the notice
   night.wait(13_h);
   EXPECT_FALSE(night.has_exam(exam));
   EXPECT_FALSE(night.has_exam(child));

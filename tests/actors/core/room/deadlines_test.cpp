@@ -164,6 +164,7 @@ TEST(Regulation, ARefusalNeedsAReasonAndACall) {
   EXPECT_EQ(regulator.say(Refuse{exam, "no", false}).code, Errc::bad_value);
   EXPECT_EQ(regulator.refuse(exam).code, Errc::ok);
   EXPECT_EQ(night.state(exam), ExamState::refused);
+  night.node(marseille, DeliveryResult{exam, {}, 0, DeliveryOutcome::acked, "AA"});  // the notice
   night.wait(12_h);
   EXPECT_FALSE(night.has_exam(exam));
 }

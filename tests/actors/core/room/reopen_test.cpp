@@ -73,6 +73,7 @@ TEST(Reopen, NothingThatWasNeverRead) {
   Night night;
   const ExamId exam = night.submit("A1");
   EXPECT_EQ(night.requester().cancel(exam).code, Errc::ok);
+  night.node(marseille, DeliveryResult{exam, {}, 0, DeliveryOutcome::acked, "AA"});  // the notice
   night.wait(13_h);
   ASSERT_FALSE(night.has_exam(exam));
   EXPECT_EQ(night.head().say(Reopen{exam, "look", night.archive.back().bytes}).code,

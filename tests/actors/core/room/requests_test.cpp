@@ -70,6 +70,7 @@ TEST(Requests, ACancelledOrderSentAnewAfterTheArchiveIsANewGeneration) {
   Night night;
   const ExamId first = night.submit("A1");
   night.requester().cancel(first);
+  night.node(marseille, DeliveryResult{first, {}, 0, DeliveryOutcome::acked, "AA"});  // the notice
   night.wait(13_h);
   EXPECT_FALSE(night.has_exam(first));
   const Answer again = night.submit(marseille, night.request("A1"), "another message");
@@ -344,8 +345,8 @@ TEST(Requests, AskedStatTheyRingWhateverTheirUrgencyNowOrFromAnAmendmentOn) {
   EXPECT_TRUE(has(night.exam(second).flags, ExamFlag::asked_stat)) << "asked once, asked";
 }
 
-TEST(Requests, AnAmendmentAfterTheProtocolIsFlaggedAndKeepsTheModality) {
-  Night night;
+TEST(Requests, AnAmendmentAfterTheProtocolIsFlaggedAndKeepsTheModalityUpToLevelEight) {
+  Night night(three_centres(), Level{8});
   const ExamId exam = night.protocolled("A1");
   Request r = night.request("A1");
   r.modality = Modality::mr;
