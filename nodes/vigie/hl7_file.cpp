@@ -13,6 +13,11 @@ namespace vigie::cli {
 namespace fs = std::filesystem;
 namespace {
 
+/// An ADT message that changes no identity.
+bool asks_for_nothing(const hl7::Order& order) {
+  return order.action == hl7::Action::nothing || order.action == hl7::Action::update_context;
+}
+
 /// The file whose [[feed]]s count; empty: there is none.
 fs::path site_file_of(const Place& place, const FeedWish& wish) {
   if (!wish.site_file.empty()) return wish.site_file;
@@ -71,7 +76,7 @@ Result<std::pair<std::string, std::vector<hl7::Order>>> orders_in(
   for (const hl7::Feed& feed : feeds) {
     auto mapped = map(message, feed);
     if (mapped) {
-      const bool is_anybodys = mapped->front().action == hl7::Action::nothing;
+      const bool is_anybodys = asks_for_nothing(mapped->front());
       if (is_anybodys) return std::pair{feed.name, std::move(mapped).value()};
       if (by.empty()) orders = std::move(mapped).value();
       (by.empty() ? by : others) += (by.empty() ? "" : ", ") + feed.name;
@@ -153,7 +158,7 @@ Result<Hl7Request> understand(const std::string& message, const std::vector<hl7:
   if (!read) return read.error();
   Hl7Request out{read->first, {}};
   for (hl7::Order& order : read->second) {
-    if (order.action == hl7::Action::nothing) {
+    if (asks_for_nothing(order)) {
       return Error{Errc::bad_value, "it asks for nothing: a door acknowledges it, and that is all"};
     }
     if (order.action != hl7::Action::submit) {
@@ -177,9 +182,13 @@ Result<Hl7Request> understand(const std::string& message, const std::vector<hl7:
 Explained explain(const std::string& message, const std::vector<hl7::Feed>& feeds) {
   const hl7::Feed& feed = feed_of(message, feeds);
   const auto parsed = hl7::Message::parse(message, feed.charset);
-  if (parsed) return {feed.name, hl7::describe(*parsed, feed, hospital::french_day(utc_now()))};
+  if (parsed) {
+    const hl7::Day today = hospital::french_day(utc_now());
+    return {feed.name, hl7::describe(*parsed, feed, today),
+            hl7::explain_fields(*parsed, feed, today)};
+  }
   const hl7::Refusal& refusal = parsed.refusal();
-  return {feed.name, {{"refused", refusal.place.text(), refusal.text}}};
+  return {feed.name, {{"refused", refusal.place.text(), refusal.text}}, {}};
 }
 
 std::string message_id_of(const std::string& message) {

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "actors/core/hl7/describe.hpp"
 #include "actors/core/hl7/feed.hpp"
 #include "actors/core/hl7/map.hpp"
 #include "actors/core/hl7/message_file.hpp"
@@ -48,6 +49,7 @@ Result<Hl7Request> understand(const std::string& message, const std::vector<hl7:
 struct Explained {
   std::string feed;
   std::vector<hl7::Described> fields;
+  std::vector<hl7::ExplainedField> outcomes;  ///< of each populated field
 };
 /// @param feeds Not empty.
 Explained explain(const std::string& message, const std::vector<hl7::Feed>& feeds);

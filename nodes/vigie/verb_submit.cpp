@@ -218,6 +218,21 @@ int submit_flags(const Globals& globals, const SubmitFlags& flags, const Place& 
   return exit_code(sent->answer.code);
 }
 
+/// Prints whether each populated field is mapped, administrative or shown as other information.
+/// @return the same as JSON.
+Json write_outcomes(std::ostream& out, const std::vector<hl7::ExplainedField>& fields) {
+  Json outcomes = Json::array();
+  std::vector<std::vector<std::string>> rows = {{"PLACE", "OUTCOME", "AS", "VALUE"}};
+  for (const auto& [place, outcome, target, value] : fields) {
+    outcomes.push_back(
+        {{"place", place}, {"outcome", outcome}, {"target", target}, {"value", value}});
+    const std::string shown_as = outcome == "administrative" ? "-" : on_one_line(target);
+    rows.push_back({place, std::string(outcome), shown_as, on_one_line(value)});
+  }
+  if (!fields.empty()) write_table(out << '\n', rows);
+  return outcomes;
+}
+
 /// Which field of the message gave which value, and what `submit` would do with it.
 void tell_explained(const Globals& globals, const std::string& message, const Explained& explained,
                     const Result<Hl7Request>& request) {
@@ -233,12 +248,14 @@ void tell_explained(const Globals& globals, const std::string& message, const Ex
   out << "message " << on_one_line(id) << " over " << explained.feed << ": "
       << (request ? "a new request" : "not handed in: " + text) << "\n";
   write_table(out, rows);
+  Json outcomes = write_outcomes(out, explained.outcomes);
   tell(globals,
        {{"message", id},
         {"feed", explained.feed},
         {"code", errc_name(request ? Errc::ok : request.error().code)},
         {"text", text},
-        {"fields", std::move(fields)}},
+        {"fields", std::move(fields)},
+        {"outcomes", std::move(outcomes)}},
        out.str());
 }
 
@@ -333,10 +350,10 @@ void add_submit(CLI::App& app, Globals& globals, int& code) {
   verb->add_option("--feeds", f->feeds,
                    "with --hl7: the site's file that has the [[feed]]s (default: "
                    "DIR/SITE/site.toml beside client.toml, else the directory's hospitals)");
-  verb->add_flag(
-      "--explain", f->explains,
-      "with --hl7: send nothing; print which field of each message gave which value, and "
-      "why it would be refused");
+  verb->add_flag("--explain", f->explains,
+                 "with --hl7: send nothing; print which field of each message gave which value, "
+                 "whether each field is mapped, administrative or shown as other information, and "
+                 "why it would be refused");
   verb->add_option("--authority", f->authority, "assigning authority of it (default: the feed)");
   verb->add_option("--modality", f->modality, "DICOM code: CT, MR, CR, DX...")
       ->capture_default_str();

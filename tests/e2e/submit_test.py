@@ -115,6 +115,8 @@ class Submit(demo.Case):
         self.assertEqual((row["message"], row["feed"], row["code"]), ("M-J1", "mesa-xyz-ris", "ok"))
         ways = {field["field"]: (field["source"], field["value"]) for field in row["fields"]}
         self.assertEqual(ways["key.number"], ("ORC-2.1", "J1"))
+        outcomes = {field["place"]: field["outcome"] for field in row["outcomes"]}
+        self.assertEqual((outcomes["ORC-2"], outcomes["MSH-10"]), ("mapped", "administrative"))
         (row,) = self.submit(order("J1", place="NOWHERE"), "--explain", code=65)
         self.assertEqual(row["code"], "unknown_establishment")
         (row,) = self.submit(order("J1"))

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/core/hl7/describe.hpp"
 #include "actors/core/hl7/map.hpp"
 #include "actors/core/hl7/message_file.hpp"
 
@@ -91,6 +92,13 @@ ordered_json look(const std::string& text) {
   out["fields"] = ordered_json::array();
   for (const hl7::Described& row : hl7::describe(*message, feed, today())) {
     out["fields"].push_back({{"field", row.field}, {"source", row.source}, {"value", row.value}});
+  }
+  out["outcomes"] = ordered_json::array();
+  for (const hl7::ExplainedField& row : hl7::explain_fields(*message, feed, today())) {
+    out["outcomes"].push_back({{"place", row.place},
+                               {"outcome", row.outcome},
+                               {"target", row.target},
+                               {"value", row.value}});
   }
   return out;
 }

@@ -93,6 +93,8 @@ constexpr UrgencyWord urgency_words[] = {{"S", 3},
                                          {"AS SOON AS POSSIBLE", 2},
                                          {"TRES URGENT*", 2},
                                          {"ALERTE", 2},
+                                         {"CRITIQUE", 2},
+                                         {"CRITICAL", 2},
                                          {"U", 1},
                                          {"URGENT*", 1},
                                          {"URGENCE*", 1},
@@ -117,6 +119,11 @@ constexpr UrgencyWord urgency_words[] = {{"S", 3},
                                          {"DIFFERE*", 0},
                                          {"ELECTI*", 0},
                                          {"STANDARD", 0},
+                                         {"HABITUEL*", 0},
+                                         {"PREOP*", 0},
+                                         {"PRE OP*", 0},
+                                         {"CALLBACK", 0},
+                                         {"TIMING CRITICAL", 0},
                                          {"", 0}};
 
 /// TM15: within 15 minutes (table 0485). Up to an hour it is as S, later as a routine; -1: no such.
@@ -293,6 +300,20 @@ Modality modality_of_code(std::string_view code) {
   return Modality::unknown;
 }
 
+bool is_modality_name(std::string_view text, Modality modality) {
+  const std::string word = capitals(text);
+  const bool is_code = std::any_of(std::begin(modality_codes), std::end(modality_codes),
+                                   [&](const ModalityCode& known) { return known.code == word; });
+  const bool is_name =
+      is_any_of(word, {"SCAN", "SCANNER", "TDM", "TOMODENSITOMETRIE", "COMPUTED TOMOGRAPHY", "IRM",
+                       "MRI", "MAGNETIC RESONANCE", "ECHO", "ECHOGRAPHIE", "ULTRASOUND", "RADIO",
+                       "RADIOGRAPHIE", "XR", "MAMMOGRAPHIE", "SCINTIGRAPHIE", "TEP"});
+  const Modality named = word == "COMPUTED TOMOGRAPHY"  ? Modality::ct
+                         : word == "MAGNETIC RESONANCE" ? Modality::mr
+                                                        : modality_of_word(word);
+  return (is_code || is_name) && named == modality && (modality != Modality::other || word == "OT");
+}
+
 Region region_of_code(std::string_view concept_id) {
   for (const auto& [known, region] : region_codes) {
     if (known == concept_id) {
@@ -325,10 +346,23 @@ AskedUrgency urgency_of_code(std::string_view code, std::string_view patient_cla
   return {lifted ? Urgency::p2 : Urgency::p3, false, false};
 }
 
-bool is_urgency_word(std::string_view code) { return haste_of_word(capitals(code)) >= 0; }
+bool is_known_priority(std::string_view code) { return haste_of(code) >= 0; }
+
+bool is_urgency_word(std::string_view code) {
+  const std::string word = capitals(code);
+  const bool says_why = is_any_of(word, {"AVC", "DECHO*", "POLYTRAUMA*", "THROMBO*", "ALERTE",
+                                         "CRITI*", "VITAL*", "PREOP*", "PRE OP*", "TIMING*"});
+  const bool is_deadline = haste_of_interval(word) == 0;
+  return !word.empty() && haste_of_word(word) >= 0 && !says_why && !is_deadline;
+}
 
 bool is_more_urgent(std::string_view code, std::string_view other) {
-  return haste_of(code) > haste_of(other);
+  const auto rank = [](std::string_view text) {
+    const int haste = haste_of(text);
+    const bool is_number = text.find_first_not_of("0123456789") == std::string_view::npos;
+    return haste >= 0 ? 2 * haste : is_number ? -1 : 1;
+  };
+  return rank(code) > rank(other);
 }
 
 }  // namespace vigie::hl7

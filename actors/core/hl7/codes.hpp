@@ -14,6 +14,9 @@ namespace vigie::hl7 {
 /// `other`.
 Modality modality_of_code(std::string_view code);
 
+/// `text` names `modality` and says nothing more, as "Angioscanner" or "IRM injectée" do.
+bool is_modality_name(std::string_view text, Modality modality);
+
 /// Snomed CT concept of a body structure.
 Region region_of_code(std::string_view concept_id);
 /// Snomed CT laterality; Side::none when it is none.
@@ -29,9 +32,12 @@ struct AskedUrgency {
 /// @param patient_class PV1-2: E and I lift the routine ones to P2.
 /// Never p0: that is for a pathway rule, the regulator or the duty head.
 AskedUrgency urgency_of_code(std::string_view code, std::string_view patient_class);
-/// True when `code` asks for more haste than `other`; what nobody knows is less than any word.
+/// True when `code` asks for more haste than `other`; an unknown word is more than a
+/// routine and less than any urgent word, an unknown number less than all.
 bool is_more_urgent(std::string_view code, std::string_view other);
-/// All of it is one word for a priority: nobody needs to read it.
+/// It has a word whose haste is known.
+bool is_known_priority(std::string_view code);
+/// All of it is one word for a priority, without a reason or a deadline: nobody needs to read it.
 bool is_urgency_word(std::string_view code);
 
 /// Capitals without accents, all other signs as one space: "Écho-doppler " is "ECHO DOPPLER".

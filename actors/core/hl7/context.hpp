@@ -2,6 +2,7 @@
 // "attachments" rows of table 1.2. Internal.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -17,11 +18,24 @@ struct FoundContext {
   std::string source;  ///< "OBX(11322-5)-5"
 };
 
-/// Most important first; codes: question, region, side, procedure, history, diagnosis, pregnancy,
-/// allergy, creatinine, weight, height, product, device, viewer, note, observation.
+/// All that the group says, of an order or of a patient (ADT), but what is administrative or has a
+/// place outside the context. Most important first. ops/docs/hl7-fields.md lists the codes.
 std::vector<FoundContext> found_context(const Group& group);
 /// The same, without where it stood.
 std::vector<ContextItem> context_of(const Group& group);
+
+/// What became of a populated field. Where its values fare differently, the last of these counts.
+enum class Outcome : std::uint8_t { administrative, mapped, other };
+struct FieldOutcome {
+  const Segment* segment = nullptr;
+  int field = 0;
+  Outcome outcome = Outcome::other;
+  std::string target;  ///< the kind of administrative field, the named place, or the label shown
+};
+/// For each populated field of the group and of the header, in the order of the message.
+std::vector<FieldOutcome> field_outcomes(const Group& group);
+
+inline constexpr std::string_view viewer_code = "URL_PARTIELLE_VIEWER";
 
 /// OBX of type ED, but the viewer's address.
 std::vector<Attachment> attachments_of(const Group& group);

@@ -39,7 +39,8 @@ bool has_no_value(const ContextItem& item) {
 /// ORC-16 of a change gives the reason for the change, which does not replace that of the order.
 bool accumulates(const ContextItem& item) {
   return item.code == "allergy" || item.code == "implant" || item.code == "precaution" ||
-         item.code == "changed" || merge_label(item).ends_with("(ORC-16)");
+         item.code == "changed" || merge_label(item).ends_with("(ORC-16)") ||
+         (item.code == "note" && merge_label(item).ends_with("(NTE-3)"));
 }
 
 bool is_taken_back(const ContextItem& item) {
@@ -102,10 +103,12 @@ bool is_safety(std::string_view code) {
          code == "creatinine";
 }
 
+bool is_more_important(const ContextItem& a, const ContextItem& b) {
+  return importance_of(a) < importance_of(b);
+}
+
 void sort_by_importance(std::vector<ContextItem>& items) {
-  std::stable_sort(items.begin(), items.end(), [](const ContextItem& a, const ContextItem& b) {
-    return importance_of(a) < importance_of(b);
-  });
+  std::stable_sort(items.begin(), items.end(), is_more_important);
 }
 
 void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said) {

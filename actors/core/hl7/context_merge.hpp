@@ -14,6 +14,8 @@ inline constexpr std::string_view withdrawn_mark = " (ERRONÉ ou SUPPRIMÉ selon
 /// allergy, implant, precaution, pregnancy and creatinine: shown first, cut last.
 bool is_safety(std::string_view code);
 
+/// By this order sort_by_importance() sorts.
+bool is_more_important(const ContextItem& a, const ContextItem& b);
 /// Orders items so that a size limit, which cuts from the end, reaches safety items last and
 /// `other` first. Items of equal importance keep their order.
 void sort_by_importance(std::vector<ContextItem>& items);
@@ -21,8 +23,9 @@ void sort_by_importance(std::vector<ContextItem>& items);
 /// Lays `said` over `known`, and sorts the result by importance.
 ///
 /// An item replaces the known items that have its code and its label ("LABEL : value"); an emptied
-/// item only removes them. Allergies, implants, precautions, reasons (ORC-16) and changes are never
-/// removed: they accumulate, and one that the hospital takes back stays, with `withdrawn_mark`.
+/// item only removes them. Allergies, implants, precautions, reasons (ORC-16), notes of the
+/// patient's record and changes are never removed: they accumulate, and one that the hospital takes
+/// back stays, with `withdrawn_mark`.
 void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said);
 
 }  // namespace vigie::hl7

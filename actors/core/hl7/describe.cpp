@@ -1,9 +1,14 @@
+#include "actors/core/hl7/describe.hpp"
+
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "actors/core/hl7/charset.hpp"
 #include "actors/core/hl7/context.hpp"
+#include "actors/core/hl7/field_labels.hpp"
 #include "actors/core/hl7/fields.hpp"
+#include "actors/core/hl7/free_text.hpp"
 #include "actors/core/hl7/identity.hpp"
 #include "actors/core/hl7/map.hpp"
 #include "actors/core/hl7/sealed.hpp"
@@ -112,6 +117,8 @@ std::string source_of(const ContextItem& shown, std::vector<FoundContext>& left)
 void describe_context(const Group& group, Table& table) {
   Sealed sealed;
   sealed.context = context_of(group);
+  std::erase_if(sealed.context,
+                [](const ContextItem& item) { return item.code == "other" && is_emptied(item); });
   sealed.attachments = attachments_of(group);
   const std::vector<Attachment> attachments = sealed.attachments;
   std::vector<FoundContext> left = found_context(group);
@@ -166,6 +173,29 @@ std::vector<Described> describe(const Message& message, const Feed& feed, Day to
     describe_group(group, today, table);
   }
   return table.take();
+}
+
+std::vector<ExplainedField> explain_fields(const Message& message, const Feed& feed, Day today) {
+  constexpr std::string_view outcomes[] = {"administrative", "mapped", "other"};
+  constexpr std::size_t value_bytes_max = 120;
+  if (!map_message(message, feed, today)) {
+    return {};
+  }
+  const bool adt = message.get("MSH", 9) == "ADT";
+  std::map<std::pair<const Segment*, int>, FieldOutcome> fields;  // groups share segments
+  for (const Group& group : adt ? patient_groups(message, feed) : order_groups(message, feed)) {
+    for (const FieldOutcome& one : field_outcomes(group)) {
+      FieldOutcome& known = fields.try_emplace({one.segment, one.field}, one).first->second;
+      known = one.outcome > known.outcome ? one : known;
+    }
+  }
+  std::vector<ExplainedField> out;
+  for (auto& [key, one] : fields) {
+    out.push_back({place_name(one.segment->name, one.field, one.segment->occurrence),
+                   outcomes[static_cast<std::size_t>(one.outcome)], std::move(one.target),
+                   shortened(whole_text(message, one.segment, one.field), value_bytes_max)});
+  }
+  return out;
 }
 
 }  // namespace vigie::hl7

@@ -303,28 +303,6 @@ FoundRegion region_of_order(const Group& group) {
   return out;
 }
 
-Found priority_of(const Group& group) {
-  struct Field {
-    std::string_view segment;
-    int number, component;
-  };
-  constexpr Field fields[] = {{"TQ1", 9, 1}, {"TQ1", 9, 2}, {"OBR", 27, 6},
-                              {"ORC", 7, 6}, {"OBR", 5, 1}, {"OBR", 5, 2}};
-  Found out;
-  for (const auto& [name, number, component] : fields) {
-    for (const Segment* segment : group.all(name)) {
-      for (const std::string_view one : group.message->repetitions(segment, number)) {
-        Found found = group.at(segment, number, component);
-        found.value = group.message->part(one, component);
-        if (found && (!out || is_more_urgent(found.value, out.value))) {
-          out = std::move(found);
-        }
-      }
-    }
-  }
-  return out;
-}
-
 Found reason_of(const Group& group) { return coded_text(group, group.orc, 16); }
 
 Found exam_time_of(const Group& group) {

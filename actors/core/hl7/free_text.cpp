@@ -11,10 +11,6 @@ namespace {
 
 constexpr std::size_t components_max = 64;
 
-std::string_view from_to(std::string_view first, std::string_view last) {
-  return {first.data(), static_cast<std::size_t>(last.data() + last.size() - first.data())};
-}
-
 /// Names a coding system, after a text. Without a code before it, only what cannot be a word.
 bool is_scheme(std::string_view part, bool has_code) {
   const auto is_sign = [](char c) {
@@ -50,6 +46,17 @@ bool goes_on(std::string_view repetition, char component) {
 }
 
 }  // namespace
+
+std::string_view from_to(std::string_view first, std::string_view last) {
+  return {first.data(), static_cast<std::size_t>(last.data() + last.size() - first.data())};
+}
+
+std::string as_label(std::string text) {
+  for (std::size_t at = 0; (at = text.find(" :", at)) != std::string::npos; at += 2) {
+    text[at + 1] = '-';
+  }
+  return text;
+}
 
 std::string whole_text(const Message& message, const Segment* segment, int field) {
   return segment == nullptr ? std::string{} : message.plain(segment->field(field));

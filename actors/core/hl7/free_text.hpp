@@ -12,6 +12,12 @@
 
 namespace vigie::hl7 {
 
+/// From the start of `first` to the end of `last`, which are views of one message.
+std::string_view from_to(std::string_view first, std::string_view last);
+
+/// `text` without the " :" that ends the label of a context item.
+std::string as_label(std::string text);
+
 /// A field of type ST, TX or FT: all of it is text.
 std::string whole_text(const Message& message, const Segment* segment, int field);
 

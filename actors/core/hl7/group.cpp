@@ -1,13 +1,11 @@
 #include "actors/core/hl7/group.hpp"
 
+#include <algorithm>
+
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
 namespace {
-
-bool is_transport(const Segment& segment) {
-  return segment.name == "MSH" || segment.name == "EVN" || segment.name == "SFT";
-}
 
 bool has_code(const Message& message, const Segment* obx, std::string_view code) {
   return message.text(obx, 3, 1) == code || message.text(obx, 3, 4) == code;
@@ -19,7 +17,23 @@ bool is_about_patient(const Message& message, const Segment& segment) {
          (segment.name == "OBX" && !has_code(message, &segment, "113014"));
 }
 
+/// A PID between two orders that names another patient: the orders after it are that patient's.
+bool begins_patient(const Message& message, const Segment& segment, const Segment* patient) {
+  const Segment* end = message.segments().data() + message.segments().size();
+  return segment.name == "PID" && patient != nullptr && segment.field(3) != patient->field(3) &&
+         std::any_of(&segment, end, [](const Segment& later) { return later.name == "ORC"; });
+}
+
 }  // namespace
+
+bool is_transport(const Segment& segment) {
+  return segment.name == "MSH" || segment.name == "EVN" || segment.name == "SFT";
+}
+
+bool is_withdrawn_observation(const Message& message, const Segment* obx) {
+  const std::string status = message.text(obx, 11);
+  return status == "W" || status == "D";
+}
 
 Found first_of(std::initializer_list<Found> candidates) {
   for (const Found& found : candidates) {
@@ -67,7 +81,8 @@ std::vector<const Segment*> Group::observations(std::string_view code) const {
   std::vector<const Segment*> out;
   for (const auto* list : {&own, &shared}) {
     for (const Segment* segment : *list) {
-      if (segment->name == "OBX" && has_code(*message, segment, code)) {
+      if (segment->name == "OBX" && has_code(*message, segment, code) &&
+          !is_withdrawn_observation(*message, segment)) {
         out.push_back(segment);
       }
     }
@@ -97,7 +112,13 @@ std::vector<Group> order_groups(const Message& message, const Feed& feed) {
   for (const Segment& segment : message.segments()) {
     const bool is_order = segment.name == "ORC";
     const bool is_further = segment.name == "OBR" && !out.empty() && out.back().obr != nullptr;
-    if (!is_order && out.empty()) {
+    if (head.orc != nullptr && begins_patient(message, segment, head.pid)) {
+      head.orc = head.pv1 = nullptr;
+      head.pid = &segment;
+      head.shared.clear();
+    }
+    if (!is_order && head.orc == nullptr) {
+      if (segment.name == "PV1" && head.pv1 == nullptr) head.pv1 = &segment;
       if (!is_transport(segment)) head.shared.push_back(&segment);
       continue;
     }

@@ -21,6 +21,11 @@ struct Found {
 /// Table 1.2's rule: left to right, the first that is not empty.
 Found first_of(std::initializer_list<Found> candidates);
 
+/// MSH, EVN and SFT: about the message, not about an order or a patient.
+bool is_transport(const Segment& segment);
+/// OBX-11 says that the value is wrong (W) or deleted (D).
+bool is_withdrawn_observation(const Message& message, const Segment* obx);
+
 struct Group {
   const Message* message = nullptr;
   const Feed* feed = nullptr;
@@ -38,7 +43,7 @@ struct Group {
   /// Own segments of that name.
   std::vector<const Segment*> all(std::string_view name) const;
   const Segment* first(std::string_view name) const;
-  /// Own and shared OBX with this OBX-3.1 (or OBX-3.4).
+  /// Own and shared OBX with this OBX-3.1 (or OBX-3.4), but withdrawn ones.
   std::vector<const Segment*> observations(std::string_view code) const;
   /// OBX-5 of the first such OBX, with "OBX(code)-5.1" as its place.
   Found observed(std::string_view code, int component = 1) const;

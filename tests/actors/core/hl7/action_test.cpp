@@ -157,6 +157,7 @@ TEST(Action, AChangeOrAStatusSaysAllThatANewRequestNeeds) {
     EXPECT_EQ(unseal(request.sealed)->identity, unseal(asked.request.sealed)->identity);
     Sealed sealed = unsealed(request.sealed);
     std::erase_if(sealed.context, [](const ContextItem& item) { return item.code == hold_code; });
+    std::erase_if(sealed.context, is_emptied);  // they only act on what is known already
     sealed.order_time = unsealed(asked.request.sealed).order_time;
     request.sealed = *seal(sealed);
     EXPECT_EQ(request, asked.request) << control;

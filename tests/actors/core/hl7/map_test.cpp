@@ -721,7 +721,9 @@ TEST(Map, ANullEmptiesWhatWasSaidBefore) {
   change = with(change, "OBR", 31, "\"\"");
   EXPECT_EQ(context_of(merge(merged, sealed_of(change)), "question"), "");
   const auto asked = with(with(plain_order(), "OBR", 13, "\"\""), "OBR", 31, "\"\"");
-  EXPECT_TRUE(sealed_of(asked).context.empty()) << "a new request has nothing to empty";
+  for (const ContextItem& item : sealed_of(asked).context) {
+    EXPECT_FALSE(is_emptied(item)) << "a new request has nothing to empty";
+  }
 }
 
 TEST(Map, EscapesAreResolvedInValues) {

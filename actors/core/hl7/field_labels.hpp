@@ -1,0 +1,18 @@
+// French names of HL7 fields and of the codes of HL7's tables, as screens show them.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace vigie::hl7 {
+
+/// "OBR-30"; "NK1[2]-5" for a later segment of that name.
+std::string place_name(std::string_view segment, int field, int occurrence = 1);
+/// "Mode de transport"; empty for a field that has no label of its own.
+std::string_view field_label(std::string_view segment, int field);
+/// "Séjour"; never empty.
+std::string_view segment_label(std::string_view segment);
+/// "brancard" for CART in OBR-30; any other value as it is.
+std::string code_in_french(std::string_view segment, int field, std::string_view code);
+
+}  // namespace vigie::hl7
