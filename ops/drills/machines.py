@@ -136,7 +136,7 @@ def node_ends_again_and_again(stage: Stage) -> None:
 
 
 def folder_is_wiped(stage: Stage) -> None:
-    """A centre's data folder is wiped, and its node started."""
+    """A centre's data directory is wiped, and its node started."""
     stage.nodes["lyon"].kill()
     shutil.rmtree(stage.path("lyon", "data"))
     stage.nodes["lyon"].start()

@@ -9,7 +9,7 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = ROOT / 'ops/docs/json-keys.md'
-#: Which sections have the keys of a source. Other sources of nodes/vigie are of the desks.
+#: Which sections have the keys of a source. Other sources of nodes/vigie are of the consoles.
 SECTIONS = {
     'actors/host/lookups.cpp': ('directory',),
     'actors/host/node_status.cpp': ('status',),
@@ -23,11 +23,12 @@ SECTIONS = {
     'nodes/vigie/verb_directory.cpp': ('directory',),
     'nodes/vigie/verb_incidents.cpp': ('incidents',),
 }
-SECTIONS |= {f'nodes/vigie/verb_{verb}.cpp': ('Other verbs',) for verb in (
+SECTIONS |= {f'nodes/vigie/verb_{verb}.cpp': ('Other subcommands',) for verb in (
     'backup', 'doctor', 'feed', 'finding', 'init', 'journal', 'kept', 'key', 'level', 'recover', 'replay',
     'resend', 'restore', 'site', 'submit', 'verify', 'watch')}
 #: Words of people, not of programs; names; and figures that have their own page.
-LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'strokes.cpp', 'words.cpp'}
+LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'strokes.cpp',
+            'words.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.
 WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\})'
 PAIR = re.compile(r'\{"([a-z][a-z0-9_]*)",(?!' + WORDS + ')')
@@ -54,7 +55,7 @@ class JsonKeys(unittest.TestCase):
     def test_each_that_is_printed_is_on_the_page(self) -> None:
         seen = 0
         for source, text in self.sources.items():
-            where = SECTIONS.get(source, ('Desks',))
+            where = SECTIONS.get(source, ('Consoles',))
             known = set().union(*(self.page[section] for section in where))
             keys = set(PAIR.findall(text)) | set(SET.findall(text)) | set(OPS.findall(text))
             seen += len(keys)

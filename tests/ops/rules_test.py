@@ -41,7 +41,7 @@ def said(path: pathlib.Path) -> str:
 
 def sources() -> list[pathlib.Path]:
     found = [path for folder in FOLDERS for path in sorted((ROOT / folder).rglob('*'))
-             if path.suffix in KINDS and path.is_file() and 'corpus' not in path.parts]
+             if path.suffix in KINDS and path.is_file() and not {'corpus', 'released'} & set(path.parts)]
     return [path for path in found + sorted(ROOT.glob('*.md')) if path not in LEFT_OUT]
 
 
@@ -57,7 +57,8 @@ def cited() -> dict[tuple[str, str], str]:
     for path in sources():
         text, name = said(path), str(path.relative_to(ROOT))
         for word, letter, first, late, last in CITED.findall(text):
-            if letter == 'H' and not word:
+            is_hl7_event = letter == 'A' and len(first) == 2  # ADT^A44
+            if is_hl7_event or letter == 'H' and not word:
                 continue
             for number in range(int(first), int(last or first) + 1):
                 rules.setdefault((section_of(word, letter, number), f'{letter}{number}{late}'), name)
