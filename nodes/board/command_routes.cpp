@@ -96,7 +96,17 @@ void Board::request_exam(const Call& call) {
   if (!submit) return call.reply(form_refusal(call.request, submit.error()));
   const auto role = role_for(call, "submit");
   if (!role) return call.refuse(role.error());
-  send(call, *role, std::move(*submit));
+  const std::string number = submit->requests.front().key.number;
+  // If the lookup fails the request is sent as it is: nothing may hold up an order.
+  const auto merge_and_send = [this, call, as = *role, filled = *submit](const QueryReply& found) {
+    Submit merged = filled;
+    if (found.code == Errc::ok) {
+      merge_with_stored(merged.requests.front(), Json::parse(found.json, nullptr, false),
+                        *names_.directory());
+    }
+    send(call, as, std::move(merged));
+  };
+  call.guest.seat->ask(QueryKind::exam, number, merge_and_send);
 }
 
 void Board::send(const Call& call, Role role, Command command) {

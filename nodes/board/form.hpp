@@ -13,4 +13,11 @@ namespace vigie::board {
 Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime now,
                           Language language = Language::english);
 
+/// A form that repeats the number of an existing order changes that order, and the room would
+/// replace its whole payload. This merges the two as for an HL7 change, so that what the form
+/// cannot hold (an allergy from an ADT message, a note) stays, and old values are shown.
+/// @param detail A node's reply to the `exam` query for the request's order number. Nothing is
+///   merged if that is another order, an ended one, or another patient's.
+void merge_with_stored(Request& request, const Json& detail, const Directory& directory);
+
 }  // namespace vigie::board

@@ -376,14 +376,20 @@ class Api(demo.Case):
 
     def test_13_an_exam_from_a_changed_side_to_a_resent_report(self):
         hospital, head, reader = self.at(HOSPITAL), self.at(DUTY_HEAD), self.at(READER)
-        exam = self.request(hospital, id="changes", side="left")
+        self.do(head, "take_duty", number=self.ok(head, "GET status")["duty"]["number"])
+        exam = self.request(hospital, id="changes", side="left", allergy="iode")
         self.protocol(exam)
         self.assertEqual(self.request(hospital, id="changes", side="right", modality="OT"), exam)
         self.acknowledge_change(TECHNOLOGIST, exam, "right")
         self.request(hospital, id="changes", side="right")
         self.acknowledge_change(TECHNOLOGIST, exam, "right")
         self.do(self.at(TECHNOLOGIST), "acquisition_complete", exam=exam, images=12)
-        self.assertEqual(self.take(READER, exam)["side"], "right")
+        card = self.take(READER, exam)
+        self.assertEqual(card["side"], "right")
+        for item in (("allergy", "iode"), ("changed", "Côté : gauche → droit")):
+            self.assertIn(item, [(one["code"], one["text"]) for one in card["sealed"]["context"]])
+        again = self.ok(hospital, "POST requests", {**FORM, "id": "changes", "side": "right"})
+        self.assertTrue(again["duplicate"])
         self.request(hospital, id="changes", side="left")
         self.assertNotIn("ack_change", self.ok(self.at(TECHNOLOGIST), f"GET exams/{exam}")["allows"])
         self.acknowledge_change(READER, exam, "left")

@@ -133,6 +133,31 @@ TEST(RequestForm, SentTwiceIsOneRequest) {
   EXPECT_NE(request_in(other, directory(), now)->requests[0].key, first->requests[0].key);
 }
 
+TEST(RequestForm, SentAgainLosesNothingOfTheSameOrderAndTakesNothingOfAnother) {
+  const Request first = request_in(form(), directory(), now)->requests[0];
+  const Json stored = {{"establishment", "ch-gap"},
+                       {"order_authority", first.key.authority},
+                       {"placer_order", first.key.number},
+                       {"state", "READY"},
+                       {"sealed", first.sealed}};
+  Json again = form();
+  again.erase("allergy");
+  const auto allergy_after = [&](const Json& difference) {
+    Json detail = stored;
+    detail.update(difference);
+    Request request = request_in(again, directory(), now)->requests[0];
+    merge_with_stored(request, detail, directory());
+    return context_texts(sealed_json(request.sealed), "allergy");
+  };
+  EXPECT_EQ(allergy_after(Json::object()), "iode");
+  EXPECT_EQ(allergy_after({{"establishment", "ch-pau"}}), "");
+  EXPECT_EQ(allergy_after({{"order_authority", "phone"}}), "");
+  EXPECT_EQ(allergy_after({{"placer_order", "other"}}), "");
+  EXPECT_EQ(allergy_after({{"state", "CANCELLED"}}), "");
+  again["patient"] = {{"name", "PETIT"}, {"given", "Marc"}, {"birth_date", "1950-01-01"}};
+  EXPECT_EQ(allergy_after(Json::object()), "");
+}
+
 TEST(RequestForm, WhatIsWrongIsNamed) {
   const auto said = [](const char* key, const char* value) {
     Json wrong = form();
