@@ -66,6 +66,16 @@ class Window(Browser):
     def show(self, exam):
         self.element(f"button[data-exam='{exam}']").click()
 
+    def width_on_a_phone(self):
+        def resize(width, height):
+            self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
+                "width": width, "height": height, "deviceScaleFactor": 1, "mobile": False})
+        resize(390, 844)
+        self.snapshot("phone")
+        width = self.run("return document.documentElement.scrollWidth")
+        resize(1366, 768)
+        return width
+
     def snapshot(self, name):
         if folder := os.environ.get("VIGIE_PICTURES"):
             self.picture(os.path.join(folder, name + ".png"))
@@ -344,6 +354,7 @@ class ReaderScreen(board_test.Web):
         page.element("[data-side=right]")
         page.reads_in("ack-change", "J’ai pris connaissance")
         page.snapshot("changed-side")
+        self.assertLessEqual(page.width_on_a_phone(), 390)
         self.assertFalse(page.is_enabled("Relire et signer"))
         page.press("J’ai pris connaissance")
         page.press("Relire et signer")

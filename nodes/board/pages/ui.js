@@ -70,18 +70,6 @@ export function useTicks(ms = 1000) {
 }
 
 /**
- * Like useState, but the value belongs to one exam: for another it is `initial` again.
- * @template T
- * @param {string} exam
- * @param {T} initial
- * @returns {[T, (value: T) => void]}
- */
-export function useExamState(exam, initial) {
-  const [state, set] = React.useState({exam, value: initial});
-  return [state.exam === exam ? state.value : initial, (value) => set({exam, value})];
-}
-
-/**
  * Class of an exam: never by colour alone.
  * @param {{value: string}} props
  */
