@@ -21,7 +21,7 @@ from federation.browser import Browser  # noqa: E402
 
 HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
 HEAD, DEPUTY, SUPPORT, READER, SECOND_READER = "401", "405", "402", "101", "104"
-SECONDS = int(os.environ.get("VIGIE_WAIT", "90"))
+SECONDS = 90
 ESCAPE = "\ue00c"
 #: What must never be on a French screen: unfilled values, directory identifiers, event and task codes.
 CODES = re.compile(r"undefined|\bNaN\b|\bnull\b|\[object|\{\d\}|\b[A-Z][a-z]+(?:[A-Z][a-z]+)+\b"
@@ -294,7 +294,8 @@ class Screens(demo.Case):
             file.write("\r".join((
                 "MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M1|P|2.5.1|||||FRA|UNICODE UTF-8",
                 "PID|||7001^^^CH-GAP^PI||ETIENNE^Paul||19500607|M", "ORC|NW|CMD7001",
-                "OBR|1|CMD7001||^Scanner du crâne|||||||||Chute|||||||||||CT", "ZXY|1|Venir avec son tuteur")))
+                "OBR|1|CMD7001||^Scanner du crâne|||||||||Chute|||||||||||CT",
+                "ZXY|1|Venir avec son tuteur")))
         (row,) = self.nodes.rows("submit", "--hl7", path, "--establishment", "ch-gap")
         self.become(REGULATOR)
         self.press("Prendre la plus urgente")
@@ -368,11 +369,11 @@ class Screens(demo.Case):
                 ("preliminary", {"text": lines + "\nCONCLUSION : HSA probable"}, "HSA probable"),
                 ("sign", {"text": lines + "\nCONCLUSION : HSA certaine"}, "HSA certaine"),
                 ("revise_report", {"kind": "addendum", "text": "Anévrisme sylvien"}, "HSA certaine"),
-                ("revise_report", {"kind": "correction", "text": f"{lines}\n{lines}\nDissection"}, "Dissection")):
+                ("revise_report", {"kind": "correction", "text": f"{lines}\n{lines}\nEP"}, "\nEP")):
             kind = fields.get("kind", command)
             self.api(READER).do(command, exam=exam, critical="HSA", **fields)
             self.rings("RÉSULTAT CRITIQUE")
-            self.reads(fields["text"].splitlines()[-1], "[data-region=critical]")
+            self.reads(fields["text"], "[data-region=critical]")
             self.reads(whole, "[data-region=critical]")
             self.look("critical-" + kind)
             self.assertTrue(self.is_in_sight("[data-region=critical] .hospital-report"), kind)
@@ -518,8 +519,8 @@ class Rejecting(socketserver.ThreadingTCPServer):
                 *messages, pending = (pending + data).split(b"\x1c\r")
                 for message in messages:
                     control = message.split(b"|")[9]
-                    self.request.sendall(b"\x0bMSH|^~\\&|H|H|VIGIE|VIGIE|||ACK^R01|A%s|P|2.5.1\rMSA|%s|%s\r\x1c\r"
-                                         % (control, self.server.code.encode(), control))
+                    ack = b"\x0bMSH|^~\\&|H|H|VIGIE|VIGIE|||ACK^R01|A%s|P|2.5.1\rMSA|%s|%s\r\x1c\r"
+                    self.request.sendall(ack % (control, self.server.code.encode(), control))
 
     def __init__(self, address):
         host, port = address.removeprefix("mllp://").split(":")
