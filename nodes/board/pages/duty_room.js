@@ -34,7 +34,7 @@ addWords({
   ],
   duty_free: ['{0} libres', '{0} free'],
   duty_free_one: ['{0} libre', '{0} free'],
-  duty_unlisted: ['liste incomplète', 'list incomplete'],
+  duty_unlisted: ['inconnu', 'unknown'],
   duty_leaving: ['Fin de garde dans l’heure : {0}', 'Shift ends within the hour: {0}'],
   duty_nobody_there: ['Personne à un poste.', 'Nobody at a desk.'],
   duty_in_READING: ['lit', 'reads'],
