@@ -104,7 +104,8 @@ class Walk(User):
     def editor(self, seconds=0.0):
         end = time.monotonic() + seconds
         while True:
-            fields = [one for one in self.tab.survey()["fields"] if one["label"].startswith("Compte rendu")]
+            fields = [one for one in self.tab.survey()["fields"]
+                      if one["purpose"] == "report" or one["label"].startswith("Compte rendu")]
             if fields or time.monotonic() >= end:
                 return fields[0] if fields else None
             self.settle()
