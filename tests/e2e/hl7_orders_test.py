@@ -74,7 +74,7 @@ class Line(demo.Case):
         return console
 
     def technologist(self):
-        (key,) = [name for name in os.listdir(self.nodes.path("people")) if "manipulateurs-ch-gap" in name][:1]
+        key = min(name for name in os.listdir(self.nodes.path("people")) if "manipulateurs-ch-gap" in name)
         return self.console("acquire", "--person", key.split("-")[0])
 
 
