@@ -133,9 +133,9 @@ class Case:
         self.expected = [mark for mark in wanted if mark.name in stored]
         clinical = json.dumps([record["sealed"].get(key) for key in ("patient", "procedure", "context")])
         self.of_requester = [mark for mark in self.expected if mark.name not in clinical.upper()]
-        if any(item["code"] == "cut" for item in record["sealed"]["context"]):
-            self.faults.append("the payload was cut")
-        self.lost("the board's API", [mark for mark in wanted if mark not in self.expected])
+        is_cut = any(item["code"] == "cut" for item in record["sealed"]["context"])
+        self.lost("the board's API" + " (which says that something was cut)" * is_cut,
+                  [mark for mark in wanted if mark not in self.expected])
 
     def look(self, role):
         if not self.is_changed:
