@@ -203,15 +203,18 @@ export function patientName(sealed) {
   return `${family}${born} ${who.given || ''}`.trim();
 }
 
+/** An HL7 date, whole or in part. Anything else is shown as the hospital wrote it. */
+const birthDatePattern = /^((?:18|19|20)\d\d)(?:(0[1-9]|1[0-2])(?:([0-2]\d|3[01])[\d.+-]*)?)?$/;
+
 /**
  * "F 67 ans · 03/04/1959".
  * @param {Sealed | undefined} sealed
  */
 export function patientAge(sealed) {
   const who = (sealed && sealed.patient) || {};
-  const date = /^(\d{4})(\d\d)?(\d\d)?/.exec(who.birth_date || '');
+  const date = birthDatePattern.exec(who.birth_date || '');
   const sex = who.sex && knows('sex_' + who.sex) ? say('sex_' + who.sex) : who.sex || '';
-  if (!date) return sex;
+  if (!date) return [sex, who.birth_date].filter(Boolean).join(' · ');
   const now = new Date();
   const months = (now.getFullYear() - Number(date[1])) * 12 + now.getMonth() -
       (Number(date[2] || 1) - 1) - (now.getDate() < Number(date[3] || 1) ? 1 : 0);
