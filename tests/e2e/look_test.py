@@ -94,5 +94,23 @@ class Look(demo.Case):
         self.assertIn("; ultrasound is not read at a distance: ", said)
 
 
+class LongLists(demo.Case):
+    def test_a_cut_list_begins_with_the_newest_urgent_exam_and_says_that_it_is_cut(self):
+        nodes = self.federation("lyon")
+        nodes.start()
+        orders = pathlib.Path(nodes.path("orders.hl7"))
+        orders.write_text("".join(
+            f"MSH|^~\\&|RIS|CHGAP|||20260314210000||ORM^O01|M{n}|P|2.5.1\n"
+            f"PID|||{n}^^^CHGAP^PI||ESSAI^Luc\nORC|NW|W{n}|||||^^^^^R\nOBR||W{n}||TDMX^Scanner^L\n"
+            for n in range(1002)), "utf-8")
+        nodes.vigie("submit", "--hl7", str(orders), "-e", "ch-gap")
+        stroke = nodes.rows("submit", "-e", "mesa-xyz", "-o", "AVC1", "--urgency", "p1")[0]["exam"]
+        table = nodes.vigie("exams").splitlines()
+        self.assertIn(stroke, table[1])
+        self.assertIn("LIST CUT: 1000 exams shown of 1003 (p0 0, p1 1,", table[-1])
+        sheet = nodes.vigie("handover", "--say", "feuille")
+        self.assertRegex(sheet, rf"(?s){stroke} p1.*LYS-\w+ p[23].*LISTE INCOMPLÈTE : 1000 examens")
+
+
 if __name__ == "__main__":
     demo.main()

@@ -15,6 +15,8 @@ RELEASED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "relea
 #: Digest and states after the last entry, as the release that wrote them said.
 KNOWN = {
     "550e646": ("4f988f7f02bbd365223f3078caa18657", {"VALIDATED": 12, "REFUSED": 1, "REQUESTED": 3}),
+    "cd5ae5e": ("0e8a88b542994b8b2c15c584f701dae3",
+                {"VALIDATED": 1, "CANCELLED": 3, "REFUSED": 1, "READY": 1, "REQUESTED": 1}),
 }
 
 
