@@ -115,6 +115,15 @@ TEST(Following, ALateRecordOverwritesNeitherNameNorValue) {
   EXPECT_EQ(number_of(h.exams()[0]), "52") << "a merge holds whenever it arrives";
 }
 
+TEST(Following, ANameThatTheRecordOverrulesIsShownBesideIt) {
+  Hospital h;
+  h.order(patient_with("|41|", "INCONNU^X") + orc("NW", "A1"));
+  h.send("ADT^A08", patient_with("|41|", "VIDAL^Marc"));
+  h.order(patient_with("|41|", "VITAL^Marc") + orc("XO", "A1"));
+  EXPECT_EQ(hl7::unsealed(h.exams().at(0).request.sealed).identity.usual_name, "VIDAL");
+  EXPECT_TRUE(shows(h.exams()[0], "other", "VITAL Marc"));
+}
+
 TEST(Following, AnyAdtEventBringsItsContextInEveryStateAndLeavesTheQuestion) {
   for (const ExamState state : life) {
     for (const std::string event : {"A01", "A08", "A60", "Z99"}) {

@@ -118,6 +118,14 @@ void record_identity(const Identity& before, Sealed& out) {
   }
 }
 
+/// A name that does not replace the exam's is shown beside it.
+void show_other_name(const Identity& kept, Sealed& newer) {
+  const Identity& said = newer.identity;
+  if (!newer.pid.empty() && has_name(said) && !is_unnamed(said) && !is_same_name(said, kept)) {
+    newer.context.push_back({"other", "Identité selon un autre message : " + name_and_birth(said)});
+  }
+}
+
 }  // namespace
 
 Sealed merge(const Sealed& base, Sealed newer, Lateness late) {
@@ -135,6 +143,7 @@ Sealed merge(const Sealed& base, Sealed newer, Lateness late) {
     out.requester = newer.requester;
   }
   take_times(newer, late, out);
+  show_other_name(out.identity, newer);
   merge_clinical(base, newer, out);
   record_identity(base.identity, out);
   for (const Attachment& attachment : newer.attachments) {

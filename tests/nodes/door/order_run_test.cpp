@@ -154,7 +154,7 @@ TEST(OrderRun, AnExaminationDoneNamesItsImages) {
   Socket ris = bench.connect();
   ris.message(order("M1", "A1", "SC", "IP"));
   ASSERT_TRUE(ris.next());
-  EXPECT_EQ(bench.intake.as<AcquisitionStarted>(0).exam.key.number, "A1");
+  EXPECT_EQ(bench.intake.as<AcquisitionStarted>(bench.intake.count() - 1).exam.key.number, "A1");
   ris.message(order("M2", "A1", "XO", "CM") + "IPC|ACC7||1.2.250.1.213.4.5.77.1\r");
   ASSERT_TRUE(ris.next());
   const auto complete = bench.intake.as<AcquisitionComplete>(bench.intake.count() - 1);
@@ -183,6 +183,7 @@ TEST(OrderRun, AnIdentityCorrectionReachesEveryOpenExamOfThePatient) {
   bench.intake.rule = [](const Command&) { return accepted(); };
   const PatientKey patient = hospital::patient_key("essai", LegalEntityId{111}, "88123");
   bench.lookup.rule = [patient](const ExamQuery& query) {
+    if (!query.sealed_has.empty()) return std::vector<Exam>{};  // no number was merged
     EXPECT_EQ(query.patient, patient);
     std::vector exams = {exam_of("A1"), exam_of("A2", ExamState::cancelled),
                          exam_of("A3", ExamState::reading)};
