@@ -92,8 +92,8 @@ class PatientUpdate {
     said.attachments = record_.attachments;
     said.facts_time = record_.facts_time;
     said.cut = record_.cut;
-    if (is_named(record_.identity) && !hl7::is_same_name(known_.identity, record_.identity)) {
-      const std::string name = hl7::name_and_birth(record_.identity);
+    const std::string name = hl7::other_identity(known_.identity, record_.identity);
+    if (!name.empty()) {
       said.context.push_back(
           is_outdated ? hl7::outdated_item("Patient", name)
                       : hl7::ContextItem{"other", "Identité selon le dernier mouvement : " + name});
@@ -147,9 +147,11 @@ class PatientUpdate {
   /// The message's clinical context may be another person's, so it is shown under their name.
   Request doubt(std::string_view why) {
     const std::string name = patient_in(order_.request.sealed);
+    const std::string whole = hl7::other_identity({}, record_.identity);
     hl7::Sealed said;
     said.context.push_back({std::string(hl7::identity_note),
-                            "selon l'hôpital, " + std::string(why) + name + " (numéro " +
+                            "selon l'hôpital, " + std::string(why) +
+                                (whole.empty() ? name : whole) + " (numéro " +
                                 order_.patient_number + ") : vérifier de qui est cet examen"});
     for (const hl7::ContextItem& item : record_.context) {
       if (hl7::is_emptied(item)) continue;

@@ -122,6 +122,8 @@ TEST(Following, ANameThatTheRecordOverrulesIsShownBesideIt) {
   h.order(patient_with("|41|", "VITAL^Marc") + orc("XO", "A1"));
   EXPECT_EQ(hl7::unsealed(h.exams().at(0).request.sealed).identity.usual_name, "VIDAL");
   EXPECT_TRUE(shows(h.exams()[0], "other", "VITAL Marc"));
+  h.send("ADT^A02", "PID|1||41||VIDAL^Marc|||F" + std::string(24, '|') + "DOUT\r");
+  EXPECT_TRUE(shows(h.exams()[0], "other", "sexe F, statut DOUT"));
 }
 
 TEST(Following, AnyAdtEventBringsItsContextInEveryStateAndLeavesTheQuestion) {

@@ -197,11 +197,9 @@ ContextItems outdated_attributes(const Sealed& base, Sealed& said) {
     out.push_back(outdated_item("Côté", side_in_french(late.side)));
   }
   if (said.version.side_origin == SideOrigin::none) std::erase_if(said.context, is_about_side);
-  const bool are_named = has_name(said.identity) && !is_unnamed(said.identity) &&
-                         has_name(base.identity) && !is_unnamed(base.identity);
-  if (are_named && !is_same_name(base.identity, said.identity)) {
-    out.push_back(outdated_item("Patient", name_and_birth(said.identity)));
-  }
+  const bool is_named = has_name(base.identity) && !is_unnamed(base.identity);
+  const std::string other = is_named ? other_identity(base.identity, said.identity) : std::string();
+  if (!other.empty()) out.push_back(outdated_item("Patient", other));
   return out;
 }
 
@@ -224,6 +222,30 @@ ContextItem outdated_item(std::string_view label, std::string_view value) {
                                           .append(after_label)
                                           .append(value)
                                           .append(" (message antérieur, non appliqué)")};
+}
+
+std::string other_identity(const Identity& kept, const Identity& said) {
+  const auto is_family = [&](const std::string& name) {
+    const std::string plain = capitals(name);
+    return plain.empty() || plain == capitals(kept.birth_name) ||
+           plain == capitals(kept.usual_name);
+  };
+  const auto is_known = [&](std::string Identity::*part) {
+    return capitals(kept.*part).starts_with(capitals(said.*part));
+  };
+  const bool is_kept = is_family(said.birth_name) && is_family(said.usual_name) &&
+                       is_known(&Identity::given) && is_known(&Identity::sex) &&
+                       is_known(&Identity::status) &&
+                       kept.birth_date.starts_with(said.birth_date.substr(0, 8));
+  if (is_kept || is_unnamed(said)) return {};
+  std::string out = name_and_birth(said);
+  const auto add = [&](std::string_view label, const std::string& value) {
+    if (!value.empty()) out.append(out.empty() ? "" : ", ").append(label).append(value);
+  };
+  add("nom d'usage ", said.birth_name.empty() ? std::string() : said.usual_name);
+  add("sexe ", said.sex);
+  add("statut ", said.status);
+  return out;
 }
 
 std::string_view label_of_code(std::string_view code) {

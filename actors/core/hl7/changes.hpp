@@ -19,6 +19,9 @@ void record_change(Sealed& sealed, std::string_view label, std::string_view befo
 
 /// An `outdated` item.
 ContextItem outdated_item(std::string_view label, std::string_view value);
+/// All of `said`, for people, if a part of it is not in `kept`; else empty, as for an unnamed
+/// patient.
+std::string other_identity(const Identity& kept, const Identity& said);
 /// What people call the items of a code: "Question", "Créatinine".
 std::string_view label_of_code(std::string_view code);
 /// The words of code^text^scheme, else its code.

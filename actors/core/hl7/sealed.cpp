@@ -55,6 +55,8 @@ constexpr ClinicianField requester_fields[] = {{"by.rpps", &Clinician::rpps},
 
 /// A value on one line: '\' and line ends are escaped.
 std::string on_one_line(std::string_view text) {
+  const auto lacks = [text](char c) { return text.find(c) == std::string_view::npos; };
+  if (lacks('\\') && lacks('\n') && lacks('\r')) return std::string(text);
   std::string out;
   out.reserve(text.size());
   for (const char c : text) {
@@ -70,6 +72,7 @@ std::string on_one_line(std::string_view text) {
 }
 
 std::string from_one_line(std::string_view line) {
+  if (line.find('\\') == std::string_view::npos) return std::string(line);
   std::string out;
   out.reserve(line.size());
   for (std::size_t i = 0; i < line.size(); ++i) {

@@ -118,12 +118,12 @@ void record_identity(const Identity& before, Sealed& out) {
   }
 }
 
-/// A name that does not replace the exam's is shown beside it.
+/// An identity that does not replace the exam's is shown beside it.
 void show_other_name(const Identity& kept, Sealed& newer) {
-  const Identity& said = newer.identity;
-  if (!newer.pid.empty() && has_name(said) && !is_unnamed(said) && !is_same_name(said, kept)) {
-    newer.context.push_back({"other", "Identité selon un autre message : " + name_and_birth(said)});
-  }
+  const std::string other =
+      newer.pid.empty() ? std::string() : other_identity(kept, newer.identity);
+  if (!other.empty())
+    newer.context.push_back({"other", "Identité selon un autre message : " + other});
 }
 
 }  // namespace
