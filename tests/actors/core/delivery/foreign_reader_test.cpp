@@ -184,6 +184,7 @@ std::pair<std::string, Feed> random_route(std::mt19937& random) {
   feed.charset = random() % 2 == 0 ? std::nullopt : sets[random() % 6];
   feed.written = sets[random() % 5];
   Sealed order = unsealed(some_order());
+  order.identity.birth_date = "19800229";  // without it no document is sent
   if (const auto written = sets[random() % 5]) order.charset = name_of(*written);
   const bool is_sole_recipient = random() % 4 != 0 || feed.charset == Charset::ascii;
   order.repertoire =

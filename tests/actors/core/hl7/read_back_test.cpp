@@ -60,6 +60,15 @@ TEST(ReadBack, WarnsOfAReportThatNamesOnlyTheOppositeSide) {
   }
 }
 
+TEST(ReadBack, AnIndicationThatRepeatsTheOrderHidesNoOppositeSide) {
+  EXPECT_TRUE(warns_of_side(Side::left,
+                            "INDICATION : genou gauche\nRÉSULTATS : plateau droit\n"
+                            "CONCLUSION : fracture à droite"));
+  EXPECT_FALSE(warns_of_side(Side::left,
+                             "INDICATION : genou gauche\nRÉSULTATS : droit normal\n"
+                             "CONCLUSION : fracture à gauche"));
+}
+
 TEST(ReadBack, WarnsOfAnEmptyConclusion) {
   for (const char* text : {"", " \n", "Normal.\nCONCLUSION :", "Normal.\nConclusion\n...\n",
                            "Au total :\nTechnique : hélice",

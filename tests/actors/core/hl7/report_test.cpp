@@ -127,7 +127,7 @@ TEST(Report, InProfileTlrSaysWhoAskedAndWhoAnswers) {
   EXPECT_EQ(message.get("ORC", 17), "PLATEFORME_TLR");
   EXPECT_EQ(message.get("ORC", 21), "TLRF") << "as the hospital calls it, where the feed does not";
   EXPECT_EQ(message.get("OBR", 32, 1, 1, 1), "810101010109");
-  EXPECT_EQ(message.text(message.find("OBX", 3), 16, 13), "IDNPS");
+  EXPECT_EQ(message.text(&message.segments().back(), 16, 13), "IDNPS");
 }
 
 // domain O7
