@@ -213,15 +213,17 @@ std::vector<Marker> random_markers(const std::vector<std::string>& lines, std::m
 
 TEST(Markers, EachMarkerOfALaterMessageReachesTheExamInEveryState) {
   using enum ExamState;
+  const std::vector<Kind> later = {
+      change, update, new_order, {"ADT^A02", ""}, {"ORM^O01", "SC"}, {"ADT^A60", ""}};
   for (const ExamState state : {requested, held, in_regulation, needs_info, protocolled, acquiring,
-                                ready, offered, reading, validated}) {
-    for (unsigned seed = 0; seed < 8; ++seed) {
+                                ready, offered, reading, validated, delivered}) {
+    for (unsigned seed = 0; seed < 18; ++seed) {
       std::mt19937 random(seed * 100 + static_cast<unsigned>(state));
       int serial = 0;
       Hospital h;
       ASSERT_TRUE(is_taken(h.take(marked(lines_of(new_order, 1), {}))));
       advance(h.night, h.exams().front().id, state);
-      const Kind kind = std::vector{change, update, change, Kind{"ADT^A02", ""}}[seed % 4];
+      const Kind kind = later[seed % later.size()];
       const auto lines = lines_of(kind, 2);
       const auto markers = random_markers(lines, random, serial);
       const std::string where =
