@@ -135,8 +135,12 @@ bool tells_more(const Request& known, const Request& newer) {
 
 std::string without_procedure(const std::string& sealed, Side ordered) {
   return edited(sealed, [&](hl7::Sealed& opened) {
+    std::string done = hl7::procedure_words(opened.procedure);
+    for (const hl7::ContextItem& item : opened.context) {
+      const bool has_words = is_about_procedure(item) && !item.text.empty();
+      if (has_words) done.append(done.empty() ? "" : ", ").append(item.text);
+    }
     std::erase_if(opened.context, is_about_procedure);
-    const std::string done = hl7::procedure_words(opened.procedure);
     if (!done.empty()) opened.context.push_back({"performed", done});
     const Side side = std::exchange(opened.version, {}).side;
     if (side != Side::none && ordered != Side::none && side != ordered) {

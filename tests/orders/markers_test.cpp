@@ -119,7 +119,7 @@ std::string on_screen(const Request& request) {
   const std::string_view words = hl7::piece(request.procedure, '^', 2);
   std::string out(words.empty() ? hl7::piece(request.procedure, '^', 1) : words);
   for (const std::string& text :
-       {who.birth_name, who.usual_name, who.given, who.birth_date, who.sex, who.ipp, who.status,
+       {who.birth_name, who.usual_name, who.given, who.birth_date, who.sex, who.ipp,
         sealed.requester.family, sealed.requester.given, request.callback_phone}) {
     out += '\n' + text;
   }

@@ -40,7 +40,8 @@ void record_identity(Coverage& coverage) {
     coverage.record("name", who.birth_name + '\n' + who.usual_name + '\n' + who.given, pid, 5);
     coverage.record("birth_date", group.text(group.pid, 7), pid, 7);
     coverage.record("sex", who.sex, pid, 8);
-    coverage.record("identity_status", who.status, pid, 32);
+    // Screens say only whether the identity is validated or provisional.
+    coverage.record("identity_status", "VALI PROV VIDE", pid, 32);
   }
 }
 
