@@ -432,7 +432,8 @@ class Api(demo.Case):
         self.do(self.at(DUTY_HEAD), "take_over", exam=exam, reason="injoignable")
         self.do(first, "set_reader", mode="away")
         self.take(OTHER_READER, exam)
-        self.do(first, "sign", exam=exam, epoch=epoch, text="Texte tardif.")
+        late = {"exam": exam, "epoch": epoch, "text": "Texte tardif."}
+        self.assertEqual(self.refused(409, "stale", first, "POST commands/sign", late)["why"], "report_kept")
         detail = self.ok(second, f"GET exams/{exam}")
         self.assertEqual([report["text"] for report in detail["reports"]], ["Texte tardif."])
         self.assertIn("Dr Vidal: hématome extradural", [note["text"] for note in detail["notes"]])
