@@ -134,13 +134,14 @@ TEST(RequestForm, SentTwiceIsOneRequest) {
 }
 
 TEST(RequestForm, SentAgainLosesNothingOfTheSameOrderAndTakesNothingOfAnother) {
-  const Request first = request_in(form(), directory(), now)->requests[0];
+  Json again = form();
+  again["patient"]["name"] = "ROUSSEL";
+  const Request first = request_in(again, directory(), now)->requests[0];
   const Json stored = {{"establishment", "ch-gap"},
                        {"order_authority", first.key.authority},
                        {"placer_order", first.key.number},
                        {"state", "READY"},
                        {"sealed", first.sealed}};
-  Json again = form();
   again.erase("allergy");
   const auto allergy_after = [&](const Json& difference) {
     Json detail = stored;
