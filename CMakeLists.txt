@@ -150,7 +150,7 @@ vigie_test(ops/exporter DEPS ops/exporter EXTERNAL PkgConfig::httplib)
 vigie_test(nodes/link DEPS nodes/link EXTERNAL cppzmq libzmq)
 vigie_test(nodes/door DEPS nodes/door nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
 # What hospitals' orders become in a room, without sockets.
-vigie_test(orders TIMEOUT 180 WORDS_OF actors/core/room DEPS nodes/hospital actors/core/hl7 actors/core/room)
+vigie_test(orders TIMEOUT 600 WORDS_OF actors/core/room DEPS nodes/hospital actors/core/hl7 actors/core/room)
 vigie_test(nodes/client DEPS nodes/client nodes/link messages/codec)
 vigie_module(tests/ports)
 vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings

@@ -8,7 +8,9 @@
 
 #include "nodes/vigie/cli.hpp"
 #include "nodes/vigie/hl7_file.hpp"
+#include "nodes/vigie/hours.hpp"
 #include "nodes/vigie/protocol_choice.hpp"
+#include "nodes/vigie/repeated_order.hpp"
 #include "nodes/vigie/request.hpp"
 #include "nodes/vigie/typed.hpp"
 
@@ -103,6 +105,7 @@ class Senders {
       file_of_[establishment.id] = file;
     }
     Open& one = open_.at(file_of_.at(establishment.id));
+    if (!flags_.hl7.empty()) merge_into_stored(*one.client, establishment, submit);
     auto answer = cli::send(globals_, *one.client, *one.session, std::move(submit));
     if (!answer) return answer.error();
     return Sent{std::move(*answer), one.client->welcome().site_name};
@@ -113,6 +116,13 @@ class Senders {
     std::unique_ptr<client::Client> client;
     client::Session* session = nullptr;
   };
+  void merge_into_stored(client::Client& client, const Establishment& hospital,
+                         Submit& submit) const {
+    for (Request& request : submit.requests) {
+      const auto stored = ask(globals_, client, QueryKind::exam, request.key.number);
+      if (stored) request = merged_into_stored(std::move(request), *stored, hospital, utc_now());
+    }
+  }
   Result<void> open(Place place) {
     if (!flags_.door.empty()) {
       if (const auto fine = prefer_door(place, flags_.door); !fine) return fine;

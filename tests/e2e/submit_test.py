@@ -71,6 +71,17 @@ class Submit(demo.Case):
         rows = self.submit(framed(order("B6"), order("B7")))
         self.assertEqual([r["order"] for r in rows], ["B6", "B7"])
 
+    def test_another_version_of_an_order_erases_no_allergy_and_an_older_one_no_side(self):
+        def version(day, side, more=""):
+            return order("V1", control=day).replace("20260101", day).replace(
+                "TDM crâne", f"TDM genou {side}") + more
+        (row,) = self.submit(version("20260102", "gauche", "AL1|1|DA|^iode\r"))
+        self.submit(version("20260104", "droit") + version("20260103", "gauche"))
+        exam = self.nodes.ask("exam", row["exam"])
+        self.assertEqual(exam["side"], "right")
+        self.assertIn("ctx.allergy=iode", exam["sealed"])
+        self.assertIn("gauche → droit", exam["sealed"])
+
     def test_several_orders_in_one_message_are_a_row_each(self):
         two = order("C1") + "ORC|NW|C2\rOBR|1|C2||TDM^TDM^L" + "|" * 20 + "CT\r"
         rows = self.submit(two)
