@@ -27,6 +27,7 @@ class Journal(demo.Case):
     def setUp(self):
         self.nodes = self.federation("lyon")
         self.nodes.edit("directory.toml", ('close_after = "12 h"', 'close_after = "1 s"'))
+        self.nodes.listen()  # an exam closes once the notice of its cancellation is acknowledged
         self.nodes.start()
 
     def close_exams(self, name, count):

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "tests/actors/host/cluster.hpp"
+#include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {
 namespace {
@@ -33,7 +34,7 @@ struct Absence {
     c.elect();
     Directory quick = directory();
     quick.version = 2;
-    quick.rules.close_after = 1_s;
+    close_exams_quickly(quick);
     (void)c.local(c.leader(), ApplyDirectory{quick});
     close_exams("before", 20);
     away = c.follower();

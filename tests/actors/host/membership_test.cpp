@@ -4,6 +4,7 @@
 
 #include "nodes/site/recovery.hpp"
 #include "tests/actors/host/cluster.hpp"
+#include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {
 namespace {
@@ -389,7 +390,7 @@ TEST(Membership, ASiteBeginsAnewAmongOthersThatDidWithAllTheirClosedExams) {
   Cluster& c = f.c;
   Directory quick = c.host(c.leader()).directory();
   ++quick.version;
-  quick.rules.close_after = 1_s;
+  close_exams_quickly(quick);
   (void)c.local(c.leader(), ApplyDirectory{quick});
   const auto close = [&](const std::string& prefix, int count) {
     for (int i = 0; i < count; ++i) {

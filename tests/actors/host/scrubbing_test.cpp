@@ -15,7 +15,7 @@ class Scrubbing : public ::testing::Test {
     c_.elect();
     Directory quick = directory();
     quick.version = 2;
-    quick.rules.close_after = 1_s;
+    close_exams_quickly(quick);
     (void)c_.local(c_.leader(), ApplyDirectory{quick});
     for (int i = 0; i < 30; ++i) {
       Request request = order("exam" + std::to_string(i));

@@ -10,6 +10,12 @@ namespace vigie::actors::test {
 
 inline Submit one(const std::string& number) { return {{order(number)}, "MSG-" + number}; }
 
+/// Cancelled exams close after a second: no hospital has a recipient whose notice they wait for.
+inline void close_exams_quickly(Directory& directory) {
+  directory.rules.close_after = 1_s;
+  for (Establishment& hospital : directory.establishments) hospital.recipients.clear();
+}
+
 inline std::size_t exams_numbered(const Host& host, const std::string& number) {
   std::size_t n = 0;
   for (const auto& [id, slot] : host.room().state().exams().slots()) {
