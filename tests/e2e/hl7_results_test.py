@@ -167,7 +167,8 @@ class Reports(Guard):
             reader.type(line)
             report = self.hospital.about("C1", count)[-1]
             self.assertEqual(str(observations(report, "FT")[0][8]), "AA" if finding else "", line)
-            named = [str(segment[5]) for segment in observations(report, "ST") if "CRITIQUE" in str(segment)]
+            named = [str(segment[5]) for segment in observations(report, "ST")
+                     if "RESULTAT_CRITIQUE" in str(segment)]
             self.assertEqual(named, [f"RÉSULTAT CRITIQUE : {finding}"] if finding else [], line)
 
     def test_a_locked_record_is_retried_and_support_resends_what_failed(self):

@@ -11,6 +11,7 @@
 #include "actors/core/hl7/codes.hpp"
 #include "actors/core/hl7/message.hpp"
 #include "actors/core/hl7/read_back.hpp"
+#include "actors/core/hl7/report_history.hpp"
 #include "actors/core/hl7/sealed.hpp"
 
 namespace vigie::delivery {
@@ -99,6 +100,50 @@ void set_texts(const Exam& exam, const Report& report, const hl7::Feed& feed,
   }
 }
 
+/// The order changed after `report`, or before it and nobody had acknowledged that.
+bool misses_change(const Exam& exam, const Report& report) {
+  bool is_missed = false;
+  for (const TimelineItem& item : exam.timeline) {
+    const auto kind = static_cast<EventKind>(item.event);
+    if (kind == EventKind::procedure_changed) is_missed = true;
+    if (kind == EventKind::change_acked && item.index < report.index) is_missed = false;
+  }
+  return is_missed;
+}
+
+/// The critical findings of preliminary reports, which may never have reached the hospital: each
+/// by its code, or by its text where the reader gave no code. A withdrawal takes them back.
+std::vector<std::string> preliminary_findings(const Exam& exam, const Report& report) {
+  std::vector<std::string> out;
+  const auto is_withdrawal = [](const Report* r) { return r->kind == ReportKind::withdrawal; };
+  if (std::ranges::any_of(before(exam, report), is_withdrawal)) return out;
+  for (const Report& r : exam.reports) {
+    if (r.kind != ReportKind::preliminary || r.critical.empty()) continue;
+    std::string finding = r.critical == "CRITIQUE" ? text_of(r) : r.critical;
+    std::ranges::replace(finding, '\n', ' ');
+    if (finding != report.critical && std::ranges::find(out, finding) == out.end()) {
+      out.push_back(std::move(finding));
+    }
+  }
+  // Of a preliminary report that a later one replaced, only the exam keeps the finding.
+  if (!exam.critical.empty() &&
+      std::ranges::count(exam.reports, exam.critical, &Report::critical) == 0) {
+    out.push_back(exam.critical == "CRITIQUE" ? "appelez le radiologue" : exam.critical);
+  }
+  return out;
+}
+
+hl7::ReportHistory history_of(const Exam& exam, const Report& report, const hl7::Feed& feed) {
+  if (report.kind == ReportKind::withdrawal) return {};
+  hl7::ReportHistory out;
+  out.misses_change = misses_change(exam, report);
+  const bool is_appended =
+      report.kind == ReportKind::addendum && feed.addendum == FeedAddendum::append;
+  if (is_version(report.kind) && !is_appended)
+    out.preliminary_findings = preliminary_findings(exam, report);
+  return out;
+}
+
 /// "Dr Anne LE GALL": family names are in capitals. Of another form all is the family's.
 hl7::Clinician clinician(std::string_view name, std::string_view rpps) {
   if (name.starts_with("Dr ")) name.remove_prefix(3);
@@ -149,13 +194,14 @@ Result<std::string> sealed_of(const Exam& exam) {
   return hl7::seal(std::move(sealed));
 }
 
-Result<Outgoing> build(const Exam& exam, hl7::ReportContent content, const hl7::Feed& feed) {
+Result<Outgoing> build(const Exam& exam, hl7::ReportContent content, const hl7::Feed& feed,
+                       const hl7::ReportHistory& history = {}) {
   content.studies = exam.request.studies;
   content.procedure = exam.request.procedure;
   content.side = exam.request.side;
   const auto sealed = sealed_of(exam);
   if (!sealed) return sealed.error();
-  auto bytes = hl7::build_report(*sealed, content, feed);
+  auto bytes = hl7::build_report(*sealed, content, feed, history);
   if (!bytes) return bytes.error();
   return Outgoing{content.message_id, std::move(bytes).value()};
 }
@@ -302,7 +348,7 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
   content.reader = clinician(job.author, job.author_rpps);
   set_texts(job.record, *report, feed, content);
   if (feed.cda) content.document = document_of(job, *report);
-  return build(job.record, std::move(content), feed);
+  return build(job.record, std::move(content), feed, history_of(job.record, *report, feed));
 }
 
 Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
@@ -312,10 +358,13 @@ Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
   hl7::ReportContent content;
   content.event = event;
   std::int64_t became = (at - utc_offset).value;  // the same after the clock is corrected
-  for (const Report& report : exam.reports) {     // a second preliminary report is another message
+  hl7::ReportHistory history;
+  for (const Report& report : exam.reports) {  // a second preliminary report is another message
     const bool is_it =
         event == hl7::ReportEvent::preliminary && report.kind == ReportKind::preliminary;
-    if (is_it) became = std::max(became, report.at.value);
+    if (!is_it) continue;
+    became = std::max(became, report.at.value);
+    history = history_of(exam, report, feed);
   }
   content.message_id = message_id(exam_number, {}, feed.name,
                                   std::string(name_of(event)) + "@" + std::to_string(became));
@@ -323,7 +372,7 @@ Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
   content.sent_at = clock.at(at);
   content.exam_time = exam_time(exam, utc_offset, clock);
   fill_notice(exam, directory, content);
-  return build(exam, std::move(content), feed);
+  return build(exam, std::move(content), feed, history);
 }
 
 }  // namespace vigie::delivery

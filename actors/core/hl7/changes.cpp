@@ -25,6 +25,7 @@ using ContextItems = std::vector<ContextItem>;
 constexpr std::size_t history_bytes_max = 6 * 1024;
 constexpr std::size_t history_value_bytes_max = 1024;
 constexpr std::string_view earlier_mark = " (message précédent)";
+constexpr std::string_view former_side_mark = " (REMPLACÉ, le côté a changé depuis)";
 
 bool has_code_in(const ContextItem& item, std::initializer_list<std::string_view> codes) {
   return std::find(codes.begin(), codes.end(), item.code) != codes.end();
@@ -54,6 +55,27 @@ Labelled labelled(const ContextItem& item) {
     return {label_of_code(item.code), text};
   }
   return {text.substr(0, end), text.substr(end + after_label.size())};
+}
+
+/// An item other than `side` that repeats the side of its order in the hospital's words.
+bool restates_side(const ContextItem& item, Side side) {
+  const auto [label, value] = labelled(item);
+  if (item.code == observation_code) return is_side_name(label);
+  const bool is_side_field =
+      item.code == "other" && (label.ends_with("(OBR-15)") || label.ends_with("(OBR-45)") ||
+                               label.ends_with("(OBR-46)") || label.ends_with("(OBR-47)"));
+  return (is_side_field || item.code == "region") && side != Side::none &&
+         side_in_wording(value) == side;
+}
+
+/// Marks what still states the side `before`, which the message `said` has changed.
+void mark_former_side(Side before, const ContextItems& said, ContextItems& context) {
+  for (ContextItem& item : context) {
+    if (restates_side(item, before) && !holds_item(said, item) &&
+        !item.text.ends_with(former_side_mark)) {
+      item.text += former_side_mark;
+    }
+  }
 }
 
 void flag_cut(ContextItems& context) {
@@ -165,8 +187,9 @@ void merge_version(const Sealed& base, const Sealed& said, bool has_side, Sealed
   if (!has_side) return;
   out.version.side = now.side;
   out.version.side_origin = now.side_origin;
-  if (known.side != now.side)
-    record_change(out, "Côté", side_in_french(known.side), side_in_french(now.side));
+  if (known.side == now.side) return;
+  mark_former_side(known.side, said.context, out.context);
+  record_change(out, "Côté", side_in_french(known.side), side_in_french(now.side));
 }
 
 /// Would `item` do more to `known` than add itself?
@@ -288,6 +311,9 @@ bool is_other_procedure(std::string_view known, std::string_view said) {
 
 void set_outdated_aside(const Sealed& base, Lateness late, Sealed& said) {
   if (!late.order && !late.facts) return;
+  const Side late_side = said.version.side;
+  const bool has_former_side =
+      late.order && base.version.side_origin != SideOrigin::none && late_side != base.version.side;
   ContextItems out = late.order ? outdated_attributes(base, said) : ContextItems{};
   for (ContextItem& item : said.context) {
     const bool is_fact =
@@ -297,7 +323,8 @@ void set_outdated_aside(const Sealed& base, Lateness late, Sealed& said) {
     const bool is_known =
         holds_item(base.context, item) ||
         holds_item(base.context, {item.code, item.text + std::string(earlier_mark)});
-    if (!is_late || (!is_known && !overwrites(base.context, item))) {
+    const bool is_former_side = has_former_side && restates_side(item, late_side);
+    if (!is_late || (!is_known && !is_former_side && !overwrites(base.context, item))) {
       out.push_back(std::move(item));
     } else if (!is_known && !is_emptied(item)) {
       out.push_back(outdated_item(labelled(item).label, labelled(item).value));

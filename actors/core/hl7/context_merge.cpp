@@ -57,6 +57,34 @@ bool is_about(std::string_view text, std::string_view subject) {
          (text.size() == subject.size() || text.substr(subject.size()).starts_with(before_detail));
 }
 
+/// YYYYMMDD[HHMM] of an observation that ends in its time (OBX-14), ", le 14/03/2026 à 21:05".
+/// Empty for any other item.
+std::string observed_at(const ContextItem& item) {
+  constexpr std::string_view start = ", le ", form = "00/00/0000 à 00:00";
+  constexpr std::size_t day_bytes = 10;
+  const bool is_observed = is_safety(item.code) || item.code == observation_code ||
+                           item.code == "weight" || item.code == "height";
+  const std::size_t at = item.text.rfind(start);
+  if (!is_observed || at == std::string::npos) return {};
+  const std::string time = item.text.substr(at + start.size());
+  const auto fits = [](char c, char wanted) {
+    return wanted == '0' ? c >= '0' && c <= '9' : c == wanted;
+  };
+  if ((time.size() != day_bytes && time.size() != form.size()) ||
+      !std::equal(time.begin(), time.end(), form.begin(), fits)) {
+    return {};
+  }
+  const std::string day = time.substr(6, 4) + time.substr(3, 2) + time.substr(0, 2);
+  return time.size() == day_bytes ? day : day + time.substr(14, 2) + time.substr(17, 2);
+}
+
+/// Both have a time, and that of `a` is the earlier as far as both are precise.
+bool was_observed_before(const ContextItem& a, const ContextItem& b) {
+  const std::string first = observed_at(a), second = observed_at(b);
+  const std::size_t digits = std::min(first.size(), second.size());
+  return first.compare(0, digits, second, 0, digits) < 0;
+}
+
 /// Applies `newer` to one known item. @return false when the known item is superseded.
 bool survives(ContextItem& old, const ContextItem& newer) {
   if (old.code != newer.code) {
@@ -69,7 +97,7 @@ bool survives(ContextItem& old, const ContextItem& newer) {
     return true;
   }
   if (!accumulates(newer)) {
-    return !has_same_label(old, newer);
+    return !has_same_label(old, newer) || was_observed_before(newer, old);
   }
   if (has_no_value(newer)) {
     old.text += has_same_label(old, newer) && !is_taken_back(old) ? withdrawn_mark : "";
@@ -113,9 +141,14 @@ void sort_by_importance(std::vector<ContextItem>& items) {
 
 void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said) {
   std::vector<ContextItem> out;
-  for (ContextItem& old : known) {
-    if (std::all_of(said.begin(), said.end(),
-                    [&](const ContextItem& newer) { return survives(old, newer); })) {
+  for (ContextItem old : known) {
+    // A value that is only repeated does not remove the older one that is shown beside it.
+    const auto leaves = [&](const ContextItem& newer) {
+      return (was_observed_before(old, newer) &&
+              std::find(known.begin(), known.end(), newer) != known.end()) ||
+             survives(old, newer);
+    };
+    if (std::all_of(said.begin(), said.end(), leaves)) {
       out.push_back(std::move(old));
     }
   }

@@ -87,7 +87,8 @@ std::string shortened(std::string_view text, std::size_t bytes_max) {
              : std::string(truncate(text, bytes_max - mark.size())).append(mark);
 }
 
-std::vector<std::string> meanings(const Message& message, const Segment* segment, int field) {
+std::vector<std::string_view> coded_repetitions(const Message& message, const Segment* segment,
+                                                int field) {
   std::vector<std::string_view> values;
   for (const std::string_view one : message.repetitions(segment, field)) {
     if (!values.empty() && goes_on(one, message.separators().component)) {
@@ -96,8 +97,12 @@ std::vector<std::string> meanings(const Message& message, const Segment* segment
       values.push_back(one);
     }
   }
+  return values;
+}
+
+std::vector<std::string> meanings(const Message& message, const Segment* segment, int field) {
   std::vector<std::string> out;
-  for (const std::string_view value : values) {
+  for (const std::string_view value : coded_repetitions(message, segment, field)) {
     out.push_back(coded_value(message, value).meaning());
   }
   return out;

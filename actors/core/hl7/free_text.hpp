@@ -31,8 +31,11 @@ struct Coded {
 /// text are kept.
 Coded coded_value(const Message& message, std::string_view raw);
 
-/// The meanings of a coded field that may repeat. A repetition that begins with no code goes
+/// The raw values of a coded field that may repeat. A repetition that begins with no code goes
 /// on with the one before: there the repetition's sign is text.
+std::vector<std::string_view> coded_repetitions(const Message& message, const Segment* segment,
+                                                int field);
+/// The meaning of each.
 std::vector<std::string> meanings(const Message& message, const Segment* segment, int field);
 
 /// At most `bytes_max` bytes of `text`; what was cut ends in "…", so that whoever reads it knows.

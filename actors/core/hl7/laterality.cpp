@@ -126,17 +126,9 @@ void add_specimen_sides(const Group& group, SideClaims& claims) {
 }
 
 bool is_side_observation(const Group& group, const Segment* obx) {
-  const std::initializer_list<std::string_view> names = {"20228 3",       "272741003",
-                                                         "G C171",        "LAT",
-                                                         "LATERALITE",    "LATERALITY",
-                                                         "COTE",          "SIDE",
-                                                         "BODY SIDE",     "COTE A EXAMINER",
-                                                         "COTE EXAMINE",  "COTE A EXPLORER",
-                                                         "COTE CONCERNE", "LATERALITE DE L EXAMEN"};
   const std::string status = group.text(obx, 11);
   return status != "W" && status != "D" &&
-         (is_one_of_codes(capitals(group.text(obx, 3, 1)), names) ||
-          is_one_of_codes(capitals(group.text(obx, 3, 2)), names));
+         (is_side_name(group.text(obx, 3, 1)) || is_side_name(group.text(obx, 3, 2)));
 }
 
 void add_observed_sides(const Group& group, SideClaims& claims) {
@@ -158,25 +150,46 @@ void add_observed_sides(const Group& group, SideClaims& claims) {
   }
 }
 
-void add_worded_sides(const Group& group, SideClaims& claims) {
-  const auto add = [&](std::string text, std::string source) {
-    const Side side = side_in_wording(text);
-    if (side != Side::none)
-      claims.push_back({side, SideOrigin::wording, {std::move(text), std::move(source)}});
-  };
+/// The texts that name the procedure.
+std::vector<Found> procedure_wordings(const Group& group) {
+  std::vector<Found> out;
   const auto add_coded = [&](const Segment* segment, int field, const std::string& source) {
     if (segment == nullptr) return;
-    add(coded_value(*group.message, segment->field(field)).meaning(), source + ".2");
-    add(group.text(segment, field, 5), source + ".5");
+    out.push_back({coded_value(*group.message, segment->field(field)).meaning(), source + ".2"});
+    out.push_back({group.text(segment, field, 5), source + ".5"});
   };
   add_coded(group.obr, 44, "OBR-44");
   add_coded(group.obr, 4, "OBR-4");
   for (const Segment* obx : group.observations("CODE_ACTE_IMAGERIE")) add_coded(obx, 5, "OBX-5");
-  std::string regions;  // a left knee and a right hip are no contradiction
+  return out;
+}
+
+void add_worded_sides(const Group& group, SideClaims& claims) {
+  for (const Found& wording : procedure_wordings(group)) {
+    const auto& [text, source] = wording;
+    const Side side = side_in_wording(text);
+    if (side != Side::none) claims.push_back({side, SideOrigin::wording, wording});
+  }
+  std::string regions;
+  Side side = Side::none;  // a left knee and a right hip are no contradiction
   for (const Segment* obx : group.observations("REGION_ANATOMIQUE")) {
     regions += group.text(obx, 5, 2) + ' ';
+    side = united(side, side_in_wording(group.text(obx, 5, 2)));
   }
-  add(std::move(regions), "OBX(REGION_ANATOMIQUE)-5.2");
+  if (side != Side::none) {
+    claims.push_back({side, SideOrigin::wording, {regions, "OBX(REGION_ANATOMIQUE)-5.2"}});
+  }
+}
+
+/// Names a wording that may mean another side than `side`; empty: there is none.
+std::string unclear_wording(const Group& group, Side side) {
+  constexpr std::size_t quoted_bytes_max = 120;
+  for (const auto& [text, source] : procedure_wordings(group)) {
+    if (united(side, worded_side(text).doubted) != side) {
+      return "libellé ambigu « " + hl7::shortened(text, quoted_bytes_max) + " » (" + source + ")";
+    }
+  }
+  return {};
 }
 
 /// The strongest first.
@@ -214,12 +227,23 @@ std::string claims_in_french(const SideClaims& claims) {
 
 }  // namespace
 
+bool is_side_name(std::string_view name) {
+  return is_one_of_codes(
+      capitals(name),
+      {"20228 3", "272741003", "G C171", "LAT", "LATERALITE", "LATERALITY",
+       "ANATOMIC PART LATERALITY", "COTE", "SIDE", "BODY SIDE", "COTE A EXAMINER", "COTE EXAMINE",
+       "COTE A EXPLORER", "COTE CONCERNE", "LATERALITE DE L EXAMEN"});
+}
+
 Laterality laterality_of(const Group& group) {
   const SideClaims claims = side_claims(group);
   const bool is_withdrawn = is_null(group.obr, 15) || is_null(group.obr, 45) ||
                             is_null(group.obr, 46) || is_null(group.obr, 47);
   if (claims.empty()) {
-    return {Side::none, is_withdrawn ? SideOrigin::field : SideOrigin::none, {}, {}};
+    return {Side::none,
+            is_withdrawn ? SideOrigin::field : SideOrigin::none,
+            {},
+            unclear_wording(group, Side::none)};
   }
   const SideClaim& first = claims.front();
   Laterality out{first.side, is_withdrawn ? SideOrigin::field : first.origin, first.found, {}};
@@ -228,6 +252,7 @@ Laterality laterality_of(const Group& group) {
     out.contradiction = claims_in_french(claims);
     if (claim.origin == first.origin) out.side = Side::none;
   }
+  if (out.contradiction.empty()) out.contradiction = unclear_wording(group, out.side);
   return out;
 }
 

@@ -17,8 +17,11 @@ struct Laterality {
   Side side = Side::none;
   SideOrigin origin = SideOrigin::none;
   Found found;                ///< what said it; the source is "feed" for the procedure table
-  std::string contradiction;  ///< every place with its side, where they disagree; else empty
+  std::string contradiction;  ///< the places that disagree, or an unclear wording; else empty
 };
+
+/// `name` is the code or the text of an observation that states the side of the examination.
+bool is_side_name(std::string_view name);
 
 /// A field (OBR-15, OBR-45 to 47, OBX) > the wording of the procedure or region > the feed's table.
 /// Fields that contradict each other give no side: nobody may guess it.

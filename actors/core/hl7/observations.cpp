@@ -7,6 +7,7 @@
 
 #include "actors/core/hl7/base64.hpp"
 #include "actors/core/hl7/clinical_words.hpp"
+#include "actors/core/hl7/coded_text.hpp"
 #include "actors/core/hl7/codes.hpp"
 #include "actors/core/hl7/context_merge.hpp"
 #include "actors/core/hl7/coverage.hpp"
@@ -43,11 +44,14 @@ bool has_coded_value(const Group& group, const Segment* obx) {
 }
 
 /// OBX-5 as a person reads it: the meanings of a coded value, else all of the field.
-std::string observed_value(const Group& group, const Segment* obx) {
+std::string observed_value(const Group& group, const Segment* obx, std::string_view code) {
   const Message& message = *group.message;
   std::string out;
   if (has_coded_value(group, obx)) {
-    for (const std::string& meaning : meanings(message, obx, 5)) {
+    const bool is_clinical = is_safety(code) || code == "history";
+    const WordCode shown = code == "allergy" ? WordCode::without_system : WordCode::never;
+    for (const std::string& meaning :
+         is_clinical ? clinical_meanings(message, obx, 5, shown) : meanings(message, obx, 5)) {
       out += (out.empty() || meaning.empty() ? "" : ", ") + meaning;
     }
   } else if (group.text(obx, 2) == "SN") {  // ">^100", "^1^:^128"
@@ -93,7 +97,7 @@ std::string observed_time(std::string_view time) {
 /// Value and unit, then what qualifies them: abnormal flags, range, status and time.
 std::string observed_text(Coverage& coverage, std::string_view code, const Segment* obx) {
   const Group& group = coverage.group();
-  std::string text = observed_value(group, obx);
+  std::string text = observed_value(group, obx, code);
   if (text.empty()) {
     return text;
   }
@@ -190,7 +194,7 @@ void add_gathered(Coverage& coverage, std::string_view code, std::string_view ob
   std::map<std::string_view, std::string> by_number;
   for (const Segment* obx : group.observations(observation)) {
     const std::string unit = observed_unit(group, obx);
-    const std::string text = observed_value(group, obx) + (unit.empty() ? "" : " " + unit);
+    const std::string text = observed_value(group, obx, code) + (unit.empty() ? "" : " " + unit);
     coverage.record(code, text, obx, 5);
     coverage.record(code, text, obx, 6);
     std::string& line = by_number[piece(obx->field(4), '.', 1)];

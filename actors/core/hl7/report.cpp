@@ -8,8 +8,10 @@
 #include "actors/core/hl7/charset.hpp"
 #include "actors/core/hl7/message.hpp"
 #include "actors/core/hl7/report_charset.hpp"
+#include "actors/core/hl7/report_history.hpp"
 #include "actors/core/hl7/report_order.hpp"
 #include "actors/core/hl7/report_sections.hpp"
+#include "actors/core/hl7/side_words.hpp"
 #include "actors/core/hl7/spelling.hpp"
 
 namespace vigie::hl7 {
@@ -121,7 +123,8 @@ class ReportWriter {
   ReportWriter(const Sealed& sealed, const ReportContent& content, const Feed& feed)
       : sealed_(sealed), content_(content), feed_(feed), row_(row_of(content.event, feed)) {}
 
-  std::string write() {
+  /// @param ordered The side that the order has now.
+  std::string write(const ReportHistory& history, Side ordered) {
     std::string out = msh();
     for (const std::string* segment : {&sealed_.pid, &sealed_.pv1}) {
       out += segment->empty() ? "" : without_nulls(*segment) + "\r";
@@ -135,6 +138,7 @@ class ReportWriter {
       out += observation("ST", "113014^DICOM Study^DCM", "", plain(study), "O").text();
     }
     out += remarks();
+    out += history_remarks(history, ordered);
     out += texts();
     return out + document();
   }
@@ -301,6 +305,37 @@ class ReportWriter {
     return out;
   }
 
+  /// An ST like the other remarks, unless it is too long for that type.
+  SegmentText remark(std::string_view code, std::string_view text) {
+    constexpr std::size_t st_bytes_max = 199;
+    const std::string value = plain(text);
+    const char* long_type = feed_.text == FeedText::ft ? "FT" : "TX";
+    return observation(value.size() <= st_bytes_max ? "ST" : long_type, code, "", value,
+                       row_.observation);
+  }
+
+  std::string history_remarks(const ReportHistory& history, Side ordered) {
+    std::string out;
+    if (history.misses_change) {
+      std::string text =
+          "ATTENTION : la demande a été modifiée et ce compte rendu a été rédigé sans connaître "
+          "cette modification.";
+      if (ordered != Side::none) {
+        text.append(" Côté actuellement demandé : ").append(side_in_french(ordered)).append(".");
+      }
+      out += remark("DEMANDE_MODIFIEE^Demande modifiée^L", text).text();
+    }
+    int number = 0;
+    for (const std::string& finding : history.preliminary_findings) {
+      out += remark("CRITIQUE_PRELIMINAIRE^Résultat critique du préliminaire^L",
+                    "Le compte rendu préliminaire signalait un résultat critique : " + finding)
+                 .set(4, std::to_string(++number))
+                 .set(8, content_.event == ReportEvent::validated ? "AA" : "")
+                 .text();
+    }
+    return out;
+  }
+
   /// OBX with the reader and the time of signing.
   std::string signed_observation(std::string_view type, std::string_view code,
                                  std::string_view sub_id, std::string_view value) {
@@ -434,6 +469,11 @@ std::string with_addendum(std::string_view addendum, std::string_view text) {
 
 Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
                                  const Feed& feed) {
+  return build_report(sealed, content, feed, ReportHistory{});
+}
+
+Result<std::string> build_report(std::string_view sealed, const ReportContent& content,
+                                 const Feed& feed, const ReportHistory& history) {
   if (content.message_id.empty()) {
     return Error{Errc::bad_value, "report without a message id"};
   }
@@ -443,8 +483,9 @@ Result<std::string> build_report(std::string_view sealed, const ReportContent& c
   }
   const Charset charset = charset_for(*opened, feed);
   ReportContent sent = with_texts_spelled(content, *opened, charset);
-  sent.side = side_to_report(*opened, content);
-  return encode_message(ReportWriter(*opened, sent, feed).write(), charset);
+  const Side ordered = side_to_report(*opened, content);
+  sent.side = history.misses_change ? Side::none : ordered;
+  return encode_message(ReportWriter(*opened, sent, feed).write(history, ordered), charset);
 }
 
 }  // namespace vigie::hl7

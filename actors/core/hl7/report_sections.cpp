@@ -10,7 +10,7 @@
 namespace vigie::hl7 {
 namespace {
 
-constexpr std::size_t heading_bytes_max = 40;
+constexpr std::size_t heading_bytes_max = 80;
 constexpr std::string_view section_blanks = " \t\n";
 
 /// LOINC, and its words here.
@@ -40,43 +40,70 @@ constexpr HeadingWord heading_words[] = {{"INDICATION", &indication},
                                          {"DESCRIPTION", &results},
                                          {"CONCLUSION", &conclusion},
                                          {"CONCLUSIONS", &conclusion},
+                                         {"EN CONCLUSION", &conclusion},
                                          {"SYNTHESE", &conclusion},
                                          {"AU TOTAL", &conclusion}};
 
 struct Heading {
   std::size_t begin, end;  ///< with its colon
   const SectionKind* kind;
+  bool is_qualified =
+      false;  ///< "Conclusion (gauche) :" says more than OBX-3, and stays in the text
+  std::size_t text_begin() const { return is_qualified ? begin : end; }
 };
 
 /// @param is_line `begin` is where a line begins, not only a sentence.
-std::optional<Heading> heading_at(std::string_view text, std::size_t begin, bool is_line) {
+/// @param current The section that `begin` is in; nullptr: none.
+std::optional<Heading> heading_at(std::string_view text, std::size_t begin, bool is_line,
+                                  const SectionKind* current) {
   const std::size_t end = std::min(text.find_first_of(":\n", begin), text.size());
   const bool has_colon = end < text.size() && text[end] == ':';
-  if (end - begin > heading_bytes_max || !(has_colon || is_line)) {
+  if (!has_colon && !is_line) {
     return std::nullopt;
   }
-  const std::string words = capitals(text.substr(begin, end - begin));
+  const std::string_view written = text.substr(begin, std::min(end - begin, heading_bytes_max));
+  const bool is_whole = written.size() == end - begin;
+  const std::string words = capitals(written);
+  const std::size_t sign = std::min({written.find('('), written.find(" - "), written.find(" – ")});
+  const std::string before_sign = capitals(written.substr(0, sign));
   for (const auto& [known, kind] : heading_words) {
-    if (known == words) {
+    if (is_whole && known == words) {
       return Heading{begin, has_colon ? end + 1 : end, kind};
+    }
+    // "Technique limitée : ..." and "Résultat normal : ..." also begin sentences of the findings.
+    const bool is_awaited = kind == &conclusion || (kind == &results && current == &technique);
+    const bool goes_on = has_colon && is_whole && written.find_first_of(".;?!") == written.npos &&
+                         words.starts_with(std::string(known) + ' ');
+    const bool is_in_order = kind == &conclusion || (current != &results && current != &conclusion);
+    if (is_in_order && (known == before_sign || (is_awaited && goes_on))) {
+      return Heading{begin, is_awaited && goes_on ? end + 1 : begin, kind, true};
     }
   }
   return std::nullopt;
 }
 
+/// A heading that comes again is text, unless findings would then stand under another title.
+bool cuts_section(const Heading& heading, const std::vector<Heading>& earlier) {
+  if (earlier.empty()) return true;
+  const auto is_finding = [](const Heading& one) {
+    return one.kind == &results || one.kind == &conclusion;
+  };
+  const bool is_new = std::none_of(earlier.begin(), earlier.end(), [&](const Heading& other) {
+    return other.kind == heading.kind && !other.is_qualified;
+  });
+  return earlier.back().kind != heading.kind &&
+         (is_new || (is_finding(heading) && !is_finding(earlier.back())));
+}
+
 std::vector<Heading> headings_in(std::string_view text) {
   std::vector<Heading> out;
-  const auto is_new = [&out](const Heading& heading) {
-    return std::none_of(out.begin(), out.end(),
-                        [&](const Heading& other) { return other.kind == heading.kind; });
-  };
   std::size_t at = text.find_first_not_of(section_blanks);
   bool is_line = true;
   while (at < text.size()) {
-    const auto heading = heading_at(text, at, is_line);
-    if (heading && is_new(*heading)) {
+    const auto heading = heading_at(text, at, is_line, out.empty() ? nullptr : out.back().kind);
+    if (heading && cuts_section(*heading, out)) {
       out.push_back(*heading);
-      at = heading->end;
+      at = heading->text_begin();
     }
     const std::size_t end = text.find_first_of(".;?!\n", at);
     if (end == std::string_view::npos) {
@@ -108,7 +135,8 @@ std::vector<ReportSection> sections_of(std::string_view text) {
   add_section(out, whole_report, text.substr(0, headings.front().begin));
   for (std::size_t i = 0; i < headings.size(); ++i) {
     const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
-    add_section(out, *headings[i].kind, text.substr(headings[i].end, end - headings[i].end));
+    const std::size_t begin = headings[i].text_begin();
+    add_section(out, *headings[i].kind, text.substr(begin, end - begin));
   }
   return out;
 }

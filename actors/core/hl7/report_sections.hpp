@@ -11,6 +11,7 @@ namespace vigie::hl7 {
 /// In the text's order, nothing of it left out but the headings themselves. A heading stands at the
 /// beginning of a line or sentence and ends in a colon, or has its line to itself: "CONCLUSION :".
 /// Each cuts once; what comes again is text, so that a report of two examinations stays in order.
+/// A qualified heading, "CONCLUSION (gauche) :", cuts too and stays in its section's text.
 /// What stands before the first heading is the report's own; a text without any is all results.
 std::vector<ReportSection> sections_of(std::string_view text);
 

@@ -1,21 +1,12 @@
 #include "actors/core/hl7/report_sides.hpp"
 
-#include <algorithm>
-#include <string>
-#include <vector>
+#include <cstddef>
 
-#include "actors/core/hl7/codes.hpp"
-#include "actors/core/hl7/spelling.hpp"
+#include "actors/core/hl7/side_idioms.hpp"
+#include "actors/core/hl7/side_words.hpp"
 
 namespace vigie::hl7 {
 namespace {
-
-/// A run of letters and digits, with the characters that touch it.
-struct ReportWord {
-  std::string upper;
-  bool is_upper = false;  ///< as it was written
-  char before = ' ', after = ' ';
-};
 
 struct SideTerms {
   Side side;
@@ -32,58 +23,24 @@ constexpr SideTerms side_terms[] = {
      " BILATERAL BILATERALE BILATERAUX BILATERALES BILATERALEMENT BILAT BILATERALLY BOTH ", "", ""},
 };
 
-bool is_among_terms(std::string_view terms, const std::string& word) {
-  return !word.empty() && terms.find(' ' + word + ' ') != std::string_view::npos;
+/// Not part of a compound ("R-CHOP"), unless of a pair of sides ("D/G").
+bool stands_alone(const TextWords& words, std::size_t i) {
+  const TextWord& letter = words[i];
+  const bool is_pair =
+      lists_word(" D G R L ", words[i - 1].upper) || lists_word(" D G R L ", words[i + 1].upper);
+  return is_pair || (letter.after != '-' && letter.after != '/' && letter.before != '/');
 }
 
-std::vector<ReportWord> report_words(const std::string& ascii) {
-  const auto is_part = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
-  };
-  std::vector<ReportWord> out;
-  for (auto at = ascii.begin(); (at = std::find_if(at, ascii.end(), is_part)) != ascii.end();) {
-    const auto end = std::find_if_not(at, ascii.end(), is_part);
-    const std::string written(at, end), upper = capitals(written);
-    out.push_back({upper, upper == written, at == ascii.begin() ? ' ' : *(at - 1),
-                   end == ascii.end() ? ' ' : *end});
-    at = end;
-  }
-  return out;
-}
-
-/// "Droit" also means straight, and names muscles; beta-HCG is a hormone.
-bool has_other_meaning(const ReportWord& previous, const ReportWord& word, const ReportWord& next) {
-  if (word.upper == "HCG") return is_among_terms(" B BETA ", previous.upper);
-  if (word.upper != "DROIT" && word.upper != "DROITS") return false;
-  return is_among_terms(" GRAND GRANDS MUSCLE MUSCLES ANGLE ", previous.upper) ||
-         (word.after == ' ' && is_among_terms(" FEMORAL ", next.upper));
-}
-
-/// Not an elision (D'UNE), an initial, a unit (10 G/L) or part of a name (D-dimères, vitamine D).
-bool stands_for_side(const ReportWord& previous, const ReportWord& letter, const ReportWord& next) {
-  const bool is_pair = is_among_terms(" D G R L ", previous.upper) ||
-                       is_among_terms(" D G R L ", next.upper);  // "D/G", but not "G/L"
-  const bool is_unit = (letter.upper == "L" && letter.before == '/') ||
-                       (letter.after == '/' && next.upper == "L" && letter.upper != "R");
-  const bool is_joined = letter.after == '-' || letter.after == '/' || letter.before == '/';
-  const bool follows_number = letter.before == ' ' && previous.after == ' ' &&
-                              !previous.upper.empty() &&
-                              previous.upper.find_first_not_of("0123456789") == std::string::npos;
-  return letter.after != '\'' && !is_unit && (is_pair || !is_joined) &&
-         !(follows_number && (letter.upper == "L" || previous.upper == "3")) &&
-         !is_among_terms(" DR PR VITAMINE VITAMIN VIT TYPE GRADE STADE STAGE ", previous.upper);
-}
-
-Side side_of_report_word(const ReportWord& previous, const ReportWord& word,
-                         const ReportWord& next) {
-  if (has_other_meaning(previous, word, next)) return Side::none;
-  if (previous.upper == "DEUX" && word.upper == "COTES") return Side::both;
+Side side_of_report_word(const TextWords& words, std::size_t i) {
+  const TextWord& word = words[i];
+  if (words[i - 1].upper == "DEUX" && word.upper == "COTES") return Side::both;
   for (const SideTerms& terms : side_terms) {
-    const bool is_letter_of_side =
-        is_among_terms(terms.letters, word.upper) && stands_for_side(previous, word, next);
-    if (is_among_terms(terms.words, word.upper) ||
-        (word.is_upper && (is_letter_of_side || is_among_terms(terms.acronyms, word.upper)))) {
-      return terms.side;
+    const bool is_letter = lists_word(terms.letters, word.upper) && stands_alone(words, i);
+    if (lists_word(terms.words, word.upper) ||
+        (word.is_upper && (is_letter || lists_word(terms.acronyms, word.upper)))) {
+      // In a report, "genou D 3 cm" is likelier than a vertebra after a limb.
+      const Idiom idiom = idiom_at(words, i);
+      return idiom == Idiom::no || (idiom == Idiom::maybe && is_letter) ? terms.side : Side::none;
     }
   }
   return Side::none;
@@ -92,14 +49,10 @@ Side side_of_report_word(const ReportWord& previous, const ReportWord& word,
 }  // namespace
 
 Side sides_in_report(std::string_view text) {
-  const std::vector<ReportWord> words = report_words(spelled(text, Repertoire::ascii));
-  const ReportWord nothing;
+  const TextWords words(text);
   Side named = Side::none;
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    const Side side = side_of_report_word(i > 0 ? words[i - 1] : nothing, words[i],
-                                          i + 1 < words.size() ? words[i + 1] : nothing);
-    if (side != Side::none) named = named == Side::none || named == side ? side : Side::both;
-  }
+  for (std::size_t i = 0; i < words.size(); ++i)
+    named = united(named, side_of_report_word(words, i));
   return named;
 }
 

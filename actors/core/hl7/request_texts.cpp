@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/core/hl7/administrative.hpp"
+#include "actors/core/hl7/coded_text.hpp"
 #include "actors/core/hl7/context_merge.hpp"
 #include "actors/core/hl7/coverage.hpp"
 #include "actors/core/hl7/field_labels.hpp"
@@ -36,8 +37,8 @@ void add_main_questions(Coverage& coverage, const Segment* obr) {
   for (const int field : {13, 31}) {
     const bool is_text =
         field == 13 && !obr->field(field).starts_with(message.separators().component);
-    for (std::string& text :
-         is_text ? std::vector{whole_text(message, obr, field)} : meanings(message, obr, field)) {
+    for (std::string& text : is_text ? std::vector{whole_text(message, obr, field)}
+                                     : clinical_meanings(message, obr, field)) {
       coverage.show("question", std::move(text), obr, {field});
     }
     if (is_null(obr, field)) {
@@ -47,7 +48,7 @@ void add_main_questions(Coverage& coverage, const Segment* obr) {
 }
 
 void add_reasons(Coverage& coverage, const Segment* segment, int field) {
-  for (const std::string& text : meanings(coverage.message(), segment, field)) {
+  for (const std::string& text : clinical_meanings(coverage.message(), segment, field)) {
     add_labelled(coverage, "question", segment, field, text);
   }
 }
@@ -82,7 +83,10 @@ void add_third_field(Coverage& coverage, std::string_view code, const Segment* s
 }
 
 void add_diagnosis(Coverage& coverage, const Segment* dg1) {
-  std::string text = coded_value(coverage.message(), dg1->field(3)).meaning();
+  std::string text;
+  for (const std::string& meaning : clinical_meanings(coverage.message(), dg1, 3)) {
+    append_detail(text, meaning);
+  }
   append_detail(text, whole_text(coverage.message(), dg1, 4));
   coverage.record("diagnosis", text, dg1, 3);
   coverage.record("diagnosis", text, dg1, 4);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/core/hl7/clinical_words.hpp"
+#include "actors/core/hl7/coded_text.hpp"
 #include "actors/core/hl7/context_merge.hpp"
 #include "actors/core/hl7/coverage.hpp"
 #include "actors/core/hl7/field_labels.hpp"
@@ -35,7 +36,7 @@ void add_allergy(Coverage& coverage, const Segment* segment) {
   const Message& message = coverage.message();
   const bool is_iam = segment->name == "IAM";
   std::string text;
-  for (const std::string& allergen : meanings(message, segment, 3)) {
+  for (const std::string& allergen : clinical_meanings(message, segment, 3, WordCode::always)) {
     append_detail(text, allergen);
   }
   if (is_iam && (message.text(segment, 6) == "D" || message.text(segment, 17) == "E")) {
@@ -45,7 +46,7 @@ void add_allergy(Coverage& coverage, const Segment* segment) {
   coverage.record("allergy", text, segment, 3);
   append_details(coverage, "allergy", segment, 3, text);
   append_severity(coverage, segment, text);
-  for (const std::string& reaction : meanings(message, segment, 5)) {
+  for (const std::string& reaction : clinical_meanings(message, segment, 5)) {
     append_detail(text, reaction);
   }
   append_details(coverage, "allergy", segment, 2, text);
@@ -60,7 +61,7 @@ void add_allergy(Coverage& coverage, const Segment* segment) {
 
 /// OBR-12. A null there takes nothing back: some systems send one for every empty field.
 void add_dangers(Coverage& coverage, const Segment* obr) {
-  for (std::string& danger : meanings(coverage.message(), obr, 12)) {
+  for (std::string& danger : clinical_meanings(coverage.message(), obr, 12)) {
     const std::string_view about = safety_code_of(danger);
     const bool has_own_code = about == "implant" || about == "allergy";
     coverage.show(has_own_code ? about : "precaution", std::move(danger), obr, {12});

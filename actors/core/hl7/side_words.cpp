@@ -1,33 +1,13 @@
 #include "actors/core/hl7/side_words.hpp"
 
-#include <algorithm>
 #include <cstddef>
 #include <string>
-#include <vector>
 
-#include "actors/core/hl7/codes.hpp"
-#include "actors/core/hl7/message.hpp"
+#include "actors/core/hl7/charset.hpp"
+#include "actors/core/hl7/side_idioms.hpp"
 
 namespace vigie::hl7 {
 namespace {
-
-/// `list` holds words in capitals, each between two spaces.
-bool lists_word(std::string_view list, std::string_view word) {
-  return !word.empty() && list.find(' ' + std::string(word) + ' ') != std::string_view::npos;
-}
-
-bool is_paired_part(std::string_view word) {
-  constexpr std::string_view parts =
-      " COTE EPAULE CLAVICULE OMOPLATE SCAPULA BRAS HUMERUS COUDE POIGNET SCAPHOIDE MAIN DOIGT"
-      " POUCE INDEX HANCHE CUISSE FEMUR GENOU ROTULE JAMBE TIBIA MOLLET CHEVILLE PIED TALON"
-      " CALCANEUM CALCANEUS ORTEIL HALLUX MEMBRE INFERIEUR SUPERIEUR INF SUP MI MS ROCHER OREILLE"
-      " ORBITE OEIL YEUX SEIN REIN POUMON COSTAL CAROTIDE TESTICULE OVAIRE ATM"
-      " SIDE SHOULDER CLAVICLE ARM FOREARM ELBOW WRIST HAND FINGER THUMB HIP THIGH KNEE LEG CALF"
-      " ANKLE FOOT FEET HEEL TOE LIMB EXTREMITY EAR ORBIT EYE BREAST KIDNEY LUNG RIB ";
-  const bool is_plural = word.ends_with('S') || word.ends_with('X');
-  return lists_word(parts, word) ||
-         (is_plural && lists_word(parts, word.substr(0, word.size() - 1)));
-}
 
 Side side_of_full_word(std::string_view word) {
   if (lists_word(" GAUCHE GAUCHES GCHE GCH GHE LEFT ", word)) return Side::left;
@@ -43,48 +23,78 @@ Side side_of_short_word(std::string_view word) {
 
 class Wording {
  public:
-  explicit Wording(std::string_view text)
-      : capitals_(capitals(text)),
-        words_(split(capitals_, ' ', words_max)),
-        names_part_(std::any_of(words_.begin(), words_.end(), is_paired_part)) {}
+  explicit Wording(std::string_view text) : words_(truncate(text, bytes_max)) {
+    for (std::size_t i = 0; i < words_.size(); ++i) {
+      names_part_ = names_part_ || is_paired_part(at(i));
+    }
+  }
 
-  Side side() const {
-    Side all = Side::none;
+  WordedSide side() const {
+    Side named = Side::none, doubted = Side::none, last_side = Side::none;
+    bool is_bilateral = false;
     std::size_t last = words_.size() + 2;  // the last word that named a side
     for (std::size_t i = 0; i < words_.size(); ++i) {
-      const bool follows_side =
-          last + 1 == i || (last + 2 == i && lists_word(" ET AND ", at(i - 1)));
-      const Side side = side_at(i, follows_side);
       // "Genou droit ou gauche" in a catalogue leaves the choice open.
-      if (last + 2 == i && lists_word(" OU OR ", at(i - 1)) && side_at(i, true) != Side::none) {
-        return Side::none;
-      }
-      if (side != Side::none) last = i;
-      all = united(all, side);
+      const bool is_choice = last + 2 == i && lists_word(" OU OR ", at(i - 1));
+      const WordedSide one = side_at(i, is_choice || is_coordinated(last, i));
+      doubted = united(doubted, one.doubted);
+      if (one.side == Side::none) continue;
+      if (is_choice) return {};
+      is_bilateral = is_bilateral || one.side == Side::both ||
+                     (united(last_side, one.side) == Side::both &&
+                      (is_coordinated(last, i) || is_same_part(last, i)));
+      named = united(named, one.side);
+      last = i;
+      last_side = one.side;
     }
-    return all;
+    if (is_bilateral) return {Side::both, Side::none};
+    const Side possible = united(named, doubted);
+    if (possible == named && named != Side::both) return {named, Side::none};
+    return {Side::none, possible};
   }
 
  private:
-  static constexpr std::size_t words_max = 256;
+  static constexpr std::size_t bytes_max = 2048;
 
   /// Empty beyond either end.
-  std::string_view at(std::size_t i) const { return i < words_.size() ? words_[i] : ""; }
+  std::string_view at(std::size_t i) const { return words_[i].upper; }
 
-  Side side_at(std::size_t i, bool follows_side) const {
-    if (const Side side = side_of_full_word(at(i)); side != Side::none) {
-      return is_no_side(i) ? Side::none : side;
+  /// "droit et gauche", "droite et à gauche", "D+G", "D G"; not "gauche D".
+  bool is_coordinated(std::size_t first, std::size_t second) const {
+    if (first + 1 == second) {
+      return (at(first).size() == 1) == (at(second).size() == 1) ||
+             std::string_view("+/&").find(words_[first].after) != std::string_view::npos;
     }
-    if (counts_two(i)) return Side::both;
-    const bool leads_part = at(i) != "D" && is_paired_part(at(i + 1)) && !may_elide(i);
-    const bool is_placed = follows_side || is_paired_part(at(i - 1)) || leads_part;
-    return is_placed && !may_elide(i) ? side_of_short_word(at(i)) : Side::none;
+    return lists_word(" ET AND PUIS ", at(first + 1)) &&
+           (first + 2 == second || (first + 3 == second && lists_word(" A DU ", at(first + 2))));
+  }
+
+  /// "genou droit et genou gauche", "left hip, right hip".
+  bool is_same_part(std::size_t first, std::size_t second) const {
+    return (at(first - 1) == at(second - 1) && is_paired_part(at(first - 1))) ||
+           (at(first + 1) == at(second + 1) && is_paired_part(at(first + 1)));
+  }
+
+  WordedSide side_at(std::size_t i, bool follows_side) const {
+    if (counts_two(i)) return {Side::both, Side::none};
+    const Side by_word = side_of_full_word(at(i));
+    const Side side = by_word == Side::none ? side_of_short_word(at(i)) : by_word;
+    if (side == Side::none) return {};
+    const Idiom idiom = idiom_at(words_, i);
+    if (idiom == Idiom::yes || is_no_side(i)) return {};
+    if (idiom == Idiom::maybe) return {Side::none, side};
+    if (by_word != Side::none) return {side, Side::none};
+    if (may_elide(i)) {
+      const bool is_possible = words_[i].is_upper && is_paired_part(at(i - 1)) &&
+                               !lists_word(" UN UNE URGENCE ", at(i + 1));
+      return {Side::none, is_possible ? side : Side::none};
+    }
+    const bool leads_part = at(i) != "D" && is_paired_part(at(i + 1));
+    if (follows_side || leads_part || is_paired_part(at(i - 1))) return {side, Side::none};
+    return {Side::none, names_part_ ? side : Side::none};
   }
 
   bool is_no_side(std::size_t i) const {
-    if (lists_word(" GRAND GRANDS MUSCLE MUSCLES ", at(i - 1)) && at(i).starts_with("DROIT")) {
-      return true;
-    }
     const bool is_position = at(i - 2) == "DECUBITUS" || at(i - 1) == "DECUBITUS" ||
                              at(i + 1) == "DECUBITUS" || at(i + 2) == "DECUBITUS";
     const bool is_view_or_heart =
@@ -98,6 +108,8 @@ class Wording {
   /// "des deux genoux", "2 CHEVILLES", "both knees"; not "2 doigts" or "2 côtes".
   bool counts_two(std::size_t i) const {
     const std::string_view next = at(i + 1);
+    if (lists_word(" BONES VIEWS ", next) || lists_word(" TYPE GRADE STADE ", at(i - 1)))
+      return false;
     if (at(i) == "BOTH")
       return words_.size() == 1 || is_paired_part(next) || is_paired_part(at(i + 2));
     if (!lists_word(" DEUX 2 ", at(i)) || lists_word(" DOIGTS ORTEILS ", next)) return false;
@@ -105,24 +117,26 @@ class Wording {
     return is_paired_part(next) && (next.ends_with('S') || next.ends_with('X'));
   }
 
-  /// The D of "d'urgence", the L of "l'épaule": capitals() has dropped the apostrophe.
+  /// The D of "d urgence", the L of "l épaule": some systems drop the apostrophe.
   bool may_elide(std::size_t i) const {
     const std::string_view next = at(i + 1);
-    const bool is_vowel = next.find_first_of("AEIOUYH") == 0;
+    const bool is_vowel =
+        words_[i].after == ' ' && words_[i + 1].before == ' ' && next.find_first_of("AEIOUYH") == 0;
     const bool never_follows =
         lists_word(" ET OU AND AVEC AP APRES EN IV INJ INJECTE INJECTEE ", next) ||
         (at(i) == "L" && lists_word(" ANKLE ARM ELBOW HAND HEEL HIP EAR EYE ", next));
     return (at(i) == "D" || at(i) == "L") && is_vowel && !never_follows;
   }
 
-  std::string capitals_;
-  std::vector<std::string_view> words_;
-  bool names_part_;
+  TextWords words_;
+  bool names_part_ = false;
 };
 
 }  // namespace
 
-Side side_in_wording(std::string_view text) { return Wording(text).side(); }
+WordedSide worded_side(std::string_view text) { return Wording(text).side(); }
+
+Side side_in_wording(std::string_view text) { return worded_side(text).side; }
 
 std::string_view side_in_french(Side side) {
   constexpr std::string_view words[] = {"", "gauche", "droit", "bilatéral"};

@@ -9,8 +9,16 @@ namespace vigie::hl7 {
 
 /// Of the name of a procedure or of a part of the body: "TDM du rocher gauche", "RX GENOU D+G",
 /// "both knees". A position ("décubitus latéral gauche") or a muscle ("grand droit") is no side,
-/// and a single letter is one only beside a paired part of the body.
+/// and a single letter is one only beside a paired part of the body. Both sides need a bilateral
+/// expression: "genou gauche, cheville droite" has no side.
 Side side_in_wording(std::string_view text);
+
+struct WordedSide {
+  Side side = Side::none;
+  Side doubted = Side::none;  ///< what the text may mean, where it is too unclear to give a side
+};
+/// side_in_wording(), with what it left in doubt.
+WordedSide worded_side(std::string_view text);
 
 /// Left and right together are both; none adds nothing.
 constexpr Side united(Side one, Side other) {

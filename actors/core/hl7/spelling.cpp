@@ -16,7 +16,7 @@ using unicode::category_of;
 using unicode::Form;
 using unicode::form_of;
 
-constexpr char32_t zero_width_space = 0x200B, fraction_slash = 0x2044;
+constexpr char32_t fraction_slash = 0x2044;
 constexpr char32_t word_hyphen = 0x1E;  ///< Word's non-breaking hyphen
 
 bool is_line_break(char32_t c) {
@@ -43,22 +43,13 @@ std::u32string decoded_text(std::string_view text) {
   return unicode::from_utf8(is_utf8(bytes) ? bytes : decode_message(bytes, {}, '~', {}).text);
 }
 
-/// Without control and invisible characters, which separate what they stood between.
+/// As a screen shows it: control characters separate, and characters without width do not.
 std::u32string visible_text(std::u32string_view text) {
   std::u32string out;
   out.reserve(text.size());
-  bool was_invisible = false, was_space = false;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char32_t c = from_symbol_font(text[i]);
-    if (category_of(c) == Category::format || is_variation_selector(c)) {
-      was_invisible = true;
-      was_space = was_space || c == zero_width_space;
-      continue;
-    }
-    const auto is_part = std::exchange(was_space, false) ? is_word_part : is_any_number;
-    if (std::exchange(was_invisible, false) && !out.empty() && is_part(out.back()) && is_part(c)) {
-      out.push_back(U' ');
-    }
+    if (category_of(c) == Category::format || is_variation_selector(c)) continue;
     if (c == U'\n' && i > 0 && text[i - 1] == U'\r') continue;
     const char32_t for_control = c == word_hyphen ? U'-' : U' ';
     out.push_back(is_line_break(c) ? U'\n' : category_of(c) == Category::control ? for_control : c);

@@ -304,6 +304,50 @@ TEST(ReportMessage, AWholeTextStaysCriticalUntilItIsCorrected) {
   EXPECT_EQ(flag(ReportKind::withdrawal, FeedAddendum::whole), "");
 }
 
+TEST(ReportMessage, ASideThatTheReaderDidNotKnowIsNotTheReports) {
+  using Events = std::vector<std::pair<EventKind, std::uint64_t>>;
+  constexpr EventKind changed = EventKind::procedure_changed, acked = EventKind::change_acked;
+  for (const auto& [events, is_known] : {std::pair{Events{}, true},
+                                         {Events{{changed, 5}, {acked, 6}}, true},
+                                         {Events{{changed, 5}}, false},
+                                         {Events{{changed, 5}, {acked, 11}}, false},
+                                         {Events{{changed, 11}, {acked, 12}}, false},
+                                         {Events{{changed, 4}, {acked, 5}, {changed, 6}}, false}}) {
+    DeliveryJob sent = job();
+    sent.record.request.side = Side::right;
+    sent.record.reports[0].index = LogIndex{10};
+    for (const auto& [kind, index] : events) {
+      TimelineItem& item = sent.record.timeline.emplace_back();
+      item.index = LogIndex{index};
+      item.event = static_cast<std::uint8_t>(kind);
+    }
+    const std::string bytes = report_message(sent, feed())->bytes;
+    for (const char* side : {"HL70495", "20228-3"}) {
+      EXPECT_EQ(bytes.find(side) != std::string::npos, is_known) << bytes;
+    }
+    EXPECT_EQ(bytes.find("actuellement demandé : droit") == std::string::npos, is_known) << bytes;
+  }
+}
+
+TEST(ReportMessage, AFinalReportCarriesTheCriticalFindingOfItsPreliminary) {
+  const auto after = [](const char* finding) {
+    DeliveryJob sent = job();
+    Report preliminary;
+    preliminary.kind = ReportKind::preliminary;
+    preliminary.text = "Dissection\naortique";
+    preliminary.critical = finding;
+    sent.record.reports.insert(sent.record.reports.begin(), preliminary);
+    return report_message(sent, feed())->bytes;
+  };
+  const std::string words = "préliminaire signalait un résultat critique : ";
+  EXPECT_NE(after("HSA").find(words + "HSA|||AA|"), std::string::npos);
+  EXPECT_NE(after("CRITIQUE").find(words + "Dissection aortique|"), std::string::npos);
+  EXPECT_EQ(after(""), report_message(job(), feed())->bytes);
+  DeliveryJob replaced = job();
+  replaced.record.critical = "EP";
+  EXPECT_NE(report_message(replaced, feed())->bytes.find(words + "EP|"), std::string::npos);
+}
+
 TEST(ReportMessage, RtfThatOlderRulesLetThroughIsSentWithANotice) {
   DeliveryJob rich = job();
   rich.record.reports[0].text = "{\\rtf1 Normal}";

@@ -152,6 +152,40 @@ TEST(Context, AMeasurementKeepsWhatQualifiesIt) {
             Texts{"Créatinine de 2019 : 60 umol/L"});
 }
 
+TEST(Context, AnOlderObservationDoesNotReplaceANewerOne) {
+  for (const auto& [code, loinc] : {std::pair{"creatinine", "2160-0"}, {"pregnancy", "82810-3"}}) {
+    const auto at = [name = std::string(loinc)](const std::string& value, const char* time) {
+      return items_of_record({"OBX|1|ST|" + name + "||" + value + "||||||F|||" + time});
+    };
+    const Items newer = at("haut", "202603140815");
+    for (const char* time : {"20241231", "202603140814"}) {
+      const Items older = at("bas", time);
+      const Texts both = {texts(newer, code).at(0), texts(older, code).at(0)};
+      EXPECT_EQ(texts(after(newer, older), code), both);
+      EXPECT_EQ(texts(after(after(newer, older), newer), code).size(), 2u);
+      EXPECT_EQ(texts(after(older, newer), code), texts(newer, code));
+    }
+  }
+}
+
+TEST(Context, WordsInThePlaceOfACodeOrCodingSystemAreShown) {
+  EXPECT_EQ(of_field("OBR", 31, "AVC^HTA^AVK", "question").back(), "AVC^HTA^AVK");
+  EXPECT_EQ(of_field("OBR", 31, "AVC^HTA", "question").back(), "AVC, HTA");
+  EXPECT_EQ(of_field("OBR", 12, "STENT^PACEMAKER^CLIP", "implant"), Texts{"STENT^PACEMAKER^CLIP"});
+  EXPECT_EQ(of_segments({"DG1|1||AVC^HTA^FA"}, "diagnosis"), Texts{"AVC^HTA^FA"});
+  for (const std::string system : {"CIM-10", "I10", "L", "99GAP", "HL70127", "1.2.250.1.213"}) {
+    EXPECT_EQ(of_field("OBR", 31, "I64^AVC^" + system, "question").back(), "AVC") << system;
+  }
+  for (const auto& [sent, shown] : {std::pair{"IODE^PENICILLINE^LATEX", "IODE^PENICILLINE^LATEX"},
+                                    {"IODE^LATEX^CIMETIDINE", "IODE^LATEX^CIMETIDINE"},
+                                    {"IODE^PENICILLINE^L", "IODE, PENICILLINE"},
+                                    {"AINS^Amoxicilline sodique", "AINS, Amoxicilline sodique"},
+                                    {"IOD^Produit iodé", "Produit iodé"},
+                                    {"LTX^Latex^L", "Latex"}}) {
+    EXPECT_EQ(of_segments({std::string("AL1|1||") + sent}, "allergy"), Texts{shown});
+  }
+}
+
 TEST(Context, AValueMarkedWrongIsNeverShownAsValid) {
   const std::string wrong = "OBX|1|NM|2160-0||65|umol/L|||||W";
   EXPECT_EQ(of_segments({wrong}, "creatinine"), Texts{"65 umol/L" + withdrawn});

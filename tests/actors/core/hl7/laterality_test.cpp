@@ -38,6 +38,48 @@ TEST(Laterality, TheWordingOfAProcedureNamesItsSide) {
   }
 }
 
+TEST(Laterality, AnIdiomNeitherGivesASideNorChangesOne) {
+  for (const std::string idiom :
+       {"r/o fracture", "R/O FX", "d/t trauma", "s/p fall", "L4-L5", "vit D", "3 D", "D-dimères",
+        "G 2 P 1", "1 g", "grand droit", "muscle droit", "au droit du 5e méta", "right away",
+        "left untreated", "L-spine", "d’effort", "post RT", "both bones"}) {
+    for (const auto& [start, side] : {std::pair{"CT hip ", Side::none},
+                                      {"XR Lt hip ", Side::left},
+                                      {"Pied gauche ", Side::left},
+                                      {"Pied droit ", Side::right}}) {
+      EXPECT_EQ(side_in_wording(start + idiom), side) << start << idiom;
+      EXPECT_EQ(worded_side(start + idiom).doubted, Side::none) << start << idiom;
+    }
+  }
+  EXPECT_EQ(side_in_wording("GENOU G 2 INCIDENCES"), Side::left);
+  EXPECT_EQ(side_in_wording("Genou droit et genou gauche"), Side::both);
+}
+
+TEST(Laterality, AnUnclearWordingGivesAWarningAndNoSide) {
+  for (const std::string text : {"Hanche L 4", "Epaule D 12", "Genou gauche, cheville droite",
+                                 "XR LEFT KNEE R", "GENOU FACE G", "knee right after fall"}) {
+    const Order order = order_of(with(plain_order(), "OBR", 4, "K^" + text + "^L"));
+    EXPECT_EQ(order.request.side, Side::none) << text;
+    EXPECT_NE(side_warning_of(order).find(text), std::string::npos) << text;
+  }
+}
+
+TEST(Laterality, AnObservationOfTheFormerSideIsMarked) {
+  auto first = with(plain_order(), "OBR", 4, "K^Genou^L");
+  const Sealed right = unsealed(order_of(with(first, "OBR", 15, "^^^^R")).request.sealed);
+  first.emplace_back("OBX|1|ST|LAT^Latéralité^L||Gauche");
+  first.emplace_back("OBX|2|ST|FAV^Côté de la fistule^L||Gauche");
+  const Sealed left = unsealed(order_of(first).request.sealed);
+  const auto shows = [](const Sealed& sealed, const char* text) {
+    return std::ranges::count(sealed.context, ContextItem{"observation", text}) == 1;
+  };
+  const Sealed changed = merge(merge(left, right), right);
+  EXPECT_TRUE(shows(changed, "Latéralité : Gauche (REMPLACÉ, le côté a changé depuis)"));
+  EXPECT_TRUE(shows(changed, "Côté de la fistule : Gauche"));
+  EXPECT_TRUE(shows(merge(changed, left), "Latéralité : Gauche"));
+  EXPECT_FALSE(shows(merge(right, left, {true, true}), "Latéralité : Gauche"));
+}
+
 TEST(Laterality, EveryNotationCountsInEveryField) {
   const std::vector<std::pair<Side, std::vector<std::string>>> notations = {
       {Side::left,

@@ -60,6 +60,18 @@ TEST(ReadBack, WarnsOfAReportThatNamesOnlyTheOppositeSide) {
   }
 }
 
+TEST(ReadBack, AnIdiomNeitherRaisesNorHidesTheSideWarning) {
+  for (const std::string idiom :
+       {"R/O fracture", "D/T trauma", "L 4", "D 12", "vit D", "3 D", "G 2 P 1", "1 G", "D-dimères",
+        "au droit du col", "grand droit", "right away", "left untreated", "left in place"}) {
+    for (const auto& [side, opposite] :
+         {std::pair{Side::left, "Genou droit. "}, {Side::right, "Genou gauche. "}}) {
+      EXPECT_FALSE(warns_of_side(side, idiom.c_str())) << idiom;
+      EXPECT_TRUE(warns_of_side(side, (opposite + idiom).c_str())) << idiom;
+    }
+  }
+}
+
 TEST(ReadBack, AnIndicationThatRepeatsTheOrderHidesNoOppositeSide) {
   EXPECT_TRUE(warns_of_side(Side::left,
                             "INDICATION : genou gauche\nRÉSULTATS : plateau droit\n"

@@ -41,6 +41,16 @@ TEST(ReportSections, WhatComesAgainStaysWhereItIs) {
             "55111-9=A1.|59776-5=A2. Technique : B1. Résultats : B2.|19005-8=C");
 }
 
+TEST(ReportSections, AQualifiedHeadingCutsAndKeepsItsWords) {
+  for (const std::string line : {"CONCLUSION (gauche) : fracture", "Conclusion genou droit : RAS",
+                                 "CONCLUSION (gauche)\nfracture", "Conclusion - fracture"}) {
+    EXPECT_EQ(cut("Technique : face\n" + line), "55111-9=face|19005-8=" + line);
+  }
+  EXPECT_EQ(cut("Conclusion : A\nTechnique : B\nConclusion : C"), "19005-8=A|55111-9=B|19005-8=C");
+  EXPECT_EQ(cut("Résultats : A\nTechnique limitée : B"), "59776-5=A\nTechnique limitée : B");
+  EXPECT_TRUE(is_conclusion_empty("Normal.\nCONCLUSION (gauche) :"));
+}
+
 TEST(ReportSections, AHeadingWithoutTextIsNoSection) {
   EXPECT_EQ(cut("Conclusion :"), "");
   EXPECT_EQ(cut("Résultats : RAS\nCONCLUSION"), "59776-5=RAS");

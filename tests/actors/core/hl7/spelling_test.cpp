@@ -29,15 +29,18 @@ TEST(Spelling, AccentsAreComposed) {
   EXPECT_EQ(spelled("le\u0301sion", Repertoire::ascii), "lesion");
 }
 
-TEST(Spelling, ControlAndInvisibleCharactersJoinNothing) {
+TEST(Spelling, ControlCharactersSeparateAndInvisibleOnesDoNot) {
   EXPECT_EQ(spelled(std::string("a\tb\x01"
                                 "c\x7F"
                                 "d\0e",
                                 9),
                     Repertoire::unicode),
             "a b c d e");
-  EXPECT_EQ(spelled("sans\u200Blésion, 4\u00AD5, hé\u00ADma", Repertoire::unicode),
-            "sans lésion, 4 5, héma");
+  for (const std::string unseen : {"\u200B", "\u2060", "\u200C", "\u200D", "\uFEFF", "\u00AD"}) {
+    EXPECT_EQ(spelled("a" + unseen + "typique", Repertoire::unicode), "atypique");
+    EXPECT_EQ(spelled("1" + unseen + "5 mm", Repertoire::latin1), "15 mm");
+    EXPECT_EQ(spelled("2" + unseen + "½", Repertoire::ascii), "2 1/2");
+  }
   EXPECT_EQ(spelled("L4\x1EL5", Repertoire::unicode), "L4-L5");
 }
 
@@ -74,6 +77,9 @@ TEST(Spelling, NoCharacterBecomesAQuestionMarkOrJoinsTwoNumbers) {
   for (char32_t c = 1; c < 0x20000; ++c) {
     const bool is_digit = unicode::category_of(c) == unicode::Category::digit;
     if ((c >= 0xD800 && c <= 0xDFFF) || c == U'?' || is_digit) continue;
+    const bool has_no_width =
+        unicode::category_of(c) == unicode::Category::format || (c >= 0xFE00 && c <= 0xFE0F);
+    if (has_no_width) continue;  // the reader saw "78"
     const std::string typed = "7" + unicode::to_utf8({&c, 1}) + "8";
     for (const Repertoire repertoire :
          {Repertoire::ascii, Repertoire::latin9, Repertoire::unicode}) {
