@@ -3,8 +3,8 @@
 #include <utf8proc.h>
 
 #include <array>
-#include <cstdlib>
-#include <memory>
+#include <cstddef>
+#include <vector>
 
 #include "messages/types/assert.hpp"
 
@@ -45,13 +45,14 @@ std::string to_utf8(std::u32string_view text) {
 
 std::u32string composed(std::u32string_view text) {
   const std::string bytes = to_utf8(text);
-  utf8proc_uint8_t* result = nullptr;
-  const auto length =
-      utf8proc_map(bytes_in(bytes), std::ssize(bytes), &result,
-                   static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE));
-  const std::unique_ptr<utf8proc_uint8_t, void (*)(void*)> owned(result, std::free);
+  const auto options = static_cast<utf8proc_option_t>(UTF8PROC_STABLE | UTF8PROC_COMPOSE);
+  const auto count = utf8proc_decompose(bytes_in(bytes), std::ssize(bytes), nullptr, 0, options);
+  VIGIE_ASSERT(count >= 0);
+  std::vector<utf8proc_int32_t> characters(static_cast<std::size_t>(count) + 1);
+  utf8proc_decompose(bytes_in(bytes), std::ssize(bytes), characters.data(), count, options);
+  const auto length = utf8proc_normalize_utf32(characters.data(), count, options);
   VIGIE_ASSERT(length >= 0);
-  return from_utf8({reinterpret_cast<const char*>(result), static_cast<std::size_t>(length)});
+  return std::u32string(characters.begin(), characters.begin() + length);
 }
 
 std::u32string parts_of(char32_t character) {
