@@ -16,10 +16,14 @@
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/sealed_marks.hpp"
+#include "nodes/hospital/exam_progress.hpp"
+#include "nodes/hospital/order_notices.hpp"
 #include "nodes/hospital/order_run.hpp"
+#include "nodes/hospital/patient_match.hpp"
 #include "nodes/hospital/patient_updates.hpp"
 #include "nodes/hospital/revision.hpp"
 #include "nodes/hospital/sealed_edits.hpp"
+#include "nodes/hospital/shared_context.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -51,40 +55,6 @@ bool names_a_part(const Request& said, const Request& known) {
   return count > 0 && static_cast<std::size_t>(count) < known.accessions.size();
 }
 
-/// All that the room still knows of it is its number: it is over since long.
-bool has_left(const Exam& exam) {
-  return exam.state == ExamState::closed && exam.request.sealed.empty();
-}
-
-/// And nobody has read it.
-bool is_ended(const Exam& exam) {
-  return exam.state == ExamState::refused || exam.state == ExamState::cancelled;
-}
-
-bool is_cancelled_by_hospital(const Exam& exam) {
-  const auto& all = exam.timeline;
-  const auto last = std::find_if(all.rbegin(), all.rend(), [](const TimelineItem& item) {
-    return item.event == static_cast<std::uint8_t>(EventKind::exam_cancelled);
-  });
-  return exam.state == ExamState::cancelled && last != all.rend() && !last->by;
-}
-
-bool is_unregulated(const Exam& exam) {
-  const ExamState state = has(exam.flags, ExamFlag::announced) ? exam.state : stage_of(exam);
-  return state == ExamState::requested || state == ExamState::in_regulation ||
-         state == ExamState::needs_info;
-}
-
-bool has_begun(const Exam& exam) {
-  return stage_of(exam) > ExamState::protocolled || exam.first_image_at;
-}
-
-/// Plain films are made before anybody is asked.
-bool is_early(const Exam& exam) {
-  const Modality modality = exam.request.modality;
-  return is_unregulated(exam) && modality != Modality::cr && modality != Modality::dx;
-}
-
 class Planner {
  public:
   Planner(const std::vector<Looked>& orders, const Surroundings& around)
@@ -111,6 +81,7 @@ class Planner {
         if (auto refusal = follow(i)) return *refusal;
       }
     }
+    for (std::size_t i = 0; i < orders_.size(); ++i) share_hazards(i);
     std::size_t sealed_bytes = 0;
     for (const Request& r : submit_.requests) sealed_bytes += r.sealed.size();
     if (sealed_bytes > limits::submit_sealed_bytes) return refusal_of(Errc::too_large);
@@ -125,11 +96,14 @@ class Planner {
   bool keeps_times() const { return room::levels::ignores_sealed_trailer(around_.level); }
 
   /// Sent again after its patient's record was corrected: what it says of the patient is outdated.
+  /// Or after its cancel: the room may not recognise it, as it inherited from other exams then.
   bool is_known_message(std::size_t i) const {
     const hl7::Order& order = *orders_[i].order;
     const Exam* exam = found_[i].exam;
-    return exam && !order.message_id.empty() && exam->message_id == order.message_id &&
-           room::is_another(exam->request.patient_key, order.request.patient_key);
+    if (!exam || order.message_id.empty() || exam->message_id != order.message_id) return false;
+    return room::is_another(exam->request.patient_key, order.request.patient_key) ||
+           (exam->state == ExamState::cancelled &&
+            !tells_more(exam->request.sealed, order.request.sealed));
   }
 
   /// Is the exam of order `i` rather that of order `k`?
@@ -206,6 +180,7 @@ class Planner {
     const auto at = std::find_if(orders_[i].exams.begin(), orders_[i].exams.end(), [&](auto& exam) {
       const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
       return hl7::has_name(known.identity) && !hl7::is_unnamed(known.identity) &&
+             !numbers_conflict(known, said) &&
              hl7::is_same_patient(hl7::patient_in(exam.request, known), patient);
     });
     return at == orders_[i].exams.end() ? nullptr : &*at;
@@ -238,6 +213,7 @@ class Planner {
         request.sealed = of_patient(found.exam->request.sealed, request.sealed);
       }
     }
+    if (!request.patient_key) request.sealed = indexed_by_ins(request.sealed);
     return request;
   }
 
@@ -250,7 +226,7 @@ class Planner {
                 " a le même numéro : " + patient_in(another.request.sealed)};
   }
 
-  /// With the safety items of the order that it replaces or revives.
+  /// With the context of the order that it replaces or revives, and the patient's known hazards.
   Request new_request(std::size_t i, ExamFlag mark) const {
     const hl7::Order& order = *orders_[i].order;
     Request request = request_of(i, mark);
@@ -260,8 +236,13 @@ class Planner {
       const bool is_replaced = order.is_replacement && orders_[k].order->is_replaced;
       const bool is_revived = k == i && order.action == Action::amend;
       if (found_[k].exam && (is_replaced || is_revived)) {
-        request.sealed = with_safety_of(found_[k].exam->request.sealed, request.sealed);
+        request.sealed = with_context_of(found_[k].exam->request.sealed, request.sealed,
+                                         is_replaced ? "(demande remplacée)" : "(demande annulée)");
       }
+    }
+    // The room recognises the order of a closed exam only by its unchanged content.
+    if (const Exam* own = found_[i].exam; !own || own->state != ExamState::closed) {
+      request.sealed = with_known_hazards(request.sealed, orders_[i], own, orders_);
     }
     return request;
   }
@@ -320,6 +301,11 @@ class Planner {
     switch (order.action) {
       case Action::amend_identity:
       case Action::update_context:
+        if (order.action == Action::amend_identity && !order.request.patient_key &&
+            orders_[i].exams.empty()) {  // its INS found nothing
+          return hl7::Refusal{
+              hl7::ErrorCode::required_field, {"PID", 1, 3}, "Identifiant patient (IPP) absent"};
+        }
         return update_patient(orders_[i]), std::nullopt;
       case Action::amend:
       case Action::release:
@@ -368,6 +354,7 @@ class Planner {
     if (has(exam.flags, ExamFlag::announced) && !has(said.flags, ExamFlag::announced)) {
       known.sealed = without_sender(known.sealed);
     }
+    if (!order.states_order) said.sealed = with_question_aside(known.sealed, said.sealed);
     return revised(known, std::move(said), late);
   }
 
@@ -402,8 +389,9 @@ class Planner {
   /// A message that says nothing new still outdates those before it. The room stores only its time.
   void move_time(const hl7::Order& order, const Exam& exam, const std::string& sealed) {
     const hl7::Sealed known = hl7::unsealed(sealed_of(exam)), now = hl7::unsealed(sealed);
-    const bool has_moved =
-        known.order_time != now.order_time || known.record_time != now.record_time;
+    const bool has_moved = known.order_time != now.order_time ||
+                           known.record_time != now.record_time ||
+                           known.facts_time != now.facts_time;
     if (!has_moved || !keeps_times()) return;
     Request request = restated(exam, request_in(exam));
     request.sealed = sealed;
@@ -460,6 +448,23 @@ class Planner {
       add_context(order, *part, context_only(order.request.sealed));
   }
 
+  /// Allergies, implants and precautions are the patient's, whichever order brings them.
+  void share_hazards(std::size_t i) {
+    const hl7::Order& order = *orders_[i].order;
+    const std::string hazards = patient_hazards(order.request.sealed);
+    if (hazards.empty() || hl7::is_about_patient(order.action)) return;
+    for (const Exam* exam : other_open_exams(orders_[i], found_[i].exam)) {
+      const auto is_asked = [&](const Request& request) {
+        return request.key == exam->request.key;
+      };
+      if (std::any_of(submit_.requests.begin(), submit_.requests.end(), is_asked)) continue;
+      Request request = restated(*exam, request_in(*exam));
+      request.sealed = hazards;
+      request = over(*exam, order, std::move(request));
+      if (has_news(*exam, request)) propose(order, *exam, std::move(request), false, true);
+    }
+  }
+
   std::optional<hl7::Refusal> amend(std::size_t i) {
     const hl7::Order& order = *orders_[i].order;
     const Exam* exam = found_[i].exam;
@@ -472,6 +477,9 @@ class Planner {
       if (!order.can_be_request || !around_.is_sure) return refusal_of(Errc::unknown_key_order);
       ask_for(i, ExamFlag::other_patient);
       return {};
+    }
+    if (exam && order.action == Action::release && !has(exam->flags, ExamFlag::announced)) {
+      return repeat(i, order.request.sealed), share(i), std::nullopt;
     }
     Request request = request_of(i, {});
     if (same_message) request.key = same_message->key;
@@ -567,6 +575,8 @@ class Planner {
     const Exam* exam = found_[i].exam;
     const bool is_moot = exam && (exam->state == ExamState::refused || is_cancel_to_judge(i));
     if (is_moot) return leave(exam->id), std::nullopt;
+    const Exam* halved = exam_without_side(order, orders_[i].exams);
+    if (halved && (!exam || exam == halved)) return leave(halved->id), std::nullopt;
     const bool is_known = exam || asked(order);
     if (!is_known && found_[i].another) return announce(i);
     if (!is_known && is_replacing_unknown(i)) return {};
@@ -670,7 +680,8 @@ class Planner {
     const Exam& exam = *found_[i].exam;
     if (hl7::is_over(exam.state)) return;  // another may have its number by now
     Request request = request_of(i, {});
-    const bool is_other = !order.states_order && hl7::are_two(request_in(exam), request);
+    const bool is_other =
+        !order.states_order && contradicts_order(order, request_in(exam), request);
     request.sealed = is_other ? without_procedure(sealed, request_in(exam).side) : sealed;
     // News of what was only told of do not ask for it.
     if (has(exam.flags, ExamFlag::announced)) request.flags = request.flags | ExamFlag::announced;

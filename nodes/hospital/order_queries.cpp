@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/hl7/ins.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/order_plan.hpp"
 
@@ -11,8 +12,12 @@ std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view fed
   if (order.action == hl7::Action::nothing) return {};
   const ExamQuery renumbered{
       {{}, {order.request.key.legal_entity, {}, {}}, {}}, {}, false, order.patient_number};
+  ExamQuery by_ins = renumbered;
+  by_ins.sealed_has = hl7::ins_number(hl7::unsealed(order.request.sealed));
   if (hl7::is_about_patient(order.action)) {
+    if (!order.request.patient_key) return {by_ins};
     std::vector<ExamQuery> theirs = {{{}, order.request.patient_key}, renumbered};
+    if (!by_ins.sealed_has.empty()) theirs.push_back(by_ins);
     const auto add = [&](const std::string& number) {
       const PatientKey key = patient_key(federation, order.request.key.legal_entity, number);
       const bool is_new = std::none_of(theirs.begin(), theirs.end(), [&](const ExamQuery& other) {
@@ -38,6 +43,7 @@ std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view fed
   all.push_back(patient ? ExamQuery{{}, patient}
                         : ExamQuery{{{}, order.request.key, {}}, {}, true});
   if (patient) all.push_back(renumbered);
+  if (!by_ins.sealed_has.empty()) all.push_back(by_ins);
   return all;
 }
 

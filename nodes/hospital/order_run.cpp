@@ -6,6 +6,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/patient_match.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -124,14 +125,17 @@ std::vector<Looked> OrderRun::by_order(const Found& found) const {
   for (std::size_t i = 0; i < looked_up_.size(); ++i) {
     Looked& one = looked[looked_up_[i].order];
     for (const Exam& exam : found[i]) {
-      if (looked_up_[i].by_former_number) {
-        if (!had_number_of(exam, *one.order)) continue;
-        one.renumbered.push_back(exam);
-        if (hl7::is_about_patient(one.order->action)) continue;
+      const auto add_to = [&](std::vector<Exam>& list) {
+        const auto is_same = [&](const Exam& other) { return other.id == exam.id; };
+        if (std::none_of(list.begin(), list.end(), is_same)) list.push_back(exam);
+      };
+      const bool is_searched = looked_up_[i].by_former_number;
+      if (is_searched && had_number_of(exam, *one.order)) {
+        add_to(one.renumbered);
+        if (!hl7::is_about_patient(one.order->action)) add_to(one.exams);
+      } else if (!is_searched || shares_ins(exam.request, one.order->request)) {
+        add_to(one.exams);
       }
-      const bool is_listed = std::any_of(one.exams.begin(), one.exams.end(),
-                                         [&](const Exam& other) { return other.id == exam.id; });
-      if (!is_listed) one.exams.push_back(exam);
     }
   }
   for (Looked& one : looked) {
@@ -206,6 +210,7 @@ void OrderRun::answered(const Answer& answer) {
   is_stored_ = is_stored_ || !moot || tells;
   const auto of_answer = answer.exams.empty() ? std::vector<ExamId>{answer.exam} : answer.exams;
   for (const ExamId id : of_answer) {
+    if (is_optional) break;  // the answer names the message's own exams only
     if (id && std::find(exams_.begin(), exams_.end(), id) == exams_.end()) exams_.push_back(id);
   }
   ++step_;

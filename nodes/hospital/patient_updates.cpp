@@ -12,6 +12,7 @@
 #include "actors/core/room/levels.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/patient_match.hpp"
 #include "nodes/hospital/revision.hpp"
 #include "nodes/hospital/sealed_edits.hpp"
 
@@ -67,6 +68,10 @@ class PatientUpdate {
         request_(restated(exam, exam.request)) {}
 
   std::optional<Request> run(const std::vector<Exam>& theirs) {
+    const RecordMatch match = match_record(order_, exam_);
+    if (match == RecordMatch::other) return std::nullopt;
+    if (match == RecordMatch::doubtful) return doubt("ce numéro de patient est celui de ");
+    if (match == RecordMatch::context_only) return add_context(false);
     const bool is_older = hl7::is_older(order_.time, known_.record_time, around_.time);
     if (order_.moved &&
         key_in_record(order_, exam_, around_.federation) != exam_.request.patient_key) {
@@ -136,12 +141,28 @@ class PatientUpdate {
                                                 "même patient que " + one + ", dit l'hôpital ; " +
                                                     word + " en fait un seul examen"});
     }
+    if (hl7::are_two_people(known_.identity, record_.identity)) flag_sent_report();
     return for_record();
   }
 
   Request move() {
     request_.sealed = hl7::reassigned(exam_.request.sealed, order_.request.sealed, late_);
+    flag_sent_report();
     return for_record();
+  }
+
+  /// The exam is now another person's, and its report is in the first one's record.
+  void flag_sent_report() {
+    if (!is_final(exam_.state) && exam_.state != ExamState::preliminary) return;
+    request_.sealed = noted(
+        request_.sealed,
+        {std::string(hl7::identity_note),
+         "le compte rendu est parti sous l'identité de " + patient_in(exam_.request.sealed) +
+             " (numéro " + known_.identity.ipp + ") ; selon l'hôpital, cet examen est celui de " +
+             patient_in(order_.request.sealed) + " : faire corriger les deux dossiers"});
+    if (room::levels::doubts_identity_on_change(around_.level)) {
+      request_.flags = request_.flags | ExamFlag::other_patient;
+    }
   }
 
   /// The message's clinical context may be another person's, so it is shown under their name.
@@ -178,7 +199,6 @@ class PatientUpdate {
 
 std::optional<Request> patient_update(const hl7::Order& order, const Exam& exam,
                                       const std::vector<Exam>& theirs, const Surroundings& around) {
-  if (!hl7::is_of_record(order, exam)) return std::nullopt;
   return PatientUpdate(order, exam, around).run(theirs);
 }
 

@@ -33,8 +33,10 @@ hl7::Lateness lateness_of(const hl7::Order& order, const Request& known,
                           const hl7::TimeReference& time) {
   const hl7::Sealed sealed = hl7::unsealed(known.sealed);
   const bool is_before_order = hl7::is_older(order.time, sealed.order_time, time);
-  return {is_before_order && !hl7::is_about_patient(order.action),
-          is_before_order || hl7::is_older(order.time, sealed.facts_time, time)};
+  const bool is_before_facts = hl7::is_older(order.time, sealed.facts_time, time);
+  const bool is_late_hold = order.action == hl7::Action::hold && is_before_facts;
+  return {(is_before_order && !hl7::is_about_patient(order.action)) || is_late_hold,
+          is_before_order || is_before_facts};
 }
 
 Request revised(const Request& known, Request said, hl7::Lateness late) {

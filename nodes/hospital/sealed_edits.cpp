@@ -46,7 +46,7 @@ std::string without_nulls(const std::string& sealed) {
 }
 
 std::string without_times(const std::string& sealed) {
-  return edited(sealed, [](hl7::Sealed& opened) { opened.order_time = {}; });
+  return edited(sealed, [](hl7::Sealed& opened) { opened.order_time = opened.facts_time = {}; });
 }
 
 std::string with_order_time(const std::string& sealed, const hl7::MessageTime& time) {
@@ -86,13 +86,16 @@ std::string with_safety_of(const std::string& known, const std::string& newer) {
   });
 }
 
+hl7::ContextItem remaining_side_item(Side cancelled) {
+  const std::string side(hl7::side_in_french(cancelled == Side::left ? Side::right : Side::left));
+  return {"side", "côté " + side + " seul : l'hôpital a annulé l'autre"};
+}
+
 std::string one_side_left(const std::string& cancel, Side cancelled) {
   return edited(context_only(cancel), [&](hl7::Sealed& opened) {
     opened.version.side = cancelled == Side::left ? Side::right : Side::left;
     opened.version.side_origin = hl7::SideOrigin::field;
-    opened.context.push_back({"side", "côté " +
-                                          std::string(hl7::side_in_french(opened.version.side)) +
-                                          " seul : l'hôpital a annulé l'autre"});
+    opened.context.push_back(remaining_side_item(cancelled));
   });
 }
 

@@ -27,6 +27,8 @@ std::string identity_only(const std::string& sealed);
 std::string context_only(const std::string& sealed);
 /// `newer` with the allergies and other safety items of the order that it takes the place of.
 std::string with_safety_of(const std::string& known, const std::string& newer);
+/// Shown on an exam of both sides once its side `cancelled` is.
+hl7::ContextItem remaining_side_item(Side cancelled);
 /// A change that leaves of an exam of both sides the one that is not `cancelled`.
 std::string one_side_left(const std::string& cancel, Side cancelled);
 /// What was done stands beside what was ordered, which stays as it is; another side is a warning.

@@ -148,8 +148,8 @@ Control control_of(const Group& group, Action action) {
   const std::string_view control = plain_control(written);
   const std::string status = status_of(group.text(group.orc, 5));
   Control out;
-  out.states_order = (control == "NW" || control == "XO" || control == "HD" || control == "RL") &&
-                     action != Action::cancel && !by_procedure(group.text(group.obr, 4));
+  out.states_order = (control == "NW" || control == "XO") && action != Action::cancel &&
+                     !by_procedure(group.text(group.obr, 4));
   out.is_replaced = control == "RP";
   out.is_replacement = written == "RO";
   out.goes_on = action == Action::release || action == Action::acquisition_complete ||

@@ -10,6 +10,7 @@
 #include "actors/core/hl7/fields.hpp"
 #include "actors/core/hl7/free_text.hpp"
 #include "actors/core/hl7/identity.hpp"
+#include "actors/core/hl7/ins.hpp"
 #include "actors/core/hl7/laterality.hpp"
 #include "actors/core/hl7/message_time.hpp"
 #include "actors/core/hl7/order_join.hpp"
@@ -255,6 +256,8 @@ void seal_rest(const Group& group, const Order& order, Control control, Sealed& 
   show_side(laterality, out.context);
   out.version = {laterality.side, laterality.origin, order.request.modality, order.request.region};
   if (order.states_order) out.order_time = order.time;
+  // A release outdates an earlier hold that arrives late, but no version of the order.
+  if (order.action == Action::release) out.facts_time = order.time;
   if (order.action == Action::submit) {  // there is nothing yet that could be emptied
     std::erase_if(out.context, is_emptied);
   }
@@ -305,7 +308,7 @@ Checked<Order> map_patient(const Group& group, const Kind& kind, Day today) {
   Sealed sealed;
   seal_patient(group, sealed);
   fill_patient(group, today, sealed.identity, out);
-  if (out.patient_number.empty()) {
+  if (out.patient_number.empty() && (group.mrg != nullptr || ins_number(sealed).empty())) {
     return refuse(ErrorCode::required_field, {"PID", group.pid->occurrence, 3},
                   "Identifiant patient (IPP) absent");
   }

@@ -285,13 +285,24 @@ bool are_made_otherwise(Modality one, Modality other) {
   return are_known && kind(one) != kind(other);
 }
 
+/// A hold or release that carries the procedure as it was ordered before a change.
+bool names_former_procedure(const Known& known, const Order& order) {
+  if (order.action != Action::hold && order.action != Action::release) return false;
+  const std::string change = "Examen : " + procedure_words(order.request.procedure) + " → ";
+  const auto& context = known.sealed.context;
+  return std::any_of(context.begin(), context.end(), [&](const ContextItem& item) {
+    return item.code == changed_code && item.text.starts_with(change);
+  });
+}
+
 /// By less than its procedure an order means an exam only where it can mean no other: hospitals
 /// change codes and words on the way. What was done is often not quite what was ordered, but with
 /// the same machine; what is cancelled is what was ordered.
 bool is_alone(const Known& one, const Exams& all, const Order& order) {
   if (order.action == Action::cancel && one.fit < Fit::reworded) return false;
   const Request& request = one.exam->request;
-  const bool is_other = are_made_otherwise(request.modality, order.request.modality);
+  const bool is_other = are_made_otherwise(request.modality, order.request.modality) &&
+                        !names_former_procedure(one, order);
   if (is_news(order) && one.fit < Fit::listed && is_other) return false;
   const auto rivals = std::count_if(all.begin(), all.end(), [&](const Known* known) {
     return (one.fit == Fit::none || known->fit == one.fit) && !is_replaced(*known, all);

@@ -1,0 +1,117 @@
+#include "nodes/hospital/patient_match.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "actors/core/hl7/ins.hpp"
+#include "actors/core/hl7/message.hpp"
+#include "actors/core/hl7/same_patient.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+using PatientNumbers = std::vector<hl7::PatientNumber>;
+
+bool has_real_name(const hl7::Identity& who) { return hl7::has_name(who) && !hl7::is_unnamed(who); }
+
+bool have_equal_digits(const PatientNumbers& one, const PatientNumbers& other) {
+  return std::find_first_of(one.begin(), one.end(), other.begin(), other.end(),
+                            [](const auto& a, const auto& b) { return a.number == b.number; }) !=
+         one.end();
+}
+
+bool authorities_differ(const PatientNumbers& one, const PatientNumbers& other) {
+  return have_equal_digits(one, other) && !hl7::may_share_number(one, other);
+}
+
+/// CX-5 of the number by which the patient is known.
+std::string_view type_of_number(const hl7::Sealed& sealed) {
+  constexpr std::size_t numbers_max = 64;
+  std::string_view best;
+  auto best_kind = hl7::NumberKind::national;
+  for (const std::string_view id : hl7::split(hl7::number_field(sealed.pid), '~', numbers_max)) {
+    const std::string_view type = hl7::piece(id, '^', 5);
+    const hl7::NumberKind kind = hl7::kind_of_number(type, {}, {});
+    if (hl7::piece(id, '^', 1) != sealed.identity.ipp || kind <= best_kind) continue;
+    best = type;
+    best_kind = kind;
+  }
+  return best;
+}
+
+/// A number without a type may be of any kind but that of a stay.
+bool kinds_differ(const hl7::Sealed& one, const hl7::Sealed& other) {
+  const std::string_view a = type_of_number(one), b = type_of_number(other);
+  const auto kind = [](std::string_view type) {
+    return std::min(hl7::kind_of_number(type, {}, {}), hl7::NumberKind::local_name);
+  };
+  const bool has_stay = kind(a) == hl7::NumberKind::stay || kind(b) == hl7::NumberKind::stay;
+  return kind(a) != kind(b) && (has_stay || (!a.empty() && !b.empty()));
+}
+
+/// The identities say by themselves that they are one person's.
+bool identities_agree(const hl7::Identity& one, const hl7::Identity& other) {
+  const bool has_same_birth = !one.birth_date.empty() && one.birth_date == other.birth_date;
+  return has_real_name(one) && has_real_name(other) &&
+         (has_same_birth || hl7::is_same_name(one, other));
+}
+
+}  // namespace
+
+RecordMatch match_record(const hl7::Order& record, const Exam& exam) {
+  const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
+  const hl7::Sealed said = hl7::unsealed(record.request.sealed);
+  const PatientNumbers numbers = hl7::patient_numbers(known);
+  const bool are_two = hl7::are_two_people(known.identity, said.identity);
+  const bool has_ins = shares_ins(exam.request, record.request);
+  if (has_ins && !have_equal_digits(numbers, record.numbers)) {
+    if (are_two) return RecordMatch::doubtful;
+    const bool drops_number = record.patient_number.empty() && !known.identity.ipp.empty();
+    return drops_number || record.moved ? RecordMatch::context_only : RecordMatch::same;
+  }
+  if (!hl7::is_of_record(record, exam)) return RecordMatch::other;
+  // The type of the number in MRG is not known: a merge may name whoever was unnamed under it.
+  const bool compares_kinds = known.identity.ipp == said.identity.ipp || are_two;
+  const bool conflicts =
+      authorities_differ(numbers, record.numbers) || (compares_kinds && kinds_differ(known, said));
+  if (!conflicts) return RecordMatch::same;
+  if (are_two) return RecordMatch::other;
+  return has_ins || identities_agree(known.identity, said.identity) ? RecordMatch::same
+                                                                    : RecordMatch::doubtful;
+}
+
+bool numbers_conflict(const hl7::Sealed& one, const hl7::Sealed& other) {
+  return authorities_differ(hl7::patient_numbers(one), hl7::patient_numbers(other)) ||
+         (one.identity.ipp == other.identity.ipp && kinds_differ(one, other));
+}
+
+bool shares_ins(const Request& one, const Request& other) {
+  if (one.establishment != other.establishment) return false;
+  const std::string ins = hl7::ins_number(hl7::unsealed(one.sealed));
+  return !ins.empty() && ins == hl7::ins_number(hl7::unsealed(other.sealed));
+}
+
+std::string indexed_by_ins(const std::string& sealed) {
+  hl7::Sealed opened = hl7::unsealed(sealed);
+  if (!opened.former.empty()) return sealed;
+  opened.former = hl7::ins_entry(hl7::piece(opened.pid, '|', 4));
+  if (opened.former.empty()) return sealed;
+  auto bytes = hl7::seal(std::move(opened));
+  return bytes ? std::move(bytes).value() : sealed;
+}
+
+bool is_surely_same_patient(const Request& one, const Request& other) {
+  if (one.establishment != other.establishment) return false;
+  const hl7::Sealed a = hl7::unsealed(one.sealed), b = hl7::unsealed(other.sealed);
+  if (!hl7::is_same_patient(hl7::patient_in(one, a), hl7::patient_in(other, b))) return false;
+  if (numbers_conflict(a, b)) return false;
+  if (hl7::is_under(one.key, other.key)) return true;
+  const bool has_number = hl7::may_share_number(hl7::patient_numbers(a), hl7::patient_numbers(b)) ||
+                          shares_ins(one, other);
+  return has_number && identities_agree(a.identity, b.identity);
+}
+
+}  // namespace vigie::hospital
