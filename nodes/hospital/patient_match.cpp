@@ -96,9 +96,9 @@ bool shares_ins(const Request& one, const Request& other) {
 
 std::string indexed_by_ins(const std::string& sealed) {
   hl7::Sealed opened = hl7::unsealed(sealed);
-  if (!opened.former.empty()) return sealed;
-  opened.former = hl7::ins_entry(hl7::piece(opened.pid, '|', 4));
-  if (opened.former.empty()) return sealed;
+  const std::string ins = hl7::ins_number(opened);
+  if (ins.empty() || !opened.former.empty()) return sealed;
+  opened.former = hl7::ins_index_entry(ins);
   auto bytes = hl7::seal(std::move(opened));
   return bytes ? std::move(bytes).value() : sealed;
 }

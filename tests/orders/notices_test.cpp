@@ -40,6 +40,7 @@ TEST(Notices, ACancelThatComesTooLateLeavesTheQuestion) {
 TEST(Notices, AReleaseOutdatesAnEarlierHoldButNoChange) {
   Hospital h;
   h.order(lea + limb("NW", "LT"));
+  h.at("2105").order(lea + limb("HD", "LT"));
   h.at("2130").order(lea + limb("RL", "LT"));
   h.at("2120").order(lea + limb("HD", "LT"));
   h.at("2110").order(lea + limb("XO", "RT"));

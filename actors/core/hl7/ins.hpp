@@ -9,10 +9,11 @@
 
 namespace vigie::hl7 {
 
-/// The first INS of a raw PID-3, as a whole CX; empty: none. A social security number is not an
-/// INS: a family shares it.
-std::string_view ins_entry(std::string_view numbers);
-/// The number of the INS in PID-3, else among the patient's former numbers; empty: none.
+/// The INS in PID-3, else among the patient's former numbers; empty: none. A social security number
+/// is not an INS: a family shares it.
 std::string ins_number(const Sealed& sealed);
+/// An entry of Sealed::former by which the room finds `ins`. Its CX-1 is empty, so nothing takes or
+/// shows it as a former number.
+std::string ins_index_entry(std::string_view ins);
 
 }  // namespace vigie::hl7
