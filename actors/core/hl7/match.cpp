@@ -42,7 +42,7 @@ bool is_first(const OrderKey& key) { return key == order_of_part(key); }
 struct Wanted {
   Wanted(const Order& said, const TimeReference& reference)
       : order(said),
-        time(reference),
+        clocks(reference),
         sealed(unsealed(said.request.sealed)),
         patient(patient_in(said.request, sealed)),
         asked(asked_in(said.request, sealed)),
@@ -50,7 +50,7 @@ struct Wanted {
         is_anybody(names_nobody(said)) {}
 
   const Order& order;
-  const TimeReference& time;
+  const TimeReference& clocks;
   Sealed sealed;
   Patient patient;
   Asked asked;
@@ -233,7 +233,7 @@ bool is_superseded(const Known& known, const Wanted& wanted) {
       is_new(order) && was_changed && order.message_id == known.exam->message_id;
   const bool may_be_version = !is_new(order) || known.fit >= Fit::reworded;
   return is_repeated ||
-         (may_be_version && is_older(order.time, known.sealed.order_time, wanted.time));
+         (may_be_version && is_older(order.time, known.sealed.order_time, wanted.clocks));
 }
 
 /// The order is for a further procedure under the exam's number. Their own numbers tell, whatever
