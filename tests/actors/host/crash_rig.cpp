@@ -219,7 +219,7 @@ void CrashRun::play() {
   cluster_->elect();
   Directory quick = directory();
   quick.version = 2;
-  quick.rules.close_after = 1_s;
+  close_exams_quickly(quick);
   (void)cluster_->local(cluster_->leader(), ApplyDirectory{quick});
   anne_ = std::make_unique<Client>(*cluster_, p_anne, Role::reader, bordeaux);
   expect(anne_->attach(bordeaux), "the reader could not attach");
