@@ -130,7 +130,7 @@ void CrashRun::fill(const std::string& name, int count, std::size_t bytes) {
   }
 }
 
-/// Anne accepts what she is offered, and signs.
+/// Anne accepts what she is offered, and signs. The critical result keeps the exam in the room.
 void CrashRun::read_one() {
   if (!cluster_->at(anne_->door).is_up()) return;
   const room::State& state = cluster_->host(anne_->door).room().state();
@@ -142,7 +142,7 @@ void CrashRun::read_one() {
   (void)anne_->send(AcceptOffer{id, epoch});
   run(20_ms);
   if (!cluster_->at(anne_->door).is_up()) return;
-  const RequestNo number = anne_->send(Sign{id, epoch, {id.value}, "normal"});
+  const RequestNo number = anne_->send(Sign{id, epoch, {id.value}, "bleed", "HSA"});
   signed_.push_back({id, {anne_->connection, number}});
   run(20_ms);
 }
