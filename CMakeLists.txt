@@ -208,7 +208,7 @@ _vigie_run_test(scenarios scenario 120)
 # What every command passes, and what is simulated, is made fast. The rest is compiled with -Og, which spares a
 # quarter of the time that it takes.
 foreach(hurried messages_types messages_codec actors_core_routing actors_core_room actors_core_kpi actors_core_replica
-                actors_core_desk actors_loop actors_host actors_desk nodes_link nodes_client nodes_site
+                actors_core_desk actors_core_hl7 actors_loop actors_host actors_desk nodes_link nodes_client nodes_site
                 storage_journal storage_memory storage_rocks tests_verify_linear tests_sim tests_sim_night)
   target_compile_options(vigie_${hurried} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
 endforeach()
