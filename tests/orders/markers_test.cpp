@@ -223,7 +223,7 @@ TEST(Markers, EachMarkerOfALaterMessageReachesTheExamInEveryState) {
       Hospital h;
       ASSERT_TRUE(is_taken(h.take(marked(lines_of(new_order, 1), {}))));
       advance(h.night, h.exams().front().id, state);
-      const Kind kind = later[seed % later.size()];
+      const Kind& kind = later[seed % later.size()];
       const auto lines = lines_of(kind, 2);
       const auto markers = random_markers(lines, random, serial);
       const std::string where =
