@@ -46,9 +46,9 @@ std::vector<const Report*> before(const Exam& exam, const Report& report) {
   return out;
 }
 
-/// As it was signed. Some workstations send another encoding than they should: who reads the report
-/// is told how it was read. RTF is refused at signing; what older rules let through is sent as it
-/// is, since a conversion could change its meaning unseen.
+/// The signed text. If a workstation sent it in another encoding, the report says how it was
+/// decoded. RTF is refused at signing; RTF accepted below level 9 is sent unchanged, since a
+/// conversion could silently change its meaning.
 std::string text_of(const Report& report) {
   if (hl7::is_utf8(report.text) && hl7::is_rtf(report.text)) {
     return report.text +
@@ -278,8 +278,8 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
   return out;
 }
 
-/// Exam numbers begin anew in a new federation; when the exam came does not. A resend has an id of
-/// its own, or an interface engine that remembers the first would acknowledge it and drop it.
+/// Exam numbers restart in a new federation, but arrival times do not repeat. A resend has its own
+/// id, or an interface engine that remembers the first would acknowledge it and drop it.
 std::string id_of(const DeliveryJob& job) {
   const FedTime resent = resend_asked_at(job.record);
   return message_id(job.exam_number, job.version, job.feed,

@@ -191,7 +191,7 @@ function Menu({onClose}) {
       h(Trouble, {text: state.text}));
 }
 
-/** Loads the page anew, which ends every component and all state of every module. */
+/** Reloads the page, which discards every component and all module state. */
 function startAfresh() {
   root.unmount();
   location.replace('/');

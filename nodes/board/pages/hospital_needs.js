@@ -281,7 +281,7 @@ function NewReports({needs, onOpen, onSeen}) {
 }
 
 /**
- * A question that somebody else answers stays on screen while its field has the focus.
+ * A question that another user answers stays on screen while its field has the focus.
  * @param {Need[]} needs
  */
 function useKeptWhileTyping(needs) {

@@ -30,7 +30,7 @@ export function moreOf(exam) {
   return asked ? `${asked.text} (${asked.by}, ${clock(asked.at)})` : '';
 }
 
-/** A declined exam is made anew only where its images were declined. */
+/** A declined exam is acquired again only if the reader declined its images. */
 const wanting = ['ExamReady', 'ImagesWanted', 'ReadDeclined'];
 
 /**
