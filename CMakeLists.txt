@@ -1,5 +1,5 @@
-# Vigie. This list is the architecture (ARCHITECTURE.md): a module sees only what it declares, and only
-# what is declared above it. ops/cmake/VigieModule.cmake makes that bite.
+# Vigie's modules in dependency order (ARCHITECTURE.md). A module can include only the modules that it
+# declares, and these must be declared above it; ops/cmake/VigieModule.cmake enforces both rules.
 cmake_minimum_required(VERSION 3.25)
 project(vigie VERSION 0.1.0 LANGUAGES C CXX ASM)
 
@@ -40,99 +40,111 @@ find_file(REACT react.production.min.js PATHS /usr/share/nodejs/react/umd REQUIR
 find_file(REACT_DOM react-dom.production.min.js PATHS /usr/share/nodejs/react-dom/umd REQUIRED)
 enable_testing()
 
-# The words.
-vigie_module(messages/types)
+# Messages: value types, the wire format, calendars and HL7. None of them does I/O.
+vigie_module(messages/types FOLDERS node)
 include(VigieSchema)
 vigie_module(messages/codec DEPS messages/types PRIVATE_DEPS messages/schema
              EXTERNAL CapnProto::capnp PkgConfig::xxhash)
+vigie_module(messages/calendar DEPS messages/types PUBLIC_EXTERNAL date::date)
+vigie_module(messages/hl7 FOLDERS text syntax terms payload orders reports
+             DEPS messages/types PRIVATE_DEPS messages/calendar EXTERNAL PkgConfig::sodium PkgConfig::utf8proc)
 
-# The minds: pure. They see values, and each other downwards.
-vigie_module(actors/core/calendar DEPS messages/types PUBLIC_EXTERNAL date::date)
+# Cores: deterministic logic without clocks, threads or I/O.
 vigie_module(actors/core/routing DEPS messages/types)
-vigie_module(actors/core/room DEPS messages/types actors/core/routing EXTERNAL PkgConfig::xxhash)
+vigie_module(actors/core/room FOLDERS rules DEPS messages/types actors/core/routing EXTERNAL PkgConfig::xxhash)
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
-vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS actors/core/calendar
+vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS messages/calendar
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/replica DEPS messages/types)
-vigie_module(actors/core/hl7 DEPS messages/types PRIVATE_DEPS actors/core/calendar
-             EXTERNAL PkgConfig::sodium PkgConfig::utf8proc)
-vigie_module(actors/core/desk DEPS messages/types)
-vigie_module(actors/core/delivery DEPS messages/types actors/core/calendar actors/core/hl7
+vigie_module(actors/core/subscription DEPS messages/types)
+vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7
              EXTERNAL PkgConfig::sodium)
 
-# The memory.
+# Storage.
 vigie_module(storage/journal DEPS messages/types EXTERNAL PkgConfig::sodium)
 vigie_module(storage/memory DEPS storage/journal)
-vigie_module(storage/rocks DEPS storage/journal EXTERNAL RocksDB::rocksdb-shared)
+vigie_module(storage/wal DEPS storage/journal EXTERNAL RocksDB::rocksdb-shared)
+vigie_module(storage/rocks DEPS storage/journal storage/wal EXTERNAL RocksDB::rocksdb-shared)
 
-# The eyes.
+# Logs and metrics.
 vigie_module(ops/telemetry DEPS messages/types EXTERNAL spdlog::spdlog)
 vigie_module(ops/exporter DEPS ops/telemetry EXTERNAL prometheus-cpp::core PkgConfig::httplib)
 
-# The configuration.
-vigie_module(config/settings DEPS messages/types PRIVATE_DEPS actors/core/calendar
+# Configuration.
+vigie_module(config/settings DEPS messages/types PRIVATE_DEPS messages/calendar
              EXTERNAL tomlplusplus::tomlplusplus OpenSSL::Crypto)
-vigie_module(config/zones DEPS messages/types actors/core/calendar EXTERNAL date::date-tz)
+vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::date-tz)
 
-# The hands: thin shells around the minds, one CAF actor each. They never see each other.
+# CAF actors, which drive the cores. No actor module includes another; nodes/site connects them.
 vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
-vigie_module(actors/host DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
+vigie_module(actors/host FOLDERS base cluster storage clients
+             DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
              actors/core/replica storage/journal ops/telemetry PRIVATE_DEPS actors/loop
              EXTERNAL PkgConfig::sodium Threads::Threads
              PUBLIC_EXTERNAL caf_core)
 
-vigie_module(actors/desk DEPS messages/types PRIVATE_DEPS actors/core/desk actors/loop
+vigie_module(actors/desk DEPS messages/types PRIVATE_DEPS actors/core/subscription actors/loop
              PUBLIC_EXTERNAL caf_core)
 vigie_module(actors/delivery DEPS messages/types
              PRIVATE_DEPS actors/core/delivery actors/loop ops/telemetry
              PUBLIC_EXTERNAL caf_core)
 
-# The bodies.
+# Network adapters and programs.
 vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::sodium)
-# What a hospital's messages mean, and the sockets that they come by.
-vigie_module(nodes/hospital DEPS messages/types config/settings ops/telemetry actors/core/hl7 actors/core/delivery
+# From HL7 messages to commands, and the MLLP sockets that carry them.
+vigie_module(nodes/hospital DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              actors/core/room PRIVATE_DEPS config/zones EXTERNAL PkgConfig::sodium)
-vigie_module(nodes/door DEPS messages/types config/settings ops/telemetry actors/core/hl7 actors/core/delivery
+vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              nodes/hospital EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec
              EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
 
 vigie_module(nodes/site DEPS config/settings
-             PRIVATE_DEPS messages/codec actors/loop actors/host actors/desk actors/delivery actors/core/room
-                          actors/core/hl7
-                          actors/core/kpi storage/rocks nodes/link nodes/door ops/telemetry ops/exporter config/zones)
+             PRIVATE_DEPS messages/codec messages/hl7 actors/core/room actors/core/kpi
+                          actors/loop actors/host actors/desk actors/delivery
+                          storage/rocks nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 if(NOT VIGIE_SANITIZE)
   target_link_libraries(vigied PRIVATE PkgConfig::tcmalloc)  # a tenth less processor time under load
   target_compile_definitions(vigied PRIVATE VIGIE_TCMALLOC)
 endif()
 target_compile_definitions(vigied PRIVATE VIGIE_VERSION="${PROJECT_VERSION}")
-vigie_program(vigie nodes/vigie DEPS messages/codec actors/core/hl7 actors/core/room actors/core/kpi
-              actors/core/replica storage/rocks config/settings config/zones
-              nodes/link nodes/door nodes/hospital nodes/client
-              EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::edit PkgConfig::sodium)
+
+# The command line.
+vigie_module(nodes/vigie/common DEPS messages/codec config/settings config/zones nodes/link nodes/client
+             PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
+vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::edit)
+vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal messages/hl7 actors/core/room)
+vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
+vigie_module(nodes/vigie/query DEPS nodes/vigie/text PRIVATE_DEPS storage/rocks nodes/mllp)
+vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital PRIVATE_DEPS nodes/mllp)
 include(VigieSamples)
-# The web board: a client with pages. Boost.Beast is in one source, which is compiled by itself.
-vigie_program(vigie-board nodes/board DEPS messages/codec messages/schema actors/core/hl7 actors/core/views
-              config/settings nodes/hospital nodes/client nodes/link
-              EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json CapnProto::capnp-json OpenSSL::SSL
-                       PkgConfig::sodium PkgConfig::systemd ZLIB::ZLIB)
+vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors/core/kpi actors/core/replica
+             storage/rocks)
+vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/admin nodes/vigie/journal)
+
+# The web board: a client of the nodes that serves browsers.
+vigie_module(nodes/board/http DEPS messages/types EXTERNAL OpenSSL::SSL)
+vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/hl7
+             PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
+vigie_module(nodes/board/store DEPS nodes/board/json nodes/link)
+vigie_module(nodes/board/exams DEPS nodes/board/store actors/core/views nodes/hospital)
+vigie_program(vigie-board nodes/board DEPS nodes/board/http nodes/board/exams config/settings nodes/client
+              EXTERNAL CLI11::CLI11 PkgConfig::systemd ZLIB::ZLIB)
 target_compile_definitions(vigie-board PRIVATE VIGIE_VERSION="${PROJECT_VERSION}")
-set_source_files_properties(nodes/board/web.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-file(GLOB pages CONFIGURE_DEPENDS nodes/board/pages/*.html nodes/board/pages/*.css nodes/board/pages/*.js
-     nodes/board/pages/*.svg)
-vigie_pages(vigie-board ${pages} ${REACT} ${REACT_DOM} ${VIGIE_SCHEMA_COMMENTS})
-# The proof.
+vigie_pages(vigie-board nodes/board/pages ${REACT} ${REACT_DOM} ${VIGIE_SCHEMA_COMMENTS})
+
+# Tests.
 vigie_test(messages/types DEPS messages/types)
 vigie_test(messages/codec DEPS messages/codec messages/schema)
 vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/replica)
-vigie_test(actors/core/calendar DEPS actors/core/calendar)
+vigie_test(messages/calendar DEPS messages/calendar)
 vigie_test(actors/core/routing DEPS actors/core/routing)
 vigie_test(actors/core/room DEPS actors/core/room)
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
 vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room)
-vigie_test(actors/core/hl7 SIM "Fuzz.FiftyThousand*" DEPS actors/core/hl7)
-vigie_test(actors/core/desk DEPS actors/core/desk)
+vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" DEPS messages/hl7)
+vigie_test(actors/core/subscription DEPS actors/core/subscription)
 vigie_test(actors/core/delivery DEPS actors/core/delivery)
 vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
            DEPS actors/host actors/core/room actors/core/replica messages/codec
@@ -148,37 +160,23 @@ vigie_test(config/zones DEPS config/zones)
 vigie_test(ops/telemetry DEPS ops/telemetry)
 vigie_test(ops/exporter DEPS ops/exporter EXTERNAL PkgConfig::httplib)
 vigie_test(nodes/link DEPS nodes/link EXTERNAL cppzmq libzmq)
-vigie_test(nodes/door DEPS nodes/door nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
-# What hospitals' orders become in a room, without sockets.
-vigie_test(orders TIMEOUT 600 WORDS_OF actors/core/room DEPS nodes/hospital actors/core/hl7 actors/core/room)
+vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
+# HL7 orders applied to a waiting room, without sockets.
+vigie_test(orders TIMEOUT 600 WORDS_OF actors/core/room DEPS nodes/hospital messages/hl7 actors/core/room)
 vigie_test(nodes/client DEPS nodes/client nodes/link messages/codec)
 vigie_module(tests/ports)
 vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings
            actors/host ops/telemetry tests/ports)
-vigie_test(nodes/vigie WORDS_OF actors/core/room DEPS messages/codec actors/core/hl7 actors/core/replica
-           actors/core/room config/settings nodes/link nodes/client storage/memory storage/rocks
-           BESIDE nodes/vigie/backup_records.cpp nodes/vigie/cli.cpp nodes/vigie/rings.cpp nodes/vigie/shifts.cpp
-                  nodes/vigie/between_exams.cpp nodes/vigie/hospital_text.cpp nodes/vigie/hours.cpp
-                  nodes/vigie/kept.cpp nodes/vigie/lexicon.cpp
-                  nodes/vigie/protocol_choice.cpp nodes/vigie/sayings.cpp nodes/vigie/sealed_stream.cpp
-                  nodes/vigie/strokes.cpp nodes/vigie/survivor.cpp nodes/vigie/typed.cpp nodes/vigie/look.cpp
-                  nodes/vigie/troubles.cpp nodes/vigie/why_text.cpp nodes/vigie/writing.cpp
-           EXTERNAL nlohmann_json::nlohmann_json PkgConfig::sodium)
+vigie_test(nodes/vigie WORDS_OF actors/core/room DEPS nodes/vigie/query nodes/vigie/journal storage/memory)
 if(TARGET nodes_vigie_test)
   add_dependencies(nodes_vigie_test vigie)  # it runs the program
 endif()
-vigie_test(nodes/board DEPS messages/codec messages/schema actors/core/hl7 actors/core/views nodes/hospital
-           nodes/link
-           BESIDE nodes/board/allowed.cpp nodes/board/form.cpp nodes/board/logins.cpp nodes/board/moments.cpp
-                  nodes/board/people.cpp nodes/board/schema_json.cpp nodes/board/schema_parts.cpp
-                  nodes/board/sealed_json.cpp nodes/board/vault.cpp nodes/board/drafts.cpp
-                  nodes/board/exam_list.cpp nodes/board/files.cpp nodes/board/form_check.cpp
-           EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
+vigie_test(nodes/board DEPS nodes/board/exams)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
 
-# The independent checker: words and their codec, no room, no store (ops/verify). Only its dump reads
-# journals, as their format page says, and records as the room writes them.
+# The independent checker (ops/verify) shares only the message types and the codec with the product. Its dump
+# program alone reads journals.
 vigie_module(tests/verify/linear DEPS messages/types)
 vigie_module(tests/verify DEPS messages/types tests/verify/linear PRIVATE_DEPS messages/codec
              EXTERNAL nlohmann_json::nlohmann_json PkgConfig::sodium)
@@ -205,35 +203,35 @@ vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI
 file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
 add_test(NAME scenarios COMMAND vigie-scenarios ${scenarios})
 _vigie_run_test(scenarios scenario 120)
-# What every command passes, and what is simulated, is made fast. The rest is compiled with -Og, which spares a
-# quarter of the time that it takes.
-foreach(hurried messages_types messages_codec actors_core_routing actors_core_room actors_core_kpi actors_core_replica
-                actors_core_desk actors_core_hl7 actors_loop actors_host actors_desk nodes_link nodes_client nodes_site
-                storage_journal storage_memory storage_rocks tests_verify_linear tests_sim tests_sim_night)
-  target_compile_options(vigie_${hurried} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
+# The path of every command and the simulator are compiled with -O2. The rest uses -Og, which takes a quarter
+# less time to compile.
+foreach(optimised messages_types messages_codec actors_core_routing actors_core_room actors_core_kpi actors_core_replica
+                actors_core_subscription messages_hl7 actors_loop actors_host actors_desk nodes_link nodes_client nodes_site
+                storage_journal storage_memory storage_wal storage_rocks tests_verify_linear tests_sim tests_sim_night)
+  target_compile_options(vigie_${optimised} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
 endforeach()
 target_compile_options(vigie-bench PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
-# Of a template that several units have, std::string's too, the linker keeps the first copy for all: a fast one.
+# The linker keeps the first copy of a template instance, so optimised objects come first.
 foreach(program vigied vigie-sim)
   foreach(first actors_core_room actors_host messages_codec)
     target_link_options(${program} PRIVATE $<TARGET_OBJECTS:vigie_${first}>)
   endforeach()
 endforeach()
-vigie_program(vigie-hl7 tests/hl7 DEPS actors/core/hl7 EXTERNAL nlohmann_json::nlohmann_json)
+vigie_program(vigie-hl7 tests/hl7 DEPS messages/hl7 EXTERNAL nlohmann_json::nlohmann_json)
 
-# What decodes bytes of the network and the disk, and apply(), under any bytes (tests/fuzz).
+# Fuzz targets for every decoder and for apply() (tests/fuzz).
 include(VigieFuzz)
 vigie_fuzz(client DEPS messages/codec)
 vigie_fuzz(peer DEPS messages/codec)
-vigie_fuzz(hl7 DEPS actors/core/hl7)
+vigie_fuzz(hl7 DEPS messages/hl7)
 vigie_fuzz(journal DEPS storage/journal)
-vigie_fuzz(settings DEPS config/settings BESIDE nodes/link/curve.cpp EXTERNAL libzmq PkgConfig::sodium)
+vigie_fuzz(settings DEPS config/settings nodes/link)
 vigie_fuzz(snapshot DEPS messages/codec actors/core/room)
 vigie_fuzz(apply DEPS messages/codec actors/core/room)
 vigie_fuzz(replica DEPS actors/core/replica)
-vigie_fuzz_seeds(DEPS messages/codec actors/core/hl7 actors/core/room storage/journal config/settings)
+vigie_fuzz_seeds(DEPS messages/codec messages/hl7 actors/core/room storage/journal config/settings)
 
-# Tests of the verbs in ops/, and with real processes.
+# Tests of the scripts in ops/, and tests with real processes.
 vigie_script_test(ops/layers tests/ops/layers_test LABEL e2e TIMEOUT 300)
 vigie_script_test(ops/lint tests/ops/lint_test.py LABEL e2e TIMEOUT 120)
 vigie_script_test(ops/metrics_set tests/ops/telemetry/metrics_set_test.py LABEL unit TIMEOUT 60)
@@ -281,7 +279,7 @@ endforeach()
 vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(e2e/attack tests/e2e/attack_test.py LABEL e2e TIMEOUT 180 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(ops/chaos tests/ops/chaos/chaos_test.py LABEL unit TIMEOUT 60)
+vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
 vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/feed e2e/keys e2e/notify e2e/rejoin
                       e2e/roster e2e/tls e2e/typing)

@@ -8,9 +8,9 @@
 #include <memory>
 #include <string>
 
-#include "messages/types/applied.hpp"
-#include "messages/types/intake.hpp"
-#include "messages/types/report_sender.hpp"
+#include "messages/types/node/applied.hpp"
+#include "messages/types/node/intake.hpp"
+#include "messages/types/node/report_sender.hpp"
 
 namespace vigie::actors {
 

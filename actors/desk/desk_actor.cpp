@@ -11,7 +11,7 @@
 #include <caf/send.hpp>
 #include <caf/stateful_actor.hpp>
 
-#include "actors/core/desk/desk.hpp"
+#include "actors/core/subscription/desk.hpp"
 #include "actors/loop/loop.hpp"
 
 namespace vigie::actors {

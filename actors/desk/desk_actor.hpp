@@ -1,5 +1,5 @@
 // The desks' CAF actor, one for each kind: queue (everything), reader, regulator. It passes batches
-// and subscriptions to its core (actors/core/desk) and what that answers to the link.
+// and subscriptions to its core (actors/core/subscription) and what that answers to the link.
 //
 // It may fail: what it shows can be had from the room again. Then it keeps who is subscribed to
 // what, forgets the rest, and shows nothing until it is given a fresh batch.
@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "messages/types/applied.hpp"
+#include "messages/types/node/applied.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie::actors {

@@ -6,7 +6,7 @@
 #include "actors/host/directory_notes.hpp"
 #include "actors/host/host.hpp"
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {

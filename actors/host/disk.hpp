@@ -9,8 +9,8 @@
 #include <mutex>
 #include <thread>
 
-#include "actors/host/disk_work.hpp"
 #include "actors/host/host.hpp"
+#include "actors/host/storage/disk_work.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 #include "storage/journal/journal.hpp"
 

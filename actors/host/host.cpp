@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {

@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "config/settings/directory_file.hpp"
-#include "messages/types/site_change.hpp"
+#include "messages/types/node/site_change.hpp"
 
 namespace vigie::settings {
 namespace {

@@ -3,11 +3,11 @@
 #include <map>
 #include <set>
 
-#include "actors/core/calendar/holidays.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/settings/directory_source.hpp"
 #include "config/settings/directory_tables.hpp"
 #include "config/settings/table_reader.hpp"
+#include "messages/calendar/holidays.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::settings {

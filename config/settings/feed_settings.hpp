@@ -10,7 +10,7 @@
 
 #include "config/settings/values.hpp"
 #include "messages/types/exam.hpp"
-#include "messages/types/feed_style.hpp"
+#include "messages/types/node/feed_style.hpp"
 #include "messages/types/time.hpp"
 
 namespace vigie::settings {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/calendar/expand.hpp"
+#include "messages/calendar/expand.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/result.hpp"
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/raft.hpp"
+#include "messages/types/node/raft.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/wire.hpp"
 

@@ -4,15 +4,15 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
-#include "nodes/board/allowed.hpp"
-#include "nodes/board/asked.hpp"
 #include "nodes/board/call.hpp"
-#include "nodes/board/exam_list.hpp"
-#include "nodes/board/moments.hpp"
+#include "nodes/board/exams/allowed.hpp"
+#include "nodes/board/exams/exam_list.hpp"
+#include "nodes/board/json/asked.hpp"
+#include "nodes/board/json/moments.hpp"
+#include "nodes/board/json/sealed_json.hpp"
 #include "nodes/board/pages.hpp"
 #include "nodes/board/reference.hpp"
-#include "nodes/board/sealed_json.hpp"
-#include "nodes/board/vault.hpp"
+#include "nodes/board/store/vault.hpp"
 
 namespace vigie::board {
 namespace {

@@ -13,13 +13,13 @@
 #include <vector>
 
 #include "config/settings/board_file.hpp"
-#include "nodes/board/drafts.hpp"
+#include "nodes/board/http/web.hpp"
+#include "nodes/board/http/worker.hpp"
 #include "nodes/board/names.hpp"
-#include "nodes/board/people.hpp"
 #include "nodes/board/reception.hpp"
 #include "nodes/board/screens.hpp"
-#include "nodes/board/web.hpp"
-#include "nodes/board/worker.hpp"
+#include "nodes/board/store/drafts.hpp"
+#include "nodes/board/store/people.hpp"
 
 namespace vigie::board {
 

@@ -3,12 +3,12 @@
 #include <utility>
 #include <variant>
 
-#include "actors/core/hl7/read_back.hpp"
+#include "messages/hl7/reports/read_back.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/board/board.hpp"
 #include "nodes/board/call.hpp"
-#include "nodes/board/form.hpp"
-#include "nodes/board/moments.hpp"
+#include "nodes/board/exams/form.hpp"
+#include "nodes/board/json/moments.hpp"
 
 namespace vigie::board {
 namespace {

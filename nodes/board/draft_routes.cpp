@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
-#include "nodes/board/asked.hpp"
 #include "nodes/board/board.hpp"
 #include "nodes/board/call.hpp"
-#include "nodes/board/drafts.hpp"
-#include "nodes/board/moments.hpp"
+#include "nodes/board/json/asked.hpp"
+#include "nodes/board/json/moments.hpp"
+#include "nodes/board/store/drafts.hpp"
 
 namespace vigie::board {
 namespace {

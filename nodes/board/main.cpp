@@ -16,7 +16,7 @@
 #include "config/settings/client_file.hpp"
 #include "config/settings/named_files.hpp"
 #include "nodes/board/board.hpp"
-#include "nodes/board/moments.hpp"
+#include "nodes/board/json/moments.hpp"
 #include "nodes/board/pages.hpp"
 
 namespace {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "messages/types/directory.hpp"
-#include "nodes/board/schema_json.hpp"
+#include "nodes/board/json/schema_json.hpp"
 #include "nodes/board/seat.hpp"
 #include "nodes/client/directory_parts.hpp"
 

@@ -2,12 +2,13 @@
 
 #include <zlib.h>
 
+#include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <map>
 
 #include "messages/types/assert.hpp"
-#include "nodes/board/vault.hpp"
+#include "nodes/board/store/vault.hpp"
 
 // One object a file: `begin` and `end` are the assembler's (ops/cmake/VigiePages.cmake).
 #define PAGE(number, name) extern "C" const char vigie_page_##number[], vigie_page_end_##number[];
@@ -35,9 +36,12 @@ std::string& own_folder() {
 const Page* read_page(const std::string& path) {
   static std::string text;
   static Page page;
-  const bool is_plain = path.find('/', 1) == std::string::npos;
+  const bool stays_in_folder = path.starts_with('/') && path.find("/.") == std::string::npos;
+  if (own_folder().empty() || !stays_in_folder) return nullptr;
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(own_folder() + path, ignored)) return nullptr;
   std::ifstream in(own_folder() + path, std::ios::binary);
-  if (own_folder().empty() || !is_plain || !in) return nullptr;
+  if (!in) return nullptr;
   text.assign(std::istreambuf_iterator<char>(in), {});
   page = {type_of(path), '"' + hash_name(text) + '"', text, packed(text)};
   return &page;

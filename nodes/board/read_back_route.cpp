@@ -1,9 +1,9 @@
 // POST exams/NUMBER/read-back: a report as the hospital will decode it, before it is signed.
 // It needs only a query, which a centre answers from its own state even when it is cut off.
-#include "actors/core/hl7/read_back.hpp"
+#include "messages/hl7/reports/read_back.hpp"
 #include "nodes/board/board.hpp"
 #include "nodes/board/call.hpp"
-#include "nodes/board/recent_exams.hpp"
+#include "nodes/board/exams/recent_exams.hpp"
 
 namespace vigie::board {
 namespace {

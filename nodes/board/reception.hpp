@@ -11,12 +11,12 @@
 #include <string_view>
 
 #include "config/settings/board_file.hpp"
-#include "nodes/board/logins.hpp"
-#include "nodes/board/people.hpp"
-#include "nodes/board/recent_exams.hpp"
+#include "nodes/board/exams/recent_exams.hpp"
+#include "nodes/board/http/web.hpp"
+#include "nodes/board/http/worker.hpp"
 #include "nodes/board/seat.hpp"
-#include "nodes/board/web.hpp"
-#include "nodes/board/worker.hpp"
+#include "nodes/board/store/logins.hpp"
+#include "nodes/board/store/people.hpp"
 
 namespace vigie::board {
 

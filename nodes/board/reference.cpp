@@ -8,8 +8,8 @@
 #include <string>
 
 #include "messages/types/command.hpp"
+#include "nodes/board/json/schema_parts.hpp"
 #include "nodes/board/pages.hpp"
-#include "nodes/board/schema_parts.hpp"
 
 namespace vigie::board {
 namespace {

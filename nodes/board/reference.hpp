@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "nodes/board/schema_json.hpp"
+#include "nodes/board/json/schema_json.hpp"
 
 namespace vigie::board {
 

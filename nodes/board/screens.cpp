@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
-#include "nodes/board/asked.hpp"
-#include "nodes/board/moments.hpp"
+#include "nodes/board/json/asked.hpp"
+#include "nodes/board/json/moments.hpp"
 
 namespace vigie::board {
 namespace {

@@ -8,9 +8,9 @@
 #include <string>
 #include <string_view>
 
+#include "nodes/board/http/web.hpp"
 #include "nodes/board/names.hpp"
 #include "nodes/board/reception.hpp"
-#include "nodes/board/web.hpp"
 
 namespace vigie::board {
 

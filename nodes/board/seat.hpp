@@ -11,8 +11,8 @@
 #include <memory>
 #include <string>
 
-#include "nodes/board/loop.hpp"
-#include "nodes/board/schema_json.hpp"
+#include "nodes/board/http/loop.hpp"
+#include "nodes/board/json/schema_json.hpp"
 #include "nodes/client/client.hpp"
 
 namespace vigie::board {

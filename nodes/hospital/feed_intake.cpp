@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
-#include "actors/core/hl7/ack.hpp"
-#include "actors/core/hl7/map.hpp"
+#include "messages/hl7/orders/map.hpp"
+#include "messages/hl7/syntax/ack.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/trial_room.hpp"
 #include "ops/telemetry/log.hpp"

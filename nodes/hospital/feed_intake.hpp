@@ -10,7 +10,7 @@
 #include <variant>
 #include <vector>
 
-#include "actors/core/hl7/message.hpp"
+#include "messages/hl7/syntax/message.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/hospital/frame.hpp"
 #include "nodes/hospital/live_feed.hpp"

@@ -6,7 +6,7 @@
 #include <array>
 #include <string>
 
-#include "actors/core/calendar/civil.hpp"
+#include "messages/calendar/civil.hpp"
 
 namespace vigie::hospital {
 namespace {

@@ -4,9 +4,9 @@
 
 #include <string_view>
 
-#include "actors/core/hl7/feed.hpp"
-#include "actors/core/hl7/order.hpp"
 #include "config/settings/settings.hpp"
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/syntax/feed.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/time.hpp"
 

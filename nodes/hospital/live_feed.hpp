@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "actors/core/delivery/local_clock.hpp"
-#include "actors/core/hl7/ack.hpp"
-#include "actors/core/hl7/feed.hpp"
 #include "config/settings/feed_settings.hpp"
+#include "messages/hl7/syntax/ack.hpp"
+#include "messages/hl7/syntax/feed.hpp"
 
 namespace vigie::hospital {
 

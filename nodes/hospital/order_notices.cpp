@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/hl7/context_merge.hpp"
-#include "actors/core/hl7/match.hpp"
-#include "actors/core/hl7/message.hpp"
-#include "actors/core/hl7/same_patient.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
+#include "messages/hl7/syntax/message.hpp"
 #include "nodes/hospital/revision.hpp"
 #include "nodes/hospital/sealed_edits.hpp"
 

@@ -5,17 +5,17 @@
 #include <set>
 #include <utility>
 
-#include "actors/core/hl7/changes.hpp"
-#include "actors/core/hl7/charset.hpp"
-#include "actors/core/hl7/match.hpp"
-#include "actors/core/hl7/same_patient.hpp"
-#include "actors/core/hl7/sealed.hpp"
 #include "actors/core/room/canonical.hpp"
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/text/charset.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
-#include "messages/types/sealed_marks.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/exam_progress.hpp"
 #include "nodes/hospital/order_notices.hpp"
 #include "nodes/hospital/order_run.hpp"

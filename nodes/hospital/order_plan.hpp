@@ -9,12 +9,12 @@
 #include <variant>
 #include <vector>
 
-#include "actors/core/hl7/message_time.hpp"
-#include "actors/core/hl7/order.hpp"
-#include "actors/core/hl7/refusal.hpp"
 #include "config/settings/feed_settings.hpp"
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/payload/message_time.hpp"
+#include "messages/hl7/syntax/refusal.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/exam_lookup.hpp"
+#include "messages/types/node/exam_lookup.hpp"
 #include "nodes/hospital/merged_patients.hpp"
 
 namespace vigie::hospital {

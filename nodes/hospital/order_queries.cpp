@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/hl7/ins.hpp"
+#include "messages/hl7/orders/ins.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/order_plan.hpp"
 

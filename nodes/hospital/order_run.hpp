@@ -12,12 +12,12 @@
 #include <variant>
 #include <vector>
 
-#include "actors/core/hl7/ack.hpp"
-#include "actors/core/hl7/order.hpp"
-#include "actors/core/hl7/report.hpp"
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/reports/report.hpp"
+#include "messages/hl7/syntax/ack.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/exam_lookup.hpp"
-#include "messages/types/intake.hpp"
+#include "messages/types/node/exam_lookup.hpp"
+#include "messages/types/node/intake.hpp"
 #include "nodes/hospital/inbox.hpp"
 #include "nodes/hospital/order_plan.hpp"
 

@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/hl7/ins.hpp"
-#include "actors/core/hl7/message.hpp"
-#include "actors/core/hl7/same_patient.hpp"
+#include "messages/hl7/orders/ins.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/syntax/message.hpp"
 
 namespace vigie::hospital {
 namespace {

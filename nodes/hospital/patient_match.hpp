@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "actors/core/hl7/order.hpp"
+#include "messages/hl7/orders/order.hpp"
 #include "messages/types/exam.hpp"
 
 namespace vigie::hospital {

@@ -5,11 +5,11 @@
 #include <string>
 #include <utility>
 
-#include "actors/core/hl7/changes.hpp"
-#include "actors/core/hl7/match.hpp"
-#include "actors/core/hl7/message.hpp"
-#include "actors/core/hl7/same_patient.hpp"
 #include "actors/core/room/levels.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/syntax/message.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/patient_match.hpp"

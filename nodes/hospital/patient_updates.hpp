@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/core/hl7/order.hpp"
+#include "messages/hl7/orders/order.hpp"
 #include "nodes/hospital/order_plan.hpp"
 
 namespace vigie::hospital {

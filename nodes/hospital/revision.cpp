@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/hl7/changes.hpp"
-#include "actors/core/hl7/sealed.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/payload/sealed.hpp"
 
 namespace vigie::hospital {
 namespace {

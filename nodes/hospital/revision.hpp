@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "actors/core/hl7/message_time.hpp"
-#include "actors/core/hl7/order.hpp"
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/payload/message_time.hpp"
 #include "messages/types/exam.hpp"
 
 namespace vigie::hospital {

@@ -4,11 +4,11 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/hl7/changes.hpp"
-#include "actors/core/hl7/context_merge.hpp"
-#include "actors/core/hl7/laterality.hpp"
-#include "actors/core/hl7/match.hpp"
-#include "actors/core/hl7/side_words.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
+#include "messages/hl7/terms/side_words.hpp"
 
 namespace vigie::hospital {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "actors/core/hl7/sealed.hpp"
+#include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam.hpp"
 
 namespace vigie::hospital {

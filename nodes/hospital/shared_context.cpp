@@ -4,10 +4,10 @@
 #include <iterator>
 #include <utility>
 
-#include "actors/core/hl7/changes.hpp"
-#include "actors/core/hl7/context_merge.hpp"
-#include "actors/core/hl7/laterality.hpp"
-#include "actors/core/hl7/match.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
 #include "nodes/hospital/patient_match.hpp"
 #include "nodes/hospital/sealed_edits.hpp"
 

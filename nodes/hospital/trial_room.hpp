@@ -12,11 +12,11 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/core/hl7/ack.hpp"
 #include "actors/core/room/room.hpp"
+#include "messages/hl7/syntax/ack.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/exam_lookup.hpp"
-#include "messages/types/intake.hpp"
+#include "messages/types/node/exam_lookup.hpp"
+#include "messages/types/node/intake.hpp"
 
 namespace vigie::hospital {
 

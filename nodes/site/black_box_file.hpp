@@ -1,11 +1,11 @@
-// The page in which a process leaves behind what it was applying (actors/host/black_box.hpp): a
-// file in the data folder, mapped, so that a store survives the process without a call or a sync.
+// The page in which a process leaves behind what it was applying (actors/host/base/black_box.hpp):
+// a file in the data folder, mapped, so that a store survives the process without a call or a sync.
 // To delete it while the node is stopped means: try again.
 #pragma once
 
 #include <filesystem>
 
-#include "actors/host/black_box.hpp"
+#include "actors/host/base/black_box.hpp"
 
 namespace vigie::site {
 

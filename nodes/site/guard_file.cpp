@@ -9,7 +9,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::site {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "actors/host/room_actor.hpp"
-#include "messages/types/exam_lookup.hpp"
+#include "messages/types/node/exam_lookup.hpp"
 
 namespace vigie::site {
 

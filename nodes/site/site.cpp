@@ -7,7 +7,6 @@
 #include <future>
 #include <random>
 
-#include "actors/core/hl7/match.hpp"
 #include "actors/delivery/delivery_actor.hpp"
 #include "actors/desk/desk_actor.hpp"
 #include "actors/host/disk.hpp"
@@ -15,6 +14,7 @@
 #include "config/settings/directory_check.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/zones/zones.hpp"
+#include "messages/hl7/orders/match.hpp"
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/build_number.hpp"
 #include "nodes/site/front.hpp"

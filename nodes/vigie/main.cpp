@@ -2,8 +2,8 @@
 #include <CLI/CLI.hpp>
 #include <iostream>
 
-#include "nodes/vigie/cli.hpp"
-#include "nodes/vigie/help_page.hpp"
+#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/help_page.hpp"
 
 int main(int argc, char** argv) {
   using namespace vigie::cli;

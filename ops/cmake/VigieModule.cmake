@@ -34,16 +34,24 @@ function(_vigie_stage folder out)
   set(${out} "${root}" PARENT_SCOPE)
 endfunction()
 
-# vigie_module(FOLDER [DEPS module...] [PRIVATE_DEPS module...] [EXTERNAL target...]
-#              [PUBLIC_EXTERNAL target...])
+# vigie_module(FOLDER [FOLDERS subfolder...] [DEPS module...] [PRIVATE_DEPS module...]
+#              [EXTERNAL target...] [PUBLIC_EXTERNAL target...])
+# FOLDERS are compiled into the same library; `ops/check layers` refuses include cycles between them.
 # DEPS appear in the module's headers, PRIVATE_DEPS only in its sources. EXTERNAL libraries are
 # private too; a module that must show one in its headers says PUBLIC_EXTERNAL.
 function(vigie_module folder)
-  cmake_parse_arguments(M "" "" "DEPS;PRIVATE_DEPS;EXTERNAL;PUBLIC_EXTERNAL" ${ARGN})
+  cmake_parse_arguments(M "" "" "FOLDERS;DEPS;PRIVATE_DEPS;EXTERNAL;PUBLIC_EXTERNAL" ${ARGN})
   _vigie_target("${folder}" target)
   _vigie_stage("${folder}" stage)
-  file(GLOB headers CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.hpp")
-  file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
+  list(TRANSFORM M_FOLDERS PREPEND "${folder}/")
+  set(headers "")
+  set(sources "")
+  foreach(part IN LISTS M_FOLDERS folder)
+    file(GLOB found CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${part}/*.hpp")
+    list(APPEND headers ${found})
+    file(GLOB found CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${part}/*.cpp")
+    list(APPEND sources ${found})
+  endforeach()
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
   if(NOT headers AND NOT sources)
     return()
@@ -83,16 +91,6 @@ function(vigie_program name folder)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 endfunction()
 
-# Compiles these files of programs into `target`, which tests them.
-function(_vigie_beside target)
-  foreach(file IN LISTS ARGN)
-    get_filename_component(folder "${file}" DIRECTORY)
-    _vigie_stage("${folder}" stage)
-    target_sources(${target} PRIVATE "${CMAKE_SOURCE_DIR}/${file}")
-    target_include_directories(${target} PRIVATE "${stage}")
-  endforeach()
-endfunction()
-
 # What may take longest begins first, so that short ones fill the other processors until it ends.
 # ctest is given two places for each processor (ops/test), and a test takes two.
 function(_vigie_run_test name label timeout)
@@ -105,12 +103,12 @@ function(vigie_tests_that_wait)
 endfunction()
 
 # vigie_test(FOLDER [LABEL unit|scenario|sim|e2e] [SIM pattern] [TIMEOUT s] [DEPS ...] [EXTERNAL ...]
-#            [WORDS_OF FOLDER] [BESIDE FILE...]):
+#            [WORDS_OF FOLDER]):
 # the *_test.cpp of tests/FOLDER as one GoogleTest program, run by ctest as FOLDER. Tests that match
 # SIM (a --gtest_filter) take seconds: they run apart, as FOLDER/sim, with the label sim. WORDS_OF:
 # sees the headers of that folder of tests, too.
 function(vigie_test folder)
-  cmake_parse_arguments(T "" "LABEL;TIMEOUT;SIM;WORDS_OF" "DEPS;BESIDE;EXTERNAL" ${ARGN})
+  cmake_parse_arguments(T "" "LABEL;TIMEOUT;SIM;WORDS_OF" "DEPS;EXTERNAL" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/${folder}/*.cpp")
   if(NOT sources)
     return()
@@ -133,7 +131,6 @@ function(vigie_test folder)
     _vigie_stage("tests/${T_WORDS_OF}" words)
     target_include_directories(${name} PRIVATE "${words}")
   endif()
-  _vigie_beside(${name} ${T_BESIDE})
   target_link_libraries(${name} PRIVATE vigie_flags ${deps} ${T_EXTERNAL} GTest::gtest_main)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
   set(quick "")

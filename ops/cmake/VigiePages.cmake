@@ -1,12 +1,17 @@
-# vigie_pages(TARGET FILE...): puts files into a program as they are, for nodes/board/pages.cpp, which
-# finds them by name through the generated "pages.inc".
-function(vigie_pages target)
+# vigie_pages(TARGET FOLDER FILE...): embeds the pages below FOLDER, named by their relative paths, and the
+# other files, named without their folders. nodes/board/pages.cpp finds them through the generated "pages.inc".
+function(vigie_pages target folder)
+  set(folder "${CMAKE_SOURCE_DIR}/${folder}")
+  file(GLOB_RECURSE pages CONFIGURE_DEPENDS "${folder}/*.html" "${folder}/*.css" "${folder}/*.js" "${folder}/*.svg")
   set(out "${CMAKE_BINARY_DIR}/generated/pages")
   set(assembler "")
   set(list "")
   set(number 0)
-  foreach(file IN LISTS ARGN)
+  foreach(file IN LISTS pages ARGN)
     get_filename_component(name "${file}" NAME)
+    if(file IN_LIST pages)
+      file(RELATIVE_PATH name "${folder}" "${file}")
+    endif()
     string(APPEND assembler ".global vigie_page_${number}, vigie_page_end_${number}\n"
            "vigie_page_${number}: .incbin \"${file}\"\nvigie_page_end_${number}: .byte 0\n")
     string(APPEND list "PAGE(${number}, \"${name}\")\n")
@@ -15,7 +20,7 @@ function(vigie_pages target)
   file(CONFIGURE OUTPUT "${out}/pages.s" @ONLY
        CONTENT ".section .rodata\n${assembler}.section .note.GNU-stack,\"\",%progbits\n")
   file(CONFIGURE OUTPUT "${out}/pages.inc" CONTENT "${list}" @ONLY)
-  set_source_files_properties("${out}/pages.s" PROPERTIES OBJECT_DEPENDS "${ARGN}" LANGUAGE ASM)
+  set_source_files_properties("${out}/pages.s" PROPERTIES OBJECT_DEPENDS "${pages};${ARGN}" LANGUAGE ASM)
   target_sources(${target} PRIVATE "${out}/pages.s")
   target_include_directories(${target} PRIVATE "${out}")
 endfunction()

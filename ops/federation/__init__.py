@@ -1,5 +1,5 @@
 """A federation of real nodes on this machine: made by `vigie init`, started, asked, stopped. ops/story,
-ops/chaos and tests/e2e add what is theirs."""
+tests/chaos and tests/e2e add what is theirs."""
 import json
 import os
 import re

@@ -20,8 +20,8 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/entry.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/node/entry.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
 

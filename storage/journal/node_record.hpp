@@ -8,8 +8,8 @@
 #include <string_view>
 #include <utility>
 
-#include "messages/types/entry.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/node/entry.hpp"
 #include "messages/types/result.hpp"
 #include "storage/journal/journal.hpp"
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/entry.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/node/entry.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::storage {

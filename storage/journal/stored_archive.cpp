@@ -1,6 +1,6 @@
 // The archive of a StoredJournal: closed exams by index and by exam, and those that another node
 // gave, staged apart until they are known to be the right ones (design D13).
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "storage/journal/stored_journal.hpp"
 
 namespace vigie::storage {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "messages/types/assert.hpp"
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 
 namespace vigie::storage {
 namespace {

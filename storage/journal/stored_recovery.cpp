@@ -1,7 +1,7 @@
 // What a StoredJournal checks when it is opened, and when it is asked to verify itself.
 #include <limits>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "storage/journal/stored_journal.hpp"
 
 namespace vigie::storage {

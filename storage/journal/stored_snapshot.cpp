@@ -1,7 +1,7 @@
 // Snapshots of a StoredJournal.
 #include <algorithm>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "storage/journal/stored_journal.hpp"
 
 namespace vigie::storage {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "storage/journal/node_record.hpp"
 
 namespace vigie::storage {

@@ -4,13 +4,13 @@
 #include <limits>
 #include <utility>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/journal/record.hpp"
 #include "storage/journal/stored_journal.hpp"
-#include "storage/rocks/framed_columns.hpp"
 #include "storage/rocks/rocks_store.hpp"
+#include "storage/wal/framed_columns.hpp"
 
 namespace vigie::storage {
 namespace {

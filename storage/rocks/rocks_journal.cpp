@@ -8,7 +8,7 @@
 
 #include "storage/journal/store.hpp"
 #include "storage/rocks/folder_store.hpp"
-#include "storage/rocks/frame_files.hpp"
+#include "storage/wal/frame_files.hpp"
 
 namespace vigie::storage {
 namespace {

@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "storage/journal/store.hpp"
-#include "storage/rocks/rocks_status.hpp"
 #include "storage/rocks/rocks_view.hpp"
+#include "storage/wal/rocks_status.hpp"
 
 namespace vigie::storage {
 

@@ -14,7 +14,7 @@
 #include <filesystem>
 #include <thread>
 
-#include "storage/rocks/frame_files.hpp"
+#include "storage/wal/frame_files.hpp"
 
 namespace vigie::storage {
 namespace {

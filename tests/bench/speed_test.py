@@ -9,7 +9,7 @@ import unittest
 
 sys.dont_write_bytecode = True
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-PROGRAM = os.path.join(ROOT, "ops", "check.d", "speed")
+PROGRAM = os.path.join(ROOT, "tests", "system", "speed")
 loader = importlib.machinery.SourceFileLoader("speed", PROGRAM)
 speed = importlib.util.module_from_spec(importlib.util.spec_from_loader("speed", loader))
 loader.exec_module(speed)

@@ -14,7 +14,7 @@
 
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/node_record.hpp"
-#include "storage/rocks/framed_columns.hpp"
+#include "storage/wal/framed_columns.hpp"
 #include "tests/contract/journal_fixture.hpp"
 
 namespace vigie::storage {

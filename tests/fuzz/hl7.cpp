@@ -2,11 +2,11 @@
 // reports made from what an order left in the exam, the sealed field, character sets.
 #include <vector>
 
-#include "actors/core/hl7/ack.hpp"
-#include "actors/core/hl7/charset.hpp"
-#include "actors/core/hl7/map.hpp"
-#include "actors/core/hl7/mllp.hpp"
-#include "actors/core/hl7/report.hpp"
+#include "messages/hl7/orders/map.hpp"
+#include "messages/hl7/reports/report.hpp"
+#include "messages/hl7/syntax/ack.hpp"
+#include "messages/hl7/syntax/mllp.hpp"
+#include "messages/hl7/text/charset.hpp"
 #include "messages/types/limits.hpp"
 #include "tests/fuzz/input.hpp"
 

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/hl7/describe.hpp"
-#include "actors/core/hl7/map.hpp"
-#include "actors/core/hl7/message_file.hpp"
+#include "messages/hl7/orders/describe.hpp"
+#include "messages/hl7/orders/map.hpp"
+#include "messages/hl7/syntax/message_file.hpp"
 
 namespace {
 

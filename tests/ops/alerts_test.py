@@ -17,7 +17,7 @@ import yaml  # type: ignore[import]
 
 sys.dont_write_bytecode = True
 from pages_test import ROOT, anchors  # noqa: E402
-sys.path[:0] = [str(ROOT / folder) for folder in ('ops/drills', 'ops/chaos', 'ops')]
+sys.path[:0] = [str(ROOT / folder) for folder in ('tests/drills', 'tests/chaos', 'ops')]
 from drill import missing  # noqa: E402
 from drills import NOT_HERE, SCENES  # noqa: E402
 

@@ -19,9 +19,9 @@ SECTIONS = {
     'actors/core/views/look.cpp': ('exams', 'kept'),
     'actors/core/views/roster_view.cpp': ('roster', 'readers'),
     'actors/core/views/why_view.cpp': ('why',),
-    'nodes/vigie/live_directory.cpp': ('directory',),
-    'nodes/vigie/verb_directory.cpp': ('directory',),
-    'nodes/vigie/verb_incidents.cpp': ('incidents',),
+    'nodes/vigie/common/live_directory.cpp': ('directory',),
+    'nodes/vigie/admin/verb_directory.cpp': ('directory',),
+    'nodes/vigie/query/verb_incidents.cpp': ('incidents',),
 }
 SECTIONS |= {f'nodes/vigie/verb_{verb}.cpp': ('Other subcommands',) for verb in (
     'backup', 'doctor', 'feed', 'finding', 'init', 'journal', 'kept', 'key', 'level', 'recover', 'replay',

@@ -13,7 +13,7 @@ FOLDERS = ('actors', 'config', 'messages', 'nodes', 'ops', 'storage', 'tests')
 KINDS = {'', '.c', '.capnp', '.cpp', '.csv', '.hpp', '.md', '.py', '.toml', '.txt'}
 #: The page itself, and those whose rows these numbers are; HL7's events, whose names look the same.
 LEFT_OUT = {DOCS / 'rules.md', DOCS / 'faults.md', DOCS / 'requirements.md', DOCS / 'connect-a-hospital.md',
-            ROOT / 'actors/core/hl7/action.hpp'}
+            ROOT / 'messages/hl7/orders/action.hpp'}
 COMMENT = re.compile(r'(?:^|\s)(?://+|#+)(.*)|/\*(.*?)\*/', re.M)
 DOCSTRING = re.compile(r'"""(.*?)"""', re.S)
 #: "I9 two readers hold one exam" of the room, add("I9", ...) of the simulator.

@@ -11,9 +11,9 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/hl7/map.hpp"
-#include "actors/core/hl7/sealed.hpp"
 #include "actors/core/room/look_up.hpp"
+#include "messages/hl7/orders/map.hpp"
+#include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/order_run.hpp"
 #include "tests/actors/core/room/night.hpp"
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <random>
 
-#include "actors/core/hl7/administrative.hpp"
+#include "messages/hl7/terms/administrative.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {

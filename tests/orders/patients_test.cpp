@@ -1,8 +1,8 @@
 // Whose exam it is: what hospitals write under numbers that they use again.
 #include <set>
 
-#include "actors/core/hl7/match.hpp"
-#include "actors/core/hl7/same_patient.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {

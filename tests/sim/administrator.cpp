@@ -2,7 +2,7 @@
 
 #include <cstring>
 
-#include "messages/types/site_change.hpp"
+#include "messages/types/node/site_change.hpp"
 
 namespace vigie::sim {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 
 namespace vigie::sim {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "tests/sim/machine.hpp"
 #include "tests/sim/process.hpp"
 

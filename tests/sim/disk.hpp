@@ -1,13 +1,13 @@
 // The disk thread of a centre, without a thread: it gathers the jobs that wait, lets the production
-// code (actors/host/disk_work) write them on a MemoryDisk whose syncs are held, and is done a
-// seeded while later. What a crash meanwhile leaves of the bytes is drawn.
+// code (actors/host/storage/disk_work) write them on a MemoryDisk whose syncs are held, and is done
+// a seeded while later. What a crash meanwhile leaves of the bytes is drawn.
 #pragma once
 
 #include <deque>
 #include <memory>
 #include <vector>
 
-#include "actors/host/disk_work.hpp"
+#include "actors/host/storage/disk_work.hpp"
 #include "nodes/site/guard_file.hpp"
 #include "storage/memory/memory_disk.hpp"
 #include "tests/sim/chance.hpp"

@@ -115,7 +115,7 @@ class Hospital final : public Person {
     if (!at->second.needs_images) open_.erase(at);
   }
 
-  /// As nodes/door does with an HL7 message: the same command at another door when nothing is
+  /// As nodes/mllp does with an HL7 message: the same command at another door when nothing is
   /// heard.
   void feed(std::uint64_t number) {
     const auto at = open_.find(number);

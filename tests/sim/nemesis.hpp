@@ -18,7 +18,7 @@ namespace vigie::sim {
   X(crash)             /* kill -9, some unsynced bytes lost; starts again */                      \
   X(crash_leader)      /* the same, of whoever leads */                                           \
   X(crash_in_step)     /* the same, between two messages of its actors */                         \
-  X(crash_at_failpoint)/* the same, at one of the durable steps (messages/types/failpoint.hpp) */ \
+  X(crash_at_failpoint)/* the same, at one of the durable steps (messages/types/node/failpoint.hpp) */ \
   X(crash_again)       /* three times in a row */                                                 \
   X(crash_majority)    /* all but one */                                                          \
   X(crash_all)                                                                                    \

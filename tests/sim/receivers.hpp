@@ -9,8 +9,8 @@
 #include <tuple>
 
 #include "actors/core/room/state.hpp"
-#include "messages/types/applied.hpp"
-#include "messages/types/report_sender.hpp"
+#include "messages/types/node/applied.hpp"
+#include "messages/types/node/report_sender.hpp"
 #include "tests/sim/chance.hpp"
 #include "tests/sim/watch.hpp"
 #include "tests/sim/world.hpp"

@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/site_change.hpp"
+#include "messages/types/node/site_change.hpp"
 #include "tests/verify/content.hpp"
 #include "tests/verify/dump_reader.hpp"
 

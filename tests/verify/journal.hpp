@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "messages/types/command.hpp"
-#include "messages/types/entry.hpp"
+#include "messages/types/node/entry.hpp"
 #include "tests/verify/records.hpp"
 #include "tests/verify/verdict.hpp"
 

@@ -19,9 +19,9 @@
 #include <variant>
 #include <vector>
 
-#include "actors/core/hl7/ack.hpp"
+#include "messages/hl7/syntax/ack.hpp"
 #include "messages/types/ids.hpp"
-#include "messages/types/report_sender.hpp"
+#include "messages/types/node/report_sender.hpp"
 #include "messages/types/time.hpp"
 
 namespace vigie::delivery {

@@ -16,9 +16,9 @@
 #include <variant>
 #include <vector>
 
-#include "messages/types/applied.hpp"
 #include "messages/types/command.hpp"
-#include "messages/types/report_sender.hpp"
+#include "messages/types/node/applied.hpp"
+#include "messages/types/node/report_sender.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::delivery {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "actors/core/calendar/civil.hpp"
+#include "messages/calendar/civil.hpp"
 
 namespace vigie::delivery {
 namespace {

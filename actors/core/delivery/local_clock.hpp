@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/calendar/expand.hpp"
-#include "actors/core/hl7/report.hpp"
+#include "messages/calendar/expand.hpp"
+#include "messages/hl7/reports/report.hpp"
 #include "messages/types/time.hpp"
 
 namespace vigie::delivery {

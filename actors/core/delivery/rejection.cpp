@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "actors/core/hl7/codes.hpp"
+#include "messages/hl7/terms/codes.hpp"
 
 namespace vigie::delivery {
 namespace {

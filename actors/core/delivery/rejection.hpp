@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "actors/core/hl7/ack.hpp"
+#include "messages/hl7/syntax/ack.hpp"
 
 namespace vigie::delivery {
 

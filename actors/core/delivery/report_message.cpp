@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "actors/core/delivery/resend.hpp"
-#include "actors/core/hl7/charset.hpp"
-#include "actors/core/hl7/codes.hpp"
-#include "actors/core/hl7/message.hpp"
-#include "actors/core/hl7/read_back.hpp"
-#include "actors/core/hl7/report_history.hpp"
-#include "actors/core/hl7/sealed.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/reports/read_back.hpp"
+#include "messages/hl7/reports/report_history.hpp"
+#include "messages/hl7/syntax/message.hpp"
+#include "messages/hl7/terms/codes.hpp"
+#include "messages/hl7/text/charset.hpp"
 
 namespace vigie::delivery {
 namespace {

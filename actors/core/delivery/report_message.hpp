@@ -7,9 +7,9 @@
 #include <string_view>
 
 #include "actors/core/delivery/local_clock.hpp"
-#include "actors/core/hl7/feed.hpp"
-#include "actors/core/hl7/report.hpp"
-#include "messages/types/applied.hpp"
+#include "messages/hl7/reports/report.hpp"
+#include "messages/hl7/syntax/feed.hpp"
+#include "messages/types/node/applied.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::delivery {

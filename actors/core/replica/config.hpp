@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "messages/types/entry.hpp"
 #include "messages/types/ids.hpp"
-#include "messages/types/member.hpp"
-#include "messages/types/raft.hpp"
+#include "messages/types/node/entry.hpp"
+#include "messages/types/node/member.hpp"
+#include "messages/types/node/raft.hpp"
 #include "messages/types/time.hpp"
 
 namespace vigie::replica {

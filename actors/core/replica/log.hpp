@@ -9,8 +9,8 @@
 #include <optional>
 #include <vector>
 
-#include "messages/types/entry.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/node/entry.hpp"
 
 namespace vigie::replica {
 

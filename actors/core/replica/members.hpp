@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "actors/core/replica/config.hpp"
-#include "messages/types/entry.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/node/entry.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::replica {

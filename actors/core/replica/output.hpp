@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "messages/types/entry.hpp"
 #include "messages/types/ids.hpp"
-#include "messages/types/raft.hpp"
+#include "messages/types/node/entry.hpp"
+#include "messages/types/node/raft.hpp"
 
 namespace vigie::replica {
 

@@ -24,9 +24,9 @@
 #include "actors/core/replica/output.hpp"
 #include "actors/core/replica/progress.hpp"
 #include "actors/core/replica/writes.hpp"
-#include "messages/types/entry.hpp"
 #include "messages/types/ids.hpp"
-#include "messages/types/raft.hpp"
+#include "messages/types/node/entry.hpp"
+#include "messages/types/node/raft.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "actors/core/room/state.hpp"
-#include "messages/types/exam_lookup.hpp"
+#include "messages/types/node/exam_lookup.hpp"
 
 namespace vigie::room {
 

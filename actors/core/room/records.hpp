@@ -8,7 +8,7 @@
 
 #include "actors/core/room/canonical.hpp"
 #include "messages/types/command.hpp"
-#include "messages/types/member.hpp"
+#include "messages/types/node/member.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie::room {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "messages/types/key_change.hpp"
-#include "messages/types/site_change.hpp"
+#include "messages/types/node/key_change.hpp"
+#include "messages/types/node/site_change.hpp"
 
 namespace vigie::room {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "messages/types/limits.hpp"
-#include "messages/types/sealed_marks.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
 namespace {

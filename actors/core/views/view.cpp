@@ -1,6 +1,6 @@
 #include "actors/core/views/view.hpp"
 
-#include "actors/core/calendar/civil.hpp"
+#include "messages/calendar/civil.hpp"
 
 namespace vigie::views {
 

@@ -1,22 +1,23 @@
 // The frame around the screens: who is there, in which role, whether what is shown is of now.
 
-import {notificationPermission, setScreenTitle, useAlarm, useWakefulTab} from './alarms.js';
+import {notificationPermission, setScreenTitle, useAlarm, useWakefulTab} from './common/alarms.js';
+import {flushDrafts, restoreDrafts} from './common/drafts.js';
+import {keySettings, knownKeys} from './common/keys.js';
+import {actAs, call, Link, watchDoor} from './common/link.js';
+import {useIsSoundBlocked} from './common/sound.js';
+import {age, Button, clock, Dialog, h, Trouble, useAction, useTicks} from './common/ui.js';
+import {language, placeName, say, setLanguage} from './common/words.js';
 import {Locked, LogIn} from './doors.js';
-import {flushDrafts, restoreDrafts} from './drafts.js';
-import {keySettings, knownKeys} from './keys.js';
-import {actAs, call, Link, watchDoor} from './link.js';
-import {useIsSoundBlocked} from './sound.js';
-import {age, Button, clock, Dialog, h, Trouble, useAction, useTicks} from './ui.js';
-import {language, placeName, say, setLanguage} from './words.js';
 
-/** @typedef {import('./types').Me} Me */
-/** @typedef {import('./types').Json} Json */
+
+/** @typedef {import('./common/types').Me} Me */
+/** @typedef {import('./common/types').Json} Json */
 /** @typedef {{me: Me, link: Link}} ScreenProps What each screen is given. */
 
-const reader = () => import('./reader.js').then((module) => module.Reader);
-const regulator = () => import('./regulator.js').then((module) => module.Regulator);
-const duty = () => import('./duty.js').then((module) => module.Duty);
-const hospital = () => import('./hospital.js').then((module) => module.Hospital);
+const reader = () => import('./reader/reader.js').then((module) => module.Reader);
+const regulator = () => import('./regulator/regulator.js').then((module) => module.Regulator);
+const duty = () => import('./duty/duty.js').then((module) => module.Duty);
+const hospital = () => import('./hospital/hospital.js').then((module) => module.Hospital);
 /**
  * By role, in the order in which somebody who has several is shown them. Each is fetched when it is
  * needed.

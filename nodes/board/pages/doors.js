@@ -1,9 +1,9 @@
 // Logging in, a key of one's own, a locked screen.
 
-import {useAlarmTitles} from './alarms.js';
-import {call} from './link.js';
-import {Button, Field, h, Trouble, useAction, useKeys} from './ui.js';
-import {say} from './words.js';
+import {useAlarmTitles} from './common/alarms.js';
+import {call} from './common/link.js';
+import {Button, Field, h, Trouble, useAction, useKeys} from './common/ui.js';
+import {say} from './common/words.js';
 
 /** @param {{onIn: () => void}} props */
 export function LogIn({onIn}) {

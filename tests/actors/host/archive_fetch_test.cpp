@@ -1,5 +1,5 @@
 // Fetching archive records from a peer, piece by piece, and finding out who lies.
-#include "actors/host/archive_fetch.hpp"
+#include "actors/host/storage/archive_fetch.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/host/checkpoints.hpp"
+#include "actors/host/storage/checkpoints.hpp"
 
 #include <gtest/gtest.h>
 

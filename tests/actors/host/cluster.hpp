@@ -17,8 +17,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/host/disk_work.hpp"
 #include "actors/host/host.hpp"
+#include "actors/host/storage/disk_work.hpp"
 #include "storage/memory/memory_disk.hpp"
 #include "tests/actors/core/room/night.hpp"
 

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "tests/actors/host/cluster.hpp"
 
 namespace vigie::actors::test {

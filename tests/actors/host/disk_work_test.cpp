@@ -1,5 +1,5 @@
 // How the disk thread ends its process: a disk that fails, and a record that is damaged.
-#include "actors/host/disk_work.hpp"
+#include "actors/host/storage/disk_work.hpp"
 
 #include <gtest/gtest.h>
 

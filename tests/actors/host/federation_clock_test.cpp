@@ -1,5 +1,5 @@
 // Federation time over restarts (design D3).
-#include "actors/host/federation_clock.hpp"
+#include "actors/host/base/federation_clock.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "actors/host/followers.hpp"
+#include "actors/host/clients/followers.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 
 #include <stdexcept>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 #include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {

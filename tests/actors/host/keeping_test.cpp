@@ -1,7 +1,7 @@
 // Reports that are signed where nobody leads: kept on the node's disk, filed when somebody does.
 #include <gtest/gtest.h>
 
-#include "actors/host/kept_reports.hpp"
+#include "actors/host/clients/kept_reports.hpp"
 #include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {

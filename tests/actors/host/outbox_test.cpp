@@ -1,4 +1,4 @@
-#include "actors/host/outbox.hpp"
+#include "actors/host/base/outbox.hpp"
 
 #include <gtest/gtest.h>
 

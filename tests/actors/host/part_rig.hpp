@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/host/shell.hpp"
+#include "actors/host/base/shell.hpp"
 #include "tests/actors/host/cluster.hpp"
 
 namespace vigie::actors::test {

@@ -1,4 +1,4 @@
-#include "actors/host/proposals.hpp"
+#include "actors/host/base/proposals.hpp"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 // listen to it, and say so.
 #include <gtest/gtest.h>
 
-#include "actors/host/peer_memory.hpp"
+#include "actors/host/base/peer_memory.hpp"
 #include "tests/actors/host/stories.hpp"
 
 namespace vigie::actors::test {

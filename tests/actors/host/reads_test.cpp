@@ -1,4 +1,4 @@
-#include "actors/host/reads.hpp"
+#include "actors/host/clients/reads.hpp"
 
 #include <gtest/gtest.h>
 

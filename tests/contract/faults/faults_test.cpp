@@ -17,9 +17,9 @@
 
 #include "storage/journal/node_record.hpp"
 #include "storage/journal/record.hpp"
-#include "storage/rocks/framed_columns.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 #include "storage/rocks/rocks_store.hpp"
+#include "storage/wal/framed_columns.hpp"
 #include "tests/contract/faults/faulty_files.hpp"
 #include "tests/contract/faults/script.hpp"
 

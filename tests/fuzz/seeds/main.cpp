@@ -5,8 +5,6 @@
 #include <fstream>
 #include <string>
 
-#include "actors/core/hl7/ack.hpp"
-#include "actors/core/hl7/mllp.hpp"
 #include "config/settings/client_file.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/settings/settings.hpp"
@@ -14,12 +12,14 @@
 #include "messages/codec/directory_codec.hpp"
 #include "messages/codec/peer_codec.hpp"
 #include "messages/codec/proposal_codec.hpp"
+#include "messages/hl7/syntax/ack.hpp"
+#include "messages/hl7/syntax/mllp.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/journal/record.hpp"
-#include "tests/actors/core/hl7/samples.hpp"
 #include "tests/fuzz/photograph.hpp"
 #include "tests/fuzz/world.hpp"
 #include "tests/messages/codec/samples.hpp"
+#include "tests/messages/hl7/samples.hpp"
 
 namespace vigie::fuzz {
 namespace {

@@ -1,5 +1,5 @@
 // The table of failpoints, and what a hook sees.
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 
 #include <gtest/gtest.h>
 

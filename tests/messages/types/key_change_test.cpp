@@ -1,4 +1,4 @@
-#include "messages/types/key_change.hpp"
+#include "messages/types/node/key_change.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "messages/types/site_change.hpp"
+#include "messages/types/node/site_change.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // What screens offer is what the room takes: the board's rules against the table of transitions.
-#include "nodes/board/allowed.hpp"
+#include "nodes/board/exams/allowed.hpp"
 
 #include <gtest/gtest.h>
 

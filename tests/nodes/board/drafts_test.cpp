@@ -1,4 +1,4 @@
-#include "nodes/board/drafts.hpp"
+#include "nodes/board/store/drafts.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -7,8 +7,8 @@
 #include <random>
 #include <set>
 
-#include "nodes/board/files.hpp"
-#include "nodes/board/vault.hpp"
+#include "nodes/board/store/files.hpp"
+#include "nodes/board/store/vault.hpp"
 
 namespace vigie::board {
 namespace {

@@ -1,4 +1,4 @@
-#include "nodes/board/exam_list.hpp"
+#include "nodes/board/exams/exam_list.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
-#include "nodes/board/form.hpp"
+#include "nodes/board/exams/form.hpp"
 
 #include <gtest/gtest.h>
 
-#include "nodes/board/moments.hpp"
-#include "nodes/board/sealed_json.hpp"
+#include "nodes/board/json/moments.hpp"
+#include "nodes/board/json/sealed_json.hpp"
 #include "nodes/hospital/feed_map.hpp"
 
 namespace vigie::board {

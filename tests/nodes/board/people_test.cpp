@@ -1,4 +1,4 @@
-#include "nodes/board/people.hpp"
+#include "nodes/board/store/people.hpp"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>
@@ -6,7 +6,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "nodes/board/logins.hpp"
+#include "nodes/board/store/logins.hpp"
 
 namespace vigie::board {
 namespace {

@@ -1,8 +1,8 @@
-#include "nodes/board/schema_json.hpp"
+#include "nodes/board/json/schema_json.hpp"
 
 #include <gtest/gtest.h>
 
-#include "actors/core/hl7/sealed.hpp"
+#include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::board {

@@ -5,7 +5,7 @@
 
 #include <fstream>
 
-#include "messages/types/failpoint.hpp"
+#include "messages/types/node/failpoint.hpp"
 
 namespace vigie::site {
 namespace {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <sstream>
 
-#include "nodes/vigie/backup_records.hpp"
-#include "nodes/vigie/sealed_stream.hpp"
+#include "nodes/vigie/journal/backup_records.hpp"
+#include "nodes/vigie/journal/sealed_stream.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/memory/memory_disk.hpp"
 

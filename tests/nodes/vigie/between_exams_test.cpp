@@ -1,5 +1,5 @@
 // What a reader hears between two exams: once, and of what concerns them.
-#include "nodes/vigie/between_exams.hpp"
+#include "nodes/vigie/text/between_exams.hpp"
 
 #include <gtest/gtest.h>
 

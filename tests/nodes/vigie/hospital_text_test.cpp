@@ -1,5 +1,5 @@
 // What a hospital is told of its exams.
-#include "nodes/vigie/hospital_text.hpp"
+#include "nodes/vigie/text/hospital_text.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Hours as they are typed at a desk in France, the two nights among them whose clocks are changed.
-#include "nodes/vigie/hours.hpp"
+#include "nodes/vigie/common/hours.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "nodes/vigie/kept.hpp"
+#include "nodes/vigie/text/kept.hpp"
 
 #include <gtest/gtest.h>
 

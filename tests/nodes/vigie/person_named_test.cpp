@@ -1,7 +1,7 @@
 // Whom the words at the beginning of a line name.
 #include <gtest/gtest.h>
 
-#include "nodes/vigie/protocol_choice.hpp"
+#include "nodes/vigie/text/protocol_choice.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "nodes/vigie/protocol_choice.hpp"
+#include "nodes/vigie/text/protocol_choice.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // What whoever organises the guard is told at once, and what rings again until somebody has it.
-#include "nodes/vigie/rings.hpp"
+#include "nodes/vigie/text/rings.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // What a French desk says of a refusal and of an event comes from codes, never from English words.
-#include "nodes/vigie/sayings.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 #include <gtest/gtest.h>
 
-#include "nodes/vigie/lexicon.hpp"
+#include "nodes/vigie/text/lexicon.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "nodes/vigie/strokes.hpp"
+#include "nodes/vigie/terminal/strokes.hpp"
 
 #include <gtest/gtest.h>
 

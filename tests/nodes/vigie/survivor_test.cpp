@@ -1,5 +1,5 @@
 // What a lone survivor's log gets: every node that applies it later makes the same of it.
-#include "nodes/vigie/survivor.hpp"
+#include "nodes/vigie/journal/survivor.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // What somebody has to look at, and the page that says how.
-#include "nodes/vigie/troubles.hpp"
+#include "nodes/vigie/query/troubles.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "nodes/vigie/typed.hpp"
+#include "nodes/vigie/common/typed.hpp"
 
 #include <gtest/gtest.h>
 

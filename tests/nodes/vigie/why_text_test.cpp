@@ -1,5 +1,5 @@
 // Why an exam is where it is, in the words of a French desk.
-#include "nodes/vigie/why_text.hpp"
+#include "nodes/vigie/text/why_text.hpp"
 
 #include <gtest/gtest.h>
 

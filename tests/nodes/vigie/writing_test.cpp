@@ -1,4 +1,4 @@
-#include "nodes/vigie/writing.hpp"
+#include "nodes/vigie/terminal/writing.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "messages/types/key_change.hpp"
 #include "messages/types/limits.hpp"
-#include "messages/types/site_change.hpp"
+#include "messages/types/node/key_change.hpp"
+#include "messages/types/node/site_change.hpp"
 
 namespace vigie::linear {
 namespace {

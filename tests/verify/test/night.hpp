@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "messages/codec/proposal_codec.hpp"
-#include "messages/types/entry.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/entry.hpp"
 #include "tests/verify/content.hpp"
 #include "tests/verify/dump_format.hpp"
 #include "tests/verify/dump_reader.hpp"

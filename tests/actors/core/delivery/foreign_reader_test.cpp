@@ -12,11 +12,11 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/hl7/ack.hpp"
-#include "actors/core/hl7/read_back.hpp"
-#include "actors/core/hl7/report.hpp"
-#include "actors/core/hl7/report_sections.hpp"
-#include "actors/core/hl7/unicode.hpp"
+#include "messages/hl7/reports/read_back.hpp"
+#include "messages/hl7/reports/report.hpp"
+#include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/syntax/ack.hpp"
+#include "messages/hl7/text/unicode.hpp"
 
 namespace vigie::hl7 {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "actors/core/hl7/message.hpp"
+#include "messages/hl7/syntax/message.hpp"
 
 namespace vigie::delivery {
 namespace {

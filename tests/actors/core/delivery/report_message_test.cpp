@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "actors/core/hl7/message.hpp"
-#include "actors/core/hl7/sealed.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/syntax/message.hpp"
 
 namespace vigie::delivery {
 namespace {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "actors/core/replica/replica.hpp"
-#include "messages/types/entry.hpp"
+#include "messages/types/node/entry.hpp"
 
 namespace vigie::replica {
 

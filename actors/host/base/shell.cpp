@@ -1,0 +1,45 @@
+#include "actors/host/base/shell.hpp"
+
+#include "messages/codec/proposal_codec.hpp"
+
+namespace vigie::actors {
+
+FedTime newest_stamp(const std::vector<LogEntry>& entries) {
+  for (auto entry = entries.rbegin(); entry != entries.rend(); ++entry) {
+    if (entry->kind != EntryKind::command) continue;
+    if (const auto payload = codec::split_entry_payload(entry->payload.bytes())) return payload->at;
+  }
+  return {};
+}
+
+Shell::Shell(HostSettings wished, const replica::Start& start, room::Room begun, std::uint64_t seed,
+             Now now, Ports& out, telemetry::NodeMetrics& counts)
+    : settings(std::move(wished)),
+      ports(out),
+      metrics(counts),
+      replica(settings.raft, start, seed, now.boot),
+      room(std::move(begun)),
+      clock(settings.machine_boot, settings.clock_mark,
+            std::max(room.now(), newest_stamp(start.entries)), now),
+      keys_at(utc(now)),
+      held(replica.position(replica.last_index())),
+      outbox(settings, replica, held) {}
+
+const Directory& Shell::directory() const {
+  return room.directory().version > 0 ? room.directory() : settings.founding;
+}
+
+Result<const Key*> Shell::good_key(const PublicKey& bytes) const {
+  const Key* key = directory().key_with(bytes);
+  if (key && key->is_good(keys_at)) return key;
+  const Why dates = key ? why_not_now(*key, keys_at) : Why::none;
+  return dates == Why::none ? Error{Errc::unknown_key, {}} : error_of(Errc::unknown_key, dates);
+}
+
+void Shell::learn_own_key() {
+  for (const Key& key : directory().keys) {
+    if (key.node == settings.self && !key.revoked) own_key = key.id;
+  }
+}
+
+}  // namespace vigie::actors

@@ -1,0 +1,87 @@
+// What the parts of the room's shell have in common: the two cores, the clock, the way out. Host
+// owns it and the parts; each part has one job and a header of its own.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+
+#include "actors/core/replica/replica.hpp"
+#include "actors/core/room/room.hpp"
+#include "actors/host/base/federation_clock.hpp"
+#include "actors/host/base/outbox.hpp"
+#include "actors/host/base/ports.hpp"
+#include "ops/telemetry/node_metrics.hpp"
+
+namespace vigie::actors {
+
+struct Shell {
+  Shell(HostSettings wished, const replica::Start& start, room::Room begun, std::uint64_t seed,
+        Now now, Ports& out, telemetry::NodeMetrics& counts);
+  Shell(const Shell&) = delete;
+  Shell& operator=(const Shell&) = delete;
+
+  /// The replicated one, or before there is any the founding one.
+  const Directory& directory() const;
+  /// Federation time as this node counts it: it goes on when nothing happens, and without a leader.
+  FedTime now(Now now) const { return std::max(room.now(), clock.at(now)); }
+  UtcTime utc(Now now) const { return room.state().utc(this->now(now)); }
+  /// Whose key it is, good at `keys_at`. @errors unknown_key: with the reason, if it is its dates.
+  Result<const Key*> good_key(const PublicKey& bytes) const;
+  /// Of numbers that must never be mistaken for one of an earlier start: replayed entries carry
+  /// them. In a folder made anew the starts are counted anew, hence the part that is drawn.
+  std::uint64_t first_number() const {
+    return (static_cast<std::uint64_t>(settings.boot.value) << 40) + settings.run / 4;
+  }
+  /// This node's key, as the directory has it.
+  void learn_own_key();
+
+  HostSettings settings;
+  Ports& ports;
+  telemetry::NodeMetrics& metrics;
+  replica::Replica replica;
+  room::Room room;
+  FederationClock clock;
+  KeyId own_key;
+  /// UTC for which this node's doors judge keys: of this second, so that all of them say the same.
+  UtcTime keys_at;
+  replica::LogPosition held;  ///< end of the log at our start
+  bool leads = false;         ///< and the room has caught up
+  Outbox outbox;
+};
+
+/// Names for what a part works on.
+class Part {
+ public:
+  Part(const Part&) = delete;
+  Part& operator=(const Part&) = delete;
+
+ protected:
+  explicit Part(Shell& shell)
+      : shell_(shell),
+        settings_(shell.settings),
+        ports_(shell.ports),
+        metrics_(shell.metrics),
+        replica_(shell.replica),
+        room_(shell.room),
+        outbox_(shell.outbox) {}
+  ~Part() = default;
+
+  const Directory& directory() const { return shell_.directory(); }
+
+  Shell& shell_;
+  const HostSettings& settings_;
+  Ports& ports_;
+  telemetry::NodeMetrics& metrics_;
+  replica::Replica& replica_;
+  room::Room& room_;
+  Outbox& outbox_;
+};
+
+/// Proposes a command as this node, or refuses it at once: what a feed asks for, or a part.
+using Local = std::function<void(Now now, Command command, std::function<void(const Answer&)>)>;
+
+/// Queries and subscriptions that may wait for this node to catch up.
+inline constexpr std::size_t deferred_max = 4096;
+
+}  // namespace vigie::actors

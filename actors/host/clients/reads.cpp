@@ -1,0 +1,179 @@
+#include "actors/host/clients/reads.hpp"
+
+#include <algorithm>
+
+namespace vigie::actors {
+namespace {
+
+/// A frame to the leader may be lost.
+constexpr Millis answer_patience{1000};
+
+/// Nobody was ever acknowledged what is beyond `last`: such a cursor is of another federation's
+/// log.
+void begin_anew_beyond(LogIndex last, Subscribe& wish) {
+  if (wish.from > last) wish.from = {};
+}
+
+}  // namespace
+
+Reads::Reads(Shell& shell, const Peers& peers, Proposals& proposals, Serve serve)
+    : Part(shell),
+      peers_(peers),
+      proposals_(proposals),
+      serve_(std::move(serve)),
+      last_number_(shell.first_number()) {}
+
+void Reads::defer(Now now, Wish wish, LogIndex seen) {
+  const auto* again = std::get_if<Subscribe>(&wish.what);
+  const auto is_same = [&](const Deferred& d) {
+    const auto* waits = std::get_if<Subscribe>(&d.wish.what);
+    return waits && again && d.wish.connection == wish.connection && *waits == *again;
+  };
+  if (std::any_of(deferred_.begin(), deferred_.end(), is_same)) return;
+  if (deferred_.size() >= deferred_max) {
+    return outbox_.tell(wish.connection, Complaint{Errc::busy, "this node is catching up"});
+  }
+  deferred_.push_back({std::move(wish), seen, now.boot});
+}
+
+void Reads::applied(Now now) {
+  std::vector<Deferred> waiting = std::move(deferred_);
+  deferred_.clear();
+  for (Deferred& d : waiting) {
+    if (d.seen > room_.applied()) {
+      deferred_.push_back(std::move(d));
+    } else {
+      serve_(now, std::move(d.wish));
+    }
+  }
+}
+
+void Reads::read_fresh(Now now, Wish wish) {
+  // Who leads may be of a release that does not know the question.
+  if (room_.level() < Level{3}) return propose_barrier(now, std::move(wish));
+  if (fresh_.size() >= deferred_max) {
+    return outbox_.tell(wish.connection, Complaint{Errc::busy, "this node is catching up"});
+  }
+  fresh_.emplace(++last_number_, Fresh{std::move(wish), now.boot, {}, {}});
+}
+
+void Reads::ask_leader(Now now) {
+  const SiteId leader = replica_.leader();
+  if (!leader || fresh_.empty()) return;
+  for (auto& [number, read] : fresh_) {
+    const bool is_asked = read.asked && read.asked_in == replica_.term();
+    if (is_asked && now.boot - read.asked < answer_patience) continue;
+    read.asked = now.boot;
+    read.asked_in = replica_.term();
+    if (leader == settings_.self) {
+      ask_replica(now, leader, number);
+    } else {
+      outbox_.to(leader, codec::peer_read_bytes).reads.push_back(number);
+    }
+  }
+}
+
+void Reads::ask_replica(Now now, SiteId asker, std::uint64_t number) {
+  const std::uint64_t context = ++last_asked_here_;
+  asked_here_[context] = {asker, number};
+  if (!replica_.read_index(now.boot, context)) tell_asker(now, {context, {}});
+}
+
+void Reads::tell_asker(Now now, const replica::ReadState& state) {
+  const auto asked = asked_here_.find(state.context);
+  if (asked == asked_here_.end()) return;
+  const auto [asker, number] = asked->second;
+  asked_here_.erase(asked);
+  if (asker == settings_.self) return serve(now, {number, state.index});
+  if (!peers_.all().contains(asker)) return;
+  outbox_.to(asker, codec::peer_read_bytes).read_states.push_back({number, state.index});
+}
+
+void Reads::serve(Now now, const replica::ReadState& state) {
+  const auto at = fresh_.find(state.context);
+  if (at == fresh_.end()) return;
+  if (!state.index) return;  // it leads no more: somebody is asked again, not at once
+  Wish wish = std::move(at->second.wish);
+  fresh_.erase(at);
+  if (auto* query = std::get_if<Query>(&wish.what)) {
+    query->linearizable = false;
+    query->seen = state.index;  // what is beyond it is of another federation's log
+  } else {
+    begin_anew_beyond(state.index, std::get<Subscribe>(wish.what));
+  }
+  serve_(now, std::move(wish));
+}
+
+/// Once it is applied here, so is all that anybody was acknowledged before.
+void Reads::propose_barrier(Now now, Wish wish) {
+  Proposal proposal;
+  proposal.key = shell_.own_key;
+  proposal.command = Tick{};
+  Pending pending;
+  pending.connection = wish.connection;
+  pending.barrier = std::move(wish.what);
+  pending.key = wish.key;
+  proposals_.propose(now, std::move(proposal), std::move(pending));
+}
+
+void Reads::passed(const Pending& barrier, const Answer& answer) {
+  const bool has_passed = static_cast<bool>(answer.index);  // else it is not from apply
+  Wish wish{barrier.connection, barrier.key, *barrier.barrier};
+  if (auto* query = std::get_if<Query>(&wish.what)) {
+    if (!has_passed) {
+      return outbox_.tell(wish.connection, QueryReply{query->query, answer.code, {}, true, {}});
+    }
+    query->linearizable = false;
+    query->seen = {};
+  } else {
+    if (!has_passed) {
+      return outbox_.tell(wish.connection, Complaint{Errc::timeout, "subscribe"});
+    }
+    begin_anew_beyond(room_.applied(), std::get<Subscribe>(wish.what));
+  }
+  serve_({}, std::move(wish));
+}
+
+void Reads::expire(Now now) {
+  std::vector<Deferred> waiting = std::move(deferred_);
+  deferred_.clear();
+  for (Deferred& d : waiting) {
+    if (now.boot - d.since < settings_.pending_max) {
+      deferred_.push_back(std::move(d));
+    } else if (const Query* query = std::get_if<Query>(&d.wish.what)) {
+      outbox_.tell(d.wish.connection,
+                   QueryReply{query->query, Errc::timeout, room_.applied(), true, {}});
+    } else {  // are we behind, or is there no such index?
+      read_fresh(now, std::move(d.wish));
+    }
+  }
+  std::erase_if(fresh_, [&](const auto& entry) {
+    const Fresh& read = entry.second;
+    if (now.boot - read.since < settings_.pending_max) return false;
+    const Errc code = replica_.leader() ? Errc::timeout : Errc::no_leader;
+    if (const auto* query = std::get_if<Query>(&read.wish.what)) {
+      outbox_.tell(read.wish.connection, QueryReply{query->query, code, {}, true, {}});
+    } else {
+      outbox_.tell(read.wish.connection, Complaint{Errc::timeout, "subscribe"});
+    }
+    return true;
+  });
+}
+
+void Reads::lose(Connection connection) {
+  std::erase_if(deferred_, [&](const Deferred& d) { return d.wish.connection == connection; });
+  std::erase_if(fresh_,
+                [&](const auto& read) { return read.second.wish.connection == connection; });
+}
+
+void Reads::end() {
+  for (const auto& [number, read] : fresh_) {
+    const auto* query = std::get_if<Query>(&read.wish.what);
+    if (query) {
+      outbox_.tell(read.wish.connection, QueryReply{query->query, Errc::stopping, {}, true, {}});
+    }
+  }
+  fresh_.clear();
+}
+
+}  // namespace vigie::actors

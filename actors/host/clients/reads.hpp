@@ -1,0 +1,79 @@
+// Queries and subscriptions that wait: until this node has applied what their client has seen, or
+// until it is known how far the log is. What must see all that anybody was acknowledged before it
+// asks the leader, and is served once this node has applied that much. Nothing is written for it
+// (Raft: ReadIndex).
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "actors/host/base/proposals.hpp"
+#include "actors/host/base/shell.hpp"
+#include "actors/host/cluster/peers.hpp"
+
+namespace vigie::actors {
+
+/// A query or a subscription, and whose it is.
+struct Wish {
+  Connection connection = 0;
+  PublicKey key{};
+  std::variant<Query, Subscribe> what;
+};
+
+class Reads : Part {
+ public:
+  /// Answers it, by what this node has applied.
+  using Serve = std::function<void(Now now, Wish wish)>;
+
+  Reads(Shell& shell, const Peers& peers, Proposals& proposals, Serve serve);
+
+  /// Waits until `seen` is applied here.
+  void defer(Now now, Wish wish, LogIndex seen);
+  /// Something was applied.
+  void applied(Now now);
+  /// Waits until what is committed now is applied here.
+  void read_fresh(Now now, Wish wish);
+  /// Through the log, which is how an older release knows it.
+  void passed(const Pending& barrier, const Answer& answer);
+
+  /// Each round: who leads is asked how far the log is.
+  void ask_leader(Now now);
+  /// As leader, for `asker`.
+  void ask_replica(Now now, SiteId asker, std::uint64_t number);
+  void tell_asker(Now now, const replica::ReadState& state);
+  /// The leader's answer.
+  void serve(Now now, const replica::ReadState& state);
+
+  /// Once a second.
+  void expire(Now now);
+  void lose(Connection connection);
+  /// The node stops.
+  void end();
+
+ private:
+  struct Deferred {
+    Wish wish;
+    LogIndex seen;
+    BootTime since;
+  };
+  struct Fresh {
+    Wish wish;
+    BootTime since, asked;
+    Term asked_in;
+  };
+  void propose_barrier(Now now, Wish wish);
+
+  const Peers& peers_;
+  Proposals& proposals_;
+  Serve serve_;
+  std::vector<Deferred> deferred_;
+  std::map<std::uint64_t, Fresh> fresh_;                                  ///< by number
+  std::map<std::uint64_t, std::pair<SiteId, std::uint64_t>> asked_here_;  ///< who leads: by whom
+  std::uint64_t last_number_, last_asked_here_ = 0;
+};
+
+}  // namespace vigie::actors

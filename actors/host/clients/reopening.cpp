@@ -1,0 +1,51 @@
+#include "actors/host/clients/reopening.hpp"
+
+#include <algorithm>
+
+#include "messages/types/limits.hpp"
+
+namespace vigie::actors {
+namespace {
+
+/// The field in which a command carries a closed exam's archive record; nullptr: it has none.
+std::string* record_field(Command& command) {
+  if (auto* reopen = std::get_if<Reopen>(&command)) return &reopen->record;
+  auto* resend = std::get_if<ResendReport>(&command);
+  return resend ? &resend->record : nullptr;
+}
+
+}  // namespace
+
+bool Reopening::brings_record(Proposal& proposal, Pending& pending) {
+  const std::string* record = record_field(proposal.command);
+  if (!record) return false;
+  const ExamId exam = exam_of(proposal.command);
+  const room::OrderRecord* order = room_.state().orders().find(exam);
+  const room::Session* session = room_.state().sessions().find(proposal.session);
+  const bool may = session && session->key == proposal.key &&
+                   command_info(proposal.command.index()).is_for(session->role);
+  if (!may || !order || !order->archived_at || !record->empty()) return false;
+  DiskJob job;
+  archives_.add_to(job);  // it may be among what is on its way there
+  const codec::ArchiveWish wish{order->archived_at, order->archived_at, exam, 0};
+  job.then = ReadArchive{{}, wish};
+  ports_.write(std::move(job));
+  waiting_.emplace_back(std::move(proposal), std::move(pending));
+  return true;
+}
+
+void Reopening::read(Now now, const codec::ArchiveChunk& chunk) {
+  const auto waits = [&](const auto& one) { return exam_of(one.first.command) == chunk.wish.exam; };
+  const auto at = std::find_if(waiting_.begin(), waiting_.end(), waits);
+  if (at == waiting_.end()) return;
+  auto [proposal, pending] = std::move(*at);
+  waiting_.erase(at);
+  for (const codec::ArchivePiece& piece : chunk.pieces) {
+    const bool is_it = piece.index == chunk.wish.index && piece.exam == chunk.wish.exam;
+    const bool fits = piece.bytes.size() == piece.size && piece.size <= limits::reopened_bytes;
+    if (is_it && fits) *record_field(proposal.command) = piece.bytes;
+  }
+  proposals_.propose(now, std::move(proposal), std::move(pending));
+}
+
+}  // namespace vigie::actors

@@ -1,0 +1,180 @@
+#include "actors/host/cluster/leadership.hpp"
+
+#include <algorithm>
+
+#include "actors/core/room/levels.hpp"
+#include "messages/types/node/failpoint.hpp"
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::actors {
+namespace {
+
+/// A deadline waits so long for somebody's entry, which fires it for nothing, before the leader
+/// proposes a Tick of its own.
+constexpr Millis tick_patience{10};
+
+/// Calendars reach 400 days from when they were expanded: they are extended some four times a year,
+/// and there is most of a year to notice when they are not.
+constexpr Millis calendars_extended_before = 24_h * 300;
+
+}  // namespace
+
+Leadership::Leadership(Shell& shell, const Halting& halting, Peers& peers, Proposals& proposals,
+                       Leases& leases, MemberOrders& orders)
+    : Part(shell),
+      halting_(halting),
+      peers_(peers),
+      proposals_(proposals),
+      leases_(leases),
+      orders_(orders) {}
+
+void Leadership::work(Now now) {
+  if (shell_.leads && !replica_.is_leader()) end();
+  if (!shell_.leads && !halting_.is_halted() && replica_.is_settled_leader() &&
+      room_.applied() == replica_.applied()) {
+    begin(now);
+  }
+  if (!shell_.leads) return;
+  found(now);
+  leases_.work(now);
+  const FedTime due = room_.next_due();
+  if (due && due + tick_patience <= shell_.clock.at(now) && !tick_proposed_) {
+    tick_proposed_ = true;
+    proposals_.propose_own(now, Tick{});
+  }
+}
+
+void Leadership::begin(Now now) {
+  shell_.leads = true;
+  level_proposed_ = {};
+  failpoint(Failpoint::leading_begun);
+  tick_proposed_ = false;
+  metrics_.raft.leader_changes.add();
+  telemetry::log_info("leadership_begun", {{"term", replica_.term()}, {"index", room_.applied()}});
+  peers_.excuse_all(now);
+  leases_.begin_leadership(now);
+  restart_offers(now);
+}
+
+void Leadership::end() {
+  shell_.leads = false;
+  orders_.end_leadership();
+  leases_.end_leadership();
+  proposals_.end_leadership();
+  telemetry::log_info("leadership_lost", {{"term", replica_.term()}});
+}
+
+void Leadership::restart_offers(Now now) { proposals_.propose_first(now, Tick{true}); }
+
+BootTime Leadership::next_tick(Now now) const {
+  const FedTime due = room_.next_due();
+  if (!due || tick_proposed_) return {};
+  return now.boot + std::max(due + tick_patience - shell_.clock.at(now), 0_ms);
+}
+
+void Leadership::housekeep(Now now) {
+  tick_proposed_ = false;  // should one have been lost with a leadership
+  if (!shell_.leads) return;
+  watch_sites(now);
+  extend_calendars(now);
+  if (room_.directory().version > 0) raise_level(now);
+  if (room_.directory().version == 1) found_rest(now);
+}
+
+/// A federation begins, with the directory of a file, once nobody who is to vote is missing. Two
+/// who lost their folders are none beside a third who kept his: he does not listen to them (design
+/// D16).
+void Leadership::found(Now now) {
+  if (room_.directory().version > 0 || settings_.founding.keys.empty()) return;
+  if (proposals_.is_founding()) return;
+  if (!orders_.missing_voters().empty() || now.boot < found_at_) return;
+  found_at_ = now.boot + 1_s;
+  Directory founding = settings_.founding;
+  founding.version = 1;
+  if (const auto done = expand(founding, now.utc); !done) {
+    telemetry::log_error("calendars_not_expanded", {{"why", done.error().what}});
+    return;
+  }
+  proposals_.propose_own(now, ApplyDirectory{std::move(founding)});
+}
+
+/// A federation begins at level 1, which takes the file without keys' dates and hospitals' viewers.
+/// They follow once they count, unless somebody has changed anything meanwhile.
+void Leadership::found_rest(Now now) {
+  if (!room::levels::keeps_dates_and_viewers(room_.level()) || now.boot < found_at_) return;
+  found_at_ = now.boot + 1_min;  // whatever comes of it, this need not be looked at often
+  Directory whole = settings_.founding, begun = whole;
+  if (!drop_dates_and_viewers(begun)) return;
+  begun.version = 1;
+  begun.calendars = room_.directory().calendars;  // which were expanded
+  if (begun != room_.directory()) return;
+  whole.version = 2;
+  if (!expand(whole, now.utc)) return;
+  telemetry::log_info("founding_completed", {{"version", whole.version}});
+  proposals_.propose_own(now, ApplyDirectory{std::move(whole)});
+}
+
+void Leadership::tell_of_founding() const {
+  if (!shell_.leads || room_.directory().version > 0) return;
+  for (SiteId site : orders_.missing_voters()) {
+    telemetry::log_warning("founding_waits", {{"for", site}});
+  }
+}
+
+Result<void> Leadership::expand(Directory& directory, UtcTime utc) const {
+  return settings_.expand_calendars ? settings_.expand_calendars(directory, utc) : Result<void>{};
+}
+
+/// Long before they end they are made to know another year.
+void Leadership::extend_calendars(Now now) {
+  const auto horizon = room_.directory().horizon();
+  const UtcTime utc = room_.state().utc();
+  if (!settings_.expand_calendars || !horizon || now.boot < extend_calendars_at_) return;
+  if (*horizon > utc + calendars_extended_before) return;
+  extend_calendars_at_ = now.boot + 1_h;
+  Directory longer = room_.directory();
+  ++longer.version;
+  const auto done = expand(longer, utc);
+  if (!done || *longer.horizon() <= *horizon) {
+    telemetry::log_error("calendars_not_extended",
+                         {{"why", done ? "the zones here know no more" : done.error().what},
+                          {"horizon_ms", horizon->value}});
+    return;
+  }
+  telemetry::log_info("calendars_extended", {{"horizon_ms", longer.horizon()->value}});
+  proposals_.propose_own(now, ApplyDirectory{std::move(longer)});
+}
+
+void Leadership::raise_level(Now now) {
+  Level common = level_max;
+  for (const Member& m : replica_.members()) {
+    if (m.site == settings_.self) continue;
+    const PeerView* peer = peers_.find(m.site);
+    const bool is_known =
+        peer && peer->level_heard && now.boot - peer->level_heard < settings_.site_unreachable;
+    common = is_known ? std::min(common, peer->level) : room_.level();
+    if (common <= room_.level()) return;
+  }
+  if (common <= std::max(room_.level(), level_proposed_)) return;
+  level_proposed_ = common;
+  telemetry::log_info("level_raised", {{"from", room_.level()}, {"to", common}});
+  proposals_.propose_own(now, SetLevel{common});
+}
+
+void Leadership::watch_sites(Now now) {
+  if (room_.directory().version == 0) return;
+  const auto& lost = room_.state().scalars().unreachable;
+  const auto is_lost = [&](SiteId s) {
+    return std::find(lost.begin(), lost.end(), s) != lost.end();
+  };
+  for (const auto& [site, peer] : peers_.all()) {
+    const bool silent = peers_.is_silent(now, peer);
+    if (silent == is_lost(site)) continue;
+    telemetry::log_warning(silent ? "site_lost" : "site_found", {{"peer", site}});
+    proposals_.propose_own(now, SiteContact{site, peer.memory.boot, !silent});
+  }
+  if (!is_lost(settings_.self)) return;
+  proposals_.propose_own(now, SiteContact{settings_.self, settings_.boot, true});
+}
+
+}  // namespace vigie::actors

@@ -1,0 +1,54 @@
+// What only a leader does: it begins the federation, fires deadlines, tells the room which centres
+// are lost, raises the level, and makes calendars longer.
+#pragma once
+
+#include "actors/host/base/halting.hpp"
+#include "actors/host/base/proposals.hpp"
+#include "actors/host/base/shell.hpp"
+#include "actors/host/cluster/leases.hpp"
+#include "actors/host/cluster/member_orders.hpp"
+#include "actors/host/cluster/peers.hpp"
+
+namespace vigie::actors {
+
+class Leadership : Part {
+ public:
+  Leadership(Shell& shell, const Halting& halting, Peers& peers, Proposals& proposals,
+             Leases& leases, MemberOrders& orders);
+
+  /// Begins or ends it, as the replica says, and does what is due.
+  void work(Now now);
+  /// Once a second.
+  void housekeep(Now now);
+  /// When the next deadline of the room is to be fired; 0: there is none, or a Tick is under way.
+  BootTime next_tick(Now now) const;
+  /// A Tick was applied.
+  void ticked() { tick_proposed_ = false; }
+  /// Nobody is to lose an offer that he could not accept (design D8).
+  void restart_offers(Now now);
+  /// Once every member, learners too, can apply more: who could not would have to leave.
+  void raise_level(Now now);
+  /// For people who are at it: who is missing to begin with.
+  void tell_of_founding() const;
+  /// Calendars know a year and a little more.
+  Result<void> expand(Directory& directory, UtcTime utc) const;
+
+ private:
+  void begin(Now now);
+  void end();
+  void found(Now now);
+  void found_rest(Now now);
+  void extend_calendars(Now now);
+  void watch_sites(Now now);
+
+  const Halting& halting_;
+  Peers& peers_;
+  Proposals& proposals_;
+  Leases& leases_;
+  MemberOrders& orders_;
+  BootTime found_at_, extend_calendars_at_;  ///< not again before
+  bool tick_proposed_ = false;
+  Level level_proposed_;
+};
+
+}  // namespace vigie::actors

@@ -1,0 +1,177 @@
+#include "actors/host/storage/archives.hpp"
+
+#include "messages/types/node/failpoint.hpp"
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::actors {
+namespace {
+
+constexpr Millis archive_answer_max = 2_s;  ///< then another peer is asked
+
+}  // namespace
+
+void Archives::take(std::vector<room::ArchivedExam> closed) {
+  for (room::ArchivedExam& a : closed) closed_.push_back(std::move(a));
+}
+
+void Archives::add_to(DiskJob& job) {
+  for (room::ArchivedExam& a : closed_) {
+    job.batch.archive.push_back({a.index, a.exam, std::move(a.bytes)});
+  }
+  closed_.clear();
+}
+
+void Archives::write_rest() {
+  if (closed_.empty()) return;
+  DiskJob job;
+  add_to(job);
+  ports_.write(std::move(job));
+}
+
+bool Archives::may_step(Now now, SiteId from, const replica::Message& message) {
+  const auto* chunk = std::get_if<replica::SnapshotChunk>(&message.body);
+  if (!chunk || message.term < replica_.term()) return true;
+  const SnapshotMeta& meta = chunk->meta;
+  if (meta.index <= replica_.commit() || replica_.log().matches(meta.index, meta.term)) return true;
+  if (chunk->number == 0) miss(now, from, *chunk);
+  const bool last = chunk->number + 1 == meta.chunks();
+  // Whose first chunk never came here, the replica does not take either.
+  if (!last || !gap_ || gap_->fetch.through() < meta.index || gap_->closed) return true;
+  gap_->last_chunk = {from, message};
+  return false;
+}
+
+/// A snapshot is coming: what does this node's archive lack for it?
+void Archives::miss(Now now, SiteId from, const replica::SnapshotChunk& first) {
+  const auto wanted = room::archive_of_snapshot(first.bytes.bytes());
+  VIGIE_ASSERT(wanted && wanted->index == first.meta.index &&
+               "a snapshot from the leader must be readable");
+  if (gap_ && gap_->fetch.through() == wanted->index) return;  // sent again
+  const bool goes_on = gap_ && gap_->fetch.through() < wanted->index;
+  // A new leader's snapshot may be an earlier one: the archive has all of it already, or soon.
+  if (gap_ && !goes_on && gap_->fetch.is_complete()) return;
+  if (gap_) {
+    gap_->fetch.aim_at(*wanted);
+    gap_->last_chunk.reset();
+    gap_->closed = false;
+  } else {
+    gap_.emplace(Gap{{room_.applied(), room_.archive_end(), *wanted}, from, {}, {}});
+  }
+  if (!goes_on && !gap_->promoting) {
+    ports_.write(disk_job(DropStagedArchive{}));
+  }
+  gap_->peer = from;
+  failpoint(Failpoint::gap_found);
+  telemetry::log_info("archive_behind", {{"index", room_.applied()},
+                                         {"snapshot_index", wanted->index},
+                                         {"held", room_.archive_end().count},
+                                         {"wanted", wanted->end.count}});
+  close_gap(now);
+}
+
+/// The next step towards a complete archive.
+void Archives::close_gap(Now now) {
+  if (gap_->promoting || gap_->closed) return;
+  if (gap_->fetch.is_complete()) {
+    failpoint(Failpoint::gap_fetched);
+    gap_->promoting = true;
+    gap_->fetch.keep();
+    return ports_.write(disk_job(PromoteArchive{}));
+  }
+  if (!ports_.intake_open()) return;  // the reserve is not for this; watch() tries again
+  gap_->asked = now.boot;
+  outbox_.to(gap_->peer, codec::peer_archive_wish_bytes).archive_wish = gap_->fetch.wish();
+}
+
+void Archives::take(Now now, SiteId from, codec::ArchiveChunk chunk) {
+  if (!gap_ || gap_->promoting || gap_->closed || from != gap_->peer) return;
+  if (chunk.wish != gap_->fetch.wish()) return;
+  const auto another = [&] { gap_->asked = {}; };  // within a second
+  if (!chunk.known) return another();
+  auto records = gap_->fetch.take(std::move(chunk));
+  if (!records) {
+    metrics_.room.archives_refused.add();
+    telemetry::log_error("archive_refused", {{"peer", from}, {"what", records.error().what}});
+    gap_->fetch.start_over();
+    ports_.write(disk_job(DropStagedArchive{}));
+    return another();
+  }
+  if (!records->empty()) ports_.write(disk_job(StageArchive{std::move(*records)}));
+  close_gap(now);
+}
+
+void Archives::promoted(Now now, bool more) {
+  if (!gap_ || !gap_->promoting) return;
+  if (more) {
+    return ports_.write(disk_job(PromoteArchive{}));
+  }
+  gap_->promoting = false;
+  if (!gap_->fetch.is_complete()) return close_gap(now);  // aimed further meanwhile
+  gap_->closed = true;
+  failpoint(Failpoint::gap_closed);
+  telemetry::log_info("archive_complete", {{"index", gap_->fetch.through()}});
+  if (!gap_->last_chunk) return;
+  auto [from, message] = std::move(*gap_->last_chunk);
+  gap_->last_chunk.reset();
+  replica_.step(now.boot, from, std::move(message));
+}
+
+void Archives::watch(Now now) {
+  if (!gap_ || gap_->promoting) return;            // word from the disk must find who asked for it
+  if (room_.applied() >= gap_->fetch.through()) {  // the log brought it all
+    gap_.reset();
+    return;
+  }
+  if (gap_->closed || now.boot - gap_->asked < archive_answer_max) return;
+  if (peers_.all().empty()) return;
+  const SiteId* next = peers_.next_after(gap_->peer);
+  gap_->peer = next ? *next : peers_.all().begin()->first;
+  close_gap(now);
+}
+
+void Archives::installed(LogIndex index) {
+  if (gap_ && gap_->fetch.through() <= index) gap_.reset();
+}
+
+void Archives::serve(SiteId to, const codec::ArchiveWish& wish) {
+  if (room_.applied() < wish.through) return give(to, {wish, false, false, {}});
+  DiskJob job;
+  add_to(job);
+  job.then = ReadArchive{to, wish};
+  ports_.write(std::move(job));
+}
+
+void Archives::give(SiteId to, codec::ArchiveChunk chunk) {
+  codec::PeerFrame& frame = outbox_.to(to, codec::peer_bytes(chunk));
+  frame.archive_chunk = std::move(chunk);
+}
+
+void Archives::check() {
+  const bool wanted = !replica_.is_voter() && !check_ && !gap_ && replica_.leader();
+  if (!wanted || room_.applied() < replica_.commit() || !replica_.commit()) return;
+  check_.emplace();
+  check_->through = room_.applied();
+  check_->wanted = room_.archive_end();
+  DiskJob job;
+  add_to(job);
+  job.then = *check_;
+  ports_.write(std::move(job));
+}
+
+void Archives::checked(const ArchiveCheck& check) {
+  check_ = check;
+  if (!check.over) {
+    return ports_.write(disk_job(check));
+  }
+  if (check.is_right()) {
+    telemetry::log_info("archive_checked",
+                        {{"index", check.through}, {"exams", check.found.count}});
+  } else {
+    telemetry::log_error("archive_wrong", {{"index", check.through},
+                                           {"found", check.found.count},
+                                           {"wanted", check.wanted.count},
+                                           {"advice", "see ops/docs/runbook-rejoin.md"}});
+  }
+}
+
+}  // namespace vigie::actors

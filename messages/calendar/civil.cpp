@@ -1,0 +1,56 @@
+#include "messages/calendar/civil.hpp"
+
+#include <date/date.h>
+
+namespace vigie::calendar {
+namespace {
+
+constexpr std::int64_t day_ms = (24_h).value;
+
+date::sys_days day_of(UtcTime at) {
+  const std::int64_t days = (at.value >= 0 ? at.value : at.value - day_ms + 1) / day_ms;
+  return date::sys_days{date::days{days}};
+}
+
+}  // namespace
+
+std::optional<std::int64_t> day_number(int year, int month, int day) {
+  if (month < 0 || day < 0) return std::nullopt;
+  const date::year_month_day civil{date::year(year), date::month(static_cast<unsigned>(month)),
+                                   date::day(static_cast<unsigned>(day))};
+  if (!civil.ok()) return std::nullopt;
+  return date::sys_days(civil).time_since_epoch().count();
+}
+
+CivilTime civil_time(UtcTime at, Millis ahead) {
+  const date::sys_days day = day_of(at + ahead);
+  const date::year_month_day civil{day};
+  const std::int64_t ms = (at + ahead).value - day.time_since_epoch().count() * day_ms;
+  const auto part = [ms](std::int64_t unit, std::int64_t most) {
+    return static_cast<int>(ms / unit % most);
+  };
+  return {int{civil.year()},
+          static_cast<int>(unsigned{civil.month()}),
+          static_cast<int>(unsigned{civil.day()}),
+          part((1_h).value, 24),
+          part((1_min).value, 60),
+          part((1_s).value, 60),
+          part(1, 1000)};
+}
+
+Millis legal_time_ahead(UtcTime at) {
+  const date::year year = date::year_month_day{day_of(at)}.year();
+  const auto last_sunday = [year](date::month month) {  // clocks change at 01:00 UTC
+    const date::sys_days day{year / month / date::Sunday[date::last]};
+    return UtcTime{day.time_since_epoch().count() * day_ms} + 1_h;
+  };
+  const bool is_summer = at >= last_sunday(date::March) && at < last_sunday(date::October);
+  return is_summer ? 2_h : 1_h;
+}
+
+std::string digits(std::int64_t value, std::size_t width) {
+  const std::string text = std::to_string(value);
+  return text.size() < width ? std::string(width - text.size(), '0') + text : text;
+}
+
+}  // namespace vigie::calendar

@@ -1,0 +1,55 @@
+// Table 1.1 of the interface: what a message means. ORC-1 and ORC-5 first, then OBR-4.1; never
+// MSH-9 alone. Internal to the mapping.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/syntax/group.hpp"
+#include "messages/hl7/syntax/refusal.hpp"
+
+namespace vigie::hl7 {
+
+struct Kind {
+  std::string type;     ///< ORM, OMI, OMG, ADT
+  std::string trigger;  ///< O01, O23, O19, A08...
+};
+
+inline Refusal refuse(ErrorCode code, Place place, std::string text) {
+  return {code, std::move(place), std::move(text)};
+}
+inline Place orc_place(const Group& group, int field) {
+  return {"ORC", group.orc->occurrence, field};
+}
+
+/// ORM^O01, OMI^O23, OMG^O19, any ADT; an absent trigger is that of the type.
+/// @errors message_type, event_code, required_field.
+Checked<Kind> kind_of(const Message& message);
+
+/// Who a patient is has changed: A08 and A31, and the merges and new numbers of all versions (A18,
+/// A30, A34, A36, A39, A40, A43, A46, A47).
+bool is_identity_event(std::string_view trigger);
+
+/// An account or a visit goes to the patient of the PID (A35, A41, A42, A44, A45, A49, A50).
+bool is_move_event(std::string_view trigger);
+
+/// What ORC-1 says beyond the action.
+struct Control {
+  bool states_order = false;    ///< NW, XO and their like; not a status
+  bool is_replaced = false;     ///< RP, RQ, RU
+  bool is_replacement = false;  ///< RO
+  bool is_held = false;         ///< HD, or ORC-5 HD
+  bool goes_on = false;         ///< RL, or an ORC-5 that an order on hold cannot have
+};
+Control control_of(const Group& group, Action action);
+
+/// What OBR-4.1 of profile tlr says; nullopt: nothing that decides.
+std::optional<Action> by_procedure(std::string_view code);
+
+/// What an order group asks for. A contradiction between ORC-1 and OBR-4.1 is never guessed at.
+/// @errors table_value, required_field.
+Checked<Action> action_of(const Group& group, const Kind& kind);
+
+}  // namespace vigie::hl7

@@ -1,0 +1,78 @@
+// The clinical context of one group while it is built, with a record of what it shows of each
+// field. Internal to the mapping.
+//
+// The record holds texts, not field numbers: a value counts as shown only if it stands in a text
+// recorded for its field. A mapping that takes one component, the first repetition or the first of
+// several places therefore cannot lose the rest, which other_fields.cpp finds and shows.
+#pragma once
+
+#include <initializer_list>
+#include <map>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "messages/hl7/orders/context.hpp"
+#include "messages/hl7/syntax/group.hpp"
+#include "messages/hl7/terms/field_values.hpp"
+
+namespace vigie::hl7 {
+
+class Coverage {
+ public:
+  explicit Coverage(const Group& group);
+
+  const Group& group() const { return group_; }
+  const Message& message() const { return *group_.message; }
+  /// The group is a patient's record (ADT), not an order.
+  bool is_record() const { return group_.orc == nullptr; }
+  /// The header and the group's segments, in the order of the message.
+  const std::vector<const Segment*>& segments() const { return segments_; }
+  /// Those, and the segments of the same patient's other orders in the message.
+  const std::vector<const Segment*>& patient_segments() const { return patient_segments_; }
+
+  /// Adds an item, also an emptied one.
+  void add(std::string_view code, std::string text, std::string source);
+  /// Adds an item made of `fields`, and records it for them. Does nothing for an empty text.
+  void show(std::string_view code, std::string text, const Segment* segment,
+            std::initializer_list<int> fields);
+  /// Records that the named place `target` shows `text` of a field, or its meaning.
+  void record(std::string_view target, std::string_view text, const Segment* segment, int field);
+
+  /// The named place that shows this value of the field; empty: none does.
+  std::string_view target_of(const Segment* segment, int field, const FieldValue& value) const;
+  std::vector<FoundContext>& items() { return items_; }
+
+ private:
+  struct Shown {
+    std::string target, text;
+  };
+  const Group& group_;
+  std::vector<const Segment*> segments_, patient_segments_;
+  std::vector<FoundContext> items_;
+  std::map<std::pair<const Segment*, int>, std::vector<Shown>> shown_;
+};
+
+/// The parts of the context, in the order in which found_context() builds them.
+void add_safety_fields(Coverage& coverage);   // safety_fields.cpp: AL1, IAM, OBR-12, PV1-15, PV2-41
+void add_request_texts(Coverage& coverage);   // request_texts.cpp: reasons, instructions, DG1, NTE
+void add_priority_words(Coverage& coverage);  // priority.cpp
+void add_observations(Coverage& coverage);    // observations.cpp: OBX
+void record_order_fields(Coverage& coverage);  // order_fields.cpp: identity, procedure, side...
+/// Adds every value that is neither shown nor administrative as `other`. @return what became of
+/// each populated field.
+std::vector<FieldOutcome> add_other_fields(Coverage& coverage);
+
+/// Labels the notes, diagnoses and history of an ADT message.
+inline constexpr std::string_view record_label = "Dossier patient";
+
+/// "Motif (ORC-16) : ", by which a later message replaces this field alone.
+std::string label_prefix(std::string_view label, std::string_view place);
+/// Appends `detail` after a comma, unless it is empty or `text` has it already.
+void append_detail(std::string& text, std::string_view detail);
+/// Appends the values of a field that are not administrative, with codes in French.
+void append_details(Coverage& coverage, std::string_view code, const Segment* segment, int field,
+                    std::string& text);
+
+}  // namespace vigie::hl7

@@ -1,0 +1,47 @@
+// Which exam of the room an order message is about. A number alone does not say: hospitals use
+// numbers again, a filler number may be another order's placer number, and one order may have
+// several procedures. First the patient decides, then what the message says of the procedure.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/payload/message_time.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/exam.hpp"
+
+namespace vigie::hl7 {
+
+/// Code of the context item that names two patients of one order number.
+inline constexpr std::string_view identity_note = "identity";
+/// How its text begins where the one wants it cancelled: is it the other's, too?
+inline constexpr std::string_view cancel_note = "annulation demandée pour ";
+
+struct Match {
+  const Exam* exam = nullptr;      ///< the patient's own; nullptr: there is none, or none is meant
+  const Exam* another = nullptr;   ///< has the number, and is another patient's
+  int nearness = 0;                ///< how surely the order means `exam`; 0: by its number alone
+  std::vector<const Exam*> parts;  ///< what else it means: it names no procedure, or not one alone
+};
+
+/// The one of `exams` that `order` means.
+/// @param exams What its numbers and its patient's may mean. Of what has left the room, which is
+/// known by its key alone, only what was looked for under that key.
+Match match(const Order& order, const std::vector<Exam>& exams, const TimeReference& time = {});
+
+/// Its message says nothing of a patient: only the number tells.
+bool names_nobody(const Order& order);
+
+/// Refused, cancelled or closed.
+bool is_over(ExamState state);
+
+/// merged() of two exams that turned out to be one patient's, without the note that tells them
+/// apart.
+std::string joined(const std::string& known, const std::string& newer);
+
+/// "AUBIN Léa, 19400101", for people; empty when nothing is known.
+std::string name_and_birth(const Identity& identity);
+
+}  // namespace vigie::hl7

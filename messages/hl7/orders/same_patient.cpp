@@ -1,0 +1,200 @@
+#include "messages/hl7/orders/same_patient.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "messages/hl7/syntax/message.hpp"
+#include "messages/hl7/terms/codes.hpp"
+
+namespace vigie::hl7 {
+namespace {
+
+std::string joined(std::string text) {
+  std::erase(text, ' ');
+  return text;
+}
+
+/// Married names, and what one system writes as birth name and another as the usual one.
+bool shares_name(const Identity& one, const Identity& other) {
+  const auto is = [](const std::string& a, const std::string& b) {
+    return !a.empty() && joined(capitals(a)) == joined(capitals(b));
+  };
+  return is(one.birth_name, other.birth_name) || is(one.birth_name, other.usual_name) ||
+         is(one.usual_name, other.birth_name) || is(one.usual_name, other.usual_name);
+}
+
+bool may_be_one(const std::string& one, const std::string& other) {
+  return one.empty() || other.empty() || capitals(one) == capitals(other);
+}
+bool is_same_birthday(const Identity& one, const Identity& other) {
+  return may_be_one(one.birth_date.substr(0, 8), other.birth_date.substr(0, 8));
+}
+
+constexpr std::size_t names_max = 8;
+
+/// "JP", "J P" and "J PIERRE" may all be "JEAN PIERRE": each word of the one is one of the other,
+/// or its initial.
+bool is_part_of(std::string_view some, std::string_view all) {
+  const auto words = split(all, ' ', names_max);
+  std::string initials;
+  for (const std::string_view word : words) initials += word.substr(0, 1);
+  if (initials.size() > 1 && some == initials) return true;
+  const auto said = split(some, ' ', names_max);
+  return std::all_of(said.begin(), said.end(), [&](std::string_view one) {
+    return std::any_of(words.begin(), words.end(), [&](std::string_view other) {
+      return one == other || (one.size() == 1 && other.starts_with(one));
+    });
+  });
+}
+
+/// How many letters to change, to add or to leave out.
+std::size_t distance(std::string_view one, std::string_view other) {
+  std::vector<std::size_t> row(other.size() + 1);
+  for (std::size_t i = 0; i < row.size(); ++i) row[i] = i;
+  for (const char letter : one) {
+    std::size_t diagonal = std::exchange(row[0], row[0] + 1);
+    for (std::size_t i = 1; i < row.size(); ++i) {
+      const std::size_t changed = diagonal + (other[i - 1] == letter ? 0 : 1);
+      diagonal = std::exchange(row[i], std::min({changed, row[i] + 1, row[i - 1] + 1}));
+    }
+  }
+  return row.back();
+}
+
+bool may_be_given(const std::string& one, const std::string& other) {
+  const std::string a = capitals(one), b = capitals(other);
+  return a.empty() || b.empty() || joined(a) == joined(b) || is_part_of(a, b) || is_part_of(b, a);
+}
+
+/// "Mohamed" and "Mohammed", of one family and day of birth.
+bool is_misspelt(const Identity& one, const Identity& other) {
+  constexpr std::size_t letters_min = 5, wrong_max = 2;
+  const std::string a = joined(capitals(one.given)), b = joined(capitals(other.given));
+  return std::min(a.size(), b.size()) >= letters_min && a[0] == b[0] &&
+         distance(a, b) <= wrong_max && shares_name(one, other) && !one.birth_date.empty() &&
+         is_same_birthday(one, other);
+}
+
+/// Family and given name changed places.
+bool is_swapped(const Identity& one, const Identity& other) {
+  const auto family = [](const Identity& who) {
+    return capitals(who.birth_name.empty() ? who.usual_name : who.birth_name);
+  };
+  return !family(one).empty() && family(one) == capitals(other.given) &&
+         family(other) == capitals(one.given);
+}
+
+/// Mother and child: no slip of the pen.
+bool are_generations(const Identity& one, const Identity& other) {
+  constexpr int years_min = 12;
+  const auto year = [](const Identity& who) {
+    int out = 0;
+    const std::string_view digits = std::string_view(who.birth_date).substr(0, 4);
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), out);
+    return error == std::errc{} && end == digits.data() + 4 ? out : 0;
+  };
+  const int a = year(one), b = year(other);
+  return a > 0 && b > 0 && std::max(a, b) - std::min(a, b) >= years_min;
+}
+
+/// Have two patients a number in common? `perhaps`: who gave it is left out, or written otherwise.
+enum class Shared : std::uint8_t { no, perhaps, surely };
+
+/// Of two equal numbers. OIDs are compared with OIDs, names with names.
+Shared compare_givers(const PatientNumber& one, const PatientNumber& other) {
+  for (const auto part : {&PatientNumber::oid, &PatientNumber::authority}) {
+    if (!(one.*part).empty() && !(other.*part).empty()) {
+      return same_text(one.*part, other.*part) ? Shared::surely : Shared::no;
+    }
+  }
+  const auto names_none = [](const PatientNumber& n) {
+    return n.oid.empty() && n.authority.empty();
+  };
+  return names_none(one) && names_none(other) ? Shared::surely : Shared::perhaps;
+}
+
+Shared share_number(const std::vector<PatientNumber>& one,
+                    const std::vector<PatientNumber>& other) {
+  Shared best = Shared::no;
+  for (const PatientNumber& a : one) {
+    for (const PatientNumber& b : other) {
+      if (a.number == b.number) best = std::max(best, compare_givers(a, b));
+    }
+  }
+  return best;
+}
+
+}  // namespace
+
+Patient patient_in(const Request& request, const Sealed& sealed) {
+  return {request.patient_key, sealed.identity, patient_numbers(sealed)};
+}
+
+bool is_same_name(const Identity& one, const Identity& other) {
+  return shares_name(one, other) && may_be_given(one.given, other.given) &&
+         is_same_birthday(one, other);
+}
+
+bool is_unnamed(const Identity& who) {
+  constexpr std::string_view words[] = {"INCONNU", "INCONNUE",   "UNKNOWN", "ANONYME",  "IDENTITE",
+                                        "SANS",    "PROVISOIRE", "TRAUMA",  "VICTIME",  "PATIENT",
+                                        "HOMME",   "FEMME",      "URGENCE", "URGENCES", "DOE",
+                                        "X",       "XX",         "XXX",     "NN"};
+  constexpr std::string_view statuses[] = {"FICT"};  // PID-32; most who are named are PROV
+  const auto has_one = [](const std::string& text, const auto& known) {
+    const auto said = split(text, ' ', names_max);
+    return std::find_first_of(said.begin(), said.end(), std::begin(known), std::end(known)) !=
+           said.end();
+  };
+  return has_one(capitals(who.birth_name), words) || has_one(capitals(who.usual_name), words) ||
+         has_one(capitals(who.given), words) || has_one(who.status, statuses);
+}
+
+bool are_two_people(const Identity& one, const Identity& other) {
+  if (!has_name(one) || !has_name(other) || is_unnamed(one) || is_unnamed(other)) return false;
+  if (are_generations(one, other)) return true;
+  if (is_swapped(one, other) || is_misspelt(one, other)) return false;
+  const bool is_whole = capitals(one.given) == capitals(other.given);
+  return !may_be_given(one.given, other.given) ||
+         (!is_same_birthday(one, other) && (!is_whole || !shares_name(one, other)));
+}
+
+bool is_same_patient(const Patient& one, const Patient& other) {
+  if (are_two_people(one.who, other.who)) return false;
+  const bool are_numbered = one.key && other.key;
+  if (are_numbered && one.key == other.key) return true;
+  if (share_number(one.numbers, other.numbers) == Shared::surely) return true;
+  if (!one.who.ipp.empty() && !other.who.ipp.empty()) return one.who.ipp == other.who.ipp;
+  if (!has_name(one.who) || !has_name(other.who)) return !are_numbered;
+  return is_same_name(one.who, other.who);
+}
+
+bool may_share_number(const std::vector<PatientNumber>& one,
+                      const std::vector<PatientNumber>& other) {
+  return share_number(one, other) != Shared::no;
+}
+
+bool is_of_record(const Order& record, const Exam& exam) {
+  const Patient patient = patient_in(record.request, unsealed(record.request.sealed));
+  const Patient known = patient_in(exam.request, unsealed(exam.request.sealed));
+  const bool is_there = exam.request.establishment == record.request.establishment;
+  const bool has_several = patient.numbers.size() > 1 || record.numbers.size() > 2;
+  if (!has_several && (is_there || is_same_name(known.who, patient.who))) return true;
+  const Shared shared =
+      known.numbers.empty() ? Shared::perhaps : share_number(known.numbers, record.numbers);
+  // A mother's number beside her child's own. Under their own, the record may name them anew.
+  const bool is_beside =
+      known.who.ipp != patient.who.ipp && known.who.ipp != record.prior_patient_number;
+  if (is_beside && are_two_people(known.who, patient.who)) return false;
+  const bool may_be_theirs =
+      shares_name(known.who, patient.who) || is_same_birthday(known.who, patient.who);
+  return shared == Shared::surely || (shared == Shared::perhaps && may_be_theirs);
+}
+
+}  // namespace vigie::hl7

@@ -1,0 +1,39 @@
+// Who a message or an exam is about, and whether two of them are about one patient.
+#pragma once
+
+#include <vector>
+
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/exam.hpp"
+
+namespace vigie::hl7 {
+
+struct Patient {
+  PatientKey key;
+  Identity who;
+  std::vector<PatientNumber> numbers;
+};
+Patient patient_in(const Request& request, const Sealed& sealed);
+
+/// Somebody whom nobody has named yet, as hospitals write it: "INCONNU X".
+bool is_unnamed(const Identity& who);
+/// Under one number, too: their given names differ by more than a slip, or a generation is between
+/// them, or their days of birth differ and one of the names. Not of whom nobody has named yet.
+bool are_two_people(const Identity& one, const Identity& other);
+/// By their numbers where both have some, else by name and date of birth. Who is not named may be
+/// anybody.
+bool is_same_patient(const Patient& one, const Patient& other);
+bool is_same_name(const Identity& one, const Identity& other);
+
+/// They have a number in common that no two authorities have given.
+bool may_share_number(const std::vector<PatientNumber>& one,
+                      const std::vector<PatientNumber>& other);
+
+/// Is `exam`, which was found by a number of the patient's record (ADT), theirs? Where the record
+/// has several, or the exam is of another hospital of the house, the number may be equal to another
+/// patient's: then whoever gave it counts. Where one of them leaves that out, it is theirs unless
+/// name and day of birth are both another's.
+bool is_of_record(const Order& record, const Exam& exam);
+
+}  // namespace vigie::hl7

@@ -1,0 +1,226 @@
+// A later message laid over an exam's sealed payload: echo fields and identity. The clinical part
+// is in changes.cpp.
+#include <algorithm>
+#include <initializer_list>
+#include <string>
+#include <utility>
+
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/payload/sealed_fields.hpp"
+#include "messages/hl7/syntax/message.hpp"
+
+namespace vigie::hl7 {
+namespace {
+
+/// "A1" after "A1^DPI": a number without who gave it, a code without its words.
+bool is_start_of(std::string_view text, std::string_view known) {
+  return known.size() > text.size() && known.starts_with(text) && known[text.size()] == '^';
+}
+
+template <class Fields>
+void take_fields(const Fields& fields, const Sealed& newer, Sealed& out) {
+  for (const auto& [key, member] : fields) {
+    if (!(newer.*member).empty() && !is_start_of(newer.*member, out.*member)) {
+      out.*member = newer.*member;
+    }
+  }
+}
+
+/// `newer` leaves out what is known of the patient, as a PACS tells less than who ordered; or it is
+/// an order, and the hospital's record has said who they are.
+bool keeps_patient(const Sealed& newer, const Sealed& base) {
+  const Identity &said = newer.identity, &known = base.identity;
+  const auto leaves_out = [&](std::string Identity::*part) {
+    return (said.*part).empty() && !(known.*part).empty();
+  };
+  if (!has_name(known)) return false;
+  if (!has_name(said) || (base.by_record && !newer.by_record)) return true;
+  if (is_unnamed(said) && !is_unnamed(known)) return true;
+  const bool is_short = leaves_out(&Identity::birth_date) || leaves_out(&Identity::sex) ||
+                        leaves_out(&Identity::status);
+  if (newer.by_record) {
+    return is_short && is_same_name(said, known) && (said.ipp == known.ipp || said.ipp.empty());
+  }
+  const bool is_initial = said.given.size() < known.given.size() && is_same_name(said, known);
+  return !is_unnamed(known) &&
+         (is_short || is_initial || leaves_out(&Identity::ipp) || leaves_out(&Identity::given));
+}
+
+/// By whose header the order was made, or nobody's yet.
+bool is_who_ordered(const Sealed& speaker, const Sealed& order) {
+  const bool is_nobodys = order.sending_application.empty() && order.sending_facility.empty();
+  return is_nobodys || (speaker.sending_application == order.sending_application &&
+                        speaker.sending_facility == order.sending_facility);
+}
+
+constexpr std::size_t account_number = 18;  // PID-18
+
+/// `segment` with its field `number` as `from` has it.
+std::string with_field_of(std::string_view from, std::size_t number, std::string_view segment) {
+  const std::string_view value = piece(from, '|', static_cast<int>(number) + 1);
+  auto fields = split(segment, '|', number + 2);
+  fields.resize(std::max(fields.size(), value.empty() ? 0 : number + 1));
+  if (fields.size() > number) {
+    fields[number] = value;
+  }
+  std::string out;
+  for (const std::string_view field : fields) {
+    out.append(out.empty() ? "" : "|").append(field);
+  }
+  return out;
+}
+
+/// A late message only fills in the fields that are still empty, and names an unnamed patient.
+void keep_known_fields(const Sealed& base, Sealed& late) {
+  const bool is_named = has_name(base.identity) && !is_unnamed(base.identity);
+  const std::string pid = is_named ? std::string() : late.pid;
+  const auto keep = [&](const auto& fields) {
+    for (const auto& [key, member] : fields) {
+      if (!(base.*member).empty()) (late.*member).clear();
+    }
+  };
+  keep(text_fields);
+  late.pid = pid;
+  if (base.requester != Clinician{}) late.requester = {};
+  late.order_time = {};
+}
+
+void merge_patient(const Sealed& base, const Sealed& newer, Sealed& out) {
+  const bool keeps_stay = newer.identity.visit.empty() && !base.identity.visit.empty();
+  if (!newer.pid.empty() && keeps_patient(newer, base)) {
+    out.pid = base.pid;
+  } else if (!newer.pid.empty()) {
+    out.identity = newer.identity;
+    out.by_record = newer.by_record;
+  }
+  if (keeps_stay) {
+    out.identity.visit = base.identity.visit;
+    out.pid = with_field_of(base.pid, account_number, out.pid);
+    out.pv1 = base.pv1.empty() ? out.pv1 : base.pv1;
+  }
+}
+
+void take_times(const Sealed& newer, Lateness late, Sealed& out) {
+  if (newer.order_time) out.order_time = newer.order_time;
+  if (newer.record_time) out.record_time = newer.record_time;
+  if (newer.facts_time && !late.facts) out.facts_time = newer.facts_time;
+}
+
+/// The name that the exam had stays visible, unless it was a placeholder.
+void record_identity(const Identity& before, Sealed& out) {
+  const std::string old = name_and_birth(before), now = name_and_birth(out.identity);
+  if (has_name(before) && !is_unnamed(before) && !is_same_name(before, out.identity)) {
+    record_change(out, "Patient", old, now);
+  }
+}
+
+/// An identity that does not replace the exam's is shown beside it.
+void show_other_name(const Identity& kept, Sealed& newer) {
+  const std::string other =
+      newer.pid.empty() ? std::string() : other_identity(kept, newer.identity);
+  if (!other.empty())
+    newer.context.push_back({"other", "Identité selon un autre message : " + other});
+}
+
+}  // namespace
+
+Sealed merge(const Sealed& base, Sealed newer, Lateness late) {
+  Sealed out = base;
+  set_outdated_aside(base, late, newer);
+  if (late.order) keep_known_fields(base, newer);
+  if (is_who_ordered(newer, base)) {
+    take_fields(header_fields, newer, out);
+    if (!newer.feed_charset.empty()) out.feed_charset = newer.feed_charset;
+    if (!newer.repertoire.empty()) out.repertoire = newer.repertoire;
+  }
+  take_fields(text_fields, newer, out);
+  merge_patient(base, newer, out);
+  if (newer.requester != Clinician{}) {
+    out.requester = newer.requester;
+  }
+  take_times(newer, late, out);
+  show_other_name(out.identity, newer);
+  merge_clinical(base, newer, out);
+  record_identity(base.identity, out);
+  for (const Attachment& attachment : newer.attachments) {
+    if (std::find(out.attachments.begin(), out.attachments.end(), attachment) ==
+        out.attachments.end()) {
+      out.attachments.push_back(attachment);
+    }
+  }
+  out.cut = base.cut || newer.cut;
+  return out;
+}
+
+std::string merged(const std::string& base, const std::string& newer, Lateness late) {
+  const auto known = unseal(base);
+  const auto change = unseal(newer);
+  if (!known || !change) {
+    return newer;
+  }
+  auto bytes = seal(merge(*known, *change, late));
+  return bytes ? std::move(bytes).value() : newer;
+}
+
+std::string former_numbers(std::initializer_list<const Sealed*> of, std::string_view pid) {
+  constexpr std::size_t bytes_max = 256, numbers_max = 64;
+  const auto has = [](std::string_view list, std::string_view one) {
+    const auto all = split(list, '~', numbers_max);
+    return std::find(all.begin(), all.end(), one) != all.end();
+  };
+  const std::string_view now = number_field(pid);
+  std::string out;
+  for (const Sealed* sealed : of) {
+    for (const std::string_view list :
+         {number_field(sealed->pid), std::string_view(sealed->former)}) {
+      for (const std::string_view one : split(list, '~', numbers_max)) {
+        const bool is_there = one.empty() || has(now, one) || has(out, one);
+        if (is_there || out.size() + one.size() >= bytes_max) continue;
+        out.append(out.empty() ? "" : "~").append(one);
+      }
+    }
+  }
+  return out;
+}
+
+std::string corrected(const std::string& base, const std::string& record, Lateness late) {
+  const auto known = unseal(base);
+  auto change = unseal(record);
+  if (!known || !change) {
+    return record;
+  }
+  const std::string& visit = change->identity.visit;
+  if (visit.empty() || visit != known->identity.visit) {
+    change->pid = with_field_of(known->pid, account_number, change->pid);
+    change->pv1.clear();
+    change->identity.visit.clear();
+  }
+  change->by_record = true;
+  change->former = former_numbers({&*known, &*change}, change->pid);
+  const auto bytes = seal(*std::move(change));
+  return merged(base, bytes ? *bytes : record, late);
+}
+
+std::string reassigned(const std::string& base, const std::string& record, Lateness late) {
+  auto known = unseal(base);
+  const auto change = unseal(record);
+  if (!known || !change) {
+    return record;
+  }
+  const Identity before = std::exchange(known->identity, change->identity);
+  const bool names_account = !piece(change->pid, '|', account_number + 1).empty();
+  known->pid = names_account ? change->pid : with_field_of(known->pid, account_number, change->pid);
+  if (change->identity.visit.empty()) known->identity.visit = before.visit;
+  known->former.clear();
+  known->by_record = true;
+  std::erase_if(known->context, [](const ContextItem& item) { return item.code == identity_note; });
+  record_change(*known, "Patient", name_and_birth(before), name_and_birth(known->identity));
+  auto bytes = seal(merge(*known, *change, late));
+  return bytes ? std::move(bytes).value() : record;
+}
+
+}  // namespace vigie::hl7

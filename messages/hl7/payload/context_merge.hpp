@@ -1,0 +1,31 @@
+// How the clinical context of a later message is laid over what is known of an exam.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "messages/hl7/payload/sealed.hpp"
+
+namespace vigie::hl7 {
+
+/// Follows the subject of an item that the hospital has taken back (OBX-11 W or D, IAM-6 D).
+inline constexpr std::string_view withdrawn_mark = " (ERRONÉ ou SUPPRIMÉ selon l'hôpital)";
+
+/// allergy, implant, precaution, pregnancy and creatinine: shown first, cut last.
+bool is_safety(std::string_view code);
+
+/// By this order sort_by_importance() sorts.
+bool is_more_important(const ContextItem& a, const ContextItem& b);
+/// Orders items so that a size limit, which cuts from the end, reaches safety items last and
+/// `other` first. Items of equal importance keep their order.
+void sort_by_importance(std::vector<ContextItem>& items);
+
+/// Lays `said` over `known`, and sorts the result by importance.
+///
+/// An item replaces the known items that have its code and its label ("LABEL : value"); an emptied
+/// item only removes them. Allergies, implants, precautions, reasons (ORC-16), notes of the
+/// patient's record and changes are never removed: they accumulate, and one that the hospital takes
+/// back stays, with `withdrawn_mark`.
+void merge_items(std::vector<ContextItem>& known, const std::vector<ContextItem>& said);
+
+}  // namespace vigie::hl7

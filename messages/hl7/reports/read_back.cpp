@@ -1,0 +1,40 @@
+#include "messages/hl7/reports/read_back.hpp"
+
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/reports/report_sides.hpp"
+#include "messages/hl7/text/spelling.hpp"
+
+namespace vigie::hl7 {
+
+namespace {
+
+/// Without indication and technique, which repeat the order and so name the ordered side.
+std::string findings_of(std::string_view text) {
+  std::string out;
+  for (const ReportSection& section : sections_of(text)) {
+    const bool is_finding = section.code == "59776-5" || section.code == "19005-8";
+    if (is_finding) out += section.text + '\n';
+  }
+  return out;
+}
+
+}  // namespace
+
+bool is_rtf(std::string_view text) { return text.find("{\\rtf") != std::string_view::npos; }
+
+Result<ReadBack> read_back(std::string_view sealed, Side side, std::string_view typed) {
+  ReadBack out;
+  out.text = spelled(typed, repertoire_named(unsealed(sealed).repertoire));
+  if (is_rtf(out.text)) return error_of(Errc::bad_value, Why::rich_text);
+  out.is_altered = out.text != typed;
+  const bool has_one_side = side == Side::left || side == Side::right;
+  const Side opposite = side == Side::left ? Side::right : Side::left;
+  out.names_only_opposite_side =
+      has_one_side &&
+      (sides_in_report(out.text) == opposite || sides_in_report(findings_of(out.text)) == opposite);
+  out.has_empty_conclusion = is_conclusion_empty(out.text);
+  return out;
+}
+
+}  // namespace vigie::hl7

@@ -1,0 +1,159 @@
+#include "messages/hl7/reports/report_sections.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <string>
+
+#include "messages/hl7/terms/codes.hpp"
+
+namespace vigie::hl7 {
+namespace {
+
+constexpr std::size_t heading_bytes_max = 80;
+constexpr std::string_view section_blanks = " \t\n";
+
+/// LOINC, and its words here.
+struct SectionKind {
+  std::string_view code, title;
+};
+constexpr SectionKind whole_report = {"18748-4", "CR d'imagerie médicale"};
+constexpr SectionKind indication = {"55752-0", "Indication"};
+constexpr SectionKind technique = {"55111-9", "Technique"};
+constexpr SectionKind results = {"59776-5", "Résultats"};
+constexpr SectionKind conclusion = {"19005-8", "Conclusion"};
+
+struct HeadingWord {
+  std::string_view words;
+  const SectionKind* kind;
+};
+constexpr HeadingWord heading_words[] = {{"INDICATION", &indication},
+                                         {"INDICATIONS", &indication},
+                                         {"MOTIF", &indication},
+                                         {"CONTEXTE", &indication},
+                                         {"CONTEXTE CLINIQUE", &indication},
+                                         {"RENSEIGNEMENTS CLINIQUES", &indication},
+                                         {"TECHNIQUE", &technique},
+                                         {"PROTOCOLE", &technique},
+                                         {"RESULTAT", &results},
+                                         {"RESULTATS", &results},
+                                         {"DESCRIPTION", &results},
+                                         {"CONCLUSION", &conclusion},
+                                         {"CONCLUSIONS", &conclusion},
+                                         {"EN CONCLUSION", &conclusion},
+                                         {"SYNTHESE", &conclusion},
+                                         {"AU TOTAL", &conclusion}};
+
+struct Heading {
+  std::size_t begin, end;  ///< with its colon
+  const SectionKind* kind;
+  bool is_qualified =
+      false;  ///< "Conclusion (gauche) :" says more than OBX-3, and stays in the text
+  std::size_t text_begin() const { return is_qualified ? begin : end; }
+};
+
+/// @param is_line `begin` is where a line begins, not only a sentence.
+/// @param current The section that `begin` is in; nullptr: none.
+std::optional<Heading> heading_at(std::string_view text, std::size_t begin, bool is_line,
+                                  const SectionKind* current) {
+  const std::size_t end = std::min(text.find_first_of(":\n", begin), text.size());
+  const bool has_colon = end < text.size() && text[end] == ':';
+  if (!has_colon && !is_line) {
+    return std::nullopt;
+  }
+  const std::string_view written = text.substr(begin, std::min(end - begin, heading_bytes_max));
+  const bool is_whole = written.size() == end - begin;
+  const std::string words = capitals(written);
+  const std::size_t sign = std::min({written.find('('), written.find(" - "), written.find(" – ")});
+  const std::string before_sign = capitals(written.substr(0, sign));
+  for (const auto& [known, kind] : heading_words) {
+    if (is_whole && known == words) {
+      return Heading{begin, has_colon ? end + 1 : end, kind};
+    }
+    // "Technique limitée : ..." and "Résultat normal : ..." also begin sentences of the findings.
+    const bool is_awaited = kind == &conclusion || (kind == &results && current == &technique);
+    const bool goes_on = has_colon && is_whole && written.find_first_of(".;?!") == written.npos &&
+                         words.starts_with(std::string(known) + ' ');
+    const bool is_in_order = kind == &conclusion || (current != &results && current != &conclusion);
+    if (is_in_order && (known == before_sign || (is_awaited && goes_on))) {
+      return Heading{begin, is_awaited && goes_on ? end + 1 : begin, kind, true};
+    }
+  }
+  return std::nullopt;
+}
+
+/// A heading that comes again is text, unless findings would then stand under another title.
+bool cuts_section(const Heading& heading, const std::vector<Heading>& earlier) {
+  if (earlier.empty()) return true;
+  const auto is_finding = [](const Heading& one) {
+    return one.kind == &results || one.kind == &conclusion;
+  };
+  const bool is_new = std::none_of(earlier.begin(), earlier.end(), [&](const Heading& other) {
+    return other.kind == heading.kind && !other.is_qualified;
+  });
+  return earlier.back().kind != heading.kind &&
+         (is_new || (is_finding(heading) && !is_finding(earlier.back())));
+}
+
+std::vector<Heading> headings_in(std::string_view text) {
+  std::vector<Heading> out;
+  std::size_t at = text.find_first_not_of(section_blanks);
+  bool is_line = true;
+  while (at < text.size()) {
+    const auto heading = heading_at(text, at, is_line, out.empty() ? nullptr : out.back().kind);
+    if (heading && cuts_section(*heading, out)) {
+      out.push_back(*heading);
+      at = heading->text_begin();
+    }
+    const std::size_t end = text.find_first_of(".;?!\n", at);
+    if (end == std::string_view::npos) {
+      break;
+    }
+    at = std::min(text.find_first_not_of(section_blanks, end + 1), text.size());
+    is_line = text.substr(end, at - end).find('\n') != std::string_view::npos;
+  }
+  return out;
+}
+
+void add_section(std::vector<ReportSection>& out, const SectionKind& kind, std::string_view text) {
+  const std::size_t begin = text.find_first_not_of(section_blanks);
+  if (begin != std::string_view::npos) {
+    text = text.substr(begin, text.find_last_not_of(section_blanks) + 1 - begin);
+    out.push_back({std::string(kind.code), std::string(kind.title), std::string(text)});
+  }
+}
+
+}  // namespace
+
+std::vector<ReportSection> sections_of(std::string_view text) {
+  std::vector<ReportSection> out;
+  const std::vector<Heading> headings = headings_in(text);
+  if (headings.empty()) {
+    add_section(out, results, text);
+    return out;
+  }
+  add_section(out, whole_report, text.substr(0, headings.front().begin));
+  for (std::size_t i = 0; i < headings.size(); ++i) {
+    const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
+    const std::size_t begin = headings[i].text_begin();
+    add_section(out, *headings[i].kind, text.substr(begin, end - begin));
+  }
+  return out;
+}
+
+bool is_conclusion_empty(std::string_view text) {
+  const std::vector<Heading> headings = headings_in(text);
+  for (std::size_t i = 0; i < headings.size(); ++i) {
+    if (headings[i].kind != &conclusion) continue;
+    const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
+    if (capitals(text.substr(headings[i].end, end - headings[i].end)).empty()) return true;
+  }
+  // The last of several examinations, and English reports, have headings that do not cut.
+  const std::string words = ' ' + capitals(text);
+  const bool ends_in_colon =
+      text.substr(0, text.find_last_not_of(section_blanks) + 1).ends_with(':');
+  return words == " " ||
+         (ends_in_colon && (words.ends_with(" CONCLUSION") || words.ends_with(" IMPRESSION")));
+}
+
+}  // namespace vigie::hl7

@@ -1,0 +1,22 @@
+// A report's text cut where its reader wrote headings. Internal.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "messages/hl7/reports/report.hpp"
+
+namespace vigie::hl7 {
+
+/// In the text's order, nothing of it left out but the headings themselves. A heading stands at the
+/// beginning of a line or sentence and ends in a colon, or has its line to itself: "CONCLUSION :".
+/// Each cuts once; what comes again is text, so that a report of two examinations stays in order.
+/// A qualified heading, "CONCLUSION (gauche) :", cuts too and stays in its section's text.
+/// What stands before the first heading is the report's own; a text without any is all results.
+std::vector<ReportSection> sections_of(std::string_view text);
+
+/// No letter or digit follows the conclusion's heading, or the text has none at all. A report
+/// without that heading is not judged.
+bool is_conclusion_empty(std::string_view text);
+
+}  // namespace vigie::hl7

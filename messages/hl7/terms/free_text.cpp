@@ -1,0 +1,111 @@
+#include "messages/hl7/terms/free_text.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "messages/hl7/terms/codes.hpp"
+#include "messages/hl7/text/charset.hpp"
+
+namespace vigie::hl7 {
+namespace {
+
+constexpr std::size_t components_max = 64;
+
+/// Names a coding system, after a text. Without a code before it, only what cannot be a word.
+bool is_scheme(std::string_view part, bool has_code) {
+  const auto is_sign = [](char c) {
+    return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
+           std::string_view("._-+").find(c) != std::string_view::npos;
+  };
+  return same_text(part, "L") || same_text(part, "LN") || part.starts_with("99") ||
+         (has_code && std::all_of(part.begin(), part.end(), is_sign));
+}
+
+/// The three parts that begin at `first`; the text ends where a coding system or nothing follows.
+Coded triplet(const Message& message, const std::vector<std::string_view>& parts,
+              std::size_t first) {
+  const auto at = [&parts](std::size_t i) {
+    return i < parts.size() ? parts[i] : std::string_view{};
+  };
+  const bool has_code = !at(first).empty();
+  const std::string_view text = at(first + 1);
+  std::size_t next = first + 2;
+  while (!text.empty() && !at(next).empty() && !is_scheme(at(next), has_code)) {
+    ++next;
+  }
+  return {message.plain(at(first)),
+          message.plain(next > first + 2 ? from_to(text, at(next - 1)) : text),
+          message.plain(at(next))};
+}
+
+/// After a repetition's sign: text of the value before it, not a value that begins with a code.
+bool goes_on(std::string_view repetition, char component) {
+  const std::size_t end = repetition.find(component);
+  return end == std::string_view::npos ||
+         repetition.substr(0, end).find(' ') != std::string_view::npos;
+}
+
+}  // namespace
+
+std::string_view from_to(std::string_view first, std::string_view last) {
+  return {first.data(), static_cast<std::size_t>(last.data() + last.size() - first.data())};
+}
+
+std::string as_label(std::string text) {
+  for (std::size_t at = 0; (at = text.find(" :", at)) != std::string::npos; at += 2) {
+    text[at + 1] = '-';
+  }
+  return text;
+}
+
+std::string whole_text(const Message& message, const Segment* segment, int field) {
+  return segment == nullptr ? std::string{} : message.plain(segment->field(field));
+}
+
+Coded coded_value(const Message& message, std::string_view raw) {
+  const char separator = message.separators().component;
+  const auto parts = split(raw, separator, components_max);
+  Coded out = triplet(message, parts, 0);
+  // A code of several words and no coding system: this is text that holds the separator.
+  if (out.code.find(' ') != std::string::npos && !out.text.empty() && out.scheme.empty()) {
+    return {message.plain(raw.substr(0, raw.find_last_not_of(separator) + 1)), {}, {}};
+  }
+  Coded other = triplet(message, parts, 3);
+  if (out.code.empty() && out.text.empty()) {
+    return other;
+  }
+  if (out.text.empty()) {
+    out.text = std::move(other.text);
+  }
+  return out;
+}
+
+std::string shortened(std::string_view text, std::size_t bytes_max) {
+  constexpr std::string_view mark = "…";
+  return text.size() <= bytes_max
+             ? std::string(text)
+             : std::string(truncate(text, bytes_max - mark.size())).append(mark);
+}
+
+std::vector<std::string_view> coded_repetitions(const Message& message, const Segment* segment,
+                                                int field) {
+  std::vector<std::string_view> values;
+  for (const std::string_view one : message.repetitions(segment, field)) {
+    if (!values.empty() && goes_on(one, message.separators().component)) {
+      values.back() = from_to(values.back(), one);
+    } else {
+      values.push_back(one);
+    }
+  }
+  return values;
+}
+
+std::vector<std::string> meanings(const Message& message, const Segment* segment, int field) {
+  std::vector<std::string> out;
+  for (const std::string_view value : coded_repetitions(message, segment, field)) {
+    out.push_back(coded_value(message, value).meaning());
+  }
+  return out;
+}
+
+}  // namespace vigie::hl7

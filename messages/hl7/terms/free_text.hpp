@@ -1,0 +1,44 @@
+// Text as people type it into a hospital's screens, and as its system puts it between separators
+// that it forgot to escape: "TA 18^10, chute & douleur depuis ~ 3 jours". Nothing of it may be
+// lost. Internal to the mapping.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/hl7/syntax/message.hpp"
+
+namespace vigie::hl7 {
+
+/// From the start of `first` to the end of `last`, which are views of one message.
+std::string_view from_to(std::string_view first, std::string_view last);
+
+/// `text` without the " :" that ends the label of a context item.
+std::string as_label(std::string text);
+
+/// A field of type ST, TX or FT: all of it is text.
+std::string whole_text(const Message& message, const Segment* segment, int field);
+
+/// A coded value (CE, CWE), plain.
+struct Coded {
+  std::string code, text, scheme;
+  /// What a person reads: the text, else the code.
+  const std::string& meaning() const { return text.empty() ? code : text; }
+};
+/// `raw` is one value. Each part is the first triplet's, else the second's. Separators inside the
+/// text are kept.
+Coded coded_value(const Message& message, std::string_view raw);
+
+/// The raw values of a coded field that may repeat. A repetition that begins with no code goes
+/// on with the one before: there the repetition's sign is text.
+std::vector<std::string_view> coded_repetitions(const Message& message, const Segment* segment,
+                                                int field);
+/// The meaning of each.
+std::vector<std::string> meanings(const Message& message, const Segment* segment, int field);
+
+/// At most `bytes_max` bytes of `text`; what was cut ends in "…", so that whoever reads it knows.
+std::string shortened(std::string_view text, std::size_t bytes_max);
+
+}  // namespace vigie::hl7

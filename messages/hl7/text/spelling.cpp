@@ -1,0 +1,192 @@
+#include "messages/hl7/text/spelling.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "messages/hl7/text/spelling_tables.hpp"
+#include "messages/hl7/text/unicode.hpp"
+
+namespace vigie::hl7 {
+namespace {
+
+using unicode::Category;
+using unicode::category_of;
+using unicode::Form;
+using unicode::form_of;
+
+constexpr char32_t fraction_slash = 0x2044;
+constexpr char32_t word_hyphen = 0x1E;  ///< Word's non-breaking hyphen
+
+bool is_line_break(char32_t c) {
+  return (c >= U'\n' && c <= U'\r') || c == 0x85 || c == 0x2028 || c == 0x2029;
+}
+bool is_any_number(char32_t c) {
+  return category_of(c) == Category::digit || category_of(c) == Category::number;
+}
+bool is_word_part(char32_t c) { return category_of(c) == Category::letter || is_any_number(c); }
+
+/// No font of the hospital's can be expected to draw it.
+bool has_no_glyph(char32_t c) {
+  const bool is_noncharacter = (c & 0xFFFE) == 0xFFFE || (c >= 0xFDD0 && c <= 0xFDEF);
+  return is_noncharacter || c == 0xFFFC || c == 0xFFFD || category_of(c) == Category::private_use;
+}
+
+/// Marks that overlay a character (a stroke) negate or delete it: they are no accents.
+bool is_accent(char32_t c) { return c >= 0x0300 && c <= 0x0331; }
+bool is_variation_selector(char32_t c) { return c >= 0xFE00 && c <= 0xFE0F; }
+
+std::u32string decoded_text(std::string_view text) {
+  std::string bytes(text);
+  std::replace(bytes.begin(), bytes.end(), '\0', ' ');
+  return unicode::from_utf8(is_utf8(bytes) ? bytes : decode_message(bytes, {}, '~', {}).text);
+}
+
+/// As a screen shows it: control characters separate, and characters without width do not.
+std::u32string visible_text(std::u32string_view text) {
+  std::u32string out;
+  out.reserve(text.size());
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const char32_t c = from_symbol_font(text[i]);
+    if (category_of(c) == Category::format || is_variation_selector(c)) continue;
+    if (c == U'\n' && i > 0 && text[i - 1] == U'\r') continue;
+    const char32_t for_control = c == word_hyphen ? U'-' : U' ';
+    out.push_back(is_line_break(c) ? U'\n' : category_of(c) == Category::control ? for_control : c);
+  }
+  return out;
+}
+
+std::u32string code_form(char32_t c) {
+  std::u32string digits;
+  for (; c != 0 || digits.size() < 4; c >>= 4) digits.insert(0, 1, U"0123456789ABCDEF"[c & 15]);
+  return U"[U+" + digits + U"]";
+}
+
+/// Writes one text, left to right.
+class Speller {
+ public:
+  explicit Speller(Repertoire repertoire) : repertoire_(repertoire) {}
+
+  std::u32string write(std::u32string_view text) {
+    while (!text.empty()) {
+      const std::size_t raised = script_length(text);
+      if (raised > 0) write_script(text.substr(0, raised));
+      if (raised == 0) write_one(text[0], text.size() > 1 ? text[1] : U' ');
+      text.remove_prefix(std::max<std::size_t>(raised, 1));
+    }
+    return std::move(out_);
+  }
+
+ private:
+  /// What a piece of text must not touch.
+  enum class Gap : std::uint8_t { none, numbers, words };
+
+  bool has(char32_t c) const { return has_character(repertoire_, c) && !has_no_glyph(c); }
+  char32_t last() const { return out_.empty() ? U' ' : out_.back(); }
+
+  void put(std::u32string_view text, Gap gap) {
+    const Gap before = std::exchange(gap_, gap), wanted = std::max(gap, before);
+    // "1,½" must not become "1,1/2".
+    const bool ends_decimal = (last() == U',' || last() == U'.') && out_.size() > 1 &&
+                              is_any_number(out_[out_.size() - 2]) && gap != Gap::none;
+    const bool joins_numbers =
+        (is_any_number(last()) || ends_decimal) && is_any_number(text.front());
+    const bool joins_words = (gap == Gap::words || is_word_part(text.front())) &&
+                             (is_word_part(last()) || before == Gap::words);
+    if ((wanted != Gap::none && joins_numbers) || (wanted == Gap::words && joins_words)) {
+      out_.push_back(U' ');
+    }
+    out_ += text;
+  }
+
+  /// `text` within the repertoire; nullopt if one of its characters has no spelling.
+  std::optional<std::u32string> within(std::u32string_view text) const {
+    std::u32string out;
+    for (const char32_t c : text) {
+      const bool falls_off = is_accent(c) && !out.empty() && is_word_part(out.back());
+      if (has(c)) {
+        out.push_back(c);
+      } else if (!falls_off) {
+        const auto other = substitute(c);
+        if (!other) return std::nullopt;
+        out += *other;
+      }
+    }
+    return out;
+  }
+
+  std::optional<std::u32string> substitute(char32_t c) const {
+    if (const auto known = spelling_of(c)) return within(known->text);
+    const std::u32string parts = unicode::parts_of(c);
+    if (parts.front() == c || parts.find(U'?') != std::u32string::npos) return std::nullopt;
+    return within(form_of(c) == Form::circled ? U"(" + parts + U")" : parts);
+  }
+
+  void write_one(char32_t c, char32_t next) {
+    if (has(c)) return put({&c, 1}, Gap::none);
+    const bool follows_letter = category_of(last()) == Category::letter;
+    if (is_accent(c) && follows_letter) return;
+    const bool begins_name = category_of(next) == Category::letter;
+    if (c == U'Ø' && (follows_letter || begins_name)) return put(U"O", Gap::none);
+    // Between digits a raised dot is a decimal point to some and a product to others.
+    if (c == U'·' && !is_any_number(next)) return put(U".", Gap::none);
+    const auto other = substitute(c);
+    if (!other) return put(code_form(c), Gap::none);
+    const auto known = spelling_of(unicode::parts_of(c).front());
+    const auto own = spelling_of(c);
+    const bool is_word = own ? own->is_word : known && known->is_word;
+    put(*other, is_word                             ? Gap::words
+                : category_of(c) == Category::digit ? Gap::none
+                                                    : Gap::numbers);
+  }
+
+  /// Of the exponent, index or built-up fraction (¹⁄₂) that `text` starts with; 0: none.
+  static std::size_t script_length(std::u32string_view text) {
+    const auto run_end = [text](std::size_t at, Form form) {
+      while (at < text.size() && form_of(text[at]) == form && !spelling_of(text[at])) ++at;
+      return at;
+    };
+    const std::size_t raised = run_end(0, Form::superscript);
+    if (raised == 0) return run_end(0, Form::subscript);
+    const bool has_slash =
+        raised < text.size() && (text[raised] == fraction_slash || text[raised] == U'/');
+    const std::size_t end = has_slash ? run_end(raised + 1, Form::subscript) : raised;
+    return end > raised + 1 ? end : raised;
+  }
+
+  /// As a whole, so that 10⁻³ is not half raised where only the ³ exists.
+  void write_script(std::u32string_view run) {
+    if (std::all_of(run.begin(), run.end(), [this](char32_t c) { return has(c); })) {
+      return put(run, Gap::none);
+    }
+    std::u32string text;
+    for (const char32_t c : run) text += within(unicode::parts_of(c)).value_or(code_form(c));
+    put(script_mark(run, text) + text, Gap::numbers);
+  }
+
+  std::u32string script_mark(std::u32string_view run, std::u32string_view text) const {
+    if (form_of(run.front()) == Form::subscript) {
+      return category_of(last()) == Category::letter ? U"" : U"_";  // CO2, but 10_2
+    }
+    const bool is_fraction = form_of(run.back()) == Form::subscript;
+    const bool is_ending =  // 1er, 2e, Dr
+        text != U"n" && text != U"x" && std::all_of(text.begin(), text.end(), [](char32_t c) {
+          return category_of(c) == Category::letter;
+        });
+    return is_fraction || is_ending ? U"" : U"^";
+  }
+
+  Repertoire repertoire_;
+  std::u32string out_;
+  Gap gap_ = Gap::none;  ///< of the last piece
+};
+
+}  // namespace
+
+std::string spelled(std::string_view text, Repertoire repertoire) {
+  const std::u32string normal = unicode::composed(visible_text(decoded_text(text)));
+  return unicode::to_utf8(Speller(repertoire).write(normal));
+}
+
+}  // namespace vigie::hl7

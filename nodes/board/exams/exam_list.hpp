@@ -1,0 +1,24 @@
+// Ordering and paging of a node's reply to the `exams` query.
+#pragma once
+
+#include <string>
+
+#include "messages/types/result.hpp"
+#include "nodes/board/json/schema_json.hpp"
+
+namespace vigie::board {
+
+/// As in the request's query; empty: not given.
+struct ListOptions {
+  std::string sort;  ///< a key of the rows, or -KEY for descending order
+  std::string page;  ///< from 1
+  std::string size;
+};
+
+/// Orders `reply["exams"]`, keeps the requested page, and adds `total`, the rows before paging.
+/// The default order, which also breaks the ties of `sort`: exams that are open or have a task
+/// first, then by urgency, deadline and arrival. Rows without a value for `sort` come last.
+/// @errors bad_value: which option; `reply` must then be discarded.
+Result<void> arrange_exams(Json& reply, const ListOptions& options);
+
+}  // namespace vigie::board

@@ -1,0 +1,42 @@
+// What a read-back needs of the exams that one person opened last. It lets a reader review a
+// report while no node answers; the signature then waits in the client until one does.
+#pragma once
+
+#include <algorithm>
+#include <deque>
+#include <string>
+#include <string_view>
+
+#include "nodes/board/json/schema_json.hpp"
+
+namespace vigie::board {
+
+class RecentExams {
+ public:
+  struct Entry {
+    std::string exam, side, sealed;
+  };
+
+  /// @param detail A node's reply to the `exam` query.
+  /// @return Null if it has no patient payload, which support may not see. Valid until the next
+  /// call.
+  const Entry* remember(const Json& detail) {
+    if (!detail.contains("sealed")) return nullptr;
+    Entry entry{detail.value("exam", ""), detail.value("side", ""), detail.value("sealed", "")};
+    std::erase_if(entries_, [&](const Entry& old) { return old.exam == entry.exam; });
+    if (entries_.size() == count_max) entries_.pop_front();
+    return &entries_.emplace_back(std::move(entry));
+  }
+
+  const Entry* find(std::string_view exam) const {
+    const auto at = std::find_if(entries_.begin(), entries_.end(),
+                                 [&](const Entry& entry) { return entry.exam == exam; });
+    return at == entries_.end() ? nullptr : &*at;
+  }
+
+ private:
+  static constexpr std::size_t count_max = 32;
+  std::deque<Entry> entries_;
+};
+
+}  // namespace vigie::board

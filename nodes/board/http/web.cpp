@@ -1,0 +1,454 @@
+#include "nodes/board/http/web.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/signal_set.hpp>
+#include <boost/asio/ssl/context.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/beast/core.hpp>
+#include <boost/beast/http.hpp>
+#include <boost/beast/ssl.hpp>
+#include <boost/beast/websocket.hpp>
+#include <boost/beast/websocket/ssl.hpp>
+#include <chrono>
+#include <deque>
+#include <optional>
+
+#include "nodes/board/http/wire.hpp"
+
+namespace vigie::board {
+namespace {
+
+namespace asio = boost::asio;
+namespace beast = boost::beast;
+namespace http = beast::http;
+namespace ws = beast::websocket;
+using Tcp = asio::ip::tcp;
+using Incoming = http::request<http::string_body>;
+
+std::chrono::milliseconds ms(Millis time) { return std::chrono::milliseconds(time.value); }
+
+std::string small(std::string_view name) {
+  std::string out(name);
+  std::transform(out.begin(), out.end(), out.begin(), [](char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
+  });
+  return out;
+}
+
+int digit(char c) {
+  if (c >= '0' && c <= '9') return c - '0';
+  c = static_cast<char>(c | 0x20);
+  return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
+}
+
+/// %XX and, in queries, + for a blank.
+std::string decoded(std::string_view text, bool is_query) {
+  std::string out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const bool is_code = text[i] == '%' && i + 2 < text.size() + 0 && digit(text[i + 1]) >= 0 &&
+                         digit(text[i + 2]) >= 0;
+    if (is_code) {
+      out += static_cast<char>(digit(text[i + 1]) * 16 + digit(text[i + 2]));
+      i += 2;
+    } else {
+      out += is_query && text[i] == '+' ? ' ' : text[i];
+    }
+  }
+  return out;
+}
+
+std::string_view view(beast::string_view text) { return {text.data(), text.size()}; }
+
+WebRequest request_of(Incoming& message, const std::string& from) {
+  WebRequest out;
+  out.method = std::string(view(message.method_string()));
+  std::string_view target = view(message.target());
+  const auto mark = target.find('?');
+  out.path = decoded(target.substr(0, mark), false);
+  std::string_view rest = mark == std::string_view::npos ? "" : target.substr(mark + 1);
+  while (!rest.empty()) {
+    const auto end = std::min(rest.find('&'), rest.size());
+    const std::string_view pair = rest.substr(0, end);
+    const auto equals = std::min(pair.find('='), pair.size());
+    const std::string_view value = pair.substr(std::min(equals + 1, pair.size()));
+    if (!pair.empty()) out.query[decoded(pair.substr(0, equals), true)] = decoded(value, true);
+    rest = rest.substr(std::min(end + 1, rest.size()));
+  }
+  for (const auto& field : message) {
+    std::string& all = out.headers[small(view(field.name_string()))];
+    all += (all.empty() ? "" : "; ") + std::string(view(field.value()));
+  }
+  out.body = std::move(message.body());
+  out.from = from;
+  return out;
+}
+
+/// What a connection needs of the server.
+struct Server {
+  WebSettings settings;
+  std::size_t connections = 0;
+};
+
+/// Counts a connection as long as it lives.
+class Counted {
+ public:
+  explicit Counted(Server& server) : server_(server) { ++server_.connections; }
+  ~Counted() { --server_.connections; }
+  Counted(const Counted&) = delete;
+  Counted& operator=(const Counted&) = delete;
+  Server& server() const { return server_; }
+
+ private:
+  Server& server_;
+};
+
+class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
+ public:
+  Channel(Wire stream, std::shared_ptr<Counted> counted)
+      : stream_(std::move(stream)), counted_(std::move(counted)) {}
+
+  void accept(std::shared_ptr<Incoming> message, WebRequest request) {
+    beast::get_lowest_layer(stream_).expires_never();  // the socket has clocks of its own
+    ws::stream_base::timeout patience{ms(web_patience), ms(Millis{30'000}), true};
+    stream_.set_option(patience);
+    stream_.read_message_max(web_body_bytes);
+    stream_.async_accept(
+        *message, [me = shared_from_this(), message, request = std::move(request)](Code error) {
+          if (error) return;
+          me->counted_->server().settings.on_socket(request, me);
+          me->read();
+        });
+  }
+
+  void send(const std::string& text) override {
+    if (is_over_ || is_closing_) return;
+    waiting_ += text.size();
+    if (waiting_ > web_backlog_bytes) return end();
+    queue_.push_back(text);
+    if (queue_.size() == 1) write();
+  }
+
+  void close() override {
+    if (is_over_ || std::exchange(is_closing_, true)) return;
+    if (queue_.empty()) say_end();
+  }
+
+ private:
+  void read() {
+    stream_.async_read(buffer_, [me = shared_from_this()](Code error, std::size_t) {
+      if (error) return me->end();
+      const std::string text = beast::buffers_to_string(me->buffer_.data());
+      me->buffer_.consume(me->buffer_.size());
+      if (me->on_text) me->on_text(text);
+      me->read();
+    });
+  }
+
+  void write() {
+    stream_.text(true);
+    stream_.async_write(asio::buffer(queue_.front()),
+                        [me = shared_from_this()](Code error, std::size_t) {
+                          if (error) return me->end();
+                          me->waiting_ -= me->queue_.front().size();
+                          me->queue_.pop_front();
+                          if (!me->queue_.empty()) return me->write();
+                          if (me->is_closing_) me->say_end();
+                        });
+  }
+
+  void say_end() {
+    stream_.async_close(ws::close_code::normal, [me = shared_from_this()](Code) { me->end(); });
+  }
+
+  /// Nothing more is sent. Who listens hears of it a moment later: this may be called by him.
+  void end() {
+    if (std::exchange(is_over_, true)) return;
+    beast::get_lowest_layer(stream_).close();
+    asio::post(stream_.get_executor(), [me = shared_from_this()] {
+      const auto told = std::exchange(me->on_close, {});
+      me->on_text = {};
+      if (told) told();
+    });
+  }
+
+  ws::stream<Wire> stream_;
+  std::shared_ptr<Counted> counted_;
+  beast::flat_buffer buffer_;
+  std::deque<std::string> queue_;
+  std::size_t waiting_ = 0;
+  bool is_over_ = false, is_closing_ = false;
+};
+
+/// One connection, until it is a socket.
+class Exchange : public std::enable_shared_from_this<Exchange> {
+ public:
+  Exchange(Wire stream, Server& server, std::string from)
+      : stream_(std::move(stream)),
+        counted_(std::make_shared<Counted>(server)),
+        from_(std::move(from)) {}
+
+  void begin() {
+    Secure* tls = stream_.secure();
+    if (!tls) return read();
+    beast::get_lowest_layer(stream_).expires_after(ms(web_patience));
+    tls->async_handshake(asio::ssl::stream_base::server, [me = shared_from_this()](Code error) {
+      if (!error) me->read();
+    });
+  }
+
+ private:
+  /// An idle connection may wait; a request that has begun may not.
+  void read() {
+    beast::get_lowest_layer(stream_).expires_after(
+        ms(buffer_.size() > 0 ? web_patience : web_idle));
+    parser_.emplace();
+    parser_->header_limit(web_header_bytes);
+    parser_->body_limit(web_body_bytes);
+    http::async_read_header(stream_, buffer_, *parser_,
+                            [me = shared_from_this()](Code error, std::size_t) {
+                              if (error) return me->refuse(error);
+                              me->read_body();
+                            });
+  }
+
+  void read_body() {
+    beast::get_lowest_layer(stream_).expires_after(ms(web_patience));
+    if (view(parser_->get()[http::field::expect]) == "100-continue") return ask_on();
+    http::async_read(stream_, buffer_, *parser_,
+                     [me = shared_from_this()](Code error, std::size_t) {
+                       if (error) return me->refuse(error);
+                       me->take();
+                     });
+  }
+
+  void ask_on() {
+    const auto answer =
+        std::make_shared<http::response<http::empty_body>>(http::status::continue_, 11);
+    parser_->get().erase(http::field::expect);
+    http::async_write(stream_, *answer, [me = shared_from_this(), answer](Code error, std::size_t) {
+      if (!error) me->read_body();
+    });
+  }
+
+  void take() {
+    auto message = std::make_shared<Incoming>(parser_->release());
+    version_ = message->version();
+    is_kept_ = message->keep_alive();
+    WebRequest request = request_of(*message, from_);
+    is_head_ = request.method == "HEAD";
+    if (is_head_) request.method = "GET";
+    Server& server = counted_->server();
+    if (ws::is_upgrade(*message) && server.settings.may_open(request)) {
+      const auto socket = std::make_shared<Channel>(std::move(stream_), std::move(counted_));
+      return socket->accept(std::move(message), std::move(request));
+    }
+    beast::get_lowest_layer(stream_).expires_never();  // an answer takes what it takes
+    server.settings.on_request(
+        request, [me = shared_from_this()](WebAnswer answer) { me->write(std::move(answer)); });
+  }
+
+  void write(WebAnswer answer) {
+    const auto out = std::make_shared<http::response<http::string_body>>();
+    out->version(version_);
+    out->result(static_cast<unsigned>(answer.status));
+    out->keep_alive(is_kept_);
+    out->set(http::field::content_type, answer.type);
+    for (const auto& [name, value] : answer.headers) out->insert(name, value);
+    out->content_length(answer.body.size());
+    if (!is_head_) out->body() = std::move(answer.body);
+    beast::get_lowest_layer(stream_).expires_after(ms(web_patience * 4));
+    http::async_write(stream_, *out, [me = shared_from_this(), out](Code error, std::size_t) {
+      if (error) return;
+      if (!me->is_kept_) return me->end();
+      me->read();
+    });
+  }
+
+  /// Of what cannot be read; whoever only went away is told nothing.
+  void refuse(const Code& error) {
+    is_kept_ = false;
+    is_head_ = false;
+    if (error == http::error::header_limit) return complain(431, "the header is too long");
+    if (error == http::error::body_limit) return complain(413, "the request is too long");
+    const bool is_garbled =
+        error.category() == http::make_error_code(http::error::bad_method).category() &&
+        error != http::error::end_of_stream && error != http::error::partial_message;
+    if (is_garbled) return complain(400, "no HTTP request: " + error.message());
+    end();
+  }
+  void complain(int status, const std::string& text) {
+    write({status,
+           "application/json",
+           "{\"code\": \"bad_request\", \"text\": \"" + text + "\"}",
+           {{"Connection", "close"}, {"Cache-Control", "no-store"}}});
+  }
+
+  void end() {
+    Code ignored;
+    if (!stream_.secure()) {
+      stream_.next_layer().socket().shutdown(Tcp::socket::shutdown_send, ignored);
+    }
+    beast::get_lowest_layer(stream_).close();
+  }
+
+  Wire stream_;
+  std::shared_ptr<Counted> counted_;
+  std::string from_;
+  beast::flat_buffer buffer_{web_header_bytes + web_body_bytes};
+  std::optional<http::request_parser<http::string_body>> parser_;
+  unsigned version_ = 11;
+  bool is_kept_ = false, is_head_ = false;
+};
+
+/// Called back until it is dropped, whatever the callback does.
+class Timer : public std::enable_shared_from_this<Timer> {
+ public:
+  explicit Timer(asio::io_context& io) : timer_(io) {}
+  void begin(Millis delay, std::function<void()> work) {
+    timer_.expires_after(ms(std::max(delay, Millis{0})));
+    timer_.async_wait([me = weak_from_this(), work = std::move(work)](Code error) {
+      if (!error && !me.expired()) work();
+    });
+  }
+
+ private:
+  asio::steady_timer timer_;
+};
+
+class Watched : public std::enable_shared_from_this<Watched> {
+ public:
+  Watched(asio::io_context& io, int descriptor, std::function<void()> work)
+      : descriptor_(io, ::dup(descriptor)), work_(std::move(work)) {}
+  void begin() {
+    descriptor_.async_wait(asio::posix::stream_descriptor::wait_read,
+                           [me = weak_from_this()](Code error) {
+                             const auto here = me.lock();
+                             if (error || !here) return;
+                             here->work_();
+                             here->begin();
+                           });
+  }
+
+ private:
+  asio::posix::stream_descriptor descriptor_;  ///< a copy: its owner's may be closed at any time
+  std::function<void()> work_;
+};
+
+class BeastWeb : public Web {
+ public:
+  explicit BeastWeb(WebSettings settings) : signals_(io_, SIGINT, SIGTERM), accepting_(io_) {
+    server_.settings = std::move(settings);
+  }
+
+  Result<void> listen() {
+    const WebSettings& wish = server_.settings;
+    Code error;
+    const auto address = asio::ip::make_address(wish.host, error);
+    if (error) return bad_value("listen: " + wish.host + ": no address");
+    if (!wish.certificate.empty()) {
+      const auto secured = renew_certificate();
+      if (!secured) return secured;
+    }
+    const Tcp::endpoint where{address, wish.port};
+    acceptor_.emplace(io_);
+    acceptor_->open(where.protocol(), error);
+    if (!error) acceptor_->set_option(asio::socket_base::reuse_address(true), error);
+    if (!error) acceptor_->bind(where, error);
+    if (!error) acceptor_->listen(asio::socket_base::max_listen_connections, error);
+    if (error) {
+      return Error{error == asio::error::address_in_use ? Errc::port_in_use : Errc::io_error,
+                   wish.host + ':' + std::to_string(wish.port) + ": " + error.message()};
+    }
+    return {};
+  }
+
+  std::uint16_t port() const override { return acceptor_->local_endpoint().port(); }
+  void run() override {
+    signals_.async_wait([this](Code error, int) {
+      if (!error) io_.stop();
+    });
+    accept();
+    io_.run();
+  }
+  void stop() override { io_.stop(); }
+
+  void post(std::function<void()> work) override { asio::post(io_, std::move(work)); }
+  Waiting after(Millis delay, std::function<void()> work) override {
+    const auto timer = std::make_shared<Timer>(io_);
+    timer->begin(delay, std::move(work));
+    return timer;
+  }
+  Waiting watch(int descriptor, std::function<void()> work) override {
+    const auto watched = std::make_shared<Watched>(io_, descriptor, std::move(work));
+    watched->begin();
+    return watched;
+  }
+
+  Result<void> renew_certificate() override {
+    const WebSettings& wish = server_.settings;
+    Code error;
+    asio::ssl::context fresh(asio::ssl::context::tls_server);
+    fresh.set_options(asio::ssl::context::default_workarounds | asio::ssl::context::no_tlsv1 |
+                          asio::ssl::context::no_tlsv1_1,
+                      error);
+    fresh.use_certificate_chain_file(wish.certificate, error);
+    if (error) {
+      return Error{Errc::bad_configuration,
+                   wish.certificate + ": no certificate: " + error.message()};
+    }
+    fresh.use_private_key_file(wish.private_key, asio::ssl::context::pem, error);
+    if (error || SSL_CTX_check_private_key(fresh.native_handle()) != 1) {
+      return Error{Errc::bad_configuration, wish.private_key + ": not the certificate's key" +
+                                                (error ? ": " + error.message() : "")};
+    }
+    tls_.emplace(std::move(fresh));  // who is connected has the old one still
+    return {};
+  }
+
+ private:
+  void accept() {
+    acceptor_->async_accept([this](Code error, Tcp::socket socket) {
+      if (error == asio::error::operation_aborted) return;
+      if (error) {  // no descriptor left, for example
+        accepting_.expires_after(ms(Millis{100}));
+        accepting_.async_wait([this](Code) { accept(); });
+        return;
+      }
+      begin(std::move(socket));
+      accept();
+    });
+  }
+
+  void begin(Tcp::socket socket) {
+    Code error;
+    const auto from = socket.remote_endpoint(error).address().to_string();
+    if (error || server_.connections >= web_connections) return;
+    socket.set_option(Tcp::no_delay(true), error);
+    Plain plain(std::move(socket));
+    Wire wire = tls_ ? Wire(std::move(plain), *tls_) : Wire(std::move(plain));
+    std::make_shared<Exchange>(std::move(wire), server_, from)->begin();
+  }
+
+  Server server_;
+  asio::io_context io_{1};
+  asio::signal_set signals_;
+  asio::steady_timer accepting_;
+  std::optional<asio::ssl::context> tls_;
+  std::optional<Tcp::acceptor> acceptor_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Web>> Web::make(WebSettings settings) {
+  auto web = std::make_unique<BeastWeb>(std::move(settings));
+  if (const auto listening = web->listen(); !listening) return listening.error();
+  return std::unique_ptr<Web>(std::move(web));
+}
+
+}  // namespace vigie::board

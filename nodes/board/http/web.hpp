@@ -1,0 +1,92 @@
+// HTTP and WebSocket for browsers and programs, with TLS or on loopback: Boost.Beast on one thread.
+//
+// Knows nothing of what is asked. What a stranger sends is bounded: lines and bodies in size, each
+// request in time, connections in number; a browser that does not read loses its socket, and holds
+// up nobody.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "messages/types/result.hpp"
+#include "nodes/board/http/loop.hpp"
+
+namespace vigie::board {
+
+inline constexpr std::size_t web_header_bytes = 16 * 1024;
+inline constexpr std::size_t web_body_bytes = 1024 * 1024;
+inline constexpr std::size_t web_connections = 512;
+/// Not read yet by a browser; beyond, its socket is closed, and it comes again with its cursor.
+inline constexpr std::size_t web_backlog_bytes = 4 * 1024 * 1024;
+inline constexpr Millis web_patience{15'000};  ///< for a whole request, and for an answer's way
+inline constexpr Millis web_idle{75'000};      ///< between two requests
+
+struct WebRequest {
+  std::string method;  ///< "GET"
+  std::string path;    ///< decoded: "/api/v1/exams"
+  std::map<std::string, std::string> query;
+  std::map<std::string, std::string> headers;  ///< names in small letters
+  std::string body;
+  std::string from;  ///< address of who asks
+
+  std::string header(const std::string& name) const {
+    const auto at = headers.find(name);
+    return at == headers.end() ? std::string() : at->second;
+  }
+  std::string value(const std::string& name) const {
+    const auto at = query.find(name);
+    return at == query.end() ? std::string() : at->second;
+  }
+};
+
+struct WebAnswer {
+  int status = 200;
+  std::string type = "application/json";
+  std::string body;
+  std::vector<std::pair<std::string, std::string>> headers;
+};
+/// To be called once, on the loop's thread, whenever the answer is there.
+using Reply = std::function<void(WebAnswer)>;
+
+/// One browser's socket.
+class WebSocket {
+ public:
+  virtual ~WebSocket() = default;
+  virtual void send(const std::string& text) = 0;
+  virtual void close() = 0;
+  std::function<void(std::string_view)> on_text;
+  std::function<void()> on_close;  ///< once, never from within send()
+};
+
+struct WebSettings {
+  std::string host;
+  std::uint16_t port = 0;                ///< 0: any that is free
+  std::string certificate, private_key;  ///< PEM files; empty: plain HTTP
+  std::function<void(const WebRequest&, Reply)> on_request;
+  /// Wants a socket. @return false: refused, as on_request answers the same path.
+  std::function<bool(const WebRequest&)> may_open;
+  std::function<void(const WebRequest&, const std::shared_ptr<WebSocket>&)> on_socket;
+};
+
+class Web : public Loop {
+ public:
+  /// Listens, and serves once run() is called.
+  /// @errors port_in_use; bad_configuration: certificate or key.
+  static Result<std::unique_ptr<Web>> make(WebSettings settings);
+  virtual std::uint16_t port() const = 0;
+  /// Reads certificate and key again, for connections to come. On the loop's thread.
+  /// @errors bad_configuration: which file, and why. The old ones stay.
+  virtual Result<void> renew_certificate() = 0;
+  /// Until stop(), SIGINT or SIGTERM.
+  virtual void run() = 0;
+  virtual void stop() = 0;
+};
+
+}  // namespace vigie::board

@@ -1,0 +1,18 @@
+// What browsers and programs say in a request, read with care.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+
+#include "nodes/board/json/schema_json.hpp"
+
+namespace vigie::board {
+
+/// `otherwise` where it is no number.
+std::size_t number_in(const std::string& text, std::size_t otherwise);
+/// Discarded where it is none. Nothing of what is nested deeper than anybody has use for: it would
+/// be copied, level by level.
+Json json_in(std::string_view text);
+
+}  // namespace vigie::board

@@ -1,0 +1,16 @@
+// What a hospital said of patient and exam, as JSON for whoever may see it.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "nodes/board/json/schema_json.hpp"
+
+namespace vigie::board {
+
+/// Signs that are none become U+FFFD: JSON has no others.
+std::string clean(const std::string& text);
+/// Opened. Of what cannot be opened an empty object.
+Json sealed_json(std::string_view sealed);
+
+}  // namespace vigie::board

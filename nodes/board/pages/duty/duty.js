@@ -1,0 +1,148 @@
+// The duty head's screen: is anything vital waiting, and what is to be decided; then the room, who
+// reads, the duty, the roster. Site leads, support, observers and administrators look at the same.
+
+import {useDialogStack} from '../common/dialog_stack.js';
+import {CutNote} from '../common/exam_lists.js';
+import {call, command} from '../common/link.js';
+import {age, Button, h, useKeys} from '../common/ui.js';
+import {addWords, say, sayCount} from '../common/words.js';
+
+import {Ask} from './duty_ask.js';
+import {useDesk} from './duty_data.js';
+import {decisionsOf} from './duty_decide.js';
+import {Decisions} from './duty_decisions.js';
+import {Guard, openGuard} from './duty_guard.js';
+import {useDecisionAlarm, useRings} from './duty_rings.js';
+import {Readers, Room, vitals} from './duty_room.js';
+import {Roster} from './duty_roster.js';
+import {openSheet} from './duty_sheet.js';
+import {openExam} from './duty_steps.js';
+
+
+
+/** @typedef {import('../common/types').Json} Json */
+/** @typedef {import('./duty_data.js').Desk} Desk */
+/** @typedef {import('./duty_rings.js').Notice} Notice */
+
+
+addWords({
+  duty_vital_none: ['Aucun P0 sans lecteur', 'No P0 without a reader'],
+  duty_vital_offered: ['{0} P0 proposés, pas encore acceptés', '{0} P0 offered, not accepted yet'],
+  duty_vital_offered_one:
+      ['{0} P0 proposé, pas encore accepté', '{0} P0 offered, not accepted yet'],
+  duty_vital_others: ['P0 en cours : {0}', 'P0 under way: {0}'],
+  duty_vital_waits: ['{0} P0 SANS LECTEUR', '{0} P0 WITHOUT A READER'],
+  duty_to_decide: ['{0} à décider', '{0} to decide'],
+  duty_find: ['Chercher', 'Find'],
+  duty_number: ['Numéro d’examen', 'Exam number'],
+  duty_next: ['Décision suivante', 'Next decision'],
+  duty_gone: ['LA GARDE N’EST PLUS À VOUS', 'THE DUTY IS NO LONGER YOURS'],
+  duty_news: ['Vient d’arriver', 'Just now'],
+});
+
+/** @param {import('../app.js').ScreenProps} props */
+export function Duty({me, link}) {
+  const [drawDialog, open] = useDialogStack();
+  const {notices, tell, drop, isOwn} = useRings(link);
+  const known = useDesk(link, me);
+  /** @type {Desk} */
+  const desk = Object.assign({}, known, {
+    me,
+    link,
+    tell,
+    open,
+    send: (/** @type {string} */ name, /** @type {Json} */ fields) =>
+        command(name, link.role, fields).then((answer) => {
+          isOwn(String(answer.index));
+          return answer;
+        })
+  });
+  const all = decisionsOf(desk);
+  useDecisionAlarm(link, all);
+  const had = React.useRef(false);
+  React.useEffect(() => {
+    if (had.current && desk.status && !desk.heads) tell(say('duty_gone'));
+    had.current = desk.heads;
+  }, [desk.heads]);
+  useKeys([
+    {key: 'd', label: say('duty_next'), run: nextDecision},
+    {key: 'f', label: say('duty_find'), run: () => openFind(desk)},
+    {key: 'l', label: say('duty_sheet'), run: () => openSheet(desk)},
+    {key: 'g', label: say('duty_guard'), run: () => openGuard(desk)}
+  ]);
+  if (!desk.isThere) return h('p', {className: 'empty'}, say('loading'));
+  return h(
+      'div', {className: 'duty'}, h(First, {desk, count: all.length}),
+      h(CutNote, {lists: desk.lists}),
+      h('div', {className: 'duty-columns'},
+        h('div', {className: 'duty-first-column'}, h(Decisions, {desk, all}),
+          h(News, {desk, notices, drop}), h(Guard, {desk})),
+        h('div', null, h(Room, {desk, onSheet: () => openSheet(desk)}), h(Roster, {desk})),
+        h('div', null, h(Readers, {desk}))),
+      drawDialog(desk));
+}
+
+/** The keyboard goes to the first button of the next decision, and round. */
+function nextDecision() {
+  const all = /** @type {HTMLElement[]} */ (
+      Array.from(document.querySelectorAll('.duty-decisions > ol > li')));
+  const at = all.findIndex((one) => one.contains(document.activeElement));
+  const next = all[(at + 1) % all.length];
+  const button = next && /** @type {HTMLElement | null} */ (next.querySelector('button'));
+  if (button) button.focus();
+}
+
+/** @param {Desk} desk */
+function openFind(desk) {
+  desk.open(
+      (now) => h(Ask, {
+        title: say('duty_find'),
+        fields: [{key: 'exam', label: say('duty_number'), list: now.rows.map((row) => row.exam)}],
+        confirm: say('duty_find'),
+        onClose: () => now.open(null),
+        onConfirm: (/** @type {import('./duty_ask.js').Values} */ values) => {
+          const number = values.exam.trim().toUpperCase();
+          return call('exams/' + encodeURIComponent(number)).then(() => {
+            now.open(null);
+            openExam(now, number);
+          });
+        }
+      }));
+}
+
+/**
+ * What somebody wants to know who was woken.
+ * @param {{desk: Desk, count: number}} props
+ */
+function First({desk, count}) {
+  const now = vitals(desk);
+  const isVital = now.waiting > 0;
+  return h(
+      'div', {className: 'duty-first' + (isVital ? ' is-vital' : ''), 'data-region': 'vital'},
+      h('b', {role: isVital ? 'alert' : 'status'},
+        isVital         ? say('duty_vital_waits', now.waiting) :
+            now.offered ? sayCount('duty_vital_offered', now.offered) :
+                          say('duty_vital_none')),
+      isVital && now.oldest >= 0 && h('b', {className: 'number'}, age(now.oldest)),
+      isVital && now.offered > 0 && h('span', null, sayCount('duty_vital_offered', now.offered)),
+      now.others > 0 && h('span', null, say('duty_vital_others', now.others)),
+      h('span', {className: 'duty-buttons'},
+        h(Button, {label: say('duty_to_decide', count), hint: 'd', onClick: nextDecision}),
+        h(Button, {label: say('duty_find'), hint: 'f', onClick: () => openFind(desk)})));
+}
+
+/**
+ * What rang and is no decision, until it is put away.
+ * @param {{desk: Desk, notices: Notice[], drop: (id: number) => void}} props
+ */
+function News({desk, notices, drop}) {
+  return h(
+      'ul', {className: 'duty-news', 'aria-live': 'polite', 'aria-label': say('duty_news')},
+      ...notices.map(
+          (one) =>
+              h('li', {key: one.id, className: one.isDecision ? 'duty-heard' : ''},
+                h('span', {className: 'number'}, one.at), h('span', null, one.text),
+                !one.isDecision && one.exam &&
+                    h(Button, {label: say('duty_see'), onClick: () => openExam(desk, one.exam)}),
+                !one.isDecision && h(Button, {label: say('close'), onClick: () => drop(one.id)}))));
+}

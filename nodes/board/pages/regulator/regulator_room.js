@@ -1,0 +1,93 @@
+// What is on the regulation's desk, as its events tell it. Draws nothing.
+
+/** @typedef {import('../common/types').Card} Card */
+/** @typedef {import('../common/types').Event} Event */
+/**
+ * @typedef {{exam: string, card: Card, state: string, urgency: string, by: string, question:
+ * string, since: number}} Item by: who has taken it, or asked; since: when it came to this state
+ */
+/** @typedef {Map<string, Item>} Room */
+
+const regulated = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
+const touched = 30000;  // a vital request is to be taken by then
+const slow = 120000;    // any other
+
+/**
+ * @param {Item} item
+ * @param {string} flag
+ */
+function has(item, flag) { return (item.card.flags || []).includes(flag); }
+
+/**
+ * Its hospital does it and has only told of it.
+ * @param {Item} item
+ */
+export function isAnnounced(item) { return item.state === 'HELD' && has(item, 'announced'); }
+
+/**
+ * Vital, or asked as such: until a regulator has looked, nobody knows better.
+ * @param {Item} item
+ */
+export function isVital(item) {
+  return item.urgency === 'p0' || has(item, 'asked_stat') || has(item, 'urgency_lowered');
+}
+
+/**
+ * The room after an event; the same map, changed.
+ * @param {Room} room
+ * @param {Event} event
+ */
+export function hear(room, event) {
+  const exam = event.exam || '';
+  const before = room.get(exam);
+  const card = event.card || (before && before.card);
+  const state = event.state || '';
+  if (!exam) return;
+  const isTold = state === 'HELD' && !!card && card.flags.includes('announced');
+  if (!card || !(regulated.includes(state) || isTold)) {
+    room.delete(exam);
+    return;
+  }
+  const isSame = !!before && before.state === state;
+  // Whoever says something of it later has not taken it.
+  const isTaker = event.kind === 'RegulationClaimed' || event.kind === 'InfoRequested';
+  room.set(exam, {
+    exam,
+    card,
+    state,
+    urgency: event.urgency || card.urgency,
+    by: isTaker ? event.by || '' : (isSame && before && before.by) || '',
+    question: event.kind === 'InfoRequested' ? event.text || '' : (before && before.question) || '',
+    since: isSame && before ? before.since : Date.parse(event.at),
+  });
+}
+
+/**
+ * Vital first, then by class, then who came first.
+ * @param {Item} a
+ * @param {Item} b
+ */
+function order(a, b) {
+  const rank = (/** @type {Item} */ one) => (isVital(one) ? 'p0' : one.urgency);
+  return rank(a).localeCompare(rank(b)) || received(a) - received(b);
+}
+
+/** @param {Item} item */
+export function received(item) { return Date.parse(item.card.received_at || '') || item.since; }
+
+/**
+ * @param {Room} room
+ * @param {string} state
+ */
+export function inState(room, state) {
+  return Array.from(room.values()).filter((one) => one.state === state).sort(order);
+}
+
+/**
+ * Has nobody taken it for too long?
+ * @param {Item} item
+ * @param {number} now
+ */
+export function isSlow(item, now) {
+  return item.state === 'REQUESTED' && now - received(item) > (isVital(item) ? touched : slow);
+}

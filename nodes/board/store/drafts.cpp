@@ -1,0 +1,143 @@
+#include "nodes/board/store/drafts.hpp"
+
+#include <algorithm>
+#include <system_error>
+
+#include "messages/types/utf8.hpp"
+#include "nodes/board/store/files.hpp"
+#include "nodes/board/store/vault.hpp"
+
+namespace vigie::board {
+namespace fs = std::filesystem;
+namespace {
+
+constexpr std::size_t subject_bytes_max = 128, kind_bytes_max = 64;
+/// Reports have no extension. A board of the previous release skips files that have one, so after
+/// a rollback it does not offer an addendum or a form as a report.
+constexpr std::string_view other_kinds_extension = ".text";
+
+std::vector<fs::path> files_in(const fs::path& folder) {
+  std::vector<fs::path> paths;
+  std::error_code error;
+  for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+    paths.push_back(at->path());
+  }
+  return paths;
+}
+
+/// Files of the previous release have only `exam` and `content`.
+std::optional<Draft> read_draft(const fs::path& path, const link::KeyPair& author) {
+  const auto encrypted = read_whole(path);
+  const auto text = encrypted ? open_text(author.secret_key, *encrypted) : std::nullopt;
+  const Json stored = text ? Json::parse(*text, nullptr, false) : Json();
+  if (!stored.is_object()) return std::nullopt;
+  return Draft{{stored.value("exam", ""), stored.value("kind", std::string(report_draft))},
+               stored.value("revision", std::uint64_t{1}),
+               UtcTime{stored.value("kept_at_ms", std::int64_t{0})},
+               stored.value("content", Json())};
+}
+
+std::string encrypted_draft(const Draft& draft, const link::KeyPair& author) {
+  const Json stored = {{"exam", draft.key.subject},
+                       {"content", draft.content},
+                       {"kind", draft.key.kind},
+                       {"revision", draft.revision},
+                       {"kept_at_ms", draft.kept_at.value}};
+  return seal_text(author.secret_key, stored.dump(-1, ' ', false, Json::error_handler_t::replace));
+}
+
+double version_in(const Json& content) {
+  const auto at = content.find("version");
+  return at != content.end() && at->is_number() ? at->get<double>() : 0.0;
+}
+
+bool may_replace(const Draft& stored, const Json& content, std::optional<std::uint64_t> expected) {
+  if (expected) return *expected == stored.revision;
+  return version_in(content) <= 0 || version_in(content) > version_in(stored.content);
+}
+
+}  // namespace
+
+Result<void> check(const DraftKey& key) {
+  if (key.subject.empty() || key.subject.size() > subject_bytes_max || !is_utf8(key.subject)) {
+    return bad_value("the draft's name: 1 to 128 bytes of UTF-8");
+  }
+  const bool is_kind =
+      !key.kind.empty() && key.kind.size() <= kind_bytes_max && key.kind != all_drafts &&
+      key.kind.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.:-") == std::string::npos;
+  if (!is_kind) return bad_value("kind: 1 to 64 of a-z 0-9 _ . : - and not \"all\"");
+  return {};
+}
+
+fs::path Drafts::folder_of(const link::KeyPair& author) const {
+  return folder_ / hash_name(link::to_z85(author.public_key));
+}
+
+fs::path Drafts::path_of(const link::KeyPair& author, const DraftKey& key) const {
+  if (key.kind == report_draft) return folder_of(author) / hash_name(key.subject);
+  return folder_of(author) / hash_name(key.kind + '\n' + key.subject).append(other_kinds_extension);
+}
+
+Draft Drafts::get(const link::KeyPair& author, const DraftKey& key) const {
+  return read_draft(path_of(author, key), author).value_or(Draft{key, 0, {}, Json()});
+}
+
+std::vector<Draft> Drafts::list(const link::KeyPair& author, std::string_view kind) const {
+  std::vector<Draft> found;
+  for (const fs::path& path : files_in(folder_of(author))) {
+    const bool is_report = !path.has_extension();
+    if (!is_report && path.extension() != other_kinds_extension) continue;  // half written
+    if (kind != all_drafts && is_report != (kind == report_draft)) continue;
+    auto draft = read_draft(path, author);
+    if (draft && (kind == all_drafts || draft->key.kind == kind))
+      found.push_back(std::move(*draft));
+  }
+  std::sort(found.begin(), found.end(), [](const Draft& a, const Draft& b) {
+    return a.revision != b.revision ? a.revision > b.revision : a.key.subject < b.key.subject;
+  });
+  return found;
+}
+
+bool Drafts::has_room(const fs::path& path, std::size_t bytes) const {
+  std::size_t count = 1;
+  std::uintmax_t total = bytes;
+  for (const fs::path& other : files_in(path.parent_path())) {
+    if (other == path || other.extension() != path.extension()) continue;
+    std::error_code error;
+    const std::uintmax_t size = fs::file_size(other, error);
+    ++count;
+    total += error ? 0 : size;
+  }
+  std::error_code ignored;
+  return (count <= quota_.count || fs::exists(path, ignored)) && total <= quota_.bytes;
+}
+
+Result<Draft> Drafts::put(const link::KeyPair& author, const DraftKey& key, const Json& content,
+                          std::optional<std::uint64_t> expected, UtcTime now) {
+  Draft stored = get(author, key);
+  if (expected && stored.revision != 0 && stored.content == content) return stored;
+  if (!may_replace(stored, content, expected)) return Error{Errc::stale, "a newer text is kept"};
+  // A deleted draft leaves no counter behind. Starting from the clock keeps a tab that still holds
+  // one of its revisions from matching the draft that is written next under the same key.
+  last_revision_ =
+      std::max({last_revision_ + 1, stored.revision + 1, static_cast<std::uint64_t>(now.value)});
+  Draft draft{key, last_revision_, now, content};
+  const fs::path path = path_of(author, key);
+  const std::string bytes = encrypted_draft(draft, author);
+  if (!has_room(path, bytes.size())) {
+    return Error{Errc::too_large, "too many drafts: delete those that you no longer need"};
+  }
+  if (const auto made = make_folder(path.parent_path()); !made) return made.error();
+  if (const auto written = write_whole(path, bytes); !written) return written.error();
+  return draft;
+}
+
+Result<void> Drafts::remove(const link::KeyPair& author, const DraftKey& key,
+                            std::optional<std::uint64_t> expected) {
+  const Draft stored = get(author, key);
+  if (stored.revision == 0) return {};
+  if (expected && *expected != stored.revision) return Error{Errc::stale, "a newer text is kept"};
+  return remove_file(path_of(author, key));
+}
+
+}  // namespace vigie::board

@@ -1,0 +1,129 @@
+#include "nodes/board/store/vault.hpp"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <array>
+
+namespace vigie::board {
+namespace {
+
+using SymmetricKey = std::array<unsigned char, crypto_secretbox_KEYBYTES>;
+constexpr std::uint64_t operations = 3, memory = 64ull * 1024 * 1024;
+
+const unsigned char* raw(std::string_view text) {
+  return reinterpret_cast<const unsigned char*>(text.data());
+}
+unsigned char* writable(std::string& text) { return reinterpret_cast<unsigned char*>(text.data()); }
+
+std::string random(std::size_t size) {
+  std::string out(size, '\0');
+  randombytes_buf(out.data(), out.size());
+  return out;
+}
+
+std::string close_box(std::string_view text, std::string_view nonce, const SymmetricKey& key) {
+  std::string out(text.size() + crypto_secretbox_MACBYTES, '\0');
+  crypto_secretbox_easy(writable(out), raw(text), text.size(), raw(nonce), key.data());
+  return out;
+}
+
+std::optional<std::string> open_box(std::string_view box, std::string_view nonce,
+                                    const SymmetricKey& key) {
+  if (box.size() < crypto_secretbox_MACBYTES || nonce.size() != crypto_secretbox_NONCEBYTES) {
+    return std::nullopt;
+  }
+  std::string out(box.size() - crypto_secretbox_MACBYTES, '\0');
+  if (crypto_secretbox_open_easy(writable(out), raw(box), box.size(), raw(nonce), key.data()) !=
+      0) {
+    return std::nullopt;
+  }
+  return out;
+}
+
+std::optional<SymmetricKey> key_of(std::string_view password, const SealedKey& sealed) {
+  SymmetricKey key{};
+  if (sealed.salt.size() != crypto_pwhash_SALTBYTES) return std::nullopt;
+  const bool is_made =
+      crypto_pwhash(key.data(), key.size(), password.data(), password.size(), raw(sealed.salt),
+                    sealed.operations, static_cast<std::size_t>(sealed.memory),
+                    crypto_pwhash_ALG_ARGON2ID13) == 0;
+  if (!is_made) return std::nullopt;
+  return key;
+}
+
+SymmetricKey derived_key(const link::SecretKey& secret, std::string_view what) {
+  SymmetricKey key{};
+  crypto_generichash(key.data(), key.size(), raw(what), what.size(), secret.data(), secret.size());
+  return key;
+}
+
+SymmetricKey text_key(const link::SecretKey& secret) { return derived_key(secret, "vigie draft"); }
+
+}  // namespace
+
+SealedKey seal_key(const link::KeyPair& keys, std::string_view password) {
+  SealedKey out;
+  out.public_key = keys.public_key;
+  out.salt = random(crypto_pwhash_SALTBYTES);
+  out.nonce = random(crypto_secretbox_NONCEBYTES);
+  out.operations = operations;
+  out.memory = memory;
+  const auto key = key_of(password, out);
+  VIGIE_ASSERT(key.has_value());  // 64 MiB are there, or nothing is
+  const auto* secret = reinterpret_cast<const char*>(keys.secret_key.data());
+  out.secret = close_box({secret, keys.secret_key.size()}, out.nonce, *key);
+  return out;
+}
+
+std::optional<link::KeyPair> open_key(const SealedKey& sealed, std::string_view password) {
+  const auto key = key_of(password, sealed);
+  if (!key) return std::nullopt;
+  const auto secret = open_box(sealed.secret, sealed.nonce, *key);
+  link::KeyPair keys;
+  if (!secret || secret->size() != keys.secret_key.size()) return std::nullopt;
+  std::copy(secret->begin(), secret->end(), keys.secret_key.begin());
+  keys.public_key = link::public_key_of(keys.secret_key);
+  return keys;
+}
+
+std::string seal_text(const link::SecretKey& key, std::string_view text) {
+  const std::string nonce = random(crypto_secretbox_NONCEBYTES);
+  return nonce + close_box(text, nonce, text_key(key));
+}
+
+std::optional<std::string> open_text(const link::SecretKey& key, std::string_view sealed) {
+  if (sealed.size() < crypto_secretbox_NONCEBYTES) return std::nullopt;
+  return open_box(sealed.substr(crypto_secretbox_NONCEBYTES),
+                  sealed.substr(0, crypto_secretbox_NONCEBYTES), text_key(key));
+}
+
+std::string browser_key(const link::SecretKey& key) {
+  const SymmetricKey derived = derived_key(key, "vigie browser storage");
+  return to_hex({reinterpret_cast<const char*>(derived.data()), derived.size()});
+}
+
+std::string draw_token(std::size_t count) { return to_hex(random(count)); }
+
+std::string hash_name(std::string_view text) {
+  std::string out(16, '\0');
+  crypto_generichash(writable(out), out.size(), raw(text), text.size(), nullptr, 0);
+  return to_hex(out);
+}
+
+std::string to_hex(std::string_view bytes) {
+  std::string out(bytes.size() * 2 + 1, '\0');
+  sodium_bin2hex(out.data(), out.size(), raw(bytes), bytes.size());
+  out.pop_back();
+  return out;
+}
+
+std::string from_hex(std::string_view text) {
+  std::string out(text.size() / 2, '\0');
+  std::size_t size = 0;
+  const bool is_good = sodium_hex2bin(writable(out), out.size(), text.data(), text.size(), nullptr,
+                                      &size, nullptr) == 0;
+  return is_good && size * 2 == text.size() ? out : std::string();
+}
+
+}  // namespace vigie::board

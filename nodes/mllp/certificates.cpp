@@ -1,0 +1,101 @@
+#include "nodes/mllp/certificates.hpp"
+
+#include <filesystem>
+#include <set>
+#include <utility>
+
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::door {
+namespace {
+
+constexpr Millis warned_every = 24_h;
+
+std::vector<std::filesystem::path> files_of(const settings::FeedSettings& feed) {
+  std::vector<std::filesystem::path> files;
+  for (const auto& file :
+       {feed.client_ca, feed.server_cert, feed.server_key, feed.client_cert, feed.client_key}) {
+    if (!file.empty()) files.push_back(file);
+  }
+  return files;
+}
+
+/// A key that the next start would refuse is refused at once.
+Result<void> check_keys(const settings::FeedSettings& feed) {
+  for (const auto& key : {feed.server_key, feed.client_key}) {
+    const std::string fault =
+        key.empty() ? "" : settings::file_fault(key, settings::FileKind::secret);
+    if (!fault.empty()) return Error{Errc::bad_configuration, key.string() + ": " + fault};
+  }
+  return {};
+}
+
+Result<std::shared_ptr<TlsContext>> context(const settings::FeedSettings& feed, End end) {
+  const bool is_encrypted = end == End::server ? feed.transport == settings::Transport::tls
+                                               : feed.results && feed.results->tls;
+  if (!is_encrypted) return std::shared_ptr<TlsContext>();
+  return TlsContext::make(feed, end);
+}
+
+}  // namespace
+
+Result<FeedCertificates> Certificates::open(const settings::FeedSettings& feed) {
+  Watched watched{feed, {}, {}};
+  auto opened = read(watched);
+  if (opened && (opened->heard || opened->told)) watched_.push_back(std::move(watched));
+  return opened;
+}
+
+Result<FeedCertificates> Certificates::read(Watched& watched) {
+  const settings::FeedSettings& feed = watched.feed;
+  watched.state =
+      settings::state_of(files_of(feed));  // first: what changes meanwhile is read once more
+  if (auto checked = check_keys(feed); !checked) return checked.error();
+  auto heard = context(feed, End::server), told = context(feed, End::client);
+  if (!heard) return heard.error();
+  if (!told) return told.error();
+  if (!*heard && !*told) return FeedCertificates{};
+  watched.in_use.clear();
+  for (const auto& [file, gauges] : {std::pair(feed.client_ca, &metrics_.client_ca_ends),
+                                     std::pair(feed.server_cert, &metrics_.server_cert_ends),
+                                     std::pair(feed.client_cert, &metrics_.client_cert_ends)}) {
+    const auto found = settings::certificate_in(file);
+    if (!found) continue;
+    gauges->of(feed.name).set(static_cast<double>(found->ends.value) / 1000);
+    watched.in_use.push_back(*found);
+  }
+  return FeedCertificates{std::move(*heard), std::move(*told)};
+}
+
+void Certificates::look(UtcTime now, bool is_asked, const Renewed& renewed) {
+  for (Watched& one : watched_) {
+    if (!is_asked && settings::state_of(files_of(one.feed)) == one.state) continue;
+    auto fresh = read(one);
+    if (!fresh) {
+      telemetry::log_error("certificates_not_renewed",
+                           {{"feed", one.feed.name}, {"why", fresh.error().what}});
+      continue;
+    }
+    telemetry::log_info("certificates_renewed", {{"feed", one.feed.name}});
+    renewed(one.feed.name, std::move(*fresh));
+    warned_ = {};
+  }
+  if (warned_ <= now && now - warned_ < warned_every) return;
+  warned_ = now;
+  warn(now);
+}
+
+void Certificates::warn(UtcTime now) const {
+  std::set<std::filesystem::path> told;  // feeds may share them
+  for (const Watched& one : watched_) {
+    for (const settings::Certificate& certificate : one.in_use) {
+      const std::string words = expiry_warning(certificate, now);
+      if (words.empty() || !told.insert(certificate.file).second) continue;
+      const auto level = certificate.ends <= now ? telemetry::log_error : telemetry::log_warning;
+      level(certificate.ends <= now ? "certificate_ended" : "certificate_ends_soon",
+            {{"what", words}});
+    }
+  }
+}
+
+}  // namespace vigie::door

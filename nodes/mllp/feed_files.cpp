@@ -1,0 +1,58 @@
+#include "nodes/mllp/feed_files.hpp"
+
+#include <fstream>
+#include <system_error>
+#include <utility>
+
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::door {
+namespace {
+
+/// One line for each feed: its name, a tab, and the set as MSH-18 names it.
+constexpr std::string_view charsets_file_name = "feed-charsets";
+
+}  // namespace
+
+FeedFiles::FeedFiles(std::filesystem::path folder) : folder_(std::move(folder)) {
+  if (folder_.empty()) return;
+  std::ifstream in(folder_ / charsets_file_name);
+  for (std::string feed, name; std::getline(in, feed, '\t') && std::getline(in, name);) {
+    if (const auto charset = hl7::charset_of(name)) learned_[feed] = *charset;
+  }
+}
+
+std::optional<hl7::Charset> FeedFiles::learned(const std::string& feed) const {
+  const auto at = learned_.find(feed);
+  return at == learned_.end() ? std::nullopt : std::optional(at->second);
+}
+
+void FeedFiles::learn(const std::string& feed, hl7::Charset charset) {
+  if (learned(feed) == charset) return;
+  learned_[feed] = charset;
+  std::string text;
+  for (const auto& [name, set] : learned_) {
+    text += name + '\t' + std::string(hl7::name_of(set)) + '\n';
+  }
+  replace(charsets_file_name, text);
+}
+
+bool FeedFiles::keep(const settings::ReportRoutes& routes) {
+  if (std::exchange(routes_, routes) == routes) return false;
+  replace(settings::routes_file_name, settings::write_routes(routes));
+  return true;
+}
+
+/// Not synced: the listener must not wait for a slow disk, and both files are written again.
+void FeedFiles::replace(std::string_view name, const std::string& text) const {
+  if (folder_.empty()) return;
+  const std::filesystem::path file = folder_ / name, fresh = file.string() + ".new";
+  std::ofstream out(fresh);
+  out << text;
+  out.close();
+  std::error_code error;
+  if (out) std::filesystem::rename(fresh, file, error);
+  if (!out || error) telemetry::log_warning("file_not_written", {{"file", file.string()}});
+}
+
+}  // namespace vigie::door

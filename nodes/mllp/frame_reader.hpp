@@ -1,0 +1,39 @@
+// What a hospital sends, cut into messages. Of one that is too long only the beginning is kept: it
+// names the message, so that it can be refused and the sender's queue moves on. Its rest is
+// skipped.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/hl7/syntax/mllp.hpp"
+#include "nodes/hospital/frame.hpp"
+
+namespace vigie::door {
+
+/// One per connection.
+class FrameReader {
+ public:
+  /// Takes the next bytes, in any cut, and appends each frame that ends in them.
+  void feed(std::string_view bytes, std::vector<hospital::Frame>& frames);
+
+  /// The sender owes the rest of a frame.
+  bool in_frame() const { return skipping_ || reader_.in_frame(); }
+  /// Of one that is too long.
+  bool is_skipping() const { return skipping_; }
+  std::size_t held_bytes() const { return reader_.held_bytes() + beginning_.size(); }
+  /// Bytes seen outside frames so far.
+  std::size_t skipped_bytes() const { return reader_.skipped_bytes(); }
+
+ private:
+  void take(std::string_view piece, std::vector<hospital::Frame>& frames);
+  void note_beginning(std::string_view piece);
+
+  hl7::MllpReader reader_;
+  std::string beginning_;  ///< of the frame that is being read
+  bool skipping_ = false;
+};
+
+}  // namespace vigie::door

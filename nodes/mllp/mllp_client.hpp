@@ -1,0 +1,90 @@
+// One hospital's results address: its connection, and the bytes that wait for it. What is sent when
+// and what an answer means is its core's matter (delivery::Courier). Runs on the door's loop.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "actors/core/delivery/courier.hpp"
+#include "messages/hl7/syntax/mllp.hpp"
+#include "messages/types/ids.hpp"
+#include "messages/types/node/report_sender.hpp"
+#include "nodes/hospital/live_feed.hpp"
+#include "nodes/mllp/door_times.hpp"
+#include "nodes/mllp/loop.hpp"
+#include "nodes/mllp/stream.hpp"
+
+namespace vigie::door {
+
+class MllpClient {
+ public:
+  /// Called once with what the hospital said.
+  using Done = std::function<void(SendOutcome, std::string)>;
+
+  /// @param feed Has a results address. Outlives the client, as `loop` does.
+  /// @param tls None: in plain text.
+  MllpClient(Loop& loop, const DoorTimes& times, const hospital::LiveFeed& feed,
+             std::shared_ptr<TlsContext> tls);
+  ~MllpClient();
+  MllpClient(const MllpClient&) = delete;
+  MllpClient& operator=(const MllpClient&) = delete;
+
+  /// From the next connection on.
+  void renew(std::shared_ptr<TlsContext> tls) { tls_ = std::move(tls); }
+  /// Takes a message to send. @param id Its MSH-10; one that waits already is sent once.
+  /// @param is_notice As in delivery::Courier::add().
+  void enqueue(const std::string& id, ExamId exam, std::string bytes, Done done,
+               bool is_notice = false);
+  /// Takes a waiting message back (outcome `withdrawn`); one whose answer is awaited stays.
+  void withdraw(const std::string& id);
+  bool has(const std::string& id) const { return messages_.contains(id); }
+  std::size_t waiting() const { return messages_.size(); }
+
+ private:
+  struct Message {
+    std::string bytes;
+    std::vector<Done> done;
+  };
+
+  /// Tells the core something, and does what it says.
+  void tell(const std::function<void(delivery::Steps&)>& what);
+  void carry_out(const delivery::Connect&) { connect(); }
+  void carry_out(const delivery::HangUp&) { close(); }
+  void carry_out(const delivery::Transmit& step);
+  void carry_out(const delivery::Settle& step);
+  void carry_out(const delivery::SetAside& step);
+  void carry_out(const delivery::Unreachable& step);
+  void finish(const std::string& id, SendOutcome outcome, const std::string& detail);
+
+  void connect();
+  void resolve();
+  void connect_to(std::uint32_t address);
+  void connected();
+  void ready();
+  void answered(const std::string& frame);
+  void lost(std::string why);
+  std::string why_lost() const;
+  void close();
+
+  Loop& loop_;
+  const hospital::LiveFeed& feed_;
+  std::shared_ptr<TlsContext> tls_;
+  delivery::Courier courier_;
+  std::map<std::string, Message, std::less<>> messages_;
+  TimerId timer_ = 0;  ///< the core's next_due()
+  std::uint64_t attempt_ = 0;
+  int connecting_fd_ = -1;
+  std::unique_ptr<Stream> stream_;
+  bool open_ = false;  ///< the core knows of it
+  hl7::MllpReader reader_;
+  WatchId watch_ = 0;
+};
+
+}  // namespace vigie::door

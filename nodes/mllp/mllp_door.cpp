@@ -1,0 +1,364 @@
+#include "nodes/mllp/mllp_door.hpp"
+
+#include <pthread.h>
+#include <signal.h>
+
+#include <algorithm>
+#include <atomic>
+#include <cstdint>
+#include <future>
+#include <map>
+#include <thread>
+#include <tuple>
+#include <utility>
+
+#include "actors/core/delivery/report_message.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/exam_number.hpp"
+#include "nodes/hospital/clocks.hpp"
+#include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/silence.hpp"
+#include "nodes/hospital/trial_room.hpp"
+#include "nodes/mllp/certificates.hpp"
+#include "nodes/mllp/feed_files.hpp"
+#include "nodes/mllp/mllp_client.hpp"
+#include "nodes/mllp/mllp_server.hpp"
+#include "nodes/mllp/recipient_rules.hpp"
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::door {
+namespace {
+
+constexpr std::size_t notices_waiting_max = 1024;  // of one feed: they are best effort
+
+/// OpenSSL writes without MSG_NOSIGNAL.
+void ignore_broken_pipes() {
+  sigset_t pipe;
+  ::sigemptyset(&pipe);
+  ::sigaddset(&pipe, SIGPIPE);
+  ::pthread_sigmask(SIG_BLOCK, &pipe, nullptr);
+}
+
+}  // namespace
+
+DoorSettings door_settings(const settings::SiteSettings& site) {
+  return {site.id, site.site, site.federation, site.mode, site.feeds, {}, site.data_dir};
+}
+
+struct MllpDoor::Implementation {
+  Implementation(DoorSettings given, Intake& intake, ExamLookup& exam_lookup,
+                 telemetry::DoorMetrics& door_metrics)
+      : settings(std::move(given)),
+        lookup(exam_lookup),
+        metrics(door_metrics),
+        certificates(door_metrics),
+        files(settings.data_dir),
+        trial(settings.self),
+        feed_intake({intake, exam_lookup, loop.inbox()}, trial, settings.federation, door_metrics,
+                    [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
+                      tell(feed, notice, feed.settings.trial);
+                    }) {}
+
+  Result<void> open();
+  void renew(const std::string& feed, FeedCertificates certificates);
+  void set_directory(std::shared_ptr<const Directory> directory);
+  void map(hospital::LiveFeed& feed);
+  void store_learned_sets();
+  void send(const DeliveryJob& job, MllpClient::Done done);
+  void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient);
+  bool may_want(EventKind event) const;
+  void notify(const Exam& exam, EventKind event);
+  void tell(hospital::LiveFeed& feed, const hospital::Notice& notice, bool tries);
+  void withdraw_notices(ExamId exam);
+  hospital::LiveFeed* feed_named(std::string_view name);
+  MllpClient* client_of(const hospital::LiveFeed& feed);
+
+  DoorSettings settings;
+  ExamLookup& lookup;
+  telemetry::DoorMetrics& metrics;
+  Certificates certificates;  ///< not the loop's
+  FeedFiles files;
+  Loop loop;
+  hospital::TrialRoom trial;
+  hospital::FeedIntake feed_intake;
+  std::vector<std::unique_ptr<hospital::LiveFeed>> feeds;
+  std::map<const hospital::LiveFeed*, std::unique_ptr<MllpClient>> clients;
+  std::unique_ptr<MllpServer> server;
+  std::shared_ptr<const Directory> directory;
+  hospital::Clocks clocks;
+  std::atomic<std::int64_t> utc_offset_ms{0};
+  /// Jobs in the clients' hands: what withdraw() knows them by, and their MSH-10.
+  std::map<std::tuple<ExamId, ReportVersion, std::uint8_t>, std::pair<MllpClient*, std::string>>
+      jobs;
+  /// Notices that a cancellation would outdate, by exam and MSH-10.
+  std::map<std::pair<ExamId, std::string>, MllpClient*> notices;
+  std::thread thread;
+};
+
+Result<void> MllpDoor::Implementation::open() {
+  std::vector<hospital::LiveFeed*> listening;
+  MllpServer::Certificates under_tls;
+  const auto now = std::chrono::steady_clock::now();
+  for (const settings::FeedSettings& one : settings.feeds) {
+    if (!hospital::may_listen(one, settings.site)) continue;
+    auto feed = std::make_unique<hospital::LiveFeed>();
+    feed->settings = one;
+    feed->last_message = now;
+    auto shown = certificates.open(one);
+    if (!shown) return shown.error();
+    if (shown->heard) under_tls[feed.get()] = std::move(shown->heard);
+    if (one.results) {
+      clients[feed.get()] =
+          std::make_unique<MllpClient>(loop, settings.times, *feed, std::move(shown->told));
+    }
+    listening.push_back(feed.get());
+    feeds.push_back(std::move(feed));
+  }
+  server = std::make_unique<MllpServer>(loop, settings.times, feed_intake, listening,
+                                        std::move(under_tls), metrics);
+  return server->listen();
+}
+
+void MllpDoor::Implementation::renew(const std::string& name, FeedCertificates fresh) {
+  const hospital::LiveFeed& feed = *feed_named(name);
+  if (fresh.heard) server->renew(feed, std::move(fresh.heard));
+  if (fresh.told) client_of(feed)->renew(std::move(fresh.told));
+}
+
+void MllpDoor::Implementation::set_directory(std::shared_ptr<const Directory> changed) {
+  directory = std::move(changed);
+  feed_intake.set_directory(directory);
+  const bool tries = std::any_of(feeds.begin(), feeds.end(),
+                                 [](const auto& feed) { return feed->settings.trial; });
+  if (tries) trial.set_directory(*directory);
+  clocks.set_directory(directory);
+  store_learned_sets();
+  for (const auto& feed : feeds) map(*feed);
+  if (directory->establishments.empty()) return;  // not founded yet
+  const settings::ReportRoutes routes = settings::routes_of(*directory);
+  if (files.keep(routes)) {
+    log_recipient_faults(settings::recipient_faults(settings.feeds, settings.site, routes));
+  }
+}
+
+void MllpDoor::Implementation::map(hospital::LiveFeed& live) {
+  const bool ours = hospital::is_door(live.settings, *directory, settings.site);
+  live.feed = ours ? std::optional(hospital::map_feed(live.settings, *directory, settings.mode))
+                   : std::nullopt;
+  if (!ours || live.feed->establishments.size() < live.settings.establishments.size()) {
+    telemetry::log_warning(
+        "feed_incomplete",
+        {{"feed", live.settings.name}, {"door", ours}, {"directory", directory->version}});
+  }
+  if (ours && live.feed->establishments.empty()) live.feed.reset();
+  if (!live.feed) return;
+  live.feed->written = files.learned(live.settings.name);
+  live.feed->repertoire_max = repertoire_max_of(*live.feed, settings.feeds, *directory);
+  live.clock = clocks.of(live.feed->establishments.front().id);
+}
+
+void MllpDoor::Implementation::store_learned_sets() {
+  for (const auto& live : feeds) {
+    if (live->feed && live->feed->written) files.learn(live->settings.name, *live->feed->written);
+  }
+}
+
+hospital::LiveFeed* MllpDoor::Implementation::feed_named(std::string_view name) {
+  const auto at = std::find_if(feeds.begin(), feeds.end(),
+                               [&](const auto& feed) { return feed->settings.name == name; });
+  return at == feeds.end() ? nullptr : at->get();
+}
+
+MllpClient* MllpDoor::Implementation::client_of(const hospital::LiveFeed& feed) {
+  const auto at = clients.find(&feed);
+  return at == clients.end() ? nullptr : at->second.get();
+}
+
+void MllpDoor::Implementation::send(const DeliveryJob& job, MllpClient::Done done) {
+  hospital::LiveFeed* feed = feed_named(job.feed);
+  if (feed != nullptr && feed->feed && delivery::is_told_by_acknowledgement(job, *feed->feed)) {
+    return done(SendOutcome::delivered, "told in the acknowledgement");
+  }
+  MllpClient* client = feed != nullptr && feed->feed ? client_of(*feed) : nullptr;
+  if (client == nullptr) {
+    telemetry::log_warning("report_without_feed", {{"feed", job.feed}, {"exam", job.exam_number}});
+    return done(SendOutcome::unknown_feed, {});
+  }
+  if (!feed->feed->written) {  // another centre has taken its orders so far
+    feed->feed->written = hl7::charset_of(hl7::unsealed(job.record.request.sealed).charset);
+  }
+  auto message =
+      delivery::report_message(job, *feed->feed, clocks.of(job.record.request.establishment));
+  if (!message) {
+    telemetry::log_error("report_not_built",
+                         {{"exam", job.exam_number}, {"code", message.error().code}});
+    return done(SendOutcome::failed, std::string(errc_name(message.error().code)));
+  }
+  const auto key = std::tuple(job.exam, job.version, job.recipient);
+  jobs[key] = {client, message->id};
+  client->enqueue(message->id, job.exam, std::move(message->bytes),
+                  [this, key, id = message->id, done = std::move(done)](SendOutcome outcome,
+                                                                        std::string detail) {
+                    const auto at = jobs.find(key);  // a resend may have taken its place
+                    if (at != jobs.end() && at->second.second == id) jobs.erase(at);
+                    done(outcome, std::move(detail));
+                  });
+}
+
+void MllpDoor::Implementation::withdraw(ExamId exam, ReportVersion version,
+                                        std::uint8_t recipient) {
+  const auto at = jobs.find({exam, version, recipient});
+  if (at == jobs.end()) return;
+  const auto [client, id] = at->second;
+  client->withdraw(id);
+}
+
+/// @param tries It is of the room of feeds in trial.
+void MllpDoor::Implementation::tell(hospital::LiveFeed& feed, const hospital::Notice& notice,
+                                    bool tries) {
+  MllpClient* client = client_of(feed);
+  if (client == nullptr || !feed.feed || client->waiting() >= notices_waiting_max) return;
+  const bool is_ending =
+      notice.event == hl7::ReportEvent::refused || notice.event == hl7::ReportEvent::cancelled;
+  if (is_ending && !tries && is_ending_in_ledger(notice.exam, feed.settings.name, *directory))
+    return;
+  if (!is_ending && is_ended_unread(notice.exam.state)) return;
+  const std::string number = exam_number(tries ? *trial.directory() : *directory, notice.exam.id);
+  const Millis utc_offset{tries ? 0 : utc_offset_ms.load()};
+  const UtcTime since{(notice.exam.state_since + utc_offset).value};
+  auto message =
+      delivery::notice_message(notice.exam, number, notice.event, since, utc_offset, *feed.feed,
+                               clocks.of(notice.exam.request.establishment), directory.get());
+  if (!message) {
+    telemetry::log_error("notice_not_built", {{"exam", number}, {"code", message.error().code}});
+    return;
+  }
+  if (client->has(message->id)) return;
+  const auto key = std::pair(notice.exam.id, message->id);
+  if (!is_ending && !tries) notices[key] = client;
+  const auto done = [this, key, number, name = feed.settings.name](SendOutcome outcome,
+                                                                   const std::string&) {
+    notices.erase(key);
+    if (outcome != SendOutcome::failed) return;
+    telemetry::log_warning("notice_failed", {{"feed", name}, {"exam", number}});
+  };
+  client->enqueue(message->id, notice.exam.id, std::move(message->bytes), done, true);
+}
+
+/// "It will be read" must not reach a hospital after another centre's "it is cancelled".
+void MllpDoor::Implementation::withdraw_notices(ExamId exam) {
+  for (const auto& [key, client] : std::map(notices)) {
+    if (key.first == exam) client->withdraw(key.second);
+  }
+}
+
+bool MllpDoor::Implementation::may_want(EventKind event) const {
+  return std::any_of(settings.feeds.begin(), settings.feeds.end(), [&](const auto& feed) {
+    if (!feed.results) return false;
+    return event == EventKind::protocol_assigned
+               ? feed.protocol_ack == settings::FeedProtocolAck::client
+               : event == EventKind::report_preliminary && feed.preliminary;
+  });
+}
+
+void MllpDoor::Implementation::notify(const Exam& exam, EventKind event) {
+  const Establishment* e =
+      directory ? directory->establishment(exam.request.establishment) : nullptr;
+  if (e == nullptr || e->doors.empty() || e->doors.front() != settings.self) return;
+  const bool protocol = event == EventKind::protocol_assigned;
+  for (const std::string& recipient : e->recipients) {
+    hospital::LiveFeed* feed = feed_named(recipient);
+    if (feed == nullptr) continue;
+    const bool wanted = protocol
+                            ? feed->settings.protocol_ack == settings::FeedProtocolAck::client
+                            : event == EventKind::report_preliminary && feed->settings.preliminary;
+    if (!wanted) continue;
+    tell(*feed, {exam, protocol ? hl7::ReportEvent::accepted : hl7::ReportEvent::preliminary},
+         false);
+  }
+}
+
+MllpDoor::MllpDoor(DoorSettings settings, Intake& intake, ExamLookup& lookup,
+                   telemetry::DoorMetrics& metrics)
+    : implementation_(
+          std::make_unique<Implementation>(std::move(settings), intake, lookup, metrics)) {}
+
+MllpDoor::~MllpDoor() { stop(); }
+
+Result<void> MllpDoor::start() {
+  if (auto opened = implementation_->open(); !opened) return opened;
+  implementation_->thread = std::thread([this] {
+    ::pthread_setname_np(::pthread_self(), "vigie-mllp");
+    ignore_broken_pipes();
+    implementation_->loop.run();
+  });
+  return {};
+}
+
+void MllpDoor::stop() {
+  if (!implementation_->thread.joinable()) return;
+  implementation_->loop.inbox()->post([this] { implementation_->loop.stop(); });
+  implementation_->thread.join();
+  implementation_->store_learned_sets();
+  implementation_->loop.inbox()->close();
+  implementation_->server.reset();
+  implementation_->clients.clear();
+}
+
+void MllpDoor::directory_changed(std::shared_ptr<const Directory> directory) {
+  implementation_->loop.inbox()->post(
+      [this, directory = std::move(directory)] { implementation_->set_directory(directory); });
+}
+
+void MllpDoor::clock_is(Millis utc_offset) {
+  implementation_->utc_offset_ms.store(utc_offset.value);
+}
+
+void MllpDoor::second_passed() {
+  implementation_->loop.inbox()->post([this] {
+    for (const auto& feed : implementation_->feeds)
+      hospital::watch_silence(*feed, implementation_->metrics);
+    implementation_->store_learned_sets();
+  });
+}
+
+void MllpDoor::look_after_certificates(UtcTime now, bool is_asked) {
+  implementation_->certificates.look(
+      now, is_asked, [this](const std::string& feed, FeedCertificates fresh) {
+        implementation_->loop.inbox()->post(
+            [this, feed, fresh = std::move(fresh)] { implementation_->renew(feed, fresh); });
+      });
+}
+
+std::string MllpDoor::trials() const { return implementation_->trial.lines(); }
+
+std::uint16_t MllpDoor::port_of(std::string_view feed) const {
+  return implementation_->server ? implementation_->server->port_of(feed) : std::uint16_t{0};
+}
+
+void MllpDoor::send(std::shared_ptr<const DeliveryJob> job,
+                    std::function<void(SendOutcome, std::string)> done) {
+  implementation_->loop.inbox()->post(
+      [this, job = std::move(job), done = std::move(done)] { implementation_->send(*job, done); });
+}
+
+void MllpDoor::withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) {
+  implementation_->loop.inbox()->post(
+      [this, exam, version, recipient] { implementation_->withdraw(exam, version, recipient); });
+}
+
+void MllpDoor::notify(ExamId exam, EventKind event) {
+  if (event == EventKind::exam_cancelled) {
+    implementation_->loop.inbox()->post([this, exam] { implementation_->withdraw_notices(exam); });
+  }
+  if (!implementation_->may_want(event)) return;  // spares the room a look for each exam
+  implementation_->lookup.find({{{exam, {}}, {}}},
+                               [this, event, inbox = implementation_->loop.inbox()](auto found) {
+                                 if (found.empty() || found.front().empty()) return;
+                                 inbox->post([this, event, record = found.front().front()] {
+                                   implementation_->notify(record, event);
+                                 });
+                               });
+}
+
+}  // namespace vigie::door

@@ -1,0 +1,122 @@
+// Hospitals' connections: who may connect, frames in, answers out in the order of the messages.
+//
+// Messages that only submit run side by side; any other runs alone, as it reads what those before
+// it change. It knows sockets and turns; what a message means is FeedIntake's.
+#pragma once
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "messages/hl7/syntax/batch.hpp"
+#include "nodes/hospital/feed_intake.hpp"
+#include "nodes/hospital/live_feed.hpp"
+#include "nodes/mllp/door_times.hpp"
+#include "nodes/mllp/frame_reader.hpp"
+#include "nodes/mllp/loop.hpp"
+#include "nodes/mllp/stream.hpp"
+
+namespace vigie::door {
+
+class MllpServer {
+ public:
+  /// Whose feeds are heard under TLS.
+  using Certificates = std::map<const hospital::LiveFeed*, std::shared_ptr<TlsContext>>;
+
+  /// All outlive the server. @param feeds Those that this centre may listen for.
+  MllpServer(Loop& loop, const DoorTimes& times, hospital::FeedIntake& intake,
+             std::vector<hospital::LiveFeed*> feeds, Certificates certificates,
+             telemetry::DoorMetrics& metrics);
+  ~MllpServer();
+  MllpServer(const MllpServer&) = delete;
+  MllpServer& operator=(const MllpServer&) = delete;
+
+  /// Binds every address; feeds with the same one share it.
+  /// @errors Errc::port_in_use, Errc::bad_configuration.
+  Result<void> listen();
+  /// Who connects to `feed` from now on is shown another certificate.
+  void renew(const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> certificate) {
+    certificates_[&feed] = std::move(certificate);
+  }
+  /// 0: it does not listen.
+  std::uint16_t port_of(std::string_view feed) const;
+
+ private:
+  struct Listener {
+    settings::Endpoint endpoint;
+    int fd = -1;
+    WatchId watch = 0;
+    std::vector<hospital::LiveFeed*> feeds;
+  };
+  /// Where a message stands in its frame. The answers to a batch go back in one frame.
+  struct Framing {
+    std::shared_ptr<const hl7::Batch> batch;  ///< its headers; null: the message came alone
+    bool is_last = true;
+  };
+  struct Waiting {
+    hospital::Frame frame;
+    Framing framing;
+  };
+  /// A message whose answer is owed.
+  struct Turn {
+    Framing framing;
+    std::uint64_t number = 0;
+    bool alone = false;
+    std::optional<hospital::Reply> reply;
+    TimerId deadline = 0;
+  };
+  struct Connection {
+    std::vector<hospital::LiveFeed*> candidates;
+    std::unique_ptr<Stream> stream;
+    FrameReader reader;
+    WatchId watch = 0;
+    TimerId frame_deadline = 0;
+    std::deque<Waiting> frames;  ///< complete, not begun
+    Framing next_framing;
+    std::vector<std::string> batch_answers;  ///< so far, to the batch that is being answered
+    std::optional<hospital::Prepared>
+        next;                ///< the first of them, understood, waiting to run alone
+    std::deque<Turn> turns;  ///< begun, not answered
+    bool ended = false;      ///< the sender has finished; answers may still go
+    std::size_t held_bytes() const;
+    void add(hospital::Frame frame);
+    /// What can be written now that `turn` has its reply.
+    std::string answer(const Turn& turn);
+  };
+  using ConnectionId = std::uint64_t;
+
+  void accept_all(Listener& listener);
+  void admit(Listener& listener, int fd, std::uint32_t source);
+  void ready(ConnectionId id, std::uint32_t events);
+  bool take_bytes(Connection& connection);
+  void relieve();
+  void guard_frame(ConnectionId id, Connection& connection, bool finished_some);
+  void begin_turns(ConnectionId id);
+  void begin(ConnectionId id, Connection& connection, hospital::Prepared prepared);
+  void replied(ConnectionId id, std::uint64_t turn, hospital::Reply reply);
+  void answer_in_order(ConnectionId id);
+  void settle(ConnectionId id);
+  void close(ConnectionId id);
+  void close(ConnectionId id, Errc reason);
+  bool may_tell();
+  Connection* find(ConnectionId id);
+
+  Loop& loop_;
+  const DoorTimes& times_;
+  hospital::FeedIntake& intake_;
+  telemetry::DoorMetrics& metrics_;
+  std::vector<hospital::LiveFeed*> feeds_;
+  Certificates certificates_;
+  std::vector<std::unique_ptr<Listener>> listeners_;
+  std::map<ConnectionId, std::unique_ptr<Connection>> connections_;
+  std::uint64_t next_id_ = 1;
+  std::uint64_t told_ = 0;  ///< in this second
+};
+
+}  // namespace vigie::door

@@ -1,0 +1,214 @@
+// vigie directory check|show|diff|apply: the directory as a file, and the one that the federation
+// has.
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <nlohmann/json.hpp>
+
+#include "actors/core/room/levels.hpp"
+#include "config/settings/directory_check.hpp"
+#include "config/settings/directory_file.hpp"
+#include "config/zones/zones.hpp"
+#include "messages/codec/directory_codec.hpp"
+#include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
+
+namespace vigie::cli {
+namespace {
+
+Json json_of(const settings::Problems& problems) {
+  Json list = Json::array();
+  for (const auto& [line, what] : problems.sorted()) {
+    list.push_back({{"line", line}, {"what", what}});
+  }
+  return list;
+}
+
+void print(const settings::Problems& problems, const char* what_it_is) {
+  for (const auto& [line, what] : problems.sorted()) {
+    std::cout << problems.file() << ':' << line << ": " << what_it_is << what << '\n';
+  }
+}
+
+std::string summary(const Directory& d) {
+  return "version " + std::to_string(d.version) + ": " + std::to_string(d.sites.size()) +
+         " sites, " + std::to_string(d.establishments.size()) + " establishments, " +
+         std::to_string(d.agreements.size()) + " agreements, " + std::to_string(d.people.size()) +
+         " people";
+}
+
+/// Tells what is wrong, and what may be. @return The exit code.
+int tell_check(const Globals& globals, const settings::DirectoryCheck& found) {
+  const std::string& file = found.problems.file();
+  if (globals.json) {
+    tell(globals,
+         {{"file", file},
+          {"problems", json_of(found.problems)},
+          {"warnings", json_of(found.warnings)}},
+         {});
+  } else {
+    print(found.problems, "");
+    print(found.warnings, "warning: ");
+  }
+  return found.problems.any() ? int{Exit::configuration} : int{Exit::ok};
+}
+
+/// With what only the zones of this machine know.
+Result<settings::DirectoryCheck> check_all(const std::string& file) {
+  const UtcTime utc = utc_now();
+  auto found = settings::check_directory(file, utc);
+  if (!found || found->problems.any()) return found;
+  Directory directory = found->directory;
+  if (const auto zones = zones::expand_calendars(directory, utc); !zones) {
+    found->problems.add(1, "calendar", zones.error().what, "a zone of the time zone database");
+  }
+  return found;
+}
+
+int check(const Globals& globals, const std::string& file) {
+  const auto found = check_all(file);
+  if (!found) return complain(found.error());
+  const int code = tell_check(globals, *found);
+  if (!globals.json && code == Exit::ok) {
+    std::cout << file << ": no problem; " << summary(found->directory) << '\n';
+  }
+  return code;
+}
+
+int show(const Globals& globals) {
+  const auto now = ask_for_directory(globals, false);
+  if (!now) return complain(now.error());
+  const Directory& d = now->directory;
+  if (!globals.json) return std::cout << settings::write_directory(d), Exit::ok;
+  tell(globals,
+       {{"version", d.version},
+        {"federation", d.federation},
+        {"bytes", codec::encode_directory(d).size()},
+        {"sites", d.sites.size()},
+        {"groups", d.groups.size()},
+        {"establishments", d.establishments.size()},
+        {"agreements", d.agreements.size()},
+        {"people", d.people.size()},
+        {"keys", d.keys.size()},
+        {"protocols", d.protocols.size()}},
+       {});
+  return Exit::ok;
+}
+
+/// What `wanted` would change in `live`. @errors also: it is another federation's.
+Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& wanted,
+                                        const std::string& file) {
+  if (wanted.federation != live.federation) {
+    return Error{Errc::wrong_federation, file + " is of federation \"" + wanted.federation +
+                                             "\"; this one is \"" + live.federation + '"'};
+  }
+  return settings::diff_directory(live, wanted);
+}
+
+int diff(const Globals& globals, const std::string& file) {
+  const auto wanted = settings::load_directory(file);
+  if (!wanted) return complain(wanted.error());
+  const auto now = ask_for_directory(globals, true);
+  if (!now) return complain(now.error());
+  const Directory& live = now->directory;
+  const auto found = compare(live, *wanted, file);
+  if (!found) return complain(found.error());
+  if (globals.json) {
+    tell(globals, diff_row(*found), {});
+  } else {
+    std::cout << diff_text(*found);
+  }
+  return Exit::ok;
+}
+
+/// After the difference was shown. @param row What is known so far, for JSON.
+int carry_out(const Globals& globals, const Place& place, client::Client& client,
+              const Directory& directory, Json row) {
+  const auto answer = send_directory(globals, place, client, directory);
+  if (!answer) return complain(answer.error());
+  row["applied"] = true;
+  row["version"] = directory.version;
+  row["index"] = answer->index.value;
+  tell(globals, row,
+       "directory version " + std::to_string(directory.version) + " applied at index " +
+           std::to_string(answer->index.value));
+  return Exit::ok;
+}
+
+int apply(const Globals& globals, const std::string& file, bool is_dry, bool anew) {
+  auto checked = check_all(file);
+  if (!checked) return complain(checked.error());
+  if (checked->problems.any()) return tell_check(globals, *checked);
+  const auto now = ask_for_directory(globals, true);
+  if (!now) return complain(now.error());
+  const Directory& live = now->directory;
+  Directory wanted = checked->directory;
+  wanted.version = live.version + 1;
+  const Level level = now->client->welcome().level;
+  if (!room::levels::keeps_dates_and_viewers(level) && drop_dates_and_viewers(wanted)) {
+    checked->warnings.add(
+        1, "level",
+        std::to_string(level.value) +
+            ", at which keys' dates and where hospitals' images are do not count: "
+            "they are left out",
+        "6 (`vigie level 6`); then apply this file again");
+  }
+  const auto found = compare(live, wanted, file);
+  if (!found) return complain(found.error());
+  if (const auto good = may_be_sent(wanted, file); !good) return complain(good.error());
+  Json row = diff_row(*found);
+  row["warnings"] = json_of(checked->warnings);
+  row["applied"] = false;
+  row["version"] = live.version;
+  if (!globals.json) {
+    print(checked->warnings, "warning: ");
+    std::cout << diff_text(*found) << std::flush;
+  }
+  if (!is_dry && (anew || !found->is_empty())) {
+    return carry_out(globals, now->place, *now->client, wanted, std::move(row));
+  }
+  if (globals.json || is_dry) {
+    tell(globals, row, "nothing sent; the version stays " + std::to_string(live.version));
+  }
+  return Exit::ok;
+}
+
+}  // namespace
+
+void add_directory(CLI::App& app, Globals& globals, int& code) {
+  auto* directory = app.add_subcommand(
+      "directory", "who exists, who may do what, who reads for whom: as a file, and as it is");
+  directory->require_subcommand(1)->fallthrough();
+  const auto make = [&](const char* verb, const char* help) {
+    auto* sub = directory->add_subcommand(verb, help);
+    sub->fallthrough();
+    return sub;
+  };
+  auto file = std::make_shared<std::string>();
+  auto* c = make("check",
+                 "look for all that is wrong in a file; needs no federation\nPrints FILE:LINE: for "
+                 "each problem (exit 78) and each warning (exit 0).");
+  c->add_option("FILE", *file, "a directory.toml")->required();
+  c->callback([&, file] { code = check(globals, *file); });
+  make("show",
+       "print the directory that the federation has, as a file for `apply`\nKeys are public ones.")
+      ->callback([&] { code = show(globals); });
+  auto* d = make("diff",
+                 "tell what a file would change\n+ added, - removed, ~ changed: a line for each; "
+                 "or \"no difference\".");
+  d->add_option("FILE", *file, "a directory.toml; its version does not matter")->required();
+  d->callback([&, file] { code = diff(globals, *file); });
+  auto* a = make("apply",
+                 "make a file the next version of the directory, as an administrator\nChecks it "
+                 "and prints what it changes first. Exit 75: somebody else was quicker.");
+  auto is_dry = std::make_shared<bool>(false);
+  a->add_option("FILE", *file, "a directory.toml; its version does not matter")->required();
+  auto anew = std::make_shared<bool>(false);
+  a->add_flag("--dry-run", *is_dry, "send nothing");
+  a->add_flag(
+      "--anew", *anew,
+      "send it even without a difference: calendars are expanded anew, by the time zones that "
+      "the centre's node knew when it started");
+  a->callback([&, file, is_dry, anew] { code = apply(globals, *file, *is_dry, *anew); });
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,62 @@
+// vigie level [N]: by which rules the room goes, and those of a newer release from now on.
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "messages/types/wire.hpp"
+#include "nodes/vigie/common/cli.hpp"
+
+namespace vigie::cli {
+namespace {
+
+int tell_level(const Globals& globals, std::uint16_t level) {
+  const bool is_newest = Level{level} == level_max;
+  tell(globals, {{"level", level}, {"newest", level_max.value}},
+       "level " + std::to_string(level) +
+           (is_newest ? std::string(", the newest that this program knows")
+                      : ": this program knows " + std::to_string(level_max.value)));
+  return Exit::ok;
+}
+
+/// The leader raises it by itself once every member can follow. By hand, because one of them will
+/// be away for long: it is upgraded before it comes back.
+int raise(const Globals& globals, client::Client& client, const Place& place, std::uint16_t level) {
+  client::SessionWish wish;
+  wish.person = place.client.person;
+  wish.role = Role::administrator;
+  const auto session = attach(globals, client, wish);
+  if (!session) return complain(session.error());
+  const auto answer = send(globals, client, **session, SetLevel{{level}});
+  if (!answer) return complain(answer.error());
+  if (answer->code != Errc::ok) return complain({answer->code, answer->text});
+  return tell_level(globals, level);
+}
+
+int show_or_raise(const Globals& globals, int level) {
+  const auto place = open_place(globals);
+  if (!place) return complain(place.error());
+  const auto client = connect(globals, *place);
+  if (!client) return complain(client.error());
+  if (level > 0) return raise(globals, **client, *place, static_cast<std::uint16_t>(level));
+  const auto status = ask(globals, **client, QueryKind::status, {});
+  if (!status) return complain(status.error());
+  std::uint16_t now = 1;
+  for (const Json& site : status->value("sites", Json::array())) {
+    now = std::max(now, site.value("level", now));
+  }
+  return tell_level(globals, now);
+}
+
+}  // namespace
+
+void add_level(CLI::App& app, Globals& globals, int& code) {
+  auto level = std::make_shared<int>(0);
+  auto* verb = app.add_subcommand("level",
+                                  "show by which rules the room goes, or raise them\nRaising takes "
+                                  "an administrator; nodes of older releases cannot follow.");
+  verb->fallthrough();
+  verb->add_option("N", *level, "1 and up; never lower than it is")->check(CLI::Range(1, 65535));
+  verb->callback([&globals, &code, level] { code = show_or_raise(globals, *level); });
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,100 @@
+// vigie resend: support or the duty head sends a report to its hospital again.
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/common/cli.hpp"
+
+namespace vigie::cli {
+namespace {
+
+struct ResendFlags {
+  std::string exam, person;
+  std::vector<std::string> reason;
+  std::uint16_t version = 0;
+  bool takes_session = false;
+};
+
+/// The person named, else the one of a personal client file, else the first with the support role.
+Result<Place> resending_person(const Globals& globals, const ResendFlags& flags) {
+  auto who = who_acts(globals, flags.person, Role::support);
+  if (!who) return who.error();
+  if (*who) return std::move(**who);
+  auto all = places_with(globals, Role::support);
+  if (!all) return all.error();
+  if (all->empty()) {
+    return Error{Errc::not_found, "no client file of a support person: name one with -C"};
+  }
+  return std::move(all->front());
+}
+
+Result<Answer> send_resend(const Globals& globals, const ResendFlags& flags, const Place& place,
+                           ExamId exam) {
+  const Person* person = place.directory->person(place.client.person);
+  client::SessionWish wish;
+  wish.person = place.client.person;
+  wish.role = person && person->roles.contains(Role::support) ? Role::support : Role::duty_head;
+  auto client = connect(globals, place);
+  if (!client) return client.error();
+  if (!flags.takes_session) {
+    const auto is_free = check_no_desk(globals, **client, place, wish.role);
+    if (!is_free) return is_free.error();
+  }
+  const auto session = attach(globals, **client, wish);
+  if (!session) return session.error();
+  std::string reason;
+  for (const std::string& word : flags.reason) reason += (reason.empty() ? "" : " ") + word;
+  auto answer = send(globals, **client, **session,
+                     ResendReport{exam, {flags.version}, reason.empty() ? "vigie resend" : reason});
+  (void)send(globals, **client, **session, Detach{});
+  return answer;
+}
+
+int resend_report(const Globals& globals, const ResendFlags& flags) {
+  const auto place = resending_person(globals, flags);
+  if (!place) return complain(place.error());
+  if (!place->directory) {
+    return complain({Errc::not_found, "no directory.toml beside " + place->file.string()});
+  }
+  const auto exam = typed_exam_number(*place->directory, flags.exam);
+  if (!exam) return complain({Errc::bad_value, flags.exam + " is not an exam number"});
+  const auto answer = send_resend(globals, flags, *place, *exam);
+  if (!answer) return complain(answer.error());
+  const std::string number = place->exam(*exam);
+  const std::string outcome =
+      answer->code == Errc::ok
+          ? " is queued for delivery again; `vigie exam " + number + "` shows the result"
+          : " was not sent again: " + std::string(errc_info(answer->code).text) +
+                (answer->text.empty() ? "" : " (" + answer->text + ')');
+  tell(globals,
+       {{"exam", number},
+        {"code", errc_name(answer->code)},
+        {"index", answer->index.value},
+        {"text", answer->text}},
+       number + outcome);
+  return exit_code(answer->code);
+}
+
+}  // namespace
+
+void add_resend(CLI::App& app, Globals& globals, int& code) {
+  auto* verb = app.add_subcommand(
+      "resend",
+      "send a report to its hospital again\nFor support and the duty head. Without --version it "
+      "sends the deliveries that failed, or else the newest version. Later versions follow the one "
+      "that is sent. A closed exam is reopened for this. For a refused or cancelled exam it sends "
+      "the notice again.");
+  auto flags = std::make_shared<ResendFlags>();
+  verb->add_option("EXAM", flags->exam, "the exam's number, such as MRS-7K2Q")->required();
+  verb->add_option("REASON", flags->reason, "stored with the exam; at most 128 bytes");
+  verb->add_option("--version", flags->version, "send this version of the report and later ones");
+  verb->add_option("--person", flags->person,
+                   "act as this person, by id or name (default: the owner of the -C file, else the "
+                   "first support person)");
+  verb->add_flag("--take", flags->takes_session,
+                 "proceed even if this person has a console or screen open, which then closes");
+  verb->callback([&, flags] { code = resend_report(globals, *flags); });
+}
+
+}  // namespace vigie::cli

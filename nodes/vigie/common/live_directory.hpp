@@ -1,0 +1,36 @@
+// The directory that the federation has: fetched, compared, replaced by an administrator's.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "config/settings/directory_diff.hpp"
+#include "nodes/vigie/common/cli.hpp"
+
+namespace vigie::cli {
+
+/// The directory of now, and whom it was asked by.
+struct Live {
+  Place place;
+  std::unique_ptr<client::Client> client;
+  Directory directory;
+};
+/// @param linearizable What was acknowledged before to anybody is in it.
+Result<Live> ask_for_directory(const Globals& globals, bool linearizable);
+/// The same again.
+Result<Directory> fetch_directory(const Globals& globals, client::Client& client,
+                                  bool linearizable);
+
+Json diff_row(const settings::DirectoryDiff& diff);
+/// "no difference", or a line for each.
+std::string diff_text(const settings::DirectoryDiff& diff);
+
+/// May `wanted` take the place of the live one? @param what It is, in a complaint.
+Result<void> may_be_sent(const Directory& wanted, const std::string& what);
+
+/// Sends it as the administrator of `place`. @errors The federation's refusal, in its words; busy:
+/// somebody else was quicker, and nothing was done.
+Result<Answer> send_directory(const Globals& globals, const Place& place, client::Client& client,
+                              const Directory& directory);
+
+}  // namespace vigie::cli

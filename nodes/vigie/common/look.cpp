@@ -1,0 +1,51 @@
+#include "nodes/vigie/common/look.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/common/hours.hpp"
+
+namespace vigie::cli {
+
+Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind,
+                  const std::string& argument) {
+  const auto place = who.empty() ? open_place(globals) : place_of(globals, who);
+  if (!place) return place.error();
+  const auto client = connect(globals, *place);
+  if (!client) return client.error();
+  return ask(globals, **client, kind, argument);
+}
+
+std::string exam_number_in(const Place& place, const std::string& typed) {
+  const std::string number = as_exam_number(typed);
+  if (!place.directory) return number;
+  const auto id = parse_exam_number(*place.directory, number);
+  return id ? place.exam(*id) : number;
+}
+
+Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed) {
+  const auto place = open_place(globals);
+  if (!place) return place.error();
+  const auto client = connect(globals, *place);
+  if (!client) return client.error();
+  auto found = ask(globals, **client, kind, typed);
+  const std::string number = exam_number_in(*place, typed);
+  if (found || found.error().code != Errc::unknown_exam || number == typed) return found;
+  auto by_number = ask(globals, **client, kind, number);
+  return by_number ? by_number : found;  // whose error names what was typed
+}
+
+std::string text_of(const Json& value) {
+  if (value.is_string()) return printable(value.get<std::string>());
+  if (value.is_null()) return "";
+  return value.dump();
+}
+
+std::string field(const Json& row, const char* key) {
+  const auto at = row.find(key);
+  return at == row.end() ? std::string() : text_of(*at);
+}
+
+std::string clock(const Json& row, const char* key) { return seconds_text(field(row, key)); }
+
+}  // namespace vigie::cli

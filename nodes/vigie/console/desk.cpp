@@ -1,0 +1,518 @@
+#include "nodes/vigie/console/desk.hpp"
+
+#include <algorithm>
+#include <iostream>
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/link/curve.hpp"
+#include "nodes/vigie/common/exam_list.hpp"
+#include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/text/exam_text.hpp"
+#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/offer.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/why_text.hpp"
+
+namespace vigie::cli {
+namespace {
+
+std::string bare_word(const std::string& line) { return line.substr(0, line.find(' ')); }
+
+/// What revises a report so.
+std::string word_of(ReportKind kind) {
+  if (kind == ReportKind::withdrawal) return "retracter";
+  return kind == ReportKind::correction ? "rectifier" : "completer";
+}
+
+std::string text_in(const Command& command) {
+  return std::visit(
+      [](const auto& c) -> std::string {
+        if constexpr (requires { std::string{c.text}; }) return c.text;
+        return {};
+      },
+      command);
+}
+
+/// A centre that is there keeps a text sooner.
+constexpr Millis patience_for_texts{3000};
+
+}  // namespace
+
+int DeskWorker::run() {
+  if (const auto up = connect(); !up) return complain(up.error());
+  if (is_typed_) sit_down();
+  if (const auto begun = begin(); !begun) {
+    if (typing_) typing_->close();
+    return complain(begun.error());
+  }
+  const auto is_editing = [&] { return typing_ && typing_->is_editing(); };
+  Result<void> polled;
+  while (polled && !is_over() && !quit_ && (!lost_ || is_editing())) {
+    refused_.clear();
+    polled = client_->poll(20_ms);
+    if (kept_.any() && client_->now() >= look_at_kept_) look_at_kept();
+    tell_of_waiting();
+    work(client_->now());
+    if (typing_) typing_->poll();
+    leaves_when_safe_ |= typing_ && typing_->has_ended();
+    quit_ |= leaves_when_safe_ && unsafe_.empty() && !is_waiting_to_type();
+  }
+  if (typing_) typing_->take_last();
+  const bool is_unsent = typing_ && typing_->is_writing();
+  // Who sits down again goes on with what was in hand when their terminal died.
+  const bool is_hung_up = is_by_hand() && typing_->has_ended();
+  if (typing_) typing_->close();
+  if (!polled) return give_back_texts(complain(polled.error()));
+  const bool has_time = !lost_ && is_typed_;
+  if (has_time) client_->poll_until([this] { return unsafe_.empty(); }, patience_for_texts);
+  if (!lost_ && !is_hung_up) end();
+  return give_back_texts(lost_ ? lost_code_ : is_unsent ? try_again : exit_code_);
+}
+
+/// Who wrote what no centre has needs it. @return the exit code
+int DeskWorker::give_back_texts(int code) const {
+  if (!is_typed_ || unsafe_.empty()) return code;
+  for (const auto& [report, text] : unsafe_) {
+    std::cerr << "vigie: " << text.text << " : aucun centre ne dit avoir ce texte, gardez-le :\n"
+              << printable(text.report) << '\n';
+  }
+  return code == Exit::ok ? try_again : code;
+}
+
+void DeskWorker::at_connection(const client::ConnectionNews& news) {
+  if (news.up) look_at_kept();
+  if (is_by_hand() && !cut_since_.empty()) return;  // it goes round until somebody leads
+  Worker::at_connection(news);
+}
+
+void DeskWorker::at_news(const CentreNews& news) {
+  const std::string since = news.has_leader ? std::string() : clock_text(news.since);
+  const std::string before = std::exchange(cut_since_, since);
+  if (is_by_hand() && !since.empty() && before == since) return;
+  Worker::at_news(news);
+}
+
+void DeskWorker::tell_of_waiting() {
+  if (!is_by_hand()) return;
+  for (auto& [number, waiting] : waiting_) {
+    if (waiting.is_told || client_->now() - waiting.since < 3_s) continue;
+    waiting.is_told = true;
+    say_usage(waiting.text + " : PAS ENCORE FAIT, ce le sera dès que possible si vous restez");
+  }
+  for (auto& [report, text] : unsafe_) {
+    if (text.is_told || client_->now() - text.since < 6_s) continue;
+    text.is_told = true;
+    say_usage(text.text +
+              " : VOTRE TEXTE N'EST ENCORE GARDÉ NULLE PART, restez ; c'est urgent ? "
+              "Téléphonez" +
+              (text.phone.empty() ? "" : " au " + text.phone));
+  }
+}
+
+DeskWorker::Waiting DeskWorker::written(const Command& command) const {
+  const ExamId exam = exam_of(command);
+  return {place_.exam(exam), client_->now(), false, text_in(command), phone_of(exam)};
+}
+
+void DeskWorker::sent_text(const Command& command) const {
+  if (is_report(command)) unsafe_[report_in(command)] = written(command);
+}
+
+void DeskWorker::text_is_safe(const Command& command) const { unsafe_.erase(report_in(command)); }
+
+std::string DeskWorker::unsafe_texts() const {
+  std::string all;
+  for (const auto& [report, text] : unsafe_) {
+    all += (all.empty() ? "" : " ; ") + text.text +
+           " : son texte n'est encore gardé nulle part, attendez";
+  }
+  return all;
+}
+
+void DeskWorker::look_at_kept() {
+  look_at_kept_ = client_->now() + 5_s;
+  const std::string person =
+      place_.client.person ? std::to_string(place_.client.person.value) : std::string();
+  const auto tell_all = [this](const Json& reply) {
+    for (const Json& row : reply.value("kept", Json::array())) {
+      unsafe_.erase(ReportId{std::stoull(row.value("report", "0"))});
+    }
+    const std::string site = client_->welcome().site_name;
+    if (client_->news().has_leader) look_elsewhere(site);
+    Json named = reply;
+    for (Json& row : named["kept"]) name_phone(row, place_);
+    for (const auto& [op, row, text] : kept_.take(site, named)) {
+      if (op == "filed") {
+        look_at_filed(row);
+      } else {
+        say(op, row, text);
+      }
+    }
+  };
+  ask_quietly(QueryKind::kept, person, tell_all);  // an older node does not know it
+}
+
+/// Another centre kept them: whether they are in the room this one knows too.
+void DeskWorker::look_elsewhere(const std::string& site) {
+  for (const Json& row : kept_.elsewhere(site)) {
+    ask_quietly(QueryKind::exam, row.value("exam", ""), [this, row](const Json& exam) {
+      if (!has_report(exam, row.value("report", "")) || !kept_.forget(row)) return;
+      tell_filed(row, exam);
+    });
+  }
+}
+
+void DeskWorker::look_at_filed(const Json& row) {
+  const auto tell = [this, row](const Json& exam) { tell_filed(row, exam); };
+  look_up(QueryKind::exam, row.value("exam", ""), tell,
+          [tell](const std::string&) { tell(Json::object()); });
+}
+
+void DeskWorker::tell_filed(const Json& row, const Json& exam) {
+  say("filed", row, filed_text(row, exam));
+  if (is_by_hand()) look_at_text(exam, row.value("exam", ""));
+}
+
+void DeskWorker::look_at_texts() {
+  for (const auto& [number, draft] : typing_->kept()) {
+    client_->query(QueryKind::exam, number, [this, number = number](const QueryReply& reply) {
+      const Json exam = json_in(reply);
+      look_at_text(exam.is_object() ? exam : Json::object(), number);
+    });
+  }
+}
+
+void DeskWorker::look_at_text(const Json& exam, const std::string& number) {
+  const auto draft = typing_->kept().find(number);
+  if (draft == typing_->kept().end()) return;
+  if (has_text(exam, place_.name, draft->second)) {
+    const std::string text = draft->second.text;
+    return typing_->taken(number, text);
+  }
+  if (!is_kept(number)) typing_->tell_kept(number);  // else it is looked at once that is filed
+}
+
+/// One for each desk of a person in a federation: another one may be of the same name.
+std::string DeskWorker::texts_file() const {
+  const auto key = link::read_public_key_file(place_.client.key_file.string());
+  std::uint64_t start = 0;
+  for (std::size_t i = 0; key && i < 8; ++i) start = start << 8 | (*key)[i];
+  return place_.client.federation + '-' + std::to_string(place_.client.person.value) + '-' +
+         std::string(name_of(place_.client.role)) + '-' + to_hex({0, start}).substr(16);
+}
+
+void DeskWorker::sit_down() {
+  Typing::Desk desk;
+  desk.name = place_.name;
+  desk.word = [this](const std::string& line) { obey_line(line); };
+  desk.say = [this](const std::string& text) { say("writing", {{"text", text}}, text); };
+  desk.takes_text = [this](const std::string& word) {
+    const auto all = help();
+    return std::any_of(all.begin(), all.end(),
+                       [&](const Help& h) { return h.takes_text && bare_word(h.word) == word; });
+  };
+  desk.words = [this] {
+    std::set<std::string> words = {"aide", "voir", "pourquoi", "quitter"};
+    for (const Help& h : help()) words.insert(bare_word(h.word));
+    return words;
+  };
+  desk.texts = texts_file();
+  // Several people in one program have no line each; programs want what they had.
+  typing_ = std::make_unique<Typing>(!globals_.json && flags_.people.size() < 2, std::move(desk));
+  look_at_texts();
+}
+
+void DeskWorker::obey_line(const std::string& line) {
+  if (typed_anywhere(line)) return;
+  const std::string word = bare_word(line);
+  const auto all = help();
+  const bool goes_alone =
+      std::any_of(all.begin(), all.end(), [&](const Help& h) { return h.word == word; });
+  if (!is_by_hand() || word == line || !goes_alone) return typed(line);
+  say_usage(word + " : ce mot va seul, rien n'est fait");
+}
+
+void DeskWorker::write(Errand errand, const std::string& begun) {
+  static constexpr std::string_view of_file = "--report ";
+  if (begun + ' ' == of_file) return say_usage("--report FICHIER : de quel fichier ?");
+  if (!begun.starts_with(of_file)) return typing_->write(std::move(errand), begun);
+  const auto text = text_in_file(begun.substr(of_file.size()));
+  if (!text) return say_usage(text.error().what);
+  typing_->write_whole(std::move(errand), *text);
+}
+
+void DeskWorker::leave() {
+  const bool is_busy = !unsafe_.empty() || is_waiting_to_type();
+  if (!is_by_hand() && is_busy) return void(leaves_when_safe_ = true);
+  std::string left = unsafe_texts();
+  if (left.empty() && !waiting_.empty() && is_by_hand()) {
+    left = waiting_.begin()->second.text + " : pas encore fait, perdu si vous partez";
+  }
+  if (left.empty()) left = left_behind();
+  if (left.empty() || is_leaving_) {
+    quit_ = true;
+    return;
+  }
+  is_leaving_ = true;
+  say_usage(left + " (quitter encore : vous partez quand même)");
+}
+
+bool DeskWorker::typed_anywhere(const std::string& line) {
+  const std::string word = line.substr(0, line.find(' '));
+  const std::string rest = word.size() < line.size() ? line.substr(word.size() + 1) : "";
+  if (word == "quitter") return leave(), true;
+  is_leaving_ = false;
+  if (word == "aide" || word == "help") return explain_words(), true;
+  if (word != "voir" && word != "pourquoi") return word.empty();
+  if (rest.empty()) return say_usage(word + " N : de quel examen ?"), true;
+  if (word == "voir") {
+    look_up(QueryKind::exam, rest, [this](const Json& row) { show(row); });
+  } else {
+    look_up(QueryKind::why, rest, [this](const Json& why) { explain(why); });
+  }
+  return true;
+}
+
+void DeskWorker::say_if_cut(const Json& reply) const {
+  const std::string note = cut_list_note(reply, Language::french);
+  if (!note.empty()) say("cut", {{"matching", reply.value("matching", Json())}}, note);
+}
+
+void DeskWorker::show(const Json& exam) {
+  const auto id = place_.directory ? parse_exam_number(*place_.directory, exam.value("exam", ""))
+                                   : Result<ExamId>(ExamId{});
+  const std::string told = id ? told_of(*id) : std::string();
+  say("seen", exam, exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
+}
+
+void DeskWorker::explain(const Json& why) {
+  ask_quietly(QueryKind::exam, why.value("exam", ""),
+              [this, why](const Json& exam) { say("seen", why, why_text(why, exam)); });
+}
+
+void DeskWorker::explain_words() const {
+  std::vector<Help> all = help();
+  const bool any_text =
+      std::any_of(all.begin(), all.end(), [](const Help& h) { return h.takes_text; });
+  if (any_text) {
+    all.push_back({"TEXTE d'un compte rendu",
+                   "autant de lignes qu'il faut, une ligne « . » seule le termine ; --report "
+                   "FICHIER : celui d'un fichier"});
+  }
+  all.push_back({"voir N", "tout ce qui est su d'un examen, ses comptes rendus"});
+  all.push_back({"pourquoi N", "qui le lit et pourquoi, ou ce qu'il attend"});
+  all.push_back({"quitter", "fermer le bureau ; deux fois, si un examen est en main"});
+  for (const Help& h : all) say("help", {{"word", h.word}}, h.word + " : " + h.meaning);
+}
+
+void DeskWorker::say_words(const std::string& line) const {
+  std::string names;
+  for (const Help& h : help()) names += (names.empty() ? "" : " ") + bare_word(h.word);
+  const std::string known = "mots : " + names + " voir pourquoi quitter (aide : ce qu'ils font)";
+  const std::string word = line.substr(0, line.find(' '));
+  const std::string text = word.empty() ? known : "mot inconnu : " + word + ". " + known;
+  say_usage(text);
+}
+
+void DeskWorker::settle_late(client::Session& session, const std::string& number, bool adopt,
+                             std::function<void(bool)> then) {
+  const auto wrong = [this, then](const std::string& text) {
+    say_usage(text);
+    if (then) then(false);
+  };
+  if (number.empty()) return wrong("de quel examen ?");
+  const auto settle = [this, &session, number, adopt, then, wrong](const Json& row) {
+    const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
+    for (const Json& report : row.value("reports", Json::array())) {
+      if (!id || report.value("kind", "") != "late" || report.value("settled", true)) continue;
+      const ReportId late{std::stoull(report.value("report", "0"))};
+      return carry_out(session, SettleLate{*id, late, adopt}, then);
+    }
+    wrong(number + " : aucun compte rendu tardif n'attend");
+  };
+  look_up(QueryKind::exam, number, settle, wrong);
+}
+
+void DeskWorker::say_age() const {
+  if (!is_cut_off() || !is_typed_) return;
+  say("old", {{"since", cut_since_}}, "ceci date de " + cut_since_);
+}
+
+void DeskWorker::tell_questions(const Json& exam) const {
+  for (const Json& note : exam.value("notes", Json::array())) {
+    if (note.value("event", "") != name_of(EventKind::info_requested)) continue;
+    const std::string text = note.value("text", ""), number = exam.value("exam", "");
+    say("question", {{"exam", number}, {"parent", ""}, {"purpose", ""}, {"text", text}},
+        number + " : demandé à l'hôpital : " + text);
+  }
+}
+
+void DeskWorker::look_up(QueryKind kind, const std::string& argument,
+                         std::function<void(const Json&)> then,
+                         std::function<void(const std::string&)> otherwise) {
+  client_->query(kind, argument, [this, argument, then, otherwise](const QueryReply& reply) {
+    const Json json = json_in(reply);
+    if (json.is_object()) say_age();
+    if (json.is_object()) return then(json);
+    const std::string text = argument + " : " + std::string(errc_info(reply.code).french);
+    if (otherwise) return otherwise(text);
+    say_usage(text);
+  });
+}
+
+void DeskWorker::say(const std::string& op, Json more, const std::string& text) const {
+  Json row = {{"op", op}, {"who", place_.name}, {"t", client::boot_now().value}};
+  if (more.is_object()) row.update(more);
+  if (typing_) typing_->note(field(row, "exam"));
+  // Who types at a terminal has their name before them.
+  tell(globals_, row, is_by_hand() ? text : place_.name + " : " + text);
+}
+
+void DeskWorker::refused(const Command& command, const Answer& answer) const {
+  if (is_report(command) && answer.code != Errc::kept) {
+    refused_[report_in(command)] = written(command);
+  }
+  Worker::refused(command, answer);
+}
+
+void DeskWorker::send(client::Session& session, Command command, client::Done done) const {
+  sent_text(command);
+  const ExamId about = exam_of(command);
+  const std::uint64_t typed = ++last_command_;
+  if (!is_report(command)) {
+    waiting_[typed] = {(about ? place_.exam(about) + " : " : "") + said(command), client_->now()};
+  }
+  const Command told = command;
+  session.send(std::move(command), [this, typed, told, done](const Answer& answer) {
+    text_is_safe(told);
+    waiting_.erase(typed);
+    if (done) done(answer);
+  });
+}
+
+void DeskWorker::carry_out(client::Session& session, Command command,
+                           std::function<void(bool)> then) const {
+  const Command told = command;
+  const Role role = session.wish().role;
+  send(session, std::move(command), [this, told, then, role](const Answer& answer) {
+    if (answer.code == Errc::ok) {
+      tell_done(told, answer, role);
+    } else {
+      refused(told, answer);
+    }
+    if (then) then(answer.code == Errc::ok || answer.code == Errc::kept);
+  });
+}
+
+void DeskWorker::tell_done(const Command& command, const Answer& answer, Role role) const {
+  const ExamId exam = answer.exam ? answer.exam : exam_of(command);
+  const std::string number = exam ? place_.exam(exam) : std::string();
+  const std::string start = number.empty() ? "" : number + " : ";
+  const auto* submit = std::get_if<Submit>(&command);
+  const bool is_ultrasound =
+      submit && submit->requests.front().modality == Modality::us && !answer.text.empty();
+  if (is_ultrasound) {  // whoever called is told at once, and where to go
+    return say("refused_by_rule", {{"exam", number}, {"text", answer.text}},
+               number + " REFUSÉ, une échographie ne se lit pas à distance : " + answer.text);
+  }
+  const std::string more = text_of(answer.reason, Language::french);
+  if (answer.reason.why == Why::highest_of_hospital) {
+    return say(std::string(name_of(command)), {{"exam", number}, {"index", answer.index.value}},
+               start + more + " ; votre demande leur est transmise");
+  }
+  if (std::holds_alternative<TellResult>(command) && is_by_hand()) {
+    remind_of_critical(number, role);
+  }
+  const auto* urgency = std::get_if<SetUrgency>(&command);
+  const bool is_same = urgency && answer.duplicate;
+  const auto* revised = std::get_if<ReviseReport>(&command);
+  const bool withdraws = revised && revised->kind == ReportKind::withdrawal;
+  say(std::string(name_of(command)), {{"exam", number}, {"index", answer.index.value}},
+      start + (is_same ? "c'est déjà son urgence, rien n'est changé" : said(command)) +
+          (more.empty() ? "" : " ; " + more) +
+          (withdraws ? " ; son auteur en écrit un nouveau : rectifier " + number + " TEXTE" : ""));
+}
+
+/// What was said on the phone is a note; whoever said it knows whether the task is done by it.
+void DeskWorker::remind_of_critical(const std::string& exam, Role role) const {
+  ask_quietly(QueryKind::exam, exam, [this, exam, role](const Json& row) {
+    if (!has_task(row, TaskKind::critical_result)) return;
+    const bool may = may_close(role, name_of(owner_of(TaskKind::critical_result)));
+    say_usage(exam + " : la tâche « " + task_said("critical_result") + " » reste ; " +
+              (may ? task_typed("critical_result", exam) + " : c'est fait"
+                   : "la régulation la clôt, ou l'hôpital qui l'accuse"));
+  });
+}
+
+void DeskWorker::obey(client::Session& session, Result<Command> typed,
+                      std::function<void(bool)> then) {
+  const auto* revision = typed ? std::get_if<ReviseReport>(&*typed) : nullptr;
+  if (typed && revision && typing_) {
+    Errand errand{place_.exam(revision->exam), said(*typed) + " de " + place_.exam(revision->exam),
+                  [this, &session, command = *revision, then](const std::string& text, auto told) {
+                    ReviseReport written = command;
+                    written.text = text;
+                    const auto tell = [told, then](bool done) {
+                      told(done);
+                      if (then) then(done);
+                    };
+                    const bool adds = written.kind == ReportKind::addendum && is_by_hand();
+                    adds ? add_to_report(session, written, tell)
+                         : carry_out(session, written, tell);
+                  }};
+    errand.word = word_of(revision->kind) + ' ' + errand.exam;
+    errand.critical = revision->critical;
+    return write(std::move(errand), revision->text);
+  }
+  if (typed && !(revision && revision->text.empty())) {
+    return carry_out(session, std::move(*typed), std::move(then));
+  }
+  say_usage(typed ? "il manque le texte" : typed.error().what);
+  if (then) then(false);
+}
+
+void DeskWorker::add_to_report(client::Session& session, const ReviseReport& addendum,
+                               const std::function<void(bool)>& then) {
+  const std::string number = place_.exam(addendum.exam);
+  const auto send = [this, &session, addendum, then] { carry_out(session, addendum, then); };
+  sent_text(addendum);  // it is nowhere yet
+  const auto look = [this, number, then, send, addendum](const Json& exam) {
+    if (!has_task(exam, TaskKind::new_report)) return send();
+    text_is_safe(addendum);
+    say_usage(number +
+              " : REFUSÉ, son compte rendu est retiré, il n'y a rien à compléter ; "
+              "rectifier " +
+              number + " en écrit un nouveau");
+    typing_->is_resumed_by(number, "rectifier " + number);
+    then(false);
+  };
+  look_up(QueryKind::exam, number, look, [send](const std::string&) { send(); });
+}
+
+client::SessionHandler DeskWorker::handler() {
+  client::SessionHandler handler = Worker::handler();
+  handler.attached = [this](client::Session& session, const Answer& answer) {
+    const bool was_cut = !std::exchange(cut_since_, {}).empty();
+    const std::string exam = answer.exam ? place_.exam(answer.exam) : std::string();
+    tell_attached(session, answer,
+                  (was_cut ? "la liaison est revenue, " : "") +
+                      std::string("session ouverte par ") + client_->welcome().site_name +
+                      (exam.empty() || is_kept(exam) ? "" : ", " + exam + " est devant vous"));
+  };
+  handler.kept = [this](client::Session&, const Command& command) {
+    text_is_safe(command);
+    if (const auto* sign = std::get_if<Sign>(&command)) {
+      kept_.was_signed(std::to_string(sign->report.value), !sign->critical.empty());
+    }
+    if (typing_) typing_->taken(place_.exam(exam_of(command)), text_in(command));
+    look_at_kept();
+  };
+  handler.lost = [this, end = handler.lost](client::Session& session, const Answer& answer) {
+    unsafe_.merge(refused_);  // what was refused with it
+    end(session, answer);
+  };
+  return handler;
+}
+
+}  // namespace vigie::cli

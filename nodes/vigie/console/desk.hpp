@@ -1,0 +1,149 @@
+// What all desks share: what is typed at them, texts that must not be lost, words about what
+// happened.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "nodes/vigie/console/worker.hpp"
+#include "nodes/vigie/terminal/typing.hpp"
+#include "nodes/vigie/text/kept.hpp"
+
+namespace vigie::cli {
+
+/// A word of a desk, as `aide` explains it.
+struct Help {
+  std::string word, meaning;  ///< "prendre N", "la demande est à vous"
+  bool takes_text = false;    ///< of many lines: a report
+};
+
+class DeskWorker : public Worker {
+ public:
+  using Worker::Worker;
+
+  int run() override;
+
+ protected:
+  /// Opens the sessions.
+  virtual Result<void> begin() = 0;
+  /// Called often: what is due.
+  virtual void work(BootTime now) = 0;
+  virtual void typed(const std::string&) {}
+  /// The words that typed() knows.
+  virtual std::vector<Help> help() const { return {}; }
+  /// What who leaves now leaves behind, in words; empty: nothing. `quitter` is asked twice then.
+  virtual std::string left_behind() const { return {}; }
+  /// What this desk was shown of an exam that it has before it, for `voir`; empty: nothing.
+  virtual std::string told_of(ExamId) const { return {}; }
+  /// Whom to call about an exam that this desk has before it; empty: it is not known.
+  virtual std::string phone_of(ExamId) const { return {}; }
+  /// A word was typed that waits for something else: `quitter` from a pipe waits for it.
+  virtual bool is_waiting_to_type() const { return false; }
+  /// Gives everything back.
+  virtual void end() {}
+
+  void say(const std::string& op, Json more, const std::string& text) const override;
+  /// A report is on its way: who leaves before the room has it, or this centre keeps it, is told
+  /// so.
+  void sent_text(const Command& command) const;
+  void text_is_safe(const Command& command) const;
+  /// What was typed is not done, and what would be.
+  void say_usage(const std::string& text) const { say("usage", {{"text", text}}, text); }
+  void refused(const Command& command, const Answer& answer) const override;
+  /// What the desk knows, in a line; and that it does not know `line`, when something was typed.
+  void say_words(const std::string& line = {}) const;
+  /// @param otherwise Hears what went wrong, in words; without it that is told.
+  void look_up(QueryKind kind, const std::string& argument,
+               std::function<void(const Json& reply)> then,
+               std::function<void(const std::string& wrong)> otherwise = {});
+  /// What was asked of its hospital. @param exam As QueryKind::exam has it.
+  void tell_questions(const Json& exam) const;
+  /// A centre keeps a signed report of theirs about it, which is on its way.
+  bool is_kept(const std::string& exam) const { return kept_.has_signed(exam); }
+  bool has_kept() const { return kept_.any(); }
+  /// Nobody leads: what this centre shows is of before.
+  bool is_cut_off() const { return !cut_since_.empty() && !client_->news().has_leader; }
+  /// Prints a note if `reply`, a list of exams, leaves some out.
+  void say_if_cut(const Json& reply) const;
+  /// What is shown next is of before, in a cut.
+  void say_age() const;
+  /// Sends what was typed: as long as it has no answer it is told, and `quitter` says that it is
+  /// not done. `done` hears the answer; refused() tells it, `kept` too.
+  void send(client::Session& session, Command command, client::Done done) const;
+  /// Sends it and says what became of it; `then` hears whether it was done.
+  void carry_out(client::Session& session, Command command,
+                 std::function<void(bool done)> then = {}) const;
+  /// The late report of exam `number` counts from now on, or is only kept (T16b).
+  void settle_late(client::Session& session, const std::string& number, bool adopt,
+                   std::function<void(bool done)> then = {});
+  /// Sends what was typed, once its text is written, or tells what is wrong with it.
+  void obey(client::Session& session, Result<Command> typed,
+            std::function<void(bool done)> then = {});
+  std::string kept_critical(const std::string& exam) const {
+    return typing_ ? typing_->kept_critical(exam) : std::string();
+  }
+  /// A text for `errand`: `begun` and what follows it, or "--report FILE".
+  virtual void write(Errand errand, const std::string& begun);
+  /// Somebody types at a terminal, and can be asked what they mean.
+  bool is_by_hand() const { return typing_ && typing_->is_by_hand(); }
+  client::SessionHandler handler() override;
+
+  bool is_typed_ = true;  ///< somebody types here, or a program does in his place
+  bool quit_ = false;
+  int exit_code_ = Exit::ok;  ///< when all went well but for what was typed
+
+ private:
+  void sit_down();
+  std::string texts_file() const;
+  void obey_line(const std::string& line);
+  /// Words that every desk knows.
+  bool typed_anywhere(const std::string& line);
+  void explain_words() const;
+  void show(const Json& exam);
+  void explain(const Json& why);
+  /// Asks this centre what it keeps of theirs, and tells.
+  void look_at_kept();
+  void look_at_filed(const Json& row);
+  void tell_filed(const Json& row, const Json& exam);
+  void look_elsewhere(const std::string& site);
+  /// Texts that a desk before this one kept: those that arrived are dropped, the others told.
+  void look_at_texts();
+  void look_at_text(const Json& exam, const std::string& number);
+  /// What is added to a report that was withdrawn makes no new one: they are told what does.
+  void add_to_report(client::Session& session, const ReviseReport& addendum,
+                     const std::function<void(bool)>& then);
+  void leave();
+
+  struct Waiting {
+    std::string text;  ///< what it is about
+    BootTime since;
+    bool is_told = false;
+    std::string report{};  ///< what was written
+    std::string phone{};   ///< of who waits for it
+  };
+  Waiting written(const Command& command) const;
+  int give_back_texts(int code) const;
+  void tell_done(const Command& command, const Answer& answer, Role role) const;
+  void remind_of_critical(const std::string& exam, Role role) const;
+  void at_connection(const client::ConnectionNews& news) override;
+  void at_news(const CentreNews& news) override;
+  std::string unsafe_texts() const;
+
+  mutable std::map<ReportId, Waiting> unsafe_;   ///< texts that are kept nowhere yet
+  mutable std::map<ReportId, Waiting> refused_;  ///< and those that were refused in this round
+  bool leaves_when_safe_ = false;                ///< there is nobody who could stay for them
+  /// What was typed and nobody has done yet.
+  mutable std::map<std::uint64_t, Waiting> waiting_;
+  mutable std::uint64_t last_command_ = 0;
+  void tell_of_waiting();
+  std::string cut_since_;  ///< since when the centre has been cut off; empty: it is not
+  KeptReports kept_;
+  BootTime look_at_kept_;           ///< again
+  std::unique_ptr<Typing> typing_;  ///< null: nobody types
+  bool is_leaving_ = false;         ///< he was told what he leaves behind
+};
+
+}  // namespace vigie::cli

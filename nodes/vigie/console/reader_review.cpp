@@ -1,0 +1,175 @@
+// The reader's console between the order and the signature: the side, the hospital's changes and
+// their acknowledgement, colleagues' opinions, and the read-back of every text.
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/console/reader_desk.hpp"
+#include "nodes/vigie/text/lexicon.hpp"
+
+namespace vigie::cli {
+
+void ReaderDesk::note_order(const Event& event) {
+  if (!event.card) return;
+  constexpr std::size_t remembered_max = 64;
+  const std::string number = place_.exam(event.exam);
+  if (orders_.size() >= remembered_max && !hand_ && !aside_) orders_.clear();
+  Watched& watched = orders_[number];
+  watched.order = order_in(*event.card);
+  if (event.kind == EventKind::procedure_changed) watched.seen.reset();
+}
+
+void ReaderDesk::fetch_order(const std::string& number, const std::function<void()>& then) {
+  ask_quietly(QueryKind::exam, number, [this, number, then](const Json& exam) {
+    Watched& watched = orders_[number];
+    watched.order = order_in(exam);
+    watched.report = current_report(exam);
+    then();
+  });
+}
+
+void ReaderDesk::tell_order(const std::string& number) {
+  const KnownOrder& order = orders_[number].order;
+  if (order.side != Side::none) {
+    say("side", {{"exam", number}, {"side", name_of(order.side)}},
+        number + " : >>> " + side_banner(order.side) + " <<<");
+  }
+  if (order.is_changed) tell_change(number);
+}
+
+void ReaderDesk::tell_change(const std::string& number) {
+  Watched& watched = orders_[number];
+  watched.shown = watched.order;
+  const bool is_in_hand = hand_ && place_.exam(hand_->exam) == number;
+  say("changed",
+      {{"exam", number},
+       {"event", name_of(EventKind::procedure_changed)},
+       {"modality", name_of(watched.order.modality)},
+       {"side", name_of(watched.order.side)},
+       {"procedure", watched.order.procedure}},
+      "\a!! " + number + " : " + change_text(watched.order) + "\n  vu" +
+          (is_in_hand ? "" : ' ' + number) + " : vous en avez pris connaissance");
+}
+
+void ReaderDesk::type_seen(const std::string& rest) {
+  const auto named = typed_exam_number(*place_.directory, rest);
+  if (!named && (!rest.empty() || !hand_)) return say_usage("vu N : de quel examen ?");
+  const std::string number = place_.exam(named ? *named : hand_->exam);
+  if (hand_ && !hand_->accepted && place_.exam(hand_->exam) == number) {
+    return say_usage("vu : acceptez-le d'abord (accepter)");
+  }
+  if (orders_[number].shown) return acknowledge_change(number);
+  fetch_order(number, [this, number] {
+    if (!orders_[number].order.is_changed)
+      return say_usage(number + " : aucune modification à voir");
+    tell_change(number);
+    if (!is_by_hand()) acknowledge_change(number);
+  });
+}
+
+/// It counts at once: a centre that is cut off cannot answer, and still keeps a signed report.
+void ReaderDesk::acknowledge_change(const std::string& number) {
+  Watched& watched = orders_[number];
+  if (!watched.shown) return say_usage(number + " : aucune modification à voir");
+  const KnownOrder shown = *watched.shown;
+  watched.seen = shown;
+  const AckChange command{{*typed_exam_number(*place_.directory, number), {}, {}},
+                          shown.modality,
+                          shown.side,
+                          shown.procedure};
+  carry_out(*session_, command, [this, number, shown](bool done) {
+    if (done) return;
+    fetch_order(number, [this, number, shown] {
+      if (!is_same_procedure(orders_[number].order, shown)) tell_change(number);
+    });
+  });
+}
+
+void ReaderDesk::tell_opinions(const Json& exam) {
+  for (const Json& opinion : exam.value("opinions", Json::array())) {
+    const std::string child = opinion.value("exam", ""), answer = opinion.value("text", "");
+    if (answer.empty() || !told_opinions_.insert(child).second) continue;
+    Json row = opinion;
+    row["parent"] = exam.value("exam", "");
+    say("opinion", row,
+        exam.value("exam", "") + " : " + in_french(opinion.value("purpose", "")) +
+            "\n  question de " + opinion.value("asked_by", "") + " : " +
+            opinion.value("question", "") + "\n  réponse de " + opinion.value("reader", "") +
+            " : " + answer);
+  }
+}
+
+Review ReaderDesk::review(const std::string& number, const std::string& word,
+                          const std::string& text) {
+  Watched& watched = orders_[number];
+  Review out = review_of(watched.order, text);
+  if (word == "rectifier") review_correction(watched.report, text, out);
+  const bool is_seen = watched.seen && is_same_procedure(*watched.seen, watched.order);
+  if (watched.order.is_changed && !is_seen && word != "retracter") {
+    watched.shown = watched.order;
+    out.change = change_text(watched.order);
+  }
+  return out;
+}
+
+void ReaderDesk::warn_program(const std::string& number, const std::string& text) {
+  const Review found = review_of(orders_[number].order, text);
+  const auto warn = [&](const std::string& code, const std::string& what, Json row) {
+    row["exam"] = number;
+    row["warning"] = code;
+    say("warning", std::move(row), number + " : ATTENTION, " + what);
+  };
+  if (found.is_respelled) {
+    warn("altered", "l'hôpital lira :\n" + found.text, Json{{"text", found.text}});
+  }
+  for (const auto& [code, what] : found.doubts) warn(code, what, Json::object());
+  const Watched& watched = orders_[number];
+  if (watched.order.is_changed && !watched.seen) {
+    warn("unacked_change", change_text(watched.order), Json::object());
+  }
+}
+
+void ReaderDesk::send_from_pipe(const Errand& errand, const std::string& text,
+                                const std::function<void(bool)>& told) {
+  const std::string number = errand.exam, refusal = review_of({}, text).refusal;
+  if (!refusal.empty()) {
+    exit_code_ = Exit::refused;
+    say("refused",
+        {{"exam", number},
+         {"code", errc_name(Errc::bad_value)},
+         {"text", refusal},
+         {"why", name_of(Why::rich_text)}},
+        number + " : REFUSÉ, " + refusal);
+    return told(false);
+  }
+  if (hand_ && hand_->card && place_.exam(hand_->exam) == number) {
+    warn_program(number, text);
+  } else {
+    fetch_order(number, [this, number, text] { warn_program(number, text); });
+  }
+  errand.send(text, told);
+}
+
+void ReaderDesk::write(Errand errand, const std::string& begun) {
+  const std::string number = errand.exam, word = errand.word.substr(0, errand.word.find(' '));
+  if (!is_by_hand()) {
+    errand.send = [this, plain = errand](const std::string& text, const auto& told) {
+      send_from_pipe(plain, text, told);
+    };
+    return DeskWorker::write(std::move(errand), begun);
+  }
+  if (word == "completer" || word == "rectifier") errand.what += critical_mark(errand.critical, "");
+  errand.review = [this, number, word](const std::string& text) {
+    return review(number, word, text);
+  };
+  errand.acknowledge = [this, number] { acknowledge_change(number); };
+  errand.prepare = [this, number, word](const auto& prepared) {
+    if (hand_ && hand_->card && place_.exam(hand_->exam) == number) return;
+    fetch_order(number, [this, number, word, prepared] {
+      prepared(word == "rectifier" ? orders_[number].report : std::string());
+    });
+  };
+  DeskWorker::write(std::move(errand), begun);
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,322 @@
+// vigie acquire: the desk of a technologist. Examinations begin, images arrive, are complete.
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <sstream>
+#include <utility>
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/console/desk.hpp"
+#include "nodes/vigie/console/robots.hpp"
+#include "nodes/vigie/console/words.hpp"
+#include "nodes/vigie/text/context_text.hpp"
+#include "nodes/vigie/text/hospital_text.hpp"
+#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+
+namespace vigie::cli {
+namespace {
+
+class Technologists : public DeskWorker {
+ public:
+  using DeskWorker::DeskWorker;
+
+ private:
+  Result<void> begin() override {
+    if (!place_.directory) {
+      return Error{Errc::not_found,
+                   "no directory.toml beside " + place_.file.string() + ": it has the hospitals"};
+    }
+    sessions_ = open_technologists();
+    client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
+      if (gap) return look();
+      for (const Event& event : events) happened(event);
+    });
+    say_words();
+    return {};
+  }
+
+  std::vector<Help> help() const override {
+    std::vector<Help> all = {
+        {"liste", "les examens à réaliser"},
+        {"vu N [VERSION]", "le protocole (sans version : le dernier) et la modification sont vus"},
+        {"debut N", "l'examen commence"},
+        {"images N RECUES [ATTENDUES]", "des images sont arrivées"},
+        {"complet N IMAGES", "toutes les images sont là : aux lecteurs"}};
+    for (Help& word : words_of(Role::technologist)) all.push_back(std::move(word));
+    return all;
+  }
+
+  /// What was protocolled before this began, and the questions of before.
+  void look() {
+    const auto schedule_it = [this](ExamId exam, const Json& row) {
+      const Establishment* from = hospital(row.value("establishment", ""));
+      if (from) schedule(exam, from->id);
+    };
+    each_exam("PROTOCOLLED", schedule_it);
+    each_exam("ACQUIRING", schedule_it);
+    each_exam("NEEDS_INFO", [this](ExamId exam, const Json&) {
+      Event asked;
+      asked.kind = EventKind::info_requested;
+      asked.exam = exam;
+      heard(asked);
+    });
+  }
+
+  void happened(const Event& event) {
+    const bool is_given = day_service_.took(event);
+    const bool is_to_do =
+        event.kind == EventKind::protocol_assigned || event.kind == EventKind::exam_resumed;
+    if (is_to_do && event.card &&
+        (event.state == ExamState::protocolled || event.state == ExamState::acquiring)) {
+      schedule(event.exam, event.card->establishment);
+    } else if (event.exam && event.state > ExamState::acquiring) {
+      changes_.erase(event.exam);
+      const bool was_to_do = waiting_.erase(event.exam) > 0;
+      if (was_to_do) is_given ? given(event.exam) : called_off(event);
+    }
+    if (event.kind == EventKind::change_acked) changes_.erase(event.exam);
+    if (event.exam) tell_urgency(event);
+    // The event follows ProcedureChanged, and also brings a new allergy or identity.
+    const bool is_amended =
+        event.kind == EventKind::request_amended || event.kind == EventKind::order_linked;
+    if (is_amended && waiting_.contains(event.exam)) tell_of(event.exam, "\aDEMANDE MODIFIÉE, ");
+    const bool asks = event.kind == EventKind::info_requested || wants_images(event.kind) ||
+                      event.kind == EventKind::protocol_revised;
+    if (asks && event.exam) heard(event);
+  }
+
+  /// Of what they know already.
+  void tell_urgency(const Event& event) {
+    const auto at = waiting_.find(event.exam);
+    if (at == waiting_.end() || at->second.empty()) return;
+    const std::string urgency(name_of(event.urgency)), number = place_.exam(event.exam);
+    const std::string before = std::exchange(at->second, urgency);
+    if (before == urgency) return;
+    say("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", urgency}},
+        '\a' + number + " est " + urgency + " et non plus " + before);
+  }
+
+  void called_off(const Event& event) {
+    const bool is_cancelled = event.kind == EventKind::exam_cancelled;
+    if (!is_cancelled && event.kind != EventKind::exam_held) return;
+    say("heard",
+        {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
+        std::string(is_cancelled ? "\aANNULÉ : " : "\aEN ATTENTE : ") + place_.exam(event.exam) +
+            ", ne le réalisez pas (" + noted(event) + ')');
+  }
+
+  /// Its hospital's day service reads it.
+  void given(ExamId exam) {
+    const std::string number = place_.exam(exam);
+    const auto tell = [this, number](const Json& row) {
+      say("heard",
+          {{"exam", number},
+           {"event", name_of(EventKind::exam_handed_over)},
+           {"text", row.value("given_to", "")}},
+          '\a' + given_text(number, row));
+    };
+    look_up(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
+  }
+
+  static bool wants_images(EventKind kind) {
+    return kind == EventKind::images_wanted || kind == EventKind::images_stalled;
+  }
+
+  /// What is asked of its hospital.
+  void heard(const Event& event) {
+    const auto tell = [this, event](const Json& row) {
+      const Establishment* from = hospital(row.value("establishment", ""));
+      if (!from || !session_for(from->id)) return;
+      const std::string number = place_.exam(event.exam);
+      std::string code = reason_told(event, row), what = code, next;
+      if (wants_images(event.kind)) {
+        waiting_.try_emplace(event.exam);
+        what = noted(event);
+        next = " ; quand tout est là : complet " + number + " IMAGES";
+      } else if (event.kind == EventKind::protocol_revised) {
+        code = what = row.value("protocol", "") + ", version " +
+                      row.value("protocol_version", Json(0)).dump();
+      }
+      say("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
+          said(event) + ' ' + number + ' ' + what + next);
+    };
+    ask_quietly(QueryKind::exam, place_.exam(event.exam), tell);
+  }
+
+  const Establishment* hospital(const std::string& name) const {
+    const auto& all = place_.directory->establishments;
+    const auto at = std::find_if(all.begin(), all.end(),
+                                 [&](const Establishment& e) { return e.name == name; });
+    return at == all.end() ? nullptr : &*at;
+  }
+
+  void schedule(ExamId exam, EstablishmentId establishment) {
+    if (session_for(establishment) && waiting_.try_emplace(exam).second) tell_of(exam);
+  }
+
+  /// With the protocol as it stands; where all images are there already nothing is to be done.
+  void tell_of(ExamId exam, const std::string& heading = {}) {
+    look_up(QueryKind::exam, place_.exam(exam), [this, exam, heading](const Json& row) {
+      const std::string state = row.value("state", "");
+      if (state != "PROTOCOLLED" && state != "ACQUIRING") return;
+      if (const auto at = waiting_.find(exam); at != waiting_.end()) {
+        at->second = row.value("urgency", "");
+      }
+      const auto context = context_of(row);
+      say(heading.empty() ? "to_acquire" : "amended",
+          {{"exam", place_.exam(exam)},
+           {"protocol", row.value("protocol", "")},
+           {"procedure", row.value("procedure", "")},
+           {"side", row.value("side", "")},
+           {"context", context_json(context)}},
+          heading + to_acquire_text(row) + side_text(row.value("side", "")) + text_of(context));
+      note_change(exam, row);
+    });
+  }
+
+  /// Remembers the values that were just shown, so that `vu` acknowledges exactly those.
+  void note_change(ExamId exam, const Json& row) {
+    if (!has_flag(row, "unacked_change")) return void(changes_.erase(exam));
+    changes_[exam] = {{exam, {}},
+                      modality_of(row.value("modality", "")),
+                      side_of(row.value("side", "")),
+                      row.value("procedure", "")};
+    ask_for_acknowledgement(exam);
+  }
+
+  void ask_for_acknowledgement(ExamId exam) const {
+    const std::string number = place_.exam(exam);
+    say("unacked_change", {{"exam", number}},
+        number + " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen et le côté, puis vu " +
+            number);
+  }
+
+  client::Session* session_for(EstablishmentId establishment) const {
+    auto at = sessions_.find(establishment);
+    if (at == sessions_.end()) at = sessions_.find(EstablishmentId{});
+    return at == sessions_.end() ? nullptr : at->second;
+  }
+
+  void work(BootTime) override {}
+
+  /// Accession numbers and studies are what the hospital's order and its PACS say of them.
+  void complete(client::Session& session, ExamId exam, std::uint32_t images) {
+    AcquisitionComplete command;
+    command.exam.id = exam;
+    command.images = images;
+    send(session, std::move(command), [this, exam](const Answer& answer) {
+      if (answer.code != Errc::ok) return refused(AcquisitionComplete{{exam, {}}, {}, {}}, answer);
+      waiting_.erase(exam);
+      say("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
+          "images complètes : " + place_.exam(exam));
+      done_one();
+    });
+  }
+
+  void typed(const std::string& line) override {
+    std::istringstream words(line);
+    std::string verb, number;
+    words >> verb >> number;
+    if (verb == "liste") {
+      for (const auto& [exam, urgency] : waiting_) tell_of(exam);
+      if (!waiting_.empty()) return;
+      say_age();
+      say("empty", {}, "rien à réaliser");
+      return;
+    }
+    if (sessions_.empty()) return say_usage("aucun hôpital pour cette personne");
+    client::Session& session = *sessions_.begin()->second;
+    if (auto told = command_in(line, Role::technologist, place_)) {
+      return obey(session, std::move(*told));
+    }
+    if (verb != "debut" && verb != "images" && verb != "vu" && verb != "complet") {
+      return say_words(line);
+    }
+    const auto exam = typed_exam_number(*place_.directory, number);
+    if (!exam) return say_usage(verb + " N : pas un numéro d'examen : " + number);
+    const auto counts = counts_in(words);
+    const std::size_t least = verb == "images" || verb == "complet" ? 1 : 0;
+    const std::size_t most = verb == "images" ? 2 : verb == "debut" ? 0 : 1;
+    if (!counts || counts->size() < least || counts->size() > most) {
+      return say_usage(verb + " : des nombres suivent le numéro (aide)");
+    }
+    const auto count = [&](std::size_t i) { return i < counts->size() ? (*counts)[i] : 0u; };
+    if (verb != "vu" && changes_.contains(*exam)) {
+      ask_for_acknowledgement(*exam);
+      if (is_by_hand()) return;  // a program cannot be asked: the reader acknowledges instead
+    }
+    if (verb == "debut") {
+      carry_out(session, AcquisitionStarted{{*exam, {}}});
+    } else if (verb == "images") {
+      carry_out(session, ImagesProgress{{*exam, {}}, count(0), count(1)});
+    } else if (verb == "vu") {
+      see(session, *exam, count(0));
+    } else {
+      complete(session, *exam, count(0));
+    }
+  }
+
+  /// @param version 0: the last.
+  void see(client::Session& session, ExamId exam, std::uint32_t version) {
+    if (version > UINT16_MAX) return say_usage("vu : pas une version");
+    if (const auto change = changes_.find(exam); change != changes_.end()) {
+      carry_out(session, change->second);
+    }
+    const auto send = [this, &session, exam](std::uint16_t seen) {
+      carry_out(session, AckProtocol{{exam, {}}, seen});
+    };
+    if (version > 0) return send(static_cast<std::uint16_t>(version));
+    look_up(QueryKind::exam, place_.exam(exam),
+            [send](const Json& row) { send(row.value("protocol_version", std::uint16_t{1})); });
+  }
+
+  /// The rest of a line, if it is numbers and nothing else.
+  static std::optional<std::vector<std::uint32_t>> counts_in(std::istringstream& words) {
+    std::vector<std::uint32_t> counts;
+    for (std::string word; words >> word;) {
+      std::uint32_t count = 0;
+      const auto read = std::from_chars(word.data(), word.data() + word.size(), count);
+      if (read.ec != std::errc{} || read.ptr != word.data() + word.size()) return std::nullopt;
+      counts.push_back(count);
+    }
+    return counts;
+  }
+
+  void end() override { detach(sessions_); }
+
+  std::map<EstablishmentId, client::Session*> sessions_;
+  std::map<ExamId, std::string> waiting_;  ///< and its urgency as they were told; empty: not yet
+  std::map<ExamId, AckChange> changes_;    ///< shown and not yet acknowledged
+  DayService day_service_;
+};
+
+int acquire(const Globals& globals, const DeskFlags& flags) {
+  const bool all = flags.automatic && flags.people.empty();
+  auto people = choose_people(globals, flags, all ? Role::gateway : Role::technologist);
+  if (!people) return complain(people.error());
+  return run_all(flags, flags.automatic ? acquiring_robots(globals, flags, std::move(*people))
+                                        : workers_of<Technologists>(globals, flags, *people));
+}
+
+}  // namespace
+
+void add_acquire(CLI::App& app, Globals& globals, int& code) {
+  auto* verb =
+      app.add_subcommand("acquire",
+                         "be a technologist: begin examinations, say when their images are "
+                         "complete\nWhat regulator or reader ask of the hospital comes up. With "
+                         "--auto: the technologists of all hospitals. `aide` explains the words.");
+  auto flags = std::make_shared<DeskFlags>();
+  add_desk_flags(*verb, *flags);
+  verb->add_option("--acquire-seconds", flags->seconds,
+                   "with --auto: from the protocol to the last image")
+      ->check(CLI::Range(0.0, 36000.0))
+      ->capture_default_str();
+  verb->callback([&, flags] { code = acquire(globals, *flags); });
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,139 @@
+// vigie hospital: the desk of a hospital's requester. What became of his requests comes up; he
+// answers questions, cancels, raises, acknowledges critical results.
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/common/exam_list.hpp"
+#include "nodes/vigie/console/desk.hpp"
+#include "nodes/vigie/console/words.hpp"
+#include "nodes/vigie/text/hospital_text.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+
+namespace vigie::cli {
+namespace {
+
+class Hospital : public DeskWorker {
+ public:
+  using DeskWorker::DeskWorker;
+
+ private:
+  Result<void> begin() override {
+    const Person* person =
+        place_.directory ? place_.directory->person(place_.client.person) : nullptr;
+    const Establishment* own =
+        person ? place_.directory->establishment(person->establishment) : nullptr;
+    if (!own) {
+      return Error{Errc::bad_configuration,
+                   place_.file.string() + ": nobody of a hospital, by the directory beside it"};
+    }
+    name_ = own->name;
+    session_ = &client_->open(wish(Role::requester, Desk::none), handler());
+    client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
+      if (gap) return list();  // what was told meanwhile is not told again
+      for (const Event& event : events) {
+        if (day_service_.took(event)) continue;
+        if (event.exam && concerns_hospital(event)) heard(event);
+      }
+    });
+    say_words();
+    return {};
+  }
+
+  std::vector<Help> help() const override {
+    std::vector<Help> all = {
+        {"liste", "vos examens sans compte rendu, ou dont un résultat critique est à accuser"}};
+    for (Help& word : words_of(Role::requester)) all.push_back(std::move(word));
+    return all;
+  }
+
+  void work(BootTime) override {}
+
+  /// Told if it is of an exam of this hospital.
+  void heard(const Event& event) {
+    const auto tell = [this, event](const Json& row) {
+      const bool is_own = row.value("establishment", "") == name_;
+      if (!is_own || !row.value("parent", "").empty()) return;
+      const std::string number = row.value("exam", "");
+      say("heard",
+          {{"exam", number},
+           {"event", name_of(event.kind)},
+           {"placer_order", row.value("placer_order", "")},
+           {"critical", row.value("critical", "")},
+           {"reason", reason_told(event, row)}},
+          hospital_text(event, row));
+    };
+    ask_quietly(QueryKind::exam, place_.exam(event.exam), tell);
+  }
+
+  void typed(const std::string& line) override {
+    if (line == "liste") return list();
+    auto told = command_in(line, Role::requester, place_);
+    if (!told) return say_words(line);
+    obey(*session_, std::move(*told));
+  }
+
+  /// What is open, with the questions that wait; and what is to be acknowledged.
+  void list() {
+    look_up(QueryKind::exams, name_, [this](const Json& reply) {
+      static const std::set<std::string> ended = {"VALIDATED", "DELIVERED", "CLOSED", "REFUSED",
+                                                  "CANCELLED"};
+      bool any = false;
+      for (const Json& row : most_urgent_first(reply)) {
+        if (!row.value("parent", "").empty()) continue;
+        const std::string number = row.value("exam", ""), state = row.value("state", "");
+        const bool is_to_be_acked = is_critical(row);
+        const bool has_report = ended.contains(state) && !has_task(row, TaskKind::new_report);
+        if (has_report && !is_to_be_acked) continue;
+        any = true;
+        say("exam", row,
+            number + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
+                order_text(row) + (is_to_be_acked ? " (accuser " + number + ')' : ""));
+        if (state != "NEEDS_INFO") continue;
+        Event asked;
+        asked.kind = EventKind::info_requested;
+        asked.exam = exam_in(row);
+        heard(asked);
+      }
+      if (!any) say("empty", {}, "rien en cours");
+      say_if_cut(reply);
+    });
+  }
+
+  ExamId exam_in(const Json& row) const {
+    const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
+    return id ? *id : ExamId{};
+  }
+
+  void end() override { detach(*session_); }
+
+  client::Session* session_ = nullptr;
+  std::string name_;  ///< of the hospital
+  DayService day_service_;
+};
+
+int follow(const Globals& globals, const DeskFlags& flags) {
+  auto people = choose_people(globals, flags, Role::requester);
+  if (!people) return complain(people.error());
+  people->resize(1);
+  return run_all(flags, workers_of<Hospital>(globals, flags, *people));
+}
+
+}  // namespace
+
+void add_hospital(CLI::App& app, Globals& globals, int& code) {
+  auto* verb = app.add_subcommand(
+      "hospital",
+      "be a hospital's requester: hear of its exams, answer, cancel, acknowledge\nQuestions, "
+      "refusals with their recourse, protocols and reports come up. Requests are handed in with "
+      "`vigie submit`, or on the phone. `aide` explains the words.");
+  auto flags = std::make_shared<DeskFlags>();
+  verb->add_option("--person", flags->people,
+                   "as whom: id or name (default: whom the file of -C is of, else the first)")
+      ->expected(1);
+  verb->add_option("--seconds", flags->run_seconds, "stop after so many seconds");
+  verb->callback([&, flags] { code = follow(globals, *flags); });
+}
+
+}  // namespace vigie::cli

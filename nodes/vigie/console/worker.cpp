@@ -1,0 +1,253 @@
+#include "nodes/vigie/console/worker.hpp"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <atomic>
+#include <thread>
+#include <utility>
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/text/kept.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+
+namespace vigie::cli {
+namespace {
+
+std::atomic<int> done_count{0};
+std::atomic<std::int64_t> end_at{0};
+
+}  // namespace
+
+Json json_in(const QueryReply& reply) {
+  return reply.code == Errc::ok ? Json::parse(reply.json, nullptr, false) : Json();
+}
+
+Result<void> Worker::connect() {
+  auto made = make_client(globals_, place_);
+  if (!made) return made.error();
+  client_ = std::move(*made);
+  client_->on_connection = [this](const client::ConnectionNews& news) { at_connection(news); };
+  client_->on_news = [this](const CentreNews& news) { at_news(news); };
+  const auto up = [&] { return client_->is_connected() || is_over(); };
+  if (client_->poll_until(up, Millis{1000} * globals_.patience_s)) {
+    tell_of_keys(*client_, place_);
+    return {};
+  }
+  return Error{Errc::unreachable,
+               "aucun centre ne répond :\n" + client_->trouble(Language::french)};
+}
+
+void Worker::at_connection(const client::ConnectionNews& news) {
+  say(news.up ? "connected" : "disconnected", {{"site", news.site}, {"why", news.why}},
+      news.up ? "connecté à " + news.site
+              : news.site + " : " + text_of(news.reason, Language::french));
+  if (news.reason.reason.why != Why::key_revoked) return;
+  lost_ = true;  // no centre lets this key in again
+  lost_code_ = no_permission;
+}
+
+void Worker::at_news(const CentreNews& news) {
+  const std::string site = client_->welcome().site_name;
+  if (news.has_leader) return say("majority", {{"site", site}}, site + " est de nouveau relié");
+  const std::string since = clock_text(news.since);
+  say("cut_off", {{"site", site}, {"since", since}},
+      site + " EST COUPÉ des autres centres depuis " + since +
+          " : ce qui s'affiche est d'alors, rien d'autre n'est décidé ; un compte rendu signé est "
+          "gardé ici");
+}
+
+void Worker::say(const std::string& op, Json more, const std::string& text) const {
+  Json row = {{"op", op}, {"who", place_.name}, {"t", client::boot_now().value}};
+  if (more.is_object()) row.update(more);
+  tell(globals_, row, place_.name + " : " + text);
+}
+
+void Worker::refused(const Command& command, const Answer& answer) const {
+  const ExamId exam = answer.exam ? answer.exam : exam_of(command);
+  const std::string number = exam ? place_.exam(exam) : std::string();
+  if (answer.code == Errc::kept) {  // its session is over, and its text goes on
+    const bool is_preliminary = std::holds_alternative<Preliminary>(command);
+    return say("kept",
+               {{"exam", number},
+                {"report", std::to_string(report_in(command).value)},
+                {"kind", is_preliminary ? "preliminary" : "signed"}},
+               number + " : votre texte est gardé, et son centre le rend (voir " + number +
+                   " dit s'il est le compte rendu)");
+  }
+  // It may have been taken when it was sent before, and only its answer be lost.
+  const bool is_unsure = is_report(command) && answer.code == Errc::superseded;
+  say("refused",
+      {{"what", name_of(command)},
+       {"exam", number},
+       {"code", errc_name(answer.code)},
+       {"text", answer.text},
+       {"why", name_of(answer.reason.why)},
+       {"about", answer.reason.about}},
+      (number.empty() ? "" : number + " : ") +
+          (is_unsure
+               ? why_not(answer) + " ; VOTRE TEXTE N'EST PEUT-ÊTRE PAS ARRIVÉ (voir " + number + ")"
+               : "REFUSÉ, " + why_not(answer) + " ; pas fait : " + said(command)));
+}
+
+client::SessionHandler Worker::handler() {
+  client::SessionHandler handler;
+  handler.attached = [this](client::Session& session, const Answer& answer) {
+    tell_attached(session, answer, "session ouverte par " + client_->welcome().site_name);
+  };
+  handler.lost = [this](client::Session&, const Answer& answer) {
+    say("lost", {{"code", errc_name(answer.code)}, {"text", answer.text}},
+        "session perdue : " + why_not(answer));
+    lost_ = true;
+    lost_code_ = exit_code(answer.code) == no_permission ? no_permission : try_again;
+  };
+  return handler;
+}
+
+void Worker::tell_attached(const client::Session& session, const Answer& answer,
+                           const std::string& text) const {
+  say("attached",
+      {{"session", to_hex(Bits128{0, session.id().value}).substr(16)},
+       {"incarnation", session.incarnation().value},
+       {"site", client_->welcome().site_name},
+       {"exam", answer.exam ? place_.exam(answer.exam) : std::string()},
+       {"index", answer.index.value}},
+      text);
+}
+
+void Worker::tell_signed(const Sign& sign, const Answer& answer) const {
+  const std::string exam = place_.exam(sign.exam);
+  say("signed",
+      {{"exam", exam},
+       {"code", errc_name(answer.code)},
+       {"index", answer.index.value},
+       {"site", client_->welcome().site_name},
+       {"duplicate", answer.duplicate}},
+      signed_text(exam, answer));
+  done_one();
+}
+
+std::map<EstablishmentId, client::Session*> Worker::open_technologists() {
+  std::map<EstablishmentId, client::Session*> sessions;
+  const bool several = place_.client.role == Role::gateway;
+  const SiteId site = place_.site_id(place_.client.site);
+  for (const Person& person : place_.directory->people) {
+    const bool is_meant = several ? person.roles.contains(Role::technologist) && person.site == site
+                                  : person.id == place_.client.person;
+    if (!is_meant) continue;
+    client::SessionWish wished;
+    wished.person = person.id;
+    wished.role = Role::technologist;
+    sessions[person.establishment] = &client_->open(wished, handler());
+  }
+  return sessions;
+}
+
+void Worker::ask_quietly(QueryKind kind, const std::string& argument,
+                         std::function<void(const Json&)> then) const {
+  client_->query(kind, argument, [then = std::move(then)](const QueryReply& reply) {
+    const Json json = json_in(reply);
+    if (json.is_object()) then(json);
+  });
+}
+
+void Worker::each_exam(const std::string& state,
+                       std::function<void(ExamId, const Json&)> then) const {
+  ask_quietly(QueryKind::exams, state, [this, then = std::move(then)](const Json& reply) {
+    for (const Json& row : reply.value("exams", Json::array())) {
+      const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
+      if (id) then(*id, row);
+    }
+  });
+}
+
+client::SessionWish Worker::wish(Role role, Desk desk) const {
+  client::SessionWish wish;
+  wish.person = place_.client.person;
+  wish.role = role;
+  wish.site = place_.site_id(place_.client.site);
+  wish.post = flags_.post.empty() ? place_.client.post : flags_.post;
+  wish.desk = desk;
+  return wish;
+}
+
+void Worker::detach(const std::map<EstablishmentId, client::Session*>& sessions) {
+  using State = client::Session::State;
+  for (const auto& [establishment, session] : sessions) session->send(Detach{});
+  const auto have_left = [&] {
+    bool all = true;
+    for (const auto& [establishment, session] : sessions) {
+      const State state = session->state();
+      // What a handler sent meanwhile has attached it again.
+      if (state == State::live && session->unanswered() == 0) session->send(Detach{});
+      all &= state == State::detached || state == State::lost;
+    }
+    return all;
+  };
+  client_->poll_until(have_left, 2_s);
+}
+
+bool Worker::is_over() const {
+  if (is_stopped()) return true;
+  if (flags_.count > 0 && done_count >= flags_.count) return true;
+  return end_at != 0 && client::boot_now().value >= end_at;
+}
+
+void Worker::done_one() const { ++done_count; }
+
+bool Worker::is_last_one() const { return flags_.count > 0 && done_count + 1 >= flags_.count; }
+
+int run_all(const DeskFlags& flags, std::vector<std::unique_ptr<Worker>> workers) {
+  catch_signals();
+  if (flags.run_seconds > 0) {
+    end_at = client::boot_now().value + static_cast<std::int64_t>(flags.run_seconds * 1000);
+  }
+  std::vector<int> codes(workers.size(), Exit::ok);
+  std::vector<std::jthread> threads;
+  for (std::size_t i = 1; i < workers.size(); ++i) {
+    threads.emplace_back([&, i] { codes[i] = workers[i]->run(); });
+  }
+  if (!workers.empty()) codes[0] = workers[0]->run();
+  threads.clear();
+  return codes.empty() ? Exit::ok : *std::max_element(codes.begin(), codes.end());
+}
+
+Result<std::vector<Place>> choose_people(const Globals& globals, const DeskFlags& flags,
+                                         Role role) {
+  auto here = open_place(globals);
+  if (!here) return here.error();
+  const bool is_of_somebody = is_personal(*here);
+  std::vector<Place> chosen;
+  for (const std::string& who : flags.people) {
+    auto place = place_of(globals, who);
+    if (!place) return place.error();
+    if (is_of_somebody && place->client.person != here->client.person) {
+      return Error{Errc::bad_configuration, here->file.string() + " is of " + here->name +
+                                                ", --person of " + place->name +
+                                                ": name one of them"};
+    }
+    chosen.push_back(std::move(*place));
+  }
+  if (!chosen.empty()) return chosen;
+  if (is_of_somebody) {
+    const Person* person = here->directory ? here->directory->person(here->client.person) : nullptr;
+    if (person && person->roles.contains(role)) here->client.role = role;
+    return std::vector<Place>{std::move(*here)};
+  }
+  auto all = places_with(globals, role);
+  if (!all) return all.error();
+  if (!flags.automatic) all->resize(1);
+  return all;
+}
+
+void add_desk_flags(CLI::App& verb, DeskFlags& flags) {
+  verb.add_option("--person", flags.people,
+                  "as whom: id or name, once for each (default: whom the file of -C is of; with "
+                  "DIR/client.toml the first of DIR/people, with --auto all)");
+  verb.add_flag("--auto", flags.automatic, "do it all by itself: for demonstrations and load");
+  verb.add_option("--count", flags.count, "with --auto: stop after so many");
+  verb.add_option("--seconds", flags.run_seconds, "stop after so many seconds");
+  verb.add_option("--post", flags.post, "name of the post");
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,104 @@
+// Who works at a client, in a thread of his own: a person at a desk (desk.hpp), or a program in his
+// place (robots.hpp).
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "nodes/vigie/common/cli.hpp"
+
+namespace vigie::cli {
+
+/// How long, how many, how fast; for --auto.
+struct DeskFlags {
+  std::vector<std::string> people;
+  bool automatic = false;
+  double seconds = 0;  ///< of the exam's reading, acquiring, regulating
+  double run_seconds = 0;
+  int count = 0;  ///< done, by all together; 0: no end
+  bool accept_at_once = false;
+  std::string post;
+  std::string report;  ///< file of the text that `signer` alone signs
+};
+
+/// No object: there is none.
+Json json_in(const QueryReply& reply);
+
+class Worker {
+ public:
+  Worker(const Globals& globals, const DeskFlags& flags, Place place)
+      : globals_(globals), flags_(flags), place_(std::move(place)) {}
+  virtual ~Worker() = default;
+  Worker(const Worker&) = delete;
+  Worker& operator=(const Worker&) = delete;
+
+  /// Connects, opens, works until the end; the exit code.
+  virtual int run() = 0;
+
+ protected:
+  /// @errors unreachable: why each centre was not.
+  Result<void> connect();
+  virtual void at_connection(const client::ConnectionNews& news);
+  /// A centre is cut off, or no longer.
+  virtual void at_news(const CentreNews& news);
+  /// A line: {"op": op, "who": name, ...more}.
+  virtual void say(const std::string& op, Json more, const std::string& text) const;
+  virtual void refused(const Command& command, const Answer& answer) const;
+  /// Says what becomes of the session; `lost` ends the work.
+  virtual client::SessionHandler handler();
+  void tell_attached(const client::Session& session, const Answer& answer,
+                     const std::string& text) const;
+  void tell_signed(const Sign& sign, const Answer& answer) const;
+  /// Those whom the client file speaks for, by hospital: a centre's concentrator carries the
+  /// sessions of all of them.
+  std::map<EstablishmentId, client::Session*> open_technologists();
+  /// Nothing is said of a reply that is old or does not come.
+  void ask_quietly(QueryKind kind, const std::string& argument,
+                   std::function<void(const Json& reply)> then) const;
+  /// Each exam in that state, as this node has it.
+  void each_exam(const std::string& state,
+                 std::function<void(ExamId exam, const Json& row)> then) const;
+  client::SessionWish wish(Role role, Desk desk) const;
+  /// Waits until the room knows, for a moment.
+  void detach(client::Session& session) { detach({{EstablishmentId{}, &session}}); }
+  void detach(const std::map<EstablishmentId, client::Session*>& sessions);
+  /// A signal, --seconds or --count ends it.
+  bool is_over() const;
+  void done_one() const;
+  /// With --count: what is under way is the last.
+  bool is_last_one() const;
+
+  const Globals& globals_;
+  const DeskFlags& flags_;
+  Place place_;
+  std::unique_ptr<client::Client> client_;
+  bool lost_ = false;
+  int lost_code_ = try_again;
+};
+
+/// A worker of that kind for each.
+template <class Kind>
+std::vector<std::unique_ptr<Worker>> workers_of(const Globals& globals, const DeskFlags& flags,
+                                                std::vector<Place>& people) {
+  std::vector<std::unique_ptr<Worker>> workers;
+  for (Place& place : people) {
+    workers.push_back(std::make_unique<Kind>(globals, flags, std::move(place)));
+  }
+  return workers;
+}
+
+/// Runs all in threads of their own until the flags' end or a signal. @return the worst exit code
+int run_all(const DeskFlags& flags, std::vector<std::unique_ptr<Worker>> workers);
+
+/// Whom the client file is of; --person NAME...; else with --auto everybody of `role`, else the
+/// first.
+/// @errors bad_configuration: --person is somebody else than the client file's.
+Result<std::vector<Place>> choose_people(const Globals& globals, const DeskFlags& flags, Role role);
+
+/// The flags that the three have in common.
+void add_desk_flags(CLI::App& verb, DeskFlags& flags);
+
+}  // namespace vigie::cli

@@ -1,0 +1,26 @@
+// Texts that somebody began at a desk and no centre is known to have, on the disk of the machine
+// they sit at, for them alone to read: a terminal that dies loses none.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include "nodes/vigie/terminal/writing.hpp"
+
+namespace vigie::cli {
+
+class DraftFile {
+ public:
+  /// @param name Of the file: one for each person of a federation.
+  explicit DraftFile(const std::string& name);
+
+  /// Empty: none, or they are older than a week, and are erased.
+  Drafts read() const;
+  /// @return false: they are not on the disk
+  bool write(const Drafts& drafts) const;
+
+ private:
+  std::filesystem::path file_;  ///< empty: there is no folder for it
+};
+
+}  // namespace vigie::cli

@@ -1,0 +1,207 @@
+#include "nodes/vigie/text/exam_text.hpp"
+
+#include <nlohmann/json.hpp>
+#include <sstream>
+#include <tuple>
+
+#include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/text/hospital_text.hpp"
+#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+
+namespace vigie::cli {
+namespace {
+
+/// One exam in one of two languages: English as programs' names are, French as at a desk.
+class Page {
+ public:
+  Page(const Json& exam, Language language)
+      : exam_(exam), is_french_(language == Language::french) {}
+
+  std::string text() {
+    write_head();
+    for (const std::string& line : context_lines(context_of(exam_))) out_ << line << '\n';
+    out_ << '\n';
+    write_tasks();
+    write_timeline();
+    write_reports();
+    std::string all = out_.str();
+    while (!all.empty() && all.back() == '\n') all.pop_back();
+    return all;
+  }
+
+ private:
+  const char* say(const char* english, const char* french) const {
+    return is_french_ ? french : english;
+  }
+  /// A name of the protocol, as `french` says it.
+  template <class French>
+  std::string named(const Json& row, const char* key, French french) const {
+    return is_french_ ? french(field(row, key)) : field(row, key);
+  }
+  /// "asked for: "
+  std::string label(const char* english, const char* french) const {
+    return std::string(say(english, french)) + say(": ", " : ");
+  }
+
+  std::string state() const {
+    if (is_french_) return state_text(exam_);
+    const std::string given = field(exam_, "given_to");
+    return given.empty() ? field(exam_, "state") : "GIVEN TO DAY SERVICE (" + given + ')';
+  }
+
+  /// "  ENFANT"; of an adult nothing.
+  std::string child() const {
+    const std::string age = field(exam_, "age_class"), french = child_said(age);
+    return french.empty() ? french : "  " + (is_french_ ? french : age);
+  }
+
+  std::string side() const {
+    const std::string name = field(exam_, "side");
+    return is_french_ || name.empty() ? side_text(name) : ", SIDE: " + name;
+  }
+
+  /// ", ordre A100"
+  std::string order() const {
+    const std::string number = field(exam_, "placer_order");
+    if (number.empty()) return number;
+    return ", " + (is_french_ ? order_text(exam_) : "order " + number);
+  }
+
+  std::string critical(const std::string& label, const std::string& code) const {
+    return is_french_ ? critical_said(code) : label + code;
+  }
+
+  void write_head() {
+    out_ << field(exam_, "exam") << "  " << state() << "  " << field(exam_, "urgency") << " ("
+         << say("asked ", "demandé ") << field(exam_, "asked_urgency") << ')' << child() << "  "
+         << field(exam_, "modality") << ' ' << named(exam_, "region", in_french) << side() << "  "
+         << field(exam_, "protocol") << '\n'
+         << field(exam_, "establishment") << order() << say(", taken at ", ", reçu à ")
+         << field(exam_, "origin_site");
+    if (!field(exam_, "reader").empty()) write_reader();
+    out_ << '\n';
+    const bool is_asked = field(exam_, "state") == "NEEDS_INFO";
+    const std::tuple<const char*, const char*, const char*> more[] = {
+        {"procedure", "asked for", "demandé"},
+        {"callback_phone", "call back", "rappel"},
+        {"agreement", "agreement", "accord"},
+        {"reason", is_asked ? "question" : "reason", is_asked ? "question" : "motif"},
+        {"reserved_for", "kept for", "gardé pour"}};
+    for (const auto& [key, english, french] : more) {
+      const std::string text = is_french_ ? in_words(key) : field(exam_, key);
+      if (!text.empty()) out_ << label(english, french) << text << '\n';
+    }
+    const std::string code = field(exam_, "critical");
+    if (!code.empty()) out_ << critical("critical result: ", code) << '\n';
+    for (const Json& prior : exam_.value("priors", Json::array())) {
+      out_ << say("compare with ", "à comparer avec ") << text_of(prior) << '\n';
+    }
+  }
+
+  std::string in_words(const char* key) const {
+    const std::string text = field(exam_, key);
+    const std::string_view name = key;
+    if (name == "procedure") return procedure_said(text);
+    return name == "reason" ? noted(text) : text;
+  }
+
+  void write_reader() {
+    const bool is_offered = field(exam_, "state") == "OFFERED";
+    out_ << (is_offered ? say(", offered at ", ", proposé à ") : say(", read at ", ", lu à "))
+         << field(exam_, "reading_site")
+         << (is_offered ? say(" to ", ", à ") : say(" by ", " par ")) << field(exam_, "reader");
+  }
+
+  void write_tasks() {
+    for (const Json& t : exam_.value("tasks", Json::array())) {
+      out_ << label("to do", "à faire") << named(t, "task", task_said) << say(", by ", ", par ")
+           << named(t, "owner", in_french) << say(" until ", " avant ") << clock(t, "due_at")
+           << (t.value("overdue", false) ? say(", OVERDUE", ", EN RETARD") : "") << '\n';
+    }
+    for (const Json& n : notes_of(exam_)) {
+      out_ << clock(n, "at") << ' ' << field(n, "by") << ", " << named(n, "event", event_said)
+           << say(": ", " : ") << field(n, "text") << '\n';
+    }
+    for (const Json& f : exam_.value("findings", Json::array())) {
+      const std::string found = field(f, "finding");
+      out_ << clock(f, "at") << ' ' << field(f, "engine") << ' ' << field(f, "version")
+           << say(": ", " : ") << (found.empty() ? say("nothing found", "rien trouvé") : found)
+           << (f.value("raised", false) ? say(", raised it", ", urgence relevée") : "") << '\n';
+    }
+    for (const Json& child : exam_.value("children", Json::array())) {
+      out_ << say("another reading: ", "autre lecture : ") << text_of(child) << '\n';
+      write_opinion(text_of(child));
+    }
+    if (field(exam_, "parent").empty()) return;
+    out_ << named(exam_, "purpose", in_french) << say(" on ", " sur ") << field(exam_, "parent")
+         << '\n';
+  }
+
+  void write_opinion(const std::string& child) {
+    for (const Json& opinion : exam_.value("opinions", Json::array())) {
+      if (field(opinion, "exam") != child) continue;
+      out_ << "  " << label("question", "question") << field(opinion, "question") << '\n';
+      if (field(opinion, "text").empty()) continue;
+      out_ << "  " << say("answer by ", "réponse de ") << field(opinion, "reader") << '\n';
+      write_quoted(field(opinion, "text"));
+    }
+  }
+
+  void write_quoted(const std::string& text) {
+    std::istringstream lines(text);
+    for (std::string line; std::getline(lines, line);) out_ << "  | " << line << '\n';
+  }
+
+  void write_timeline() {
+    std::vector<std::vector<std::string>> rows = {{"INDEX", "AT", "EVENT", "BY", "SITE"}};
+    if (is_french_) rows = {{"HEURE", "", "PAR", "VIA"}};
+    for (const Json& t : exam_.value("timeline", Json::array())) {
+      std::vector<std::string> row = {named(t, "event", event_said), field(t, "by"),
+                                      field(t, "site")};
+      row.insert(row.begin(), is_french_ ? clock(t, "at") : with_local_times(field(t, "at")));
+      if (!is_french_) row.insert(row.begin(), field(t, "index"));
+      rows.push_back(std::move(row));
+    }
+    write_table(out_, rows);
+  }
+
+  void write_reports() {
+    for (const Json& r : exam_.value("reports", Json::array())) {
+      out_ << say("report, ", "") << named(r, "kind", report_said);
+      if (r.value("version", 0) > 0) out_ << ", version " << field(r, "version");
+      out_ << say(", by ", ", de ") << field(r, "author") << say(" at ", " via ")
+           << field(r, "site") << ", " << clock(r, "at");
+      if (!field(r, "critical").empty()) {
+        out_ << ", " << critical("critical: ", field(r, "critical"));
+      }
+      out_ << (is_withdrawn(exam_, r) ? say(" (withdrawn)", " (retiré)") : "") << '\n';
+      write_quoted(field(r, "text"));
+    }
+    for (const Json& d : exam_.value("deliveries", Json::array())) {
+      const bool is_notice = d.value("version", 0) == 0;
+      out_ << (is_notice ? say("ending notice", "avis de refus ou d'annulation")
+                         : say("report version ", "compte rendu, version ") + field(d, "version"))
+           << say(" to ", ", à ") << field(d, "recipient") << say(": ", " : ")
+           << named(d, "state", in_french) << ' ' << field(d, "detail") << '\n';
+    }
+  }
+
+  const Json& exam_;
+  const bool is_french_;
+  std::ostringstream out_;
+};
+
+}  // namespace
+
+std::string exam_text(const Json& exam, Language language) { return Page(exam, language).text(); }
+
+std::string newest_note(const Json& exam, EventKind kind) {
+  std::string text;
+  for (const Json& note : exam.value("notes", Json::array())) {
+    if (field(note, "event") == name_of(kind)) text = field(note, "text");
+  }
+  return text;
+}
+
+}  // namespace vigie::cli

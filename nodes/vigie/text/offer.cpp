@@ -1,0 +1,109 @@
+#include "nodes/vigie/text/offer.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/text/exam_text.hpp"
+#include "nodes/vigie/text/lexicon.hpp"
+
+namespace vigie::cli {
+namespace {
+
+/// By the flags' names.
+std::vector<std::string> warnings_of(const ExamCard& card) {
+  std::vector<std::string> warnings;
+  if (has(card.flags, ExamFlag::bypassed)) warnings.emplace_back("bypassed");
+  if (has(card.flags, ExamFlag::partial)) warnings.emplace_back("partial");
+  if (has(card.flags, ExamFlag::unacked_change)) warnings.emplace_back("unacked_change");
+  return warnings;
+}
+
+}  // namespace
+
+Json offer_json(const Place& place, const Event& event) {
+  Json row = {{"exam", place.exam(event.exam)},
+              {"epoch", {{"origin", event.epoch.origin}, {"index", event.epoch.index}}},
+              {"index", event.index.value},
+              {"urgency", name_of(event.urgency)}};
+  if (!event.card) return row;
+  row["modality"] = name_of(event.card->modality);
+  row["region"] = name_of(event.card->region);
+  row["side"] = name_of(event.card->side);
+  row["placer_order"] = event.card->placer_order;
+  row["protocol"] = event.card->protocol;
+  row["priors"] = event.card->priors;
+  row["flags"] = warnings_of(*event.card);
+  row["context"] = context_json(context_of(*event.card));
+  return row;
+}
+
+Json request_json(const Place& place, const ExamCard& card) {
+  return {{"exam", place.exam(card.exam)},
+          {"modality", name_of(card.modality)},
+          {"region", name_of(card.region)},
+          {"side", name_of(card.side)},
+          {"urgency", name_of(card.urgency)},
+          {"placer_order", card.placer_order},
+          {"procedure", card.procedure},
+          {"context", context_json(context_of(card))},
+          {"rings", has(card.flags, ExamFlag::asked_stat)}};
+}
+
+Event with_phone(const Place& place, Event event) {
+  const Establishment* from = event.card && place.directory
+                                  ? place.directory->establishment(event.card->establishment)
+                                  : nullptr;
+  if (!from || !event.card->callback_phone.empty()) return event;
+  auto card = std::make_shared<ExamCard>(*event.card);
+  card->callback_phone = from->phone;
+  event.card = std::move(card);
+  return event;
+}
+
+void name_phone(Json& row, const Place& place) {
+  if (!place.directory || !row.value("callback_phone", "").empty()) return;
+  for (const Establishment& one : place.directory->establishments) {
+    if (one.name == row.value("establishment", "")) row["callback_phone"] = one.phone;
+  }
+}
+
+std::string offer_text(const Place& place, const ExamCard& card) {
+  const Establishment* from =
+      place.directory ? place.directory->establishment(card.establishment) : nullptr;
+  std::string text =
+      std::string(name_of(card.modality)) + ' ' + card.protocol + side_text(name_of(card.side));
+  const std::string child = child_said(name_of(card.age_class));
+  if (!child.empty()) text += ", " + child;
+  if (!card.procedure.empty()) text += ", " + procedure_said(card.procedure);
+  text += (from ? ", " + from->name : std::string()) + ", rappel " + card.callback_phone;
+  if (has(card.flags, ExamFlag::cancel_asked)) text += ", ANNULATION DEMANDÉE";
+  if (has(card.flags, ExamFlag::unacked_change)) text += ", MODIFIÉ APRÈS LE PROTOCOLE";
+  if (has(card.flags, ExamFlag::bypassed)) text += ", SANS PROTOCOLE";
+  if (has(card.flags, ExamFlag::partial)) text += ", IMAGES INCOMPLÈTES";
+  for (const std::string& prior : card.priors) text += ", antérieur " + prior;
+  return on_one_line(text + text_of(context_of(card)));
+}
+
+std::string offer_line(const Place& place, const Event& event, const std::string& what) {
+  return (event.urgency == Urgency::p0 ? "\a!! " : "") + what + " : " + place.exam(event.exam) +
+         ' ' + std::string(name_of(event.urgency)) +
+         (event.card ? ", " + offer_text(place, *event.card) : std::string());
+}
+
+Json question_json(const Json& exam) {
+  const std::string parent = exam.value("parent", "");
+  if (parent.empty()) return nullptr;
+  const Json notes = exam.value("notes", Json::array());
+  return {{"exam", exam.value("exam", "")},
+          {"parent", parent},
+          {"purpose", exam.value("purpose", "")},
+          {"text", notes.empty() ? "" : notes.front().value("text", "")}};
+}
+
+std::string question_text(const Json& question) {
+  const std::string parent = field(question, "parent");
+  return field(question, "exam") + " : " + in_french(field(question, "purpose")) + " sur " +
+         parent + ", " + field(question, "text") + " (voir " + parent + ')';
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,135 @@
+#include "nodes/vigie/text/protocol_choice.hpp"
+
+#include <algorithm>
+#include <cctype>
+
+#include "nodes/vigie/common/typed.hpp"
+#include "nodes/vigie/text/lexicon.hpp"
+
+namespace vigie::cli {
+namespace {
+
+/// Upper case, for words in a procedure's text.
+bool names(const std::string& text, std::string_view word) {
+  const auto same = [](char a, char b) { return std::toupper(static_cast<unsigned char>(a)) == b; };
+  return std::search(text.begin(), text.end(), word.begin(), word.end(), same) != text.end();
+}
+
+struct People {
+  std::vector<const Person*> found;
+  bool is_whole = false;  ///< their number or their name was typed, not a part of it
+};
+
+People people_named(const Directory& directory, const std::string& typed) {
+  People people;
+  for (const Person& p : directory.people) {
+    const std::string name = slug(p.name), wanted = slug(typed);
+    if (std::to_string(p.id.value) == typed || name == wanted) return {{&p}, true};
+    if (name.find(wanted) != std::string::npos) people.found.push_back(&p);
+  }
+  return people;
+}
+
+}  // namespace
+
+Result<PersonId> person_in(const Directory& directory, const std::string& typed) {
+  if (typed.empty()) return Error{Errc::bad_value, "il manque la personne : son numéro ou son nom"};
+  const auto found = people_named(directory, typed).found;
+  if (found.empty()) return Error{Errc::bad_value, "personne inconnue : " + typed};
+  if (found.size() == 1) return found.front()->id;
+  std::string some;
+  for (std::size_t i = 0; i < std::min<std::size_t>(found.size(), 10); ++i) {
+    some += (i == 0 ? "" : ", ") + std::to_string(found[i]->id.value) + ' ' + found[i]->name;
+  }
+  return Error{Errc::bad_value, typed + " : plusieurs personnes, tapez le numéro : " + some};
+}
+
+Name name_in(const Directory& directory, const std::vector<std::string>& words) {
+  Name name;
+  std::string typed;
+  bool is_one = false;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    typed += (i == 0 ? "" : " ") + words[i];
+    const People people = people_named(directory, typed);
+    const bool is_better = people.is_whole || (!is_one && !people.found.empty());
+    if (i == 0 || is_better) name = {typed, i + 1, {}};
+    if (people.found.empty()) break;
+    is_one |= people.found.size() == 1;
+  }
+  return name;
+}
+
+Name name_and_moment_in(const Directory& directory, std::vector<std::string> words) {
+  std::string typed, when;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const auto at = words[i].find('@');
+    typed += (i == 0 ? "" : " ") + words[i].substr(0, at);
+    if (at == std::string::npos) continue;
+    when = words[i].substr(at + 1);
+    if (i == 0 || person_in(directory, typed)) return {typed, i + 1, when};
+    break;
+  }
+  return name_in(directory, words);
+}
+
+const Protocol* protocol_for(const Directory& directory, const ExamCard& card) {
+  const auto fits = [&](const Protocol& p) {
+    return card.modality == Modality::unknown || p.modality == card.modality ||
+           (p.modality == Modality::cr && card.modality == Modality::dx);
+  };
+  const Protocol* best = nullptr;
+  int best_score = -1;
+  for (const Protocol& p : directory.protocols) {
+    if (!fits(p)) continue;
+    const bool stroke = names(card.procedure, "AVC") || names(card.procedure, "STROKE");
+    const bool trauma = names(card.procedure, "TRAUMA");
+    const bool named =
+        (stroke && p.code.starts_with("AVC")) || (trauma && p.code.starts_with("POLYTRAUMA"));
+    if (p.vital && !named && p.region != Region::whole_body) continue;
+    const bool child = card.age_class == AgeClass::child || card.age_class == AgeClass::infant;
+    int score = (p.region == card.region ? 8 : 0) + (named ? 16 : 0);
+    if (p.skill == Skill::paediatric) score += child ? 4 : -8;
+    if (p.vital && !named) score -= 4;
+    if (score > best_score) {
+      best = &p;
+      best_score = score;
+    }
+  }
+  return best;
+}
+
+const Protocol* protocol_named(const Directory& directory, std::string_view typed) {
+  if (const Protocol* exact = directory.protocol(typed)) return exact;
+  const auto same = [](char a, char b) {
+    return std::toupper(static_cast<unsigned char>(a)) ==
+           std::toupper(static_cast<unsigned char>(b));
+  };
+  const Protocol* found = nullptr;
+  for (const Protocol& p : directory.protocols) {
+    const std::string_view code = p.code, name = code.substr(0, code.rfind(" v"));
+    const auto is = [&](std::string_view one) {
+      return std::equal(one.begin(), one.end(), typed.begin(), typed.end(), same);
+    };
+    if (!is(code) && !is(name)) continue;
+    if (found) return nullptr;
+    found = &p;
+  }
+  return found;
+}
+
+std::string doubt_about(const Protocol& protocol, const ExamCard& card) {
+  const bool is_other_kind = protocol.modality != Modality::unknown &&
+                             card.modality != Modality::unknown &&
+                             protocol.modality != card.modality;
+  const auto is_part = [](Region r) { return r != Region::unknown && r != Region::whole_body; };
+  const bool is_elsewhere =
+      is_part(protocol.region) && is_part(card.region) && protocol.region != card.region;
+  if (!is_other_kind && !is_elsewhere) return {};
+  const auto what = [](Modality modality, Region region) {
+    return std::string(name_of(modality)) + ' ' + in_french(name_of(region));
+  };
+  return protocol.code + " est pour " + what(protocol.modality, protocol.region) +
+         ", la demande est " + what(card.modality, card.region);
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,201 @@
+#include "nodes/vigie/text/rings.hpp"
+
+#include <charconv>
+
+#include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/text/hospital_text.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/shifts.hpp"
+
+namespace vigie::cli {
+namespace {
+
+/// "attendu à lyon depuis 2026-11-23 18:00", and the same for programs.
+std::string missed(const Event& event, const Place& place, const Json& shifts, Json& row) {
+  std::string text = " n'est pas venu : attendu à " + place.site(event.site);
+  for (const Json& shift_row : shifts) {
+    const Shift shift = shift_in(shift_row);
+    const bool his = shift.person == event.by && shift.site == event.site;
+    if (!his || shift_row.value("state", "") != "absent") continue;
+    row["since"] = shift_row.value("from", "");
+    text += " depuis " + clock_text(shift.from);
+    break;
+  }
+  return text;
+}
+
+/// Whoever fetches a reader must know how much it hurries, and for whom.
+std::string whose(const Event& event, const Place& place) {
+  const std::string urgency = ' ' + std::string(name_of(event.urgency));
+  const bool is_known = event.card && place.directory;
+  const Establishment* from =
+      is_known ? place.directory->establishment(event.card->establishment) : nullptr;
+  return urgency + (from ? ", " + from->name : std::string()) +
+         (event.card ? ", rappel " + event.card->callback_phone : std::string()) + ',';
+}
+
+/// The event says it by number.
+std::string offered_to(const Event& event, const Place& place) {
+  std::uint32_t number = 0;
+  std::from_chars(event.text.data(), event.text.data() + event.text.size(), number);
+  return number == 0 ? "personne" : place.person(PersonId{number});
+}
+
+/// Somebody reads or regulates it, or has put it on hold.
+bool is_in_hand(const std::string& state) {
+  static const std::set<std::string> states = {"IN_REGULATION", "READING", "PRELIMINARY", "HELD",
+                                               "SUSPENDED"};
+  return states.contains(state);
+}
+
+std::string late_text(const Json& row) {
+  const std::string exam = row.value("exam", ""), deadline = row.value("deadline_at", "");
+  const std::string since = deadline.empty()
+                                ? "reçu à " + seconds_text(row.value("received_at", ""))
+                                : "attendu avant " + seconds_text(deadline);
+  return "EN RETARD : " + exam + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
+         row.value("establishment", "") + ", " + since + " (pourquoi " + exam + ')';
+}
+
+}  // namespace
+
+bool rings(const Event& event) {
+  switch (event.kind) {
+    case EventKind::regulation_overdue:
+    case EventKind::info_overdue:
+      return event.text != "1";
+    case EventKind::exam_without_reader:
+    case EventKind::task_overdue:
+    case EventKind::report_late:
+    case EventKind::cancel_asked:
+    case EventKind::exam_bypassed:
+    case EventKind::exam_reopened:
+    case EventKind::site_unreachable:
+    case EventKind::site_set:
+    case EventKind::shift_set:
+    case EventKind::shift_missed:
+    case EventKind::duty_taken:
+    case EventKind::duty_offered:
+    case EventKind::duty_lost:
+    case EventKind::overflow_opened:
+    case EventKind::overflow_closed:
+      return true;
+    case EventKind::exam_held:
+      return !is_only_announced(event);
+    case EventKind::urgency_set:
+      return asks_vital(event);
+    case EventKind::child_read:
+      return event.text == name_of(Purpose::second_opinion);
+    case EventKind::task_opened:
+    case EventKind::task_closed: {
+      TaskKind task = TaskKind::none;
+      return task_kind_of(event.text, task) && owner_of(task) == Role::duty_head;
+    }
+    default:
+      return false;
+  }
+}
+
+Ring ring_of(const Event& event, const Place& place, Role hearer, const Json& shifts) {
+  Ring ring;
+  ring.row = {{"event", name_of(event.kind)},
+              {"exam", event.exam ? place.exam(event.exam) : std::string()},
+              {"urgency", name_of(event.urgency)},
+              {"by", place.person(event.by)},
+              {"site", place.site(event.site)},
+              {"text", event.text}};
+  const bool is_vital = asks_vital(event) || (event.kind == EventKind::exam_without_reader &&
+                                              event.urgency == Urgency::p0);
+  ring.text = (is_vital ? "\a" : "") + said(event, hearer) + ' ';
+  if (event.kind == EventKind::shift_missed) {
+    ring.text += place.person(event.by) + missed(event, place, shifts, ring.row);
+    return ring;
+  }
+  const bool is_of_duty = event.kind == EventKind::duty_taken || event.kind == EventKind::duty_lost;
+  if (event.kind == EventKind::duty_offered) {
+    ring.text += offered_to(event, place);
+    return ring;
+  }
+  if (is_of_duty) {
+    ring.text += place.person(event.by);
+    if (!event.text.empty()) ring.text += " (" + noted(event) + ')';
+    return ring;
+  }
+  if (event.exam) {
+    ring.text += place.exam(event.exam);
+    if (event.kind == EventKind::exam_without_reader) ring.text += whose(event, place);
+  } else if (event.site) {
+    ring.text += place.site(event.site) +
+                 (event.kind == EventKind::shift_set ? ' ' + place.person(event.by) : "");
+  } else {
+    ring.text += place.person(event.by);
+  }
+  const std::string note = noted(event);
+  if (!note.empty()) ring.text += ' ' + note;
+  if (event.kind == EventKind::exam_without_reader) {
+    ring.text += " ; pourquoi " + place.exam(event.exam) + " : ce qui retient chacun";
+  }
+  const std::string next = typed_next(event, hearer, place.exam(event.exam));
+  if (!next.empty()) ring.text += " ; " + next;
+  return ring;
+}
+
+bool concerns_pair(const Event& event) {
+  switch (event.kind) {
+    case EventKind::info_provided:
+    case EventKind::info_overdue:
+    case EventKind::cancel_asked:
+    case EventKind::images_stalled:
+      return true;
+    case EventKind::urgency_set:
+      return asks_vital(event);
+    case EventKind::request_amended:
+      return event.state != ExamState::requested;
+    case EventKind::task_opened:
+    case EventKind::task_closed: {
+      TaskKind task = TaskKind::none;
+      if (!task_kind_of(event.text, task)) return false;
+      const Role owner = owner_of(task);
+      return owner == Role::assistant || owner == Role::regulator;
+    }
+    default:
+      return false;
+  }
+}
+
+Ring pair_ring_of(const Event& event, const Place& place, Role hearer) {
+  const std::string exam = place.exam(event.exam), next = typed_next(event, hearer, exam);
+  const bool is_overdue = event.kind == EventKind::info_overdue && event.card;
+  const std::string phone = is_overdue ? event.card->callback_phone : "";
+  Ring ring;
+  ring.row = {{"event", name_of(event.kind)}, {"exam", exam}};
+  ring.text = (asks_vital(event) ? "\a" : "") + said(event, hearer) + ' ' + exam + ' ' +
+              noted(event) + (phone.empty() ? "" : " ; téléphonez au " + phone) +
+              (next.empty() ? "" : " ; " + next);
+  return ring;
+}
+
+bool AskedCancels::answered(const Event& event) {
+  if (event.kind == EventKind::cancel_asked) asked_.insert(event.exam);
+  const bool is_given = event.kind == EventKind::exam_handed_over && event.text != "kept";
+  const bool is_over = is_given || event.kind == EventKind::exam_cancelled ||
+                       event.kind == EventKind::cancel_refused;
+  const bool was_asked = is_over && asked_.erase(event.exam) > 0;
+  return event.kind == EventKind::cancel_refused || (was_asked && !is_given);
+}
+
+std::vector<Ring> LateExams::take(const Json& rows) {
+  std::vector<Ring> late;
+  std::set<std::string> numbers;
+  for (const Json& row : rows) {
+    const std::string exam = row.value("exam", ""), urgency = row.value("urgency", "");
+    const bool is_urgent = urgency == "p0" || urgency == "p1";
+    const bool rings = is_urgent && !is_in_hand(row.value("state", ""));
+    numbers.insert(exam);
+    if (rings || !told_.contains(exam)) late.push_back({row, (rings ? "\a" : "") + late_text(row)});
+  }
+  told_ = std::move(numbers);
+  return late;
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,220 @@
+#include "nodes/vigie/text/sayings.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "nodes/vigie/text/lexicon.hpp"
+
+namespace vigie::cli {
+namespace {
+
+/// Time reminds, by number; what somebody gives as a reason may be a number too.
+bool is_reminder(const Event& event) {
+  switch (event.kind) {
+    case EventKind::regulation_overdue:
+    case EventKind::info_overdue:
+    case EventKind::images_missing:
+    case EventKind::images_stalled:
+    case EventKind::exam_held:
+      return !event.by && !event.text.empty() &&
+             event.text.find_first_not_of("0123456789") == std::string::npos;
+    default:
+      return false;
+  }
+}
+
+}  // namespace
+
+std::string said(const Command& command) {
+  if (const auto* pin = std::get_if<Pin>(&command)) return pin->on ? "épinglage" : "désépinglage";
+  if (const auto* answer = std::get_if<AnswerCancel>(&command)) {
+    return answer->granted ? "annulation acceptée" : "annulation refusée";
+  }
+  if (const auto* duty = std::get_if<TakeDuty>(&command); duty && duty->deputy) {
+    return "adjoint nommé";
+  }
+  if (const auto* revised = std::get_if<ReviseReport>(&command)) {
+    if (revised->kind == ReportKind::withdrawal) return "rétractation du compte rendu";
+    return revised->kind == ReportKind::correction ? "rectification du compte rendu"
+                                                   : "complément du compte rendu";
+  }
+  if (const auto* given = std::get_if<HandOver>(&command)) {
+    return given->kept ? "gardé par la garde" : "donné au service de jour";
+  }
+  const CommandInfo& info = command_info(command.index());
+  return std::string(info.french.empty() ? info.name : info.french);
+}
+
+std::string said(EventKind kind) {
+  const std::string_view french = french_of(kind);
+  return std::string(french.empty() ? name_of(kind) : french);
+}
+
+std::string said(const Event& event) {
+  const bool reminds = is_reminder(event);
+  if (event.kind == EventKind::exam_held && reminds) return "toujours en attente :";
+  if (event.kind == EventKind::task_opened) return "à faire :";
+  if (event.kind == EventKind::duty_taken && event.text == "deputy")
+    return "la garde a un adjoint :";
+  if (asks_vital(event)) return "l'hôpital demande P0 :";
+  if (event.kind != EventKind::images_stalled) return said(event.kind);
+  return reminds ? "les images n'arrivent plus :" : "images illisibles :";
+}
+
+std::string said(const Event& event, Role hearer) {
+  const bool is_read = is_in_hand(event.state) || event.state == ExamState::suspended;
+  const bool answers = hearer == Role::duty_head || (hearer == Role::regulator && !is_read);
+  if (event.kind != EventKind::cancel_asked || answers) return said(event);
+  return std::string("annulation demandée, ") +
+         (is_read ? "son lecteur répond :" : "un régulateur répond :");
+}
+
+bool asks_vital(const Event& event) {
+  return event.kind == EventKind::urgency_set && event.card && event.card->urgency == Urgency::p1 &&
+         has(event.card->flags, ExamFlag::urgency_lowered);
+}
+
+std::string typed_next(const Event& event, Role hearer, const std::string& exam) {
+  if (asks_vital(event)) {
+    const bool may_set = hearer == Role::regulator || hearer == Role::duty_head;
+    return may_set ? "urgence " + exam + " p0 MOTIF" : std::string();
+  }
+  const bool heads = hearer == Role::duty_head;
+  if (heads && event.kind == EventKind::exam_without_reader) {
+    return "confier " + exam + " LECTEUR MOTIF";
+  }
+  if (heads && event.kind == EventKind::report_late) {
+    const std::string see = "voir " + exam, aside = "ecarter " + exam;
+    if (is_in_hand(event.state)) return see + ", puis adopter " + exam + " ou " + aside;
+    return is_final(event.state) ? see + ", puis " + aside : see;
+  }
+  TaskKind task = TaskKind::none;
+  if (event.kind != EventKind::task_opened || !task_kind_of(event.text, task)) return {};
+  return may_close(hearer, name_of(owner_of(task))) ? task_typed(event.text, exam) : std::string();
+}
+
+std::string event_said(const std::string& name) {
+  for (std::size_t kind = 1; kind < event_kind_count; ++kind) {
+    if (name_of(static_cast<EventKind>(kind)) != name) continue;
+    const std::string text = said(static_cast<EventKind>(kind));
+    return text.substr(0, std::min(text.find(" ("), text.find(" :")));  // what is typed then
+  }
+  return name;
+}
+
+std::string state_said(const std::string& name) {
+  static const std::map<std::string_view, const char*> states = {
+      {"REQUESTED", "à réguler"},
+      {"IN_REGULATION", "en régulation"},
+      {"NEEDS_INFO", "en attente d'une réponse de l'hôpital"},
+      {"PROTOCOLLED", "à réaliser"},
+      {"ACQUIRING", "en cours de réalisation"},
+      {"READY", "en attente d'un lecteur"},
+      {"OFFERED", "proposé à un lecteur"},
+      {"READING", "en lecture"},
+      {"PRELIMINARY", "en lecture, avec un compte rendu préliminaire"},
+      {"VALIDATED", "signé"},
+      {"DELIVERED", "signé et remis"},
+      {"CLOSED", "clos"},
+      {"REFUSED", "refusé"},
+      {"CANCELLED", "annulé"},
+      {"HELD", "en attente"},
+      {"SUSPENDED", "mis de côté"}};
+  const auto at = states.find(name);
+  return at == states.end() ? name : at->second;
+}
+
+std::string state_text(const nlohmann::ordered_json& exam) {
+  const std::string given = exam.value("given_to", "");
+  if (!given.empty()) return "DONNÉ AU SERVICE DE JOUR (" + given + ')';
+  const bool is_second = !exam.value("parent", "").empty();  // it is sent to nobody
+  if (is_second && exam.value("state", "") == "DELIVERED") return "signé, pour l'examen d'origine";
+  const bool is_withdrawn = has_task(exam, TaskKind::new_report);
+  return is_withdrawn ? "COMPTE RENDU RETIRÉ, un autre est à faire"
+                      : state_said(exam.value("state", ""));
+}
+
+bool has_flag(const nlohmann::ordered_json& exam, std::string_view name) {
+  const auto flags = exam.value("flags", nlohmann::ordered_json::array());
+  return std::find(flags.begin(), flags.end(), name) != flags.end();
+}
+
+bool has_task(const nlohmann::ordered_json& exam, TaskKind task) {
+  const auto tasks = exam.value("tasks", nlohmann::ordered_json::array());
+  return std::any_of(tasks.begin(), tasks.end(),
+                     [&](const auto& one) { return one.value("task", "") == name_of(task); });
+}
+
+nlohmann::ordered_json tasks_of(const nlohmann::ordered_json& exam) {
+  auto tasks = exam.value("tasks", nlohmann::ordered_json::array());
+  if (!has_flag(exam, "cancel_asked")) return tasks;
+  static const std::set<std::string> in_hand = {"READING", "PRELIMINARY", "SUSPENDED"};
+  const bool is_read = in_hand.contains(exam.value("state", ""));
+  tasks.push_back({{"task", "cancel_asked"}, {"owner", is_read ? "reader" : "regulator"}});
+  return tasks;
+}
+
+std::string noted(const std::string& text) {
+  static const std::map<std::string_view, const char*> codes = {
+      {"missed", "proposé à deux, sans réponse"},
+      {"nobody free", "personne de libre"},
+      {"declined", "décliné"},
+      {"free", "elle était libre"},
+      {"handed over", "passée"},
+      {"deputy", "adjoint nommé"},
+      {"succession", "l'adjoint la reprend"},
+      {"timeout", "délai passé"},
+      {"connection", "liaison perdue"},
+      {"session", "session finie"},
+      {"site", "centre injoignable"},
+      {"directed", "confié à un autre"},
+      {"signed", "signé par un autre"},
+      {"away", "absent"},
+      {"joined", "joint à un autre, c'est le même examen"},
+      {"announced", "annoncé"},
+      {"resumed", "repris"},
+      {"parent", "avec l'examen d'origine"},
+      {"unanswered", "personne n'a répondu à temps"},
+      {"read", "il est lu"}};
+  const auto at = codes.find(text);
+  return at == codes.end() ? task_said(text) : at->second;
+}
+
+std::string noted(const Event& event) {
+  const bool is_of_images = event.kind == EventKind::images_stalled;
+  if (is_of_images && event.text == "declined") return "un lecteur les a déclinées";
+  if (asks_vital(event)) return event.text + " en attendant";
+  const bool is_answered =
+      event.kind == EventKind::info_provided && event.card && !event.card->answers.empty();
+  if (is_answered) return ": " + event.card->answers.back();
+  if (!is_reminder(event)) return noted(event.text);
+  if (is_of_images && event.card) return std::to_string(event.card->images) + " reçues";
+  return "rappel " + event.text;
+}
+
+std::string why_not(const Answer& refusal) {
+  Reason reason = refusal.reason;
+  const bool is_of_state = reason.why == Why::state && !reason.about.empty();
+  if (is_of_state) reason.about.front() = state_said(reason.about.front());
+  const bool is_of_reader = reason.why == Why::filter && !reason.about.empty();
+  if (is_of_reader) reason.about.front() = in_french(reason.about.front());
+  std::string more = text_of(reason, Language::french);
+  if (is_of_state && refusal.code == Errc::wrong_state) return "impossible, " + more;
+  // An older node's own words, or a newer one's.
+  if (name_of(refusal.reason.why).empty()) more = refusal.text;
+  const std::string code(errc_info(refusal.code).french);
+  return more.empty() ? code : code + " (" + more + ')';
+}
+
+std::string directed(const nlohmann::ordered_json& exam, const std::string& reader) {
+  const std::string has_it = exam.value("reader", ""), state = exam.value("state", "");
+  if (exam.value("reserved_for", "") == reader) return "gardé pour " + reader;
+  if (has_it == reader) return (state == "OFFERED" ? "proposé à " : "en lecture par ") + reader;
+  const std::string asked = "demandé à " + reader;
+  if (exam.empty()) return asked;
+  return asked + ", qui lit et décide ; " +
+         (has_it.empty() ? "un autre peut le recevoir avant" : "en attendant proposé à " + has_it);
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,396 @@
+// Reports on their way to a hospital: the same bytes until it has acknowledged them.
+#include <algorithm>
+
+#include "tests/nodes/mllp/door_fixture.hpp"
+
+namespace vigie::door {
+namespace {
+
+/// Outcomes, in order.
+class Outcomes {
+ public:
+  std::function<void(SendOutcome, std::string)> note() {
+    return [this](SendOutcome outcome, std::string detail) {
+      const std::lock_guard lock(mutex_);
+      seen_.emplace_back(outcome, std::move(detail));
+      changed_.notify_all();
+    };
+  }
+  /// The `i`-th outcome; unknown_feed with "nothing" when none comes in time.
+  std::pair<SendOutcome, std::string> at(std::size_t i) {
+    std::unique_lock lock(mutex_);
+    if (!changed_.wait_for(lock, patience, [&] { return seen_.size() > i; })) {
+      return {SendOutcome::unknown_feed, "nothing"};
+    }
+    return seen_[i];
+  }
+  std::size_t count() {
+    const std::lock_guard lock(mutex_);
+    return seen_.size();
+  }
+
+ private:
+  std::mutex mutex_;
+  std::condition_variable changed_;
+  std::vector<std::pair<SendOutcome, std::string>> seen_;
+};
+
+std::shared_ptr<const DeliveryJob> job(std::uint64_t sequence = 1, std::string text = "RAS") {
+  auto out = std::make_shared<DeliveryJob>();
+  out->exam = make_exam_id(marseille, sequence);
+  out->exam_number = exam_number(*directory(), out->exam);
+  out->version = ReportVersion{1};
+  out->feed = "ch-alpes-ris";
+  out->author = "Dr A. MARTIN";
+  out->author_rpps = "10101010101";
+  out->signed_at = UtcTime{1'773'486'000'000};
+  out->record.id = out->exam;
+  out->record.request.establishment = EstablishmentId{11};
+  out->record.signed_at = FedTime{1'773'486'000'000};
+  out->record.request.key = {{111}, "RIS", "A" + std::to_string(sequence)};
+  Report report;
+  report.version = out->version;
+  report.kind = ReportKind::final_;
+  report.at = out->record.signed_at;
+  report.text = std::move(text);
+  out->record.reports = {report};
+  return out;
+}
+
+DoorTimes quick() {
+  DoorTimes times;
+  times.backoff_min = 1_ms;
+  times.backoff_first_max = 5_ms;
+  return times;
+}
+
+settings::FeedSettings sending_to(const Hospital& hospital) {
+  auto feed = alpes();
+  feed.results = settings::ResultsAddress{false, {"127.0.0.1", hospital.port()}};
+  return feed;
+}
+
+TEST(MllpClient, DeliversAndReportsTheAcknowledgement) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  Socket results = hospital.accept();
+  const std::string report = results.next().value_or("");
+  EXPECT_EQ(field(report, "MSH", 9).substr(0, 7), "ORU^R01");
+  EXPECT_EQ(field(report, "MSH", 10).size(), 20u);
+  EXPECT_EQ(field(report, "ORC", 2), "A1^RIS");
+  EXPECT_EQ(field(report, "ORC", 3), job()->exam_number);
+  EXPECT_EQ(field(report, "OBR", 25), "F");
+  EXPECT_NE(report.find("RAS"), std::string::npos);
+  EXPECT_EQ(outcomes.count(), 0u);
+  results.message(ack_to(report));
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+}
+
+TEST(MllpClient, HasOneMessageOutstanding) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(1), outcomes.note());
+  bench.door.send(job(2), outcomes.note());
+  Socket results = hospital.accept();
+  for (const char* number : {"A1^RIS", "A2^RIS"}) {
+    const std::string report = results.next().value_or("");
+    EXPECT_EQ(field(report, "ORC", 2), number);
+    results.message(ack_to(report));
+  }
+  EXPECT_EQ(outcomes.at(1).first, SendOutcome::delivered);
+}
+
+TEST(MllpClient, AnAnswerToAnotherMessageClosesAndTheSameBytesComeAgain) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  Socket first = hospital.accept();
+  const std::string report = first.next().value_or("");
+  first.message(ack_to(report, "AA", "ANOTHER"));
+  EXPECT_TRUE(first.is_closed());
+  Socket second = hospital.accept();
+  EXPECT_EQ(second.next().value_or(""), report);
+  EXPECT_EQ(outcomes.count(), 0u);
+  second.message(ack_to(report));
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+}
+
+TEST(MllpClient, SilenceClosesAndTheSameBytesComeAgain) {
+  Hospital hospital;
+  DoorTimes times = quick();
+  times.ack_max = 30_ms;
+  Bench bench({sending_to(hospital)}, times);
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  Socket first = hospital.accept();
+  const std::string report = first.next().value_or("");
+  EXPECT_TRUE(first.is_closed());
+  EXPECT_EQ(hospital.accept().next().value_or(""), report);
+}
+
+TEST(MllpClient, AHospitalThatHangsUpGetsTheSameBytesAgain) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  std::string report;
+  for (int i = 0; i < 5; ++i) {
+    Socket results = hospital.accept();
+    const std::string seen = results.next().value_or("");
+    if (i > 0) {
+      EXPECT_EQ(seen, report);
+    }
+    report = seen;
+  }
+  Socket last = hospital.accept();
+  EXPECT_EQ(last.next().value_or(""), report);
+  last.message(ack_to(report));
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+}
+
+TEST(MllpClient, ARefusalForGoodIsAFailureWithItsText) {
+  for (const char* code : {"AE", "CE", "CR"}) {
+    Hospital hospital;
+    Bench bench({sending_to(hospital)}, quick());
+    Outcomes outcomes;
+    bench.door.send(job(), outcomes.note());
+    Socket results = hospital.accept();
+    const std::string report = results.next().value_or("");
+    std::string ack = ack_to(report, code);
+    ack.insert(ack.size() - 1, "|patient inconnu");
+    results.message(ack);
+    EXPECT_EQ(outcomes.at(0),
+              (std::pair{SendOutcome::failed, std::string(code) + " patient inconnu"}));
+  }
+}
+
+TEST(MllpClient, TryLaterIsTriedTenTimesThenFails) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  Socket results = hospital.accept();
+  std::string report;
+  for (int i = 0; i < 10; ++i) {
+    const std::string seen = results.next().value_or("");
+    if (i > 0) {
+      EXPECT_EQ(seen, report);
+    }
+    report = seen;
+    EXPECT_EQ(outcomes.count(), 0u);
+    results.message(ack_to(report, "AR"));
+  }
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::failed);
+}
+
+TEST(MllpClient, ACommitAcceptIsWaitedOn) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  Socket results = hospital.accept();
+  const std::string report = results.next().value_or("");
+  results.raw(hl7::frame(ack_to(report, "CA")) + hl7::frame(ack_to(report, "AA")));
+  EXPECT_EQ(outcomes.at(0), (std::pair{SendOutcome::delivered, std::string("AA")}));
+}
+
+TEST(MllpClient, ACommitAcceptAloneIsADeliveryAfterAWhile) {
+  Hospital hospital;
+  DoorTimes times = quick();
+  times.application_max = 30_ms;
+  Bench bench({sending_to(hospital)}, times);
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  Socket results = hospital.accept();
+  results.message(ack_to(results.next().value_or(""), "CA"));
+  EXPECT_EQ(outcomes.at(0), (std::pair{SendOutcome::delivered, std::string("CA")}));
+}
+
+TEST(MllpClient, AnErrorAfterACommitAcceptIsAFailure) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  Socket results = hospital.accept();
+  const std::string report = results.next().value_or("");
+  results.message(ack_to(report, "CA"));
+  results.message(ack_to(report, "AE") + "ERR|||101\r");
+  EXPECT_EQ(outcomes.at(0), (std::pair{SendOutcome::failed, std::string("AE")}));
+}
+
+TEST(MllpClient, AHospitalWhoseAnswersNameNothingGetsOneConnectionAReport) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(1), outcomes.note());
+  bench.door.send(job(2), outcomes.note());
+  Socket shared = hospital.accept();
+  const std::string first = shared.next().value_or("");
+  shared.message(ack_to(first, "AA", "?"));
+  EXPECT_TRUE(shared.is_closed());
+  for (const char* code : {"AA", "AE"}) {
+    Socket own = hospital.accept();
+    EXPECT_EQ(own.next().value_or("") == first, code == std::string("AA"));
+    own.message(ack_to(first, code, "?") + "ERR|||101\r");
+    EXPECT_TRUE(own.is_closed());
+  }
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+  EXPECT_EQ(outcomes.at(1).first, SendOutcome::failed);
+}
+
+TEST(MllpClient, AReportThatIsNeverAnsweredDoesNotKeepTheNext) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(1), outcomes.note());
+  bench.door.send(job(2), outcomes.note());
+  while (outcomes.count() == 0) {  // it hangs up on the first, however often it comes
+    Socket results = hospital.accept();
+    const std::string report = results.next().value_or("");
+    if (field(report, "ORC", 2) != "A2^RIS") continue;
+    results.message(ack_to(report));
+    EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+  }
+}
+
+/// A hospital that serves one connection after the other, as simple listeners do.
+/// @param answer Of a report and its order number; nothing: it says nothing.
+/// @return In what order the first of each of `count` reports came.
+std::vector<std::string> arrivals(
+    Hospital& hospital, std::size_t count,
+    const std::function<std::optional<std::string>(const std::string&, const std::string&)>&
+        answer) {
+  std::vector<std::string> seen;
+  while (seen.size() < count) {
+    Socket connection = hospital.accept();
+    while (const auto report = connection.next()) {
+      const std::string number = field(*report, "ORC", 2);
+      if (std::find(seen.begin(), seen.end(), number) == seen.end()) seen.push_back(number);
+      if (const auto said = answer(*report, number)) connection.message(*said);
+      if (seen.size() == count) break;
+    }
+  }
+  return seen;
+}
+
+TEST(MllpClient, WhateverAHospitalAnswersAllReportsArrive) {
+  using Said = std::optional<std::string>;
+  const auto is_first = [](const std::string& number) { return number == "A1^RIS"; };
+  const std::pair<const char*, std::function<Said(const std::string&, const std::string&)>>
+      hospitals[] = {
+          {"CA alone", [](auto& report, auto&) { return Said(ack_to(report, "CA")); }},
+          {"nothing", [](auto&, auto&) { return Said(); }},
+          {"another's id", [](auto& report, auto&) { return Said(ack_to(report, "AA", "X1")); }},
+          {"one refused",
+           [&](auto& report, auto& n) { return Said(ack_to(report, is_first(n) ? "AE" : "AA")); }},
+          {"one refused for now",
+           [&](auto& report, auto& n) { return Said(ack_to(report, is_first(n) ? "AR" : "AA")); }},
+          {"one not answered",
+           [&](auto& report, auto& n) { return is_first(n) ? Said() : Said(ack_to(report)); }},
+          {"one misunderstood",
+           [&](auto& report, auto& n) { return Said(is_first(n) ? "MSH|?" : ack_to(report)); }}};
+  for (const auto& [name, answer] : hospitals) {
+    SCOPED_TRACE(name);
+    Hospital hospital;
+    DoorTimes times = quick();  // but 30 s for an answer
+    times.slow_after = 10_ms;
+    Outcomes outcomes;  // outlives the door, which goes on
+    Bench bench({sending_to(hospital)}, times);
+    for (const std::uint64_t sequence : {1u, 2u, 3u, 4u, 5u, 6u}) {
+      bench.door.send(job(sequence), outcomes.note());
+    }
+    EXPECT_EQ(arrivals(hospital, 6, answer).size(), 6u);
+  }
+}
+
+TEST(MllpClient, APreliminaryReportGoesToFeedsThatWantIt) {
+  Hospital wanting, other;
+  auto deaf = pau();  // a recipient of the same hospital, in the next lines
+  deaf.results = settings::ResultsAddress{false, {"127.0.0.1", other.port()}};
+  deaf.preliminary = false;
+  Bench bench({sending_to(wanting), deaf}, quick());
+  auto both = std::make_shared<Directory>(*directory());
+  both->establishments[0].recipients = {"ch-pau-ris", "ch-alpes-ris"};
+  bench.door.directory_changed(both);
+  bench.lookup.rule = [](const ExamQuery&) {
+    Exam exam = job()->record;
+    exam.reports[0].kind = ReportKind::preliminary;
+    return std::vector{exam};
+  };
+  bench.door.notify(first_exam, EventKind::report_preliminary);
+  const std::string told = wanting.accept().next().value_or("");
+  EXPECT_EQ(field(told, "OBR", 25), "P");
+  pollfd nobody{other.fd(), POLLIN, 0};
+  EXPECT_EQ(::poll(&nobody, 1, 0), 0);  // it would have been told first
+}
+
+TEST(MllpClient, ReportsHaveTheHospitalsTime) {
+  for (const auto& [zone, time] : {std::pair{"Europe/Paris", "20260314120000+0100"},
+                                   std::pair{"Indian/Reunion", "20260314150000+0400"},
+                                   std::pair{"Pacific/Tahiti", "20260314010000-1000"}}) {
+    Hospital hospital;
+    Outcomes outcomes;
+    Bench bench({sending_to(hospital)}, quick());
+    bench.door.directory_changed(directory_in(zone));
+    bench.door.send(job(), outcomes.note());
+    Socket results = hospital.accept();
+    EXPECT_EQ(field(results.next().value_or(""), "MSH", 7), time);
+  }
+}
+
+TEST(MllpClient, WaitsForAHospitalThatIsDown) {
+  auto hospital = std::make_unique<Hospital>();
+  const auto feed = sending_to(*hospital);
+  hospital.reset();
+  Bench bench({feed}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(1), outcomes.note());
+  bench.door.withdraw(job(1)->exam, ReportVersion{1}, 0);
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::withdrawn);
+}
+
+TEST(MllpClient, DoesNotTakeBackWhatIsOnItsWay) {
+  Hospital hospital;
+  Bench bench({sending_to(hospital)}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(1), outcomes.note());
+  bench.door.send(job(2), outcomes.note());
+  Socket results = hospital.accept();
+  const std::string report = results.next().value_or("");
+  bench.door.withdraw(job(1)->exam, ReportVersion{1}, 0);
+  bench.door.withdraw(job(2)->exam, ReportVersion{1}, 0);
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::withdrawn);  // the second
+  results.message(ack_to(report));
+  EXPECT_EQ(outcomes.at(1).first, SendOutcome::delivered);
+}
+
+TEST(MllpClient, SaysSoWhenAFeedIsNotHere) {
+  Bench bench;  // no results address
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::unknown_feed);
+  auto elsewhere = std::make_shared<DeliveryJob>(*job());
+  elsewhere->feed = "ch-inconnu";
+  bench.door.send(elsewhere, outcomes.note());
+  EXPECT_EQ(outcomes.at(1).first, SendOutcome::unknown_feed);
+}
+
+TEST(MllpClient, ResolvesNames) {
+  Hospital hospital;
+  auto feed = sending_to(hospital);
+  feed.results->endpoint.host = "LOCALHOST";  // not the short cut
+  Bench bench({feed}, quick());
+  Outcomes outcomes;
+  bench.door.send(job(), outcomes.note());
+  Socket results = hospital.accept();
+  const std::string report = results.next().value_or("");
+  results.message(ack_to(report));
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+}
+
+}  // namespace
+}  // namespace vigie::door
