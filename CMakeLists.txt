@@ -111,10 +111,10 @@ endif()
 target_compile_definitions(vigied PRIVATE VIGIE_VERSION="${PROJECT_VERSION}")
 
 # The command line.
-vigie_module(nodes/vigie/common DEPS messages/codec config/settings config/zones nodes/link nodes/client
+vigie_module(nodes/vigie/common DEPS messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
              PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::edit)
-vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal messages/hl7 actors/core/room)
+vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room)
 vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
 vigie_module(nodes/vigie/query DEPS nodes/vigie/text PRIVATE_DEPS storage/rocks nodes/mllp)
 vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital PRIVATE_DEPS nodes/mllp)
@@ -125,10 +125,10 @@ vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes
 
 # The web board: a client of the nodes that serves browsers.
 vigie_module(nodes/board/http DEPS messages/types EXTERNAL OpenSSL::SSL)
-vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/hl7
+vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calendar messages/hl7 actors/core/views
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
 vigie_module(nodes/board/store DEPS nodes/board/json nodes/link)
-vigie_module(nodes/board/exams DEPS nodes/board/store actors/core/views nodes/hospital)
+vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital)
 vigie_program(vigie-board nodes/board DEPS nodes/board/http nodes/board/exams config/settings nodes/client
               EXTERNAL CLI11::CLI11 PkgConfig::systemd ZLIB::ZLIB)
 target_compile_definitions(vigie-board PRIVATE VIGIE_VERSION="${PROJECT_VERSION}")

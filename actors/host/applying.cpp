@@ -3,7 +3,7 @@
 #include <optional>
 #include <span>
 
-#include "actors/host/directory_notes.hpp"
+#include "actors/host/directory_log.hpp"
 #include "actors/host/host.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/node/failpoint.hpp"
@@ -29,7 +29,7 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
   for (const Event& event : effects.events) {
     const bool is_elsewhere =
         event.kind == EventKind::session_attached && event.site != shell_.settings.self;
-    if (is_elsewhere) followers_.end_of(event.session, 0);
+    if (is_elsewhere) subscriptions_.end_of(event.session, 0);
   }
   archives_.take(std::move(effects.archive));
   if (effects.directory_changed) {
@@ -38,8 +38,8 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
     orders_.order(now);
     if (shell_.leads) leadership_.raise_level(now);
     proposals_.resend(now, true);  // who waited for the first directory
-    followers_.end_blind();
-    contact_.turn_keys(mode());
+    subscriptions_.end_blind();
+    presence_.turn_keys(mode());
   }
   failpoint(Failpoint::apply_after);
   event_counts_.count(effects.events);
@@ -99,7 +99,7 @@ void Host::apply_one(Now now, const LogEntry& entry, room::Effects& effects) {
   if (answer.duplicate) metrics.duplicates.add();
   if (effects.directory_changed || !shell_.own_key) shell_.learn_own_key();
   if (std::holds_alternative<Tick>(proposal->command)) leadership_.ticked();
-  keeping_.forget_if_there(proposal->command, answer);
+  store_and_forward_.forget_if_there(proposal->command, answer);
   checkpoints_.applied(now, entry.index);
   if (proposal->door == shell_.settings.self) proposals_.answer(proposal->correlation, answer);
 }
@@ -130,8 +130,8 @@ void Host::install(Now now, const SnapshotMeta& meta) {
   // Whoever waited here for something within the snapshot asks again: the room knows the answer.
   proposals_.resend(now, true);
   shell_.ports.directory_changed(std::make_shared<const Directory>(directory()));
-  followers_.end_blind();
-  contact_.turn_keys(mode());
+  subscriptions_.end_blind();
+  presence_.turn_keys(mode());
   shell_.learn_own_key();
   shell_.ports.publish(batches_.fresh());
   reads_.applied(now);

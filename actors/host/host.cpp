@@ -18,19 +18,19 @@ Host::Host(HostSettings settings, replica::Start start, room::Room room, std::ui
                  [this](Pending& pending, const Answer& answer) { answered(pending, answer); }),
       checkpoints_(shell_, halting_, proposals_),
       leases_(shell_, proposals_),
-      contact_(shell_, local()),
-      followers_(shell_),
+      presence_(shell_, local()),
+      subscriptions_(shell_),
       reads_(shell_, peers_, proposals_,
              [this](Now at, Wish wish) {
                ClientInput in{wish.connection, wish.key, {}};
                std::visit([&](auto& what) { handle(at, in, what); }, wish.what);
              }),
-      succession_(shell_, peers_, halting_),
-      orders_(shell_, peers_, succession_),
+      leadership_transfer_(shell_, peers_, halting_),
+      orders_(shell_, peers_, leadership_transfer_),
       archives_(shell_, peers_),
       scrubbing_(shell_, peers_, archives_, now),
       snapshots_(shell_, archives_),
-      keeping_(shell_, proposals_, local()),
+      store_and_forward_(shell_, proposals_, local()),
       reopening_(shell_, archives_, proposals_),
       leadership_(shell_, halting_, peers_, proposals_, leases_, orders_),
       batches_(shell_, halting_),
@@ -98,7 +98,7 @@ void Host::on_peer(Now now, SiteId from, codec::PeerFrame frame) {
     if (r.site == from) leases_.renew(now, r, 0);
   }
   for (const RenewAck& ack : frame.renewal_acks) {
-    const Connection connection = contact_.connection_of(ack.session);
+    const Connection connection = presence_.connection_of(ack.session);
     if (connection != 0) shell_.outbox.tell(connection, ack);
   }
 }
@@ -134,14 +134,14 @@ void Host::on_peer_lost(Now now, SiteId site) { shell_.replica.peer_lost(now.boo
 void Host::on_disk_done(Now now, DiskDone done) {
   if (done.write_no != 0) {
     failpoint(Failpoint::write_confirmed);
-    succession_.syncs().done(now.boot, done.write_no);
+    leadership_transfer_.syncs().done(now.boot, done.write_no);
     shell_.replica.persisted(now.boot, done.write_no);
     while (!after_write_.empty() && after_write_.front().write_no <= done.write_no) {
       peers_.say(after_write_.front().messages);
       after_write_.pop_front();
     }
   }
-  if (done.kept_no) keeping_.written(done.kept_no);
+  if (done.kept_no) store_and_forward_.written(done.kept_no);
   std::visit([&](auto& what) { handle(now, what); }, done.then);
 }
 
@@ -191,7 +191,7 @@ void Host::on_time(Now now) {
 BootTime Host::next_deadline(Now now) const {
   if (is_quarantined()) return housekeeping_at_;
   BootTime next = std::min(shell_.replica.next_deadline(), housekeeping_at_);
-  if (const auto lost = contact_.next_deadline(now)) next = std::min(next, *lost);
+  if (const auto lost = presence_.next_deadline(now)) next = std::min(next, *lost);
   if (const BootTime slice = snapshots_.next_step()) next = std::min(next, slice);
   if (!shell_.leads) return next;
   if (const auto lease = leases_.next_deadline()) next = std::min(next, *lease);
@@ -202,8 +202,8 @@ BootTime Host::next_deadline(Now now) const {
 bool Host::pump(Now now) {
   notice_stall(now);
   leadership_.work(now);
-  contact_.tell_of_lost(now);
-  contact_.see_leader(now);
+  presence_.tell_of_lost(now);
+  presence_.see_leader(now);
   reads_.ask_leader(now);
   proposals_.send(now);
   while (!is_quarantined() && shell_.replica.has_output()) {
@@ -245,7 +245,7 @@ void Host::carry_out(Now now, replica::Output& output) {
       snapshots_.receive(output.chunks);
       job.then = ReceiveSnapshot{std::move(output.chunks), output.finish_snapshot};
     }
-    succession_.syncs().posted(now.boot, job.write_no);
+    leadership_transfer_.syncs().posted(now.boot, job.write_no);
     shell_.ports.write(std::move(job));
     failpoint(Failpoint::write_posted);
   }
@@ -261,7 +261,7 @@ void Host::carry_out(Now now, replica::Output& output) {
 
 Errc Host::why_idle() const {
   if (is_halted()) return Errc::apply_halted;
-  return contact_.is_cut_off() ? Errc::no_leader : Errc::ok;
+  return presence_.is_cut_off() ? Errc::no_leader : Errc::ok;
 }
 
 codec::SiteStatus Host::own_status() const {
@@ -279,7 +279,7 @@ codec::SiteStatus Host::own_status() const {
   status.archive_complete = archives_.is_complete();
   status.archive_checked = archives_.is_checked();
   if (is_halted()) status.halted_at = halted_at();
-  status.disk_slow = succession_.is_disk_slow();
+  status.disk_slow = leadership_transfer_.is_disk_slow();
   status.kept = replica.position(std::min(replica.stable(), replica.commit()));
   for (const auto& [id, slot] : room().state().sessions().slots()) {
     const room::Session& s = slot.record;
@@ -301,13 +301,13 @@ void Host::turn_keys(Now now) {
   const UtcTime turn = directory().next_key_turn(from);
   if (!turn || turn > to) return;
   shell_.ports.keys_turned();
-  followers_.end_blind();
-  contact_.turn_keys(mode());
+  subscriptions_.end_blind();
+  presence_.turn_keys(mode());
 }
 
 /// For who reads the log after an outage: who was missing.
 void Host::tell_of_majority(Now now) {
-  const bool is_lost = contact_.is_cut_off();
+  const bool is_lost = presence_.is_cut_off();
   if (is_lost == is_loss_told_) return;
   std::string missing;
   for (const auto& [id, peer] : peers_.all()) {
@@ -326,17 +326,17 @@ void Host::housekeep(Now now) {
   housekeeping_at_ = now.boot + 1_s;
   turn_keys(now);
   proposals_.resend(now, false);
-  keeping_.keep(now, why_idle() != Errc::ok);
-  keeping_.file(now);
+  store_and_forward_.keep(now, why_idle() != Errc::ok);
+  store_and_forward_.file(now);
   proposals_.expire(now, why_idle());
   reads_.expire(now);
-  contact_.watch_majority(now, peers_.refuse_us(now));
+  presence_.watch_majority(now, peers_.refuse_us(now));
   peers_.watch_leader(now);
   if (peers_.is_superseded(now)) halting_.leave(exit_begin_anew);
   tell_of_majority(now);
   canary_.work(now);
   archives_.watch(now);
-  succession_.yield(now);
+  leadership_transfer_.yield(now);
   leases_.tidy(now);
   leadership_.housekeep(now);
   orders_.order(now);
@@ -356,7 +356,7 @@ void Host::stop() {
   stopping.code = Errc::stopping;
   proposals_.answer_all(stopping);
   reads_.end();
-  contact_.say_goodbye();
+  presence_.say_goodbye();
   archives_.write_rest();
   shell_.outbox.flush_clients(shell_.ports);
 }

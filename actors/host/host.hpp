@@ -19,18 +19,18 @@
 #include "actors/host/base/halting.hpp"
 #include "actors/host/base/proposals.hpp"
 #include "actors/host/base/shell.hpp"
-#include "actors/host/clients/batches.hpp"
-#include "actors/host/clients/contact.hpp"
-#include "actors/host/clients/followers.hpp"
-#include "actors/host/clients/keeping.hpp"
+#include "actors/host/clients/client_presence.hpp"
+#include "actors/host/clients/event_batches.hpp"
 #include "actors/host/clients/reads.hpp"
 #include "actors/host/clients/reopening.hpp"
+#include "actors/host/clients/store_and_forward.hpp"
+#include "actors/host/clients/subscriptions.hpp"
 #include "actors/host/cluster/canary.hpp"
 #include "actors/host/cluster/leadership.hpp"
+#include "actors/host/cluster/leadership_transfer.hpp"
 #include "actors/host/cluster/leases.hpp"
-#include "actors/host/cluster/member_orders.hpp"
+#include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
-#include "actors/host/cluster/succession.hpp"
 #include "actors/host/event_counts.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/checkpoints.hpp"
@@ -86,7 +86,7 @@ class Host {
   const HostSettings& settings() const { return shell_.settings; }
   const std::map<SiteId, PeerView>& peers() const { return peers_.all(); }
   /// What readers wrote while nothing was decided here, on this node's disk, not in the room yet.
-  std::vector<FileReport> kept_reports() const { return keeping_.reports(); }
+  std::vector<FileReport> kept_reports() const { return store_and_forward_.reports(); }
   /// Proposed here, not yet applied here.
   std::size_t unreplicated() const { return proposals_.count(); }
   const std::string& members_wait() const { return orders_.waits(); }
@@ -95,7 +95,7 @@ class Host {
   bool is_archive_complete() const { return archives_.is_complete(); }
   bool is_quarantined() const { return shell_.settings.is_quarantined(); }
   /// The others do not listen to this node: it has not found out by itself why.
-  bool is_refused() const { return contact_.is_refused(); }
+  bool is_refused() const { return presence_.is_refused(); }
   /// It applies nothing from halted_at() on: applying that ended the process three times (F33).
   bool is_halted() const { return halting_.is_halted(); }
   NodeMode mode() const;
@@ -154,18 +154,18 @@ class Host {
   Proposals proposals_;
   Checkpoints checkpoints_;
   Leases leases_;
-  Contact contact_;
-  Followers followers_;
+  ClientPresence presence_;
+  Subscriptions subscriptions_;
   Reads reads_;
-  Succession succession_;
-  MemberOrders orders_;
+  LeadershipTransfer leadership_transfer_;
+  MembershipChanges orders_;
   Archives archives_;
   Scrubbing scrubbing_;
   Snapshots snapshots_;
-  Keeping keeping_;
+  StoreAndForward store_and_forward_;
   Reopening reopening_;
   Leadership leadership_;
-  Batches batches_;
+  EventBatches batches_;
   Canary canary_;
 
   struct AfterWrite {

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "actors/core/views/look.hpp"
+#include "actors/core/views/queries.hpp"
 #include "actors/host/node_status.hpp"
 #include "messages/codec/directory_codec.hpp"
 

@@ -8,7 +8,7 @@ namespace vigie::actors {
 
 void Host::on_client(Now now, ClientInput in) {
   // Version and federation come first: after a bad Hello only another Hello is looked at.
-  if (!contact_.is_greeted(in.connection) && !std::holds_alternative<Hello>(in.message)) {
+  if (!presence_.is_greeted(in.connection) && !std::holds_alternative<Hello>(in.message)) {
     return shell_.outbox.tell(in.connection, Complaint{Errc::wrong_version, "no good Hello"});
   }
   if (is_quarantined() && refuse_quarantined(in)) return;
@@ -17,14 +17,14 @@ void Host::on_client(Now now, ClientInput in) {
 }
 
 void Host::on_client_gone(Connection connection) {
-  contact_.lose(connection);
+  presence_.lose(connection);
   reads_.lose(connection);
-  followers_.lose(connection);
+  subscriptions_.lose(connection);
   proposals_.lose(connection);
 }
 
 void Host::handle(Now, ClientInput& in, Hello& hello) {
-  contact_.greet(in.connection, in.key, hello, mode());
+  presence_.greet(in.connection, in.key, hello, mode());
 }
 
 NodeMode Host::mode() const {
@@ -59,7 +59,7 @@ void Host::handle(Now now, ClientInput& in, ClientRequest& request) {
     return refuse_early(error_of(Errc::bad_value, Why::centre_unknown));
   }
   // Nobody can be let in; what they signed is taken under the numbers of before.
-  if (attach && contact_.is_cut_off()) {
+  if (attach && presence_.is_cut_off()) {
     return refuse_early({Errc::no_leader, {}});
   }
   if (auto* apply = std::get_if<ApplyDirectory>(&request.command)) {
@@ -113,7 +113,7 @@ void Host::handle(Now now, ClientInput& in, Renew& r) {
     const RenewAck refused{r.session, r.incarnation, r.mark, 0_ms, code};
     return shell_.outbox.tell(in.connection, refused);
   }
-  contact_.heard(now, r.session, r.incarnation, in.connection);
+  presence_.heard(now, r.session, r.incarnation, in.connection);
   leases_.renew(now, {r.session, r.incarnation, r.mark, shell_.settings.self}, in.connection);
 }
 
@@ -121,7 +121,7 @@ void Host::handle(Now now, ClientInput& in, Subscribe& wish) {
   if (wish.from > room().applied()) {
     return reads_.defer(now, {in.connection, in.key, wish}, wish.from);
   }
-  followers_.subscribe(in.connection, in.key, wish);
+  subscriptions_.subscribe(in.connection, in.key, wish);
 }
 
 void Host::handle(Now now, ClientInput& in, Query& query) {
@@ -139,7 +139,8 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
 /// too: it is kept.
 Errc Host::refused_now(Now now, const Command& command) const {
   if (is_quarantined()) return Errc::quarantined;
-  if (is_halted() && !(is_report(command) && keeping_.may_keep())) return Errc::apply_halted;
+  if (is_halted() && !(is_report(command) && store_and_forward_.may_keep()))
+    return Errc::apply_halted;
   if (std::holds_alternative<Submit>(command) && !shell_.ports.intake_open()) {
     return Errc::disk_full;
   }
@@ -181,8 +182,8 @@ void Host::answered(Pending& pending, const Answer& answer) {
     out.answer.reason = pending.unreadable.reason;
   }
   if (answer.session && answer.code == Errc::ok) {
-    followers_.end_of(answer.session, pending.connection);
-    contact_.attached(answer.session, answer.incarnation, pending.connection, pending.is_gone);
+    subscriptions_.end_of(answer.session, pending.connection);
+    presence_.attached(answer.session, answer.incarnation, pending.connection, pending.is_gone);
   }
   shell_.outbox.tell(pending.connection, std::move(out));
 }

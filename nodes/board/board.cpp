@@ -4,14 +4,14 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
-#include "nodes/board/call.hpp"
-#include "nodes/board/exams/allowed.hpp"
+#include "nodes/board/api_call.hpp"
+#include "nodes/board/exams/allowed_actions.hpp"
 #include "nodes/board/exams/exam_list.hpp"
-#include "nodes/board/json/asked.hpp"
-#include "nodes/board/json/moments.hpp"
-#include "nodes/board/json/sealed_json.hpp"
+#include "nodes/board/json/patient_json.hpp"
+#include "nodes/board/json/request_parameters.hpp"
+#include "nodes/board/json/timestamps.hpp"
+#include "nodes/board/openapi.hpp"
 #include "nodes/board/pages.hpp"
-#include "nodes/board/reference.hpp"
 #include "nodes/board/store/vault.hpp"
 
 namespace vigie::board {
@@ -89,7 +89,7 @@ const std::vector<Board::Route>& Board::routes() {
   return all;
 }
 
-Board::Board(settings::BoardSettings settings, People people)
+Board::Board(settings::BoardSettings settings, Accounts people)
     : settings_(std::move(settings)),
       people_(std::move(people)),
       drafts_(settings_.data / "drafts") {}
@@ -107,7 +107,7 @@ WebSettings Board::web_settings() {
     const bool is_ours = request.path == std::string(api) + "events";
     // A locked screen goes on hearing: an exam may be offered, and one in hand is held.
     return is_ours && is_same_origin(request, !settings_.certificate.empty()) &&
-           reception_->login(request) != nullptr;
+           login_service_->login(request) != nullptr;
   };
   web.on_socket = [this](const WebRequest& request, const std::shared_ptr<WebSocket>& socket) {
     screens_->open(request, socket);
@@ -121,10 +121,10 @@ void Board::begin(Web& web) {
     const Site* own = names_.directory()->site_named(settings_.site);
     return own ? own->id : SiteId{};
   };
-  reception_ = std::make_unique<Reception>(
+  login_service_ = std::make_unique<LoginService>(
       settings_, people_, web, words_, site,
-      [this](Guest& guest, const std::function<void()>& then) { names_.fetch(*guest.seat, then); });
-  screens_ = std::make_unique<Screens>(*reception_, names_);
+      [this](User& guest, const std::function<void()>& then) { names_.fetch(*guest.seat, then); });
+  screens_ = std::make_unique<Screens>(*login_service_, names_);
   disk_ = std::make_unique<Worker>(web);
   sweeping_ = web.after(1_s, [this] { sweep(); });
 }
@@ -153,14 +153,14 @@ void Board::take_call(const WebRequest& request, const Reply& reply) {
     return reply(refusal(request, bad_value("the body is no JSON object")));
   }
   const std::string path = request.path.substr(api.size());
-  if (path != "login" && path != "enrol" && reception_->is_for_other_person(request)) {
+  if (path != "login" && path != "enrol" && login_service_->is_for_other_person(request)) {
     return reply(refusal(
         request, 401, "other_person", "another person has logged in on this browser: log in again",
         "une autre personne s'est connectée sur ce navigateur : reconnectez-vous"));
   }
   if (take_at_door(request, body, reply)) return;
   WebAnswer why;
-  Guest* guest = reception_->guest(request, why);
+  User* guest = login_service_->guest(request, why);
   if (!guest) return reply(why);
   bool is_path = false;
   for (const Route& route : routes()) {
@@ -181,15 +181,15 @@ bool Board::take_at_door(const WebRequest& request, const Json& body, const Repl
   if (request.method != "POST") return false;
   const std::string path = request.path.substr(api.size());
   if (path == "login") {
-    reception_->log_in(request, body, reply);
+    login_service_->log_in(request, body, reply);
   } else if (path == "enrol") {
-    reception_->enrol(request, body, reply);
+    login_service_->enrol(request, body, reply);
   } else if (path == "lock") {
-    reception_->lock(request, reply);
+    login_service_->lock(request, reply);
   } else if (path == "unlock") {
-    reception_->unlock(request, body, reply);
+    login_service_->unlock(request, body, reply);
   } else if (path == "logout") {
-    reception_->log_out(request, reply);
+    login_service_->log_out(request, reply);
   } else {
     return false;
   }
@@ -200,7 +200,7 @@ void Board::tell_page(const WebRequest& request, const Reply& reply) const {
   if (request.method != "GET") {
     return reply({405, "text/plain", "only GET here\n", {{"Allow", "GET, HEAD"}}});
   }
-  if (reception_->enter(request, reply)) return;
+  if (login_service_->enter(request, reply)) return;
   const Page* shown = page(request.path);
   if (!shown) return reply({404, "text/plain; charset=utf-8", "no such page\n", {}});
   WebAnswer answer{200, shown->type, {}, {}};
@@ -225,7 +225,7 @@ void Board::tell_page(const WebRequest& request, const Reply& reply) const {
 
 // Questions.
 
-std::string Board::name_of(const Guest& guest) const {
+std::string Board::name_of(const User& guest) const {
   const Person* person = names_.directory()->person(guest.person);
   return person ? person->name : guest.account;
 }
@@ -297,7 +297,7 @@ void Board::ask(const Call& call) {
         if (!json.is_object())
           return reply(refusal(*request, Error{Errc::malformed, "the node's reply"}));
         WebAnswer why;
-        Guest* guest = reception_->guest(*request, why);
+        User* guest = login_service_->guest(*request, why);
         if (!guest || guest->account != account) return reply(why);
         const auto completed = complete(json, {request, *request, reply, *guest, {}, {}}, kind);
         if (!completed) return reply(refusal(*request, completed.error()));
@@ -340,8 +340,8 @@ Result<void> Board::complete(Json& reply, const Call& call, QueryKind kind) cons
 void Board::sweep() {
   sweeping_ = web_->after(1_s, [this] { sweep(); });
   screens_->sweep();
-  reception_->sweep();
-  Guest* anybody = reception_->anybody();
+  login_service_->sweep();
+  User* anybody = login_service_->anybody();
   const bool is_old = client::boot_now() - names_.fetched() >= directory_lasts;
   if (anybody && is_old) names_.fetch(*anybody->seat, [] {});
 }

@@ -13,19 +13,19 @@
 #include <vector>
 
 #include "config/settings/board_file.hpp"
+#include "nodes/board/directory_cache.hpp"
 #include "nodes/board/http/web.hpp"
 #include "nodes/board/http/worker.hpp"
-#include "nodes/board/names.hpp"
-#include "nodes/board/reception.hpp"
+#include "nodes/board/login_service.hpp"
 #include "nodes/board/screens.hpp"
+#include "nodes/board/store/accounts.hpp"
 #include "nodes/board/store/drafts.hpp"
-#include "nodes/board/store/people.hpp"
 
 namespace vigie::board {
 
 class Board {
  public:
-  Board(settings::BoardSettings settings, People people);
+  Board(settings::BoardSettings settings, Accounts people);
   ~Board();
   Board(const Board&) = delete;
   Board& operator=(const Board&) = delete;
@@ -34,7 +34,7 @@ class Board {
   WebSettings web_settings();
   /// Before web.run(). `web` stays the caller's, and ends after this.
   void begin(Web& web);
-  Reception& reception() { return *reception_; }
+  LoginService& reception() { return *login_service_; }
 
  private:
   struct Call;  ///< a request, and who asks
@@ -62,17 +62,17 @@ class Board {
   void send(const Call& call, Role role, Command command);
   /// The role in which the asker says `command`. @errors unauthorised.
   Result<Role> role_for(const Call& call, std::string_view command) const;
-  std::string name_of(const Guest& guest) const;
+  std::string name_of(const User& guest) const;
   Result<void> complete(Json& reply, const Call& call, QueryKind kind) const;
 
   void sweep();
 
   settings::BoardSettings settings_;
-  People people_;
+  Accounts people_;
   Drafts drafts_;  ///< used on the thread of disk_ only
   SchemaJson words_;
-  Names names_{words_};
-  std::unique_ptr<Reception> reception_;
+  DirectoryCache names_{words_};
+  std::unique_ptr<LoginService> login_service_;
   std::unique_ptr<Worker> disk_;
   std::unique_ptr<Screens> screens_;
   std::map<std::uint64_t, Waiting> answers_;  ///< to commands, as long as somebody waits

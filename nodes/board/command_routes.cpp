@@ -5,10 +5,10 @@
 
 #include "messages/hl7/reports/read_back.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/board/api_call.hpp"
 #include "nodes/board/board.hpp"
-#include "nodes/board/call.hpp"
 #include "nodes/board/exams/form.hpp"
-#include "nodes/board/json/moments.hpp"
+#include "nodes/board/json/timestamps.hpp"
 
 namespace vigie::board {
 namespace {

@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
+#include "nodes/board/api_call.hpp"
 #include "nodes/board/board.hpp"
-#include "nodes/board/call.hpp"
-#include "nodes/board/json/asked.hpp"
-#include "nodes/board/json/moments.hpp"
+#include "nodes/board/json/request_parameters.hpp"
+#include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/store/drafts.hpp"
 
 namespace vigie::board {

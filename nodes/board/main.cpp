@@ -16,7 +16,7 @@
 #include "config/settings/client_file.hpp"
 #include "config/settings/named_files.hpp"
 #include "nodes/board/board.hpp"
-#include "nodes/board/json/moments.hpp"
+#include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/pages.hpp"
 
 namespace {
@@ -178,7 +178,7 @@ int main(int argc, char** argv) {
   if (!doors.empty() && !vigie::settings::is_loopback(settings->listen)) {
     return complain({Errc::bad_configuration, "--enter: only where the board listens on loopback"});
   }
-  auto people = vigie::board::People::open(settings->data);
+  auto people = vigie::board::Accounts::open(settings->data);
   if (!people) return complain(people.error());
   const std::string address = std::string(settings->certificate.empty() ? "http://" : "https://") +
                               vigie::settings::text_of(settings->listen);

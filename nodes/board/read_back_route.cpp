@@ -1,8 +1,8 @@
 // POST exams/NUMBER/read-back: a report as the hospital will decode it, before it is signed.
 // It needs only a query, which a centre answers from its own state even when it is cut off.
 #include "messages/hl7/reports/read_back.hpp"
+#include "nodes/board/api_call.hpp"
 #include "nodes/board/board.hpp"
-#include "nodes/board/call.hpp"
 #include "nodes/board/exams/recent_exams.hpp"
 
 namespace vigie::board {
@@ -34,7 +34,7 @@ void Board::read_back(const Call& call) {
   const auto respond = [this, request = call.kept, reply = call.reply, exam = call.rest,
                         text = typed->get<std::string>()](const QueryReply& found) {
     WebAnswer why;
-    Guest* guest = reception_->guest(*request, why);
+    User* guest = login_service_->guest(*request, why);
     if (!guest) return reply(why);
     const bool is_found = found.code == Errc::ok;
     const RecentExams::Entry* known = nullptr;

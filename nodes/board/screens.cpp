@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
-#include "nodes/board/json/asked.hpp"
-#include "nodes/board/json/moments.hpp"
+#include "nodes/board/json/request_parameters.hpp"
+#include "nodes/board/json/timestamps.hpp"
 
 namespace vigie::board {
 namespace {
@@ -16,12 +16,12 @@ constexpr Millis beat_every{2'500};
 }  // namespace
 
 void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& web_socket) {
-  if (reception_.is_for_other_person(request)) {
+  if (login_service_.is_for_other_person(request)) {
     web_socket->send(Json{{"op", "logged_out"}}.dump());
     return web_socket->close();
   }
-  const Login* login = reception_.login(request);
-  Guest* guest = login ? reception_.guest_of(*login) : nullptr;
+  const Login* login = login_service_.login(request);
+  User* guest = login ? login_service_.guest_of(*login) : nullptr;
   Role role{};
   const bool has_role =
       guest && role_of(request.value("role"), role) &&
@@ -37,7 +37,7 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
   web_socket->on_close = [this, number] {
     const auto at = screens_.find(number);
     if (at == screens_.end()) return;
-    Guest* mine = reception_.guest_named(at->second.account);
+    User* mine = login_service_.guest_named(at->second.account);
     if (mine) mine->seat->leave(at->second.listener);
     screens_.erase(at);
   };
@@ -59,15 +59,15 @@ void Screens::hear(std::uint64_t number, std::string_view text) {
   Screen& screen = at->second;
   const BootTime now = client::boot_now();
   screen.heard = now;
-  Login* login = reception_.login(screen.request);
-  Guest* guest = login ? reception_.guest_of(*login) : nullptr;
+  Login* login = login_service_.login(screen.request);
+  User* guest = login ? login_service_.guest_of(*login) : nullptr;
   if (!guest) {
     screen.web->send(Json{{"op", "logged_out"}}.dump());
     return screen.web->close();
   }
   const auto active = beat.find("active"), mark = beat.find("mark");
   if (active != beat.end() && *active == true && !login->is_locked) login->active = now;
-  reception_.look(*login);
+  login_service_.look(*login);
   Json answer = {{"op", "beat"},
                  {"mark", mark != beat.end() && mark->is_number() ? *mark : Json()},
                  {"now", views::iso_utc(utc_now())},
@@ -79,7 +79,7 @@ void Screens::hear(std::uint64_t number, std::string_view text) {
 void Screens::sweep() {
   const BootTime now = client::boot_now();
   for (const auto& [number, screen] : screens_) {
-    if (!reception_.login(screen.request)) {
+    if (!login_service_.login(screen.request)) {
       screen.web->send(Json{{"op", "logged_out"}}.dump());
       screen.web->close();
     } else if (now - screen.heard >= beats_max) {

@@ -8,15 +8,16 @@
 #include <string>
 #include <string_view>
 
+#include "nodes/board/directory_cache.hpp"
 #include "nodes/board/http/web.hpp"
-#include "nodes/board/names.hpp"
-#include "nodes/board/reception.hpp"
+#include "nodes/board/login_service.hpp"
 
 namespace vigie::board {
 
 class Screens {
  public:
-  Screens(Reception& reception, const Names& names) : reception_(reception), names_(names) {}
+  Screens(LoginService& reception, const DirectoryCache& names)
+      : login_service_(reception), names_(names) {}
 
   void open(const WebRequest& request, const std::shared_ptr<WebSocket>& web_socket);
   /// Once a second: who is silent is asked, and in the end let go.
@@ -33,8 +34,8 @@ class Screens {
   };
   void hear(std::uint64_t number, std::string_view text);
 
-  Reception& reception_;
-  const Names& names_;
+  LoginService& login_service_;
+  const DirectoryCache& names_;
   std::map<std::uint64_t, Screen> screens_;
   std::uint64_t next_ = 1;
 };

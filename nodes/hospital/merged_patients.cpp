@@ -6,7 +6,7 @@
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/syntax/message.hpp"
-#include "nodes/hospital/sealed_edits.hpp"
+#include "nodes/hospital/payload_edits.hpp"
 
 namespace vigie::hospital {
 namespace {

@@ -7,8 +7,8 @@
 #include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/syntax/message.hpp"
+#include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/revision.hpp"
-#include "nodes/hospital/sealed_edits.hpp"
 
 namespace vigie::hospital {
 namespace {

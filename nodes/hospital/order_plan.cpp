@@ -21,8 +21,8 @@
 #include "nodes/hospital/order_run.hpp"
 #include "nodes/hospital/patient_match.hpp"
 #include "nodes/hospital/patient_updates.hpp"
+#include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/revision.hpp"
-#include "nodes/hospital/sealed_edits.hpp"
 #include "nodes/hospital/shared_context.hpp"
 
 namespace vigie::hospital {

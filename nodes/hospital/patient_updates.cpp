@@ -13,8 +13,8 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/patient_match.hpp"
+#include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/revision.hpp"
-#include "nodes/hospital/sealed_edits.hpp"
 
 namespace vigie::hospital {
 namespace {

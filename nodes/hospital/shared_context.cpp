@@ -9,7 +9,7 @@
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "nodes/hospital/patient_match.hpp"
-#include "nodes/hospital/sealed_edits.hpp"
+#include "nodes/hospital/payload_edits.hpp"
 
 namespace vigie::hospital {
 namespace {

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <utility>
 
-#include "actors/core/room/look_up.hpp"
+#include "actors/core/room/exam_lookup.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/wire.hpp"
 #include "ops/telemetry/log.hpp"

@@ -13,7 +13,7 @@
 #include <system_error>
 #include <utility>
 
-#include "nodes/link/patient_threads.hpp"
+#include "nodes/link/batch_scheduling.hpp"
 
 namespace vigie::link {
 namespace {
@@ -50,7 +50,7 @@ std::int64_t steady_us() {
 
 struct LinkThread::Sockets {
   Sockets(const LinkSettings& settings, Stats& stats, Handler& handler,
-          ZapHandler::Judge peer_judge, ZapHandler::Judge client_judge, Names::Found found)
+          ZapHandler::Judge peer_judge, ZapHandler::Judge client_judge, NameResolver::Found found)
       : peer_zap(peer_context, false, std::move(peer_judge)),
         client_zap(client_context, true, std::move(client_judge)),
         peer_router(make_router(peer_context, settings, kind_of_peers(settings))),
@@ -212,7 +212,7 @@ Result<void> LinkThread::make_sockets() try {
       return found;
     };
   };
-  const PatientThreads of_zeromq;
+  const BatchScheduling of_zeromq;
   sockets_ = std::make_unique<Sockets>(
       settings_, stats_, handler_,
       judge(true,
@@ -325,7 +325,7 @@ void LinkThread::fill(Batch& batch, zmq::socket_t& router, std::size_t frame_byt
     } else {
       bytes += body.size();
       ++batch.count;
-      giving_way_.heard(bytes);
+      yield_policy_.heard(bytes);
     }
   }
 }
@@ -429,10 +429,10 @@ void LinkThread::sleep() {
   const std::int64_t due = wake_at_.load();
   const std::int64_t wait = due == 0 ? -1 : std::clamp<std::int64_t>(due - boot_ms(), 0, 60'000);
   int ready = ::poll(waits_.data(), waits_.size(), static_cast<int>(wait));
-  if (ready > 0 && giving_way_.is_due()) {
+  if (ready > 0 && yield_policy_.is_due()) {
     const std::int64_t begun = steady_us();
     for (int i = 0; i < 2; ++i) sched_yield();
-    giving_way_.took(steady_us() - begun);
+    yield_policy_.took(steady_us() - begun);
     ready = ::poll(waits_.data(), waits_.size(), 0);
   }
   VIGIE_ASSERT(ready >= 0 || errno == EINTR);

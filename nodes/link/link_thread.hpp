@@ -15,12 +15,12 @@
 #include <vector>
 #include <zmq.hpp>
 
-#include "nodes/link/giving_way.hpp"
 #include "nodes/link/link.hpp"
 #include "nodes/link/mailbox.hpp"
 #include "nodes/link/peers.hpp"
 #include "nodes/link/self_test.hpp"
 #include "nodes/link/sockets.hpp"
+#include "nodes/link/yield_policy.hpp"
 #include "nodes/link/zap.hpp"
 
 namespace vigie::link {
@@ -112,7 +112,7 @@ class LinkThread {
   std::vector<ClientFrame> client_frames_;
   std::vector<PeerFrame> peer_frames_;
   std::vector<pollfd> waits_;
-  GivingWay giving_way_;
+  YieldPolicy yield_policy_;
   bool peers_ready_ = true;
   bool clients_ready_ = true;
   bool zap_ready_ = true;

@@ -11,7 +11,7 @@
 #include <zmq.hpp>
 
 #include "nodes/link/link.hpp"
-#include "nodes/link/names.hpp"
+#include "nodes/link/name_resolver.hpp"
 #include "nodes/link/sockets.hpp"
 
 namespace vigie::link {
@@ -20,7 +20,7 @@ class Peers {
  public:
   /// @param found See Names: it must bring about named(), on the link thread.
   Peers(zmq::context_t& context, const LinkSettings& settings, Stats& stats, Handler& handler,
-        Names::Found found)
+        NameResolver::Found found)
       : context_(context),
         settings_(settings),
         stats_(stats),
@@ -73,7 +73,7 @@ class Peers {
   std::uint64_t made_ = 0;  ///< names monitors: an inproc name may not be free again at once
   All peers_;
   std::map<std::string, std::string> addresses_;  ///< of names, the last that was found
-  Names names_;
+  NameResolver names_;
 };
 
 }  // namespace vigie::link

@@ -7,7 +7,7 @@
 #include <thread>
 #include <utility>
 
-#include "nodes/link/names.hpp"
+#include "nodes/link/name_resolver.hpp"
 
 namespace vigie::link {
 namespace {

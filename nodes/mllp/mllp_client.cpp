@@ -29,7 +29,7 @@ BootTime now() {
   return {std::chrono::duration_cast<std::chrono::milliseconds>(since).count()};
 }
 
-delivery::Patience patience_of(const DoorTimes& times) {
+delivery::DeliveryTimeouts patience_of(const DoorTimes& times) {
   return {times.ack_max,       times.application_max,   times.slow_after,
           times.backoff_min,   times.backoff_first_max, times.backoff_max,
           times.trouble_first, times.refusals_max,      times.temporary_max};
@@ -55,7 +55,7 @@ MllpClient::MllpClient(Loop& loop, const DoorTimes& times, const hospital::LiveF
     : loop_(loop),
       feed_(feed),
       tls_(std::move(tls)),
-      courier_(patience_of(times)),
+      queue_(patience_of(times)),
       reader_(answer_bytes_max) {}
 
 MllpClient::~MllpClient() {
@@ -70,11 +70,11 @@ void MllpClient::tell(const std::function<void(delivery::Steps&)>& what) {
     std::visit([this](const auto& one) { carry_out(one); }, step);
   }
   loop_.cancel(std::exchange(timer_, 0));
-  const auto due = courier_.next_due();
+  const auto due = queue_.next_due();
   if (!due) return;
   timer_ = loop_.after(std::max(*due - now(), 0_ms), [this] {
     timer_ = 0;
-    tell([this](delivery::Steps& out) { courier_.passed(now(), out); });
+    tell([this](delivery::Steps& out) { queue_.passed(now(), out); });
   });
 }
 
@@ -83,11 +83,11 @@ void MllpClient::enqueue(const std::string& id, ExamId exam, std::string bytes, 
   Message& message = messages_[id];
   message.bytes = std::move(bytes);
   message.done.push_back(std::move(done));
-  tell([&](delivery::Steps& out) { courier_.add(id, exam, now(), out, is_notice); });
+  tell([&](delivery::Steps& out) { queue_.add(id, exam, now(), out, is_notice); });
 }
 
 void MllpClient::withdraw(const std::string& id) {
-  if (courier_.withdraw(id)) finish(id, SendOutcome::withdrawn, {});
+  if (queue_.withdraw(id)) finish(id, SendOutcome::withdrawn, {});
 }
 
 void MllpClient::finish(const std::string& id, SendOutcome outcome, const std::string& detail) {
@@ -182,19 +182,19 @@ void MllpClient::ready() {
   loop_.change(watch_, stream_->wanted());
   if (open_ || !stream_->is_ready()) return;
   open_ = true;
-  tell([this](delivery::Steps& out) { courier_.opened(now(), out); });
+  tell([this](delivery::Steps& out) { queue_.opened(now(), out); });
 }
 
 void MllpClient::answered(const std::string& frame) {
   const hl7::Feed unknown;
   const hl7::Feed& feed = feed_.feed ? *feed_.feed : unknown;
   const hl7::AckReading ack = hl7::parse_ack(frame, {}, feed);
-  tell([&](delivery::Steps& out) { courier_.answered(ack, now(), out); });
+  tell([&](delivery::Steps& out) { queue_.answered(ack, now(), out); });
 }
 
 void MllpClient::lost(std::string why) {
   close();
-  tell([&](delivery::Steps& out) { courier_.lost(std::move(why), now(), out); });
+  tell([&](delivery::Steps& out) { queue_.lost(std::move(why), now(), out); });
 }
 
 std::string MllpClient::why_lost() const {

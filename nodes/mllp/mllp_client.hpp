@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/delivery/courier.hpp"
+#include "actors/core/delivery/delivery_queue.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/node/report_sender.hpp"
@@ -76,7 +76,7 @@ class MllpClient {
   Loop& loop_;
   const hospital::LiveFeed& feed_;
   std::shared_ptr<TlsContext> tls_;
-  delivery::Courier courier_;
+  delivery::DeliveryQueue queue_;
   std::map<std::string, Message, std::less<>> messages_;
   TimerId timer_ = 0;  ///< the core's next_due()
   std::uint64_t attempt_ = 0;

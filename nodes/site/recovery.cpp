@@ -4,7 +4,7 @@
 
 #include "actors/core/room/load_room.hpp"
 #include "actors/host/host.hpp"
-#include "messages/codec/kept_codec.hpp"
+#include "messages/codec/stored_reports_codec.hpp"
 #include "messages/types/node/failpoint.hpp"
 
 namespace vigie::site {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/core/room/look_up.hpp"
+#include "actors/core/room/exam_lookup.hpp"
 
 namespace vigie::site {
 void RoomLookup::find(std::vector<ExamQuery> queries,

@@ -14,20 +14,21 @@ SECTIONS = {
     'actors/host/lookups.cpp': ('directory',),
     'actors/host/node_status.cpp': ('status',),
     'actors/core/views/exam_view.cpp': ('exams', 'exam'),
-    'actors/core/views/figures.cpp': ('figures',),
+    'actors/core/views/area_statistics.cpp': ('figures',),
     'actors/core/views/incidents.cpp': ('incidents',),
-    'actors/core/views/look.cpp': ('exams', 'kept'),
+    'actors/core/views/queries.cpp': ('exams', 'kept'),
     'actors/core/views/roster_view.cpp': ('roster', 'readers'),
     'actors/core/views/why_view.cpp': ('why',),
     'nodes/vigie/common/live_directory.cpp': ('directory',),
     'nodes/vigie/admin/verb_directory.cpp': ('directory',),
     'nodes/vigie/query/verb_incidents.cpp': ('incidents',),
 }
-SECTIONS |= {f'nodes/vigie/verb_{verb}.cpp': ('Other subcommands',) for verb in (
-    'backup', 'doctor', 'feed', 'finding', 'init', 'journal', 'kept', 'key', 'level', 'recover', 'replay',
-    'resend', 'restore', 'site', 'submit', 'verify', 'watch')}
+SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for folder, verbs in {
+    'admin': ('feed', 'finding', 'init', 'key', 'level', 'resend', 'site', 'submit'),
+    'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
+    'query': ('doctor', 'watch')}.items() for verb in verbs}
 #: Words of people, not of programs; names; and figures that have their own page.
-LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'strokes.cpp',
+LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
             'words.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.
 WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\})'
@@ -43,7 +44,7 @@ def sections() -> dict[str, set[str]]:
 
 
 def sources() -> dict[str, str]:
-    paths = [ROOT / name for name in SECTIONS] + sorted((ROOT / 'nodes/vigie').glob('*.?pp'))
+    paths = [ROOT / name for name in SECTIONS] + sorted((ROOT / 'nodes/vigie').rglob('*.?pp'))
     return {str(path.relative_to(ROOT)): path.read_text(encoding='utf-8')
             for path in paths if path.name not in LEFT_OUT}
 

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/room/look_up.hpp"
+#include "actors/core/room/exam_lookup.hpp"
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "nodes/hospital/order_run.hpp"

@@ -93,7 +93,7 @@ constexpr bool is_given(std::size_t command) {
 /// From here on in the variant they steer an exam under way or the guard (exam_command.hpp,
 /// guard_command.hpp), most of them in
 /// vain where the exam has moved on: so these count when they were answered OK, and not once only.
-constexpr std::size_t steering_from = Command(ReviseProtocol{}).index();
+const std::size_t steering_from = Command(ReviseProtocol{}).index();
 constexpr std::uint64_t steered_min = 10;
 
 /// A node's own, which nobody is answered.

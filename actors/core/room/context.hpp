@@ -308,7 +308,7 @@ void rename_owners(Context& ctx, Exam& exam, FedTime before, SiteId owner = {});
 bool is_delivered(const Exam& exam);
 void delivered_if_complete(Context& ctx, Exam& exam);
 void close_exam(Context& ctx, ExamId id);
-// contact.cpp
+// lost_connections.cpp
 /// He speaks through the door of this entry, after one had lost him.
 void find_door(Context& ctx, SessionId session);
 // deadlines.cpp

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/core/room/sight.hpp"
+#include "actors/core/room/visibility.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::views {

@@ -1,7 +1,7 @@
 // A poison entry (faults F33): one that ends the process three times is not tried again. The node
 // then applies nothing from there on; it votes, replicates and shows what it knows, so that the
 // federation keeps its log and its majority until a repaired program is installed. It should not
-// lead: succession.hpp.
+// lead: leadership_transfer.hpp.
 #pragma once
 
 #include <string>

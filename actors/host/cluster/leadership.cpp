@@ -20,7 +20,7 @@ constexpr Millis calendars_extended_before = 24_h * 300;
 }  // namespace
 
 Leadership::Leadership(Shell& shell, const Halting& halting, Peers& peers, Proposals& proposals,
-                       Leases& leases, MemberOrders& orders)
+                       Leases& leases, MembershipChanges& orders)
     : Part(shell),
       halting_(halting),
       peers_(peers),

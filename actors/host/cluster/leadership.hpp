@@ -6,7 +6,7 @@
 #include "actors/host/base/proposals.hpp"
 #include "actors/host/base/shell.hpp"
 #include "actors/host/cluster/leases.hpp"
-#include "actors/host/cluster/member_orders.hpp"
+#include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
 
 namespace vigie::actors {
@@ -14,7 +14,7 @@ namespace vigie::actors {
 class Leadership : Part {
  public:
   Leadership(Shell& shell, const Halting& halting, Peers& peers, Proposals& proposals,
-             Leases& leases, MemberOrders& orders);
+             Leases& leases, MembershipChanges& orders);
 
   /// Begins or ends it, as the replica says, and does what is due.
   void work(Now now);
@@ -45,7 +45,7 @@ class Leadership : Part {
   Peers& peers_;
   Proposals& proposals_;
   Leases& leases_;
-  MemberOrders& orders_;
+  MembershipChanges& orders_;
   BootTime found_at_, extend_calendars_at_;  ///< not again before
   bool tick_proposed_ = false;
   Level level_proposed_;

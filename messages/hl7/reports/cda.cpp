@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "messages/hl7/reports/bearer.hpp"
+#include "messages/hl7/reports/document_subject.hpp"
 #include "messages/hl7/reports/oid.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/syntax/message.hpp"

@@ -19,7 +19,7 @@
 #include <deque>
 #include <optional>
 
-#include "nodes/board/http/wire.hpp"
+#include "nodes/board/http/web_stream.hpp"
 
 namespace vigie::board {
 namespace {
@@ -110,7 +110,7 @@ class Counted {
 
 class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
  public:
-  Channel(Wire stream, std::shared_ptr<Counted> counted)
+  Channel(WebStream stream, std::shared_ptr<Counted> counted)
       : stream_(std::move(stream)), counted_(std::move(counted)) {}
 
   void accept(std::shared_ptr<Incoming> message, WebRequest request) {
@@ -177,7 +177,7 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
     });
   }
 
-  ws::stream<Wire> stream_;
+  ws::stream<WebStream> stream_;
   std::shared_ptr<Counted> counted_;
   beast::flat_buffer buffer_;
   std::deque<std::string> queue_;
@@ -188,7 +188,7 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
 /// One connection, until it is a socket.
 class Exchange : public std::enable_shared_from_this<Exchange> {
  public:
-  Exchange(Wire stream, Server& server, std::string from)
+  Exchange(WebStream stream, Server& server, std::string from)
       : stream_(std::move(stream)),
         counted_(std::make_shared<Counted>(server)),
         from_(std::move(from)) {}
@@ -297,7 +297,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     beast::get_lowest_layer(stream_).close();
   }
 
-  Wire stream_;
+  WebStream stream_;
   std::shared_ptr<Counted> counted_;
   std::string from_;
   beast::flat_buffer buffer_{web_header_bytes + web_body_bytes};
@@ -431,7 +431,7 @@ class BeastWeb : public Web {
     if (error || server_.connections >= web_connections) return;
     socket.set_option(Tcp::no_delay(true), error);
     Plain plain(std::move(socket));
-    Wire wire = tls_ ? Wire(std::move(plain), *tls_) : Wire(std::move(plain));
+    WebStream wire = tls_ ? WebStream(std::move(plain), *tls_) : WebStream(std::move(plain));
     std::make_shared<Exchange>(std::move(wire), server_, from)->begin();
   }
 

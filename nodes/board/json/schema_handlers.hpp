@@ -14,9 +14,9 @@
 #include <vector>
 
 #include "messages/schema/vigie.capnp.h"
+#include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/schema_json.hpp"
 #include "nodes/board/json/schema_parts.hpp"
-#include "nodes/board/json/sealed_json.hpp"
 
 namespace vigie::board::handlers {
 

@@ -16,10 +16,10 @@
 #include "messages/schema/vigie.capnp.h"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/wire.hpp"
-#include "nodes/board/json/moments.hpp"
+#include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/schema_handlers.hpp"
 #include "nodes/board/json/schema_parts.hpp"
-#include "nodes/board/json/sealed_json.hpp"
+#include "nodes/board/json/timestamps.hpp"
 
 namespace vigie::board {
 namespace {

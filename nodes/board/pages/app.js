@@ -3,11 +3,12 @@
 import {notificationPermission, setScreenTitle, useAlarm, useWakefulTab} from './common/alarms.js';
 import {flushDrafts, restoreDrafts} from './common/drafts.js';
 import {keySettings, knownKeys} from './common/keys.js';
+import {language, placeName, say, setLanguage} from './common/labels.js';
 import {actAs, call, Link, watchDoor} from './common/link.js';
 import {useIsSoundBlocked} from './common/sound.js';
 import {age, Button, clock, Dialog, h, Trouble, useAction, useTicks} from './common/ui.js';
-import {language, placeName, say, setLanguage} from './common/words.js';
-import {Locked, LogIn} from './doors.js';
+import {Locked, LogIn} from './login.js';
+
 
 
 /** @typedef {import('./common/types').Me} Me */

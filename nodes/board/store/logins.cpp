@@ -29,20 +29,20 @@ void Logins::sweep(BootTime now) {
   std::erase_if(all_, [&](const auto& entry) { return now - entry.second.begun >= lasts_; });
 }
 
-Millis Tries::wait(const std::string& who, BootTime now) const {
+Millis LoginThrottle::wait(const std::string& who, BootTime now) const {
   const auto at = all_.find(who);
   if (at == all_.end()) return {};
   const Millis pause = std::min(Millis{250} * (1ll << std::min(at->second.count, 10)), wait_max);
   return std::max(at->second.last + pause - now, Millis{0});
 }
 
-void Tries::failed(const std::string& who, BootTime now) {
+void LoginThrottle::failed(const std::string& who, BootTime now) {
   Failures& failures = all_[who];
   ++failures.count;
   failures.last = now;
 }
 
-void Tries::sweep(BootTime now) {
+void LoginThrottle::sweep(BootTime now) {
   std::erase_if(all_,
                 [&](const auto& entry) { return now - entry.second.last >= forgotten_after; });
 }

@@ -36,7 +36,7 @@ class Logins {
 
 /// Each wrong password doubles the wait before the next is looked at, up to a quarter of a minute.
 /// Nobody is ever locked out, and who guesses elsewhere slows nobody here.
-class Tries {
+class LoginThrottle {
  public:
   static constexpr Millis wait_max{15'000};
   static constexpr Millis forgotten_after{15 * 60'000};

@@ -12,7 +12,7 @@
 #include "config/settings/settings.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/cli.hpp"
-#include "nodes/vigie/common/typed.hpp"
+#include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {
 namespace fs = std::filesystem;

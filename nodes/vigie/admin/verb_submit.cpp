@@ -11,7 +11,7 @@
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/request.hpp"
-#include "nodes/vigie/common/typed.hpp"
+#include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
 
 namespace vigie::cli {

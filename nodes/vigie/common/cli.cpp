@@ -17,7 +17,7 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/common/typed.hpp"
+#include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {
 namespace fs = std::filesystem;

@@ -9,7 +9,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/why_text.hpp"
@@ -39,7 +39,7 @@ constexpr Millis patience_for_texts{3000};
 
 }  // namespace
 
-int DeskWorker::run() {
+int Console::run() {
   if (const auto up = connect(); !up) return complain(up.error());
   if (is_typed_) sit_down();
   if (const auto begun = begin(); !begun) {
@@ -71,7 +71,7 @@ int DeskWorker::run() {
 }
 
 /// Who wrote what no centre has needs it. @return the exit code
-int DeskWorker::give_back_texts(int code) const {
+int Console::give_back_texts(int code) const {
   if (!is_typed_ || unsafe_.empty()) return code;
   for (const auto& [report, text] : unsafe_) {
     std::cerr << "vigie: " << text.text << " : aucun centre ne dit avoir ce texte, gardez-le :\n"
@@ -80,20 +80,20 @@ int DeskWorker::give_back_texts(int code) const {
   return code == Exit::ok ? try_again : code;
 }
 
-void DeskWorker::at_connection(const client::ConnectionNews& news) {
+void Console::at_connection(const client::ConnectionNews& news) {
   if (news.up) look_at_kept();
   if (is_by_hand() && !cut_since_.empty()) return;  // it goes round until somebody leads
   Worker::at_connection(news);
 }
 
-void DeskWorker::at_news(const CentreNews& news) {
+void Console::at_news(const CentreNews& news) {
   const std::string since = news.has_leader ? std::string() : clock_text(news.since);
   const std::string before = std::exchange(cut_since_, since);
   if (is_by_hand() && !since.empty() && before == since) return;
   Worker::at_news(news);
 }
 
-void DeskWorker::tell_of_waiting() {
+void Console::tell_of_waiting() {
   if (!is_by_hand()) return;
   for (auto& [number, waiting] : waiting_) {
     if (waiting.is_told || client_->now() - waiting.since < 3_s) continue;
@@ -110,18 +110,18 @@ void DeskWorker::tell_of_waiting() {
   }
 }
 
-DeskWorker::Waiting DeskWorker::written(const Command& command) const {
+Console::Waiting Console::written(const Command& command) const {
   const ExamId exam = exam_of(command);
   return {place_.exam(exam), client_->now(), false, text_in(command), phone_of(exam)};
 }
 
-void DeskWorker::sent_text(const Command& command) const {
+void Console::sent_text(const Command& command) const {
   if (is_report(command)) unsafe_[report_in(command)] = written(command);
 }
 
-void DeskWorker::text_is_safe(const Command& command) const { unsafe_.erase(report_in(command)); }
+void Console::text_is_safe(const Command& command) const { unsafe_.erase(report_in(command)); }
 
-std::string DeskWorker::unsafe_texts() const {
+std::string Console::unsafe_texts() const {
   std::string all;
   for (const auto& [report, text] : unsafe_) {
     all += (all.empty() ? "" : " ; ") + text.text +
@@ -130,7 +130,7 @@ std::string DeskWorker::unsafe_texts() const {
   return all;
 }
 
-void DeskWorker::look_at_kept() {
+void Console::look_at_kept() {
   look_at_kept_ = client_->now() + 5_s;
   const std::string person =
       place_.client.person ? std::to_string(place_.client.person.value) : std::string();
@@ -154,7 +154,7 @@ void DeskWorker::look_at_kept() {
 }
 
 /// Another centre kept them: whether they are in the room this one knows too.
-void DeskWorker::look_elsewhere(const std::string& site) {
+void Console::look_elsewhere(const std::string& site) {
   for (const Json& row : kept_.elsewhere(site)) {
     ask_quietly(QueryKind::exam, row.value("exam", ""), [this, row](const Json& exam) {
       if (!has_report(exam, row.value("report", "")) || !kept_.forget(row)) return;
@@ -163,18 +163,18 @@ void DeskWorker::look_elsewhere(const std::string& site) {
   }
 }
 
-void DeskWorker::look_at_filed(const Json& row) {
+void Console::look_at_filed(const Json& row) {
   const auto tell = [this, row](const Json& exam) { tell_filed(row, exam); };
   look_up(QueryKind::exam, row.value("exam", ""), tell,
           [tell](const std::string&) { tell(Json::object()); });
 }
 
-void DeskWorker::tell_filed(const Json& row, const Json& exam) {
+void Console::tell_filed(const Json& row, const Json& exam) {
   say("filed", row, filed_text(row, exam));
   if (is_by_hand()) look_at_text(exam, row.value("exam", ""));
 }
 
-void DeskWorker::look_at_texts() {
+void Console::look_at_texts() {
   for (const auto& [number, draft] : typing_->kept()) {
     client_->query(QueryKind::exam, number, [this, number = number](const QueryReply& reply) {
       const Json exam = json_in(reply);
@@ -183,7 +183,7 @@ void DeskWorker::look_at_texts() {
   }
 }
 
-void DeskWorker::look_at_text(const Json& exam, const std::string& number) {
+void Console::look_at_text(const Json& exam, const std::string& number) {
   const auto draft = typing_->kept().find(number);
   if (draft == typing_->kept().end()) return;
   if (has_text(exam, place_.name, draft->second)) {
@@ -194,7 +194,7 @@ void DeskWorker::look_at_text(const Json& exam, const std::string& number) {
 }
 
 /// One for each desk of a person in a federation: another one may be of the same name.
-std::string DeskWorker::texts_file() const {
+std::string Console::texts_file() const {
   const auto key = link::read_public_key_file(place_.client.key_file.string());
   std::uint64_t start = 0;
   for (std::size_t i = 0; key && i < 8; ++i) start = start << 8 | (*key)[i];
@@ -202,8 +202,8 @@ std::string DeskWorker::texts_file() const {
          std::string(name_of(place_.client.role)) + '-' + to_hex({0, start}).substr(16);
 }
 
-void DeskWorker::sit_down() {
-  Typing::Desk desk;
+void Console::sit_down() {
+  ConsoleInput::Desk desk;
   desk.name = place_.name;
   desk.word = [this](const std::string& line) { obey_line(line); };
   desk.say = [this](const std::string& text) { say("writing", {{"text", text}}, text); };
@@ -219,11 +219,12 @@ void DeskWorker::sit_down() {
   };
   desk.texts = texts_file();
   // Several people in one program have no line each; programs want what they had.
-  typing_ = std::make_unique<Typing>(!globals_.json && flags_.people.size() < 2, std::move(desk));
+  typing_ =
+      std::make_unique<ConsoleInput>(!globals_.json && flags_.people.size() < 2, std::move(desk));
   look_at_texts();
 }
 
-void DeskWorker::obey_line(const std::string& line) {
+void Console::obey_line(const std::string& line) {
   if (typed_anywhere(line)) return;
   const std::string word = bare_word(line);
   const auto all = help();
@@ -233,7 +234,7 @@ void DeskWorker::obey_line(const std::string& line) {
   say_usage(word + " : ce mot va seul, rien n'est fait");
 }
 
-void DeskWorker::write(Errand errand, const std::string& begun) {
+void Console::write(Errand errand, const std::string& begun) {
   static constexpr std::string_view of_file = "--report ";
   if (begun + ' ' == of_file) return say_usage("--report FICHIER : de quel fichier ?");
   if (!begun.starts_with(of_file)) return typing_->write(std::move(errand), begun);
@@ -242,7 +243,7 @@ void DeskWorker::write(Errand errand, const std::string& begun) {
   typing_->write_whole(std::move(errand), *text);
 }
 
-void DeskWorker::leave() {
+void Console::leave() {
   const bool is_busy = !unsafe_.empty() || is_waiting_to_type();
   if (!is_by_hand() && is_busy) return void(leaves_when_safe_ = true);
   std::string left = unsafe_texts();
@@ -258,7 +259,7 @@ void DeskWorker::leave() {
   say_usage(left + " (quitter encore : vous partez quand même)");
 }
 
-bool DeskWorker::typed_anywhere(const std::string& line) {
+bool Console::typed_anywhere(const std::string& line) {
   const std::string word = line.substr(0, line.find(' '));
   const std::string rest = word.size() < line.size() ? line.substr(word.size() + 1) : "";
   if (word == "quitter") return leave(), true;
@@ -274,24 +275,24 @@ bool DeskWorker::typed_anywhere(const std::string& line) {
   return true;
 }
 
-void DeskWorker::say_if_cut(const Json& reply) const {
+void Console::say_if_cut(const Json& reply) const {
   const std::string note = cut_list_note(reply, Language::french);
   if (!note.empty()) say("cut", {{"matching", reply.value("matching", Json())}}, note);
 }
 
-void DeskWorker::show(const Json& exam) {
+void Console::show(const Json& exam) {
   const auto id = place_.directory ? parse_exam_number(*place_.directory, exam.value("exam", ""))
                                    : Result<ExamId>(ExamId{});
   const std::string told = id ? told_of(*id) : std::string();
   say("seen", exam, exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
 }
 
-void DeskWorker::explain(const Json& why) {
+void Console::explain(const Json& why) {
   ask_quietly(QueryKind::exam, why.value("exam", ""),
               [this, why](const Json& exam) { say("seen", why, why_text(why, exam)); });
 }
 
-void DeskWorker::explain_words() const {
+void Console::explain_words() const {
   std::vector<Help> all = help();
   const bool any_text =
       std::any_of(all.begin(), all.end(), [](const Help& h) { return h.takes_text; });
@@ -306,7 +307,7 @@ void DeskWorker::explain_words() const {
   for (const Help& h : all) say("help", {{"word", h.word}}, h.word + " : " + h.meaning);
 }
 
-void DeskWorker::say_words(const std::string& line) const {
+void Console::say_words(const std::string& line) const {
   std::string names;
   for (const Help& h : help()) names += (names.empty() ? "" : " ") + bare_word(h.word);
   const std::string known = "mots : " + names + " voir pourquoi quitter (aide : ce qu'ils font)";
@@ -315,8 +316,8 @@ void DeskWorker::say_words(const std::string& line) const {
   say_usage(text);
 }
 
-void DeskWorker::settle_late(client::Session& session, const std::string& number, bool adopt,
-                             std::function<void(bool)> then) {
+void Console::settle_late(client::Session& session, const std::string& number, bool adopt,
+                          std::function<void(bool)> then) {
   const auto wrong = [this, then](const std::string& text) {
     say_usage(text);
     if (then) then(false);
@@ -334,12 +335,12 @@ void DeskWorker::settle_late(client::Session& session, const std::string& number
   look_up(QueryKind::exam, number, settle, wrong);
 }
 
-void DeskWorker::say_age() const {
+void Console::say_age() const {
   if (!is_cut_off() || !is_typed_) return;
   say("old", {{"since", cut_since_}}, "ceci date de " + cut_since_);
 }
 
-void DeskWorker::tell_questions(const Json& exam) const {
+void Console::tell_questions(const Json& exam) const {
   for (const Json& note : exam.value("notes", Json::array())) {
     if (note.value("event", "") != name_of(EventKind::info_requested)) continue;
     const std::string text = note.value("text", ""), number = exam.value("exam", "");
@@ -348,9 +349,9 @@ void DeskWorker::tell_questions(const Json& exam) const {
   }
 }
 
-void DeskWorker::look_up(QueryKind kind, const std::string& argument,
-                         std::function<void(const Json&)> then,
-                         std::function<void(const std::string&)> otherwise) {
+void Console::look_up(QueryKind kind, const std::string& argument,
+                      std::function<void(const Json&)> then,
+                      std::function<void(const std::string&)> otherwise) {
   client_->query(kind, argument, [this, argument, then, otherwise](const QueryReply& reply) {
     const Json json = json_in(reply);
     if (json.is_object()) say_age();
@@ -361,7 +362,7 @@ void DeskWorker::look_up(QueryKind kind, const std::string& argument,
   });
 }
 
-void DeskWorker::say(const std::string& op, Json more, const std::string& text) const {
+void Console::say(const std::string& op, Json more, const std::string& text) const {
   Json row = {{"op", op}, {"who", place_.name}, {"t", client::boot_now().value}};
   if (more.is_object()) row.update(more);
   if (typing_) typing_->note(field(row, "exam"));
@@ -369,14 +370,14 @@ void DeskWorker::say(const std::string& op, Json more, const std::string& text) 
   tell(globals_, row, is_by_hand() ? text : place_.name + " : " + text);
 }
 
-void DeskWorker::refused(const Command& command, const Answer& answer) const {
+void Console::refused(const Command& command, const Answer& answer) const {
   if (is_report(command) && answer.code != Errc::kept) {
     refused_[report_in(command)] = written(command);
   }
   Worker::refused(command, answer);
 }
 
-void DeskWorker::send(client::Session& session, Command command, client::Done done) const {
+void Console::send(client::Session& session, Command command, client::Done done) const {
   sent_text(command);
   const ExamId about = exam_of(command);
   const std::uint64_t typed = ++last_command_;
@@ -391,8 +392,8 @@ void DeskWorker::send(client::Session& session, Command command, client::Done do
   });
 }
 
-void DeskWorker::carry_out(client::Session& session, Command command,
-                           std::function<void(bool)> then) const {
+void Console::carry_out(client::Session& session, Command command,
+                        std::function<void(bool)> then) const {
   const Command told = command;
   const Role role = session.wish().role;
   send(session, std::move(command), [this, told, then, role](const Answer& answer) {
@@ -405,7 +406,7 @@ void DeskWorker::carry_out(client::Session& session, Command command,
   });
 }
 
-void DeskWorker::tell_done(const Command& command, const Answer& answer, Role role) const {
+void Console::tell_done(const Command& command, const Answer& answer, Role role) const {
   const ExamId exam = answer.exam ? answer.exam : exam_of(command);
   const std::string number = exam ? place_.exam(exam) : std::string();
   const std::string start = number.empty() ? "" : number + " : ";
@@ -435,7 +436,7 @@ void DeskWorker::tell_done(const Command& command, const Answer& answer, Role ro
 }
 
 /// What was said on the phone is a note; whoever said it knows whether the task is done by it.
-void DeskWorker::remind_of_critical(const std::string& exam, Role role) const {
+void Console::remind_of_critical(const std::string& exam, Role role) const {
   ask_quietly(QueryKind::exam, exam, [this, exam, role](const Json& row) {
     if (!has_task(row, TaskKind::critical_result)) return;
     const bool may = may_close(role, name_of(owner_of(TaskKind::critical_result)));
@@ -445,8 +446,8 @@ void DeskWorker::remind_of_critical(const std::string& exam, Role role) const {
   });
 }
 
-void DeskWorker::obey(client::Session& session, Result<Command> typed,
-                      std::function<void(bool)> then) {
+void Console::obey(client::Session& session, Result<Command> typed,
+                   std::function<void(bool)> then) {
   const auto* revision = typed ? std::get_if<ReviseReport>(&*typed) : nullptr;
   if (typed && revision && typing_) {
     Errand errand{place_.exam(revision->exam), said(*typed) + " de " + place_.exam(revision->exam),
@@ -472,8 +473,8 @@ void DeskWorker::obey(client::Session& session, Result<Command> typed,
   if (then) then(false);
 }
 
-void DeskWorker::add_to_report(client::Session& session, const ReviseReport& addendum,
-                               const std::function<void(bool)>& then) {
+void Console::add_to_report(client::Session& session, const ReviseReport& addendum,
+                            const std::function<void(bool)>& then) {
   const std::string number = place_.exam(addendum.exam);
   const auto send = [this, &session, addendum, then] { carry_out(session, addendum, then); };
   sent_text(addendum);  // it is nowhere yet
@@ -490,7 +491,7 @@ void DeskWorker::add_to_report(client::Session& session, const ReviseReport& add
   look_up(QueryKind::exam, number, look, [send](const std::string&) { send(); });
 }
 
-client::SessionHandler DeskWorker::handler() {
+client::SessionHandler Console::handler() {
   client::SessionHandler handler = Worker::handler();
   handler.attached = [this](client::Session& session, const Answer& answer) {
     const bool was_cut = !std::exchange(cut_since_, {}).empty();

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "nodes/vigie/console/worker.hpp"
-#include "nodes/vigie/terminal/typing.hpp"
-#include "nodes/vigie/text/kept.hpp"
+#include "nodes/vigie/terminal/console_input.hpp"
+#include "nodes/vigie/text/stored_reports.hpp"
 
 namespace vigie::cli {
 
@@ -20,7 +20,7 @@ struct Help {
   bool takes_text = false;    ///< of many lines: a report
 };
 
-class DeskWorker : public Worker {
+class Console : public Worker {
  public:
   using Worker::Worker;
 
@@ -140,10 +140,10 @@ class DeskWorker : public Worker {
   mutable std::uint64_t last_command_ = 0;
   void tell_of_waiting();
   std::string cut_since_;  ///< since when the centre has been cut off; empty: it is not
-  KeptReports kept_;
-  BootTime look_at_kept_;           ///< again
-  std::unique_ptr<Typing> typing_;  ///< null: nobody types
-  bool is_leaving_ = false;         ///< he was told what he leaves behind
+  StoredReports kept_;
+  BootTime look_at_kept_;                 ///< again
+  std::unique_ptr<ConsoleInput> typing_;  ///< null: nobody types
+  bool is_leaving_ = false;               ///< he was told what he leaves behind
 };
 
 }  // namespace vigie::cli

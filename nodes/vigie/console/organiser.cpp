@@ -8,7 +8,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
 #include "nodes/vigie/text/rings.hpp"
@@ -25,10 +25,10 @@ bool looks(const std::string& line) {
   return std::find(std::begin(words), std::end(words), line) != std::end(words);
 }
 
-class Organiser : public DeskWorker {
+class Organiser : public Console {
  public:
-  Organiser(const Globals& globals, const DeskFlags& flags, Place place, Plan plan)
-      : DeskWorker(globals, flags, std::move(place)), plan_(std::move(plan)) {
+  Organiser(const Globals& globals, const ConsoleFlags& flags, Place place, Plan plan)
+      : Console(globals, flags, std::move(place)), plan_(std::move(plan)) {
     is_typed_ = !is_short();
   }
 
@@ -373,7 +373,7 @@ Role role_of(const Place& place, const Plan& plan) {
   return place.client.role;
 }
 
-int organise(const Globals& globals, const DeskFlags& flags, Plan plan) {
+int organise(const Globals& globals, const ConsoleFlags& flags, Plan plan) {
   for (const std::string& order : plan.orders) {
     const std::string encoding(encoding_of(order));
     if (encoding == "UTF-8") continue;
@@ -397,7 +397,7 @@ int organise(const Globals& globals, const DeskFlags& flags, Plan plan) {
 }
 
 struct OrganiserWish {
-  DeskFlags flags;
+  ConsoleFlags flags;
   Plan plan;
 };
 

@@ -4,12 +4,12 @@
 #include <utility>
 
 #include "messages/types/exam_number.hpp"
-#include "nodes/vigie/console/reader_desk.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/console/reader_console.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 
-void ReaderDesk::note_order(const Event& event) {
+void ReaderConsole::note_order(const Event& event) {
   if (!event.card) return;
   constexpr std::size_t remembered_max = 64;
   const std::string number = place_.exam(event.exam);
@@ -19,7 +19,7 @@ void ReaderDesk::note_order(const Event& event) {
   if (event.kind == EventKind::procedure_changed) watched.seen.reset();
 }
 
-void ReaderDesk::fetch_order(const std::string& number, const std::function<void()>& then) {
+void ReaderConsole::fetch_order(const std::string& number, const std::function<void()>& then) {
   ask_quietly(QueryKind::exam, number, [this, number, then](const Json& exam) {
     Watched& watched = orders_[number];
     watched.order = order_in(exam);
@@ -28,7 +28,7 @@ void ReaderDesk::fetch_order(const std::string& number, const std::function<void
   });
 }
 
-void ReaderDesk::tell_order(const std::string& number) {
+void ReaderConsole::tell_order(const std::string& number) {
   const KnownOrder& order = orders_[number].order;
   if (order.side != Side::none) {
     say("side", {{"exam", number}, {"side", name_of(order.side)}},
@@ -37,7 +37,7 @@ void ReaderDesk::tell_order(const std::string& number) {
   if (order.is_changed) tell_change(number);
 }
 
-void ReaderDesk::tell_change(const std::string& number) {
+void ReaderConsole::tell_change(const std::string& number) {
   Watched& watched = orders_[number];
   watched.shown = watched.order;
   const bool is_in_hand = hand_ && place_.exam(hand_->exam) == number;
@@ -51,7 +51,7 @@ void ReaderDesk::tell_change(const std::string& number) {
           (is_in_hand ? "" : ' ' + number) + " : vous en avez pris connaissance");
 }
 
-void ReaderDesk::type_seen(const std::string& rest) {
+void ReaderConsole::type_seen(const std::string& rest) {
   const auto named = typed_exam_number(*place_.directory, rest);
   if (!named && (!rest.empty() || !hand_)) return say_usage("vu N : de quel examen ?");
   const std::string number = place_.exam(named ? *named : hand_->exam);
@@ -68,7 +68,7 @@ void ReaderDesk::type_seen(const std::string& rest) {
 }
 
 /// It counts at once: a centre that is cut off cannot answer, and still keeps a signed report.
-void ReaderDesk::acknowledge_change(const std::string& number) {
+void ReaderConsole::acknowledge_change(const std::string& number) {
   Watched& watched = orders_[number];
   if (!watched.shown) return say_usage(number + " : aucune modification à voir");
   const KnownOrder shown = *watched.shown;
@@ -85,7 +85,7 @@ void ReaderDesk::acknowledge_change(const std::string& number) {
   });
 }
 
-void ReaderDesk::tell_opinions(const Json& exam) {
+void ReaderConsole::tell_opinions(const Json& exam) {
   for (const Json& opinion : exam.value("opinions", Json::array())) {
     const std::string child = opinion.value("exam", ""), answer = opinion.value("text", "");
     if (answer.empty() || !told_opinions_.insert(child).second) continue;
@@ -99,8 +99,8 @@ void ReaderDesk::tell_opinions(const Json& exam) {
   }
 }
 
-Review ReaderDesk::review(const std::string& number, const std::string& word,
-                          const std::string& text) {
+Review ReaderConsole::review(const std::string& number, const std::string& word,
+                             const std::string& text) {
   Watched& watched = orders_[number];
   Review out = review_of(watched.order, text);
   if (word == "rectifier") review_correction(watched.report, text, out);
@@ -112,7 +112,7 @@ Review ReaderDesk::review(const std::string& number, const std::string& word,
   return out;
 }
 
-void ReaderDesk::warn_program(const std::string& number, const std::string& text) {
+void ReaderConsole::warn_program(const std::string& number, const std::string& text) {
   const Review found = review_of(orders_[number].order, text);
   const auto warn = [&](const std::string& code, const std::string& what, Json row) {
     row["exam"] = number;
@@ -129,8 +129,8 @@ void ReaderDesk::warn_program(const std::string& number, const std::string& text
   }
 }
 
-void ReaderDesk::send_from_pipe(const Errand& errand, const std::string& text,
-                                const std::function<void(bool)>& told) {
+void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text,
+                                   const std::function<void(bool)>& told) {
   const std::string number = errand.exam, refusal = review_of({}, text).refusal;
   if (!refusal.empty()) {
     exit_code_ = Exit::refused;
@@ -150,13 +150,13 @@ void ReaderDesk::send_from_pipe(const Errand& errand, const std::string& text,
   errand.send(text, told);
 }
 
-void ReaderDesk::write(Errand errand, const std::string& begun) {
+void ReaderConsole::write(Errand errand, const std::string& begun) {
   const std::string number = errand.exam, word = errand.word.substr(0, errand.word.find(' '));
   if (!is_by_hand()) {
     errand.send = [this, plain = errand](const std::string& text, const auto& told) {
       send_from_pipe(plain, text, told);
     };
-    return DeskWorker::write(std::move(errand), begun);
+    return Console::write(std::move(errand), begun);
   }
   if (word == "completer" || word == "rectifier") errand.what += critical_mark(errand.critical, "");
   errand.review = [this, number, word](const std::string& text) {
@@ -169,7 +169,7 @@ void ReaderDesk::write(Errand errand, const std::string& begun) {
       prepared(word == "rectifier" ? orders_[number].report : std::string());
     });
   };
-  DeskWorker::write(std::move(errand), begun);
+  Console::write(std::move(errand), begun);
 }
 
 }  // namespace vigie::cli

@@ -6,8 +6,8 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/common/typed.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/common/text_input.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 

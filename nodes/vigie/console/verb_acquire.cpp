@@ -9,20 +9,20 @@
 #include <utility>
 
 #include "messages/types/exam_number.hpp"
+#include "nodes/vigie/console/automatic_workers.hpp"
 #include "nodes/vigie/console/desk.hpp"
-#include "nodes/vigie/console/robots.hpp"
 #include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/context_text.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 namespace {
 
-class Technologists : public DeskWorker {
+class Technologists : public Console {
  public:
-  using DeskWorker::DeskWorker;
+  using Console::Console;
 
  private:
   Result<void> begin() override {
@@ -294,7 +294,7 @@ class Technologists : public DeskWorker {
   DayService day_service_;
 };
 
-int acquire(const Globals& globals, const DeskFlags& flags) {
+int acquire(const Globals& globals, const ConsoleFlags& flags) {
   const bool all = flags.automatic && flags.people.empty();
   auto people = choose_people(globals, flags, all ? Role::gateway : Role::technologist);
   if (!people) return complain(people.error());
@@ -310,7 +310,7 @@ void add_acquire(CLI::App& app, Globals& globals, int& code) {
                          "be a technologist: begin examinations, say when their images are "
                          "complete\nWhat regulator or reader ask of the hospital comes up. With "
                          "--auto: the technologists of all hospitals. `aide` explains the words.");
-  auto flags = std::make_shared<DeskFlags>();
+  auto flags = std::make_shared<ConsoleFlags>();
   add_desk_flags(*verb, *flags);
   verb->add_option("--acquire-seconds", flags->seconds,
                    "with --auto: from the protocol to the last image")

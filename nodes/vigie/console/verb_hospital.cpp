@@ -14,9 +14,9 @@
 namespace vigie::cli {
 namespace {
 
-class Hospital : public DeskWorker {
+class Hospital : public Console {
  public:
-  using DeskWorker::DeskWorker;
+  using Console::Console;
 
  private:
   Result<void> begin() override {
@@ -113,7 +113,7 @@ class Hospital : public DeskWorker {
   DayService day_service_;
 };
 
-int follow(const Globals& globals, const DeskFlags& flags) {
+int follow(const Globals& globals, const ConsoleFlags& flags) {
   auto people = choose_people(globals, flags, Role::requester);
   if (!people) return complain(people.error());
   people->resize(1);
@@ -128,7 +128,7 @@ void add_hospital(CLI::App& app, Globals& globals, int& code) {
       "be a hospital's requester: hear of its exams, answer, cancel, acknowledge\nQuestions, "
       "refusals with their recourse, protocols and reports come up. Requests are handed in with "
       "`vigie submit`, or on the phone. `aide` explains the words.");
-  auto flags = std::make_shared<DeskFlags>();
+  auto flags = std::make_shared<ConsoleFlags>();
   verb->add_option("--person", flags->people,
                    "as whom: id or name (default: whom the file of -C is of, else the first)")
       ->expected(1);

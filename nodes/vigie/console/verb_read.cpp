@@ -1,17 +1,17 @@
 // vigie read: the flags of a reader's desk.
 #include <CLI/CLI.hpp>
 
-#include "nodes/vigie/console/reader_desk.hpp"
-#include "nodes/vigie/console/robots.hpp"
+#include "nodes/vigie/console/automatic_workers.hpp"
+#include "nodes/vigie/console/reader_console.hpp"
 
 namespace vigie::cli {
 namespace {
 
-int read_exams(const Globals& globals, const DeskFlags& flags) {
+int read_exams(const Globals& globals, const ConsoleFlags& flags) {
   auto people = choose_people(globals, flags, Role::reader);
   if (!people) return complain(people.error());
   return run_all(flags, flags.automatic ? reading_robots(globals, flags, std::move(*people))
-                                        : workers_of<ReaderDesk>(globals, flags, *people));
+                                        : workers_of<ReaderConsole>(globals, flags, *people));
 }
 
 }  // namespace
@@ -23,7 +23,7 @@ void add_read(CLI::App& app, Globals& globals, int& code) {
       "pasted or edited, shown back and confirmed; from a pipe, and with --json, `signer TEXT` "
       "signs "
       "at once, `signer` alone what follows up to a line `.`. `aide` explains the words.");
-  auto flags = std::make_shared<DeskFlags>();
+  auto flags = std::make_shared<ConsoleFlags>();
   flags->seconds = 5;
   add_desk_flags(*verb, *flags);
   verb->add_option("--read-seconds", flags->seconds, "with --auto: how long a reading takes")

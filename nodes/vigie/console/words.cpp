@@ -7,9 +7,9 @@
 #include "messages/hl7/terms/codes.hpp"
 #include "nodes/client/client.hpp"
 #include "nodes/vigie/common/request.hpp"
-#include "nodes/vigie/common/typed.hpp"
+#include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/console/rest.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 namespace {

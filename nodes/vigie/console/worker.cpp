@@ -8,8 +8,8 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/text/kept.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/stored_reports.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -197,7 +197,7 @@ void Worker::done_one() const { ++done_count; }
 
 bool Worker::is_last_one() const { return flags_.count > 0 && done_count + 1 >= flags_.count; }
 
-int run_all(const DeskFlags& flags, std::vector<std::unique_ptr<Worker>> workers) {
+int run_all(const ConsoleFlags& flags, std::vector<std::unique_ptr<Worker>> workers) {
   catch_signals();
   if (flags.run_seconds > 0) {
     end_at = client::boot_now().value + static_cast<std::int64_t>(flags.run_seconds * 1000);
@@ -212,7 +212,7 @@ int run_all(const DeskFlags& flags, std::vector<std::unique_ptr<Worker>> workers
   return codes.empty() ? Exit::ok : *std::max_element(codes.begin(), codes.end());
 }
 
-Result<std::vector<Place>> choose_people(const Globals& globals, const DeskFlags& flags,
+Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFlags& flags,
                                          Role role) {
   auto here = open_place(globals);
   if (!here) return here.error();
@@ -240,7 +240,7 @@ Result<std::vector<Place>> choose_people(const Globals& globals, const DeskFlags
   return all;
 }
 
-void add_desk_flags(CLI::App& verb, DeskFlags& flags) {
+void add_desk_flags(CLI::App& verb, ConsoleFlags& flags) {
   verb.add_option("--person", flags.people,
                   "as whom: id or name, once for each (default: whom the file of -C is of; with "
                   "DIR/client.toml the first of DIR/people, with --auto all)");

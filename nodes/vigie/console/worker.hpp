@@ -1,5 +1,5 @@
 // Who works at a client, in a thread of his own: a person at a desk (desk.hpp), or a program in his
-// place (robots.hpp).
+// place (automatic_workers.hpp).
 #pragma once
 
 #include <functional>
@@ -13,7 +13,7 @@
 namespace vigie::cli {
 
 /// How long, how many, how fast; for --auto.
-struct DeskFlags {
+struct ConsoleFlags {
   std::vector<std::string> people;
   bool automatic = false;
   double seconds = 0;  ///< of the exam's reading, acquiring, regulating
@@ -29,7 +29,7 @@ Json json_in(const QueryReply& reply);
 
 class Worker {
  public:
-  Worker(const Globals& globals, const DeskFlags& flags, Place place)
+  Worker(const Globals& globals, const ConsoleFlags& flags, Place place)
       : globals_(globals), flags_(flags), place_(std::move(place)) {}
   virtual ~Worker() = default;
   Worker(const Worker&) = delete;
@@ -72,7 +72,7 @@ class Worker {
   bool is_last_one() const;
 
   const Globals& globals_;
-  const DeskFlags& flags_;
+  const ConsoleFlags& flags_;
   Place place_;
   std::unique_ptr<client::Client> client_;
   bool lost_ = false;
@@ -81,7 +81,7 @@ class Worker {
 
 /// A worker of that kind for each.
 template <class Kind>
-std::vector<std::unique_ptr<Worker>> workers_of(const Globals& globals, const DeskFlags& flags,
+std::vector<std::unique_ptr<Worker>> workers_of(const Globals& globals, const ConsoleFlags& flags,
                                                 std::vector<Place>& people) {
   std::vector<std::unique_ptr<Worker>> workers;
   for (Place& place : people) {
@@ -91,14 +91,15 @@ std::vector<std::unique_ptr<Worker>> workers_of(const Globals& globals, const De
 }
 
 /// Runs all in threads of their own until the flags' end or a signal. @return the worst exit code
-int run_all(const DeskFlags& flags, std::vector<std::unique_ptr<Worker>> workers);
+int run_all(const ConsoleFlags& flags, std::vector<std::unique_ptr<Worker>> workers);
 
 /// Whom the client file is of; --person NAME...; else with --auto everybody of `role`, else the
 /// first.
 /// @errors bad_configuration: --person is somebody else than the client file's.
-Result<std::vector<Place>> choose_people(const Globals& globals, const DeskFlags& flags, Role role);
+Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFlags& flags,
+                                         Role role);
 
 /// The flags that the three have in common.
-void add_desk_flags(CLI::App& verb, DeskFlags& flags);
+void add_desk_flags(CLI::App& verb, ConsoleFlags& flags);
 
 }  // namespace vigie::cli

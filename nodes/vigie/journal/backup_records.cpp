@@ -3,7 +3,7 @@
 #include <utility>
 #include <vector>
 
-#include "messages/codec/kept_codec.hpp"
+#include "messages/codec/stored_reports_codec.hpp"
 #include "storage/journal/bytes.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/journal/record.hpp"

@@ -7,11 +7,11 @@
 #include <nlohmann/json.hpp>
 
 #include "config/settings/values.hpp"
+#include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/common/new_file.hpp"
 #include "nodes/vigie/journal/backup_records.hpp"
+#include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
-#include "nodes/vigie/journal/sealed_stream.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -74,9 +74,9 @@ void leave_mark(const fs::path& data, UtcTime now) {
 
 Result<BackupHead> write_to(const fs::path& place, const PublicKey& to,
                             const storage::Journal& journal, UtcTime now) {
-  NewFile file;
+  AtomicFile file;
   if (auto begun = file.begin(place); !begun) return begun.error();
-  Sealer sealer(file.out(), to);
+  StreamEncryptor sealer(file.out(), to);
   auto head = write_backup(journal, now, [&](std::string_view bytes) -> Result<void> {
     if (is_stopped()) return Error{Errc::stopping, "stopped: no backup was made"};
     sealer.add(bytes);

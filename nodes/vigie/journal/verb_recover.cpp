@@ -12,11 +12,11 @@
 #include <sstream>
 
 #include "config/settings/values.hpp"
-#include "messages/codec/kept_codec.hpp"
+#include "messages/codec/stored_reports_codec.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
-#include "nodes/vigie/journal/survivor.hpp"
+#include "nodes/vigie/journal/single_node_recovery.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 
 namespace vigie::cli {
@@ -127,7 +127,7 @@ int recover(const Globals& globals, const RecoverFlags& flags) {
   const storage::Recovered& found = (*journal)->recovered();
   const std::vector<std::string> lost =
       other_centres(replayed->room.directory(), found.identity.site);
-  Survivor survivor(found, std::move(replayed->room), last_term(**journal));
+  SingleNodeRecovery survivor(found, std::move(replayed->room), last_term(**journal));
   auto batch = survivor.go_on(*known, std::random_device{}(), key);
   if (!batch) return complain(batch.error());
   if (const auto written = (*journal)->write(*batch); !written) return complain(written.error());

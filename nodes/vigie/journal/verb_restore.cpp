@@ -8,8 +8,8 @@
 #include "config/settings/settings.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/journal/backup_records.hpp"
+#include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
-#include "nodes/vigie/journal/sealed_stream.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 
 namespace vigie::cli {

@@ -12,7 +12,7 @@
 #include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
 #include "nodes/vigie/common/cli.hpp"
-#include "nodes/vigie/query/troubles.hpp"
+#include "nodes/vigie/query/status_problems.hpp"
 
 namespace vigie::cli {
 namespace fs = std::filesystem;
@@ -30,9 +30,9 @@ UtcTime utc_of_machine() {
 /// What was looked at: what is well, and what is not.
 struct Findings {
   std::vector<std::string> fine;
-  std::vector<Trouble> troubles;
+  std::vector<StatusProblem> troubles;
 
-  void judge(bool is_fine, const std::string& good, Trouble bad) {
+  void judge(bool is_fine, const std::string& good, StatusProblem bad) {
     is_fine ? fine.push_back(good) : troubles.push_back(std::move(bad));
   }
 };

@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "nodes/vigie/common/look.hpp"
-#include "nodes/vigie/common/typed.hpp"
+#include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/look.hpp"
-#include "nodes/vigie/common/typed.hpp"
-#include "nodes/vigie/query/troubles.hpp"
+#include "nodes/vigie/common/text_input.hpp"
+#include "nodes/vigie/query/status_problems.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 
 namespace vigie::cli {
@@ -104,7 +104,7 @@ int status(const Globals& globals, bool check) {
     std::cout << "seen by " << field(*got, "served_by") << " at index " << field(*got, "as_of")
               << '\n';
     std::cout << duty_line(got->value("duty", Json::object())) << '\n' << ending_keys(*got);
-    for (const Trouble& trouble : troubles(*got)) {
+    for (const StatusProblem& trouble : troubles(*got)) {
       std::cout << "look at: " << trouble.what << '\n';
     }
   }

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string>
 
-#include "nodes/vigie/terminal/writing.hpp"
+#include "nodes/vigie/terminal/text_entry.hpp"
 
 namespace vigie::cli {
 

@@ -165,14 +165,14 @@ void Terminal::read() {
   const auto now = std::chrono::steady_clock::now();
   if (bytes.empty() && now - heard_at_ < silence) return;
   if (!bytes.empty()) heard_at_ = now;
-  for (Stroke& stroke : strokes_.take(bytes)) waiting_.push_back(std::move(stroke));
+  for (Keystroke& stroke : strokes_.take(bytes)) waiting_.push_back(std::move(stroke));
 }
 
 std::optional<Typed> Terminal::typed() {
   if (is_lent_) return std::nullopt;
   if (waiting_.empty()) read();
   while (!waiting_.empty()) {
-    const Stroke stroke = std::move(waiting_.front());
+    const Keystroke stroke = std::move(waiting_.front());
     waiting_.pop_front();
     if (auto done = act(stroke)) return done;
   }
@@ -180,10 +180,10 @@ std::optional<Typed> Terminal::typed() {
   return std::nullopt;
 }
 
-std::optional<Typed> Terminal::act(const Stroke& stroke) {
-  if (stroke.kind == Stroke::Kind::key) return act(stroke.key);
-  if (stroke.kind == Stroke::Kind::foreign) return Typed{Typed::Kind::foreign};
-  if (stroke.kind == Stroke::Kind::enter) return Typed{Typed::Kind::line, take_line()};
+std::optional<Typed> Terminal::act(const Keystroke& stroke) {
+  if (stroke.kind == Keystroke::Kind::key) return act(stroke.key);
+  if (stroke.kind == Keystroke::Kind::foreign) return Typed{Typed::Kind::foreign};
+  if (stroke.kind == Keystroke::Kind::enter) return Typed{Typed::Kind::line, take_line()};
   std::string text = plain_paste(stroke.text);
   const auto end = text.find('\n');
   const bool is_one_line = end == std::string::npos || end + 1 == text.size();

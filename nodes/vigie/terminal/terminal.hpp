@@ -9,8 +9,8 @@
 #include <optional>
 #include <string>
 
-#include "nodes/vigie/common/typed.hpp"
-#include "nodes/vigie/terminal/strokes.hpp"
+#include "nodes/vigie/common/text_input.hpp"
+#include "nodes/vigie/terminal/keystrokes.hpp"
 
 struct editline;  // libedit's
 struct history;
@@ -66,7 +66,7 @@ class Terminal {
 
   void set_up();
   void read();
-  std::optional<Typed> act(const Stroke& stroke);
+  std::optional<Typed> act(const Keystroke& stroke);
   std::optional<Typed> act(wchar_t key);
   void feed(wchar_t key);
   void redraw();
@@ -85,8 +85,8 @@ class Terminal {
   bool is_gone_ = false;
   std::string above_;  ///< to be printed before the prompt is
   wchar_t key_ = 0;    ///< that the line editor is to take; 0: none
-  Strokes strokes_;
-  std::deque<Stroke> waiting_;
+  KeystrokeDecoder strokes_;
+  std::deque<Keystroke> waiting_;
   std::chrono::steady_clock::time_point heard_at_;
   int columns_ = 0, rows_ = 0;
 };

@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {

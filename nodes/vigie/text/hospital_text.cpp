@@ -4,7 +4,7 @@
 #include <initializer_list>
 
 #include "nodes/vigie/common/request.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
-#include "nodes/vigie/common/typed.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/common/text_input.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 namespace {

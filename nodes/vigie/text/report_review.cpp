@@ -4,7 +4,7 @@
 #include "messages/hl7/reports/read_back.hpp"
 #include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/text/spelling.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "messages/types/event.hpp"
-#include "nodes/vigie/terminal/writing.hpp"
+#include "nodes/vigie/terminal/text_entry.hpp"
 
 namespace vigie::cli {
 

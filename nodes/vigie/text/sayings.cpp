@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -1,7 +1,7 @@
 #include "nodes/vigie/text/why_text.hpp"
 
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {

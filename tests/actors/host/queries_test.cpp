@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "actors/core/room/sight.hpp"
+#include "actors/core/room/visibility.hpp"
 #include "messages/codec/directory_codec.hpp"
 #include "messages/types/exam_number.hpp"
 #include "tests/actors/host/stories.hpp"

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "nodes/board/json/moments.hpp"
-#include "nodes/board/json/sealed_json.hpp"
+#include "nodes/board/json/patient_json.hpp"
+#include "nodes/board/json/timestamps.hpp"
 #include "nodes/hospital/feed_map.hpp"
 
 namespace vigie::board {

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "nodes/vigie/journal/backup_records.hpp"
-#include "nodes/vigie/journal/sealed_stream.hpp"
+#include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/memory/memory_disk.hpp"
 
@@ -17,7 +17,7 @@ using storage::OpenMode;
 
 std::string sealed(const std::string& text, const PublicKey& to) {
   std::ostringstream out;
-  Sealer sealer(out, to);
+  StreamEncryptor sealer(out, to);
   for (std::size_t at = 0; at < text.size(); at += 1000) sealer.add(text.substr(at, 1000));
   sealer.finish();
   return out.str();

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "nodes/vigie/text/lexicon.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 namespace {

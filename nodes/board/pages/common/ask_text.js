@@ -3,7 +3,7 @@
 import {Button, Dialog, excessBytes, Field, h, Trouble, useAction} from './controls.js';
 import {valueOf} from './draft_versions.js';
 import {useDraft} from './drafts.js';
-import {say} from './words.js';
+import {say} from './labels.js';
 
 /**
  * @typedef {object} AskTextProps

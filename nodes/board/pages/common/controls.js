@@ -2,7 +2,7 @@
 
 import {useAlarmTitles} from './alarms.js';
 import {useKeys} from './keys.js';
-import {say, sayCount} from './words.js';
+import {say, sayCount} from './labels.js';
 
 export const h = React.createElement;
 

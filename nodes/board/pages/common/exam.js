@@ -4,8 +4,8 @@
 import {ExamFacts, ExamHead, highlightedNotes} from './exam_facts.js';
 import {AckChange, ExamNotes, Opinions, Question, Timeline} from './exam_history.js';
 import {Reports} from './exam_reports.js';
+import {say} from './labels.js';
 import {Dialog, h, useDirectory, useExam, useKeys, usePolling} from './ui.js';
-import {say} from './words.js';
 
 export {cautionsOf, Changes, criticalCode, ExamFacts, ExamHead, examText, protocolText, Safety, safetyCodes, sayCritical, Side} from './exam_facts.js';
 export {AckChange, ExamNotes, Opinions, Reports};

@@ -1,8 +1,9 @@
 // Short views of an exam for list rows and confirmation dialogs.
 
 import {Changes, ExamNotes, examText, sayCritical, Side} from './exam.js';
+import {addWords, knows, modalityText, placeName, say} from './labels.js';
 import {h, moment, patientAge, patientName, useExam} from './ui.js';
-import {addWords, knows, modalityText, placeName, say} from './words.js';
+
 
 /** @typedef {import('./types').Exam} Exam */
 /** @typedef {import('./types').Report} Report */

@@ -1,9 +1,9 @@
 // What is known of an exam before it is read: patient, side, changes, safety, clinical context.
 
-import './exam_words.js';
+import './exam_labels.js';
 
+import {knows, modalityText, placeName, say} from './labels.js';
 import {Context, h, Line, moment, patientAge, patientName, procedureText, Urgency, useDirectory} from './ui.js';
-import {knows, modalityText, placeName, say} from './words.js';
 
 /** @typedef {import('./types').Card} Card */
 /** @typedef {import('./types').Exam} Exam */

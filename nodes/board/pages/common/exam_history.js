@@ -1,9 +1,9 @@
 // What happened to an exam since its request: changes to acknowledge, opinions, notes, timeline.
 
 import {examText} from './exam_facts.js';
+import {knows, modalityText, placeName, say, sayEvent} from './labels.js';
 import {command} from './link.js';
 import {Button, h, moment, procedureText, Trouble, useAction} from './ui.js';
-import {knows, modalityText, placeName, say, sayEvent} from './words.js';
 
 /** @typedef {import('./types').Exam} Exam */
 /** @typedef {import('./types').Note} Note */

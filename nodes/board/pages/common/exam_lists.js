@@ -1,8 +1,9 @@
 // Lists of exams from the API. A node sends at most 1,000 rows, so a screen takes its counts from
 // the reply's `counts` and says when rows are missing.
 
+import {addWords, say} from './labels.js';
 import {h, useReply} from './ui.js';
-import {addWords, say} from './words.js';
+
 
 /** @typedef {import('./types').Row} Row */
 /** @typedef {import('./link.js').Link} Link */

@@ -2,10 +2,10 @@
 
 import {useDraft} from './drafts.js';
 import {examText, patientLine, sayCritical} from './exam_facts.js';
+import {placeName, say} from './labels.js';
 import {command, drawId} from './link.js';
 import {ReadBack, reportBytes, snapshotOf, useForgetSigned} from './read_back.js';
 import {AskText, Button, Dialog, DraftStatus, excessBytes, Field, h, moment, Trouble, useAction} from './ui.js';
-import {placeName, say} from './words.js';
 
 /** @typedef {import('./types').Exam} Exam */
 /** @typedef {import('./types').Report} Report */

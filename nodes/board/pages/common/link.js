@@ -4,7 +4,7 @@
 // A desk lives on this page's heartbeat: what is in hand is held until `heldUntil`, counted from
 // when the beat that earned it was sent, on a clock that nobody sets.
 
-import {language} from './words.js';
+import {language} from './labels.js';
 
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./types').Message} Message */

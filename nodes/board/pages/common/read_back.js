@@ -3,9 +3,10 @@
 
 import {criticalCode, ExamHead, NoteLines, patientLine} from './exam_facts.js';
 import {AckChange, owesAck} from './exam_history.js';
+import {addWords, placeName, say} from './labels.js';
 import {call} from './link.js';
 import {Button, Dialog, excessBytes, Field, h, Line, Trouble, useAction, useExam} from './ui.js';
-import {addWords, placeName, say} from './words.js';
+
 
 /** @typedef {import('./types').Card} Card */
 /** @typedef {import('./types').Exam} Exam */

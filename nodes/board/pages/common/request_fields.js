@@ -1,6 +1,6 @@
 // What the hospital's request form and the regulator's phone form have in common.
 
-import {addWords, say} from './words.js';
+import {addWords, say} from './labels.js';
 
 /** @typedef {{[key: string]: string}} Form */
 

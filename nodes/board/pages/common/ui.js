@@ -2,8 +2,8 @@
 // context. React as it ships, without a compiler: h(type, props, ...children).
 
 import {h} from './controls.js';
+import {knows, say} from './labels.js';
 import {call} from './link.js';
-import {knows, say} from './words.js';
 
 export {AskText, DraftStatus} from './ask_text.js';
 export {Button, Dialog, excessBytes, Field, h, Trouble, useAction} from './controls.js';

@@ -3,26 +3,26 @@
 
 import {useDialogStack} from '../common/dialog_stack.js';
 import {CutNote} from '../common/exam_lists.js';
+import {addWords, say, sayCount} from '../common/labels.js';
 import {call, command} from '../common/link.js';
 import {age, Button, h, useKeys} from '../common/ui.js';
-import {addWords, say, sayCount} from '../common/words.js';
 
-import {Ask} from './duty_ask.js';
-import {useDesk} from './duty_data.js';
-import {decisionsOf} from './duty_decide.js';
-import {Decisions} from './duty_decisions.js';
-import {Guard, openGuard} from './duty_guard.js';
-import {useDecisionAlarm, useRings} from './duty_rings.js';
-import {Readers, Room, vitals} from './duty_room.js';
-import {Roster} from './duty_roster.js';
-import {openSheet} from './duty_sheet.js';
-import {openExam} from './duty_steps.js';
+import {useDecisionAlarm, useRings} from './alerts.js';
+import {Ask} from './confirm_dialog.js';
+import {useDesk} from './data.js';
+import {Decisions} from './decisions.js';
+import {openExam} from './exam_actions.js';
+import {Guard, openGuard} from './handover.js';
+import {openSheet} from './handover_sheet.js';
+import {decisionsOf} from './pending_decisions.js';
+import {Readers, Room, vitals} from './room.js';
+import {Roster} from './roster.js';
 
 
 
 /** @typedef {import('../common/types').Json} Json */
-/** @typedef {import('./duty_data.js').Desk} Desk */
-/** @typedef {import('./duty_rings.js').Notice} Notice */
+/** @typedef {import('./data.js').Desk} Desk */
+/** @typedef {import('./alerts.js').Notice} Notice */
 
 
 addWords({
@@ -100,7 +100,7 @@ function openFind(desk) {
         fields: [{key: 'exam', label: say('duty_number'), list: now.rows.map((row) => row.exam)}],
         confirm: say('duty_find'),
         onClose: () => now.open(null),
-        onConfirm: (/** @type {import('./duty_ask.js').Values} */ values) => {
+        onConfirm: (/** @type {import('./confirm_dialog.js').Values} */ values) => {
           const number = values.exam.trim().toUpperCase();
           return call('exams/' + encodeURIComponent(number)).then(() => {
             now.open(null);

@@ -1,24 +1,24 @@
 // A hospital's screen. For who asks: what needs them, exams under way, reports. For who makes the
-// images see hospital_making.js.
+// images see technologist.js.
 
 import {countUnfinished, CutNote} from '../common/exam_lists.js';
+import {addWords, say, sayCount} from '../common/labels.js';
 import {age, Button, clock, h, moment, Urgency, useKeys, useTicks} from '../common/ui.js';
-import {addWords, say, sayCount} from '../common/words.js';
 
-import {OpenExam, useShownExam} from './hospital_actions.js';
-import {Top, useRinging, useTold} from './hospital_alarm.js';
-import {isOver, isSigned, isWithdrawn, nameOf, reportsOf, since, useExams, useSeen} from './hospital_exams.js';
-import {formOf} from './hospital_form.js';
-import {Making} from './hospital_making.js';
-import {Needs, needsOf, Who} from './hospital_needs.js';
-import {RequestForm, useRequestDraft} from './hospital_request.js';
-import {SecondQuestion} from './hospital_results.js';
-import {UrgencyAnswer, useGuardPhone} from './hospital_urgency.js';
-
+import {Needs, needsOf, Who} from './action_items.js';
+import {OpenExam, useShownExam} from './actions.js';
+import {Top, useRinging, useTold} from './alarm.js';
+import {isOver, isSigned, isWithdrawn, nameOf, reportsOf, since, useExams, useSeen} from './exams.js';
+import {formOf} from './form.js';
+import {RequestForm, useRequestDraft} from './request.js';
+import {SecondQuestion} from './results.js';
+import {Making} from './technologist.js';
+import {UrgencyAnswer, useGuardPhone} from './urgency.js';
 
 
-/** @typedef {import('./hospital_exams.js').HospitalExam} HospitalExam */
-/** @typedef {import('./hospital_needs.js').Need} Need */
+
+/** @typedef {import('./exams.js').HospitalExam} HospitalExam */
+/** @typedef {import('./action_items.js').Need} Need */
 /** @typedef {import('../common/link.js').Link} Link */
 
 addWords({
@@ -117,7 +117,7 @@ function goToNeed() {
 }
 
 /**
- * @typedef {{known?: import('./hospital_form.js').Form}} OpenForm known: the request to complete
+ * @typedef {{known?: import('./form.js').Form}} OpenForm known: the request to complete
  */
 
 /**
@@ -147,7 +147,7 @@ function AskButton({onClick}) {
 /**
  * @param {Need} need
  * @param {number} openedAt reports from before the page was opened do not chime
- * @returns {import('./hospital_alarm.js').Alarm[]}
+ * @returns {import('./alarm.js').Alarm[]}
  */
 function alarmsOf({kind, key, exam, isNoted}, openedAt) {
   const isOnce = kind === 'report' || kind === 'second';

@@ -1,23 +1,24 @@
 // The reader's screen: one exam at a time. What the room assigns and what the reader has open are
 // separate states, so that no event closes a dialog or replaces a text that is being written.
 
-import './reader_words.js';
+import './labels.js';
 
 import {useAlarm} from '../common/alarms.js';
+import {say} from '../common/labels.js';
 import {Button, clock, h, useDirectory, useMessages, useTicks} from '../common/ui.js';
-import {say} from '../common/words.js';
 
-import {assignmentAfter, assignmentKey, endedByReader, noticeOf} from './reader_events.js';
-import {Availability, DraftList, News, OwnExam, OwnReports, Waiting} from './reader_lists.js';
-import {AsideRequest, Offer} from './reader_offer.js';
-import {Reading} from './reader_reading.js';
+import {assignmentAfter, assignmentKey, endedByReader, noticeOf} from './events.js';
+import {Availability, DraftList, News, OwnExam, OwnReports, Waiting} from './lists.js';
+import {AsideRequest, Offer} from './offer.js';
+import {Reading} from './reading.js';
+
 
 
 /** @typedef {import('../common/types').Event} Event */
 /** @typedef {import('../common/link.js').Link} Link */
-/** @typedef {import('./reader_events.js').Assignment} Assignment */
-/** @typedef {import('./reader_events.js').Notice & {id: number, at: number}} Notice */
-/** @typedef {import('./reader_reading.js').Opened} Opened */
+/** @typedef {import('./events.js').Assignment} Assignment */
+/** @typedef {import('./events.js').Notice & {id: number, at: number}} Notice */
+/** @typedef {import('./reading.js').Opened} Opened */
 
 const noticeMs = 60000;
 const noticesMax = 3;
@@ -30,7 +31,7 @@ let nextNotice = 1;
 function useNotices(link) {
   const [all, setAll] = React.useState(/** @type {Notice[]} */ ([]));
   useTicks(5000);
-  const add = (/** @type {import('./reader_events.js').Notice} */ notice) => {
+  const add = (/** @type {import('./events.js').Notice} */ notice) => {
     const fresh = Object.assign({id: nextNotice++, at: link.now()}, notice);
     setAll(
         (before) => [fresh, ...before.filter((one) => one.text !== fresh.text)].filter(

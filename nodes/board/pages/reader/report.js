@@ -9,7 +9,7 @@ import {command, drawId, Refused} from '../common/link.js';
 import {isOpinion, ReadBack, reportBytes, snapshotOf, useForgetSigned} from '../common/read_back.js';
 import {filled, firstBlank, isBlank, template} from './report_template.js';
 import {Button, DraftStatus, excessBytes, Field, h, useKeys} from '../common/ui.js';
-import {addWords, say} from '../common/words.js';
+import {addWords, say} from '../common/labels.js';
 
 /** @typedef {import('../common/types').Card} Card */
 /** @typedef {import('../common/types').Exam} Exam */

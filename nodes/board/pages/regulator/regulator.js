@@ -1,27 +1,27 @@
 // The regulation's screen, for the physician and the assistant: what waits, most urgent first; the
 // request in hand; what else has to be looked after.
 
-import './regulator_words.js';
+import './labels.js';
 
 import {useDialogStack} from '../common/dialog_stack.js';
 import {Side} from '../common/exam.js';
 import {kindText} from '../common/exam_brief.js';
 import {CutNote, useExamList} from '../common/exam_lists.js';
+import {placeName, say} from '../common/labels.js';
 import {command, drawId} from '../common/link.js';
 import {age, Button, h, patientAge, patientName, procedureText, Trouble, Urgency, useAction, useTicks} from '../common/ui.js';
-import {placeName, say} from '../common/words.js';
 
-import {useDesk, useRinging} from './regulator_desk.js';
-import {Taken} from './regulator_exam.js';
-import {useDeskKeys} from './regulator_keys.js';
-import {Lists, Whole} from './regulator_lists.js';
-import {callTitle, insteadOf, Phone, useCalls} from './regulator_phone.js';
-import {isSlow, isVital, received} from './regulator_room.js';
-import {PressingTask, tasksOf, useTaskAlarm} from './regulator_tasks.js';
+import {Taken} from './exam.js';
+import {useDeskKeys} from './keys.js';
+import {Lists, Whole} from './lists.js';
+import {callTitle, insteadOf, Phone, useCalls} from './phone.js';
+import {useDesk, useRinging} from './session.js';
+import {PressingTask, tasksOf, useTaskAlarm} from './tasks.js';
+import {isSlow, isVital, received} from './worklist.js';
 
 /** @typedef {import('../common/link.js').Link} Link */
 /** @typedef {import('../common/ui.js').Shortcut} Shortcut */
-/** @typedef {import('./regulator_room.js').Item} Item */
+/** @typedef {import('./worklist.js').Item} Item */
 
 /** @param {import('../app.js').ScreenProps} props */
 export function Regulator({me, link}) {
@@ -153,7 +153,7 @@ export function Regulator({me, link}) {
 /**
  * What can be done at any time, and what was heard last.
  * @param {{common: Shortcut[], canTake: boolean, rings: boolean, notices:
- *     import('./regulator_desk.js').Notice[], children?: any}} props
+ *     import('./session.js').Notice[], children?: any}} props
  */
 function Top({common, canTake, rings, notices, children}) {
   const button =

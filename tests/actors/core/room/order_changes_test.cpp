@@ -1,5 +1,5 @@
 // The newest version of an order applies in every state, and a late change is acknowledged.
-#include "actors/core/room/look_up.hpp"
+#include "actors/core/room/exam_lookup.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::room::test {

@@ -1,0 +1,144 @@
+// What one hospital is sent next, and what its answers mean: the mind of the door's MLLP client.
+//
+//   add, opened, answered, lost, passed -> Courier -> {Connect, Transmit, HangUp, Settle, ...}
+//
+// One report at a time waits for its answer. A hospital that is slow to give one, or gives none,
+// does not keep the others: they follow it on the same connection, and each answer counts for the
+// report that it names. Where answers name none, every report has a connection of its own. One that
+// is not taken is set aside and tried again later. Only reports of the same exam wait for each
+// other: a hospital that gets a correction before what it corrects would keep the older text. Pure:
+// no socket, no clock.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "messages/hl7/syntax/ack.hpp"
+#include "messages/types/ids.hpp"
+#include "messages/types/node/report_sender.hpp"
+#include "messages/types/time.hpp"
+
+namespace vigie::delivery {
+
+struct DeliveryTimeouts {
+  Millis answer_max;       ///< for a connection, and for the answer to a report
+  Millis application_max;  ///< after a commit answer, for the application's
+  Millis slow_after;       ///< without any answer; then the next report follows
+  Millis backoff_min;
+  Millis backoff_first_max;  ///< in the first while of trouble; to connect, always
+  Millis backoff_max;        ///< later, of a report that is not taken
+  Millis trouble_first;      ///< how long that while is
+  int refusals_max = 1;      ///< answers AR, then the delivery has failed
+  int temporary_max = 1;     ///< the same, of rejections that are known to be temporary
+};
+
+/// Tries of a message that is rejected without a known cause. They take 15 seconds, so that the
+/// failure is raised before the room hands the delivery to another centre.
+inline constexpr int unexplained_max = 5;
+
+/// Reports on their way at once, unanswered or committed.
+inline constexpr std::ptrdiff_t on_its_way_max = 32;
+
+struct Connect {};
+struct HangUp {};
+/// Only on an open connection.
+struct Transmit {
+  std::string id;
+};
+/// It is done with.
+struct Settle {
+  std::string id;
+  SendOutcome outcome;
+  std::string answer;  ///< MSA-1 and the error's number: fit for a log
+  std::string detail;  ///< with the hospital's text, which may name a patient
+};
+/// To be told, no more: it will be tried again.
+struct SetAside {
+  std::string id;
+  std::string why;
+};
+/// To be told, once until it is reached again.
+struct Unreachable {
+  std::string why;
+};
+using Step = std::variant<Connect, HangUp, Transmit, Settle, SetAside, Unreachable>;
+using Steps = std::vector<Step>;
+
+class DeliveryQueue {
+ public:
+  explicit DeliveryQueue(const DeliveryTimeouts& patience) : patience_(patience) {}
+
+  /// @param id MSH-10. One that is there already is sent once.
+  /// @param is_notice Once rejected, it gives way to the next message of its exam.
+  void add(std::string id, ExamId exam, BootTime now, Steps& out, bool is_notice = false);
+  /// @return false: it is on its way, or unknown.
+  bool withdraw(std::string_view id);
+
+  /// The connection is there, with its certificates shown.
+  void opened(BootTime now, Steps& out);
+  /// @param ack Read without an expected id.
+  void answered(const hl7::AckReading& ack, BootTime now, Steps& out);
+  /// The connection is gone, or could not be made.
+  void lost(std::string why, BootTime now, Steps& out);
+  /// To be called at next_due().
+  void passed(BootTime now, Steps& out);
+  std::optional<BootTime> next_due() const;
+
+ private:
+  /// How long to wait between two tries: longer each time.
+  struct Trouble {
+    int times = 0;
+    BootTime since;
+    BootTime again_at(BootTime now, const DeliveryTimeouts& patience, Millis later_max);
+  };
+  /// Where a report is.
+  enum class Stage : std::uint8_t { waiting, sent, committed };
+  struct Report {
+    std::string id;
+    ExamId exam;
+    BootTime due;  ///< when it may be sent, or must have been answered
+    Stage stage = Stage::waiting;
+    BootTime sent_at;
+    int refusals = 0;
+    bool is_notice = false;
+    bool gives_way = false;  ///< the next of its exam does not wait for it
+    std::string rejection;   ///< the hospital's last one; empty: there was none
+    Trouble trouble;
+  };
+  using Place = std::deque<Report>::iterator;
+  enum class Line : std::uint8_t { closed, opening, open };
+
+  void go_on(BootTime now, Steps& out);
+  std::vector<const Report*> sendable() const;
+  BootTime room_from() const;
+  void take_answer(Place report, const hl7::AckReading& ack, BootTime now, Steps& out);
+  void take_rejection(Place report, const hl7::AckReading& ack, BootTime now, Steps& out);
+  void drop_before(const std::string& id, Steps& out);
+  void misnamed(BootTime now, Steps& out);
+  void give_up_waiting(BootTime now, Steps& out);
+  void settle(Place report, SendOutcome outcome, std::string answer, std::string detail,
+              Steps& out);
+  void set_aside(Report& report, const std::string& why, BootTime now, Steps& out);
+  void hang_up(const std::string& why, BootTime now, Steps& out);
+  void end_line(const std::string& why, BootTime now, Steps& out);
+  Place find(std::string_view id);
+
+  DeliveryTimeouts patience_;
+  std::deque<Report> reports_;  ///< as they came
+  Line line_ = Line::closed;
+  BootTime opening_due_;
+  BootTime heard_at_;                ///< the last answer on this connection, or its beginning
+  BootTime sent_at_;                 ///< the last report on it
+  std::deque<std::string> settled_;  ///< on this connection: each may be answered again
+  bool one_each_ = false;  ///< its answers do not name their message: a connection for each report
+  Trouble unreachable_;
+  BootTime reachable_from_;
+};
+
+}  // namespace vigie::delivery

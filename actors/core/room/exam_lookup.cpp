@@ -1,0 +1,69 @@
+#include "actors/core/room/exam_lookup.hpp"
+
+#include "actors/core/room/context.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// All that the room still knows of an exam that has left it.
+Exam closed(const OrderRecord& order, const OrderKey& key) {
+  Exam exam;
+  exam.id = order.exam;
+  exam.state = ExamState::closed;
+  exam.request.key = key;
+  return exam;
+}
+
+/// With the reason that people read.
+Exam told(const State& state, const Exam& exam) {
+  Exam copy = exam;
+  copy.reason = reason_of(exam, state.directory());
+  return copy;
+}
+
+/// Looks at each exam of the room.
+std::vector<Exam> everybodys(const State& state, const OrderKey& key) {
+  std::vector<Exam> found;
+  for (const auto& [id, slot] : state.exams().slots()) {
+    const OrderKey& other = slot.record.request.key;
+    const bool is_same = other.number == key.number && other.legal_entity == key.legal_entity;
+    if (is_same) found.push_back(told(state, slot.record));
+  }
+  return found;
+}
+
+std::vector<Exam> renumbered(const State& state, const ExamQuery& query) {
+  std::vector<Exam> found;
+  for (const ExamId id : state.renumbered()) {
+    const Exam& exam = *state.exams().find(id);
+    const bool matches = exam.request.key.legal_entity == query.ref.key.legal_entity &&
+                         exam.request.sealed.find(query.sealed_has) != std::string::npos;
+    if (matches) found.push_back(told(state, exam));
+  }
+  return found;
+}
+
+}  // namespace
+
+std::vector<std::vector<Exam>> look_up(const State& state, const std::vector<ExamQuery>& queries) {
+  std::vector<std::vector<Exam>> found;
+  for (const ExamQuery& query : queries) {
+    std::vector<Exam>& list = found.emplace_back();
+    if (!query.sealed_has.empty()) {
+      list = renumbered(state, query);
+    } else if (query.everybodys) {
+      list = everybodys(state, query.ref.key);
+    } else if (query.patient) {
+      for (ExamId id : state.exams_of(query.patient)) {
+        list.push_back(told(state, *state.exams().find(id)));
+      }
+    } else if (const Exam* exam = find_exam(state, query.ref)) {
+      list.push_back(told(state, *exam));
+    } else if (const OrderRecord* order = state.order_of(order_hash(query.ref.key))) {
+      list.push_back(closed(*order, query.ref.key));
+    }
+  }
+  return found;
+}
+
+}  // namespace vigie::room

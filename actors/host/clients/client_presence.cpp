@@ -1,0 +1,180 @@
+#include "actors/host/clients/client_presence.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "messages/types/limits.hpp"
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::actors {
+namespace {
+
+/// An election takes less.
+constexpr Millis election{2000};
+/// A console that comes back sooner has lost nothing.
+constexpr Millis grace{1000};
+
+std::vector<CentreKeys> centre_keys(const Directory& directory) {
+  std::vector<CentreKeys> all;
+  for (const Site& site : directory.sites) {
+    if (all.size() == limits::sites_count) break;
+    auto keys = directory.node_keys(site.id);
+    if (keys.size() > limits::node_keys_count) keys.resize(limits::node_keys_count);
+    all.push_back({site.name, std::move(keys)});
+  }
+  return all;
+}
+
+}  // namespace
+
+void ClientPresence::greet(Connection connection, const PublicKey& bytes, const Hello& hello,
+                           NodeMode mode) {
+  refused_.insert(connection);
+  if (!hello.federation.empty() && hello.federation != settings_.federation) {
+    return outbox_.tell(connection, Complaint{Errc::wrong_federation, settings_.federation});
+  }
+  if (hello.version_min > protocol_version || hello.version_max < protocol_version_min) {
+    return outbox_.tell(connection, Complaint{Errc::wrong_version, "this node speaks version 1"});
+  }
+  const auto key = shell_.good_key(bytes);
+  if (!key) return outbox_.tell(connection, Complaint{key.error().code, key.error().what});
+  refused_.erase(connection);
+  welcomed_[connection] = bytes;
+  outbox_.tell(connection, welcome_for(**key, mode));
+  if (is_cut_off_) outbox_.tell(connection, news());
+}
+
+Welcome ClientPresence::welcome_for(const Key& key, NodeMode mode) const {
+  Welcome welcome;
+  welcome.federation = settings_.federation;
+  welcome.level = room_.level();
+  welcome.site = settings_.self;
+  welcome.site_name = settings_.site_name;
+  welcome.instance = settings_.instance;
+  welcome.boot = settings_.boot;
+  welcome.mode = mode;
+  welcome.applied = room_.applied();
+  welcome.key = key.id;
+  welcome.person = key.person;
+  welcome.concentrator = key.concentrator;
+  welcome.centres = centre_keys(directory());
+  return welcome;
+}
+
+void ClientPresence::turn_keys(NodeMode mode) {
+  for (auto at = welcomed_.begin(); at != welcomed_.end();) {
+    const auto& [connection, bytes] = *at;
+    const auto good = shell_.good_key(bytes);
+    if (good) {
+      ++at;
+      continue;
+    }
+    const Key* key = directory().key_with(bytes);
+    telemetry::log_warning("key_turned_away", {{"key", key ? key->id : KeyId{}},
+                                               {"person", key ? key->person : PersonId{}},
+                                               {"why", fault_of(key, shell_.keys_at)}});
+    outbox_.tell(connection, Complaint{good.error().code, good.error().what});
+    refused_.insert(connection);
+    at = welcomed_.erase(at);
+  }
+  auto centres = centre_keys(directory());
+  if (std::exchange(centres_, std::move(centres)) == centres_) return;
+  for (const auto& [connection, bytes] : welcomed_) {
+    outbox_.tell(connection, welcome_for(*directory().key_with(bytes), mode));
+  }
+}
+
+void ClientPresence::watch_majority(Now now, bool is_refused) {
+  is_refused_ = is_refused;
+  if (replica_.leader() && !is_refused) {
+    leaderless_since_ = {};
+  } else if (!leaderless_since_ || (!is_refused && leaderless_since_ < led_at_)) {
+    leaderless_since_ = now.boot;
+    shown_since_ = room_.state().utc(shell_.now(now));
+  }
+  const bool is_cut_off = leaderless_since_ && now.boot - leaderless_since_ >= election;
+  if (std::exchange(is_cut_off_, is_cut_off) == is_cut_off) return;
+  for (const auto& [connection, key] : welcomed_) outbox_.tell(connection, news());
+}
+
+CentreNews ClientPresence::news() const {
+  return {!is_cut_off_, is_cut_off_ ? shown_since_ : UtcTime{}};
+}
+
+/// Who has nothing under way would learn of it by silence only.
+void ClientPresence::say_goodbye() {
+  for (const auto& [connection, bytes] : welcomed_) {
+    const Key* key = directory().key_with(bytes);
+    if (key) outbox_.tell(connection, welcome_for(*key, NodeMode::stopping));
+  }
+}
+
+void ClientPresence::heard(Now now, SessionId id, Incarnation incarnation, Connection connection) {
+  const room::Session* session = room_.state().sessions().find(id);
+  if (session || sessions_.size() < limits::sessions_count) sessions_[id] = connection;
+  const bool was_lost = session && session->live && !session->door;
+  if (was_lost && session->incarnation == incarnation) propose_contact(now, *session, true);
+}
+
+void ClientPresence::attached(SessionId session, Incarnation incarnation, Connection connection,
+                              bool is_gone) {
+  if (is_gone) {
+    lost_[session] = {incarnation, {}};
+  } else {
+    sessions_[session] = connection;
+  }
+}
+
+Connection ClientPresence::connection_of(SessionId session) const {
+  const auto at = sessions_.find(session);
+  return at == sessions_.end() ? 0 : at->second;
+}
+
+void ClientPresence::lose(Connection connection) {
+  for (const auto& [session, through] : sessions_) {
+    const room::Session* lost = room_.state().sessions().find(session);
+    if (lost && through == connection) lost_[session] = {lost->incarnation, {}};
+  }
+  std::erase_if(sessions_, [&](const auto& s) { return s.second == connection; });
+  refused_.erase(connection);
+  welcomed_.erase(connection);
+}
+
+void ClientPresence::tell_of_lost(Now now) {
+  for (auto at = lost_.begin(); at != lost_.end();) {
+    const SessionId id = at->first;
+    auto& [incarnation, due] = at->second;
+    const room::Session* session = room_.state().sessions().find(id);
+    const bool is_ours = session && session->live && session->role == Role::reader &&
+                         session->incarnation == incarnation && session->door == settings_.self &&
+                         !sessions_.contains(id);
+    if (is_ours && !due) due = now.boot + grace;
+    if (is_ours && now.boot < due) {
+      ++at;
+      continue;
+    }
+    if (is_ours) propose_contact(now, *session, false);
+    at = lost_.erase(at);
+  }
+}
+
+std::optional<BootTime> ClientPresence::next_deadline(Now now) const {
+  std::optional<BootTime> next;
+  for (const auto& [session, lost] : lost_) {
+    const BootTime due = std::max(lost.due, now.boot);
+    next = next ? std::min(*next, due) : due;
+  }
+  return next;
+}
+
+void ClientPresence::propose_contact(Now now, const room::Session& session, bool reachable) {
+  if (room_.level() < Level{3}) return;
+  local_(
+      now, ReaderContact{session.id, session.incarnation, reachable},
+      [this, id = session.id, incarnation = session.incarnation, reachable](const Answer& answer) {
+        const bool is_untold = answer.code == Errc::no_leader || answer.code == Errc::timeout;
+        if (is_untold && !reachable) lost_.emplace(id, Lost{incarnation, {}});
+      });
+}
+
+}  // namespace vigie::actors

@@ -1,0 +1,75 @@
+// Whose connections end at this node: who was greeted, through which connection a session is heard,
+// what clients are told when this centre has lost the majority, and what the room is told when a
+// reader's connection is lost.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "actors/host/base/proposals.hpp"
+#include "actors/host/base/shell.hpp"
+
+namespace vigie::actors {
+
+class ClientPresence : Part {
+ public:
+  ClientPresence(Shell& shell, Local local) : Part(shell), local_(std::move(local)) {}
+
+  /// Answers it. After one that was not good only another Hello is looked at.
+  void greet(Connection connection, const PublicKey& key, const Hello& hello, NodeMode mode);
+  bool is_greeted(Connection connection) const { return !refused_.contains(connection); }
+  void say_goodbye();
+  /// The directory or the time has changed: who came with a key that is over hears of it now, and
+  /// the others which keys centres have.
+  void turn_keys(NodeMode mode);
+
+  /// Nobody leads, or not for this centre: nothing is decided here.
+  bool is_cut_off() const { return is_cut_off_ && (is_refused_ || !replica_.leader()); }
+  /// The others do not listen to this node.
+  bool is_refused() const { return is_refused_; }
+  /// Once a second.
+  void watch_majority(Now now, bool is_refused);
+  /// Often: one may lead for less than that.
+  void see_leader(Now now) {
+    if (replica_.leader()) led_at_ = now.boot;
+  }
+
+  /// `session` renews its lease through `connection`.
+  void heard(Now now, SessionId session, Incarnation incarnation, Connection connection);
+  /// It was opened by what came over that connection, which may be gone since.
+  void attached(SessionId session, Incarnation incarnation, Connection connection, bool is_gone);
+  /// 0: none is known.
+  Connection connection_of(SessionId session) const;
+  void lose(Connection connection);
+  /// Readers who did not come back in time: the room is told.
+  void tell_of_lost(Now now);
+  /// Of tell_of_lost(), if there is something to do.
+  std::optional<BootTime> next_deadline(Now now) const;
+
+ private:
+  CentreNews news() const;
+  Welcome welcome_for(const Key& key, NodeMode mode) const;
+  void propose_contact(Now now, const room::Session& session, bool reachable);
+
+  /// A reader whose connection here is lost.
+  struct Lost {
+    Incarnation incarnation;  ///< whose connection it was
+    BootTime due;             ///< when the room is told; 0: from now on
+  };
+
+  Local local_;
+  std::set<Connection> refused_;  ///< whose Hello was not good: nothing is served
+  std::map<Connection, PublicKey> welcomed_;
+  std::vector<CentreKeys> centres_;  ///< as clients were told
+  std::map<SessionId, Connection> sessions_;
+  std::map<SessionId, Lost> lost_;
+  BootTime led_at_;            ///< when there was a leader last
+  BootTime leaderless_since_;  ///< 0: there is one
+  UtcTime shown_since_;        ///< what this node shows is of then, as long as there is none
+  bool is_cut_off_ = false;    ///< as its clients were told
+  bool is_refused_ = false;
+};
+
+}  // namespace vigie::actors

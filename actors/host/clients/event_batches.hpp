@@ -1,0 +1,30 @@
+// What the desks and the deliveries of this node are told of what was applied.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "actors/host/base/halting.hpp"
+#include "actors/host/base/shell.hpp"
+
+namespace vigie::actors {
+
+class EventBatches : Part {
+ public:
+  EventBatches(Shell& shell, const Halting& halting) : Part(shell), halting_(halting) {}
+
+  /// What the entries after `from` did.
+  void publish(LogIndex from, room::Effects& effects);
+  /// All that a desk must know to begin anew, as of now.
+  AppliedBatchPtr fresh() const;
+
+ private:
+  std::shared_ptr<AppliedBatch> begun(LogIndex from) const;
+  std::shared_ptr<const DeliveryJob> job_for(const Exam& exam, const Delivery& delivery) const;
+  void add_owed(const Event& event, std::vector<std::shared_ptr<const DeliveryJob>>& owed) const;
+  std::vector<Event> view() const;
+
+  const Halting& halting_;
+};
+
+}  // namespace vigie::actors

@@ -1,0 +1,137 @@
+#include "actors/host/clients/store_and_forward.hpp"
+
+#include <algorithm>
+
+#include "messages/codec/proposal_codec.hpp"
+#include "messages/codec/stored_reports_codec.hpp"
+
+namespace vigie::actors {
+namespace {
+
+/// An entry takes less, where there is a majority.
+constexpr Millis patience{1000};
+
+}  // namespace
+
+std::vector<FileReport> StoreAndForward::reports() const {
+  std::vector<FileReport> written = kept_.all();
+  std::erase_if(written, [&](const FileReport& r) { return unwritten_.contains(report_of(r)); });
+  return written;
+}
+
+/// Who comes back over another connection may not have heard it. Over the same one it is said once:
+/// who asks again hears why nothing is decided, and looks for a centre where it is.
+bool StoreAndForward::is_told(const Pending& pending) const {
+  const auto told = told_.find(pending.report);
+  return told != told_.end() && told->second == pending.connection;
+}
+
+/// Nothing: it is no report, or not known to be a reader's.
+std::optional<FileReport> StoreAndForward::report_in(Now now, const Pending& pending) const {
+  auto proposal = codec::decode_proposal(pending.proposal);
+  if (!proposal) return std::nullopt;
+  const room::Session* session = room_.state().sessions().find(proposal->session);
+  const Key* key = directory().key(proposal->key);
+  FileReport kept;
+  if (session && session->key == proposal->key) {
+    if (session->role == Role::reader) kept.author = session->person;
+  } else if (key && key->is_good(shell_.keys_at) &&
+             !key->concentrator) {  // else it speaks for many
+    const Person* person = directory().person(key->person);
+    if (person && person->roles.contains(Role::reader)) kept.author = person->id;
+  }
+  kept.written = shell_.clock.at(now);
+  if (auto* sign = std::get_if<Sign>(&proposal->command)) {
+    kept.report = std::move(*sign);
+  } else if (auto* preliminary = std::get_if<Preliminary>(&proposal->command)) {
+    kept.report = std::move(*preliminary);
+  } else if (auto* revised = std::get_if<ReviseReport>(&proposal->command)) {
+    // A duty head may withdraw a report, too: without their session nobody knows as whom they did.
+    if (!session && revised->kind == ReportKind::withdrawal) return std::nullopt;
+    kept.report = std::move(*revised);
+  } else {
+    return std::nullopt;
+  }
+  return kept.author && report_of(kept) ? std::optional(std::move(kept)) : std::nullopt;
+}
+
+void StoreAndForward::keep(Now now, bool is_idle) {
+  if (!may_keep()) return;
+  const std::size_t before = kept_.all().size();
+  std::vector<Pending*> kept;
+  for (auto& [correlation, pending] : proposals_.all()) {
+    const bool is_due = pending.is_report && (is_idle || now.boot - pending.since >= patience);
+    if (!is_due) continue;
+    pending.is_report = false;  // looked at once
+    auto report = report_in(now, pending);
+    if (!report) continue;
+    pending.report = report_of(*report);
+    if (kept_.has(*report) && is_told(pending)) continue;  // another text may have its id
+    const bool is_new = !kept_.has(*report);
+    if (is_new && !kept_.keep(std::move(*report))) continue;
+    if (is_new) unwritten_.insert(pending.report);
+    kept.push_back(&pending);
+  }
+  if (kept_.all().size() != before) write();
+  for (Pending* pending : kept) pending->kept_no = last_write_;
+  if (!kept.empty() && synced_ == last_write_) written(last_write_);
+}
+
+void StoreAndForward::write() {
+  DiskJob job;
+  job.kept_no = ++last_write_;
+  job.batch.values.emplace_back(codec::kept_value, kept_.text());
+  ports_.write(std::move(job));
+}
+
+void StoreAndForward::written(std::uint64_t number) {
+  synced_ = number;
+  if (number == last_write_) unwritten_.clear();
+  std::vector<std::uint64_t> told;
+  for (const auto& [correlation, pending] : proposals_.all()) {
+    if (!pending.kept_no || pending.kept_no > number) continue;
+    told_[pending.report] = pending.connection;
+    told.push_back(correlation);
+  }
+  Answer kept;
+  kept.code = Errc::kept;
+  for (const std::uint64_t correlation : told) proposals_.answer(correlation, kept);
+}
+
+void StoreAndForward::forget(const FileReport& report) {
+  told_.erase(report_of(report));
+  kept_.forget(report);
+  write();
+}
+
+void StoreAndForward::forget_if_there(const Command& command, const Answer& answer) {
+  if (kept_.all().empty()) return;
+  const bool is_late = std::holds_alternative<Sign>(command) &&
+                       (answer.code == Errc::stale || answer.code == Errc::already_final);
+  if (answer.code != Errc::ok && !is_late) return;
+  const auto is_it = [&](const FileReport& kept) {
+    return std::visit(
+        [&](const auto& report) {
+          const auto* same = std::get_if<std::decay_t<decltype(report)>>(&command);
+          return same && *same == report;
+        },
+        kept.report);
+  };
+  const auto& all = kept_.all();
+  const auto at = std::find_if(all.begin(), all.end(), is_it);
+  if (at != all.end()) forget(FileReport(*at));
+}
+
+void StoreAndForward::file(Now now) {
+  if (!replica_.leader() || !may_keep()) return;
+  for (const FileReport& report : kept_.in_order_of_filing()) {
+    const ReportId id = report_of(report);
+    if (!filing_.insert(id).second) continue;
+    local_(now, report, [this, id, report](const Answer& answer) {
+      filing_.erase(id);
+      if (answer.code == Errc::ok) forget(report);  // else it is asked again within a second
+    });
+  }
+}
+
+}  // namespace vigie::actors

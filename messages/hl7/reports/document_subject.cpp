@@ -1,0 +1,59 @@
+#include "messages/hl7/reports/document_subject.hpp"
+
+#include <string_view>
+#include <utility>
+
+#include "messages/hl7/reports/oid.hpp"
+#include "messages/hl7/syntax/message.hpp"
+
+namespace vigie::hl7 {
+namespace {
+
+constexpr std::string_view patients_oid = "1.2.250.1.213.1.4.";  ///< INS, by what follows
+
+void read_numbers(const Message& message, const Segment* pid, const Identity& known, Bearer& out) {
+  for (const std::string_view id : message.repetitions(pid, 3)) {
+    const std::string number = message.part(id, 1);
+    std::string oid = message.part(id, 4, 2);
+    if (number == known.ins && out.ins.empty() && oid.starts_with(patients_oid)) {
+      out.ins = number;
+      out.ins_oid = std::move(oid);
+    } else if (number == known.ipp && out.ipp.empty()) {
+      out.ipp = number;
+      out.ipp_oid = is_oid(oid) ? std::move(oid) : oid_of("patients of " + message.part(id, 4));
+    }
+  }
+}
+
+}  // namespace
+
+Bearer bearer_of(const Sealed& sealed) {
+  const Identity& known = sealed.identity;
+  Bearer out;
+  out.birth_name = known.birth_name;
+  out.usual_name = known.usual_name;
+  out.given = known.given;
+  out.birth_date = known.birth_date.substr(0, 8);
+  if (out.birth_date.find_first_not_of("0123456789") != std::string::npos) {
+    out.birth_date.clear();
+  }
+  const auto message = Message::parse("MSH|^~\\&|\r" + sealed.pid, Charset::utf8);
+  const Segment* pid = message ? message->find("PID") : nullptr;
+  if (pid == nullptr) {
+    return out;
+  }
+  read_numbers(*message, pid, known, out);
+  for (const std::string_view name : message->repetitions(pid, 5)) {
+    if (message->part(name, 7) == "L") {
+      out.all_given = message->part(name, 3);
+    }
+  }
+  for (const std::string_view address : message->repetitions(pid, 11)) {
+    if (message->part(address, 7) == "BDL") {
+      out.birth_place = message->part(address, 9);
+    }
+  }
+  return out;
+}
+
+}  // namespace vigie::hl7

@@ -1,0 +1,28 @@
+// An authenticated API request, as the route handlers of Board receive it.
+#pragma once
+
+#include <memory>
+#include <string>
+
+#include "nodes/board/board.hpp"
+
+namespace vigie::board {
+
+/// Invalid UTF-8, which a request's path may contain, becomes U+FFFD.
+inline std::string dumped(const Json& body) {
+  return body.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+inline WebAnswer good(const Json& body) { return {200, "application/json", dumped(body), {}}; }
+
+struct Board::Call {
+  std::shared_ptr<const WebRequest> kept;  ///< keeps `request` alive until the reply
+  const WebRequest& request;
+  Reply reply;
+  User& guest;  ///< may be gone by the time that a callback runs
+  Json body;
+  std::string rest;  ///< what the path has for the route's {name}
+  void answer(const Json& body_of_answer) const { reply(good(body_of_answer)); }
+  void refuse(const Error& error) const { reply(refusal(request, error)); }
+};
+
+}  // namespace vigie::board

@@ -1,0 +1,42 @@
+// The federation's directory as this board knows it, for names and for what screens choose from.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+#include "messages/types/directory.hpp"
+#include "nodes/board/json/schema_json.hpp"
+#include "nodes/board/user_connection.hpp"
+#include "nodes/client/directory_parts.hpp"
+
+namespace vigie::board {
+
+class DirectoryCache {
+ public:
+  explicit DirectoryCache(SchemaJson& words) : words_(words) {}
+
+  /// Never null; empty before the first fetch().
+  const std::shared_ptr<const Directory>& directory() const { return directory_; }
+  /// Of nobody that it knows: none.
+  Set<Role> roles_of(PersonId id) const {
+    const Person* person = directory_->person(id);
+    return person ? person->roles : Set<Role>{};
+  }
+  /// As somebody's connection tells it now; `then` is called in any case, once.
+  void fetch(UserConnection& seat, std::function<void()> then);
+  /// When it was fetched last. 0: never.
+  BootTime fetched() const { return fetched_; }
+
+ private:
+  void ask(UserConnection& seat);
+  void end();
+
+  SchemaJson& words_;
+  std::shared_ptr<const Directory> directory_ = std::make_shared<Directory>();
+  BootTime fetched_;
+  std::shared_ptr<client::DirectoryParts> parts_;  ///< while it is being fetched
+  std::vector<std::function<void()>> waiting_;
+};
+
+}  // namespace vigie::board

@@ -1,0 +1,78 @@
+#include "nodes/board/json/patient_json.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <sstream>
+#include <utility>
+#include <vector>
+
+#include "messages/hl7/payload/sealed.hpp"
+
+namespace vigie::board {
+namespace {
+
+/// The first component of each repetition of a PID-3.
+std::vector<std::string> former_numbers_in(const std::string& field) {
+  std::vector<std::string> numbers;
+  std::istringstream repetitions(field);
+  for (std::string one; std::getline(repetitions, one, '~');) {
+    one.resize(std::min(one.find('^'), one.size()));
+    if (!one.empty()) numbers.push_back(std::move(one));
+  }
+  return numbers;
+}
+
+}  // namespace
+
+std::string clean(const std::string& text) {
+  const std::string dumped = Json(text).dump(-1, ' ', false, Json::error_handler_t::replace);
+  return Json::parse(dumped).get<std::string>();
+}
+
+Json sealed_json(std::string_view sealed) {
+  const hl7::Sealed opened = hl7::unsealed(sealed);
+  const hl7::Identity& who = opened.identity;
+  Json out = Json::object();
+  const auto say = [](Json& row, const char* key, const std::string& text) {
+    if (!text.empty()) row[key] = clean(text);
+  };
+  Json patient = Json::object();
+  say(patient, "usual_name", who.usual_name);
+  say(patient, "birth_name", who.birth_name);
+  say(patient, "given", who.given);
+  say(patient, "birth_date", who.birth_date);
+  say(patient, "sex", who.sex);
+  say(patient, "number", who.ipp);
+  say(patient, "ins", who.ins);
+  say(patient, "status", who.status);
+  say(patient, "visit", who.visit);
+  for (const std::string& number : former_numbers_in(opened.former)) {
+    patient["former_numbers"].push_back(clean(number));
+  }
+  if (!patient.empty()) patient["validated"] = who.validated;
+  if (!patient.empty()) out["patient"] = std::move(patient);
+  Json requester = Json::object();
+  say(requester, "name", opened.requester.family);
+  say(requester, "given", opened.requester.given);
+  say(requester, "rpps", opened.requester.rpps);
+  if (!requester.empty()) out["requester"] = std::move(requester);
+  say(out, "callback_phone", opened.callback_phone);
+  say(out, "procedure", opened.procedure);
+  say(out, "exam_time", opened.exam_time);
+  Json context = Json::array();
+  for (const hl7::ContextItem& item : opened.context) {
+    if (!hl7::is_emptied(item))
+      context.push_back({{"code", item.code}, {"text", clean(item.text)}});
+  }
+  if (!context.empty()) out["context"] = std::move(context);
+  Json documents = Json::array();
+  for (const hl7::Attachment& one : opened.attachments) {
+    documents.push_back(
+        {{"label", clean(one.label)}, {"type", clean(one.type)}, {"size_bytes", one.size_bytes}});
+  }
+  if (!documents.empty()) out["documents"] = std::move(documents);
+  if (opened.cut) out["cut"] = true;
+  return out;
+}
+
+}  // namespace vigie::board

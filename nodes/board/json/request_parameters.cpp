@@ -1,0 +1,27 @@
+#include "nodes/board/json/request_parameters.hpp"
+
+#include <charconv>
+#include <nlohmann/json.hpp>
+
+namespace vigie::board {
+
+std::size_t number_in(const std::string& text, std::size_t otherwise) {
+  std::size_t out = 0;
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), out);
+  return read.ec == std::errc{} && read.ptr == text.data() + text.size() ? out : otherwise;
+}
+
+Json json_in(std::string_view text) {
+  constexpr int depth_max = 32;
+  bool is_deep = false;
+  Json out = Json::parse(
+      text,
+      [&](int depth, Json::parse_event_t, Json&) {
+        is_deep = is_deep || depth > depth_max;
+        return depth <= depth_max;
+      },
+      false);
+  return is_deep ? Json(Json::value_t::discarded) : out;
+}
+
+}  // namespace vigie::board

@@ -1,0 +1,378 @@
+// What the duty head may do with an exam: each step says what will happen, and is given a reason.
+
+import {ExamDialog} from '../common/exam.js';
+import {ExamBrief, PhonedResults} from '../common/exam_brief.js';
+import {addWords, say, sayCount} from '../common/labels.js';
+import {Button, h, useExam, useKeys} from '../common/ui.js';
+
+import {openAsk} from './confirm_dialog.js';
+import {isRead} from './data.js';
+import {openDirect} from './reader_dialogs.js';
+
+
+
+/** @typedef {import('../common/types').Row} Row */
+/** @typedef {import('../common/types').Json} Json */
+/** @typedef {import('../common/types').Task} Task */
+/** @typedef {import('./data.js').Desk} Desk */
+/** @typedef {import('./confirm_dialog.js').Wanted} Wanted */
+/**
+ * @typedef {{key: string, command: string, fields?: Json, wants?: (row: Row, desk: Desk) =>
+ * Wanted[], make?: (values: {[key: string]: string}) => Json, suits?: (row: Row) => boolean, kind?:
+ * 'danger'}} Step
+ */
+
+addWords({
+  duty_optional: ['facultatif', 'optional'],
+  duty_step_direct: ['Confier à un lecteur', 'Give to a reader'],
+  duty_step_take_over: ['Retirer au lecteur', 'Take from its reader'],
+  duty_how_take_over: [
+    'L’examen quitte l’écran de {0} et va à un autre. Ce qui est écrit reste dans ses brouillons et peut encore être signé.',
+    'The exam leaves the screen of {0} and goes to another. What is written stays in the drafts, and can still be signed.'
+  ],
+  duty_step_hold: ['Mettre en attente', 'Put on hold'],
+  duty_how_hold: [
+    'Personne ne le reçoit jusqu’à ce que vous le repreniez. Un rappel vient après 30 minutes.',
+    'Nobody is given it until you resume it. A reminder comes after 30 minutes.'
+  ],
+  duty_step_resume: ['Reprendre', 'Resume'],
+  duty_how_resume: ['L’examen retourne là où il en était.', 'The exam goes on from where it was.'],
+  duty_step_pin: ['Épingler', 'Pin'],
+  duty_how_pin:
+      ['Il passe avant tous les examens, sauf les P0.', 'It goes before all exams but the P0s.'],
+  duty_step_unpin: ['Désépingler', 'Unpin'],
+  duty_how_unpin: ['Il retourne à sa place dans la file.', 'It returns to its place in the queue.'],
+  duty_step_bypass: ['Lire sans protocole', 'Read without a protocol'],
+  duty_how_bypass: [
+    'Il va tout de suite aux lecteurs, sans régulateur et même si les images sont incomplètes. Son lecteur le voit.',
+    'It goes to the readers at once, without a regulator and even if images are missing. Its reader sees that.'
+  ],
+  duty_step_urgency: ['Changer l’urgence', 'Change the urgency'],
+  duty_how_urgency: [
+    'La file change tout de suite. L’hôpital avait demandé {0}.',
+    'The queue changes at once. The hospital had asked for {0}.'
+  ],
+  duty_step_abandon: ['Abandonner la demande', 'Give the request up'],
+  duty_how_abandon: [
+    'La demande est annulée et l’hôpital l’apprend. Rien ne la fait revenir : il devra en faire une autre.',
+    'The request is cancelled and the hospital is told. Nothing brings it back: it has to ask anew.'
+  ],
+  duty_step_keep: ['Garder : la garde le lit', 'Keep: the guard reads it'],
+  duty_how_keep: [
+    'La garde de son hôpital est finie ; il est lu ici quand même.',
+    'Its hospital’s guard is over; it is read here all the same.'
+  ],
+  duty_step_give: ['Donner au service de jour', 'Give to the day service'],
+  duty_how_give: [
+    'Il finit ici, annulé, et le service de jour de l’hôpital le lit. Prévenez-le : rien ne revient.',
+    'It ends here, cancelled, and the hospital’s day service reads it. Tell them: nothing comes back.'
+  ],
+  duty_given_to: ['À qui, et pourquoi', 'To whom, and why'],
+  duty_step_grant: ['Accepter l’annulation', 'Grant the cancel'],
+  duty_how_grant: [
+    'L’examen est annulé, même s’il est en lecture. Rien ne le fait revenir.',
+    'The exam is cancelled, even while it is read. Nothing brings it back.'
+  ],
+  duty_step_refuse: ['Refuser l’annulation', 'Refuse the cancel'],
+  duty_how_refuse:
+      ['L’examen continue, et l’hôpital l’apprend.', 'The exam goes on, and the hospital is told.'],
+  duty_step_tell: ['Résultat dit au téléphone', 'Result told on the phone'],
+  duty_how_tell: [
+    'C’est noté avec l’examen. Sans nom de patient.',
+    'It is noted with the exam. Without a patient’s name.'
+  ],
+  duty_told_to: ['À qui (fonction)', 'To whom (function)'],
+  duty_told: ['Quoi, en bref', 'What, in short'],
+  duty_step_read: ['Faire lire par un autre aussi', 'Have another read it, too'],
+  duty_how_read: [
+    'Un autre lecteur reçoit l’examen avec votre question. Son texte s’ajoute, rien n’est effacé.',
+    'Another reader is given the exam with your question. That text is added, nothing is erased.'
+  ],
+  duty_purpose: ['Quoi', 'What'],
+  duty_purpose_opinion: ['Avis d’un confrère', 'A colleague’s opinion'],
+  duty_purpose_second_opinion: ['Seconde lecture', 'Second reading'],
+  duty_purpose_recourse: ['Recours : {0}', 'Specialist: {0}'],
+  duty_purpose_region: ['Une région : {0}', 'One region: {0}'],
+  duty_skill_neuro: ['neuroradiologie', 'neuroradiology'],
+  duty_skill_chest: ['thorax', 'chest'],
+  duty_skill_body: ['viscérale', 'body'],
+  duty_skill_msk: ['ostéo-articulaire', 'musculoskeletal'],
+  duty_skill_paediatric: ['pédiatrie', 'paediatric'],
+  duty_whoever: ['le mieux placé', 'whoever is best'],
+  duty_question: ['Question', 'Question'],
+  duty_step_reopen: ['Rouvrir', 'Reopen'],
+  duty_how_reopen: [
+    'L’examen clos redevient signé : son auteur peut compléter ou rectifier le compte rendu.',
+    'The closed exam is signed once more: its author can add to the report or correct it.'
+  ],
+  duty_step_resend: ['Renvoyer à l’hôpital', 'Send to the hospital again'],
+  duty_how_resend: [
+    'Ce que l’hôpital n’a pas reçu lui est renvoyé ; s’il a tout reçu, la dernière version.',
+    'What the hospital has not received is sent again; if it has everything, the newest version.'
+  ],
+  duty_resend_all: ['Renvoyer les {0} examens', 'Send the {0} exams again'],
+  duty_resend_all_one: ['Renvoyer à l’hôpital', 'Send to the hospital again'],
+  duty_resend_asked:
+      ['Renvoi demandé, pas encore remis : {0}', 'Queued again, not delivered yet: {0}'],
+  duty_step_done: ['C’est fait', 'It is done'],
+  duty_how_done: [
+    'La tâche disparaît pour tous. Dites comment elle a été faite.',
+    'The task goes away for everybody. Say how it was done.'
+  ],
+  duty_no_new_report: ['Clore sans nouveau compte rendu', 'Close without a new report'],
+  duty_how_no_new_report: [
+    'Ce patient n’a aucun compte rendu valable, et plus rien ne le rappellera. Dites qui lit ses images.',
+    'This patient has no valid report, and no reminder will follow. Say who reads the images.'
+  ],
+  duty_done: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
+});
+
+/** @returns {Wanted[]} */
+const reason = () => [{key: 'reason', label: say('reason')}];
+
+const skills = ['neuro', 'chest', 'body', 'msk', 'paediatric'];
+const regions = ['head', 'neck', 'chest', 'abdomen_pelvis', 'spine', 'limb'];
+
+/**
+ * What one more reading may be for: "recourse neuro".
+ * @param {Row} row
+ * @param {Desk} desk
+ * @returns {Wanted[]}
+ */
+function readingFields(row, desk) {
+  /** @type {(kind: string, about: string, word: string) => [string, string]} */
+  const one = (kind, about, word) => [`${kind} ${about}`, say('duty_purpose_' + kind, say(word))];
+  const purposes = isReported(row) ? [one('second_opinion', '', '')] : [
+    one('opinion', '', ''), ...skills.map((skill) => one('recourse', skill, 'duty_skill_' + skill)),
+    ...regions.map((region) => one('region', region, 'region_' + region))
+  ];
+  const readers = desk.readers.map((other) => other.reader).filter((name) => name !== row.reader);
+  /** @type {[string, string][]} */
+  const whom = [['', say('duty_whoever')]];
+  readers.sort().forEach((name) => whom.push([name, name]));
+  return [
+    {key: 'purpose', label: say('duty_purpose'), value: purposes[0][0], options: purposes},
+    {key: 'reader', label: say('duty_reader'), isOptional: true, options: whom},
+    {key: 'question', label: say('duty_question')}
+  ];
+}
+
+/**
+ * @param {{[key: string]: string}} values
+ * @returns {Json}
+ */
+function readingOf(values) {
+  const [purpose, about] = values.purpose.split(' ');
+  return Object.assign(
+      {purpose, question: values.question}, values.reader && {reader: values.reader},
+      purpose === 'recourse' && {skill: about}, purpose === 'region' && {region: about});
+}
+
+/**
+ * @param {Row} row
+ * @returns {Wanted}
+ */
+function urgencyField(row) {
+  const others = ['p0', 'p1', 'p2', 'p3'].filter((one) => one !== row.urgency);
+  return {
+    key: 'urgency',
+    label: say('duty_class'),
+    value: others[0],
+    options: others.map((one) => [one, `${one.toUpperCase()} ${say(one)}`])
+  };
+}
+const isPinned = (/** @type {Row} */ row) => row.flags.includes('pinned');
+const isOver = (/** @type {Row} */ row) => row.tasks.some((task) => task.task === 'hand_over');
+const isReported = (/** @type {Row} */ row) =>
+    row.state === 'VALIDATED' || row.state === 'DELIVERED';
+
+/**
+ * In the order in which they are shown.
+ * @type {{[name: string]: Step}}
+ */
+const steps = {
+  direct: {key: 'c', command: 'direct'},
+  resume: {key: 'r', command: 'resume', wants: () => [], suits: (row) => row.state === 'HELD'},
+  take_over: {key: 'r', command: 'take_over', wants: reason, suits: (row) => row.state !== 'HELD'},
+  grant:
+      {key: 'y', command: 'answer_cancel', fields: {granted: true}, wants: reason, kind: 'danger'},
+  refuse: {key: 'n', command: 'answer_cancel', fields: {granted: false}, wants: reason},
+  bypass: {key: 's', command: 'bypass', wants: reason},
+  urgency: {key: 'u', command: 'set_urgency', wants: (row) => [urgencyField(row), ...reason()]},
+  pin: {
+    key: 'e',
+    command: 'pin',
+    fields: {on: true},
+    wants: reason,
+    suits: (row) => !isPinned(row) && !isRead(row)
+  },
+  unpin: {key: 'e', command: 'pin', fields: {on: false}, wants: reason, suits: isPinned},
+  hold: {key: 'a', command: 'hold', wants: reason, suits: (row) => row.state !== 'HELD'},
+  keep: {key: 'g', command: 'hand_over', fields: {kept: true}, wants: reason, suits: isOver},
+  give: {
+    key: 'j',
+    command: 'hand_over',
+    fields: {kept: false},
+    wants: () => [{key: 'reason', label: say('duty_given_to')}],
+    suits: (row) => isOver(row) && !isRead(row),
+    kind: 'danger'
+  },
+  tell: {
+    key: 't',
+    command: 'tell_result',
+    wants: () => [{key: 'to', label: say('duty_told_to')}, {key: 'text', label: say('duty_told')}]
+  },
+  read: {key: 'v', command: 'ask_read', wants: readingFields, make: readingOf},
+  resend: {key: 'z', command: 'resend_report', wants: reason},
+  reopen: {key: 'o', command: 'reopen', wants: reason, suits: (row) => row.state === 'CLOSED'},
+  abandon: {
+    key: 'x',
+    command: 'cancel',
+    wants: reason,
+    kind: 'danger',
+    // What has begun is cancelled when its hospital asks.
+    suits: (row) => ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO', 'PROTOCOLLED'].includes(row.state)
+  },
+};
+
+/**
+ * Steps are for the person who has the duty; support may resend.
+ * @param {Desk} desk
+ * @param {string} name
+ */
+export const mayStep = (desk, name) =>
+    desk.heads || (name === 'resend' && desk.link.role === 'support');
+
+/**
+ * @param {Row} row
+ * @param {string} name
+ */
+export function allowsStep(row, name) {
+  const step = steps[name];
+  // The board does not list what a closed exam allows.
+  const isAllowed = name === 'reopen' || row.allows.includes(step.command);
+  return isAllowed && (!step.suits || step.suits(row));
+}
+
+/**
+ * Asks, then does it.
+ * @param {Desk} desk
+ * @param {Row} row
+ * @param {string} name
+ */
+function openStep(desk, row, name) {
+  if (name === 'direct') return openDirect(desk, row);
+  const step = steps[name];
+  const about = name === 'urgency' ? row.asked_urgency.toUpperCase() : row.reader;
+  return openAsk(
+      desk,
+      (now) => ({
+        title: `${say('duty_step_' + name)} · ${row.exam}`,
+        exam: row.exam,
+        purpose: 'duty_' + name,
+        text: say('duty_how_' + name, about),
+        children:
+            h(ExamBrief,
+              {link: now.link, row, more: name === 'take_over' ? PhonedResults : undefined}),
+        fields: (step.wants || reason)(row, now),
+        confirm: say('duty_step_' + name),
+        kind: step.kind,
+        run: (values) => now.send(
+            step.command,
+            Object.assign({exam: row.exam}, step.fields, step.make ? step.make(values) : values)),
+        done: () => name === 'resend' ? say('duty_resend_asked', row.exam) :
+                                        say('duty_done', row.exam, say('duty_step_' + name))
+      }));
+}
+
+/**
+ * Resends all that one hospital has not received.
+ * @param {{desk: Desk, exams: string[]}} props
+ */
+export function ResendAll({desk, exams}) {
+  if (!mayStep(desk, 'resend')) return null;
+  const label = sayCount('duty_resend_all', exams.length);
+  const ask = (/** @type {Desk} */ now) => ({
+    title: label,
+    text: `${exams.join(', ')}. ${say('duty_how_resend')}`,
+    fields: reason(),
+    confirm: label,
+    run: async (/** @type {Json} */ values) => {
+      for (const exam of exams) await now.send('resend_report', {exam, reason: values.reason});
+    },
+    done: () => say('duty_resend_asked', exams.join(', '))
+  });
+  return h(Button, {label, kind: 'main', onClick: () => openAsk(desk, ask)});
+}
+
+/**
+ * @param {Desk} desk
+ * @param {Row} row
+ * @param {Task} task
+ */
+export function openTask(desk, row, task) {
+  openAsk(
+      desk, (now) => ({
+              title: `${say('duty_task_' + task.task)} · ${row.exam}`,
+              exam: row.exam,
+              purpose: 'close_' + task.task,
+              text: say(task.task === 'new_report' ? 'duty_how_no_new_report' : 'duty_how_done'),
+              children: h(ExamBrief, {link: now.link, row}),
+              fields: reason(),
+              confirm: say(task.task === 'new_report' ? 'duty_no_new_report' : 'duty_step_done'),
+              run: (values) =>
+                  now.send('close_task', {exam: row.exam, task: task.task, reason: values.reason}),
+              done: () => say('duty_done', row.exam, say('duty_task_' + task.task))
+            }));
+}
+
+/**
+ * A button for a step, if the exam allows it now and the duty is this person's.
+ * @param {{desk: Desk, row: Row, name: string, kind?: 'main' | 'danger', hint?: string}} props
+ */
+export function StepButton({desk, row, name, kind, hint}) {
+  if (!mayStep(desk, name) || !allowsStep(row, name)) return null;
+  return h(Button, {
+    label: say('duty_step_' + name),
+    kind: kind || steps[name].kind,
+    hint,
+    onClick: () => openStep(desk, row, name)
+  });
+}
+
+/**
+ * An exam with all that may be done.
+ * @param {Desk} desk
+ * @param {string} number
+ */
+export function openExam(desk, number) {
+  desk.open(
+      (now) =>
+          h(ExamDialog, {number, link: now.link, onClose: () => now.open(null)},
+            h(ExamSteps, {desk: now, number})));
+}
+
+/** @param {{desk: Desk, number: string}} props */
+function ExamSteps({desk, number}) {
+  const [exam] = useExam(desk.link, number);
+  if (!exam) return null;
+  const may = Object.keys(steps).filter((name) => mayStep(desk, name) && allowsStep(exam, name));
+  return h(
+      React.Fragment, null,
+      ...may.map(
+          (name) => h(StepButton, {key: name, desk, row: exam, name, hint: steps[name].key})),
+      h(StepKeys, {desk, row: exam, names: may}));
+}
+
+/**
+ * Comes after its dialog, and so has its keys.
+ * @param {{desk: Desk, row: Row, names: string[]}} props
+ */
+function StepKeys({desk, row, names}) {
+  useKeys(names.map((name) => ({
+                      key: steps[name].key,
+                      label: say('duty_step_' + name),
+                      run: () => openStep(desk, row, name)
+                    })));
+  return null;
+}

@@ -1,0 +1,197 @@
+// The duty itself: whose it is, who has it next, and the hand-over with all that is open.
+
+import {addWords, say} from '../common/labels.js';
+import {age, Button, Dialog, h, moment, Trouble, useAction} from '../common/ui.js';
+
+import {openAsk} from './confirm_dialog.js';
+import {isOfferedDuty, mayTake, untilTaken} from './data.js';
+import {OpenExams} from './handover_sheet.js';
+
+
+/** @typedef {import('./data.js').Desk} Desk */
+
+addWords({
+  duty_guard: ['La garde', 'The duty'],
+  duty_guard_mine: ['La garde est à vous', 'The duty is yours'],
+  duty_guard_of: ['Chef de garde : {0}', 'Duty head: {0}'],
+  duty_guard_none: ['PERSONNE N’A LA GARDE', 'NOBODY HAS THE DUTY'],
+  duty_guard_since: ['depuis {0}', 'since {0}'],
+  duty_guard_deputy: ['adjoint : {0}', 'deputy: {0}'],
+  duty_guard_no_deputy: ['PAS D’ADJOINT : nommez-en un', 'NO DEPUTY: name one'],
+  duty_guard_offered: ['proposée à {0}', 'offered to {0}'],
+  duty_guard_offered_you:
+      ['LA GARDE VOUS EST PROPOSÉE par {0}', 'THE DUTY IS OFFERED TO YOU by {0}'],
+  duty_guard_lost: ['INJOIGNABLE depuis {0}', 'OUT OF REACH for {0}'],
+  duty_guard_soon: ['vous pourrez la prendre dans {0}', 'you may take it in {0}'],
+  duty_guard_look: [
+    'Vous regardez : les décisions sont à celui qui a la garde.',
+    'You look on: decisions are for whoever has the duty.'
+  ],
+  duty_take: ['Prendre la garde', 'Take the duty'],
+  duty_take_how: [
+    'Les décisions de la fédération sont à vous, et {0} n’en a plus. Voici tout ce qui est ouvert :',
+    'The federation’s decisions are yours, and no longer {0}’s. This is all that is open:'
+  ],
+  duty_take_free: [
+    'Les décisions de la fédération sont à vous. Voici tout ce qui est ouvert :',
+    'The federation’s decisions are yours. This is all that is open:'
+  ],
+  duty_take_seen: ['J’ai vu, je prends la garde', 'I have seen it, I take the duty'],
+  duty_deputy: ['Nommer un adjoint', 'Name a deputy'],
+  duty_deputy_how: [
+    'L’adjoint prend la garde de lui-même si vous êtes injoignable cinq minutes.',
+    'The deputy has the duty by itself when you are out of reach for five minutes.'
+  ],
+  duty_pass: ['Passer la garde', 'Hand the duty over'],
+  duty_pass_how: [
+    'La garde reste à vous jusqu’à ce que l’autre l’ait prise, avec tout ce qui est ouvert.',
+    'The duty stays yours until the other one has taken it, with all that is open.'
+  ],
+  duty_passed: ['La garde est proposée à {0}', 'The duty is offered to {0}'],
+  duty_deputy_named: ['Adjoint : {0}', 'Deputy: {0}'],
+  duty_person: ['Personne', 'Person'],
+  duty_take_back: ['Ne plus la proposer', 'Offer it no longer'],
+  duty_nobody: ['personne', 'nobody'],
+});
+
+const seenMax = 1000;  // of a command
+const headRole = 64;   // of Directory's `roles`
+
+/**
+ * Whose duty it is, in a line with what can be done about it.
+ * @param {{desk: Desk}} props
+ */
+export function Guard({desk}) {
+  const [state, run] = useAction();
+  const {duty} = desk;
+  if (!desk.status) return null;
+  const isFree = !duty.head_id;
+  const whose = isFree    ? say('duty_guard_none') :
+      isOfferedDuty(desk) ? say('duty_guard_offered_you', duty.head) :
+      desk.heads          ? say('duty_guard_mine') :
+                            say('duty_guard_of', duty.head);
+  const takeBack = () => run(() => desk.send('offer_duty', {number: duty.number, to: '0'}));
+  return h(
+      'section', {className: 'panel duty-guard', 'aria-label': say('duty_guard')},
+      h('p', {className: 'duty-head', role: 'status'},
+        h('b', {className: isFree || isOfferedDuty(desk) ? 'warn' : ''}, whose),
+        duty.since && h('span', {className: 'soft'}, say('duty_guard_since', moment(duty.since))),
+        duty.deputy && h('span', {className: 'soft'}, say('duty_guard_deputy', duty.deputy)),
+        desk.heads && !duty.deputy && h('span', {className: 'warn'}, say('duty_guard_no_deputy')),
+        duty.offered_to && !isOfferedDuty(desk) &&
+            h('span', {className: 'warn'}, say('duty_guard_offered', duty.offered_to)),
+        duty.lost_since &&
+            h('b', {className: 'bad'},
+              say('duty_guard_lost', age(desk.now - Date.parse(duty.lost_since)))),
+        duty.lost_since && desk.link.role === 'duty_head' && !desk.heads && untilTaken(desk) > 0 &&
+            h('span', null, say('duty_guard_soon', age(untilTaken(desk)))),
+        desk.link.role === 'duty_head' && !desk.heads &&
+            h('span', {className: 'soft'}, say('duty_guard_look'))),
+      h('div', {className: 'actions'},
+        mayTake(desk) &&
+            h(Button,
+              {label: say('duty_take'), kind: 'main', hint: 'g', onClick: () => openGuard(desk)}),
+        desk.heads &&
+            h(Button, {label: say('duty_pass'), hint: 'g', onClick: () => openGuard(desk)}),
+        desk.heads && h(Button, {label: say('duty_deputy'), onClick: () => openDeputy(desk)}),
+        desk.heads && duty.offered_to &&
+            h(Button, {label: say('duty_take_back'), disabled: state.isBusy, onClick: takeBack})),
+      state.text && h(Trouble, {text: state.text}));
+}
+
+/**
+ * The other duty heads.
+ * @param {Desk} desk
+ * @returns {[string, string][]}
+ */
+function others(desk) {
+  const people = desk.directory ? desk.directory.people : [];
+  return people
+      .filter(
+          (one) => Math.floor(one.roles / headRole) % 2 === 1 && String(one.id) !== desk.me.person)
+      .map((one) => [String(one.id), one.name]);
+}
+
+/**
+ * To hand it over, or to take it.
+ * @param {Desk} desk
+ */
+export function openGuard(desk) {
+  if (mayTake(desk)) return desk.open((now) => h(TakeDialog, {desk: now}));
+  if (!desk.heads) return undefined;
+  return openAsk(
+      desk, (now) => ({
+              title: say('duty_pass'),
+              text: say('duty_pass_how'),
+              fields: [personField(now, 'to')],
+              confirm: say('duty_pass'),
+              isWide: true,
+              children: h(OpenExams, {desk: now}),
+              run: (values) => now.send('offer_duty', {number: now.duty.number, to: values.to}),
+              done: (values) => say('duty_passed', nameOf(now, values.to))
+            }));
+}
+
+/**
+ * @param {Desk} desk
+ * @param {string} id
+ */
+function nameOf(desk, id) {
+  const found = others(desk).find(([one]) => one === id);
+  return found ? found[1] : say('duty_nobody');
+}
+
+/**
+ * @param {Desk} desk
+ * @param {string} key
+ * @returns {import('./confirm_dialog.js').Wanted}
+ */
+function personField(desk, key) {
+  const all = others(desk);
+  return {key, label: say('duty_person'), value: (all[0] || [''])[0], options: all};
+}
+
+/** @param {Desk} desk */
+function openDeputy(desk) {
+  openAsk(desk, (now) => {
+    const field = personField(now, 'deputy');
+    field.options = others(now).concat([['0', say('duty_nobody')]]);
+    return {
+      title: say('duty_deputy'),
+      text: say('duty_deputy_how'),
+      fields: [field],
+      confirm: say('duty_deputy'),
+      run: (values) => now.send('take_duty', {number: now.duty.number, deputy: values.deputy}),
+      done: (values) => say('duty_deputy_named', nameOf(now, values.deputy))
+    };
+  });
+}
+
+/**
+ * What was shown is what was seen: an exam that comes meanwhile is added to the list, and taken
+ * with it.
+ * @param {{desk: Desk}} props
+ */
+function TakeDialog({desk}) {
+  const [state, run] = useAction();
+  const take = () =>
+      run(() => desk.send('take_duty', {
+                      number: desk.duty.number,
+                      seen: desk.rows.slice(0, seenMax).map((row) => row.exam)
+                    })
+                    .then(() => {
+                      desk.tell(say('duty_guard_mine'));
+                      desk.open(null);
+                    }));
+  return h(
+      Dialog, {
+        title: say('duty_take'),
+        isWide: true,
+        onClose: () => desk.open(null),
+        actions:
+            h(Button,
+              {label: say('duty_take_seen'), kind: 'main', disabled: state.isBusy, onClick: take})
+      },
+      h('p', null, say(desk.duty.head ? 'duty_take_how' : 'duty_take_free', desk.duty.head)),
+      h(OpenExams, {desk}), h(Trouble, {text: state.text}));
+}

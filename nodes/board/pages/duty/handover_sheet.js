@@ -1,0 +1,108 @@
+// The hand-over sheet: all open exams, most urgent first, with the counts of the whole room.
+
+import {Side} from '../common/exam.js';
+import {kindText} from '../common/exam_brief.js';
+import {countOf, CutNote} from '../common/exam_lists.js';
+import {addWords, placeName, say, sayCount} from '../common/labels.js';
+import {age, Button, Dialog, h, Urgency} from '../common/ui.js';
+
+import {openAsk} from './confirm_dialog.js';
+import {classes} from './data.js';
+import {openExam} from './exam_actions.js';
+
+
+
+/** @typedef {import('../common/types').Row} Row */
+/** @typedef {import('./data.js').Desk} Desk */
+
+addWords({
+  duty_open: ['{0} examens ouverts', '{0} open exams'],
+  duty_open_one: ['{0} examen ouvert', '{0} open exam'],
+  duty_open_none: ['Rien n’est ouvert.', 'Nothing is open.'],
+  duty_not_listed: ['dont {0} non affichés', '{0} of them not shown'],
+  duty_not_listed_one: ['dont {0} non affiché', '{0} of them not shown'],
+  duty_keep_all: ['Garder les {0} dont la garde est finie', 'Keep the {0} whose guard is over'],
+  duty_keep_all_one:
+      ['Garder l’examen dont la garde est finie', 'Keep the exam whose guard is over'],
+  duty_keep_all_how: [
+    'La garde de leur hôpital est finie et personne ne les a lus : ils sont lus ici quand même.',
+    'Their hospital’s guard is over and nobody has read them: they are read here all the same.'
+  ],
+  duty_keep_why: ['lus par la garde', 'read by the guard'],
+});
+
+/** @param {Desk} desk */
+export function openSheet(desk) {
+  desk.open(
+      (now) =>
+          h(Dialog, {title: say('duty_sheet'), isWide: true, onClose: () => now.open(null)},
+            h(OpenExams, {desk: now})));
+}
+
+/** @param {{desk: Desk}} props */
+export function OpenExams({desk}) {
+  const total = countOf(desk.room, {});
+  if (total === 0) return h('p', {className: 'soft'}, say('duty_open_none'));
+  const counts =
+      classes.map((urgency) => `${urgency.toUpperCase()} ${countOf(desk.room, {urgency})}`);
+  return h(
+      React.Fragment, null, h('p', null, [sayCount('duty_open', total), ...counts].join(' · ')),
+      h(CutNote, {lists: [desk.room]}), h(KeepAll, {desk}),
+      h('div',
+        {className: 'duty-sheet', tabIndex: 0, role: 'region', 'aria-label': say('duty_sheet')},
+        ...classes.map((urgency) => h(OfUrgency, {key: urgency, desk, urgency}))));
+}
+
+/**
+ * Within an urgency a hospital's exams stay together.
+ * @param {{desk: Desk, urgency: string}} props
+ */
+function OfUrgency({desk, urgency}) {
+  const count = countOf(desk.room, {urgency});
+  if (count === 0) return null;
+  const rows = desk.rows.filter((row) => row.urgency === urgency)
+                   .sort((a, b) => a.establishment.localeCompare(b.establishment));
+  return h(
+      'section', null,
+      h('h3', null, h(Urgency, {value: urgency}), ` ${count} `,
+        count > rows.length &&
+            h('span', {className: 'warn'}, sayCount('duty_not_listed', count - rows.length))),
+      h('ul', {className: 'duty-list'},
+        ...rows.map((row) => h(OpenRow, {key: row.exam, desk, row}))));
+}
+
+/** @param {{desk: Desk, row: Row}} props */
+function OpenRow({desk, row}) {
+  const since = Date.parse(row.ready_at || row.received_at);
+  const isWithdrawn = row.tasks.some((task) => task.task === 'new_report');
+  return h(
+      'li', {'data-exam': row.exam},
+      h(Button, {label: row.exam, onClick: () => openExam(desk, row.exam)}),
+      h('b', null, placeName(row.establishment)), h('span', null, kindText(row)),
+      h(Side, {exam: row}),
+      isWithdrawn ? h('span', {className: 'bad'}, say('duty_task_new_report')) :
+                    h('span', null, say('state_' + row.state)),
+      row.reader && h('span', {className: 'soft'}, row.reader),
+      h('span', {className: 'number soft'}, age(desk.now - since)));
+}
+
+/**
+ * Keeps in one go the exams that hospitals leave at the end of their guard.
+ * @param {{desk: Desk}} props
+ */
+function KeepAll({desk}) {
+  const left = desk.rows.filter((row) => row.tasks.some((task) => task.task === 'hand_over'));
+  if (!desk.heads || left.length === 0) return null;
+  const label = sayCount('duty_keep_all', left.length);
+  const ask = () => ({
+    title: label,
+    text: say('duty_keep_all_how'),
+    fields: [{key: 'reason', label: say('reason'), value: say('duty_keep_why')}],
+    confirm: label,
+    run: async (/** @type {import('./confirm_dialog.js').Values} */ {reason}) => {
+      for (const {exam} of left) await desk.send('hand_over', {exam, kept: true, reason});
+    },
+    done: () => label
+  });
+  return h(Button, {label, onClick: () => openAsk(desk, ask)});
+}

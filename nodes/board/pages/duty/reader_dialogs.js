@@ -1,0 +1,251 @@
+// Whom to ask: who could read an exam if he were woken, called back, or set another aside.
+
+import {addWords, placeName, say} from '../common/labels.js';
+import {age, Button, h, useReply} from '../common/ui.js';
+
+import {Ask} from './confirm_dialog.js';
+import {openShift} from './roster.js';
+
+
+
+/** @typedef {import('../common/types').Row} Row */
+/** @typedef {import('../common/types').Json} Json */
+/** @typedef {import('./data.js').Desk} Desk */
+/** @typedef {import('./data.js').Able} Able */
+/** @typedef {import('./data.js').Reader} Reader */
+/**
+ * @typedef {{reader: Reader, how: string, row: Row | undefined, phone: string}} Candidate how:
+ * free, rest, away, aside, busy
+ */
+
+addWords({
+  duty_who: ['À qui', 'To whom'],
+  duty_who_others: ['Ne peuvent pas le lire', 'Cannot read it'],
+  duty_who_nobody: [
+    'Personne à un poste ne peut le lire. Appelez un lecteur, ou ajoutez un renfort au tableau.',
+    'Nobody at a desk can read it. Call a reader, or add one to the roster.'
+  ],
+  duty_add_to_roster: ['Mettre {0} au tableau', 'Put {0} on the roster'],
+  duty_who_roster:
+      ['à un poste, mais hors du tableau : {0}', '{0} at a desk, but not on the roster'],
+  duty_ask_free: ['Confier à {0}', 'Give to {0}'],
+  duty_ask_rest: ['Réveiller {0}', 'Wake {0}'],
+  duty_ask_away: ['Rappeler {0}', 'Call back {0}'],
+  duty_ask_aside: ['Demander à {0}', 'Ask {0}'],
+  duty_ask_busy: ['Garder pour {0}', 'Keep for {0}'],
+  duty_is_free: ['libre', 'free'],
+  duty_is_rest: ['au repos', 'resting'],
+  duty_is_away: ['en pause', 'away'],
+  duty_is_reading: ['lit un {0} depuis {1}', 'reads a {0} for {1}'],
+  duty_will_free: ['L’examen sonne tout de suite chez {0}.', 'The exam rings at once at {0}.'],
+  duty_will_rest: [
+    '{0} est au repos : l’examen sonne à son poste. Appelez aussi son centre.',
+    '{0} rests: the exam rings at that desk. Call the centre, too.'
+  ],
+  duty_will_away: [
+    '{0} est en pause : l’examen sonne à son poste. Appelez aussi son centre.',
+    '{0} is away: the exam rings at that desk. Call the centre, too.'
+  ],
+  duty_will_aside: [
+    'L’écran de {0} demande de mettre l’examen en cours de côté. {0} décide ; un autre peut recevoir celui-ci avant.',
+    'The screen of {0} asks to set the present exam aside. {0} decides; another may be given this one before.'
+  ],
+  duty_will_busy: [
+    '{0} lit : l’examen lui est gardé un moment, pour après.',
+    '{0} reads: the exam is kept for them for a while, for afterwards.'
+  ],
+  duty_why_p0: ['P0 sans lecteur', 'P0 without a reader'],
+  duty_why_other: ['attend un lecteur', 'waits for a reader'],
+  duty_asked_ago: ['DEMANDÉ il y a {0}', 'ASKED {0} ago'],
+  duty_asked: ['{0} : demandé à {1}', '{0}: asked of {1}'],
+  duty_not_modality: ['pas cette modalité', 'not this modality'],
+  duty_not_skill: ['pas cette compétence', 'not this skill'],
+  duty_not_age: ['pas cet âge', 'not this age'],
+  duty_not_group: ['pas dans cet accord', 'not in this agreement'],
+  duty_not_site_unreachable: ['centre injoignable', 'centre out of reach'],
+  duty_not_excluded: ['déjà décliné ou rendu', 'declined or given back'],
+  duty_not_privileges: ['pas d’habilitation', 'no privilege'],
+  duty_not_reserved: ['gardé pour un autre', 'kept for another'],
+  duty_not_roster: ['hors du tableau de garde', 'not on the roster'],
+  duty_not_shift_end: ['fin de garde trop proche', 'shift ends too soon'],
+});
+
+const hows = ['free', 'rest', 'aside', 'away', 'busy'];  // who is away may be far
+
+/**
+ * @param {Desk} desk
+ * @param {Row} row
+ * @param {Reader} reader
+ * @returns {Candidate}
+ */
+function candidate(desk, row, reader) {
+  const his = desk.rows.find((one) => one.exam === reader.exam);
+  const centre = desk.directory && desk.directory.sites.find((one) => one.name === reader.site);
+  const isLess = !!his && (his.urgency === 'p2' || his.urgency === 'p3');
+  const isAsked = row.urgency === 'p0' && row.state === 'READY' && isLess;
+  const how = hows.includes(reader.state) ? reader.state : isAsked ? 'aside' : 'busy';
+  return {reader, how, row: his, phone: centre ? centre.phone : ''};
+}
+
+/**
+ * Who could, best first; null while it is not known yet.
+ * @param {Desk} desk
+ * @param {Row} row
+ * @param {Able | null} able
+ * @returns {Candidate[]}
+ */
+export function candidates(desk, row, able) {
+  const names = able ? [].concat(.../** @type {any} */ (
+                           ['eligible', 'not_free', 'reserved'].map((one) => able[one] || []))) :
+                       null;
+  const since = (/** @type {Candidate} */ one) => desk.since.get(one.reader.exam) || 0;
+  return desk.readers.filter((one) => !names || names.includes(/** @type {never} */ (one.reader)))
+      .map((one) => candidate(desk, row, one))
+      // Who has only begun loses least.
+      .sort((a, b) => hows.indexOf(a.how) - hows.indexOf(b.how) || since(b) - since(a));
+}
+
+/**
+ * "au repos", "lit un P2 depuis 3:10".
+ * @param {Desk} desk
+ * @param {Candidate} one
+ */
+export function doing(desk, one) {
+  if (!one.row) return say('duty_is_' + one.reader.state);
+  const since = desk.since.get(one.row.exam);
+  return say('duty_is_reading', one.row.urgency.toUpperCase(), since ? age(desk.now - since) : '?');
+}
+
+/**
+ * Buttons for the first few, who are asked by name. Where several exams wait, each begins with
+ * somebody else.
+ * @param {{desk: Desk, row: Row, at: number}} props
+ */
+export function AskSome({desk, row, at}) {
+  const [why] = useReply(desk.link, 'why/' + row.exam);
+  const able = /** @type {Able | null} */ (why && why.waits ? why.waits.readers : null);
+  if (!why) return null;
+  const all = candidates(desk, row, able).filter((one) => one.how !== 'busy');
+  const first = all.length ? at % all.length : 0;
+  const wasAsked = (/** @type {Candidate} */ one) =>
+      desk.askedAt.has(`${row.exam} ${one.reader.reader}`);
+  const some = all.slice(first)
+                   .concat(all.slice(0, first))
+                   .sort((a, b) => Number(wasAsked(a)) - Number(wasAsked(b)))
+                   .slice(0, 3);
+  // Who is there and only not on the roster can be put on it.
+  const others = able ? able.roster || [] : [];
+  const spare = desk.readers.find((one) => others.includes(one.reader));
+  return h(
+      'ul', {className: 'duty-who'},
+      some.length === 0 && h('li', {className: 'warn'}, say('duty_who_nobody')),
+      ...some.map(
+          (one, i) => h(AskOne, {key: one.reader.reader, desk, row, one, isFirst: i === 0})),
+      spare &&
+          h('li', null, h(Button, {
+              label: say('duty_add_to_roster', spare.reader),
+              onClick: () => openShift(desk, 'add', {}, spare)
+            }),
+            h('span', {className: 'soft'}, say('duty_who_roster', others.length))));
+}
+
+/** @param {{desk: Desk, row: Row, one: Candidate, isFirst: boolean}} props */
+function AskOne({desk, row, one, isFirst}) {
+  const at = desk.askedAt.get(`${row.exam} ${one.reader.reader}`);
+  return h(
+      'li', null, h(Button, {
+        label: say('duty_ask_' + one.how, one.reader.reader),
+        kind: isFirst && !at ? 'main' : 'plain',
+        onClick: () => openDirect(desk, row, one.reader.reader)
+      }),
+      at && h('span', {className: 'warn'}, say('duty_asked_ago', age(desk.now - at))),
+      h('span', {className: 'soft'}, doing(desk, one), ' · ', placeName(one.reader.site)),
+      one.how !== 'free' && one.phone && h(Phone, {number: one.phone}));
+}
+
+/** @param {{number: string}} props */
+export function Phone({number}) {
+  return h('a', {className: 'duty-phone', href: 'tel:' + number.replace(/[^+\d]/g, '')}, number);
+}
+
+/**
+ * @param {Desk} desk
+ * @param {Row} row
+ * @param {string} [reader]
+ */
+export function openDirect(desk, row, reader) {
+  desk.open((now) => h(DirectDialog, {desk: now, row, first: reader || ''}));
+}
+
+/** @param {{desk: Desk, row: Row, first: string}} props */
+function DirectDialog({desk, row, first}) {
+  const [why] = useReply(desk.link, 'why/' + row.exam);
+  const able = /** @type {Able | null} */ (why && why.waits ? why.waits.readers : null);
+  const all = candidates(desk, row, able);
+  const [chosen, setChosen] = React.useState(first);
+  const one = chosen ? all.find((other) => other.reader.reader === chosen) : all[0];
+  // The keyboard begins at who is proposed: Enter confirms, arrows choose another.
+  React.useEffect(() => {
+    const radio =
+        /** @type {HTMLElement | null} */ (document.querySelector('.duty-choice input:checked'));
+    if (radio) radio.focus();
+  }, [!why]);
+  const name = one ? one.reader.reader : '';
+  React.useEffect(() => {  // who is proposed stays so, whatever becomes of the others
+    if (why && name && !chosen) setChosen(name);
+  }, [!why, name]);
+  if (!why) return null;
+  return h(
+      Ask, {
+        title: `${say('duty_step_direct')} · ${row.exam}`,
+        exam: row.exam,
+        fields: [{
+          key: 'reason',
+          label: say('reason'),
+          value: say(row.urgency === 'p0' ? 'duty_why_p0' : 'duty_why_other')
+        }],
+        confirm: one ? say('duty_ask_' + one.how, name) : say('duty_step_direct'),
+        onClose: () => desk.open(null),
+        onConfirm: (/** @type {import('./confirm_dialog.js').Values} */ values) =>
+            desk.send('direct', {exam: row.exam, reader: name || chosen, reason: values.reason})
+                .then(() => {
+                  desk.askedAt.set(`${row.exam} ${name}`, desk.now);
+                  desk.tell(say('duty_asked', row.exam, name));
+                  desk.open(null);
+                })
+      },
+      h('fieldset', {className: 'duty-choice'}, h('legend', null, say('duty_who')),
+        all.length === 0 && h('p', {className: 'warn'}, say('duty_who_nobody')),
+        ...all.map(
+            (other) =>
+                h('label', {key: other.reader.reader}, h('input', {
+                    type: 'radio',
+                    name: 'duty-reader',
+                    checked: other === one,
+                    onChange: () => setChosen(other.reader.reader)
+                  }),
+                  h('span', null, h('b', null, other.reader.reader), ' ',
+                    h('span', {className: 'soft'}, doing(desk, other), ' · ',
+                      placeName(other.reader.site)))))),
+      one &&
+          h('p', {role: 'status'}, say('duty_will_' + one.how, name), ' ',
+            (one.how === 'rest' || one.how === 'away') && one.phone &&
+                h(Phone, {number: one.phone})),
+      able && h(Others, {able}));
+}
+
+/**
+ * What keeps the others from it, so that nobody is called in vain.
+ * @param {{able: Able}} props
+ */
+function Others({able}) {
+  const known = ['eligible', 'not_free', 'reserved'];
+  const kept = Object.keys(able).filter((one) => !known.includes(one));
+  if (kept.length === 0) return null;
+  return h(
+      'details', null, h('summary', null, say('duty_who_others')),
+      ...kept.map(
+          (one) =>
+              h('p', {key: one, className: 'soft'},
+                `${say('duty_not_' + one)} : ${able[one].join(', ')}`)));
+}

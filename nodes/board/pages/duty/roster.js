@@ -1,0 +1,247 @@
+// Who is on guard: somebody more, somebody else, other hours, nobody.
+
+import {addWords, placeName, say} from '../common/labels.js';
+import {Button, Dialog, h, moment} from '../common/ui.js';
+
+import {openAsk} from './confirm_dialog.js';
+
+
+
+/** @typedef {import('../common/types').Json} Json */
+/** @typedef {import('./data.js').Desk} Desk */
+/** @typedef {import('./data.js').Reader} Reader */
+/** @typedef {import('./confirm_dialog.js').Wanted} Wanted */
+
+addWords({
+  duty_roster: ['Tableau de garde', 'Roster'],
+  duty_roster_none: [
+    'Aucune garde prévue : tout lecteur connecté reçoit des examens.',
+    'No shifts are planned: every reader who is connected is given exams.'
+  ],
+  duty_shift_add: ['Ajouter un renfort', 'Add a reader'],
+  duty_shift_replace: ['Remplacer', 'Replace'],
+  duty_shift_hours: ['Changer les heures', 'Change the hours'],
+  duty_shift_strike: ['Rayer', 'Strike'],
+  duty_shift_how_add: [
+    'Il reçoit des examens dès la première minute.', 'They are given exams from the first minute.'
+  ],
+  duty_shift_how_replace: [
+    'Le centre et les heures restent. {0} ne reçoit plus rien, et signe ce qui est en lecture.',
+    'The centre and the hours stay. {0} is given nothing more, and signs what is being read.'
+  ],
+  duty_shift_how_hours:
+      ['{0} reçoit des examens entre ces heures.', '{0} is given exams between these hours.'],
+  duty_shift_how_strike: [
+    '{0} ne reçoit plus rien, et signe ce qui est en lecture.',
+    '{0} is given nothing more, and signs what is being read.'
+  ],
+  duty_binds: [
+    'ATTENTION : le tableau est vide en ce moment, et lit qui vient. Avec cette garde, QUI N’Y EST PAS NE REÇOIT PLUS RIEN.',
+    'MIND: the roster is empty now, and whoever comes reads. With this shift, WHO IS NOT ON IT IS GIVEN NOTHING MORE.'
+  ],
+  duty_why_needed: ['il manque un lecteur', 'a reader is missing'],
+  duty_change: ['Changer', 'Change'],
+  duty_later: ['À venir : {0}', 'To come: {0}'],
+  duty_reader: ['Lecteur', 'Reader'],
+  duty_site: ['Centre', 'Centre'],
+  duty_from: ['De', 'From'],
+  duty_until: ['À', 'Until'],
+  duty_shift_present: ['présent', 'present'],
+  duty_shift_absent: ['ABSENT', 'ABSENT'],
+  'duty_shift_to come': ['à venir', 'to come'],
+});
+
+const readerRole = 32;  // of Directory's `roles`
+
+/**
+ * "2026-12-24T20:00", as the browser's field wants it, by this machine's clock.
+ * @param {string | number} at
+ */
+function local(at) {
+  const day = new Date(at);
+  return new Date(day.getTime() - day.getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+}
+
+/**
+ * Who is at a desk and has no guard now comes first: he can begin at once.
+ * @param {Desk} desk
+ * @returns {string[]}
+ */
+function readerNames(desk) {
+  const busy = desk.roster.shifts.filter((/** @type {Json} */ one) => one.state !== 'to come')
+                   .map((/** @type {Json} */ one) => one.reader);
+  const there = desk.readers.map((one) => one.reader);
+  const place = (/** @type {string} */ name) => busy.includes(name) ? 2 :
+      there.includes(name)                                          ? 0 :
+                                                                      1;
+  const people = desk.directory ? desk.directory.people : [];
+  return people.filter((one) => Math.floor(one.roles / readerRole) % 2 === 1)
+      .map((one) => one.name)
+      .sort((a, b) => place(a) - place(b) || a.localeCompare(b));
+}
+
+/**
+ * @param {string[]} names
+ * @returns {[string, string][]}
+ */
+const choices = (names) => names.map((one) => [one, one]);
+
+/**
+ * @param {Desk} desk
+ * @param {string} what
+ * @param {Json} shift
+ * @param {Reader | undefined} whom
+ * @returns {Wanted[]}
+ */
+function fieldsOf(desk, what, shift, whom) {
+  const names = readerNames(desk).filter((one) => one !== shift.reader);
+  const sites = (desk.directory ? desk.directory.sites : []).map((one) => one.name);
+  const own = desk.link.role === 'site_lead' ? [desk.me.site] : sites;
+  const isNew = what === 'add';
+  const hour = 3600000;
+  /** @type {Wanted[]} */
+  const hours = [
+    {
+      key: 'from',
+      label: say('duty_from'),
+      type: 'datetime-local',
+      value: local(shift.from || desk.now)
+    },
+    {
+      key: 'until',
+      label: say('duty_until'),
+      type: 'datetime-local',
+      value: local(shift.until || Math.ceil(desk.now / hour) * hour + 4 * hour)
+    }
+  ];
+  /** @type {Wanted} */
+  const who = {
+    key: 'person',
+    label: say('duty_reader'),
+    value: whom ? whom.reader : names[0],
+    options: choices(names)
+  };
+  /** @type {Wanted} */
+  const where = {
+    key: 'site',
+    label: say('duty_site'),
+    value: whom ? whom.site : own[0],
+    options: own.map((one) => [one, placeName(one)])
+  };
+  return /** @type {Wanted[]} */ ([]).concat(
+      isNew || what === 'replace' ? who : [], isNew ? where : [],
+      isNew || what === 'hours' ? hours : [],
+      {key: 'reason', label: say('reason'), value: whom ? say('duty_why_needed') : ''});
+}
+
+/**
+ * As the room knows a shift.
+ * @param {Json} shift
+ */
+const known = (shift) =>
+    ({person: shift.reader, site: shift.site, from: shift.from, until: shift.until});
+
+/**
+ * @param {string} what
+ * @param {Json} shift
+ * @param {{[key: string]: string}} values
+ */
+function changeOf(what, shift, values) {
+  const utc = (/** @type {string} */ at) => new Date(at).toISOString();
+  const hours = values.from && {from: utc(values.from), until: utc(values.until)};
+  const before = what === 'add' ? undefined : known(shift);
+  const after = what === 'strike' ? undefined :
+                                    Object.assign(
+                                        {}, before, hours, values.person && {person: values.person},
+                                        values.site && {site: values.site});
+  return Object.assign({reason: values.reason}, before && {before}, after && {after});
+}
+
+/**
+ * @param {Desk} desk
+ * @param {string} what add, replace, hours, strike
+ * @param {Json} [shift]
+ * @param {Reader} [whom] to add
+ */
+export function openShift(desk, what, shift = {}, whom) {
+  const bindsAnew = what === 'add' && !desk.roster.binds;
+  openAsk(
+      desk,
+      (now) => ({
+        title: [say('duty_shift_' + what), shift.reader].filter(Boolean).join(' · '),
+        text:
+            h(React.Fragment, null, say('duty_shift_how_' + what, shift.reader || ''),
+              bindsAnew && h('span', {className: 'warn'}, ' ', say('duty_binds'))),
+        fields: fieldsOf(now, what, shift, whom),
+        confirm: say('duty_shift_' + what),
+        kind: what === 'strike' || bindsAnew ? 'danger' : 'main',
+        run: (values) => now.send('set_shift', changeOf(what, shift, values)),
+        done: (values) => [say('duty_shift_' + what), shift.reader || values.person].join(' : ')
+      }));
+}
+
+/**
+ * A site lead has the shifts of his own centre.
+ * @param {Desk} desk
+ * @param {Json} shift
+ */
+export function mayChange(desk, shift) {
+  return desk.heads || (desk.link.role === 'site_lead' && shift.site === desk.me.site);
+}
+
+/** @param {{desk: Desk}} props */
+export function Roster({desk}) {
+  const shifts = /** @type {Json[]} */ (desk.roster.shifts);
+  const now = shifts.filter((one) => one.state !== 'to come')
+                  .sort((a, b) => a.state.localeCompare(b.state) || a.site.localeCompare(b.site));
+  const later = shifts.filter((one) => one.state === 'to come');
+  const mayAdd = desk.heads || desk.link.role === 'site_lead';
+  const list = (/** @type {Json[]} */ rows) =>
+      h('ul', {className: 'duty-list'},
+        ...rows.map(
+            (shift) => h(ShiftRow, {key: shift.reader + shift.from + shift.site, desk, shift})));
+  return h(
+      'section', {className: 'panel', 'aria-labelledby': 'duty-roster'},
+      h('h2', {id: 'duty-roster', tabIndex: -1}, say('duty_roster')),
+      now.length === 0 && h('p', {className: 'soft'}, say('duty_roster_none')), list(now),
+      later.length > 0 &&
+          h('details', null, h('summary', null, say('duty_later', later.length)), list(later)),
+      mayAdd &&
+          h('div', {className: 'actions'},
+            h(Button, {label: say('duty_shift_add'), onClick: () => openShift(desk, 'add')})));
+}
+
+/** @param {{desk: Desk, shift: Json}} props */
+function ShiftRow({desk, shift}) {
+  const may = mayChange(desk, shift);
+  return h(
+      'li', null, h('b', {className: 'duty-name'}, shift.reader),
+      h('span', {className: shift.state === 'absent' ? 'bad' : 'soft'},
+        say('duty_shift_' + shift.state)),
+      h('span', {className: 'soft'},
+        `${placeName(shift.site)} ${moment(shift.from)} – ${moment(shift.until)}`),
+      may && h(Button, {label: say('duty_change'), onClick: () => openChoice(desk, shift)}));
+}
+
+/**
+ * @param {Desk} desk
+ * @param {Json} shift
+ */
+function openChoice(desk, shift) {
+  const choose = (/** @type {Desk} */ now, /** @type {string} */ what) => {
+    now.open(null);
+    openShift(now, what, shift);
+  };
+  desk.open(
+      (now) =>
+          h(Dialog, {
+            title: `${shift.reader} · ${placeName(shift.site)}`,
+            onClose: () => now.open(null),
+            actions: ['replace', 'hours', 'strike'].map((what) => h(Button, {
+                                                          key: what,
+                                                          label: say('duty_shift_' + what),
+                                                          onClick: () => choose(now, what)
+                                                        }))
+          },
+            h('p', null, `${moment(shift.from)} – ${moment(shift.until)}`)));
+}

@@ -1,0 +1,172 @@
+// What a hospital may do with one of its exams, in words that say what will happen.
+
+import {ExamDialog} from '../common/exam.js';
+import {addWords, say} from '../common/labels.js';
+import {command} from '../common/link.js';
+import {AskText, Button, h} from '../common/ui.js';
+
+import {DialogKeys} from './alarm.js';
+import {nameOf, reportsOf} from './exams.js';
+import {Raise} from './urgency.js';
+
+
+
+/** @typedef {import('./exams.js').HospitalExam} HospitalExam */
+/** @typedef {import('../common/link.js').Link} Link */
+
+addWords({
+  hospital_print: ['Imprimer', 'Print'],
+  hospital_drop: ['Plus besoin de l’examen', 'Exam no longer needed'],
+  hospital_drop_before: [
+    '{0} : la demande est annulée tout de suite, l’examen n’est pas fait.',
+    '{0}: the request is cancelled at once, the exam is not made.'
+  ],
+  hospital_drop_after: [
+    '{0} : l’examen a commencé. L’annulation est demandée à la garde, qui répond. Sans réponse, il est lu.',
+    '{0}: the exam has begun. The guard is asked to cancel, and answers. Without an answer it is read.'
+  ],
+  hospital_drop_asked:
+      ['{0} : annulation demandée à la garde', '{0}: the guard is asked to cancel'],
+  hospital_second: ['Seconde lecture', 'Second reading'],
+  hospital_second_how: [
+    'Un autre radiologue relit les images. Le premier compte rendu reste.',
+    'Another radiologist reads the images. The first report stays.'
+  ],
+  hospital_second_asked: [
+    '{0} : seconde lecture demandée, la réponse arrivera ici',
+    '{0}: second reading asked for, the answer will arrive here'
+  ],
+  hospital_give: ['Au service de jour', 'To the day service'],
+  hospital_give_how: [
+    'Votre service de jour le lit à la place de la garde, qui ne le lira pas.',
+    'Your day service reads it instead of the guard, which will not.'
+  ],
+  hospital_give_to: ['Qui le lit (nom ou service)', 'Who reads it (name or service)'],
+  hospital_add: ['Compléter la demande', 'Add to the request'],
+  hospital_done_as: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
+});
+
+const begun = ['ACQUIRING', 'READY', 'OFFERED', 'READING', 'PRELIMINARY', 'SUSPENDED'];
+
+/**
+ * Cancels, or has it asked for: that is no refusal to whoever asks.
+ * @param {Link} link
+ * @param {HospitalExam} exam
+ * @param {string} reason
+ * @returns {Promise<string>} what was done
+ */
+async function drop(link, exam, reason) {
+  try {
+    await command('cancel', link.role, {exam: exam.exam, reason});
+    return say('hospital_done_as', nameOf(exam), say('state_CANCELLED'));
+  } catch (error) {
+    const refused = /** @type {import('../common/link.js').Refused} */ (error);
+    if (!refused.body || refused.body.why !== 'cancel_asked') throw error;
+    return say('hospital_drop_asked', nameOf(exam));
+  }
+}
+
+/**
+ * What each of the other steps asks and does.
+ * @param {Link} link
+ * @param {HospitalExam} exam
+ * @param {(text: string) => void} onTell
+ * @returns {{[step: string]: any}}
+ */
+function steps(link, exam, onTell) {
+  const name = nameOf(exam);
+  const tellDone = (/** @type {string} */ step) => () =>
+      onTell(say('hospital_done_as', name, say('hospital_' + step)));
+  return {
+    drop: {
+      label: say('reason'),
+      text: say(begun.includes(exam.state) ? 'hospital_drop_after' : 'hospital_drop_before', name),
+      kind: 'danger',
+      onConfirm: (/** @type {string} */ reason) => drop(link, exam, reason).then(onTell)
+    },
+    second: {
+      label: say('context_question'),
+      text: say('hospital_second_how'),
+      onConfirm: (/** @type {string} */ question) =>
+          command('ask_read', link.role, {exam: exam.exam, purpose: 'second_opinion', question})
+              .then(() => onTell(say('hospital_second_asked', name)))
+    },
+    give: {
+      label: say('hospital_give_to'),
+      text: say('hospital_give_how'),
+      onConfirm: (/** @type {string} */ reason) =>
+          command('hand_over', link.role, {exam: exam.exam, kept: false, reason})
+              .then(tellDone('give'))
+    },
+  };
+}
+
+/**
+ * Step, its key, the command that has to be allowed.
+ * @type {[string, string, string][]}
+ */
+const offered = [
+  ['raise', 'u', 'set_urgency'], ['second', 'r', 'ask_read'], ['give', 'j', 'hand_over'],
+  ['drop', 'x', 'cancel']
+];
+
+/**
+ * The exam that the user has chosen. It stays when an event takes it off the list.
+ * @param {HospitalExam[]} exams
+ * @returns {[HospitalExam | null, (exam: HospitalExam | null) => void]}
+ */
+export function useShownExam(exams) {
+  const [chosen, choose] = React.useState(/** @type {HospitalExam | null} */ (null));
+  const listed = chosen && exams.find((exam) => exam.exam === chosen.exam);
+  React.useEffect(() => {
+    if (listed) choose((before) => before && before.exam === listed.exam ? listed : before);
+  }, [listed]);
+  return [listed || chosen, choose];
+}
+
+/**
+ * All of an exam, and what may be done with it.
+ * @param {{link: Link, exam: HospitalExam, phone: string, onTell: (text: string) => void, onClose:
+ *     () => void, onAdd?: () => void}} props onAdd: opens its request once more
+ */
+export function OpenExam({link, exam, phone, onTell, onClose, onAdd}) {
+  const [asked, setAsked] = React.useState('');
+  const isVital = exam.urgency === 'p0';
+  const mine = offered.filter(
+      ([step, , name]) => !exam.parent && exam.allows.includes(name) &&
+          !(step === 'raise' && isVital) && exam.state !== 'CANCELLED');
+  const keys =
+      mine.map(([step, key]) => ({key, label: say('hospital_' + step), run: () => setAsked(step)}));
+  if (onAdd) keys.push({key: 'c', label: say('hospital_add'), run: onAdd});
+  if (reportsOf(exam).length)
+    keys.push({key: 'p', label: say('hospital_print'), run: () => print()});
+  const done = (/** @type {string} */ text) => {
+    onTell(text);
+    onClose();
+  };
+  const close = () => setAsked('');
+  const buttons = keys.map((one) => h(Button, {
+                             key: one.key,
+                             label: one.label,
+                             hint: one.key,
+                             kind: one.key === 'x' ? 'danger' : 'plain',
+                             onClick: one.run
+                           }));
+  return h(
+      React.Fragment, null,
+      h(ExamDialog, {number: exam.exam, link, onClose}, h(DialogKeys, {key: 'keys', keys}),
+        ...buttons),
+      asked === 'raise' && h(Raise, {link, exam, phone, onTell: done, onClose: close}),
+      asked && asked !== 'raise' &&
+          h(AskText,
+            Object.assign(
+                {
+                  exam: exam.exam,
+                  purpose: asked,
+                  maxBytes: 128,
+                  title: `${say('hospital_' + asked)} · ${nameOf(exam)}`,
+                  confirm: say('hospital_' + asked),
+                  onClose: close
+                },
+                steps(link, exam, done)[asked])));
+}

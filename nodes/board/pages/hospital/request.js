@@ -1,0 +1,354 @@
+// Asking for an exam: a patient, what, why. Sent again with something else in it, the request is
+// completed.
+
+import {useDraft} from '../common/drafts.js';
+import {addWords, say} from '../common/labels.js';
+import {call, drawId} from '../common/link.js';
+import {sideOptions, unitOf, unitOptions} from '../common/request_fields.js';
+import {Button, clock, DraftStatus, Field, h, patientAge, Trouble, Urgency, useAction, useDirectory} from '../common/ui.js';
+
+import {whatOf, WithPhones} from './action_items.js';
+import {nameOf} from './exams.js';
+import {birthDate, doubleOf, kinds, mayBePregnant, missing, remember, requestOf, wantsUltrasound, yearsOf} from './form.js';
+
+
+
+/** @typedef {import('./exams.js').HospitalExam} HospitalExam */
+/** @typedef {import('./form.js').Form} Form */
+/**
+ * @typedef {{form: Form, set: (key: string) => (value: string) => void}} PartProps what each part
+ * of the form is given
+ */
+
+addWords({
+  hospital_new: ['Demander un examen', 'Ask for an exam'],
+  hospital_complete: ['Compléter la demande {0}', 'Add to the request {0}'],
+  hospital_name: ['Nom de naissance', 'Birth name'],
+  hospital_given: ['Prénom', 'Given name'],
+  hospital_birth: ['Né(e) le', 'Born on'],
+  hospital_birth_how: ['jour/mois/année', 'day/month/year'],
+  hospital_birth_wrong: ['date non comprise', 'date not understood'],
+  hospital_number: ['N° de patient (IPP)', 'Patient number'],
+  hospital_sex: ['Sexe', 'Sex'],
+  hospital_what: ['Quel examen', 'Which examination'],
+  hospital_procedure: ['Précisez, si besoin', 'Say more, if need be'],
+  hospital_question:
+      ['Pourquoi : que cherchez-vous, depuis quand ?', 'Why: what do you look for, since when?'],
+  hospital_how_soon: ['Quand', 'How soon'],
+  hospital_soon_p0: [
+    'En danger de mort : le régulateur confirme. Téléphonez aussi.',
+    'Life in danger: the regulator confirms. Phone as well.'
+  ],
+  hospital_soon_p1: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
+  hospital_soon_p2: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
+  hospital_soon_p3: ['Compte rendu {0} h après les images', 'Report {0} h after the images'],
+  hospital_safety: ['Avant d’injecter', 'Before contrast is given'],
+  hospital_allergy: ['Allergies (« non » si aucune)', 'Allergies (“no” if none)'],
+  hospital_creatinine: ['Créatinine', 'Creatinine'],
+  hospital_weight: ['Poids (kg)', 'Weight (kg)'],
+  hospital_pregnancy: ['Grossesse', 'Pregnancy'],
+  hospital_pregnancy_no: ['non', 'no'],
+  hospital_pregnancy_maybe: ['possible', 'possible'],
+  hospital_pregnancy_yes: ['oui', 'yes'],
+  hospital_not_said: ['non précisé', 'not said'],
+  hospital_history: ['Antécédents, traitements', 'History, treatments'],
+  hospital_you: ['Pour vous joindre', 'How to reach you'],
+  hospital_requester: ['Votre nom', 'Your name'],
+  hospital_phone: ['Téléphone où vous répondez', 'Phone that you answer'],
+  hospital_send: ['Envoyer la demande', 'Send the request'],
+  hospital_resumed:
+      ['Brouillon repris. Est-ce le même patient ?', 'Draft resumed. Is it the same patient?'],
+  hospital_other_patient: ['Non : repartir à vide', 'No: start empty'],
+  hospital_later: ['Plus tard', 'Later'],
+  hospital_clear: ['Vider', 'Clear'],
+  hospital_missing: ['Il manque : {0}', 'Missing: {0}'],
+  hospital_sent_more: ['{0} : demande complétée, {1}', '{0}: request completed, {1}'],
+  hospital_sent: ['{0} : demande envoyée, {1}', '{0}: request sent, {1}'],
+  hospital_double: [
+    '{0} a déjà un examen en cours, demandé à {1} : {2}',
+    '{0} has an exam under way, asked for at {1}: {2}'
+  ],
+  hospital_ultrasound: [
+    'Une échographie ne se lit pas à distance. Adressez le patient à :',
+    'An ultrasound cannot be read at a distance. Send the patient to:'
+  ],
+  hospital_ultrasound_first: [
+    'Une échographie aurait été préférée, mais n’est pas possible ici',
+    'An ultrasound would have been preferred, but is not possible here'
+  ],
+});
+
+/**
+ * @param {PartProps} props
+ * @param {string} key
+ * @param {any} [more] of a Field
+ */
+function field({form, set}, key, more) {
+  const label = say('hospital_' + key);
+  return h(Field, Object.assign({label, value: form[key] || '', onChange: set(key)}, more));
+}
+
+/**
+ * One of a few, each a button.
+ * @param {{label: string, value: string, options: [string, any][], onChange: (value: string) =>
+ *     void, className?: string}} props
+ */
+function Choice({label, value, options, onChange, className}) {
+  return h(
+      'fieldset', {className: 'hospital-choice ' + (className || '')}, h('legend', null, label),
+      ...options.map(
+          ([one, text]) =>
+              h('label', {key: one, className: 'button', 'data-on': one === value || undefined},
+                h('input', {
+                  type: 'radio',
+                  name: label,
+                  checked: one === value,
+                  onChange: () => onChange(one)
+                }),
+                ' ', text)));
+}
+
+/**
+ * @param {string[]} keys
+ * @param {string} prefix of their words
+ * @returns {[string, string][]}
+ */
+function choices(keys, prefix) { return keys.map((one) => [one, say(prefix + one)]); }
+
+/**
+ * What was understood of the date, before anything is sent.
+ * @param {string} typed
+ */
+function birthHint(typed) {
+  const date = birthDate(typed);
+  if (!date) return say(typed.length > 5 ? 'hospital_birth_wrong' : 'hospital_birth_how');
+  return patientAge({patient: {birth_date: date.replace(/-/g, '')}});
+}
+
+/** @param {PartProps & {exams: HospitalExam[]}} props */
+function Patient(props) {
+  const {form, set, exams} = props;
+  const double = doubleOf(form, exams);
+  return h(
+      React.Fragment, null,
+      h('div', {className: 'fields'}, field(props, 'name', {isFirst: true, isWanted: true}),
+        field(props, 'given')),
+      h('div', {className: 'fields'}, field(props, 'birth', {hint: birthHint(form.birth || '')}),
+        field(props, 'number'), h(Choice, {
+          label: say('hospital_sex'),
+          value: form.sex || '',
+          options: choices(['F', 'M'], 'sex_'),
+          onChange: set('sex')
+        })),
+      h('div', {role: 'status'},
+        double &&
+            h('p', {className: 'warn'},
+              say('hospital_double', nameOf(double), clock(double.received_at), whatOf(double)))));
+}
+
+/**
+ * Where an ultrasound is made instead.
+ * @param {{hospital: string, isChild: boolean}} props
+ */
+function Recourse({hospital, isChild}) {
+  const directory = useDirectory();
+  const own = /** @type {any} */ (
+      directory && directory.establishments.find((one) => one.name === hospital));
+  const all = /** @type {any[]} */ ((own && own.recourses) || []);
+  const fitting = all.filter((one) => !!one.paediatric === isChild);
+  return h(
+      'div', {className: 'hospital-recourse', role: 'status'},
+      h('p', null, say('hospital_ultrasound')),
+      ...(fitting.length ? fitting : all)
+          .map((one) => h('p', {key: one.name}, h(WithPhones, {
+                            text: `${one.name}, ${one.phone}, ${one.minutes} min`
+                          }))));
+}
+
+/** @param {PartProps & {hospital: string}} props */
+function What(props) {
+  const {form, set, hospital} = props;
+  const kind = form.kind || '';
+  const years = yearsOf(form);
+  const toggle = () => set('instead')(form.instead ? '' : 'yes');
+  return h(
+      React.Fragment, null, h(Choice, {
+        label: say('hospital_what'),
+        value: kind,
+        options: choices(kinds, 'hospital_ask_'),
+        onChange: set('kind')
+      }),
+      kind.startsWith('US') && h(Recourse, {hospital, isChild: years >= 0 && years < 18}),
+      wantsUltrasound(form) &&
+          h('label', {className: 'hospital-check'},
+            h('input', {type: 'checkbox', checked: !!form.instead, onChange: toggle}), ' ',
+            say('hospital_ultrasound_first')),
+      h(Choice, {
+        label: say('request_side'),
+        value: form.side || '',
+        options: sideOptions(),
+        onChange: set('side')
+      }),
+      field(props, 'question', {isLong: true, rows: 3, isWanted: true}), field(props, 'procedure'));
+}
+
+/**
+ * When it will be read, as the guard's own rules have it.
+ * @param {string} urgency
+ * @param {any} rules
+ */
+function soon(urgency, rules) {
+  const minutes = rules ? Number(rules['target_' + urgency]) / 60000 : 0;
+  const text = say('hospital_soon_' + urgency, urgency === 'p3' ? minutes / 60 : minutes);
+  return urgency === 'p0' || minutes > 0 ? text : '';
+}
+
+/** @param {PartProps} props */
+function HowSoon({form, set}) {
+  const directory = /** @type {any} */ (useDirectory());
+  const texts = ['p0', 'p1', 'p2', 'p3'].map(
+      (one) => /** @type {[string, any]} */ ([
+        one, h('span', null, h(Urgency, {value: one}), ' ', soon(one, directory && directory.rules))
+      ]));
+  return h(Choice, {
+    label: say('hospital_how_soon'),
+    value: form.urgency,
+    className: 'tall',
+    options: texts,
+    onChange: set('urgency')
+  });
+}
+
+/** @param {PartProps} props */
+function Safety(props) {
+  const answers =
+      choices(['no', 'maybe', 'yes'], 'hospital_pregnancy_').map(([, text]) => [text, text]);
+  const {form} = props;
+  const isListed = !form.pregnancy || answers.some(([one]) => one === form.pregnancy);
+  const pregnancy = {
+    options: [['', say('hospital_not_said')]].concat(
+        answers, isListed ? [] : [[form.pregnancy, form.pregnancy]])
+  };
+  return h(
+      React.Fragment, null, h('h3', null, say('hospital_safety')),
+      h('div', {className: 'fields'}, field(props, 'allergy'),
+        field(props, 'implant', {label: say('request_implant')}), field(props, 'creatinine'),
+        field(
+            props, 'creatinine_unit',
+            {label: say('request_unit'), value: unitOf(form), options: unitOptions()}),
+        field(props, 'weight'), mayBePregnant(props.form) && field(props, 'pregnancy', pregnancy)),
+      field(props, 'history'));
+}
+
+/** @param {PartProps} props */
+function You(props) {
+  return h(
+      React.Fragment, null, h('h3', null, say('hospital_you')),
+      h('div', {className: 'fields'},
+        field(props, 'phone', {type: 'tel', isWanted: true, autoComplete: 'tel'}),
+        field(props, 'requester', {autoComplete: 'name'})));
+}
+
+/**
+ * Escape puts the form aside; what was written stays.
+ * @param {() => void} onClose
+ */
+function useEscape(onClose) {
+  React.useEffect(() => {
+    const press = (/** @type {KeyboardEvent} */ event) => {
+      if (event.key === 'Escape' && !document.querySelector('dialog[open]')) onClose();
+    };
+    addEventListener('keydown', press);
+    return () => removeEventListener('keydown', press);
+  });
+}
+
+/** @param {HTMLElement | null} box */
+function goToMissing(box) {
+  const first = box && box.querySelector('input:invalid, textarea:invalid');
+  if (first) /** @type {HTMLElement} */
+    (first).focus();
+}
+
+/** The new request that this person has begun. */
+export function useRequestDraft() { return useDraft('', 'request', /** @type {Form} */ ({})); }
+
+/**
+ * The form's values: what was typed, over those of the request that is completed or the defaults.
+ * @param {Form | undefined} known
+ */
+function useForm(known) {
+  const draft = useDraft(known ? known.exam : '', 'request', /** @type {Form} */ ({}));
+  const lastPhone = useDraft('', 'callback_phone', '');
+  const form = Object.assign({urgency: 'p2', phone: lastPhone.value}, known, draft.value);
+  const set = (/** @type {string} */ key) => (/** @type {string} */ value) => draft.set(
+      (before) => Object.assign({id: known ? known.id : drawId()}, before, {[key]: value}));
+  const finish = () => {
+    if (form.phone !== lastPhone.value) lastPhone.set(form.phone);
+    draft.clear();
+  };
+  return {draft, form, set, finish};
+}
+
+/**
+ * @param {{hospital: string, exams: HospitalExam[], known?: Form, onSent: (text: string) => void,
+ *     onClose: () => void}} props known: the request to complete, as it was sent
+ */
+export function RequestForm({hospital, exams, known, onSent, onClose}) {
+  const {draft, form, set, finish} = useForm(known);
+  const [state, run] = useAction();
+  const [isTried, setIsTried] = React.useState(false);
+  const [isResumed, setIsResumed] = React.useState(!known && !!draft.value.id);
+  const box = React.useRef(/** @type {HTMLElement | null} */ (null));
+  useEscape(onClose);
+  const send = async () => {
+    const request = requestOf(form);
+    const answer = await call('requests', request);
+    remember(answer.exam, request.id);
+    finish();
+    const more = /^[a-z_]*$/.test(answer.text || '') ? '' : answer.text;  // a code is for programs
+    onSent(
+        say(form.exam ? 'hospital_sent_more' : 'hospital_sent', form.name,
+            [answer.exam, more].filter(Boolean).join(', ')));
+  };
+  const clear = () => {
+    setIsResumed(false);
+    draft.clear();
+  };
+  const lacks = missing(form);
+  const submit = (/** @type {any} */ event) => {
+    event.preventDefault();
+    setIsTried(true);
+    if (lacks.length) return goToMissing(box.current);
+    run(send);
+    return undefined;
+  };
+  const title = form.exam ? say('hospital_complete', form.exam) : say('hospital_new');
+  const part = {form, set};
+  return h(
+      'form', {
+        className: 'panel hospital-form',
+        onSubmit: submit,
+        noValidate: true,
+        ref: box,
+        'data-exam': form.exam,
+        'aria-label': title
+      },
+      h('h2', null, title),
+      isResumed &&
+          h('p', {className: 'warn'}, say('hospital_resumed'), ' ',
+            h(Button, {label: say('hospital_other_patient'), onClick: clear})),
+      h('div', {className: 'sides'},
+        h('div', null, h(Patient, Object.assign({exams}, part)),
+          h(What, Object.assign({hospital}, part))),
+        h('div', null, !known && h(HowSoon, part), h(Safety, part), h(You, part))),
+      h(DraftStatus, {draft}),
+      h(Trouble,
+        {text: isTried && lacks.length ? say('hospital_missing', lacks.join(', ')) : state.text}),
+      h('div', {className: 'actions'},
+        h('button', {type: 'submit', className: 'button main big', disabled: state.isBusy},
+          say('hospital_send')),
+        h('button', {type: 'button', className: 'button', onClick: onClose}, say('hospital_later'),
+          h('kbd', {'aria-hidden': true}, 'ESC')),
+        h(Button, {label: say('hospital_clear'), onClick: clear})));
+}

@@ -1,0 +1,285 @@
+// Whatever else may be done with an exam, a form each. What is offered is what the server allows.
+
+import {useDraft} from '../common/drafts.js';
+import {ChangedValues, ExamLine} from '../common/exam_brief.js';
+import {knows, say} from '../common/labels.js';
+import {command} from '../common/link.js';
+import {Button, Dialog, DraftStatus, Field, h, Trouble, useAction, useDirectory, useExam} from '../common/ui.js';
+
+import {Join} from './join.js';
+import {choose} from './protocols.js';
+import {exchangeOf, Risks, risksOf} from './safety.js';
+
+
+
+/** @typedef {import('../common/types').Exam} Exam */
+/** @typedef {import('../common/types').Json} Json */
+/** @typedef {import('../common/types').Directory} Directory */
+/** @typedef {import('../common/link.js').Link} Link */
+/**
+ * @typedef {(draw: (() => any) | null) => void} OpenDialog Opens a dialog; null closes the top
+ * one.
+ */
+/**
+ * @typedef {{name: string, command: string, fields: string[], kind?: 'danger' | 'main', make?:
+ * (exam: Exam) => Json, fits?: (exam: Exam) => boolean}} Act name: of its words; make: what else
+ * the command says
+ */
+
+const reader = 32;  // in a person’s roles
+const unread = ['PROTOCOLLED', 'ACQUIRING'];
+/** @type {Act[]} */
+const acts = [
+  {name: 'claim', command: 'claim', fields: [], kind: 'main'},
+  {name: 'provide_info', command: 'provide_info', fields: ['text'], kind: 'main'},
+  {name: 'set_urgency', command: 'set_urgency', fields: ['urgency', 'reason']},
+  {name: 'revise_protocol', command: 'revise_protocol', fields: ['protocol', 'reason']},
+  {
+    name: 'ack_protocol',
+    command: 'ack_protocol',
+    fields: [],
+    make: (exam) => ({version: exam.protocol_version}),
+    fits: (exam) => exam.protocol_acked < exam.protocol_version
+  },
+  {
+    name: 'ack_change',
+    command: 'ack_change',
+    fields: [],
+    make: ({modality, side, procedure}) => ({modality, side, procedure})
+  },
+  {
+    name: 'acquisition_started',
+    command: 'acquisition_started',
+    fields: [],
+    fits: (exam) => exam.state === 'PROTOCOLLED' && !exam.flags.includes('unacked_change')
+  },
+  {
+    name: 'partial',
+    command: 'acquisition_complete',
+    fields: [],
+    make: (exam) =>
+        ({partial: true, images: exam.images, studies: exam.studies, accessions: exam.accessions}),
+    fits: (exam) => unread.includes(exam.state) && exam.images > 0
+  },
+  {name: 'hold', command: 'hold', fields: ['reason'], fits: (exam) => exam.state !== 'HELD'},
+  {name: 'resume', command: 'resume', fields: []},
+  {name: 'tell_result', command: 'tell_result', fields: ['to', 'text']},
+  {name: 'ack_critical', command: 'ack_critical', fields: []},
+  {
+    name: 'ask_read',
+    command: 'ask_read',
+    fields: ['purpose', 'skill', 'region', 'reader', 'question']
+  },
+  {name: 'keep', command: 'hand_over', fields: ['reason'], make: () => ({kept: true})},
+  {
+    name: 'give',
+    command: 'hand_over',
+    fields: ['day'],
+    kind: 'danger',
+    make: () => ({kept: false})
+  },
+  {
+    name: 'grant',
+    command: 'answer_cancel',
+    fields: ['reason'],
+    kind: 'danger',
+    make: () => ({granted: true})
+  },
+  {name: 'maintain', command: 'answer_cancel', fields: ['reason'], make: () => ({granted: false})},
+  {
+    name: 'cancel',
+    command: 'cancel',
+    fields: ['reason'],
+    kind: 'danger',
+    fits: (exam) => exam.state !== 'CANCELLED'
+  },
+];
+
+/**
+ * @param {Exam} exam
+ * @returns {Act[]}
+ */
+function possible(exam) {
+  return acts.filter((one) => exam.allows.includes(one.command) && (!one.fits || one.fits(exam)));
+}
+
+/** @param {string[]} codes @param {string} prefix @returns {[string, string][]} */
+function named(codes, prefix) { return codes.map((one) => [one, say(prefix + one)]); }
+
+/**
+ * What can be chosen for a field; nothing: it is typed.
+ * @param {string} field
+ * @param {Directory | null} directory
+ * @param {Exam} exam
+ * @returns {[string, string][] | undefined}
+ */
+function optionsOf(field, directory, exam) {
+  if (field === 'urgency') {
+    return ['p0', 'p1', 'p2', 'p3'].map((one) => [one, `${one.toUpperCase()} ${say(one)}`]);
+  }
+  if (field === 'purpose') {
+    return named(['opinion', 'recourse', 'region', 'second_opinion'], 'reg_purpose_');
+  }
+  if (field === 'skill') {
+    return none.concat(named(skills, 'reg_skill_'));
+  }
+  if (field === 'region') return none.concat(named(regions, 'region_'));
+  if (field === 'protocol') return none.concat(protocolsFor(exam, directory));
+  return field === 'reader' ? readersOf(directory) : undefined;
+}
+
+/** Nothing is chosen for whoever presses Enter too soon. */
+const none = /** @type {[string, string][]} */ ([['', '–']]);
+const skills = ['neuro', 'chest', 'body', 'msk', 'paediatric', 'general'];
+
+/**
+ * @param {Exam} exam
+ * @param {Directory | null} directory
+ * @returns {[string, string][]}
+ */
+function protocolsFor(exam, directory) {
+  const {fitting, others} = choose(directory ? directory.protocols : [], exam);
+  return fitting.concat(others).map((one) => [one.code, `${one.code} · ${one.name}`]);
+}
+
+/**
+ * @param {Directory | null} directory
+ * @returns {[string, string][]}
+ */
+function readersOf(directory) {
+  const people =
+      (directory ? directory.people : []).filter((one) => (Number(one.roles) & reader) !== 0);
+  const all = people.map((one) => /** @type {[string, string]} */ ([one.name, one.name]));
+  return [['', say('reg_whoever')], ...all];
+}
+export const regions = ['head', 'neck', 'chest', 'abdomen_pelvis', 'spine', 'limb', 'whole_body'];
+
+/**
+ * Does the field matter for what was chosen so far?
+ * @param {string} field
+ * @param {Json} values
+ */
+function isWanted(field, values) {
+  if (field === 'skill') return values.purpose === 'recourse';
+  if (field === 'region') return values.purpose === 'region';
+  return true;
+}
+
+/**
+ * @param {{act: Act, exam: Exam, link: Link, onClose: () => void, onDone: () => void}} props
+ */
+function ActDialog({act, exam, link, onClose, onDone}) {
+  const directory = useDirectory();
+  const [details] = useExam(link, exam.exam);
+  const draft = useDraft(exam.exam, 'act_' + act.name, /** @type {Json} */ ({}));
+  // Only typed fields go into the draft: a choice that was saved may no longer be offered.
+  const [chosen, setChosen] = React.useState(/** @type {Json} */ ({}));
+  const values = Object.assign({}, draft.value, chosen);
+  const set = (/** @type {string} */ field, /** @type {string} */ value) =>
+      (optionsOf(field, directory, exam) ? setChosen : draft.set)(
+          (/** @type {Json} */ before) => Object.assign({}, before, {[field]: value}));
+  const protocol = directory && directory.protocols.find((one) => one.code === chosen.protocol);
+  const risks = protocol && details ? risksOf(protocol, [details.sealed], exchangeOf(details)) : [];
+  const riskKey = JSON.stringify([chosen.protocol, risks]);
+  const [confirmed, setConfirmed] = React.useState('');
+  const isSafe = !protocol || (!!details && (risks.length === 0 || confirmed === riskKey));
+  const [state, run] = useAction();
+  const fields = act.fields.filter(
+      (field) => isWanted(field, values) || (field === 'region' && act.name !== 'ask_read'));
+  const valueOf = (/** @type {string} */ field) => {
+    const options = optionsOf(field, directory, exam);
+    if (values[field] !== undefined || !options || !options.length) return values[field] || '';
+    return field === 'urgency' ? exam.urgency : options[0][0];
+  };
+  const isReady =
+      isSafe && fields.every((field) => field === 'reader' || String(valueOf(field)).trim());
+  const send = () => {
+    if (!isReady || state.isBusy) return;
+    const said = Object.assign({exam: exam.exam}, act.make ? act.make(exam) : {});
+    for (const field of fields) {
+      const value = String(valueOf(field)).trim();
+      if (value) said[field === 'day' ? 'reason' : field] = value;
+    }
+    run(() => command(act.command, link.role, said).then(() => {
+      draft.clear();
+      onDone();
+    }));
+  };
+  const how = `reg_act_${act.name}_how`;
+  const label = say('reg_act_' + act.name);
+  return h(
+      Dialog, {
+        title: `${label} · ${exam.exam}`,
+        exam: exam.exam,
+        onClose,
+        actions:
+            h(Button,
+              {label, kind: act.kind || 'main', disabled: !isReady || state.isBusy, onClick: send})
+      },
+      knows(how) && h('p', null, say(how)),
+      h(ExamLine, {exam: act.name === 'ack_change' ? exam : details || exam}),
+      details && h(ChangedValues, {exam: details}),
+      h('form', {
+        onSubmit: (/** @type {any} */ event) => {
+          event.preventDefault();
+          send();
+        }
+      },
+        ...fields.map(
+            (field, i) => h(Field, {
+              key: field,
+              label: say(knows('reg_field_' + field) ? 'reg_field_' + field : 'reg_' + field),
+              value: valueOf(field),
+              onChange: (/** @type {string} */ value) => set(field, value),
+              options: optionsOf(field, directory, exam),
+              maxBytes: act.name === 'provide_info' ? undefined : 128,
+              isFirst: i === 0
+            })),
+        h('button', {type: 'submit', hidden: true})),
+      protocol && h(Risks, {protocol, risks}),
+      risks.length > 0 &&
+          h('label', {className: 'check'}, h('input', {
+              type: 'checkbox',
+              checked: confirmed === riskKey,
+              onChange: () => setConfirmed(confirmed === riskKey ? '' : riskKey)
+            }),
+            say('reg_risks_seen')),
+      h(DraftStatus, {draft}), h(Trouble, {text: state.text}));
+}
+
+/**
+ * A button for each thing that may be done now.
+ * @param {{exam: Exam, link: Link, open: OpenDialog, only?: string[], onDone: (act: string) =>
+ *     void}} props only: these acts; onDone: told which
+ */
+export function ExamActs({exam, link, open, only, onDone}) {
+  const [state, run] = useAction();
+  const all = possible(exam).filter((one) => !only || only.includes(one.name));
+  const onClose = () => open(null);
+  const done = (/** @type {string} */ name) => () => {
+    onClose();
+    onDone(name);
+  };
+  /** @param {Act} one */
+  const begin = (one) => {
+    const asks = one.fields.length > 0 || knows(`reg_act_${one.name}_how`);
+    if (asks)
+      return open(() => h(ActDialog, {act: one, exam, link, onClose, onDone: done(one.name)}));
+    const fields = Object.assign({exam: exam.exam}, one.make ? one.make(exam) : {});
+    run(() => command(one.command, link.role, fields).then(() => onDone(one.name)));
+    return undefined;
+  };
+  return h(
+      React.Fragment, null, ...all.map((one) => h(Button, {
+                                         key: one.name,
+                                         label: say('reg_act_' + one.name),
+                                         kind: one.kind === 'main' ? 'main' : 'plain',
+                                         disabled: state.isBusy,
+                                         onClick: () => begin(one)
+                                       })),
+      !only && exam.allows.includes('link_order') && h(Button, {
+        label: say('reg_join'),
+        onClick: () => open(() => h(Join, {exam, link, onClose, onDone: done('join')}))
+      }),
+      state.text && h(Trouble, {text: state.text}));
+}

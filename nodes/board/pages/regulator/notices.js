@@ -1,0 +1,45 @@
+// What happened that the regulation has to hear of while it does something else.
+
+import {knows, say, sayEvent} from '../common/labels.js';
+
+import {isVital} from './worklist.js';
+
+/** @typedef {import('../common/types').Event} Event */
+/** @typedef {import('./worklist.js').Item} Item */
+
+/** Support's and readers' own are theirs. */
+const ours = [
+  'call_technologist', 'find_patient', 'call_reader', 'critical_result', 'call_hospital',
+  'identity', 'urgency_asked', 'review_change'
+];
+const read = ['READING', 'PRELIMINARY', 'SUSPENDED'];
+
+/** @param {string} task */
+export function taskText(task) {
+  return say((knows('reg_task_' + task) ? 'reg_task_' : 'task_') + task);
+}
+
+/**
+ * In words; empty: nobody here has to know.
+ * @param {Event} event
+ * @param {Item | undefined} item
+ */
+export function newsOf(event, item) {
+  const text = event.text || '';
+  const about = (/** @type {string} */ what) => say('reg_rings', event.exam || '', what);
+  if (event.kind === 'TaskOpened' || event.kind === 'TaskOverdue') {
+    const late = event.kind === 'TaskOverdue' ? ` (${say('reg_late')})` : '';
+    return ours.includes(text) ? about(taskText(text) + late) : '';
+  }
+  if (event.kind === 'InfoProvided') {
+    const answers = (item && item.card.answers) || [];
+    return about(`${say('reg_answered')} ${answers[answers.length - 1] || ''}`);
+  }
+  if (event.kind === 'CancelAsked') {
+    return read.includes(event.state || '') ? '' : about(say('reg_cancels'));
+  }
+  if (event.kind === 'UrgencySet' && item && isVital(item)) return about(say('reg_vital'));
+  if (event.kind === 'RequestAmended' && item) return about(sayEvent(event));
+  if (event.kind === 'InfoOverdue') return about(say('reg_no_answer'));
+  return event.kind === 'ImagesStalled' ? about(sayEvent(event)) : '';
+}

@@ -1,0 +1,100 @@
+// One person at this board: their connection to the federation, as themselves, and their desks in
+// it. Whatever browser or program of theirs asks goes through here, and what happens goes to all
+// that listen. Sessions, incarnations and request numbers are the SDK's.
+//
+// The node is to know when nobody is there any more: rest() ends the connection, and the leases run
+// out in their time. What is not answered yet is waited for all the same.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "nodes/board/http/loop.hpp"
+#include "nodes/board/json/schema_json.hpp"
+#include "nodes/client/client.hpp"
+
+namespace vigie::board {
+
+/// Hears of one desk, as JSON objects with `op` (nodes/board/README.md).
+struct Listener {
+  Role role = Role::none;
+  std::function<void(const Json&)> hear;
+};
+
+class UserConnection {
+ public:
+  /// @param site Whose readers sit here, once that is known. @param post Where this one does.
+  UserConnection(Loop& loop, const SchemaJson& words, client::ClientOptions options,
+                 std::function<SiteId()> site, std::string post);
+  UserConnection(const UserConnection&) = delete;
+  UserConnection& operator=(const UserConnection&) = delete;
+
+  /// `then` hears once who this is by the directory, or why no centre lets them in.
+  void connect(Millis patience, std::function<void(Result<PersonId>)> then);
+  /// From the next session on; at once where nobody looks at the one before.
+  void sit_at(const std::string& post);
+  bool is_up() const { return client_ && client_->is_connected(); }
+  client::Client* client() { return client_.get(); }
+
+  /// Without an answer after `question_patience`: Errc::unreachable.
+  void ask(QueryKind kind, const std::string& argument,
+           std::function<void(const QueryReply&)> then);
+  /// In that role, whose session is opened if there is none.
+  /// @param kept The report is on a centre's disk; the answer comes later.
+  void send(Role role, Command command, client::Done done, std::function<void()> kept = {});
+  /// What is in hand or offered there, as it was told; 0: nothing.
+  std::pair<ExamId, Epoch> in_hand(Role role) const;
+
+  /// @param from Cursor to go on from; 0: begins with a view. @return A number for leave().
+  std::uint64_t listen(Listener listener, LogIndex from);
+  void leave(std::uint64_t number);
+  bool has_listeners() const { return !listeners_.empty(); }
+  /// How long what this role holds is nobody else's; nothing: it holds nothing that counts.
+  std::optional<Millis> holds_for(Role role) const;
+
+  /// Nobody is here. @return false: something is not answered yet.
+  bool rest();
+
+ private:
+  struct Desk {
+    client::Session* session = nullptr;
+    std::map<ReportId, std::function<void()>> kept;
+  };
+  struct Watch {
+    Listener listener;
+    std::uint32_t subscription = 0;
+    SessionId session;
+    LogIndex cursor;
+  };
+
+  void open();
+  void pump();
+  void soon();
+  client::Session& session(Role role);
+  void close_desk(Role role);
+  void tell_waiting(const Result<PersonId>& who);
+  client::SessionHandler handler(Role role);
+  void follow(Watch& watch, const client::Session& session);
+  void tell(Role role, const Json& what);
+  void tell_all(const Json& what);
+
+  Loop& loop_;
+  const SchemaJson& words_;
+  client::ClientOptions options_;
+  std::function<SiteId()> site_;
+  std::string post_;
+  std::unique_ptr<client::Client> client_;
+  std::map<Role, Desk> desks_;
+  std::map<std::uint64_t, Watch> listeners_;
+  std::uint64_t next_listener_ = 1;
+  std::vector<std::function<void(Result<PersonId>)>> waiting_;  ///< for a connection
+  std::map<std::uint64_t, Waiting> questions_;                  ///< without an answer so far
+  std::uint64_t next_question_ = 1;
+  std::map<Role, Waiting> closing_;  ///< desks that nobody shows any more
+  Waiting patience_, frames_, news_, timer_, pumping_;
+  std::uint64_t wires_ = 0;  ///< of which connection frames_ and news_ are
+};
+
+}  // namespace vigie::board

@@ -1,0 +1,177 @@
+#include "nodes/hospital/payload_edits.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/laterality.hpp"
+#include "messages/hl7/orders/match.hpp"
+#include "messages/hl7/payload/context_merge.hpp"
+#include "messages/hl7/terms/side_words.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+/// `sealed` with what `edit` makes of it.
+template <class Edit>
+std::string edited(const std::string& sealed, const Edit& edit) {
+  auto opened = hl7::unseal(sealed);
+  if (!opened) return sealed;
+  edit(*opened);
+  auto bytes = hl7::seal(std::move(*opened));
+  return bytes ? std::move(bytes).value() : sealed;
+}
+
+bool is_about_procedure(const hl7::ContextItem& item) {
+  return item.code == "region" || item.code == "side" || item.code == "procedure" ||
+         item.text.starts_with(hl7::side_warning);
+}
+
+}  // namespace
+
+std::string noted(const std::string& sealed, const hl7::ContextItem& note) {
+  return edited(sealed, [&](hl7::Sealed& opened) {
+    std::erase_if(opened.context, [&](const auto& item) { return item.code == note.code; });
+    opened.context.insert(opened.context.begin(), note);
+  });
+}
+
+std::string without_nulls(const std::string& sealed) {
+  return edited(sealed, [](hl7::Sealed& opened) {
+    std::erase_if(opened.context, [](const hl7::ContextItem& item) {
+      return hl7::is_emptied(item) || item.text == hl7::released_text;
+    });
+  });
+}
+
+std::string without_times(const std::string& sealed) {
+  return edited(sealed, [](hl7::Sealed& opened) { opened.order_time = opened.facts_time = {}; });
+}
+
+std::string with_order_time(const std::string& sealed, const hl7::MessageTime& time) {
+  return edited(sealed, [&](hl7::Sealed& opened) { opened.order_time = time; });
+}
+
+std::string identity_only(const std::string& sealed) {
+  return edited(sealed, [](hl7::Sealed& opened) {
+    hl7::Sealed out;
+    out.pid = opened.pid;
+    out.identity = opened.identity;
+    out.identity.visit.clear();
+    out.former = opened.former;
+    opened = std::move(out);
+  });
+}
+
+std::string context_only(const std::string& sealed) {
+  return edited(sealed, [](hl7::Sealed& opened) {
+    hl7::Sealed out;
+    out.context = std::move(opened.context);
+    out.attachments = std::move(opened.attachments);
+    out.cut = opened.cut;
+    std::erase_if(out.context, is_about_procedure);
+    opened = std::move(out);
+  });
+}
+
+std::string with_safety_of(const std::string& known, const std::string& newer) {
+  std::vector<hl7::ContextItem> items = hl7::unsealed(known).context;
+  std::erase_if(items, [](const hl7::ContextItem& item) {
+    return !hl7::is_safety(item.code) || is_about_procedure(item);
+  });
+  return edited(newer, [&](hl7::Sealed& opened) {
+    hl7::merge_items(items, opened.context);
+    opened.context = items;
+  });
+}
+
+hl7::ContextItem remaining_side_item(Side cancelled) {
+  const std::string side(hl7::side_in_french(cancelled == Side::left ? Side::right : Side::left));
+  return {"side", "côté " + side + " seul : l'hôpital a annulé l'autre"};
+}
+
+std::string one_side_left(const std::string& cancel, Side cancelled) {
+  return edited(context_only(cancel), [&](hl7::Sealed& opened) {
+    opened.version.side = cancelled == Side::left ? Side::right : Side::left;
+    opened.version.side_origin = hl7::SideOrigin::field;
+    opened.context.push_back(remaining_side_item(cancelled));
+  });
+}
+
+std::string without_sender(const std::string& sealed) {
+  return edited(sealed, [](hl7::Sealed& opened) {
+    using hl7::Sealed;
+    for (const auto part :
+         {&Sealed::sending_application, &Sealed::sending_facility, &Sealed::receiving_application,
+          &Sealed::receiving_facility, &Sealed::processing_id, &Sealed::profile, &Sealed::charset,
+          &Sealed::feed_charset, &Sealed::repertoire}) {
+      (opened.*part).clear();
+    }
+  });
+}
+
+bool tells_more(const std::string& known, const std::string& newer) {
+  const auto before = hl7::unseal(known);
+  const auto after = hl7::unseal(hl7::merged(known, newer));
+  return before && after &&
+         (before->orc3 != after->orc3 || before->obr3 != after->obr3 ||
+          before->obr18 != after->obr18 || before->context != after->context ||
+          before->attachments != after->attachments || before->identity != after->identity ||
+          before->exam_time != after->exam_time);
+}
+
+bool tells_more(const Request& known, const Request& newer) {
+  const auto has_new = [](const auto& have, const auto& said) {
+    return std::any_of(said.begin(), said.end(), [&](const std::string& one) {
+      return std::find(have.begin(), have.end(), one) == have.end();
+    });
+  };
+  const auto differs = [](auto have, auto said) {
+    return said != decltype(said){} && have != said;
+  };
+  return newer.asked < known.asked || newer.callback_phone != known.callback_phone ||
+         has_new(known.accessions, newer.accessions) || has_new(known.studies, newer.studies) ||
+         differs(known.modality, newer.modality) || differs(known.region, newer.region) ||
+         differs(known.age_class, newer.age_class) || differs(known.patient_key, newer.patient_key);
+}
+
+std::string without_procedure(const std::string& sealed, Side ordered) {
+  return edited(sealed, [&](hl7::Sealed& opened) {
+    std::string done = hl7::procedure_words(opened.procedure);
+    for (const hl7::ContextItem& item : opened.context) {
+      const bool has_words = is_about_procedure(item) && !item.text.empty();
+      if (has_words) done.append(done.empty() ? "" : ", ").append(item.text);
+    }
+    std::erase_if(opened.context, is_about_procedure);
+    if (!done.empty()) opened.context.push_back({"performed", done});
+    const Side side = std::exchange(opened.version, {}).side;
+    if (side != Side::none && ordered != Side::none && side != ordered) {
+      opened.context.push_back(
+          {"precaution",
+           std::string(hl7::side_warning) + "demandé " + std::string(hl7::side_in_french(ordered)) +
+               ", mais " + std::string(hl7::side_in_french(side)) + " selon un avis de l'hôpital"});
+    }
+    opened.procedure.clear();
+    opened.obr4.clear();
+  });
+}
+
+std::string of_patient(const std::string& known, const std::string& newer) {
+  const auto exam = hl7::unseal(known);
+  if (!exam) return newer;
+  return edited(newer, [&](hl7::Sealed& change) {
+    change.pid = exam->pid;
+    change.identity = exam->identity;
+    change.former = exam->former;
+    change.by_record = exam->by_record;
+  });
+}
+
+std::string patient_in(const std::string& sealed) {
+  const auto opened = hl7::unseal(sealed);
+  const std::string name = opened ? hl7::name_and_birth(opened->identity) : std::string();
+  return name.empty() ? "sans identité" : name;
+}
+
+}  // namespace vigie::hospital

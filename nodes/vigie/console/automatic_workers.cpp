@@ -1,0 +1,382 @@
+#include "nodes/vigie/console/automatic_workers.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "messages/types/assignment_events.hpp"
+#include "nodes/vigie/text/offer.hpp"
+#include "nodes/vigie/text/protocol_choice.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+
+namespace vigie::cli {
+namespace {
+
+/// A client has so many requests under way at most; half of them leaves room for what comes.
+constexpr std::size_t unanswered_max = 16;
+
+class Robot : public Worker {
+ public:
+  using Worker::Worker;
+
+  int run() final {
+    if (const auto up = connect(); !up) return complain(up.error());
+    if (is_over()) return Exit::ok;  // the others were done first
+    if (const auto begun = begin(); !begun) return complain(begun.error());
+    while (!is_over() && !lost_) {
+      if (const auto polled = client_->poll(20_ms); !polled) return complain(polled.error());
+      work(client_->now());
+    }
+    if (lost_) return lost_code_;
+    end();
+    return Exit::ok;
+  }
+
+ protected:
+  virtual Result<void> begin() = 0;
+  virtual void work(BootTime now) = 0;
+  virtual void end() = 0;
+
+  Result<void> need_directory() const {
+    if (place_.directory) return {};
+    return Error{Errc::not_found, "no directory.toml beside " + place_.file.string()};
+  }
+  BootTime when_done() const {
+    return client_->now() + Millis{static_cast<std::int64_t>(flags_.seconds * 1000)};
+  }
+};
+
+class Reading final : public Robot {
+ public:
+  using Robot::Robot;
+
+ private:
+  struct Hand {
+    ExamId exam;
+    Epoch epoch;
+    ReportId report;
+    BootTime sign_at{};  ///< 0: it is only offered
+    bool is_signing = false;
+  };
+
+  Result<void> begin() override {
+    auto mine = handler();
+    mine.attached = [this, told = mine.attached](client::Session& session, const Answer& answer) {
+      told(session, answer);
+      session.send(SetReader{mode_, accept_mode()});
+    };
+    mine.event = [this](client::Session&, const Event& event) { happened(event); };
+    mine.view = [this](client::Session&, const std::vector<Event>& view) {
+      if (view.empty() && hand_ && !hand_->is_signing) hand_.reset();
+      for (const Event& event : view) happened(event);
+    };
+    auto wished = wish(Role::reader, Desk::reader);
+    wished.accept = accept_mode();
+    if (!wished.site) {
+      return Error{Errc::bad_configuration, place_.file.string() + ": a reader needs a site"};
+    }
+    session_ = &client_->open(wished, std::move(mine));
+    return {};
+  }
+
+  AcceptMode accept_mode() const {
+    return flags_.accept_at_once ? AcceptMode::automatic : AcceptMode::manual;
+  }
+
+  void happened(const Event& event) {
+    if (event.session != session_->id()) return;
+    if (event.kind == EventKind::reader_changed && !event.text.empty()) {
+      return say("away", {{"text", event.text}}, "noté absent (" + event.text + ')');
+    }
+    if (!event.exam) return;
+    const auto written = written_.find(event.exam);
+    const bool is_old = written != written_.end() && written->second == event.epoch;
+    if (is_old && is_given(event.kind)) return;  // of a centre that is behind
+    const bool is_in_hand = hand_ && hand_->exam == event.exam;
+    if (is_given(event.kind)) return given(event);
+    if (event.kind == EventKind::report_validated) {
+      if (is_in_hand && !hand_->is_signing) hand_.reset();
+    } else if (is_taken_away(event.kind)) {
+      if (is_in_hand) taken_away(event);
+    } else {
+      say("heard",
+          {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
+          said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event));
+    }
+  }
+
+  void given(const Event& event) {
+    const bool is_new = !hand_ || hand_->exam != event.exam || hand_->epoch != event.epoch;
+    if (is_new) hand_ = Hand{event.exam, event.epoch, ReportId{client::draw_id()}};
+    if (event.kind == EventKind::read_accepted) return started();
+    const Event offer = with_phone(place_, event);
+    if (is_new)
+      say("offered", offer_json(place_, offer), offer_line(place_, offer, "examen proposé"));
+    if (hand_->sign_at) return;
+    const AcceptOffer accept{event.exam, event.epoch};
+    session_->send(accept, [this, accept](const Answer& answer) {
+      const bool is_his = hand_ && hand_->epoch == accept.epoch;
+      if (answer.code != Errc::ok) refused(accept, answer);
+      if (is_his) answer.code == Errc::ok ? started() : hand_.reset();
+    });
+  }
+
+  void started() {
+    if (hand_->sign_at) return;
+    hand_->sign_at = when_done();
+    say("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->welcome().site_name}},
+        "lecture de " + place_.exam(hand_->exam));
+  }
+
+  void taken_away(const Event& event) {
+    const std::string exam = place_.exam(event.exam), why = said(event);
+    say("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
+        exam + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")");
+    // What was lost while he read it is signed all the same.
+    const bool is_lost = event.kind == EventKind::lease_expired ||
+                         event.kind == EventKind::read_taken_over ||
+                         event.kind == EventKind::read_released;
+    if (!hand_->sign_at || !is_lost) hand_.reset();
+  }
+
+  void work(BootTime now) override {
+    if (!hand_ || !hand_->sign_at || hand_->is_signing || now < hand_->sign_at) return;
+    hand_->is_signing = true;
+    if (is_last_one()) {  // nothing new in his hand
+      mode_ = ReaderMode::away;
+      session_->send(SetReader{mode_, accept_mode()});
+    }
+    const Sign sign{hand_->exam,
+                    hand_->epoch,
+                    hand_->report,
+                    "Indication : " + place_.exam(hand_->exam) +
+                        ".\nRésultat : examen lu à distance pour la démonstration.\nConclusion : "
+                        "pas d'anomalie aiguë décelée. Relu par " +
+                        place_.name + ".",
+                    {}};
+    session_->send(sign, [this, sign](const Answer& answer) { is_signed(sign, answer); });
+  }
+
+  void is_signed(const Sign& sign, const Answer& answer) {
+    const bool is_in = answer.code == Errc::ok || answer.code == Errc::stale;
+    const bool is_his = hand_ && hand_->epoch == sign.epoch;
+    const bool is_over = is_in || answer.code == Errc::not_holder ||
+                         answer.code == Errc::already_final || answer.code == Errc::unknown_exam ||
+                         answer.code == Errc::kept;
+    if (is_in || answer.code == Errc::kept) written_[sign.exam] = sign.epoch;
+    if (is_his && is_over) hand_.reset();
+    if (is_his && !is_over) {  // it is still his: the room may have this text beside the exam
+      hand_->is_signing = false;
+      hand_->report = ReportId{client::draw_id()};
+      hand_->sign_at = client_->now() + 60_s;
+    }
+    if (!is_in) return refused(sign, answer);
+    tell_signed(sign, answer);
+  }
+
+  void end() override {
+    detach(*session_);
+    say("detached", {}, "session fermée");
+  }
+
+  client::Session* session_ = nullptr;
+  std::optional<Hand> hand_;
+  ReaderMode mode_ = ReaderMode::free;
+  std::map<ExamId, Epoch> written_;
+};
+
+class Regulating final : public Robot {
+ public:
+  /// @param share, of Which part of the requests is this one's.
+  Regulating(const Globals& globals, const ConsoleFlags& flags, Place place, std::size_t share,
+             std::size_t of)
+      : Robot(globals, flags, std::move(place)), share_(share), of_(of) {}
+
+ private:
+  struct Waiting {
+    std::shared_ptr<const ExamCard> card;
+    BootTime due;
+  };
+
+  Result<void> begin() override {
+    auto mine = handler();
+    mine.event = [this](client::Session&, const Event& event) { happened(event); };
+    mine.view = [this](client::Session&, const std::vector<Event>& view) {
+      waiting_.clear();
+      for (const Event& event : view) happened(event);
+    };
+    if (const auto has = need_directory(); !has) return has;
+    const bool assists = place_.client.role == Role::assistant;
+    const Role role = assists ? Role::assistant : Role::regulator;
+    session_ = &client_->open(wish(role, Desk::regulator), std::move(mine));
+    return {};
+  }
+
+  void happened(const Event& event) {
+    if (event.exam && event.state != ExamState::requested) waiting_.erase(event.exam);
+    if (!event.exam || !event.card || event.state != ExamState::requested) return;
+    // Others of this program have their share; but nobody's is left lying.
+    const bool is_own = event.exam.value % of_ == share_;
+    waiting_[event.exam] = {event.card, when_done() + (is_own ? 0_s : 3_s)};
+  }
+
+  void work(BootTime now) override {
+    std::vector<std::shared_ptr<const ExamCard>> due;
+    for (const auto& [exam, waiting] : waiting_) {
+      const bool has_room = due.size() + session_->unanswered() < unanswered_max;
+      if (now >= waiting.due && has_room) due.push_back(waiting.card);
+    }
+    for (const auto& card : due) {
+      waiting_.erase(card->exam);
+      session_->send(Claim{card->exam}, [this, card](const Answer& answer) {
+        if (answer.code == Errc::ok) judge(*card);
+        // Else another has it, and will deal with it or give it back.
+      });
+    }
+  }
+
+  void judge(const ExamCard& card) {
+    const Protocol* protocol = protocol_for(*place_.directory, card);
+    if (!protocol) {
+      session_->send(Refuse{card.exam, "aucun protocole pour cette modalité", true});
+      return say("refused_by_rule", request_json(place_, card),
+                 place_.exam(card.exam) + " : aucun protocole");
+    }
+    Accept accept;
+    accept.exam = card.exam;
+    accept.relevance = "pertinent";
+    accept.protocol = protocol->code;
+    accept.urgency = protocol->vital ? Urgency::p0 : card.urgency;
+    if (card.modality == Modality::unknown) accept.modality = protocol->modality;
+    if (card.region == Region::unknown) accept.region = protocol->region;
+    session_->send(accept, [this, accept](const Answer& answer) {
+      if (answer.code != Errc::ok) return refused(accept, answer);
+      const std::string exam = place_.exam(accept.exam), urgency(name_of(accept.urgency));
+      say("accepted",
+          {{"exam", exam},
+           {"protocol", accept.protocol},
+           {"urgency", urgency},
+           {"index", answer.index.value}},
+          exam + " : " + accept.protocol + ", " + urgency);
+      done_one();
+    });
+  }
+
+  void end() override { detach(*session_); }
+
+  std::size_t share_, of_;
+  client::Session* session_ = nullptr;
+  std::map<ExamId, Waiting> waiting_;
+};
+
+class Acquiring final : public Robot {
+ public:
+  using Robot::Robot;
+
+ private:
+  struct Waiting {
+    client::Session* session = nullptr;
+    BootTime due;
+    bool has_begun = false;
+  };
+
+  Result<void> begin() override {
+    if (const auto has = need_directory(); !has) return has;
+    sessions_ = open_technologists();
+    client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
+      if (gap) return look();
+      for (const Event& event : events) happened(event);
+    });
+    return {};
+  }
+
+  /// What was protocolled before this began.
+  void look() {
+    for (const char* state : {"PROTOCOLLED", "ACQUIRING"}) {
+      each_exam(state, [this](ExamId exam, const Json& row) {
+        const std::string name = row.value("establishment", "");
+        for (const Establishment& hospital : place_.directory->establishments) {
+          if (hospital.name == name) schedule(exam, hospital.id);
+        }
+      });
+    }
+  }
+
+  void happened(const Event& event) {
+    const bool is_to_do =
+        event.kind == EventKind::protocol_assigned || event.kind == EventKind::exam_resumed;
+    if (is_to_do && event.card &&
+        (event.state == ExamState::protocolled || event.state == ExamState::acquiring)) {
+      schedule(event.exam, event.card->establishment);
+    } else if (event.exam && event.state > ExamState::acquiring) {
+      waiting_.erase(event.exam);
+    }
+  }
+
+  void schedule(ExamId exam, EstablishmentId establishment) {
+    auto at = sessions_.find(establishment);
+    if (at == sessions_.end()) at = sessions_.find(EstablishmentId{});
+    if (at != sessions_.end()) waiting_.try_emplace(exam, Waiting{at->second, when_done()});
+  }
+
+  void work(BootTime now) override {
+    std::vector<ExamId> all;  // an answer may come at once, and take one out
+    for (const auto& [exam, waiting] : waiting_) all.push_back(exam);
+    for (const ExamId exam : all) {
+      const auto at = waiting_.find(exam);
+      if (at == waiting_.end()) continue;
+      Waiting& waiting = at->second;
+      if (waiting.session->unanswered() >= unanswered_max) continue;
+      if (!std::exchange(waiting.has_begun, true)) {
+        waiting.session->send(AcquisitionStarted{{exam, {}}});
+      }
+      if (now < waiting.due) continue;
+      waiting.due = now + 3600_s;  // until the event takes it out
+      complete(*waiting.session, exam);
+    }
+  }
+
+  /// Accession numbers and studies are what the hospital's order and its PACS say of them.
+  void complete(client::Session& session, ExamId exam) {
+    AcquisitionComplete command;
+    command.exam.id = exam;
+    command.images = 300;
+    session.send(command, [this, command, exam](const Answer& answer) {
+      waiting_.erase(exam);
+      if (answer.code != Errc::ok) return refused(command, answer);
+      say("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
+          "images complètes : " + place_.exam(exam));
+      done_one();
+    });
+  }
+
+  void end() override { detach(sessions_); }
+
+  std::map<EstablishmentId, client::Session*> sessions_;
+  std::map<ExamId, Waiting> waiting_;
+};
+
+}  // namespace
+
+Robots reading_robots(const Globals& globals, const ConsoleFlags& flags,
+                      std::vector<Place> people) {
+  return workers_of<Reading>(globals, flags, people);
+}
+
+Robots regulating_robots(const Globals& globals, const ConsoleFlags& flags,
+                         std::vector<Place> people) {
+  Robots robots;
+  for (std::size_t i = 0; i < people.size(); ++i) {
+    robots.push_back(
+        std::make_unique<Regulating>(globals, flags, std::move(people[i]), i, people.size()));
+  }
+  return robots;
+}
+
+Robots acquiring_robots(const Globals& globals, const ConsoleFlags& flags,
+                        std::vector<Place> people) {
+  return workers_of<Acquiring>(globals, flags, people);
+}
+
+}  // namespace vigie::cli

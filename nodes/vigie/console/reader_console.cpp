@@ -1,0 +1,333 @@
+#include "nodes/vigie/console/reader_console.hpp"
+
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "messages/types/assignment_events.hpp"
+#include "nodes/vigie/text/offer.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+
+namespace vigie::cli {
+
+std::string ReaderConsole::left_behind() const {
+  const bool is_his = hand_ && hand_->accepted && !hand_->signing && !hand_->lost;
+  if (is_his) return place_.exam(hand_->exam) + " est en main, non signé";
+  return aside_ ? place_.exam(aside_) + " est mis de côté, non signé" : std::string();
+}
+
+std::string ReaderConsole::told_of(ExamId exam) const {
+  const bool is_in_hand = hand_ && hand_->exam == exam && hand_->card;
+  return is_in_hand ? offer_text(place_, *hand_->card) : std::string();
+}
+
+std::string ReaderConsole::phone_of(ExamId exam) const {
+  const bool is_in_hand = hand_ && hand_->exam == exam && hand_->card;
+  return is_in_hand ? hand_->card->callback_phone : std::string();
+}
+
+Result<void> ReaderConsole::begin() {
+  auto mine = handler();
+  mine.lease_over = [this](client::Session&) { lease_is_over(); };
+  const auto told = mine.attached;
+  mine.attached = [this, told](client::Session& session, const Answer& answer) {
+    told(session, answer);
+    const bool is_first = !std::exchange(has_sat_down_, true);
+    if (is_first) session.send(SetReader{mode_, accept_mode()});
+    if (!is_first && mode_ == ReaderMode::away) say_away({});
+    if (!answer.exam) news_.look_at_left();
+  };
+  mine.event = [this](client::Session&, const Event& event) {
+    happened(with_phone(place_, event));
+  };
+  mine.view = [this](client::Session& session, const std::vector<Event>& view) {
+    has_view_ = true;
+    if (has_sat_down_) is_noted(session.mode(), {});
+    if (view.empty() && hand_ && !hand_->signing) hand_.reset();
+    for (const Event& event : view) happened(with_phone(place_, event));
+  };
+  auto wished = wish(Role::reader, Desk::reader);
+  wished.accept = accept_mode();
+  if (!wished.site) {
+    return Error{Errc::bad_configuration, place_.file.string() + ": a reader needs a site"};
+  }
+  session_ = &client_->open(wished, std::move(mine));
+  look_around_at_ = client_->now() + 2_s;  // by then a centre that can has logged them in
+  say_words();
+  return {};
+}
+
+AcceptMode ReaderConsole::accept_mode() const {
+  return flags_.accept_at_once ? AcceptMode::automatic : AcceptMode::manual;
+}
+
+void ReaderConsole::happened(const Event& event) {
+  const bool mine = event.session == session_->id();
+  const bool tells_mode =
+      event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached;
+  if (mine && tells_mode) return is_noted(event.mode, event.text);
+  if (!mine || !event.exam) return;
+  const auto written = written_.find(event.exam);
+  const bool is_old = (written != written_.end() && written->second == event.epoch) ||
+                      is_kept(place_.exam(event.exam));
+  if (is_old && is_given(event.kind)) return;
+  if (event.kind != EventKind::set_aside_asked) note_order(event);
+  switch (event.kind) {
+    case EventKind::read_offered:
+      return offered(event);
+    case EventKind::read_accepted:
+      return reading(event);
+    case EventKind::report_validated:  // by another's late report, or by his own, which is told
+      if (hand_ && hand_->exam == event.exam && !hand_->signing) hand_.reset();
+      return;
+    default:
+      return is_taken_away(event.kind) ? taken_away(event) : heard(event);
+  }
+}
+
+void ReaderConsole::is_noted(ReaderMode mode, const std::string& text) {
+  // A session that began anew: he sits there still.
+  if (mode == ReaderMode::off) return void(session_->send(SetReader{mode_, accept_mode()}));
+  const ReaderMode before = std::exchange(mode_, mode);
+  if (mode == before && text.empty()) return;
+  if (mode != ReaderMode::free) return say_away(text);
+  say("mode", {{"mode", "libre"}, {"text", text}}, "vous êtes de nouveau libre");
+}
+
+void ReaderConsole::say_away(const std::string& text) {
+  const std::string why = text.empty() ? "" : " (" + noted(text) + ')';
+  say("away", {{"text", text}},
+      "VOUS ÊTES NOTÉ ABSENT" + why + ", rien ne vous est proposé ; libre : vous êtes de retour");
+}
+
+void ReaderConsole::lease_is_over() {
+  if (!hand_ || !hand_->accepted || hand_->signing) return;
+  const std::string exam = place_.exam(hand_->exam);
+  say("lease_over", {{"exam", exam}},
+      exam +
+          " : votre bail est échu, un autre peut le recevoir ; ce que vous en écrivez se signe "
+          "quand même");
+}
+
+void ReaderConsole::taken_away(const Event& event) {
+  if (event.exam == wanted_) wanted_ = {};
+  if (event.exam == aside_ && event.kind != EventKind::read_suspended) {
+    aside_ = {};
+    return tell_taken(event, ", que vous aviez mis de côté,", "");
+  }
+  if (!hand_ || hand_->exam != event.exam) return;
+  if (event.kind == EventKind::read_suspended) aside_ = event.exam;
+  const bool lost = event.kind == EventKind::lease_expired ||
+                    event.kind == EventKind::read_taken_over ||
+                    event.kind == EventKind::read_released;
+  tell_taken(event, "", what_now(event));
+  // What was lost while he read it is signed all the same; what he set aside comes back.
+  if (!hand_->accepted || !lost) return hand_.reset();
+  news_.hold(place_.exam(event.exam), hand_->epoch);
+  hand_->lost = true;
+}
+
+void ReaderConsole::tell_taken(const Event& event, const std::string& which,
+                               const std::string& then) {
+  const std::string exam = place_.exam(event.exam), why = said(event);
+  say("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
+      exam + which + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")" + then);
+}
+
+std::string ReaderConsole::what_now(const Event& event) const {
+  const std::string exam = place_.exam(event.exam);
+  const bool is_told = client_->welcome().level >= Level{3};  // else nobody else says so
+  if (event.kind == EventKind::offer_expired && !is_told)
+    return " ; vous êtes noté absent, libre : vous êtes de retour";
+  if (event.kind == EventKind::read_suspended) return " ; reprendre " + exam + " le ramène";
+  const bool is_signed = event.kind == EventKind::read_taken_over && event.text == "signed";
+  if (is_signed) return " ; le compte rendu d'un autre est signé";
+  const bool taken =
+      event.kind == EventKind::lease_expired || event.kind == EventKind::read_taken_over;
+  return taken && hand_->accepted ? " ; tardif " + exam + " TEXTE rend ce que vous en avez" : "";
+}
+
+void ReaderConsole::heard(const Event& event) {
+  if (event.kind == EventKind::set_aside_asked) return asked_aside(event);
+  if (event.kind == EventKind::child_read) {
+    return news_.look_at_readings(place_.exam(event.exam));
+  }
+  if (event.kind == EventKind::change_acked && event.by == place_.client.person) return;
+  if (event.kind == EventKind::report_late) {
+    return ask_quietly(QueryKind::exam, place_.exam(event.exam),
+                       [this](const Json& exam) { tell_beside(exam); });
+  }
+  const bool is_new = hand_ && hand_->exam == event.exam && event.card;
+  if (is_new) hand_->card = event.card;
+  const bool is_vital = event.kind == EventKind::urgency_set && event.urgency == Urgency::p0;
+  say("heard",
+      {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
+      (is_vital ? "\a!! " : "") + said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event) +
+          (is_new ? " : " + offer_text(place_, *event.card) : ""));
+  if (event.kind == EventKind::procedure_changed && event.card) tell_order(place_.exam(event.exam));
+}
+
+void ReaderConsole::tell_news(const std::string& op, const Json& row, const std::string& text) {
+  say(op, row, text);
+  if (op != "heard" || row.value("event", "") != name_of(EventKind::child_read)) return;
+  ask_quietly(QueryKind::exam, row.value("exam", ""),
+              [this](const Json& exam) { tell_opinions(exam); });
+}
+
+void ReaderConsole::tell_beside(const Json& exam) {
+  for (const Json& report : exam.value("reports", Json::array())) {
+    const std::string author = report.value("author", ""), number = exam.value("exam", "");
+    const bool waits = report.value("kind", "") == "late" && !report.value("settled", false);
+    if (!waits || author == place_.name) continue;
+    say("beside", {{"exam", number}},
+        number + " : un compte rendu signé de " + author + " est gardé à côté (voir " + number +
+            ") ; adopter " + number + " : c'est le bon, ecarter " + number + " : le vôtre compte");
+  }
+}
+
+void ReaderConsole::asked_aside(const Event& event) {
+  wanted_ = event.exam;
+  say("asked_aside", offer_json(place_, event),
+      "\a!! UN P0 VOUS EST DEMANDÉ : " + place_.exam(event.exam) +
+          (event.card ? ", " + offer_text(place_, *event.card) : std::string()) +
+          " ; aparte : le vôtre attend, et celui-là vous est proposé s'il n'est pas déjà pris");
+}
+
+void ReaderConsole::take(const Event& event) {
+  if (event.exam == wanted_) wanted_ = {};
+  if (event.exam == aside_) aside_ = {};
+  if (hand_ && hand_->exam == event.exam && hand_->epoch == event.epoch) return;
+  hand_ = Hand{event.exam, event.epoch, event.card, false, false, ReportId{client::draw_id()}};
+}
+
+void ReaderConsole::offered(const Event& event) {
+  const bool again = hand_ && hand_->exam == event.exam && hand_->epoch == event.epoch;
+  take(event);
+  if (!again)
+    say("offered", offer_json(place_, event), offer_line(place_, event, "examen proposé"));
+  if (!again) tell_question();
+}
+
+void ReaderConsole::tell_question() {
+  const auto tell = [this](const Json& row) {
+    const Json asked = question_json(row);
+    if (!asked.is_null()) say("question", asked, question_text(asked));
+    tell_questions(row);
+    tell_opinions(row);
+    tell_beside(row);
+  };
+  tell_order(place_.exam(hand_->exam));
+  ask_quietly(QueryKind::exam, place_.exam(hand_->exam), tell);
+}
+
+void ReaderConsole::accept() {
+  if (!hand_) return;
+  const ExamId exam = hand_->exam;
+  const Epoch epoch = hand_->epoch;
+  send(*session_, AcceptOffer{exam, epoch}, [this, exam, epoch](const Answer& answer) {
+    if (answer.code != Errc::ok) {
+      refused(AcceptOffer{exam, epoch}, answer);
+      if (hand_ && hand_->epoch == epoch) hand_.reset();
+      return;
+    }
+    if (hand_ && hand_->epoch == epoch) started();
+  });
+}
+
+void ReaderConsole::reading(const Event& event) {
+  const bool is_shown = hand_ && hand_->exam == event.exam;  // as an offer
+  take(event);
+  if (hand_->accepted) return;
+  started();
+  const std::string number = place_.exam(event.exam);
+  if (news_.awaits(number)) news_.look_at_readings(number);  // told to nobody while it was aside
+  if (is_shown || !event.card) return;
+  say_usage(offer_line(place_, event, event.text == "resumed" ? "repris" : "à lire"));
+  tell_question();
+}
+
+void ReaderConsole::started() {
+  if (hand_->accepted) return;
+  hand_->accepted = true;
+  say("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->welcome().site_name}},
+      "lecture de " + place_.exam(hand_->exam));
+}
+
+void ReaderConsole::work(BootTime now) {
+  look_around(now);
+  type_early(now);
+  remind_of_aside(now);
+}
+
+void ReaderConsole::look_around(BootTime now) {
+  if (hand_ || now < look_around_at_) return;
+  const bool is_in = session_->state() == client::Session::State::live;
+  look_around_at_ = now + (is_in ? 20_s : 5_s);
+  if (is_in && !is_cut_off()) return news_.look();
+  if (!is_in) news_.look_at_hand();
+}
+
+void ReaderConsole::remind_of_aside(BootTime now) {
+  if (!aside_ || hand_) return void(remind_at_ = now + 3_s);
+  if (now < remind_at_) return;
+  remind_at_ = now + 30_s;
+  ask_quietly(QueryKind::exam, place_.exam(aside_), [this](const Json& exam) {
+    const std::string number = exam.value("exam", "");
+    const bool is_his =
+        exam.value("state", "") == "SUSPENDED" && exam.value("reader", "") == place_.name;
+    if (!is_his) return void(aside_ = {});
+    say_usage(number + " est toujours mis de côté, et aucun P0 ne vous est proposé : reprendre " +
+              number);
+  });
+}
+
+void ReaderConsole::type_early(BootTime now) {
+  const bool is_known = has_view_ || !news_.only_held().empty() || now >= early_until_;
+  if (early_.empty() || !is_known) return;
+  for (const std::string& line : std::exchange(early_, {})) typed(line);
+}
+
+void ReaderConsole::sign(const Hand& signed_now, const std::string& text,
+                         const std::string& critical, const std::function<void(bool)>& told) {
+  if (hand_ && hand_->epoch == signed_now.epoch) hand_->signing = true;
+  const Sign command{signed_now.exam, signed_now.epoch, signed_now.report, text, critical};
+  send(*session_, command, [this, command, told](const Answer& answer) {
+    const bool is_in = answer.code == Errc::ok || answer.code == Errc::stale;
+    if (is_in) {
+      signed_is(command, answer);
+    } else {
+      not_signed(command, answer);
+    }
+    if (told) told(is_in || answer.code == Errc::kept);
+  });
+}
+
+void ReaderConsole::signed_is(const Sign& command, const Answer& answer) {
+  const std::string exam = place_.exam(command.exam);
+  if (hand_ && hand_->epoch == command.epoch) hand_.reset();
+  written_[command.exam] = command.epoch;
+  news_.let_go(exam);
+  look_around_at_ = client_->now();
+  last_signed_ = command;
+  tell_signed(command, answer);
+}
+
+void ReaderConsole::not_signed(const Sign& command, const Answer& answer) {
+  const bool is_his = hand_ && hand_->epoch == command.epoch;
+  const bool is_over = answer.code == Errc::not_holder || answer.code == Errc::already_final ||
+                       answer.code == Errc::unknown_exam || answer.code == Errc::kept;
+  if (is_his && is_over) hand_.reset();
+  if (is_his && !is_over) {  // it is still his, to be signed later or otherwise
+    hand_->signing = false;
+    hand_->report = ReportId{client::draw_id()};  // the room may have this text beside the exam
+  }
+  if (answer.code == Errc::kept) written_[command.exam] = command.epoch;
+  refused(command, answer);
+}
+
+void ReaderConsole::end() {
+  // To leave gives the exam back; a report of it that a centre keeps makes it theirs still.
+  if (!has_kept()) detach(*session_);
+  say("detached", {}, "session fermée");
+}
+
+}  // namespace vigie::cli

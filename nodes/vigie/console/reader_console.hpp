@@ -1,0 +1,165 @@
+// The desk of a reader. He is offered one exam at a time, accepts, reads, signs; his session goes
+// on at another centre when his own is lost.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "nodes/vigie/console/desk.hpp"
+#include "nodes/vigie/text/deferred_notices.hpp"
+#include "nodes/vigie/text/report_review.hpp"
+
+namespace vigie::cli {
+
+class ReaderConsole : public Console {
+ public:
+  ReaderConsole(const Globals& globals, const ConsoleFlags& flags, Place place)
+      : Console(globals, flags, std::move(place)),
+        news_({[this](QueryKind kind, const std::string& argument, auto then) {
+                 ask_quietly(kind, argument, then);
+               },
+               [this](const std::string& op, const Json& row, const std::string& text) {
+                 tell_news(op, row, text);
+               },
+               place_.name, place_.client.person,
+               [this](const std::string& exam) { return is_kept(exam); }}) {}
+
+ private:
+  /// The exam in hand.
+  struct Hand {
+    ExamId exam;
+    Epoch epoch;
+    std::shared_ptr<const ExamCard> card;
+    bool accepted = false;
+    bool signing = false;
+    ReportId report;
+    bool lost = false;  ///< another may read it now; what he signs is kept as late
+  };
+
+  /// An exam about which a text may be written.
+  struct Watched {
+    KnownOrder order;
+    std::optional<KnownOrder> shown;  ///< as the last change was printed
+    std::optional<KnownOrder> seen;   ///< as `vu` acknowledged it
+    std::string report;               ///< current_report()
+  };
+
+  std::string left_behind() const override;
+  std::string told_of(ExamId exam) const override;
+  std::string phone_of(ExamId exam) const override;
+  bool is_waiting_to_type() const override { return !early_.empty(); }
+  Result<void> begin() override;
+  std::vector<Help> help() const override;
+  AcceptMode accept_mode() const;
+  void happened(const Event& event);
+  /// What the room has him down for: by himself, by somebody else, by an offer that he did not
+  /// take.
+  void is_noted(ReaderMode mode, const std::string& text);
+  void say_away(const std::string& text);
+  void lease_is_over();
+  /// Whoever has it now: it is kept, and counts unless another reads it.
+  void write_late(const std::string& number, const std::string& begun,
+                  const std::string& code_typed);
+  /// As it was in hand when it was lost, or when its centre was cut off.
+  Hand held_now(const std::string& number) const;
+  /// A text that was set aside stays the critical result that it was.
+  std::string critical_of(const std::string& number, const std::string& begun,
+                          const std::string& code_typed) const;
+  void taken_away(const Event& event);
+  void tell_taken(const Event& event, const std::string& which, const std::string& then);
+  /// What he can do about an exam that has left his hand.
+  std::string what_now(const Event& event) const;
+  /// Of his own exam, and of no other (F7).
+  void heard(const Event& event);
+  /// A colleague's text of the exam that waits beside it.
+  void tell_beside(const Json& exam);
+  /// The duty head has a P0 for him, who reads.
+  void asked_aside(const Event& event);
+  void take(const Event& event);
+  void offered(const Event& event);
+  /// What is asked of a second reader, and about which exam; what was asked of the hospital.
+  void tell_question();
+  void accept();
+  void reading(const Event& event);
+  void started();
+  void work(BootTime now) override;
+  /// Whoever reads is not interrupted: this is for between two exams.
+  void look_around(BootTime now);
+  /// @param signed_now As it was in hand when its report was begun; it may be another's since.
+  /// @param told Hears whether the text is safe: in the room, or kept by a centre.
+  void sign(const Hand& signed_now, const std::string& text, const std::string& critical = {},
+            const std::function<void(bool)>& told = {});
+  void signed_is(const Sign& command, const Answer& answer);
+  void not_signed(const Sign& command, const Answer& answer);
+  void typed(const std::string& line) override;
+  /// What he asked a colleague is awaited: he is reminded of it when he signs.
+  void ask(Result<Command> typed);
+  void type_early(BootTime now);
+  /// Who has set an exam aside and is offered nothing must know what they wait for.
+  void remind_of_aside(BootTime now);
+  /// A word about an exam in hand, where none is known.
+  void without_hand(const std::string& verb, const std::string& line);
+  /// Is it a word about the exam in hand?
+  static bool is_of_hand(const std::string& verb);
+  void of_hand(const std::string& verb, const std::string& rest);
+  /// The exam whose report was begun, as it is in hand by then; or as it was, when it is another's.
+  Hand still(const Hand& begun) const;
+  /// @param is_critical `begun` may start with the finding's code.
+  void write_preliminary(const Hand& begun_in, const std::string& begun, bool is_critical);
+  /// An addendum or correction is critical if its word says so, or if its draft was.
+  void mark_critical(ReviseReport& revision, bool is_critical) const;
+  void write_final(const std::string& begun, const std::string& critical);
+  /// With --report: a file that nobody has written anew is not signed for the next exam, too.
+  void sign_file();
+  void decline(const std::string& why);
+  /// Once it is done the exam is another's.
+  void leave(const Command& command);
+  void set_mode(ReaderMode mode);
+  void end() override;
+  /// ", RÉSULTAT CRITIQUE EP" and `end`; empty if there is no finding.
+  static std::string critical_mark(const std::string& critical, const std::string& end = ",");
+  void tell_news(const std::string& op, const Json& row, const std::string& text);
+
+  // In reader_review.cpp. Exams are named by their numbers.
+  void note_order(const Event& event);
+  void fetch_order(const std::string& number, const std::function<void()>& then);
+  /// Prints the side, and a change that waits for `vu`.
+  void tell_order(const std::string& number);
+  void tell_change(const std::string& number);
+  /// `vu [N]`. A change that this console has not printed yet is printed first.
+  void type_seen(const std::string& rest);
+  void acknowledge_change(const std::string& number);
+  /// Each answered question of `exam`, a reply to QueryKind::exam, once.
+  void tell_opinions(const Json& exam);
+  /// Adds the read-back at a terminal, and the warnings in a pipe.
+  void write(Errand errand, const std::string& begun) override;
+  /// @param word The console word that began the text.
+  Review review(const std::string& number, const std::string& word, const std::string& text);
+  void send_from_pipe(const Errand& errand, const std::string& text,
+                      const std::function<void(bool)>& told);
+  void warn_program(const std::string& number, const std::string& text);
+
+  client::Session* session_ = nullptr;
+  std::optional<Hand> hand_;
+  ReaderMode mode_ = ReaderMode::free;
+  Sign last_signed_;
+  bool has_view_ = false;            ///< it is known what is in hand
+  bool has_sat_down_ = false;        ///< since then others may have noted him away, and it holds
+  std::map<ExamId, Epoch> written_;  ///< signed: what a centre that is behind shows of it is old
+  std::vector<std::string> early_;   ///< lines from a pipe, before it is known what is in hand
+  BootTime early_until_;
+  ExamId wanted_;  ///< a P0 for which he was asked to set his exam aside
+  ExamId aside_;   ///< set aside for a P0: it is his still
+  BootTime remind_at_;
+  std::map<std::string, Watched> orders_;
+  std::set<std::string> told_opinions_;
+  DeferredNotices news_;
+  BootTime look_around_at_;
+};
+
+}  // namespace vigie::cli

@@ -1,0 +1,188 @@
+#include "nodes/vigie/console/regulator_console.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "nodes/vigie/text/exam_text.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/offer.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+
+namespace vigie::cli {
+
+Result<void> RegulatorConsole::begin() {
+  if (!place_.directory) {
+    return Error{Errc::not_found,
+                 "no directory.toml beside " + place_.file.string() + ": it has the protocols"};
+  }
+  auto mine = handler();
+  mine.event = [this](client::Session&, const Event& event) {
+    happened(with_phone(place_, event));
+  };
+  mine.view = [this](client::Session&, const std::vector<Event>& view) {
+    waiting_.clear();
+    at_work_.clear();
+    announced_.clear();
+    has_view_ = true;
+    for (const Event& event : view) {
+      happened(with_phone(place_, event));
+      news_.emplace(event.exam, event);  // whatever became of it last, it is new here
+    }
+  };
+  session_ = &client_->open(wish(role_, Desk::regulator), std::move(mine));
+  early_until_ = client_->now() + 10_s;
+  say_words();
+  return {};
+}
+
+void RegulatorConsole::happened(const Event& event) {
+  const bool is_given = day_service_.took(event);
+  if (!event.exam || is_announced(event)) return;
+  tell_pair(event, is_given);
+  if (claimed_ && claimed_->exam == event.exam) {
+    event.state == ExamState::in_regulation ? refresh_claimed(event) : claimed_.reset();
+  }
+  if (event.state != ExamState::requested) return left_waiting(event);
+  at_work_.erase(event.exam);
+  if (!event.card) return;
+  waiting_[event.exam] = event.card;
+  if (!is_by_hand()) return tell_request(*event.card, {});  // programs take each as it comes
+  if (!request_heading(event).empty()) news_.emplace(event.exam, event);
+}
+
+void RegulatorConsole::tell_request(const ExamCard& card, const std::string& heading,
+                                    bool is_left) {
+  const bool rings = is_left || has(card.flags, ExamFlag::asked_stat);
+  say("request", request_json(place_, card),
+      (rings ? "\a!! " : "") + (heading.empty() ? "demande :" : heading) + ' ' + text_of(card));
+}
+
+void RegulatorConsole::tell_news() {
+  for (const auto& [exam, event] : std::exchange(news_, {})) {
+    const auto at = waiting_.find(exam);
+    if (at == waiting_.end() || !is_by_hand()) continue;
+    tell_request(*at->second, request_heading(event), event.kind == EventKind::regulation_overdue);
+  }
+}
+
+void RegulatorConsole::tell_pair(const Event& event, bool is_given) {
+  const bool is_answer = cancels_.answered(event) && event.by != place_.client.person;
+  if (tell_gone(event, is_given)) return;
+  if (is_answer || concerns_pair(event)) ring(event);
+}
+
+void RegulatorConsole::ring(const Event& event) {
+  const Ring told = pair_ring_of(event, place_, role_);
+  say("rings", told.row, told.text);
+  if (event.kind == EventKind::request_amended && event.card) {
+    say("amended", request_json(place_, *event.card), "  " + text_of(*event.card));
+  }
+  if (asks_vital(event)) {
+    ask_quietly(QueryKind::exam, place_.exam(event.exam), [this](const Json& exam) {
+      const std::string number = exam.value("exam", "");
+      const std::string reason = newest_note(exam, EventKind::urgency_set);
+      say("heard", {{"exam", number}, {"event", name_of(EventKind::urgency_set)}, {"text", reason}},
+          number + ", motif de l'hôpital : " + reason);
+    });
+  }
+  const bool is_about_question =
+      event.kind == EventKind::info_overdue || event.kind == EventKind::info_provided;
+  if (!is_about_question) return;
+  ask_quietly(QueryKind::exam, place_.exam(event.exam),
+              [this](const Json& exam) { tell_questions(exam); });
+}
+
+void RegulatorConsole::refresh_claimed(const Event& event) {
+  if (!event.card) return;
+  const Urgency before = std::exchange(*claimed_, *event.card).urgency;
+  if (before == claimed_->urgency) return;
+  const std::string urgency(name_of(claimed_->urgency)), number = place_.exam(event.exam);
+  say("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", urgency}},
+      '\a' + number + ", que vous avez prise, est " + urgency + " et non plus " +
+          std::string(name_of(before)));
+}
+
+bool RegulatorConsole::tell_gone(const Event& event, bool is_given) {
+  const bool is_mine = claimed_ && claimed_->exam == event.exam;
+  const bool is_released =
+      is_mine && event.kind == EventKind::regulation_released && !event.text.empty();
+  const bool is_own = is_by_hand() && event.by == place_.client.person;
+  const bool is_gone =
+      ends_regulation(event) && !is_own && (is_mine || card_of(event.exam) != nullptr);
+  if (!is_released && !is_gone) return false;
+  const std::string number = place_.exam(event.exam);
+  say("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", event.text}},
+      number + (is_mine ? " N'EST PLUS À RÉGULER PAR VOUS : " : " n'est plus à réguler : ") +
+          ending_text(event, is_given));
+  return true;
+}
+
+bool RegulatorConsole::is_announced(const Event& event) {
+  const bool is_told_of =
+      event.state == ExamState::held && event.card && has(event.card->flags, ExamFlag::announced);
+  if (!is_told_of) announced_.erase(event.exam);
+  if (is_told_of) announced_[event.exam] = event.card;
+  return is_told_of;
+}
+
+std::string RegulatorConsole::text_of(const ExamCard& card) const {
+  const Establishment* from = place_.directory->establishment(card.establishment);
+  return on_one_line(request_text(place_.exam(card.exam), card, from ? from->name : "") +
+                     side_text(name_of(card.side)) + cli::text_of(context_of(card)));
+}
+
+void RegulatorConsole::left_waiting(const Event& event) {
+  const auto waiting = waiting_.extract(event.exam);
+  const bool at_work =
+      event.state == ExamState::in_regulation || event.state == ExamState::needs_info;
+  if (!at_work) return void(at_work_.erase(event.exam));
+  if (waiting && !event.card) at_work_[event.exam] = waiting.mapped();
+  if (event.card) at_work_[event.exam] = event.card;
+  const bool by_other = event.by && event.by != place_.client.person;
+  if (!by_other || event.kind != EventKind::regulation_claimed) return;
+  say("taken", {{"exam", place_.exam(event.exam)}, {"by", place_.person(event.by)}},
+      place_.exam(event.exam) + " prise par " + place_.person(event.by));
+}
+
+void RegulatorConsole::work(BootTime now) {
+  tell_news();
+  if (!has_view_ && now < early_until_) return;
+  for (const std::string& line : std::exchange(early_, {})) typed(line);
+}
+
+void RegulatorConsole::give(ExamId exam, const Accept& accept) {
+  send(*session_, accept, [this, exam, accept](const Answer& answer) {
+    if (answer.code != Errc::ok) return refused(accept, answer);
+    const Protocol* protocol = place_.directory->protocol(accept.protocol);
+    say("accepted",
+        {{"exam", place_.exam(exam)},
+         {"protocol", accept.protocol},
+         {"urgency", name_of(accept.urgency)},
+         {"index", answer.index.value}},
+        place_.exam(exam) + " : " + accept.protocol + ", " + std::string(name_of(accept.urgency)) +
+            (protocol && protocol->vital ? " (protocole vital, toujours p0)" : ""));
+    be_done_with(exam);
+    done_one();
+  });
+}
+
+std::shared_ptr<const ExamCard> RegulatorConsole::card_of(ExamId exam) const {
+  if (const auto at = waiting_.find(exam); at != waiting_.end()) return at->second;
+  const auto at = at_work_.find(exam);
+  return at == at_work_.end() ? nullptr : at->second;
+}
+
+std::string RegulatorConsole::told_of(ExamId exam) const {
+  const auto card = card_of(exam);
+  return card ? text_of(*card) : std::string();
+}
+
+void RegulatorConsole::end() { detach(*session_); }
+
+std::string RegulatorConsole::left_behind() const {
+  return claimed_ ? place_.exam(claimed_->exam) +
+                        " est prise, non traitée : à votre binôme, ou de retour dans la file"
+                  : std::string();
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,98 @@
+// The desk of a regulator, or of his assistant. Requests are claimed, judged, given a protocol and
+// an urgency.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "nodes/vigie/console/desk.hpp"
+#include "nodes/vigie/text/hospital_text.hpp"
+#include "nodes/vigie/text/rings.hpp"
+
+namespace vigie::cli {
+
+class RegulatorConsole : public Console {
+ public:
+  RegulatorConsole(const Globals& globals, const ConsoleFlags& flags, Place place)
+      : Console(globals, flags, std::move(place)) {
+    if (place_.client.role == Role::assistant) role_ = Role::assistant;
+  }
+
+ private:
+  Result<void> begin() override;
+  std::vector<Help> help() const override;
+  void happened(const Event& event);
+  void tell_request(const ExamCard& card, const std::string& heading, bool is_left = false);
+  /// Once all that came at once is in: a request whose protocol came with it waits for nobody.
+  void tell_news();
+  /// What somebody of the pair has to do or waits for, and what they need not do any more.
+  void tell_pair(const Event& event, bool is_given);
+  void ring(const Event& event);
+  /// Its hospital may ask for more meanwhile: what is accepted is as urgent as it is by then.
+  void refresh_claimed(const Event& event);
+  /// A request that others, or time, took off the list or out of these hands. @return is it one?
+  bool tell_gone(const Event& event, bool is_given);
+  /// It rings nobody: some hospitals tell of every examination of the house.
+  bool is_announced(const Event& event);
+  void list_announced();
+  void take_announced(const std::string& number);
+  std::string text_of(const ExamCard& card) const;
+  /// Somebody has it: he who claimed it, and who makes a pair with him.
+  void left_waiting(const Event& event);
+  void work(BootTime now) override;
+  void give(ExamId exam, const Accept& accept);
+  void typed(const std::string& line) override;
+  /// Two exams become one: what each of them is comes first.
+  void show_link(const std::string& line);
+  void show_other(const std::string& line, const LinkOrder& link, const std::string& first,
+                  const std::string& other);
+  void offer_link(const std::string& line, const LinkOrder& link, const std::string& first,
+                  const std::string& other);
+  /// A hospital has cancelled it under a name that was not its exam's by then.
+  bool wants_its_end(ExamId exam) const;
+  /// Whatever ends one of the two ends the exam that they are.
+  void join(const LinkOrder& link);
+  std::set<std::string> hospitals_of(LegalEntityId entity) const;
+  void list_tasks();
+  void list();
+  /// What waits; or what the other of the pair has, to go on with it.
+  void claim(const std::string& number);
+  std::shared_ptr<const ExamCard> card_of(ExamId exam) const;
+  /// The most urgent first.
+  std::vector<std::shared_ptr<const ExamCard>> cards_waiting() const;
+  /// By its hospital's order number, which may look like another's own; else by its own.
+  std::vector<std::shared_ptr<const ExamCard>> cards_named(const std::string& typed) const;
+  /// Hospitals number their orders each for itself.
+  std::string several_text(const std::vector<std::shared_ptr<const ExamCard>>& all) const;
+  std::string told_of(ExamId exam) const override;
+  bool is_waiting_to_type() const override { return !early_.empty() || joining_; }
+  void accept_typed(std::string code);
+  /// About the request that is claimed, which is over with it.
+  void act(const Command& command);
+  /// What was claimed since stays.
+  void be_done_with(ExamId exam);
+  void end() override;
+  std::string left_behind() const override;
+
+  Role role_ = Role::regulator;
+  client::Session* session_ = nullptr;
+  std::map<ExamId, std::shared_ptr<const ExamCard>> waiting_;
+  std::map<ExamId, std::shared_ptr<const ExamCard>> at_work_;  ///< claimed by somebody
+  std::map<ExamId, std::shared_ptr<const ExamCard>> announced_;
+  std::optional<ExamCard> claimed_;
+  std::map<ExamId, Event> news_;  ///< what is to be told of requests, if they wait still
+  AskedCancels cancels_;
+  DayService day_service_;
+  bool has_view_ = false;           ///< it is known what waits
+  std::vector<std::string> early_;  ///< lines from a pipe, before that
+  BootTime early_until_;
+  bool joining_ = false;  ///< what follows from it is still to be said
+  std::string shown_;     ///< a line whose effect was shown, and which is done when it comes again
+};
+
+}  // namespace vigie::cli

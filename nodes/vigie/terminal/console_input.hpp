@@ -1,0 +1,90 @@
+// What somebody types at a desk: words, a line each, and texts of many lines. At a terminal through
+// a line editor, shown back and confirmed; from a pipe as it comes.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <set>
+#include <string>
+
+#include "nodes/vigie/terminal/draft_file.hpp"
+#include "nodes/vigie/terminal/editor.hpp"
+#include "nodes/vigie/terminal/terminal.hpp"
+#include "nodes/vigie/terminal/text_entry.hpp"
+
+namespace vigie::cli {
+
+/// UTF-8, without a byte-order mark, lines ended by '\n' alone.
+/// @errors not_found, io_error; bad_value: another encoding. All in words for whoever named it.
+Result<std::string> text_in_file(const std::string& file);
+
+class ConsoleInput {
+ public:
+  /// What it needs of its desk.
+  struct Desk {
+    std::string name;                                         ///< of whoever sits there
+    std::function<void(const std::string& line)> word;        ///< does what a line says
+    std::function<bool(const std::string& word)> takes_text;  ///< of many lines
+    std::function<void(const std::string& text)> say;         ///< to whoever types
+    std::function<std::set<std::string>()> words;             ///< that it knows
+    std::string texts;                                        ///< DraftFile's name
+  };
+
+  /// @param may_edit False: programs type, or several people at once.
+  ConsoleInput(bool may_edit, Desk desk);
+  ~ConsoleInput();
+
+  /// Does what was typed since.
+  void poll();
+  /// There is no more time to end the line: what stands there of a text is kept with it. At a
+  /// terminal nothing is sent by that.
+  void take_last();
+  /// There is no more to come.
+  bool has_ended() const { return has_ended_; }
+  /// Somebody sits there and reads what they are asked.
+  bool is_by_hand() const { return is_by_hand_; }
+  /// A text was begun, and is not sent.
+  bool is_writing() const { return writing_.is_open(); }
+  /// They have a text open in an editor.
+  bool is_editing() const { return editor_ != nullptr; }
+  /// What follows the word that is being done is a text, in `begun` as far as it was typed.
+  void write(Errand errand, const std::string& begun);
+  void write_whole(Errand errand, const std::string& text);
+  /// Code of the critical result that was begun for `exam` and is not sent; empty: none was.
+  std::string kept_critical(const std::string& exam) const { return writing_.kept_critical(exam); }
+  /// An exam's number was shown: Tab completes it.
+  void note(const std::string& number);
+  /// A centre keeps that text: it need not be kept here.
+  void taken(const std::string& exam, const std::string& text) { writing_.taken(exam, text); }
+  /// Texts that were set aside, or are of a desk before this one, by exam.
+  const Drafts& kept() const { return writing_.kept(); }
+  void tell_kept(const std::string& exam) const { writing_.tell_kept(exam); }
+  /// As Writing::is_resumed_by().
+  void is_resumed_by(const std::string& exam, const std::string& word) {
+    writing_.is_resumed_by(exam, word);
+  }
+  /// The terminal is as it was; a text that was not sent is told.
+  void close();
+
+ private:
+  void ask();
+  void take(const Typed& typed);
+  void take_line(const std::string& line);
+  void take_paste(const Typed& typed);
+  void read_pipe();
+  void edit();
+  void look_at_editor();
+
+  Desk desk_;
+  std::unique_ptr<Terminal> terminal_;
+  bool is_by_hand_;
+  DraftFile drafts_;
+  TextEntry writing_;
+  std::unique_ptr<Editor> editor_;
+  std::optional<Typed> pasted_;  ///< behind the word that is being done
+  std::set<std::string> numbers_;
+  bool has_ended_ = false;
+  bool is_spoiled_ = false;  ///< a sign of the line before the person was not taken
+};
+
+}  // namespace vigie::cli

@@ -1,0 +1,76 @@
+// What a reader is told between two exams, since whoever reads is not interrupted: that a reading
+// which they asked for is done, what came after a report of theirs, that the roster keeps them out,
+// what they had in hand when a console of theirs died or a connection was lost.
+// Without a connection of its own: it says what to ask, and is told what the node replied.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <string>
+
+#include "messages/types/ids.hpp"
+#include "messages/types/wire.hpp"
+
+namespace vigie::cli {
+
+using Json = nlohmann::ordered_json;
+
+class DeferredNotices {
+ public:
+  struct Desk {
+    /// `then` hears the reply, if there is one.
+    std::function<void(QueryKind, const std::string& argument,
+                       std::function<void(const Json&)> then)>
+        ask;
+    std::function<void(const std::string& op, const Json& row, const std::string& text)> say;
+    std::string name;  ///< whose desk it is, as the directory has them
+    PersonId person;
+    /// A centre keeps their signed report of that exam, which is on its way.
+    std::function<bool(const std::string& exam)> is_kept;
+  };
+  explicit DeferredNotices(Desk desk) : desk_(std::move(desk)) {}
+
+  /// Exams by their numbers. A colleague was asked something about it.
+  void asked(const std::string& exam) { awaited_.insert(exam); }
+  bool awaits(const std::string& exam) const { return awaited_.contains(exam); }
+  /// Which of its readings once more are done. Each is told once.
+  void look_at_readings(const std::string& exam);
+  /// Everything. To be called while nothing is in hand.
+  void look();
+  /// What is theirs to do, told before or not.
+  void list_tasks();
+  /// What they had in hand and lost without a word of theirs, and nobody has signed since.
+  void look_at_left();
+  /// What they read, by what a centre knows that is cut off: this console was not there. Told once.
+  void look_at_hand();
+  /// Exams that they had in hand, each under its epoch: a report of it is signed under the same.
+  void hold(const std::string& exam, const Epoch& epoch) { held_[exam] = epoch; }
+  void let_go(const std::string& exam) { held_.erase(exam); }
+  Epoch held(const std::string& exam) const;
+  /// The only one of them; empty: there is none, or several.
+  std::string only_held() const { return held_.size() == 1 ? held_.begin()->first : std::string(); }
+  /// The room said so already.
+  void know_roster(bool keeps_out) { is_kept_out_ = keeps_out; }
+
+ private:
+  /// @param all The readings once more of `exam`, `child` among them.
+  void tell_reading(const std::string& exam, const Json& all, const Json& child);
+  /// @return how many there are
+  int tell_tasks(const Json& reply, bool is_asked);
+  void tell_beside(const Json& exam);
+  void look_at_beside(const Json& rows);
+  void tell_roster(const Json& reply);
+  void tell_hand(const Json& exam);
+
+  Desk desk_;
+  std::map<std::string, Epoch> held_;
+  std::set<std::string> awaited_;
+  /// Their reports that lay beside an exam, by its number.
+  std::map<std::string, std::set<std::string>> beside_;
+  std::set<std::string> told_;  ///< readings that are done, tasks
+  bool is_kept_out_ = false;
+};
+
+}  // namespace vigie::cli

@@ -1,0 +1,340 @@
+// What a hospital is sent next, answer by answer, with time as the test says.
+#include "actors/core/delivery/delivery_queue.hpp"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <utility>
+#include <variant>
+
+namespace vigie::delivery {
+namespace {
+
+constexpr DeliveryTimeouts patience{30_s, 5_s, 2_s, 1_s, 10_s, 5_min, 1_min, 10, 40};
+
+class CourierTest : public ::testing::Test {
+ protected:
+  void add(const std::string& id, std::uint64_t exam, bool is_notice = false) {
+    act([&](Steps& out) { queue_.add(id, ExamId{exam}, now_, out, is_notice); });
+  }
+  void opened() {
+    act([&](Steps& out) { queue_.opened(now_, out); });
+  }
+  void lost() {
+    act([&](Steps& out) { queue_.lost("connection lost", now_, out); });
+  }
+  /// A hospital's answer that names `id`.
+  void answered(const std::string& code, const std::string& id, const std::string& error = "102",
+                const std::string& said = "dit") {
+    const std::string frame = "MSH|^~\\&|H|H|V|V|||ACK|1|P|2.5\rMSA|" + code + "|" + id + "|" +
+                              said + "\rERR|||" + error + "\r";
+    const auto ack = hl7::parse_ack(frame, {}, {});
+    act([&](Steps& out) { queue_.answered(ack, now_, out); });
+  }
+  void pass(Millis time) {
+    now_ = now_ + time;
+    act([&](Steps& out) { queue_.passed(now_, out); });
+  }
+  /// What the last input made of it, in a line.
+  std::string done() const { return done_; }
+
+ private:
+  template <class Input>
+  void act(Input input) {
+    Steps steps;
+    input(steps);
+    done_.clear();
+    for (const Step& step : steps) {
+      done_ +=
+          (done_.empty() ? "" : ", ") + std::visit([](const auto& s) { return text(s); }, step);
+    }
+  }
+  static std::string text(const Connect&) { return "connect"; }
+  static std::string text(const HangUp&) { return "hang up"; }
+  static std::string text(const Transmit& s) { return "send " + s.id; }
+  static std::string text(const Settle& s) {
+    const bool delivered = s.outcome == SendOutcome::delivered;
+    return s.id + (delivered ? " delivered: " : " failed: ") + s.detail + " [" + s.answer + "]";
+  }
+  static std::string text(const SetAside& s) { return s.id + " later: " + s.why; }
+  static std::string text(const Unreachable& s) { return "unreachable: " + s.why; }
+
+  std::string done_;
+
+ protected:
+  DeliveryQueue queue_{patience};
+  BootTime now_{1'000};
+};
+
+TEST_F(CourierTest, ACommitAnswerThenSilenceIsADelivery) {
+  add("R1", 1);
+  EXPECT_EQ(done(), "connect");
+  opened();
+  EXPECT_EQ(done(), "send R1");
+  answered("CA", "R1");
+  EXPECT_EQ(done(), "");
+  EXPECT_EQ(queue_.next_due(), now_ + 5_s);
+  pass(4'999_ms);
+  EXPECT_EQ(done(), "");
+  pass(1_ms);
+  EXPECT_EQ(done(), "R1 delivered: CA [CA]");
+}
+
+TEST_F(CourierTest, AnErrorAfterTheCommitAnswerIsAFailure) {
+  add("R1", 1);
+  add("R2", 2);
+  opened();
+  answered("CA", "R1");
+  EXPECT_EQ(done(), "send R2");
+  pass(4_s);
+  answered("AE", "R1");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102]");
+  answered("AA", "R2");
+  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 102]");
+}
+
+TEST_F(CourierTest, APreliminaryReportWithoutAnswerDoesNotKeepTheSignedOne) {
+  add("P1", 1);
+  opened();
+  add("R2", 2);
+  pass(2_s);
+  answered("AA", "R2");
+  add("F1", 1);
+  EXPECT_EQ(done(), "") << "it may still be answered";
+  pass(28_s);
+  EXPECT_EQ(done(), "P1 later: no answer in time, P1 failed: no answer in time [none], send F1");
+  answered("AA", "F1");
+  EXPECT_EQ(done(), "F1 delivered: AA dit [AA 102]");
+}
+
+TEST_F(CourierTest, ARefusalUnderAnotherNameIsOfWhatWasCommittedToo) {
+  add("R1", 1);
+  opened();
+  answered("CA", "R1");
+  answered("AE", "ITS-OWN");
+  EXPECT_EQ(done(), "hang up, connect");
+  opened();
+  EXPECT_EQ(done(), "send R1");
+  answered("AE", "ITS-OWN");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102], hang up");
+}
+
+TEST_F(CourierTest, AConnectionThatEndsAfterTheCommitAnswerIsSilence) {
+  add("R1", 1);
+  opened();
+  answered("CA", "R1");
+  lost();
+  EXPECT_EQ(done(), "R1 delivered: CA [CA]");
+}
+
+TEST_F(CourierTest, WhereAnswersNameNothingEachReportHasItsOwnConnection) {
+  for (const std::string name : {"", "ALWAYS-THIS"}) {
+    queue_ = DeliveryQueue(patience);
+    add("R1", 1);
+    add("R2", 2);
+    opened();
+    answered("AA", name);
+    EXPECT_EQ(done(), "hang up, connect");
+    opened();
+    EXPECT_EQ(done(), "send R1");
+    answered("AA", name);
+    EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102], hang up, connect");
+    opened();
+    EXPECT_EQ(done(), "send R2");
+    answered("AE", name);
+    EXPECT_EQ(done(), "R2 failed: AE dit [AE 102], hang up");
+  }
+}
+
+TEST_F(CourierTest, ASecondAnswerToTheReportBeforeCountsForNone) {
+  add("R1", 1);
+  add("R2", 2);
+  opened();
+  answered("AA", "R1");
+  answered("AE", "R1");
+  EXPECT_EQ(done(), "");
+  answered("AA", "R2");
+  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 102]");
+}
+
+TEST_F(CourierTest, WhateverAHospitalDoesNotTakeTheNextReportGoesOn) {
+  add("R1", 1);
+  opened();
+  for (const std::uint64_t exam : {2, 3, 4, 5}) add("R" + std::to_string(exam), exam);
+  answered("AE", "R1");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102], send R2");
+  answered("AR", "R2");
+  EXPECT_EQ(done(), "R2 later: AR 102, send R3");
+  pass(30_s);
+  EXPECT_EQ(done(), "R3 later: no answer in time, hang up, connect");
+  opened();
+  EXPECT_EQ(done(), "send R4");
+  lost();
+  EXPECT_EQ(done(), "R4 later: connection lost, connect");
+  opened();
+  EXPECT_EQ(done(), "send R5");
+  answered("AA", "R5");
+  EXPECT_EQ(done(), "R5 delivered: AA dit [AA 102], send R2");
+}
+
+TEST_F(CourierTest, WhereNothingIsAnsweredEachReportArrivesAllTheSame) {
+  for (const std::uint64_t exam : {1, 2, 3}) add("R" + std::to_string(exam), exam);
+  opened();
+  EXPECT_EQ(done(), "send R1");
+  pass(1'999_ms);
+  EXPECT_EQ(done(), "");
+  EXPECT_EQ(queue_.next_due(), now_ + 1_ms);
+  pass(1_ms);
+  EXPECT_EQ(done(), "send R2");
+  pass(2_s);
+  EXPECT_EQ(done(), "send R3");
+  pass(26_s);
+  EXPECT_EQ(done(),
+            "R1 later: no answer in time, R2 later: no answer in time, R3 later: no answer in "
+            "time, hang up");
+}
+
+TEST_F(CourierTest, AReportThatAloneGetsNoAnswerIsTriedAgainBesideTheOthers) {
+  for (const std::uint64_t exam : {1, 2, 3}) add("R" + std::to_string(exam), exam);
+  opened();
+  pass(2_s);
+  EXPECT_EQ(done(), "send R2");
+  answered("AA", "R2");
+  EXPECT_EQ(done(), "R2 delivered: AA dit [AA 102]");
+  pass(2_s);
+  EXPECT_EQ(done(), "send R3");
+  answered("AA", "R3");
+  pass(26_s);
+  EXPECT_EQ(done(), "R1 later: no answer in time");
+  pass(1_s);
+  EXPECT_EQ(done(), "send R1");
+}
+
+TEST_F(CourierTest, ASlowHospitalGetsNoReportTwice) {
+  for (const std::uint64_t exam : {1, 2, 3, 4, 5}) add("R" + std::to_string(exam), exam);
+  opened();
+  for (int second = 1; second <= 60; ++second) {  // one answer in twelve seconds, in order
+    pass(1_s);
+    EXPECT_EQ(done().find("later"), std::string::npos) << second << ": " << done();
+    if (second % 12 == 0) answered("AA", "R" + std::to_string(second / 12));
+  }
+  EXPECT_EQ(done(), "R5 delivered: AA dit [AA 102]");
+  EXPECT_EQ(queue_.next_due(), std::nullopt);
+}
+
+TEST_F(CourierTest, AnAnswerThatComesAfterAllCounts) {
+  add("R1", 1);
+  add("R2", 2);
+  opened();
+  pass(2_s);
+  answered("AA", "R2");
+  pass(28_s);
+  EXPECT_EQ(done(), "R1 later: no answer in time");
+  answered("AE", "R1");
+  EXPECT_EQ(done(), "R1 failed: AE dit [AE 102]");
+}
+
+TEST_F(CourierTest, ANewReportDoesNotWaitForOneThatIsTriedAgain) {
+  add("R1", 1);
+  opened();
+  for (int i = 0; i < 12; ++i) {  // by then minutes lie between two tries
+    answered("XX", "R1");
+    EXPECT_EQ(done(), "R1 later: not an answer, hang up");
+    pass(*queue_.next_due() - now_);
+    opened();
+    EXPECT_EQ(done(), "send R1");
+  }
+  lost();
+  add("R2", 2);
+  EXPECT_EQ(done(), "connect");
+  opened();
+  EXPECT_EQ(done(), "send R2");
+}
+
+TEST_F(CourierTest, ACorrectionWaitsForWhatItCorrects) {
+  add("R1", 1);
+  opened();
+  add("R1-corrected", 1);
+  answered("AR", "R1");
+  EXPECT_EQ(done(), "R1 later: AR 102");
+  pass(1_s);
+  EXPECT_EQ(done(), "send R1");
+  answered("AA", "R1");
+  EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102], send R1-corrected");
+}
+
+TEST_F(CourierTest, AHospitalThatIsDownIsTriedEveryTenSecondsHoweverLong) {
+  add("R1", 1);
+  lost();
+  EXPECT_EQ(done(), "unreachable: connection lost");
+  for (const Millis wait : {1_s, 2_s, 4_s, 8_s, 10_s, 10_s, 10_s, 10_s, 10_s, 10_s}) {
+    EXPECT_EQ(*queue_.next_due() - now_, wait);
+    pass(wait - 1_ms);
+    EXPECT_EQ(done(), "");
+    pass(1_ms);
+    EXPECT_EQ(done(), "connect");
+    lost();
+    EXPECT_EQ(done(), "");
+  }
+}
+
+TEST_F(CourierTest, OnlyWhatIsNotOnItsWayIsTakenBack) {
+  add("R1", 1);
+  add("R2", 2);
+  opened();
+  EXPECT_FALSE(queue_.withdraw("R1"));
+  EXPECT_TRUE(queue_.withdraw("R2"));
+  EXPECT_FALSE(queue_.withdraw("R2"));
+  answered("AA", "R1");
+  EXPECT_EQ(done(), "R1 delivered: AA dit [AA 102]");
+}
+
+TEST_F(CourierTest, OnlyAPermanentRejectionFailsAtOnce) {
+  const auto tries = [this](const char* code, const char* error, const char* said) {
+    queue_ = DeliveryQueue(patience);
+    add("R1", 1);
+    opened();
+    for (int count = 1; count < 100; ++count) {
+      answered(code, "R1", error, said);
+      if (!queue_.next_due()) return count;
+      EXPECT_GE(*queue_.next_due() - now_, std::min(1_s * count, 10_s)) << "it backs off";
+      pass(*queue_.next_due() - now_);
+      EXPECT_EQ(done(), "send R1");
+    }
+    return 0;
+  };
+  for (const char* code : {"AE", "AR", "CE", "CR"}) {
+    EXPECT_EQ(tries(code, "206", ""), 40) << code;
+    EXPECT_EQ(tries(code, "207", ""), 40) << code;
+    EXPECT_EQ(tries(code, "", "Dossier verrouillé"), 40) << code;
+  }
+  EXPECT_EQ(tries("AR", "", ""), 10);
+  EXPECT_EQ(tries("CR", "", ""), unexplained_max);
+  EXPECT_EQ(tries("AE", "9001", "erreur"), unexplained_max);
+  EXPECT_EQ(tries("AE", "101", ""), 1);
+  EXPECT_EQ(tries("CE", "", "Patient inconnu"), 1);
+}
+
+TEST_F(CourierTest, ACorrectionReplacesAReportThatStaysRejected) {
+  add("R1", 1);
+  opened();
+  add("R2", 1);
+  for (int i = 1; i < patience.refusals_max; ++i) {
+    answered("AE", "R1", "207");
+    pass(*queue_.next_due() - now_);
+    EXPECT_EQ(done(), "send R1");
+  }
+  answered("AE", "R1", "207");
+  EXPECT_EQ(done(), "R1 later: AE 207, R1 failed: AE dit [superseded], send R2");
+}
+
+TEST_F(CourierTest, ARejectedNoticeDoesNotDelayTheReport) {
+  add("P1", 1, true);
+  opened();
+  answered("AE", "P1", "206");
+  add("F1", 1);
+  EXPECT_EQ(done(), "P1 failed: AE dit [superseded], send F1");
+}
+
+}  // namespace
+}  // namespace vigie::delivery

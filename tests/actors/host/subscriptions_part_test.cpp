@@ -1,0 +1,69 @@
+#include "actors/host/clients/subscriptions.hpp"
+
+#include <gtest/gtest.h>
+
+#include "tests/actors/host/part_rig.hpp"
+
+namespace vigie::actors::test {
+namespace {
+
+constexpr Subscribe all_events{1, Desk::all, {}, {}};
+
+TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyIsRevoked) {
+  PartRig rig;
+  Subscriptions followers(rig.shell);
+  followers.subscribe(4, key_of(p_regulator), all_events);
+  followers.subscribe(5, key_of(p_head), all_events);
+  ASSERT_EQ(rig.subscribed.size(), 2u);
+  followers.end_blind();
+  EXPECT_EQ(rig.subscribed.size(), 2u);
+  for (Key& key : rig.shell.settings.founding.keys) key.revoked |= key.key == key_of(p_regulator);
+  followers.end_blind();
+  ASSERT_EQ(rig.subscribed.size(), 3u);
+  EXPECT_EQ(rig.subscribed[2].first, 4u);
+  EXPECT_EQ(rig.subscribed[2].second.desk, Desk::none);
+  const auto told = rig.told();
+  ASSERT_EQ(told.size(), 1u);
+  EXPECT_EQ(std::get<Complaint>(told[0].second).code, Errc::unauthorised);
+}
+
+TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyHasEnded) {
+  PartRig rig;
+  Subscriptions followers(rig.shell);
+  followers.subscribe(4, key_of(p_regulator), all_events);
+  for (Key& key : rig.shell.settings.founding.keys) {
+    if (key.key == key_of(p_regulator)) key.until = rig.shell.keys_at + 1_s;
+  }
+  followers.end_blind();
+  EXPECT_EQ(rig.subscribed.size(), 1u);
+  rig.shell.keys_at = rig.shell.keys_at + 1_s;
+  followers.end_blind();
+  ASSERT_EQ(rig.subscribed.size(), 2u);
+  EXPECT_EQ(rig.subscribed[1].second.desk, Desk::none);
+  (void)rig.told();
+  followers.subscribe(4, key_of(p_regulator), all_events);
+  EXPECT_EQ(std::get<Complaint>(rig.told().at(0).second).code, Errc::unauthorised);
+}
+
+TEST(Subscriptions, OfADeskNeedItsSession) {
+  PartRig rig;
+  Subscriptions followers(rig.shell);
+  followers.subscribe(4, key_of(p_anne), {1, Desk::reader, {77}, {}});
+  EXPECT_TRUE(rig.subscribed.empty());
+  const auto told = rig.told();
+  ASSERT_EQ(told.size(), 1u);
+  EXPECT_EQ(std::get<Complaint>(told[0].second).code, Errc::no_session);
+}
+
+TEST(Subscriptions, EndASubscriptionWithoutASession) {
+  PartRig rig;
+  Subscriptions followers(rig.shell);
+  followers.subscribe(4, key_of(p_regulator), all_events);
+  followers.subscribe(4, key_of(p_regulator), {1, Desk::none, {}, {}});
+  ASSERT_EQ(rig.subscribed.size(), 2u);
+  EXPECT_EQ(rig.subscribed[1].second.desk, Desk::none);
+  EXPECT_TRUE(rig.told().empty());
+}
+
+}  // namespace
+}  // namespace vigie::actors::test

@@ -1,0 +1,318 @@
+#include "nodes/vigie/terminal/text_entry.hpp"
+
+#include <gtest/gtest.h>
+
+#include <vector>
+
+namespace vigie::cli {
+namespace {
+
+class WritingTest : public ::testing::Test {
+ protected:
+  Errand errand(const std::string& exam = "LYS-1") {
+    return {exam, "compte rendu de " + exam,
+            [this, exam](const std::string& text, auto told) {
+              sent_.push_back(exam + ": " + text);
+              told(is_taken_);
+            },
+            "", "signer"};
+  }
+  TextEntry by_hand() {
+    return TextEntry(true, [this](const std::string& text) { said_ = text; });
+  }
+  TextEntry from_pipe() {
+    return TextEntry(false, [this](const std::string& text) { said_ = text; });
+  }
+  bool says(const std::string& part) const { return said_.find(part) != std::string::npos; }
+
+  std::vector<std::string> sent_;
+  std::string said_;
+  bool is_taken_ = true;
+};
+
+TEST_F(WritingTest, ATextIsShownAndSentOnlyWhenConfirmed) {
+  TextEntry writing = by_hand();
+  writing.begin(errand(), "Indication : chute");
+  for (const char* line : {"", "\tPas de fracture.", "rendre", "."}) writing.take(line);
+  EXPECT_TRUE(sent_.empty());
+  EXPECT_TRUE(says("  | \tPas de fracture.\n")) << said_;
+  EXPECT_TRUE(says("4 lignes, 44 octets")) << said_;
+  writing.take("peut-être");
+  EXPECT_TRUE(sent_.empty());
+  writing.take("oui");
+  EXPECT_EQ(sent_,
+            std::vector<std::string>{"LYS-1: Indication : chute\n\n\tPas de fracture.\nrendre"});
+  EXPECT_FALSE(writing.is_open());
+}
+
+TEST_F(WritingTest, NothingThatIsPastedEndsAText) {
+  TextEntry writing = by_hand();
+  writing.begin(errand(), "", "\r\nun\r\n.\r\nnon\r\n");
+  writing.paste("deux\n.\n");
+  writing.take(".");
+  writing.take("o");
+  EXPECT_EQ(sent_, std::vector<std::string>{"LYS-1: \nun\n.\nnon\ndeux\n."});
+}
+
+TEST_F(WritingTest, WhatIsTooLongOrNoUtf8StaysToBeEdited) {
+  TextEntry writing = by_hand();
+  writing.begin(errand(), "");
+  writing.paste(std::string(32'769, 'a'));
+  writing.take(".");
+  EXPECT_TRUE(says("32769 octets : 32768 octets au plus")) << said_;
+  writing.take("oui");
+  EXPECT_TRUE(sent_.empty());
+  EXPECT_TRUE(writing.take("modifier"));
+  writing.replace("h\xe9matome\n");
+  EXPECT_TRUE(says("Latin-1")) << said_;
+  writing.take("oui");
+  EXPECT_TRUE(sent_.empty());
+  EXPECT_TRUE(writing.take("editeur"));
+  writing.replace("hématome\n");
+  writing.take("oui");
+  EXPECT_EQ(sent_, std::vector<std::string>{"LYS-1: hématome"});
+}
+
+TEST_F(WritingTest, WhatIsNotSentOrRefusedIsKeptForItsExam) {
+  TextEntry writing = by_hand();
+  writing.begin(errand(), "long texte");
+  writing.put_aside();
+  writing.begin(errand("LYS-2"), "");
+  EXPECT_TRUE(writing.is_gathering());  // another patient's text is not offered
+  writing.take("autre");
+  writing.take(".");
+  writing.take("oui");
+  is_taken_ = false;
+  writing.begin(errand(), "");
+  EXPECT_TRUE(says("  | long texte")) << said_;
+  writing.take("oui");
+  EXPECT_TRUE(says("gardé")) << said_;
+  is_taken_ = true;
+  writing.begin(errand(), "");
+  writing.take("oui");
+  writing.begin(errand(), "");
+  EXPECT_TRUE(writing.is_gathering());  // it has been taken
+  EXPECT_EQ(sent_.size(), 3u);
+}
+
+TEST_F(WritingTest, WhatIsNotSentWhenTheDeskClosesIsShown) {
+  TextEntry writing = from_pipe();
+  writing.begin(errand(), "");
+  writing.take("un");
+  writing.leave();  // the line that ends it is missing: half a report is none
+  EXPECT_TRUE(says("RIEN N'EST ENVOYÉ\n  | un")) << said_;
+  EXPECT_TRUE(sent_.empty());
+}
+
+TEST_F(WritingTest, WhatADeskBeforeThisOneKeptIsResumedAsWhatItWas) {
+  Drafts disk;
+  const auto save = [&disk](const Drafts& all) {
+    disk = all;
+    return true;
+  };
+  const auto say = [this](const std::string& text) { said_ += text + '\n'; };
+  {
+    TextEntry writing(true, say, {}, save);
+    Errand critical = errand();
+    critical.what = "résultat critique de LYS-1";
+    critical.critical = "HSA";
+    writing.begin(critical, "");
+    writing.take("hématome");
+    EXPECT_EQ(disk.at("LYS-1").text, "hématome");  // the terminal may die now
+    writing.leave();
+    EXPECT_TRUE(says("RIEN N'EST ENVOYÉ, gardé sur cette machine\n  | hématome")) << said_;
+  }
+  TextEntry writing(true, say, disk, save);
+  writing.tell_kept("LYS-1");
+  EXPECT_TRUE(says("LYS-1 : un texte écrit ici n'est pas confirmé (résultat critique")) << said_;
+  EXPECT_TRUE(says("signer le reprend (tardif LYS-1, si l'examen n'est plus en main)")) << said_;
+  EXPECT_EQ(writing.kept_critical("LYS-1"), "HSA");
+  writing.begin(errand(), "");
+  EXPECT_TRUE(says("ce texte était : résultat critique de LYS-1")) << said_;
+  writing.replace("hématome sous-dural");
+  EXPECT_EQ(disk.at("LYS-1").text, "hématome sous-dural") << "not both";
+  is_taken_ = false;
+  writing.take("oui");
+  EXPECT_EQ(disk.size(), 1u) << "no centre has it";
+  is_taken_ = true;
+  writing.begin(errand(), "");
+  writing.take("oui");
+  EXPECT_TRUE(disk.empty());
+}
+
+TEST_F(WritingTest, ACriticalResultStaysOneWhateverWordResumesItOrIsAddedToIt) {
+  TextEntry writing = by_hand();
+  Errand critical = errand();
+  critical.critical = "HSA";
+  writing.begin(critical, "hématome");
+  writing.put_aside();
+  writing.begin(errand(), "");
+  writing.put_aside();
+  EXPECT_EQ(writing.kept_critical("LYS-1"), "HSA");
+  writing.begin(errand(), "et plus");
+  writing.put_aside();
+  EXPECT_EQ(writing.kept_critical("LYS-1"), "HSA");
+}
+
+TEST_F(WritingTest, WhatIsSentTakesNothingElseWithIt) {
+  Drafts disk;
+  std::function<void(bool)> answer;
+  TextEntry writing(
+      true, [](const std::string&) {}, {},
+      [&disk](const Drafts& all) {
+        disk = all;
+        return true;
+      });
+  writing.begin(errand("LYS-2"), "d'un autre");
+  writing.put_aside();
+  writing.begin(errand(), "long compte rendu");
+  writing.put_aside();
+  Errand preliminary = errand();
+  preliminary.send = [&answer](const std::string&, auto told) { answer = told; };
+  writing.begin(preliminary, "saignement");
+  writing.take(".");
+  writing.take("oui");
+  EXPECT_EQ(disk.at("LYS-1").text, "long compte rendu\nsaignement");
+  writing.leave();
+  answer(true);  // while the desk closes
+  EXPECT_EQ(disk.at("LYS-1").text, "long compte rendu");
+  EXPECT_EQ(disk.at("LYS-2").text, "d'un autre");
+}
+
+TEST_F(WritingTest, AnEditorThatGivesNothingBackTakesNothingAway) {
+  TextEntry writing = by_hand();
+  writing.begin(errand(), "long compte rendu");
+  writing.put_aside();
+  writing.begin(errand(), "");
+  writing.replace("");
+  writing.take("non");
+  writing.begin(errand(), "");
+  EXPECT_EQ(writing.text(), "long compte rendu");
+}
+
+TEST_F(WritingTest, WhatACentreKeepsIsNotKeptHereAnyMore) {
+  Drafts disk;
+  TextEntry writing(
+      true, [](const std::string&) {}, {},
+      [&disk](const Drafts& all) {
+        disk = all;
+        return true;
+      });
+  Errand slow = errand();
+  slow.send = [](const std::string&, auto) {};
+  writing.begin(slow, "hématome");
+  writing.take(".");
+  writing.take("oui");
+  EXPECT_EQ(disk.size(), 1u);
+  writing.taken("LYS-1", "hématome");
+  EXPECT_TRUE(disk.empty());
+}
+
+TEST_F(WritingTest, WhatADeskBeforeThisOneSentAndArrivedIsNotKept) {
+  Drafts disk = {{"LYS-1", {"compte rendu", "hématome", "", "signer"}}};
+  const auto save = [&disk](const Drafts& all) {
+    disk = all;
+    return true;
+  };
+  TextEntry writing(
+      true, [this](const std::string& text) { said_ = text; }, disk, save);
+  writing.taken("LYS-1", "un autre texte");
+  EXPECT_EQ(disk.size(), 1u);
+  writing.taken("LYS-1", "hématome");
+  EXPECT_TRUE(disk.empty());
+  writing.tell_kept("LYS-1");
+  EXPECT_EQ(said_, "");
+}
+
+TEST_F(WritingTest, AKeptTextIsThrownAwayWhenThatIsSaidTwice) {
+  TextEntry writing = by_hand();
+  writing.begin(errand(), "d'un autre patient");
+  writing.put_aside();
+  writing.begin(errand(), "");
+  writing.take("jeter");
+  EXPECT_TRUE(says("jeter encore")) << said_;
+  writing.take("non");
+  writing.begin(errand(), "");
+  writing.take("jeter");
+  EXPECT_TRUE(writing.is_open()) << "it was taken back";
+  writing.take("jeter");
+  EXPECT_FALSE(writing.is_open());
+  writing.begin(errand(), "");
+  EXPECT_TRUE(writing.is_gathering()) << "there is none";
+  EXPECT_TRUE(sent_.empty());
+}
+
+TEST_F(WritingTest, OfTwoTextsForOneExamNeitherIsLostWhenTheDeskCloses) {
+  TextEntry writing(true, [this](const std::string& text) { said_ += text + '\n'; });
+  writing.begin(errand(), "le premier");
+  writing.put_aside();
+  writing.begin(errand(), "le second");
+  writing.leave();
+  EXPECT_TRUE(says("  | le premier")) << said_;
+  EXPECT_TRUE(says("  | le second")) << said_;
+}
+
+TEST_F(WritingTest, FromAPipeALineIsSentAtOnceAndATextWhenItEnds) {
+  TextEntry writing = from_pipe();
+  writing.begin(errand(), "normal");
+  EXPECT_FALSE(writing.is_open());
+  writing.begin(errand("LYS-2"), "");
+  for (const char* line : {"un", "", "deux", "."}) writing.take(line);
+  EXPECT_EQ(sent_, (std::vector<std::string>{"LYS-1: normal", "LYS-2: un\n\ndeux"}));
+  writing.begin(errand(), "");
+  writing.take(".");
+  EXPECT_TRUE(says("rien n'est écrit")) << said_;
+  EXPECT_EQ(sent_.size(), 2u);
+}
+
+TEST_F(WritingTest, TheReadBackIsShownAndADoubtTakesItsOwnWord) {
+  Errand reviewed = errand();
+  reviewed.review = [](const std::string&) {
+    Review review;
+    review.text = ">= 3";
+    review.doubts = {{"opposite_side", "autre côté"}};
+    return review;
+  };
+  TextEntry writing = by_hand();
+  writing.begin_whole(reviewed, "≥ 3");
+  EXPECT_TRUE(says("  | >= 3\n") && says("autre côté")) << said_;
+  writing.take("oui");
+  EXPECT_TRUE(sent_.empty());
+  writing.take("confirmer");
+  EXPECT_EQ(sent_, std::vector<std::string>{"LYS-1: ≥ 3"});
+}
+
+TEST_F(WritingTest, AChangeThatArrivesAfterTheReadBackStopsTheSignature) {
+  Review now;
+  Errand reviewed = errand();
+  reviewed.review = [&](const std::string&) { return now; };
+  reviewed.acknowledge = [&] { now.change.clear(); };
+  TextEntry writing = by_hand();
+  writing.begin_whole(reviewed, "Normal");
+  now.change = "gauche → droit";
+  for (const char* answer : {"oui", "oui", "confirmer"}) writing.take(answer);
+  now.change = "droit → bilatéral";
+  for (const char* answer : {"vu", "oui"}) writing.take(answer);  // it had not been shown
+  EXPECT_TRUE(sent_.empty());
+  for (const char* answer : {"vu", "oui"}) writing.take(answer);
+  EXPECT_EQ(sent_.size(), 1u);
+}
+
+TEST_F(WritingTest, AStartingTextNeverReplacesWhatWasTyped) {
+  Errand::Prepared prepared;
+  Errand correction = errand();
+  correction.prepare = [&](const Errand::Prepared& then) { prepared = then; };
+  TextEntry writing = by_hand();
+  writing.begin(correction, "");
+  prepared("Ancien");
+  EXPECT_EQ(writing.text(), "Ancien");
+  writing.take("retaper");
+  writing.take("Nouveau");
+  prepared("Ancien");
+  writing.take(".");
+  writing.take("retaper");
+  EXPECT_EQ(writing.text(), "Nouveau");
+}
+
+}  // namespace
+}  // namespace vigie::cli
