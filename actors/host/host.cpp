@@ -264,6 +264,20 @@ Errc Host::why_idle() const {
   return presence_.is_cut_off() ? Errc::no_leader : Errc::ok;
 }
 
+ServiceProblem Host::service_problem() const {
+  if (is_quarantined() || is_refused()) return ServiceProblem::quarantined;
+  if (is_halted()) return ServiceProblem::halted;
+  if (room().directory().version == 0) return ServiceProblem::not_founded;
+  return presence_.is_cut_off() ? ServiceProblem::no_leader : ServiceProblem::none;
+}
+
+ServiceProblem Host::service_problem(SiteId site) const {
+  if (site == settings().self) return service_problem();
+  return room().state().is_reachable(site) ? ServiceProblem::none : ServiceProblem::unreachable;
+}
+
+SiteId Host::relay_to(SiteId) const { return {}; }
+
 codec::SiteStatus Host::own_status() const {
   const replica::Replica& replica = shell_.replica;
   const SiteId self = shell_.settings.self;

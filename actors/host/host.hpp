@@ -31,6 +31,7 @@
 #include "actors/host/cluster/leases.hpp"
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
+#include "actors/host/cluster/service_problem.hpp"
 #include "actors/host/event_counts.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/checkpoints.hpp"
@@ -99,6 +100,14 @@ class Host {
   /// It applies nothing from halted_at() on: applying that ended the process three times (F33).
   bool is_halted() const { return halting_.is_halted(); }
   NodeMode mode() const;
+  /// True while this centre's own proposals commit.
+  bool is_in_service() const { return service_problem() == ServiceProblem::none; }
+  /// The same for any centre. All centres that are in service give the same answer.
+  bool is_in_service(SiteId site) const { return service_problem(site) == ServiceProblem::none; }
+  ServiceProblem service_problem() const;
+  ServiceProblem service_problem(SiteId site) const;
+  /// The centre that relays this node's frames to `site`; 0: they travel directly.
+  SiteId relay_to(SiteId site) const;
   LogIndex halted_at() const { return halting_.at(); }
   const std::string& halted_hash() const { return halting_.hash(); }
 

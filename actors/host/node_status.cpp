@@ -110,6 +110,10 @@ Json node_status(const Host& host, Now now) {
     row["voter"] = is && is->voter;
     row["member"] = !is ? "none" : is->voter ? "voter" : "learner";
     row["wanted"] = name_of(site.membership);
+    row["in_service"] = host.is_in_service(site.id);
+    row["service_problem"] = problem_name(host.service_problem(site.id));
+    const SiteId via = host.relay_to(site.id);
+    row["via"] = via ? v.site(via) : Json("");
   };
   for (const Site& site : v.directory.sites) {
     if (site.id == host.settings().self) {
@@ -144,6 +148,7 @@ Json node_status(const Host& host, Now now) {
   return {{"as_of", v.as_of().value},
           {"served_by", host.settings().site_name},
           {"has_leader", static_cast<bool>(host.replica().leader())},
+          {"in_service", host.is_in_service()},
           {"members_wait", host.members_wait()},
           {"calendars_days", days_left(v)},
           {"keys_ending", ending_keys(v)},
