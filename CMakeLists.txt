@@ -217,6 +217,7 @@ foreach(program vigied vigie-sim)
     target_link_options(${program} PRIVATE $<TARGET_OBJECTS:vigie_${first}>)
   endforeach()
 endforeach()
+target_link_options(orders_test PRIVATE $<TARGET_OBJECTS:vigie_messages_hl7>)
 vigie_program(vigie-hl7 tests/hl7 DEPS messages/hl7 EXTERNAL nlohmann_json::nlohmann_json)
 
 # Fuzz targets for every decoder and for apply() (tests/fuzz).
