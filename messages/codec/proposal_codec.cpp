@@ -10,7 +10,8 @@ namespace vigie::codec {
 namespace {
 
 constexpr std::size_t header_bytes = 16;
-constexpr FrameLimits proposal_frame{limits::entry_bytes - header_bytes, limits::peer_nesting};
+constexpr FrameLimits proposal_frame{limits::large_entry_bytes - header_bytes,
+                                     limits::peer_nesting};
 
 void read_proposal(schema::Proposal::Reader from, Proposal& to) {
   to.key = {from.getKey()};

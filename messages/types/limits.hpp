@@ -29,7 +29,22 @@ inline constexpr std::size_t answer_bytes = 1024;
 inline constexpr std::size_t orders_per_message = 16;
 inline constexpr std::size_t submit_sealed_bytes = 224 * 1024;  ///< of all requests of one message
 inline constexpr std::size_t reopened_bytes = 224 * 1024;       ///< an archived exam's record
-inline constexpr std::size_t entry_bytes = 512 * 1024;          ///< one log entry's payload
+inline constexpr std::size_t entry_bytes = 512 * 1024;  ///< one log entry's payload, at any level
+
+// The directory. `vigie directory check` refuses a file beyond the first four.
+inline constexpr std::size_t establishments_count = 4096;
+inline constexpr std::size_t people_count = 20'000;
+inline constexpr std::size_t keys_count = 30'000;                ///< including revoked keys
+inline constexpr std::size_t directory_bytes = 5 * 1024 * 1024;  ///< encoded, as its file gives it
+/// From level 9 on: a client frame with one ApplyDirectory, uploaded in parts.
+inline constexpr std::size_t upload_bytes = 6 * 1024 * 1024;
+inline constexpr std::size_t upload_part_bytes = 16 * 1024;
+/// From level 9 on: the payload of a log entry with an ApplyDirectory. The margin above
+/// directory_bytes holds the expanded calendars, and the keys and shifts that commands add later.
+inline constexpr std::size_t large_entry_bytes = 8 * 1024 * 1024;
+
+// One node.
+inline constexpr std::size_t feeds_count = 1024;
 
 // The room.
 inline constexpr std::size_t answers_remembered = 32;  ///< per session incarnation (design D6)
