@@ -48,6 +48,45 @@ std::optional<std::uint32_t> parse_ipv4(std::string_view text) {
   return ntohl(address.s_addr);
 }
 
+std::optional<Ipv6Address> parse_ipv6(std::string_view text) {
+  Ipv6Address address{};
+  const bool is_whole = text.find('\0') == std::string_view::npos;
+  if (!is_whole || inet_pton(AF_INET6, std::string(text).c_str(), address.data()) != 1) {
+    return std::nullopt;
+  }
+  return address;
+}
+
+std::string ipv4_text(std::uint32_t address) {
+  const in_addr raw{htonl(address)};
+  char text[INET_ADDRSTRLEN];
+  return inet_ntop(AF_INET, &raw, text, sizeof text);
+}
+
+std::string ipv6_text(const Ipv6Address& address) {
+  char text[INET6_ADDRSTRLEN];
+  return inet_ntop(AF_INET6, address.data(), text, sizeof text);
+}
+
+/// A.B.C.D of ::ffff:A.B.C.D.
+std::optional<std::uint32_t> mapped_ipv4(const Ipv6Address& address) {
+  constexpr std::array<std::uint8_t, 12> prefix = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff};
+  if (!std::equal(prefix.begin(), prefix.end(), address.begin())) return std::nullopt;
+  std::uint32_t ipv4 = 0;
+  for (std::size_t i = prefix.size(); i < address.size(); ++i) ipv4 = ipv4 << 8 | address[i];
+  return ipv4;
+}
+
+/// `address` with every bit after the first `prefix` cleared.
+Ipv6Address masked(Ipv6Address address, unsigned prefix) {
+  for (std::uint8_t& byte : address) {
+    const unsigned kept = std::min(prefix, 8u);
+    byte = static_cast<std::uint8_t>(byte & (0xff00u >> kept));
+    prefix -= kept;
+  }
+  return address;
+}
+
 bool is_host_name(std::string_view text) {
   const auto allowed = [](char c) {
     return is_digit(c) || is_lower(c) || is_upper(c) || c == '-' || c == '.';
@@ -63,6 +102,13 @@ std::optional<Endpoint> parse_endpoint(std::string_view text, bool names, bool a
   const std::string_view host = text.substr(0, colon);
   const auto port = parse_number<std::uint16_t>(text.substr(colon + 1));
   if (!port || (*port == 0 && !any_port)) return std::nullopt;
+  if (host.starts_with('[') && host.ends_with(']')) {
+    const auto address = parse_ipv6(host.substr(1, host.size() - 2));
+    if (!address) return std::nullopt;
+    // One spelling per address, so that comparisons and the loopback rule cannot be evaded.
+    const auto ipv4 = mapped_ipv4(*address);
+    return Endpoint{ipv4 ? ipv4_text(*ipv4) : ipv6_text(*address), *port};
+  }
   if (!parse_ipv4(host) && !(names && is_host_name(host))) return std::nullopt;
   return Endpoint{std::string(host), *port};
 }
@@ -133,7 +179,8 @@ std::optional<PublicKey> parse_hex(std::string_view text) {
 }  // namespace
 
 std::string text_of(const Endpoint& endpoint) {
-  return endpoint.host + ':' + std::to_string(endpoint.port);
+  const std::string host = is_ipv6(endpoint) ? '[' + endpoint.host + ']' : endpoint.host;
+  return host + ':' + std::to_string(endpoint.port);
 }
 std::optional<Endpoint> parse_listen(std::string_view text, bool any_port) {
   return parse_endpoint(text, false, any_port);
@@ -142,30 +189,44 @@ std::optional<Endpoint> parse_connect(std::string_view text) {
   return parse_endpoint(text, true, false);
 }
 bool is_loopback(const Endpoint& endpoint) {
-  return endpoint.host == "localhost" || endpoint.host.starts_with("127.");
+  if (const auto ipv4 = parse_ipv4(endpoint.host)) return *ipv4 >> 24 == 127;
+  return endpoint.host == "localhost" || endpoint.host == "::1";
 }
-bool is_any_address(const Endpoint& endpoint) { return parse_ipv4(endpoint.host) == 0u; }
+bool is_any_address(const Endpoint& endpoint) {
+  return parse_ipv4(endpoint.host) == 0u || endpoint.host == "::";
+}
+bool is_ipv6(const Endpoint& endpoint) { return endpoint.host.find(':') != std::string::npos; }
 
 bool Network::contains(std::uint32_t other) const {
-  return ((other ^ address) >> (32 - prefix)) == 0;
+  return !ipv6 && ((other ^ address) >> (32 - prefix)) == 0;
+}
+
+bool Network::contains(const Ipv6Address& other) const {
+  if (const auto ipv4 = mapped_ipv4(other)) return contains(*ipv4);
+  return ipv6 && masked(other, prefix) == *ipv6;
 }
 
 std::string text_of(const Network& network) {
-  const in_addr address{htonl(network.address)};
-  char text[INET_ADDRSTRLEN];
-  inet_ntop(AF_INET, &address, text, sizeof text);
-  return std::string(text) + '/' + std::to_string(network.prefix);
+  return (network.ipv6 ? ipv6_text(*network.ipv6) : ipv4_text(network.address)) + '/' +
+         std::to_string(network.prefix);
 }
 
 std::optional<Network> parse_network(std::string_view text) {
   const auto slash = text.find('/');
-  const auto address = parse_ipv4(text.substr(0, slash));
+  const auto ipv6 = parse_ipv6(text.substr(0, slash));
+  const std::uint8_t bits = ipv6 ? 128 : 32;
   const auto prefix = slash == std::string_view::npos
-                          ? std::optional<std::uint8_t>(std::uint8_t{32})
+                          ? std::optional<std::uint8_t>(bits)
                           : parse_number<std::uint8_t>(text.substr(slash + 1));
-  if (!address || !prefix || *prefix < 1 || *prefix > 32) return std::nullopt;
+  if (!prefix || *prefix < 1 || *prefix > bits) return std::nullopt;
+  if (ipv6) {
+    // A mapped network would match nothing: contains() takes such sources for IPv4.
+    if (mapped_ipv4(*ipv6) || masked(*ipv6, *prefix) != *ipv6) return std::nullopt;
+    return Network{0, *prefix, ipv6};
+  }
+  const auto address = parse_ipv4(text.substr(0, slash));
   const std::uint64_t host_bits = (1ull << (32 - *prefix)) - 1;
-  if ((*address & host_bits) != 0) return std::nullopt;
+  if (!address || (*address & host_bits) != 0) return std::nullopt;
   return Network{*address, *prefix};
 }
 

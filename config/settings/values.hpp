@@ -2,6 +2,7 @@
 // Each has one parser, which says yes or no, and one text that the parser reads back.
 #pragma once
 
+#include <array>
 #include <compare>
 #include <cstdint>
 #include <optional>
@@ -13,29 +14,37 @@
 
 namespace vigie::settings {
 
-/// `host:port`.
+/// `host:port`, or `[address]:port` for IPv6.
 struct Endpoint {
-  std::string host;
+  std::string host;  ///< an IPv6 address is stored in its shortest form, without brackets
   std::uint16_t port = 0;
   auto operator<=>(const Endpoint&) const = default;
 };
 std::string text_of(const Endpoint& endpoint);
-/// An IPv4 address and a port 1..65535 (0 too if `any_port`): something to listen on.
+/// An IP address and a port 1..65535 (0 too if `any_port`): something to listen on.
 std::optional<Endpoint> parse_listen(std::string_view text, bool any_port = false);
-/// An IPv4 address or a host name, and a port 1..65535: something to connect to.
+/// An IP address or a host name, and a port 1..65535: something to connect to.
 std::optional<Endpoint> parse_connect(std::string_view text);
-/// 127.0.0.0/8 or "localhost".
+/// 127.0.0.0/8, ::1 or "localhost".
 bool is_loopback(const Endpoint& endpoint);
-/// 0.0.0.0.
+/// 0.0.0.0 or ::.
 bool is_any_address(const Endpoint& endpoint);
+/// True if the host is an IPv6 address. False for an IPv4 address and for a host name.
+bool is_ipv6(const Endpoint& endpoint);
 
-/// An IPv4 network: `10.8.4.0/24`, or one address.
+/// In network byte order, as `in6_addr` holds it.
+using Ipv6Address = std::array<std::uint8_t, 16>;
+
+/// `10.8.4.0/24`, `2001:db8:4::/48`, or one address. Bits beyond the prefix are 0.
 struct Network {
-  std::uint32_t address = 0;  ///< host byte order; bits beyond the prefix are 0
-  std::uint8_t prefix = 32;   ///< 1..32
+  std::uint32_t address = 0;  ///< IPv4, in host byte order; 0 in an IPv6 network
+  std::uint8_t prefix = 32;   ///< 1..32 for IPv4, 1..128 for IPv6
+  std::optional<Ipv6Address> ipv6 = {};
   bool operator==(const Network&) const = default;
-  /// Is `address` (host byte order) inside?
+  /// @param other An IPv4 address in host byte order. No IPv6 network contains one.
   bool contains(std::uint32_t other) const;
+  /// An IPv4-mapped address (::ffff:10.8.4.7) counts as its IPv4 address.
+  bool contains(const Ipv6Address& other) const;
 };
 std::string text_of(const Network& network);
 /// Refuses /0 and addresses with bits beyond the prefix: both are usually slips.
