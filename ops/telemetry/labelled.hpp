@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,22 +27,23 @@ class Labelled {
     if (std::find(values.begin(), values.end(), "other") == values.end()) values.push_back("other");
     for (std::string& value : values) {
       Handle& handle = make_(value);
+      by_value_.emplace(value, &handle);
       row_.emplace_back(std::move(value), &handle);
     }
   }
 
   /// One value more, if it is not known. While nobody else uses this row.
   void learn(const std::string& value) {
-    const auto is_it = [&](const auto& cell) { return cell.first == value; };
-    if (std::any_of(row_.begin(), row_.end(), is_it)) return;
-    row_.insert(row_.end() - 1, {value, &make_(value)});
+    if (by_value_.contains(value)) return;
+    Handle& handle = make_(value);
+    by_value_.emplace(value, &handle);
+    row_.insert(row_.end() - 1, {value, &handle});
   }
 
-  /// By the label's value; "other" when it is none of them. Cost: linear in the number of values.
+  /// By the label's value; "other" when it is none of them.
   Handle& of(std::string_view value) const {
-    const auto at = std::find_if(row_.begin(), row_.end(),
-                                 [&](const auto& cell) { return cell.first == value; });
-    return at != row_.end() ? *at->second : *row_.back().second;
+    const auto at = by_value_.find(value);
+    return at != by_value_.end() ? *at->second : *row_.back().second;
   }
   /// By position in the list of values; an enumerator, where the values are those of an
   /// enumeration.
@@ -54,7 +56,8 @@ class Labelled {
   const std::string& value(std::size_t position) const { return row_[position].first; }
 
  private:
-  std::vector<std::pair<std::string, Handle*>> row_;  ///< "other" last
+  std::vector<std::pair<std::string, Handle*>> row_;      ///< "other" last
+  std::map<std::string, Handle*, std::less<>> by_value_;  ///< a node may have 1,000 feeds
   Make make_;
 };
 

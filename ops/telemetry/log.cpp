@@ -10,7 +10,9 @@
 #include <array>
 #include <atomic>
 #include <cstdlib>
+#include <map>
 #include <memory>
+#include <mutex>
 
 namespace vigie::telemetry {
 namespace {
@@ -20,6 +22,29 @@ constexpr std::array<std::string_view, 5> level_names = {"debug", "info", "warni
                                                          "off"};
 
 std::atomic<LogLevel> enabled_from{LogLevel::info};
+std::atomic<LogFormat> line_format{LogFormat::text};
+
+class CentreNames {
+ public:
+  void set(SiteId id, std::string name) {
+    const std::lock_guard lock(mutex_);
+    names_[id] = std::move(name);
+  }
+  std::string of(SiteId id) {
+    const std::lock_guard lock(mutex_);
+    const auto at = names_.find(id);
+    return at == names_.end() ? std::to_string(id.value) : at->second;
+  }
+
+ private:
+  std::mutex mutex_;
+  std::map<SiteId, std::string> names_;
+};
+
+CentreNames& centre_names() {
+  static CentreNames names;
+  return names;
+}
 
 std::string& site_name() {
   static std::string name;
@@ -50,19 +75,21 @@ class Priority : public spdlog::custom_flag_formatter {
   }
 };
 
-spdlog::logger& sink() {
-  static const std::unique_ptr<spdlog::logger> logger = [] {
-    auto made = std::make_unique<spdlog::logger>("vigie",
-                                                 std::make_shared<spdlog::sinks::stderr_sink_mt>());
-    made->set_level(spdlog::level::trace);  // log() has already decided
-    auto format = std::make_unique<spdlog::pattern_formatter>(spdlog::pattern_time_type::utc);
-    format->add_flag<Priority>('*');
-    format->set_pattern(std::string(is_read_by_journal() ? "%*" : "") +
-                        "%Y-%m-%dT%H:%M:%S.%eZ %l %v");
-    made->set_formatter(std::move(format));
-    return made;
-  }();
-  return *logger;
+std::unique_ptr<spdlog::logger> make_logger(const char* pattern) {
+  auto made =
+      std::make_unique<spdlog::logger>("vigie", std::make_shared<spdlog::sinks::stderr_sink_mt>());
+  made->set_level(spdlog::level::trace);  // log() has already decided
+  auto format = std::make_unique<spdlog::pattern_formatter>(spdlog::pattern_time_type::utc);
+  format->add_flag<Priority>('*');
+  format->set_pattern(std::string(is_read_by_journal() ? "%*" : "") + pattern);
+  made->set_formatter(std::move(format));
+  return made;
+}
+
+spdlog::logger& sink(LogFormat format) {
+  static const auto text = make_logger("%Y-%m-%dT%H:%M:%S.%eZ %l %v");
+  static const auto json = make_logger(R"({"time":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v})");
+  return format == LogFormat::json ? *json : *text;
 }
 
 spdlog::level::level_enum level_of(LogLevel level) {
@@ -82,7 +109,7 @@ spdlog::level::level_enum level_of(LogLevel level) {
 
 bool is_plain(char c) { return c > ' ' && c <= '~' && c != '"' && c != '\\' && c != '='; }
 
-void append_escaped(std::string& out, char c) {
+void append_escaped(std::string& out, char c, LogFormat format) {
   constexpr std::string_view hex = "0123456789abcdef";
   const auto byte = static_cast<unsigned char>(c);
   switch (c) {
@@ -104,7 +131,7 @@ void append_escaped(std::string& out, char c) {
       if (c >= ' ' && c <= '~') {
         out += c;
       } else {
-        out += "\\x";
+        out += format == LogFormat::json ? "\\\\x" : "\\x";
         out += hex[byte >> 4];
         out += hex[byte & 15];
       }
@@ -119,9 +146,29 @@ void append_value(std::string& out, std::string_view value) {
     return;
   }
   out += '"';
-  for (const char c : value) append_escaped(out, c);
+  for (const char c : value) append_escaped(out, c, LogFormat::text);
   out += '"';
   if (cut) out += "...";
+}
+
+void append_json_string(std::string& out, std::string_view value) {
+  out += '"';
+  for (const char c : value.substr(0, value_bytes_max)) append_escaped(out, c, LogFormat::json);
+  if (value.size() > value_bytes_max) out += "...";
+  out += '"';
+}
+
+/// The members of a JSON line that follow "time" and "level".
+std::string json_members(std::string_view name, std::initializer_list<Field> fields) {
+  std::string line;
+  Field("event", name).append_json_to(line);
+  if (!site_name().empty()) Field("site", site_name()).append_json_to(line += ',');
+  line += ",\"fields\":{";
+  for (const Field& field : fields) {
+    if (&field != fields.begin()) line += ',';
+    field.append_json_to(line);
+  }
+  return line += '}';
 }
 
 }  // namespace
@@ -133,27 +180,58 @@ bool log_level_of(std::string_view name, LogLevel& out) {
   return true;
 }
 
+bool log_format_of(std::string_view name, LogFormat& out) {
+  if (name != "text" && name != "json") return false;
+  out = name == "json" ? LogFormat::json : LogFormat::text;
+  return true;
+}
+
+std::string Field::value() const {
+  switch (kind_) {
+    case Kind::centre:
+      return centre_names().of(SiteId{static_cast<std::uint16_t>(number_)});
+    case Kind::signed_number:
+      return std::to_string(static_cast<std::int64_t>(number_));
+    case Kind::unsigned_number:
+      return std::to_string(number_);
+    case Kind::text:
+    case Kind::boolean:
+      break;
+  }
+  return std::string(text_);
+}
+
+bool Field::is_json_literal() const {
+  constexpr std::uint64_t exact_max = std::uint64_t{1} << 53U;
+  if (kind_ == Kind::text || kind_ == Kind::centre) return false;
+  const bool is_negative = kind_ == Kind::signed_number && static_cast<std::int64_t>(number_) < 0;
+  return (is_negative ? 0 - number_ : number_) <= exact_max;
+}
+
 void Field::append_to(std::string& line) const {
   line += ' ';
   line += key_;
   line += '=';
-  switch (kind_) {
-    case Kind::text:
-      append_value(line, text_);
-      break;
-    case Kind::signed_number:
-      line += std::to_string(static_cast<std::int64_t>(number_));
-      break;
-    case Kind::unsigned_number:
-      line += std::to_string(number_);
-      break;
+  append_value(line, value());
+}
+
+void Field::append_json_to(std::string& line) const {
+  append_json_string(line, key_);
+  line += ':';
+  if (is_json_literal()) {
+    line += value();
+  } else {
+    append_json_string(line, value());
   }
 }
 
-void start_log(LogLevel level, std::string site) {
+void start_log(LogLevel level, std::string site, LogFormat format) {
   site_name() = std::move(site);
+  line_format.store(format, std::memory_order_relaxed);
   enabled_from.store(level, std::memory_order_relaxed);
 }
+
+void name_centre(SiteId id, std::string name) { centre_names().set(id, std::move(name)); }
 
 bool log_enabled(LogLevel level) {
   return level >= enabled_from.load(std::memory_order_relaxed) && level != LogLevel::off;
@@ -161,8 +239,10 @@ bool log_enabled(LogLevel level) {
 
 void log(LogLevel level, std::string_view name, std::initializer_list<Field> fields) {
   if (!log_enabled(level)) return;
-  const std::string line = log_line(name, site_name(), fields);
-  sink().log(level_of(level), spdlog::string_view_t(line.data(), line.size()));
+  const LogFormat format = line_format.load(std::memory_order_relaxed);
+  const std::string line =
+      format == LogFormat::json ? json_members(name, fields) : log_line(name, site_name(), fields);
+  sink(format).log(level_of(level), spdlog::string_view_t(line.data(), line.size()));
 }
 
 std::string log_value(std::string_view value) {

@@ -4,6 +4,11 @@
 //
 // stamp (UTC), level, name of the event, then key=value. Values are ids and codes, never a
 // patient's data. A value can neither end its line nor pretend to be another key: see log_value().
+//
+// LogFormat::json writes the same event as one object per line:
+//
+//   {"time":"2026-03-01T21:14:07.123Z","level":"info","event":"exam_ready","site":"lyon",
+//    "fields":{"exam":"MRS-7K2Q","index":81204}}
 #pragma once
 
 #include <concepts>
@@ -25,6 +30,11 @@ enum class LogLevel : std::uint8_t { debug, info, warning, error, off };
 /// @return true and sets `out` when `name` is debug, info, warning, error or off.
 bool log_level_of(std::string_view name, LogLevel& out);
 
+enum class LogFormat : std::uint8_t { text, json };
+
+/// @return true and sets `out` when `name` is text or json.
+bool log_format_of(std::string_view name, LogFormat& out);
+
 /// One `key=value`. Made without allocation; refers to the text it was given, so use it in the same
 /// expression only.
 class Field {
@@ -32,7 +42,8 @@ class Field {
   Field(std::string_view key, std::string_view value) : key_(key), text_(value) {}
   Field(std::string_view key, const char* value) : key_(key), text_(value) {}
   Field(std::string_view key, const std::string& value) : key_(key), text_(value) {}
-  Field(std::string_view key, bool value) : key_(key), text_(value ? "true" : "false") {}
+  Field(std::string_view key, bool value)
+      : key_(key), text_(value ? "true" : "false"), kind_(Kind::boolean) {}
   Field(std::string_view key, Errc value) : key_(key), text_(errc_name(value)) {}
   Field(std::string_view key, std::signed_integral auto value)
       : key_(key), number_(static_cast<std::uint64_t>(value)), kind_(Kind::signed_number) {}
@@ -41,12 +52,21 @@ class Field {
   template <class Tag, class Rep>
   Field(std::string_view key, Strong<Tag, Rep> value)
       : key_(key), number_(value.value), kind_(Kind::unsigned_number) {}
+  /// Written as the centre's name, or as its number until name_centre() has supplied one.
+  Field(std::string_view key, SiteId value)
+      : key_(key), number_(value.value), kind_(Kind::centre) {}
   Field(std::string_view key, Millis value) : Field(key, value.value) {}
   /// Appends ` key=value` to `line`.
   void append_to(std::string& line) const;
+  /// Appends `"key":value`. Texts are cut and escaped as by log_value(). Numbers beyond 2^53 are
+  /// written as strings, because many JSON parsers would round them.
+  void append_json_to(std::string& line) const;
 
  private:
-  enum class Kind : std::uint8_t { text, signed_number, unsigned_number };
+  enum class Kind : std::uint8_t { text, boolean, centre, signed_number, unsigned_number };
+  std::string value() const;
+  bool is_json_literal() const;
+
   std::string_view key_;
   std::string_view text_;
   std::uint64_t number_ = 0;
@@ -55,7 +75,10 @@ class Field {
 
 /// Sets the level and the centre's name, which every later line carries as `site=`. Empty: none.
 /// Before it the level is info. Call once, before threads start.
-void start_log(LogLevel level, std::string site);
+void start_log(LogLevel level, std::string site, LogFormat format = LogFormat::text);
+
+/// Makes later lines show `name` for every SiteId field with the value `id`. Any thread.
+void name_centre(SiteId id, std::string name);
 
 /// Is a line of this level written? One relaxed load: ask before computing something costly.
 bool log_enabled(LogLevel level);

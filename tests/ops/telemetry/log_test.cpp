@@ -82,6 +82,42 @@ TEST_F(Log, FieldsKnowIdsCodesAndTimes) {
             "n site_id=3 after=250 code=no_leader ok=true most=18446744073709551615");
 }
 
+TEST_F(Log, ACentreIsShownByItsNameOnceThatIsKnown) {
+  name_centre(SiteId{41}, "bordeaux");
+  EXPECT_EQ(log_line("site_lost", "", {{"peer", SiteId{41}}, {"for", SiteId{42}}}),
+            "site_lost peer=bordeaux for=42");
+}
+
+/// The line without its leading timestamp.
+std::string json_line(std::initializer_list<Field> fields) {
+  start_log(LogLevel::info, "lyon", LogFormat::json);
+  ::testing::internal::CaptureStderr();
+  log_warning("site_lost", fields);
+  const std::string line = ::testing::internal::GetCapturedStderr();
+  EXPECT_TRUE(line.starts_with(R"({"time":"2)")) << line;
+  return line.substr(std::string_view(R"({"time":"2026-03-01T21:14:07.123Z)").size());
+}
+
+TEST_F(Log, AJsonLineKeepsTypesAndSeparatesFieldsFromItsOwnKeys) {
+  name_centre(SiteId{41}, "bordeaux");
+  EXPECT_EQ(json_line({{"peer", SiteId{41}},
+                       {"level", 9},
+                       {"late", -3},
+                       {"ok", false},
+                       {"id", std::uint64_t{9007199254740993}}}),
+            R"(","level":"warning","event":"site_lost","site":"lyon","fields":{"peer":"bordeaux",)"
+            R"("level":9,"late":-3,"ok":false,"id":"9007199254740993"}})"
+            "\n");
+  EXPECT_TRUE(json_line({}).ends_with("\"fields\":{}}\n"));
+}
+
+TEST_F(Log, AHostileValueStaysInsideItsJsonString) {
+  const std::string escaped = R"("fields":{"what":"\"},\n\\\\x01\\xff"}})";
+  EXPECT_TRUE(json_line({{"what", "\"},\n\\\x01\xff"}}).ends_with(escaped + "\n"));
+  const std::string cut = '"' + std::string(512, 'a') + "...\"}}\n";
+  EXPECT_TRUE(json_line({{"what", std::string(513, 'a')}}).ends_with(cut));
+}
+
 TEST_F(Log, LevelsHaveNames) {
   LogLevel level{};
   EXPECT_TRUE(log_level_of("warning", level));
