@@ -51,8 +51,11 @@ void add(httplib::Server& http, Route route) {
 }
 
 Error bind_error(const std::string& host, std::uint16_t port, int reason) {
-  const Errc code = reason == EADDRINUSE ? Errc::port_in_use : Errc::bad_configuration;
-  return {code, "http: cannot listen on " + host + ":" + std::to_string(port) + ": " +
+  Errc code = Errc::bad_configuration;
+  if (reason == EADDRINUSE) code = Errc::port_in_use;
+  if (reason == EADDRNOTAVAIL || reason == ENODEV) code = Errc::unreachable;
+  const std::string shown = host.find(':') == std::string::npos ? host : "[" + host + "]";
+  return {code, "http: cannot listen on " + shown + ":" + std::to_string(port) + ": " +
                     (reason != 0 ? std::strerror(reason) : "no such address")};
 }
 

@@ -32,10 +32,12 @@ struct Route {
 class HttpServer {
  public:
   /// Binds, and serves from the moment it returns. Each connection carries one request.
+  /// @param host An IPv4 or IPv6 address, without brackets.
   /// @param port 0: any free one, see port().
   /// @param threads 1..64 answer; one more accepts.
-  /// @errors Errc::port_in_use: somebody else listens there. Errc::bad_configuration: the address
-  /// is not one of this machine, or the port needs rights that the process lacks.
+  /// @errors Errc::port_in_use: somebody else listens there. Errc::unreachable: this machine
+  /// does not have the address, at least not yet. Errc::bad_configuration: `host` is no address, or
+  /// the port needs rights that the process lacks.
   static Result<std::unique_ptr<HttpServer>> start(const std::string& host, std::uint16_t port,
                                                    int threads, std::vector<Route> routes);
   /// Stops as stop() does.

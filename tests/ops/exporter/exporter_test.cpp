@@ -4,6 +4,7 @@
 #include <httplib.h>
 
 #include <atomic>
+#include <filesystem>
 #include <stdexcept>
 #include <thread>
 
@@ -142,10 +143,24 @@ TEST(HttpServer, ATakenPortIsRefusedByName) {
                                      std::to_string(first->port()) + ": Address already in use");
 }
 
-TEST(HttpServer, AnAddressOfAnotherMachineIsABadConfiguration) {
+TEST(HttpServer, AnAddressThatThisMachineLacksMayComeUpLater) {
   const auto server = HttpServer::start("192.0.2.1", 0, 1, {});
   ASSERT_FALSE(server);
-  EXPECT_EQ(server.error().code, Errc::bad_configuration);
+  EXPECT_EQ(server.error().code, Errc::unreachable);
+  EXPECT_NE(server.error().what.find("192.0.2.1:0"), std::string::npos);
+}
+
+TEST(HttpServer, ServesOnIpv6AndNamesSuchAddressesInBrackets) {
+  const auto server = HttpServer::start("::1", 0, 1, {{"/healthz", [] { return HttpAnswer{}; }}});
+  if (!server && !std::filesystem::exists("/proc/net/if_inet6")) GTEST_SKIP() << "no IPv6 here";
+  if (!server && server.error().code == Errc::unreachable) GTEST_SKIP() << "loopback lacks ::1";
+  ASSERT_TRUE(server) << server.error().what;
+  const std::uint16_t port = (*server)->port();
+  EXPECT_EQ(httplib::Client("::1", port).Get("/healthz")->status, 200);
+  const auto second = HttpServer::start("::1", port, 1, {});
+  ASSERT_FALSE(second);
+  EXPECT_EQ(second.error().what,
+            "http: cannot listen on [::1]:" + std::to_string(port) + ": Address already in use");
 }
 
 TEST(HttpServer, AfterStopThePortIsFreeAtOnce) {
