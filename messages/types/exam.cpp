@@ -20,9 +20,10 @@ constexpr std::array<std::string_view, filter_count> filters = {
     "eligible", "modality", "skill",      "age",      "group",  "site_unreachable",
     "not_free", "excluded", "privileges", "reserved", "roster", "shift_end"};
 constexpr std::array<std::string_view, task_kind_count> task_kinds = {
-    "none",        "call_technologist", "find_patient",        "call_reader",  "critical_result",
-    "undelivered", "call_hospital",     "images_after_report", "new_report",   "hand_over",
-    "identity",    "review_change",     "ack_change",          "urgency_asked"};
+    "none",        "call_technologist", "find_patient",        "call_reader",   "critical_result",
+    "undelivered", "call_hospital",     "images_after_report", "new_report",    "hand_over",
+    "identity",    "review_change",     "ack_change",          "urgency_asked", "phone_hospital",
+    "settle_late"};
 constexpr std::array<std::string_view, 4> sides = {"", "left", "right", "both"};
 constexpr std::array<std::string_view, 7> purposes = {
     "none", "opinion", "recourse", "second_opinion", "supervision", "region", "replacement"};

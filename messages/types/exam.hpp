@@ -89,6 +89,7 @@ enum class ExamFlag : std::uint32_t {
   urgency_lowered = 8388608,       ///< its hospital asked for more than it may: P1 until regulated
   canary = 16777216,               ///< a centre tries whether orders come through: of no patient
   unacked_change = 33554432,       ///< the order changed after the protocol; see AckChange
+  centre_lost = 67108864,          ///< got its phone_hospital task during this outage; not shown
 };
 constexpr ExamFlag operator|(ExamFlag a, ExamFlag b) {
   return static_cast<ExamFlag>(static_cast<std::uint32_t>(a) | static_cast<std::uint32_t>(b));
@@ -198,9 +199,11 @@ enum class TaskKind : std::uint8_t {
   identity,             ///< its number is another patient's too: the same one, or another?
   review_change,        ///< side, procedure or modality changed after the protocol
   ack_change,           ///< the report's author has not acknowledged such a change
-  urgency_asked         ///< the hospital asks for a higher urgency than it may set
+  urgency_asked,        ///< the hospital asks for a higher urgency than it may set
+  phone_hospital,       ///< a P0 or P1 waits for images, and its hospital's centre is lost
+  settle_late           ///< a late report stands beside one that another reader signed
 };
-inline constexpr int task_kind_count = 14;
+inline constexpr int task_kind_count = 16;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {

@@ -355,7 +355,7 @@ constexpr Skill last_of(Skill) { return Skill::paediatric; }
 constexpr ExamState last_of(ExamState) { return ExamState::suspended; }
 constexpr ExamFlag last_of(ExamFlag) { return ExamFlag{0xffff'ffff}; }
 constexpr ReportKind last_of(ReportKind) { return ReportKind::withdrawal; }
-constexpr TaskKind last_of(TaskKind) { return TaskKind::urgency_asked; }
+constexpr TaskKind last_of(TaskKind) { return TaskKind::settle_late; }
 constexpr Filter last_of(Filter) { return Filter::shift_end; }
 constexpr Purpose last_of(Purpose) { return Purpose::replacement; }
 constexpr DeliveryState last_of(DeliveryState) { return DeliveryState::failed; }
