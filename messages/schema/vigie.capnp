@@ -428,6 +428,7 @@ struct Command {
     rotateKey @59 :RotateKey;
     ackChange @60 :AckChange;
     resendReport @61 :ResendReport;
+    skipExamNumbers @62 :SkipExamNumbers;
   }
 }
 
@@ -970,6 +971,12 @@ struct Checkpoint {
 struct ClockCorrection {
   # By the leader: offset of UTC to federation time. At most a second at a time.
   offsetChangeMs @0 :Int64;
+}
+
+struct SkipExamNumbers {
+  # Written by `vigie recover` (level 9). Every centre's next exam gets a higher sequence number, so
+  # that no number from the lost entries is issued again. At most 2^35.
+  through @0 :UInt64;
 }
 
 struct SetLevel {

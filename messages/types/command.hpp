@@ -219,6 +219,13 @@ struct ClockCorrection {
   Millis offset_change;
   bool operator==(const ClockCorrection&) const = default;
 };
+/// Every centre's next exam gets a sequence number above `through` (exam_number.hpp).
+struct SkipExamNumbers {
+  std::uint64_t through = 0;
+  bool operator==(const SkipExamNumbers&) const = default;
+};
+/// Leaves half of the 2^36 sequence numbers that are accepted as decimal exam ids.
+inline constexpr std::uint64_t skipped_sequence_max = std::uint64_t{1} << 35;
 struct SetLevel {
   Level level;
   bool operator==(const SetLevel&) const = default;

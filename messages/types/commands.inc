@@ -191,3 +191,6 @@ COMMAND(AckChange, ack_change, own_exam, (technologist, assistant, gateway, read
 COMMAND(ResendReport, resend_report, nothing, (support, duty_head),
         "sends a report, or the notice of a refusal or cancellation, to the hospital again",
         "renvoi demandé")
+COMMAND(SkipExamNumbers, skip_exam_numbers, nothing, (node),
+        "written by `vigie recover`: no centre issues an exam number up to this one",
+        "")

@@ -27,6 +27,7 @@ struct DeliveryJob {
   std::string author_rpps;
   UtcTime signed_at;
   LogIndex index;
+  bool has_dated_id = false;  ///< levels::dates_message_ids()
 };
 
 /// What a batch of applied entries (from, to] brought forth. Immutable, shared by every desk.

@@ -230,6 +230,7 @@ inline std::vector<Command> commands() {
       RotateKey{{41}, {7, 0, 9}, {1'767'225'600'000}},
       AckChange{exam_ref(), Modality::mr, Side::right, "IRM^Genou^L"},
       ResendReport{exam, {2}, "non reçu", std::string("\xff\x00", 2)},
+      SkipExamNumbers{987'654'321},
   };
 }
 
