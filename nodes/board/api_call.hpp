@@ -18,7 +18,7 @@ struct Board::Call {
   std::shared_ptr<const WebRequest> kept;  ///< keeps `request` alive until the reply
   const WebRequest& request;
   Reply reply;
-  User& guest;  ///< may be gone by the time that a callback runs
+  User& user;  ///< may be gone by the time that a callback runs
   Json body;
   std::string rest;  ///< what the path has for the route's {name}
   void answer(const Json& body_of_answer) const { reply(good(body_of_answer)); }

@@ -56,9 +56,9 @@ struct Board::Route {
 
 const std::vector<Board::Route>& Board::routes() {
   static const std::vector<Route> all = {
-      {"GET", "me", &Board::tell_me, "who is logged in, and in which roles"},
-      {"GET", "directory", &Board::tell_directory, "centres, hospitals, people, protocols"},
-      {"GET", "openapi.json", &Board::tell_api, "this document"},
+      {"GET", "me", &Board::get_me, "who is logged in, and in which roles"},
+      {"GET", "directory", &Board::get_directory, "centres, hospitals, people, protocols"},
+      {"GET", "openapi.json", &Board::get_openapi, "this document"},
       {"GET", "status", &Board::ask, "the centres, the waiting room by urgency, who has the duty"},
       {"GET",
        "exams",
@@ -75,7 +75,7 @@ const std::vector<Board::Route>& Board::routes() {
       {"GET", "incidents", &Board::ask, "what does not work"},
       {"GET", "figures", &Board::ask, "counts and times of an area: of=AREA", {"of"}},
       {"GET", "kept", &Board::ask, "your reports that a centre keeps until somebody leads"},
-      {"POST", "commands/{name}", &Board::carry_out, "a command"},
+      {"POST", "commands/{name}", &Board::run_command, "a command"},
       {"POST", "requests", &Board::request_exam, "asks for an exam, as a form", {"role"}},
       {"GET", "drafts", &Board::list_drafts, "your drafts, newest first", {"kind"}},
       {"GET", "drafts/{name}", &Board::get_draft, "one draft and its revision", {"kind"}},
@@ -91,7 +91,7 @@ const std::vector<Board::Route>& Board::routes() {
 
 Board::Board(settings::BoardSettings settings, Accounts people)
     : settings_(std::move(settings)),
-      people_(std::move(people)),
+      accounts_(std::move(people)),
       drafts_(settings_.data / "drafts") {}
 
 Board::~Board() = default;
@@ -121,9 +121,11 @@ void Board::begin(Web& web) {
     const Site* own = names_.directory()->site_named(settings_.site);
     return own ? own->id : SiteId{};
   };
-  login_service_ = std::make_unique<LoginService>(
-      settings_, people_, web, words_, site,
-      [this](User& guest, const std::function<void()>& then) { names_.fetch(*guest.seat, then); });
+  login_service_ =
+      std::make_unique<LoginService>(settings_, accounts_, web, schema_, site,
+                                     [this](User& user, const std::function<void()>& then) {
+                                       names_.fetch(*user.connection, then);
+                                     });
   screens_ = std::make_unique<Screens>(*login_service_, names_);
   disk_ = std::make_unique<Worker>(web);
   sweeping_ = web.after(1_s, [this] { sweep(); });
@@ -132,17 +134,17 @@ void Board::begin(Web& web) {
 // From a request to whoever answers it.
 
 void Board::take(const WebRequest& request, const Reply& reply) {
-  if (!request.path.starts_with("/api/")) return tell_page(request, reply);
+  if (!request.path.starts_with("/api/")) return serve_page(request, reply);
   const Reply respond = api_reply(reply);
-  if (!request.path.starts_with(api)) return tell_page(request, respond);
+  if (!request.path.starts_with(api)) return serve_page(request, respond);
   try {
-    take_call(request, respond);
+    handle_api_call(request, respond);
   } catch (const Json::exception& wrong) {  // a text where a number is wanted, for example
     respond(refusal(request, bad_value(wrong.what())));
   }
 }
 
-void Board::take_call(const WebRequest& request, const Reply& reply) {
+void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
   const bool changes = request.method != "GET";
   if (changes && !is_same_origin(request, !settings_.certificate.empty())) {
     return reply(refusal(request, 403, "foreign_origin", "a page of another address may not ask",
@@ -158,10 +160,10 @@ void Board::take_call(const WebRequest& request, const Reply& reply) {
         request, 401, "other_person", "another person has logged in on this browser: log in again",
         "une autre personne s'est connectée sur ce navigateur : reconnectez-vous"));
   }
-  if (take_at_door(request, body, reply)) return;
+  if (handle_login_route(request, body, reply)) return;
   WebAnswer why;
-  User* guest = login_service_->guest(request, why);
-  if (!guest) return reply(why);
+  User* user = login_service_->authenticate(request, why);
+  if (!user) return reply(why);
   bool is_path = false;
   for (const Route& route : routes()) {
     auto name = match(route.path, path);
@@ -169,7 +171,7 @@ void Board::take_call(const WebRequest& request, const Reply& reply) {
     if (!name || route.method != request.method) continue;
     auto kept = std::make_shared<WebRequest>(request);
     kept->body.clear();
-    return (this->*route.handler)({kept, *kept, reply, *guest, std::move(body), std::move(*name)});
+    return (this->*route.handler)({kept, *kept, reply, *user, std::move(body), std::move(*name)});
   }
   reply(is_path ? refusal(request, 405, "bad_method", "another method is wanted here",
                           "une autre méthode est attendue ici")
@@ -177,7 +179,7 @@ void Board::take_call(const WebRequest& request, const Reply& reply) {
                           "pas de tel chemin : voir /api/v1/openapi.json"));
 }
 
-bool Board::take_at_door(const WebRequest& request, const Json& body, const Reply& reply) {
+bool Board::handle_login_route(const WebRequest& request, const Json& body, const Reply& reply) {
   if (request.method != "POST") return false;
   const std::string path = request.path.substr(api.size());
   if (path == "login") {
@@ -196,7 +198,7 @@ bool Board::take_at_door(const WebRequest& request, const Json& body, const Repl
   return true;
 }
 
-void Board::tell_page(const WebRequest& request, const Reply& reply) const {
+void Board::serve_page(const WebRequest& request, const Reply& reply) const {
   if (request.method != "GET") {
     return reply({405, "text/plain", "only GET here\n", {{"Allow", "GET, HEAD"}}});
   }
@@ -225,40 +227,40 @@ void Board::tell_page(const WebRequest& request, const Reply& reply) const {
 
 // Questions.
 
-std::string Board::name_of(const User& guest) const {
-  const Person* person = names_.directory()->person(guest.person);
-  return person ? person->name : guest.account;
+std::string Board::name_of(const User& user) const {
+  const Person* person = names_.directory()->person(user.person);
+  return person ? person->name : user.account;
 }
 
-void Board::tell_me(const Call& call) {
+void Board::get_me(const Call& call) {
   const Directory& directory = *names_.directory();
   if (!directory.version) {
-    return names_.fetch(*call.guest.seat, [this, call] {
-      if (names_.directory()->version) return tell_me(call);
+    return names_.fetch(*call.user.connection, [this, call] {
+      if (names_.directory()->version) return get_me(call);
       call.refuse({Errc::no_leader, ""});
     });
   }
-  const Person* person = directory.person(call.guest.person);
+  const Person* person = directory.person(call.user.person);
   const Establishment* hospital = person ? directory.establishment(person->establishment) : nullptr;
   Json roles = Json::array();
   for (int i = 1; person && i < role_count; ++i) {
     const auto role = static_cast<Role>(i);
     if (person->roles.contains(role)) roles.push_back(vigie::name_of(role));
   }
-  call.answer({{"name", name_of(call.guest)},
-               {"person", std::to_string(call.guest.person.value)},
+  call.answer({{"name", name_of(call.user)},
+               {"person", std::to_string(call.user.person.value)},
                {"roles", std::move(roles)},
                {"establishment", hospital ? hospital->name : std::string()},
                {"site", settings_.site},
                {"federation", settings_.federation},
                {"lock_after_ms", settings_.lock_after.value},
-               {"draft_key", browser_key(call.guest.keys.secret_key)},
+               {"draft_key", browser_key(call.user.keys.secret_key)},
                {"now", views::iso_utc(utc_now())}});
 }
 
-void Board::tell_directory(const Call& call) { call.answer(words_.directory(*names_.directory())); }
+void Board::get_directory(const Call& call) { call.answer(schema_.directory(*names_.directory())); }
 
-void Board::tell_api(const Call& call) {
+void Board::get_openapi(const Call& call) {
   std::vector<DescribedRoute> all = {
       {"POST", "login", "name, password: answered with a cookie"},
       {"POST", "enrol", "name, password: draws a key, which an administrator confirms"},
@@ -267,7 +269,7 @@ void Board::tell_api(const Call& call) {
       {"POST", "logout", "ends this login"},
       {"GET", "events", "a WebSocket (nodes/board/README.md)", {"role", "from"}}};
   for (const Route& route : routes()) {
-    if (route.handler == &Board::carry_out) continue;  // described one by one, from the schema
+    if (route.handler == &Board::run_command) continue;  // described one by one, from the schema
     all.push_back({route.method, route.path, route.does, route.parameters});
   }
   call.answer(reference(all));
@@ -288,18 +290,18 @@ void Board::ask(const Call& call) {
   if (kind == QueryKind::exams && !call.rest.empty()) kind = QueryKind::exam;
   const std::string argument = call.rest.empty() ? call.request.value("of") : call.rest;
   const auto request = call.kept;
-  call.guest.seat->ask(
+  call.user.connection->ask(
       kind, argument,
       [this, kind, request, reply = call.reply,
-       account = call.guest.account](const QueryReply& told) {
+       account = call.user.account](const QueryReply& told) {
         if (told.code != Errc::ok) return reply(refusal(*request, Error{told.code, told.json}));
         Json json = Json::parse(told.json, nullptr, false);
         if (!json.is_object())
           return reply(refusal(*request, Error{Errc::malformed, "the node's reply"}));
         WebAnswer why;
-        User* guest = login_service_->guest(*request, why);
-        if (!guest || guest->account != account) return reply(why);
-        const auto completed = complete(json, {request, *request, reply, *guest, {}, {}}, kind);
+        User* user = login_service_->authenticate(*request, why);
+        if (!user || user->account != account) return reply(why);
+        const auto completed = complete(json, {request, *request, reply, *user, {}, {}}, kind);
         if (!completed) return reply(refusal(*request, completed.error()));
         WebAnswer answer = good(json);
         const bool is_packed = answer.body.size() >= packed_from &&
@@ -315,8 +317,8 @@ void Board::ask(const Call& call) {
 /// What the board adds: the time, what this person may do, what was sealed.
 Result<void> Board::complete(Json& reply, const Call& call, QueryKind kind) const {
   reply["now"] = views::iso_utc(utc_now());
-  const std::string wanted = call.request.value("role"), name = name_of(call.guest);
-  Set<Role> roles = names_.roles_of(call.guest.person);
+  const std::string wanted = call.request.value("role"), name = name_of(call.user);
+  Set<Role> roles = names_.roles_of(call.user.person);
   if (Role role{}; !wanted.empty() && role_of(wanted, role)) {
     roles = roles.contains(role) ? Set<Role>::of(role) : Set<Role>{};
   }
@@ -328,7 +330,7 @@ Result<void> Board::complete(Json& reply, const Call& call, QueryKind kind) cons
     for (Json& row : reply["exams"]) row["allows"] = allowed(row, roles, name);
   }
   if (kind != QueryKind::exam) return {};
-  call.guest.recent.remember(reply);
+  call.user.recent.remember(reply);
   add_french_labels(reply);
   reply["allows"] = allowed(reply, roles, name);
   if (const auto sealed = reply.find("sealed"); sealed != reply.end() && sealed->is_string()) {
@@ -341,9 +343,9 @@ void Board::sweep() {
   sweeping_ = web_->after(1_s, [this] { sweep(); });
   screens_->sweep();
   login_service_->sweep();
-  User* anybody = login_service_->anybody();
+  User* user = login_service_->any_connected_user();
   const bool is_old = client::boot_now() - names_.fetched() >= directory_lasts;
-  if (anybody && is_old) names_.fetch(*anybody->seat, [] {});
+  if (user && is_old) names_.fetch(*user->connection, [] {});
 }
 
 }  // namespace vigie::board

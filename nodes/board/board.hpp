@@ -34,7 +34,7 @@ class Board {
   WebSettings web_settings();
   /// Before web.run(). `web` stays the caller's, and ends after this.
   void begin(Web& web);
-  LoginService& reception() { return *login_service_; }
+  LoginService& login_service() { return *login_service_; }
 
  private:
   struct Call;  ///< a request, and who asks
@@ -43,15 +43,15 @@ class Board {
   static const std::vector<Route>& routes();
 
   void take(const WebRequest& request, const Reply& reply);
-  void take_call(const WebRequest& request, const Reply& reply);
-  bool take_at_door(const WebRequest& request, const Json& body, const Reply& reply);
-  void tell_page(const WebRequest& request, const Reply& reply) const;
+  void handle_api_call(const WebRequest& request, const Reply& reply);
+  bool handle_login_route(const WebRequest& request, const Json& body, const Reply& reply);
+  void serve_page(const WebRequest& request, const Reply& reply) const;
 
-  void tell_me(const Call& call);
-  void tell_directory(const Call& call);
-  void tell_api(const Call& call);
+  void get_me(const Call& call);
+  void get_directory(const Call& call);
+  void get_openapi(const Call& call);
   void ask(const Call& call);
-  void carry_out(const Call& call);
+  void run_command(const Call& call);
   void request_exam(const Call& call);
   void read_back(const Call& call);
   void list_drafts(const Call& call);
@@ -62,16 +62,16 @@ class Board {
   void send(const Call& call, Role role, Command command);
   /// The role in which the asker says `command`. @errors unauthorised.
   Result<Role> role_for(const Call& call, std::string_view command) const;
-  std::string name_of(const User& guest) const;
+  std::string name_of(const User& user) const;
   Result<void> complete(Json& reply, const Call& call, QueryKind kind) const;
 
   void sweep();
 
   settings::BoardSettings settings_;
-  Accounts people_;
+  Accounts accounts_;
   Drafts drafts_;  ///< used on the thread of disk_ only
-  SchemaJson words_;
-  DirectoryCache names_{words_};
+  SchemaJson schema_;
+  DirectoryCache names_{schema_};
   std::unique_ptr<LoginService> login_service_;
   std::unique_ptr<Worker> disk_;
   std::unique_ptr<Screens> screens_;

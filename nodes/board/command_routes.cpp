@@ -13,7 +13,7 @@
 namespace vigie::board {
 namespace {
 
-constexpr Millis answer_patience{20'000};
+constexpr Millis command_timeout{20'000};
 
 std::string report_text(const Json& fields) {
   const auto text = fields.find("text");
@@ -34,7 +34,7 @@ WebAnswer form_refusal(const WebRequest& request, const Error& error) {
 
 Result<Role> Board::role_for(const Call& call, std::string_view command) const {
   const std::string wanted = call.request.value("role");
-  const Set<Role> mine = names_.roles_of(call.guest.person);
+  const Set<Role> mine = names_.roles_of(call.user.person);
   if (!wanted.empty()) {
     Role role{};
     if (!role_of(wanted, role)) return bad_value("role: " + wanted);
@@ -52,7 +52,7 @@ Result<Role> Board::role_for(const Call& call, std::string_view command) const {
   return error_of(Errc::unauthorised, Why::role_not_held);
 }
 
-void Board::carry_out(const Call& call) {
+void Board::run_command(const Call& call) {
   if (call.rest == "attach" || call.rest == "detach") {  // desks are this board's to open and close
     return call.refuse({Errc::unknown_command, call.rest});
   }
@@ -64,14 +64,14 @@ void Board::carry_out(const Call& call) {
   if (names_report && !fields.contains("report")) {
     fields["report"] = std::to_string(client::draw_id());
   }
-  auto command = words_.command(call.rest, fields);
+  auto command = schema_.command(call.rest, fields);
   if (!command) return call.refuse(command.error());
   if (!role) return call.refuse(role.error());
   if (names_report && hl7::is_rtf(report_text(fields))) {
     return call.refuse(error_of(Errc::bad_value, Why::rich_text));
   }
   if (!fields.contains("epoch")) {
-    const auto [exam, epoch] = call.guest.seat->in_hand(*role);
+    const auto [exam, epoch] = call.user.connection->in_hand(*role);
     std::visit(
         [&, exam = exam, epoch = epoch](auto& c) {
           if constexpr (requires {
@@ -88,7 +88,7 @@ void Board::carry_out(const Call& call) {
 
 void Board::request_exam(const Call& call) {
   Json form = call.body;
-  const Person* person = names_.directory()->person(call.guest.person);
+  const Person* person = names_.directory()->person(call.user.person);
   const Establishment* own =
       person ? names_.directory()->establishment(person->establishment) : nullptr;
   if (own && !form.contains("establishment")) form["establishment"] = own->name;
@@ -106,7 +106,7 @@ void Board::request_exam(const Call& call) {
     }
     send(call, as, std::move(merged));
   };
-  call.guest.seat->ask(QueryKind::exam, number, merge_and_send);
+  call.user.connection->ask(QueryKind::exam, number, merge_and_send);
 }
 
 void Board::send(const Call& call, Role role, Command command) {
@@ -140,11 +140,11 @@ void Board::send(const Call& call, Role role, Command command) {
                   "pas encore de réponse : c'est en route, et fait dès qu'un centre décide"));
   };
   const std::uint64_t number = next_answer_++;
-  answers_[number] = web_->after(answer_patience, [this, number, late] {
+  answers_[number] = web_->after(command_timeout, [this, number, late] {
     late();
     answers_.erase(number);
   });
-  call.guest.seat->send(role, std::move(command), done, [request, told, reply = call.reply] {
+  call.user.connection->send(role, std::move(command), done, [request, told, reply = call.reply] {
     if (std::exchange(*told, true)) return;
     reply(refusal(*request, Error{Errc::kept, ""}));
   });

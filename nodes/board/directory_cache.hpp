@@ -14,7 +14,7 @@ namespace vigie::board {
 
 class DirectoryCache {
  public:
-  explicit DirectoryCache(SchemaJson& words) : words_(words) {}
+  explicit DirectoryCache(SchemaJson& words) : schema_(words) {}
 
   /// Never null; empty before the first fetch().
   const std::shared_ptr<const Directory>& directory() const { return directory_; }
@@ -24,15 +24,15 @@ class DirectoryCache {
     return person ? person->roles : Set<Role>{};
   }
   /// As somebody's connection tells it now; `then` is called in any case, once.
-  void fetch(UserConnection& seat, std::function<void()> then);
+  void fetch(UserConnection& connection, std::function<void()> then);
   /// When it was fetched last. 0: never.
   BootTime fetched() const { return fetched_; }
 
  private:
-  void ask(UserConnection& seat);
+  void ask(UserConnection& connection);
   void end();
 
-  SchemaJson& words_;
+  SchemaJson& schema_;
   std::shared_ptr<const Directory> directory_ = std::make_shared<Directory>();
   BootTime fetched_;
   std::shared_ptr<client::DirectoryParts> parts_;  ///< while it is being fetched

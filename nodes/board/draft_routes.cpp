@@ -57,7 +57,7 @@ WebAnswer draft_refusal(const WebRequest& request, const Error& error, const Dra
 }  // namespace
 
 void Board::list_drafts(const Call& call) {
-  const auto list = [this, author = call.guest.keys, kind = draft_kind_in(call.request)] {
+  const auto list = [this, author = call.user.keys, kind = draft_kind_in(call.request)] {
     Json rows = Json::array();
     for (const Draft& draft : drafts_.list(author, kind)) rows.push_back(draft_json(draft));
     return good({{"drafts", std::move(rows)}});
@@ -68,7 +68,7 @@ void Board::list_drafts(const Call& call) {
 void Board::get_draft(const Call& call) {
   const auto wanted = draft_request(call.request, call.rest);
   if (!wanted) return call.refuse(wanted.error());
-  const auto get = [this, author = call.guest.keys, key = wanted->key] {
+  const auto get = [this, author = call.user.keys, key = wanted->key] {
     return good(draft_json(drafts_.get(author, key)));
   };
   disk_->ask<WebAnswer>(get, call.reply);
@@ -77,7 +77,7 @@ void Board::get_draft(const Call& call) {
 void Board::put_draft(const Call& call) {
   const auto wanted = draft_request(call.request, call.rest);
   if (!wanted) return call.refuse(wanted.error());
-  const auto put = [this, author = call.guest.keys, draft = *wanted, content = call.body,
+  const auto put = [this, author = call.user.keys, draft = *wanted, content = call.body,
                     request = call.kept] {
     const auto stored = drafts_.put(author, draft.key, content, draft.revision, utc_now());
     if (!stored) return draft_refusal(*request, stored.error(), drafts_.get(author, draft.key));
@@ -91,7 +91,7 @@ void Board::put_draft(const Call& call) {
 void Board::delete_draft(const Call& call) {
   const auto wanted = draft_request(call.request, call.rest);
   if (!wanted) return call.refuse(wanted.error());
-  const auto remove = [this, author = call.guest.keys, draft = *wanted, request = call.kept] {
+  const auto remove = [this, author = call.user.keys, draft = *wanted, request = call.kept] {
     const auto removed = drafts_.remove(author, draft.key, draft.revision);
     if (!removed) return draft_refusal(*request, removed.error(), drafts_.get(author, draft.key));
     return good({{"code", "ok"}, {"revision", 0}});

@@ -12,7 +12,7 @@ constexpr std::size_t password_min = 10, password_max = 1024, name_max = 128;
 /// Passwords that wait to be looked at: in all, and of one address, so that one cannot keep out
 /// all.
 constexpr int waiting_max = 64, waiting_from_one_max = 8;
-constexpr Millis login_patience{10'000};
+constexpr Millis login_timeout{10'000};
 constexpr Millis rest_after{15'000};  ///< without a browser and without a question
 
 std::string text_in(const Json& body, const char* key) {
@@ -80,9 +80,9 @@ LoginService::LoginService(const settings::BoardSettings& settings, const Accoun
                            Loop& loop, const SchemaJson& words, std::function<SiteId()> site,
                            Welcome welcome)
     : settings_(settings),
-      people_(people),
+      accounts_(people),
       loop_(loop),
-      words_(words),
+      schema_(words),
       site_(std::move(site)),
       welcome_(std::move(welcome)),
       passwords_(loop),
@@ -116,25 +116,25 @@ Login* LoginService::login(const WebRequest& request) {
 
 bool LoginService::is_for_other_person(const WebRequest& request) {
   const Login* mine = login(request);
-  const User* guest = mine ? guest_of(*mine) : nullptr;
-  if (!guest) return false;
-  const auto differs = [person = std::to_string(guest->person.value)](const std::string& named) {
+  const User* user = mine ? user_of(*mine) : nullptr;
+  if (!user) return false;
+  const auto differs = [person = std::to_string(user->person.value)](const std::string& named) {
     return !named.empty() && named != person;
   };
   return differs(request.header("x-vigie-person")) || differs(request.value("as"));
 }
 
-User* LoginService::guest_of(const Login& login) { return guest_named(login.person); }
+User* LoginService::user_of(const Login& login) { return user_named(login.person); }
 
-User* LoginService::guest_named(const std::string& account) {
-  const auto at = guests_.find(account);
-  return at == guests_.end() ? nullptr : &at->second;
+User* LoginService::user_named(const std::string& account) {
+  const auto at = users_.find(account);
+  return at == users_.end() ? nullptr : &at->second;
 }
 
-User* LoginService::guest(const WebRequest& request, WebAnswer& why) {
+User* LoginService::authenticate(const WebRequest& request, WebAnswer& why) {
   Login* mine = login(request);
-  User* guest = mine ? guest_of(*mine) : nullptr;
-  if (!guest) {
+  User* user = mine ? user_of(*mine) : nullptr;
+  if (!user) {
     why = refusal(request, 401, "log_in", "log in first: POST /api/v1/login",
                   "connectez-vous d'abord");
     return nullptr;
@@ -144,20 +144,21 @@ User* LoginService::guest(const WebRequest& request, WebAnswer& why) {
     why = refusal(request, 423, "locked", "locked: POST /api/v1/unlock", "écran verrouillé");
     return nullptr;
   }
-  guest->used = client::boot_now();
-  if (request.method != "GET") mine->active = guest->used;  // somebody types, or presses
-  return guest;
+  user->used = client::boot_now();
+  if (request.method != "GET") mine->active = user->used;  // somebody types, or presses
+  return user;
 }
 
 void LoginService::look(Login& login) const {
-  if (!has_door(login.person)) logins_.look(login, client::boot_now());
+  if (!has_login_link(login.person)) logins_.look(login, client::boot_now());
 }
 
 // Passwords.
 
 /// A place among the passwords that wait, as long as it is held. Null: there is none, and that was
 /// told.
-std::shared_ptr<void> LoginService::take_turn(const WebRequest& request, const Reply& reply) {
+std::shared_ptr<void> LoginService::reserve_password_slot(const WebRequest& request,
+                                                          const Reply& reply) {
   int all = 0;
   for (const auto& [from, count] : turns_) all += count;
   if (all >= waiting_max || turns_[request.from] >= waiting_from_one_max) {
@@ -166,22 +167,22 @@ std::shared_ptr<void> LoginService::take_turn(const WebRequest& request, const R
     return nullptr;
   }
   ++turns_[request.from];
-  return {this, [from = request.from](LoginService* reception) {
-            if (--reception->turns_[from] == 0) reception->turns_.erase(from);
+  return {this, [from = request.from](LoginService* login_service) {
+            if (--login_service->turns_[from] == 0) login_service->turns_.erase(from);
           }};
 }
 
 /// Looks at the password when it is its turn; `then` hears of the right one.
-void LoginService::judge(const WebRequest& request, const Json& body, const Reply& reply,
-                         std::function<void(const Account&, const link::KeyPair&)> then) {
+void LoginService::check_password(const WebRequest& request, const Json& body, const Reply& reply,
+                                  std::function<void(const Account&, const link::KeyPair&)> then) {
   const std::string name = text_in(body, "name"), password = text_in(body, "password");
   if (!is_name(name) || password.size() > password_max) {
     return reply(refusal(request, Error{Errc::too_large, "name, password"}));
   }
   const std::string who = Accounts::plain(name) + '\n' + request.from;
-  const auto turn = take_turn(request, reply);
+  const auto turn = reserve_password_slot(request, reply);
   if (!turn) return;
-  const auto account = people_.find(name);
+  const auto account = accounts_.find(name);
   const auto check = [this, request, reply, then = std::move(then), account, password, who, turn] {
     // Who is not known takes as long as who is.
     const std::function<std::optional<link::KeyPair>()> open = [account, password] {
@@ -192,15 +193,15 @@ void LoginService::judge(const WebRequest& request, const Json& body, const Repl
     passwords_.ask<std::optional<link::KeyPair>>(
         open, [this, request, reply, then, account, who, turn](std::optional<link::KeyPair> keys) {
           if (keys) {
-            tries_.succeeded(who);
+            throttle_.succeeded(who);
             return then(*account, *keys);
           }
-          tries_.failed(who, client::boot_now());
+          throttle_.failed(who, client::boot_now());
           reply(refusal(request, 403, "wrong_password", "no such name, or another password",
                         "nom inconnu, ou autre mot de passe"));
         });
   };
-  const Millis wait = tries_.wait(who, client::boot_now());
+  const Millis wait = throttle_.wait(who, client::boot_now());
   if (wait <= 0_ms) return check();
   const std::uint64_t number = next_pause_++;
   pauses_[number] = loop_.after(wait, [this, number, check] {
@@ -211,19 +212,19 @@ void LoginService::judge(const WebRequest& request, const Json& body, const Repl
 
 void LoginService::log_in(const WebRequest& request, const Json& body, const Reply& reply) {
   const std::string post = text_in(body, "post");
-  judge(request, body, reply,
-        [this, request, reply, post](const Account& account, const auto& keys) {
-          open(request, account, keys, post, reply);
-        });
+  check_password(request, body, reply,
+                 [this, request, reply, post](const Account& account, const auto& keys) {
+                   open(request, account, keys, post, reply);
+                 });
 }
 
-User& LoginService::seat_for(const std::string& name, const link::KeyPair& keys,
+User& LoginService::user_for(const std::string& name, const link::KeyPair& keys,
                              const std::string& post) {
-  User& guest = guests_[name];
-  guest.used = client::boot_now();
-  if (guest.seat && guest.keys == keys) {
-    guest.seat->sit_at(post);
-    return guest;
+  User& user = users_[name];
+  user.used = client::boot_now();
+  if (user.connection && user.keys == keys) {
+    user.connection->set_post(post);
+    return user;
   }
   client::ClientOptions options;
   options.name = "board " + settings_.site;
@@ -234,19 +235,20 @@ User& LoginService::seat_for(const std::string& name, const link::KeyPair& keys,
     options.endpoints.push_back(
         {centre.site, "tcp://" + settings::text_of(centre.address), centre.key});
   }
-  guest.account = name;
-  guest.keys = keys;
-  guest.seat = std::make_unique<UserConnection>(loop_, words_, std::move(options), site_, post);
-  return guest;
+  user.account = name;
+  user.keys = keys;
+  user.connection =
+      std::make_unique<UserConnection>(loop_, schema_, std::move(options), site_, post);
+  return user;
 }
 
 void LoginService::open(const WebRequest& request, const Account& account,
                         const link::KeyPair& keys, const std::string& post, const Reply& reply) {
-  User& guest = seat_for(account.name, keys, post);
-  const Millis patience = account.is_confirmed ? login_patience : login_patience / 2;
-  guest.seat->connect(patience, [this, request, account, reply](Result<PersonId> person) {
-    const auto at = guests_.find(account.name);
-    if (at == guests_.end()) return reply(refusal(request, Error{Errc::stopping, ""}));
+  User& user = user_for(account.name, keys, post);
+  const Millis timeout = account.is_confirmed ? login_timeout : login_timeout / 2;
+  user.connection->connect(timeout, [this, request, account, reply](Result<PersonId> person) {
+    const auto at = users_.find(account.name);
+    if (at == users_.end()) return reply(refusal(request, Error{Errc::stopping, ""}));
     if (!person) {
       if (account.is_confirmed) return reply(refusal(request, person.error()));
       WebAnswer answer =
@@ -262,21 +264,21 @@ void LoginService::open(const WebRequest& request, const Account& account,
     if (!account.is_confirmed) {
       Account confirmed = account;
       confirmed.is_confirmed = true;
-      (void)people_.keep(confirmed);  // it is asked for again next time
+      (void)accounts_.keep(confirmed);  // it is asked for again next time
     }
     welcome(request, at->second, {200, "application/json", Json{{"code", "ok"}}.dump(), {}}, reply);
   });
 }
 
-void LoginService::welcome(const WebRequest& request, User& guest, WebAnswer answer,
+void LoginService::welcome(const WebRequest& request, User& user, WebAnswer answer,
                            const Reply& reply) {
   // The new cookie replaces the previous person's, whose open sockets must not go on receiving.
   const Login* previous = login(request);
-  if (previous && previous->person != guest.account) logins_.drop(token_in(request));
+  if (previous && previous->person != user.account) logins_.drop(token_in(request));
   const std::string token = draw_token();
-  logins_.add(token, guest.account, client::boot_now());
+  logins_.add(token, user.account, client::boot_now());
   answer.headers.push_back(cookie(token));
-  welcome_(guest, [reply, answer = std::move(answer)] { reply(answer); });
+  welcome_(user, [reply, answer = std::move(answer)] { reply(answer); });
 }
 
 void LoginService::enrol(const WebRequest& request, const Json& body, const Reply& reply) {
@@ -289,15 +291,15 @@ void LoginService::enrol(const WebRequest& request, const Json& body, const Repl
     return reply(refusal(request, 400, "bad_value", "password: 10 to 1,024 signs",
                          "mot de passe : de 10 à 1024 signes"));
   }
-  const auto turn = take_turn(request, reply);
+  const auto turn = reserve_password_slot(request, reply);
   if (!turn) return;
   // Asked twice it is the same key; only its password shows it again.
-  const auto known = people_.find(name);
+  const auto known = accounts_.find(name);
   const std::function<Result<Account>()> draw = [this, name, password, known]() -> Result<Account> {
     if (known && open_key(known->key, password)) return *known;
     if (known) return Error{Errc::locked, name};
     Account account{name, seal_key(link::make_key_pair(), password), false};
-    if (const auto kept = people_.keep(account); !kept) return kept.error();
+    if (const auto kept = accounts_.keep(account); !kept) return kept.error();
     return account;
   };
   passwords_.ask<Result<Account>>(draw, [request, reply, turn](Result<Account> account) {
@@ -315,7 +317,7 @@ void LoginService::enrol(const WebRequest& request, const Json& body, const Repl
 
 void LoginService::lock(const WebRequest& request, const Reply& reply) {
   Login* mine = login(request);
-  if (mine && !has_door(mine->person)) mine->is_locked = true;  // a door has no password
+  if (mine && !has_login_link(mine->person)) mine->is_locked = true;  // a door has no password
   reply({200, "application/json", Json{{"code", "ok"}}.dump(), {}});
 }
 
@@ -326,13 +328,14 @@ void LoginService::unlock(const WebRequest& request, const Json& body, const Rep
   }
   Json known = body;
   known["name"] = mine->person;
-  judge(request, known, reply, [this, request, reply](const Account&, const link::KeyPair&) {
-    if (Login* open = login(request)) {
-      open->is_locked = false;
-      open->active = client::boot_now();
-    }
-    reply({200, "application/json", Json{{"code", "ok"}}.dump(), {}});
-  });
+  check_password(request, known, reply,
+                 [this, request, reply](const Account&, const link::KeyPair&) {
+                   if (Login* open = login(request)) {
+                     open->is_locked = false;
+                     open->active = client::boot_now();
+                   }
+                   reply({200, "application/json", Json{{"code", "ok"}}.dump(), {}});
+                 });
 }
 
 void LoginService::log_out(const WebRequest& request, const Reply& reply) {
@@ -345,31 +348,31 @@ void LoginService::log_out(const WebRequest& request, const Reply& reply) {
 
 // Demonstrations.
 
-std::string LoginService::make_door(const std::string& name, const link::KeyPair& keys,
-                                    const std::string& post) {
+std::string LoginService::make_login_link(const std::string& name, const link::KeyPair& keys,
+                                          const std::string& post) {
   const std::string path = "/enter/" + draw_token(12);
-  doors_[path] = name;
-  seat_for(name, keys, post);
+  login_links_[path] = name;
+  user_for(name, keys, post);
   return path;
 }
 
 bool LoginService::enter(const WebRequest& request, const Reply& reply) {
-  const auto door = doors_.find(request.path);
-  if (door == doors_.end()) return false;
-  User& guest = guests_.at(door->second);
-  guest.used = client::boot_now();
-  guest.seat->connect(
-      login_patience, [this, request, reply, name = door->second](Result<PersonId> person) {
+  const auto entry = login_links_.find(request.path);
+  if (entry == login_links_.end()) return false;
+  User& user = users_.at(entry->second);
+  user.used = client::boot_now();
+  user.connection->connect(
+      login_timeout, [this, request, reply, name = entry->second](Result<PersonId> person) {
         if (!person) return reply(refusal(request, person.error()));
-        guests_.at(name).person = *person;
-        welcome(request, guests_.at(name), {303, "text/plain", "", {{"Location", "/"}}}, reply);
+        users_.at(name).person = *person;
+        welcome(request, users_.at(name), {303, "text/plain", "", {{"Location", "/"}}}, reply);
       });
   return true;
 }
 
-bool LoginService::has_door(const std::string& account) const {
-  return std::any_of(doors_.begin(), doors_.end(),
-                     [&](const auto& door) { return door.second == account; });
+bool LoginService::has_login_link(const std::string& account) const {
+  return std::any_of(login_links_.begin(), login_links_.end(),
+                     [&](const auto& entry) { return entry.second == account; });
 }
 
 // Time.
@@ -377,23 +380,23 @@ bool LoginService::has_door(const std::string& account) const {
 void LoginService::sweep() {
   const BootTime now = client::boot_now();
   logins_.sweep(now);
-  tries_.sweep(now);
-  for (auto at = guests_.begin(); at != guests_.end();) {
-    User& guest = at->second;
-    const bool is_used = guest.seat->has_listeners() || now - guest.used < rest_after;
-    const bool rests = !is_used && guest.seat->rest();
-    if (!rests || has_door(at->first) || logins_.has(at->first)) {
+  throttle_.sweep(now);
+  for (auto at = users_.begin(); at != users_.end();) {
+    User& user = at->second;
+    const bool is_used = user.connection->has_listeners() || now - user.used < rest_after;
+    const bool rests = !is_used && user.connection->rest();
+    if (!rests || has_login_link(at->first) || logins_.has(at->first)) {
       ++at;
       continue;
     }
-    sodium_memzero(guest.keys.secret_key.data(), guest.keys.secret_key.size());
-    at = guests_.erase(at);
+    sodium_memzero(user.keys.secret_key.data(), user.keys.secret_key.size());
+    at = users_.erase(at);
   }
 }
 
-User* LoginService::anybody() {
-  for (auto& [name, guest] : guests_) {
-    if (guest.seat->is_up()) return &guest;
+User* LoginService::any_connected_user() {
+  for (auto& [name, user] : users_) {
+    if (user.connection->is_up()) return &user;
   }
   return nullptr;
 }

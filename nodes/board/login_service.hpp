@@ -24,7 +24,7 @@ struct User {
   std::string account;  ///< name of it
   link::KeyPair keys;
   PersonId person;
-  std::unique_ptr<UserConnection> seat;
+  std::unique_ptr<UserConnection> connection;
   BootTime used;  ///< last asked for something
   RecentExams recent;
 };
@@ -45,15 +45,15 @@ class LoginService {
                const SchemaJson& words, std::function<SiteId()> site, Welcome welcome);
 
   /// Nothing: nobody, or they have to type their password again; `why` says which.
-  User* guest(const WebRequest& request, WebAnswer& why);
+  User* authenticate(const WebRequest& request, WebAnswer& why);
   /// Their login, locked or not. Nothing: nobody.
   Login* login(const WebRequest& request);
   /// True if the request names the person it acts for (X-Vigie-Person, or ?as=) and its cookie is
   /// another person's. All tabs of a browser share one cookie, so a stale tab sends the newest.
   bool is_for_other_person(const WebRequest& request);
-  User* guest_of(const Login& login);
+  User* user_of(const Login& login);
   /// By their account; null: nobody of that name is there.
-  User* guest_named(const std::string& account);
+  User* user_named(const std::string& account);
   /// Locks it when nobody has touched the screen for long.
   void look(Login& login) const;
 
@@ -65,42 +65,42 @@ class LoginService {
   void log_out(const WebRequest& request, const Reply& reply);
 
   /// Demonstrations only: whoever opens the returned path is that person, without a password.
-  std::string make_door(const std::string& name, const link::KeyPair& keys,
-                        const std::string& post);
+  std::string make_login_link(const std::string& name, const link::KeyPair& keys,
+                              const std::string& post);
   /// @return false: no such path.
   bool enter(const WebRequest& request, const Reply& reply);
 
   /// Once a second: ends what nobody uses.
   void sweep();
   /// Any who has a connection; null: nobody.
-  User* anybody();
+  User* any_connected_user();
 
  private:
-  std::shared_ptr<void> take_turn(const WebRequest& request, const Reply& reply);
-  void judge(const WebRequest& request, const Json& body, const Reply& reply,
-             std::function<void(const Account&, const link::KeyPair&)> then);
+  std::shared_ptr<void> reserve_password_slot(const WebRequest& request, const Reply& reply);
+  void check_password(const WebRequest& request, const Json& body, const Reply& reply,
+                      std::function<void(const Account&, const link::KeyPair&)> then);
   void open(const WebRequest& request, const Account& account, const link::KeyPair& keys,
             const std::string& post, const Reply& reply);
-  void welcome(const WebRequest& request, User& guest, WebAnswer answer, const Reply& reply);
-  User& seat_for(const std::string& name, const link::KeyPair& keys, const std::string& post);
-  bool has_door(const std::string& account) const;
+  void welcome(const WebRequest& request, User& user, WebAnswer answer, const Reply& reply);
+  User& user_for(const std::string& name, const link::KeyPair& keys, const std::string& post);
+  bool has_login_link(const std::string& account) const;
   std::string token_in(const WebRequest& request) const;
   std::pair<std::string, std::string> cookie(const std::string& token) const;
 
   const settings::BoardSettings& settings_;
-  const Accounts& people_;
+  const Accounts& accounts_;
   Loop& loop_;
-  const SchemaJson& words_;
+  const SchemaJson& schema_;
   std::function<SiteId()> site_;
   Welcome welcome_;
   std::map<std::string, int> turns_;  ///< passwords that wait, by address
   Worker passwords_;
   Logins logins_;
-  LoginThrottle tries_;
+  LoginThrottle throttle_;
   std::shared_ptr<client::Carrier> carrier_ = std::make_shared<client::Carrier>();
-  std::map<std::string, User> guests_;        ///< by account
-  std::map<std::string, std::string> doors_;  ///< account by path
-  std::map<std::uint64_t, Waiting> pauses_;   ///< of passwords that wait for their turn
+  std::map<std::string, User> users_;               ///< by account
+  std::map<std::string, std::string> login_links_;  ///< account by path
+  std::map<std::uint64_t, Waiting> pauses_;         ///< of passwords that wait for their turn
   std::uint64_t next_pause_ = 1;
 };
 

@@ -31,12 +31,12 @@ int complain(const Error& error) {
 }
 
 /// Lets whoever opens the printed link be the person of that client file.
-vigie::Result<std::string> open_door(vigie::board::Board& board, const std::string& file) {
+vigie::Result<std::string> login_link_for(vigie::board::Board& board, const std::string& file) {
   const auto client = vigie::settings::load_client(file);
   if (!client) return client.error();
   const auto keys = vigie::link::read_key_file(client->key_file.string());
   if (!keys) return keys.error();
-  return board.reception().make_door(file, *keys, client->post);
+  return board.login_service().make_login_link(file, *keys, client->post);
 }
 
 /// Names a certificate that ends soon, or has ended.
@@ -149,13 +149,13 @@ int main(int argc, char** argv) {
       "vigie-board"};
   app.set_version_flag("--version", VIGIE_VERSION);
   std::string path;
-  std::vector<std::string> doors;
+  std::vector<std::string> link_files;
   std::string pages;
   bool is_check = false;
   app.add_option("BOARD.toml", path, "the board's settings (config/samples/board.toml)")
       ->required();
   app.add_flag("--check", is_check, "only check the settings");
-  app.add_option("--enter", doors,
+  app.add_option("--enter", link_files,
                  "client file of a person, once for each: prints a link that logs in as them "
                  "without a password. For demonstrations, on loopback only");
   app.add_option("--pages", pages,
@@ -175,7 +175,7 @@ int main(int argc, char** argv) {
     warn_of(vigie::settings::certificate_in(settings->certificate));
     return 0;
   }
-  if (!doors.empty() && !vigie::settings::is_loopback(settings->listen)) {
+  if (!link_files.empty() && !vigie::settings::is_loopback(settings->listen)) {
     return complain({Errc::bad_configuration, "--enter: only where the board listens on loopback"});
   }
   auto people = vigie::board::Accounts::open(settings->data);
@@ -191,10 +191,10 @@ int main(int argc, char** argv) {
   web = std::move(*made);
   board.begin(*web);
   std::printf("board %s/\n", address.c_str());
-  for (const std::string& file : doors) {
-    const auto door = open_door(board, file);
-    if (!door) return complain(door.error());
-    std::printf("enter %s%s %s\n", address.c_str(), door->c_str(), file.c_str());
+  for (const std::string& file : link_files) {
+    const auto entry = login_link_for(board, file);
+    if (!entry) return complain(entry.error());
+    std::printf("enter %s%s %s\n", address.c_str(), entry->c_str(), file.c_str());
   }
   std::fflush(stdout);
   const Upkeep upkeep(*web, certificate, key, state);

@@ -19,9 +19,9 @@ class Comments {
  public:
   Comments() {
     const std::string_view bytes = page("/vigie.schema")->body;
-    words_ = kj::heapArray<capnp::word>(bytes.size() / sizeof(capnp::word));
-    std::memcpy(words_.begin(), bytes.data(), words_.size() * sizeof(capnp::word));
-    message_.emplace(words_);
+    schema_ = kj::heapArray<capnp::word>(bytes.size() / sizeof(capnp::word));
+    std::memcpy(schema_.begin(), bytes.data(), schema_.size() * sizeof(capnp::word));
+    message_.emplace(schema_);
     for (const auto one :
          message_->getRoot<capnp::schema::CodeGeneratorRequest>().getSourceInfo()) {
       all_.emplace(one.getId(), one);
@@ -44,7 +44,7 @@ class Comments {
     for (char& c : out) c = c == '\n' ? ' ' : c;
     return out;
   }
-  kj::Array<capnp::word> words_;
+  kj::Array<capnp::word> schema_;
   std::optional<capnp::FlatArrayMessageReader> message_;
   std::map<std::uint64_t, capnp::schema::Node::SourceInfo::Reader> all_;
 };

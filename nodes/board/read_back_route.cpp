@@ -27,23 +27,23 @@ void Board::read_back(const Call& call) {
   if (typed == call.body.end() || !typed->is_string()) {
     return call.refuse(bad_value("text: the report, as a string"));
   }
-  const RecentExams::Entry* recent = call.guest.recent.find(call.rest);
-  if (recent && !call.guest.seat->is_up() && call.guest.seat->client()) {
+  const RecentExams::Entry* recent = call.user.recent.find(call.rest);
+  if (recent && !call.user.connection->is_up() && call.user.connection->client()) {
     return call.reply(read_back_answer(call.request, *recent, typed->get<std::string>()));
   }
   const auto respond = [this, request = call.kept, reply = call.reply, exam = call.rest,
                         text = typed->get<std::string>()](const QueryReply& found) {
     WebAnswer why;
-    User* guest = login_service_->guest(*request, why);
-    if (!guest) return reply(why);
+    User* user = login_service_->authenticate(*request, why);
+    if (!user) return reply(why);
     const bool is_found = found.code == Errc::ok;
     const RecentExams::Entry* known = nullptr;
-    if (is_found) known = guest->recent.remember(Json::parse(found.json, nullptr, false));
-    if (is_passing(found.code)) known = guest->recent.find(exam);
+    if (is_found) known = user->recent.remember(Json::parse(found.json, nullptr, false));
+    if (is_passing(found.code)) known = user->recent.find(exam);
     if (known) return reply(read_back_answer(*request, *known, text));
     reply(refusal(*request, Error{is_found ? Errc::unauthorised : found.code, {}}));
   };
-  call.guest.seat->ask(QueryKind::exam, call.rest, respond);
+  call.user.connection->ask(QueryKind::exam, call.rest, respond);
 }
 
 }  // namespace vigie::board

@@ -21,24 +21,24 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
     return web_socket->close();
   }
   const Login* login = login_service_.login(request);
-  User* guest = login ? login_service_.guest_of(*login) : nullptr;
+  User* user = login ? login_service_.user_of(*login) : nullptr;
   Role role{};
   const bool has_role =
-      guest && role_of(request.value("role"), role) &&
-      (names_.roles_of(guest->person).contains(role) || !names_.directory()->version);
+      user && role_of(request.value("role"), role) &&
+      (names_.roles_of(user->person).contains(role) || !names_.directory()->version);
   if (!has_role) {
     web_socket->send(Json{{"op", "lost"}, {"code", "unauthorised"}}.dump());
     return web_socket->close();
   }
   const std::uint64_t number = next_++;
   Screen& screen = screens_[number];
-  screen = {web_socket, guest->account, role, 0, client::boot_now(), request};
+  screen = {web_socket, user->account, role, 0, client::boot_now(), request};
   web_socket->on_text = [this, number](std::string_view text) { hear(number, text); };
   web_socket->on_close = [this, number] {
     const auto at = screens_.find(number);
     if (at == screens_.end()) return;
-    User* mine = login_service_.guest_named(at->second.account);
-    if (mine) mine->seat->leave(at->second.listener);
+    User* mine = login_service_.user_named(at->second.account);
+    if (mine) mine->connection->leave(at->second.listener);
     screens_.erase(at);
   };
   const std::weak_ptr<WebSocket> there = web_socket;
@@ -48,7 +48,7 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
     }
   };
   const LogIndex from{number_in(request.value("from"), 0)};
-  screen.listener = guest->seat->listen({role, tell}, from);
+  screen.listener = user->connection->listen({role, tell}, from);
 }
 
 /// A browser's sign of life. It counts its lease from when it sent that.
@@ -60,8 +60,8 @@ void Screens::hear(std::uint64_t number, std::string_view text) {
   const BootTime now = client::boot_now();
   screen.heard = now;
   Login* login = login_service_.login(screen.request);
-  User* guest = login ? login_service_.guest_of(*login) : nullptr;
-  if (!guest) {
+  User* user = login ? login_service_.user_of(*login) : nullptr;
+  if (!user) {
     screen.web->send(Json{{"op", "logged_out"}}.dump());
     return screen.web->close();
   }
@@ -72,7 +72,7 @@ void Screens::hear(std::uint64_t number, std::string_view text) {
                  {"mark", mark != beat.end() && mark->is_number() ? *mark : Json()},
                  {"now", views::iso_utc(utc_now())},
                  {"locked", login->is_locked}};
-  if (const auto left = guest->seat->holds_for(screen.role)) answer["holds_ms"] = left->value;
+  if (const auto left = user->connection->holds_for(screen.role)) answer["holds_ms"] = left->value;
   screen.web->send(answer.dump());
 }
 

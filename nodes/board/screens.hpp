@@ -16,8 +16,8 @@ namespace vigie::board {
 
 class Screens {
  public:
-  Screens(LoginService& reception, const DirectoryCache& names)
-      : login_service_(reception), names_(names) {}
+  Screens(LoginService& login_service, const DirectoryCache& names)
+      : login_service_(login_service), names_(names) {}
 
   void open(const WebRequest& request, const std::shared_ptr<WebSocket>& web_socket);
   /// Once a second: who is silent is asked, and in the end let go.

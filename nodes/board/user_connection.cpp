@@ -20,16 +20,16 @@ Desk desk_of(Role role) {
 }
 
 constexpr const char* mode_names[] = {"off", "free", "away", "rest"};
-constexpr Millis question_patience{10'000};
-constexpr Millis desk_lasts{5'000};  ///< a page that is loaded again takes less
-constexpr int rounds_max = 64;       // then others have their turn
+constexpr Millis query_timeout{10'000};
+constexpr Millis session_grace{5'000};  ///< a page that is loaded again takes less
+constexpr int rounds_max = 64;          // then others have their turn
 
 }  // namespace
 
 UserConnection::UserConnection(Loop& loop, const SchemaJson& words, client::ClientOptions options,
                                std::function<SiteId()> site, std::string post)
     : loop_(loop),
-      words_(words),
+      schema_(words),
       options_(std::move(options)),
       site_(std::move(site)),
       post_(std::move(post)) {}
@@ -38,31 +38,31 @@ void UserConnection::open() {
   if (client_) return;
   client_ = std::move(client::Client::make(options_).value());
   client_->on_connection = [this](const client::ConnectionNews& news) {
-    tell_all({{"op", "centre"},
-              {"site", news.site},
-              {"up", news.up},
-              {"text", news.up ? std::string() : vigie::text_of(news.reason, Language::french)}});
-    if (news.up) tell_waiting(client_->welcome().person);
-    if (news.reason.reason.why == Why::key_revoked) tell_waiting(news.reason);
+    broadcast({{"op", "centre"},
+               {"site", news.site},
+               {"up", news.up},
+               {"text", news.up ? std::string() : vigie::text_of(news.reason, Language::french)}});
+    if (news.up) finish_connect(client_->welcome().person);
+    if (news.reason.reason.why == Why::key_revoked) finish_connect(news.reason);
   };
   client_->on_news = [this](const CentreNews& news) {
-    tell_all({{"op", "majority"},
-              {"has_leader", news.has_leader},
-              {"since", news.since ? Json(news.since.value) : Json()}});
+    broadcast({{"op", "majority"},
+               {"has_leader", news.has_leader},
+               {"since", news.since ? Json(news.since.value) : Json()}});
   };
   soon();
 }
 
-void UserConnection::connect(Millis patience, std::function<void(Result<PersonId>)> then) {
+void UserConnection::connect(Millis timeout, std::function<void(Result<PersonId>)> then) {
   open();
   if (client_->is_connected()) return then(client_->welcome().person);
   waiting_.push_back(std::move(then));
-  patience_ = loop_.after(patience, [this] {
-    tell_waiting(Error{Errc::unreachable, client_ ? client_->trouble(Language::french) : ""});
+  connect_timer_ = loop_.after(timeout, [this] {
+    finish_connect(Error{Errc::unreachable, client_ ? client_->trouble(Language::french) : ""});
   });
 }
 
-void UserConnection::tell_waiting(const Result<PersonId>& who) {
+void UserConnection::finish_connect(const Result<PersonId>& who) {
   for (const auto& then : std::exchange(waiting_, {})) then(who);
 }
 
@@ -98,7 +98,7 @@ void UserConnection::ask(QueryKind kind, const std::string& argument,
   const auto answer = [this, number, then = std::move(then)](const QueryReply& reply) {
     if (questions_.erase(number) > 0) then(reply);
   };
-  questions_[number] = loop_.after(question_patience, [answer] {
+  questions_[number] = loop_.after(query_timeout, [answer] {
     QueryReply late;
     late.code = Errc::unreachable;
     answer(late);
@@ -177,7 +177,7 @@ void UserConnection::follow(Watch& watch, const client::Session& session) {
         Json told = {{"op", is_view ? "view" : "events"}, {"cursor", cursor.value}};
         const bool is_his = role == Role::reader && desks_[role].session == mine;
         if (is_his) told["mode"] = mode_names[static_cast<std::size_t>(mine->mode())];
-        told["events"] = words_.events(events);
+        told["events"] = schema_.events(events);
         hear(told);
       },
       session.id());
@@ -204,12 +204,12 @@ void UserConnection::leave(std::uint64_t number) {
   if (client_ && at->second.subscription != 0) client_->unsubscribe(at->second.subscription);
   listeners_.erase(at);
   if (!client_) return;
-  closing_[role] = loop_.after(desk_lasts, [this, role] { close_desk(role); });
+  closing_[role] = loop_.after(session_grace, [this, role] { close_session(role); });
   soon();
 }
 
 /// Nobody looks at it: a reader is offered nothing more, and what is in hand goes with its lease.
-void UserConnection::close_desk(Role role) {
+void UserConnection::close_session(Role role) {
   const bool is_shown = std::any_of(listeners_.begin(), listeners_.end(), [&](const auto& entry) {
     return entry.second.listener.role == role;
   });
@@ -217,7 +217,7 @@ void UserConnection::close_desk(Role role) {
   client::Session* mine = at == desks_.end() ? nullptr : at->second.session;
   if (is_shown || !mine || !client_) return;
   if (mine->unanswered() > 0) {
-    closing_[role] = loop_.after(desk_lasts, [this, role] { close_desk(role); });
+    closing_[role] = loop_.after(session_grace, [this, role] { close_session(role); });
     return;
   }
   if (role == Role::reader && !mine->exam()) mine->send(Detach{});
@@ -226,7 +226,7 @@ void UserConnection::close_desk(Role role) {
   if (client_) client_->forget(*mine);
 }
 
-void UserConnection::sit_at(const std::string& post) {
+void UserConnection::set_post(const std::string& post) {
   if (post.empty() || std::exchange(post_, post) == post || !listeners_.empty()) return;
   rest();
 }
@@ -244,7 +244,7 @@ bool UserConnection::rest() {
   for (const auto& [role, desk] : desks_) {
     if (desk.session && desk.session->unanswered() > 0) return false;
   }
-  frames_ = news_ = timer_ = pumping_ = patience_ = {};
+  frames_ = news_ = timer_ = pumping_ = connect_timer_ = {};
   closing_.clear();
   desks_.clear();
   client_.reset();
@@ -260,7 +260,7 @@ void UserConnection::tell(Role role, const Json& what) {
   }
 }
 
-void UserConnection::tell_all(const Json& what) {
+void UserConnection::broadcast(const Json& what) {
   const auto all = listeners_;
   for (const auto& [number, watch] : all) watch.listener.hear(what);
 }

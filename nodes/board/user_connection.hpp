@@ -32,9 +32,9 @@ class UserConnection {
   UserConnection& operator=(const UserConnection&) = delete;
 
   /// `then` hears once who this is by the directory, or why no centre lets them in.
-  void connect(Millis patience, std::function<void(Result<PersonId>)> then);
+  void connect(Millis timeout, std::function<void(Result<PersonId>)> then);
   /// From the next session on; at once where nobody looks at the one before.
-  void sit_at(const std::string& post);
+  void set_post(const std::string& post);
   bool is_up() const { return client_ && client_->is_connected(); }
   client::Client* client() { return client_.get(); }
 
@@ -73,15 +73,15 @@ class UserConnection {
   void pump();
   void soon();
   client::Session& session(Role role);
-  void close_desk(Role role);
-  void tell_waiting(const Result<PersonId>& who);
+  void close_session(Role role);
+  void finish_connect(const Result<PersonId>& who);
   client::SessionHandler handler(Role role);
   void follow(Watch& watch, const client::Session& session);
   void tell(Role role, const Json& what);
-  void tell_all(const Json& what);
+  void broadcast(const Json& what);
 
   Loop& loop_;
-  const SchemaJson& words_;
+  const SchemaJson& schema_;
   client::ClientOptions options_;
   std::function<SiteId()> site_;
   std::string post_;
@@ -93,7 +93,7 @@ class UserConnection {
   std::map<std::uint64_t, Waiting> questions_;                  ///< without an answer so far
   std::uint64_t next_question_ = 1;
   std::map<Role, Waiting> closing_;  ///< desks that nobody shows any more
-  Waiting patience_, frames_, news_, timer_, pumping_;
+  Waiting connect_timer_, frames_, news_, timer_, pumping_;
   std::uint64_t wires_ = 0;  ///< of which connection frames_ and news_ are
 };
 

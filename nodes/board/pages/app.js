@@ -3,8 +3,8 @@
 import {notificationPermission, setScreenTitle, useAlarm, useWakefulTab} from './common/alarms.js';
 import {flushDrafts, restoreDrafts} from './common/drafts.js';
 import {keySettings, knownKeys} from './common/keys.js';
-import {language, placeName, say, setLanguage} from './common/labels.js';
-import {actAs, call, Link, watchDoor} from './common/link.js';
+import {language, placeName, setLanguage, tr} from './common/labels.js';
+import {actAs, call, Link, onAccessDenied} from './common/link.js';
 import {useIsSoundBlocked} from './common/sound.js';
 import {age, Button, clock, Dialog, h, Trouble, useAction, useTicks} from './common/ui.js';
 import {Locked, LogIn} from './login.js';
@@ -49,9 +49,9 @@ class Guarded extends React.Component {
   render() {
     if (!this.state.text) return this.props.children;
     return h(
-        'div', {className: 'panel empty', role: 'alert'}, h('p', null, say('broken')),
+        'div', {className: 'panel empty', role: 'alert'}, h('p', null, tr('broken')),
         h('p', {className: 'soft'}, this.state.text),
-        h(Button, {label: say('begin_anew'), kind: 'main', onClick: () => location.reload()}));
+        h(Button, {label: tr('begin_anew'), kind: 'main', onClick: () => location.reload()}));
   }
 }
 
@@ -71,7 +71,7 @@ function Desk({me}) {
   React.useEffect(() => {
     if (!role) return undefined;
     location.hash = role;
-    setScreenTitle(`${say('role_' + role)} · Vigie`);
+    setScreenTitle(`${tr('role_' + role)} · Vigie`);
     const fresh = new Link(role);
     setLink(fresh);
     return () => fresh.close();
@@ -79,11 +79,11 @@ function Desk({me}) {
   useWakefulTab();
   const isThere = !!screen && screen.role === role && !!link && link.role === role;
   return h(
-      React.Fragment, null, h('a', {className: 'skip', href: '#screen'}, say('role_' + role)),
+      React.Fragment, null, h('a', {className: 'skip', href: '#screen'}, tr('role_' + role)),
       h(Bar, {me, link, role, roles: mine.map(([one]) => one), onRole: setRole}),
       h('main', {id: 'screen', tabIndex: -1},
         isThere && screen ? h(Guarded, {key: role}, h(screen.part, {me, link})) :
-                            h('p', {className: 'empty'}, say(role ? 'loading' : 'no_roles'))));
+                            h('p', {className: 'empty'}, tr(role ? 'loading' : 'no_roles'))));
 }
 
 /**
@@ -96,10 +96,10 @@ function Bar({me, link, role, roles, onRole}) {
   return h(
       React.Fragment, null,
       h('header', {className: 'bar'},
-        h('h1', null, 'VIGIE ', roles.length < 2 && say('role_' + role)),
+        h('h1', null, 'VIGIE ', roles.length < 2 && tr('role_' + role)),
         roles.length > 1 && roles.map((one) => h(Button, {
                                         key: one,
-                                        label: say('role_' + one),
+                                        label: tr('role_' + one),
                                         isPressed: one === role,
                                         onClick: () => onRole(one)
                                       })),
@@ -107,15 +107,15 @@ function Bar({me, link, role, roles, onRole}) {
           [me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')),
         h('span', {className: 'end'},
           link && link.state.up && link.state.centre &&
-              h('span', {className: 'ok'}, `${say('link_ok')} (${link.state.centre})`),
+              h('span', {className: 'ok'}, `${tr('link_ok')} (${link.state.centre})`),
           h(NotificationSwitch), h('time', null, clock(link ? link.now() : Date.now())),
-          h(Button, {label: say('menu'), onClick: () => setIsOpen(true)}))),
+          h(Button, {label: tr('menu'), onClick: () => setIsOpen(true)}))),
       link && h(Banner, {link}), isOpen && h(Menu, {onClose: () => setIsOpen(false)}));
 }
 
 function NotificationSwitch() {
   const permission = notificationPermission();
-  const label = say('notifications_' + permission);
+  const label = tr('notifications_' + permission);
   if (permission === 'default')
     return h(Button, {label, onClick: () => Notification.requestPermission()});
   return permission === 'denied' ? h('span', {className: 'who'}, label) : null;
@@ -125,7 +125,7 @@ function NotificationSwitch() {
 function SoundBanner() {
   return useIsSoundBlocked() &&
       h('div', {className: 'banner floating', role: 'alert', 'data-region': 'sound-blocked'},
-        say('sound_blocked'));
+        tr('sound_blocked'));
 }
 
 /**
@@ -141,17 +141,17 @@ function Banner({link}) {
   /** @type {any} */
   let text = null;
   if (!state.up && !isNew) {
-    text = say('link_lost', old);
+    text = tr('link_lost', old);
   } else if (state.lost) {
     text =
-        h(React.Fragment, null, say('desk_lost', state.lost), ' ',
-          h(Button, {label: say('take_back'), onClick: () => location.reload()}));
+        h(React.Fragment, null, tr('desk_lost', state.lost), ' ',
+          h(Button, {label: tr('take_back'), onClick: () => location.reload()}));
   } else if (!state.majority) {
-    text = say('cut_off', state.since ? age(link.now() - state.since) : '?');
+    text = tr('cut_off', state.since ? age(link.now() - state.since) : '?');
   }
   if (text) return h('div', {className: 'banner', role: 'alert'}, text);
   if (state.up && !state.centreUp)
-    return h('div', {className: 'banner calm', role: 'status'}, say('centre_lost', state.centre));
+    return h('div', {className: 'banner calm', role: 'status'}, tr('centre_lost', state.centre));
   return null;
 }
 
@@ -175,13 +175,13 @@ function Menu({onClose}) {
   };
   const lock = () => { call('lock', {}).then(() => call('me')).then(onClose, onClose); };
   const actions = [
-    h(Button, {key: 'lock', label: say('lock'), onClick: lock}),
-    h(Button, {key: 'language', label: say('language'), onClick: otherLanguage}),
-    h(Button, {key: 'leave', label: say('log_out'), onClick: leave})
+    h(Button, {key: 'lock', label: tr('lock'), onClick: lock}),
+    h(Button, {key: 'language', label: tr('language'), onClick: otherLanguage}),
+    h(Button, {key: 'leave', label: tr('log_out'), onClick: leave})
   ];
   return h(
-      Dialog, {title: say('menu'), onClose, actions}, h('h3', null, say('keys')),
-      h('p', null, say('keys_how')),
+      Dialog, {title: tr('menu'), onClose, actions}, h('h3', null, tr('keys')),
+      h('p', null, tr('keys_how')),
       h('table', null,
         h('tbody', null,
           ...all.map(
@@ -189,7 +189,7 @@ function Menu({onClose}) {
                   h('tr', {key: one.key}, h('td', null, h('kbd', null, one.key.toUpperCase())),
                     h('td', null, one.label))))),
       h('label', null, h('input', {type: 'checkbox', checked: isSingle, onChange: change}), ' ',
-        say('keys_single')),
+        tr('keys_single')),
       h(Trouble, {text: state.text}));
 }
 
@@ -234,7 +234,7 @@ function Board() {
     }, (error) => deny(error.code || 'unreachable'));
   };
   React.useEffect(() => {
-    watchDoor(deny);
+    onAccessDenied(deny);
     look();
   }, []);
   const {code} = access;
@@ -248,12 +248,12 @@ function Board() {
     document.body.dataset.person = me ? me.name : '';
     if (!me) setScreenTitle('Vigie');
   }, [me]);
-  useAlarm(code === 'log_in' && pagePerson ? say('logged_out') : '', 'once');
+  useAlarm(code === 'log_in' && pagePerson ? tr('logged_out') : '', 'once');
   return h(
       React.Fragment, null, me && h('div', {hidden: !!code}, h(Desk, {me})),
       code === 'log_in' && h(LogIn, {onIn: look}), code === 'locked' && h(Locked, {onOpen: look}),
       (hasFailed || code === 'loading') &&
-          h('p', {className: 'empty'}, say(hasFailed ? 'unreachable' : 'loading')),
+          h('p', {className: 'empty'}, tr(hasFailed ? 'unreachable' : 'loading')),
       me && h(SoundBanner));
 }
 

@@ -1,7 +1,7 @@
 // Logging in, a key of one's own, a locked screen.
 
 import {useAlarmTitles} from './common/alarms.js';
-import {say} from './common/labels.js';
+import {tr} from './common/labels.js';
 import {call} from './common/link.js';
 import {Button, Field, h, Trouble, useAction, useKeys} from './common/ui.js';
 
@@ -31,8 +31,8 @@ export function LogIn({onIn}) {
   };
   return h(
       'main', {className: 'card-dialog'},
-      h('div', {className: 'panel'}, h('h1', null, 'VIGIE · ', say(isNew ? 'enrol' : 'login')),
-        isNew && h('p', null, say('enrol_how')),
+      h('div', {className: 'panel'}, h('h1', null, 'VIGIE · ', tr(isNew ? 'enrol' : 'login')),
+        isNew && h('p', null, tr('enrol_how')),
         h('form', {
           onSubmit: (/** @type {any} */ event) => {
             event.preventDefault();
@@ -40,7 +40,7 @@ export function LogIn({onIn}) {
           }
         },
           h(Field, {
-            label: say('name'),
+            label: tr('name'),
             value: name,
             onChange: setName,
             isFirst: true,
@@ -48,7 +48,7 @@ export function LogIn({onIn}) {
             autoComplete: 'username'
           }),
           h(Field, {
-            label: say('password'),
+            label: tr('password'),
             value: password,
             onChange: setPassword,
             type: 'password',
@@ -56,14 +56,14 @@ export function LogIn({onIn}) {
             autoComplete: isNew ? 'new-password' : 'current-password'
           }),
           !isNew &&
-              h(Field, {label: say('post'), value: post, onChange: setPost, hint: say('post_how')}),
+              h(Field, {label: tr('post'), value: post, onChange: setPost, hint: tr('post_how')}),
           h('div', {className: 'actions'},
             h('button', {className: 'button main', type: 'submit', disabled: state.isBusy},
-              say(isNew ? 'enrol' : 'enter')),
+              tr(isNew ? 'enrol' : 'enter')),
             h(Button,
-              {label: say(isNew ? 'back' : 'first_time'), onClick: () => setIsNew(!isNew)}))),
+              {label: tr(isNew ? 'back' : 'first_time'), onClick: () => setIsNew(!isNew)}))),
         h(Trouble, {text: state.text}),
-        order && h('p', null, say('confirm_key'), h('br'), h('code', null, order))));
+        order && h('p', null, tr('confirm_key'), h('br'), h('code', null, order))));
 }
 
 /**
@@ -90,10 +90,10 @@ export function Locked({onOpen}) {
   }, []);
   const onClose = () => box.current && !box.current.open && raise();
   return h(
-      'dialog', {ref: box, className: 'veil', 'aria-label': say('locked'), onClose},
-      h('div', {className: 'card-dialog panel'}, h('h1', null, say('locked')),
+      'dialog', {ref: box, className: 'veil', 'aria-label': tr('locked'), onClose},
+      h('div', {className: 'card-dialog panel'}, h('h1', null, tr('locked')),
         h('p', {className: 'warn', role: 'status'}, alarms.join(' · ')),
-        h('p', null, say('locked_how')),
+        h('p', null, tr('locked_how')),
         h('form', {
           onSubmit: (/** @type {any} */ event) => {
             event.preventDefault();
@@ -101,7 +101,7 @@ export function Locked({onOpen}) {
           }
         },
           h(Field, {
-            label: say('password'),
+            label: tr('password'),
             value: password,
             onChange: setPassword,
             type: 'password',
@@ -110,6 +110,6 @@ export function Locked({onOpen}) {
           }),
           h('div', {className: 'actions'},
             h('button', {className: 'button main', type: 'submit', disabled: state.isBusy},
-              say('unlock')))),
+              tr('unlock')))),
         h(Trouble, {text: state.text})));
 }

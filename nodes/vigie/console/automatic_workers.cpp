@@ -87,7 +87,7 @@ class Reading final : public Robot {
   void happened(const Event& event) {
     if (event.session != session_->id()) return;
     if (event.kind == EventKind::reader_changed && !event.text.empty()) {
-      return say("away", {{"text", event.text}}, "noté absent (" + event.text + ')');
+      return emit("away", {{"text", event.text}}, "noté absent (" + event.text + ')');
     }
     if (!event.exam) return;
     const auto written = written_.find(event.exam);
@@ -100,7 +100,8 @@ class Reading final : public Robot {
     } else if (is_taken_away(event.kind)) {
       if (is_in_hand) taken_away(event);
     } else {
-      say("heard",
+      emit(
+          "heard",
           {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
           said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event));
     }
@@ -112,7 +113,7 @@ class Reading final : public Robot {
     if (event.kind == EventKind::read_accepted) return started();
     const Event offer = with_phone(place_, event);
     if (is_new)
-      say("offered", offer_json(place_, offer), offer_line(place_, offer, "examen proposé"));
+      emit("offered", offer_json(place_, offer), offer_line(place_, offer, "examen proposé"));
     if (hand_->sign_at) return;
     const AcceptOffer accept{event.exam, event.epoch};
     session_->send(accept, [this, accept](const Answer& answer) {
@@ -125,14 +126,14 @@ class Reading final : public Robot {
   void started() {
     if (hand_->sign_at) return;
     hand_->sign_at = when_done();
-    say("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->welcome().site_name}},
-        "lecture de " + place_.exam(hand_->exam));
+    emit("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->welcome().site_name}},
+         "lecture de " + place_.exam(hand_->exam));
   }
 
   void taken_away(const Event& event) {
     const std::string exam = place_.exam(event.exam), why = said(event);
-    say("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
-        exam + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")");
+    emit("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
+         exam + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")");
     // What was lost while he read it is signed all the same.
     const bool is_lost = event.kind == EventKind::lease_expired ||
                          event.kind == EventKind::read_taken_over ||
@@ -177,7 +178,7 @@ class Reading final : public Robot {
 
   void end() override {
     detach(*session_);
-    say("detached", {}, "session fermée");
+    emit("detached", {}, "session fermée");
   }
 
   client::Session* session_ = nullptr;
@@ -240,8 +241,8 @@ class Regulating final : public Robot {
     const Protocol* protocol = protocol_for(*place_.directory, card);
     if (!protocol) {
       session_->send(Refuse{card.exam, "aucun protocole pour cette modalité", true});
-      return say("refused_by_rule", request_json(place_, card),
-                 place_.exam(card.exam) + " : aucun protocole");
+      return emit("refused_by_rule", request_json(place_, card),
+                  place_.exam(card.exam) + " : aucun protocole");
     }
     Accept accept;
     accept.exam = card.exam;
@@ -253,12 +254,12 @@ class Regulating final : public Robot {
     session_->send(accept, [this, accept](const Answer& answer) {
       if (answer.code != Errc::ok) return refused(accept, answer);
       const std::string exam = place_.exam(accept.exam), urgency(name_of(accept.urgency));
-      say("accepted",
-          {{"exam", exam},
-           {"protocol", accept.protocol},
-           {"urgency", urgency},
-           {"index", answer.index.value}},
-          exam + " : " + accept.protocol + ", " + urgency);
+      emit("accepted",
+           {{"exam", exam},
+            {"protocol", accept.protocol},
+            {"urgency", urgency},
+            {"index", answer.index.value}},
+           exam + " : " + accept.protocol + ", " + urgency);
       done_one();
     });
   }
@@ -345,8 +346,8 @@ class Acquiring final : public Robot {
     session.send(command, [this, command, exam](const Answer& answer) {
       waiting_.erase(exam);
       if (answer.code != Errc::ok) return refused(command, answer);
-      say("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
-          "images complètes : " + place_.exam(exam));
+      emit("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
+           "images complètes : " + place_.exam(exam));
       done_one();
     });
   }

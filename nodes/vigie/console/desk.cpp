@@ -41,7 +41,7 @@ constexpr Millis patience_for_texts{3000};
 
 int Console::run() {
   if (const auto up = connect(); !up) return complain(up.error());
-  if (is_typed_) sit_down();
+  if (is_typed_) open_input();
   if (const auto begun = begin(); !begun) {
     if (typing_) typing_->close();
     return complain(begun.error());
@@ -61,7 +61,7 @@ int Console::run() {
   if (typing_) typing_->take_last();
   const bool is_unsent = typing_ && typing_->is_writing();
   // Who sits down again goes on with what was in hand when their terminal died.
-  const bool is_hung_up = is_by_hand() && typing_->has_ended();
+  const bool is_hung_up = is_interactive() && typing_->has_ended();
   if (typing_) typing_->close();
   if (!polled) return give_back_texts(complain(polled.error()));
   const bool has_time = !lost_ && is_typed_;
@@ -82,31 +82,31 @@ int Console::give_back_texts(int code) const {
 
 void Console::at_connection(const client::ConnectionNews& news) {
   if (news.up) look_at_kept();
-  if (is_by_hand() && !cut_since_.empty()) return;  // it goes round until somebody leads
+  if (is_interactive() && !cut_since_.empty()) return;  // it goes round until somebody leads
   Worker::at_connection(news);
 }
 
 void Console::at_news(const CentreNews& news) {
   const std::string since = news.has_leader ? std::string() : clock_text(news.since);
   const std::string before = std::exchange(cut_since_, since);
-  if (is_by_hand() && !since.empty() && before == since) return;
+  if (is_interactive() && !since.empty() && before == since) return;
   Worker::at_news(news);
 }
 
 void Console::tell_of_waiting() {
-  if (!is_by_hand()) return;
+  if (!is_interactive()) return;
   for (auto& [number, waiting] : waiting_) {
     if (waiting.is_told || client_->now() - waiting.since < 3_s) continue;
     waiting.is_told = true;
-    say_usage(waiting.text + " : PAS ENCORE FAIT, ce le sera dès que possible si vous restez");
+    emit_usage(waiting.text + " : PAS ENCORE FAIT, ce le sera dès que possible si vous restez");
   }
   for (auto& [report, text] : unsafe_) {
     if (text.is_told || client_->now() - text.since < 6_s) continue;
     text.is_told = true;
-    say_usage(text.text +
-              " : VOTRE TEXTE N'EST ENCORE GARDÉ NULLE PART, restez ; c'est urgent ? "
-              "Téléphonez" +
-              (text.phone.empty() ? "" : " au " + text.phone));
+    emit_usage(text.text +
+               " : VOTRE TEXTE N'EST ENCORE GARDÉ NULLE PART, restez ; c'est urgent ? "
+               "Téléphonez" +
+               (text.phone.empty() ? "" : " au " + text.phone));
   }
 }
 
@@ -146,17 +146,17 @@ void Console::look_at_kept() {
       if (op == "filed") {
         look_at_filed(row);
       } else {
-        say(op, row, text);
+        emit(op, row, text);
       }
     }
   };
-  ask_quietly(QueryKind::kept, person, tell_all);  // an older node does not know it
+  query_quietly(QueryKind::kept, person, tell_all);  // an older node does not know it
 }
 
 /// Another centre kept them: whether they are in the room this one knows too.
 void Console::look_elsewhere(const std::string& site) {
   for (const Json& row : kept_.elsewhere(site)) {
-    ask_quietly(QueryKind::exam, row.value("exam", ""), [this, row](const Json& exam) {
+    query_quietly(QueryKind::exam, row.value("exam", ""), [this, row](const Json& exam) {
       if (!has_report(exam, row.value("report", "")) || !kept_.forget(row)) return;
       tell_filed(row, exam);
     });
@@ -165,13 +165,13 @@ void Console::look_elsewhere(const std::string& site) {
 
 void Console::look_at_filed(const Json& row) {
   const auto tell = [this, row](const Json& exam) { tell_filed(row, exam); };
-  look_up(QueryKind::exam, row.value("exam", ""), tell,
-          [tell](const std::string&) { tell(Json::object()); });
+  query(QueryKind::exam, row.value("exam", ""), tell,
+        [tell](const std::string&) { tell(Json::object()); });
 }
 
 void Console::tell_filed(const Json& row, const Json& exam) {
-  say("filed", row, filed_text(row, exam));
-  if (is_by_hand()) look_at_text(exam, row.value("exam", ""));
+  emit("filed", row, filed_text(row, exam));
+  if (is_interactive()) look_at_text(exam, row.value("exam", ""));
 }
 
 void Console::look_at_texts() {
@@ -202,11 +202,11 @@ std::string Console::texts_file() const {
          std::string(name_of(place_.client.role)) + '-' + to_hex({0, start}).substr(16);
 }
 
-void Console::sit_down() {
+void Console::open_input() {
   ConsoleInput::Desk desk;
   desk.name = place_.name;
-  desk.word = [this](const std::string& line) { obey_line(line); };
-  desk.say = [this](const std::string& text) { say("writing", {{"text", text}}, text); };
+  desk.word = [this](const std::string& line) { execute_line(line); };
+  desk.print = [this](const std::string& text) { emit("writing", {{"text", text}}, text); };
   desk.takes_text = [this](const std::string& word) {
     const auto all = help();
     return std::any_of(all.begin(), all.end(),
@@ -224,30 +224,30 @@ void Console::sit_down() {
   look_at_texts();
 }
 
-void Console::obey_line(const std::string& line) {
-  if (typed_anywhere(line)) return;
+void Console::execute_line(const std::string& line) {
+  if (handle_common_command(line)) return;
   const std::string word = bare_word(line);
   const auto all = help();
   const bool goes_alone =
       std::any_of(all.begin(), all.end(), [&](const Help& h) { return h.word == word; });
-  if (!is_by_hand() || word == line || !goes_alone) return typed(line);
-  say_usage(word + " : ce mot va seul, rien n'est fait");
+  if (!is_interactive() || word == line || !goes_alone) return typed(line);
+  emit_usage(word + " : ce mot va seul, rien n'est fait");
 }
 
 void Console::write(Errand errand, const std::string& begun) {
   static constexpr std::string_view of_file = "--report ";
-  if (begun + ' ' == of_file) return say_usage("--report FICHIER : de quel fichier ?");
+  if (begun + ' ' == of_file) return emit_usage("--report FICHIER : de quel fichier ?");
   if (!begun.starts_with(of_file)) return typing_->write(std::move(errand), begun);
   const auto text = text_in_file(begun.substr(of_file.size()));
-  if (!text) return say_usage(text.error().what);
+  if (!text) return emit_usage(text.error().what);
   typing_->write_whole(std::move(errand), *text);
 }
 
 void Console::leave() {
   const bool is_busy = !unsafe_.empty() || is_waiting_to_type();
-  if (!is_by_hand() && is_busy) return void(leaves_when_safe_ = true);
+  if (!is_interactive() && is_busy) return void(leaves_when_safe_ = true);
   std::string left = unsafe_texts();
-  if (left.empty() && !waiting_.empty() && is_by_hand()) {
+  if (left.empty() && !waiting_.empty() && is_interactive()) {
     left = waiting_.begin()->second.text + " : pas encore fait, perdu si vous partez";
   }
   if (left.empty()) left = left_behind();
@@ -256,43 +256,43 @@ void Console::leave() {
     return;
   }
   is_leaving_ = true;
-  say_usage(left + " (quitter encore : vous partez quand même)");
+  emit_usage(left + " (quitter encore : vous partez quand même)");
 }
 
-bool Console::typed_anywhere(const std::string& line) {
+bool Console::handle_common_command(const std::string& line) {
   const std::string word = line.substr(0, line.find(' '));
   const std::string rest = word.size() < line.size() ? line.substr(word.size() + 1) : "";
   if (word == "quitter") return leave(), true;
   is_leaving_ = false;
-  if (word == "aide" || word == "help") return explain_words(), true;
+  if (word == "aide" || word == "help") return emit_help(), true;
   if (word != "voir" && word != "pourquoi") return word.empty();
-  if (rest.empty()) return say_usage(word + " N : de quel examen ?"), true;
+  if (rest.empty()) return emit_usage(word + " N : de quel examen ?"), true;
   if (word == "voir") {
-    look_up(QueryKind::exam, rest, [this](const Json& row) { show(row); });
+    query(QueryKind::exam, rest, [this](const Json& row) { show(row); });
   } else {
-    look_up(QueryKind::why, rest, [this](const Json& why) { explain(why); });
+    query(QueryKind::why, rest, [this](const Json& why) { explain(why); });
   }
   return true;
 }
 
-void Console::say_if_cut(const Json& reply) const {
+void Console::emit_if_truncated(const Json& reply) const {
   const std::string note = cut_list_note(reply, Language::french);
-  if (!note.empty()) say("cut", {{"matching", reply.value("matching", Json())}}, note);
+  if (!note.empty()) emit("cut", {{"matching", reply.value("matching", Json())}}, note);
 }
 
 void Console::show(const Json& exam) {
   const auto id = place_.directory ? parse_exam_number(*place_.directory, exam.value("exam", ""))
                                    : Result<ExamId>(ExamId{});
   const std::string told = id ? told_of(*id) : std::string();
-  say("seen", exam, exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
+  emit("seen", exam, exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
 }
 
 void Console::explain(const Json& why) {
-  ask_quietly(QueryKind::exam, why.value("exam", ""),
-              [this, why](const Json& exam) { say("seen", why, why_text(why, exam)); });
+  query_quietly(QueryKind::exam, why.value("exam", ""),
+                [this, why](const Json& exam) { emit("seen", why, why_text(why, exam)); });
 }
 
-void Console::explain_words() const {
+void Console::emit_help() const {
   std::vector<Help> all = help();
   const bool any_text =
       std::any_of(all.begin(), all.end(), [](const Help& h) { return h.takes_text; });
@@ -304,22 +304,22 @@ void Console::explain_words() const {
   all.push_back({"voir N", "tout ce qui est su d'un examen, ses comptes rendus"});
   all.push_back({"pourquoi N", "qui le lit et pourquoi, ou ce qu'il attend"});
   all.push_back({"quitter", "fermer le bureau ; deux fois, si un examen est en main"});
-  for (const Help& h : all) say("help", {{"word", h.word}}, h.word + " : " + h.meaning);
+  for (const Help& h : all) emit("help", {{"word", h.word}}, h.word + " : " + h.meaning);
 }
 
-void Console::say_words(const std::string& line) const {
+void Console::emit_commands(const std::string& line) const {
   std::string names;
   for (const Help& h : help()) names += (names.empty() ? "" : " ") + bare_word(h.word);
   const std::string known = "mots : " + names + " voir pourquoi quitter (aide : ce qu'ils font)";
   const std::string word = line.substr(0, line.find(' '));
   const std::string text = word.empty() ? known : "mot inconnu : " + word + ". " + known;
-  say_usage(text);
+  emit_usage(text);
 }
 
 void Console::settle_late(client::Session& session, const std::string& number, bool adopt,
                           std::function<void(bool)> then) {
   const auto wrong = [this, then](const std::string& text) {
-    say_usage(text);
+    emit_usage(text);
     if (then) then(false);
   };
   if (number.empty()) return wrong("de quel examen ?");
@@ -328,46 +328,46 @@ void Console::settle_late(client::Session& session, const std::string& number, b
     for (const Json& report : row.value("reports", Json::array())) {
       if (!id || report.value("kind", "") != "late" || report.value("settled", true)) continue;
       const ReportId late{std::stoull(report.value("report", "0"))};
-      return carry_out(session, SettleLate{*id, late, adopt}, then);
+      return send_and_report(session, SettleLate{*id, late, adopt}, then);
     }
     wrong(number + " : aucun compte rendu tardif n'attend");
   };
-  look_up(QueryKind::exam, number, settle, wrong);
+  query(QueryKind::exam, number, settle, wrong);
 }
 
-void Console::say_age() const {
+void Console::emit_staleness() const {
   if (!is_cut_off() || !is_typed_) return;
-  say("old", {{"since", cut_since_}}, "ceci date de " + cut_since_);
+  emit("old", {{"since", cut_since_}}, "ceci date de " + cut_since_);
 }
 
 void Console::tell_questions(const Json& exam) const {
   for (const Json& note : exam.value("notes", Json::array())) {
     if (note.value("event", "") != name_of(EventKind::info_requested)) continue;
     const std::string text = note.value("text", ""), number = exam.value("exam", "");
-    say("question", {{"exam", number}, {"parent", ""}, {"purpose", ""}, {"text", text}},
-        number + " : demandé à l'hôpital : " + text);
+    emit("question", {{"exam", number}, {"parent", ""}, {"purpose", ""}, {"text", text}},
+         number + " : demandé à l'hôpital : " + text);
   }
 }
 
-void Console::look_up(QueryKind kind, const std::string& argument,
-                      std::function<void(const Json&)> then,
-                      std::function<void(const std::string&)> otherwise) {
+void Console::query(QueryKind kind, const std::string& argument,
+                    std::function<void(const Json&)> then,
+                    std::function<void(const std::string&)> otherwise) {
   client_->query(kind, argument, [this, argument, then, otherwise](const QueryReply& reply) {
     const Json json = json_in(reply);
-    if (json.is_object()) say_age();
+    if (json.is_object()) emit_staleness();
     if (json.is_object()) return then(json);
     const std::string text = argument + " : " + std::string(errc_info(reply.code).french);
     if (otherwise) return otherwise(text);
-    say_usage(text);
+    emit_usage(text);
   });
 }
 
-void Console::say(const std::string& op, Json more, const std::string& text) const {
+void Console::emit(const std::string& op, Json more, const std::string& text) const {
   Json row = {{"op", op}, {"who", place_.name}, {"t", client::boot_now().value}};
   if (more.is_object()) row.update(more);
   if (typing_) typing_->note(field(row, "exam"));
   // Who types at a terminal has their name before them.
-  tell(globals_, row, is_by_hand() ? text : place_.name + " : " + text);
+  tell(globals_, row, is_interactive() ? text : place_.name + " : " + text);
 }
 
 void Console::refused(const Command& command, const Answer& answer) const {
@@ -392,8 +392,8 @@ void Console::send(client::Session& session, Command command, client::Done done)
   });
 }
 
-void Console::carry_out(client::Session& session, Command command,
-                        std::function<void(bool)> then) const {
+void Console::send_and_report(client::Session& session, Command command,
+                              std::function<void(bool)> then) const {
   const Command told = command;
   const Role role = session.wish().role;
   send(session, std::move(command), [this, told, then, role](const Answer& answer) {
@@ -414,40 +414,40 @@ void Console::tell_done(const Command& command, const Answer& answer, Role role)
   const bool is_ultrasound =
       submit && submit->requests.front().modality == Modality::us && !answer.text.empty();
   if (is_ultrasound) {  // whoever called is told at once, and where to go
-    return say("refused_by_rule", {{"exam", number}, {"text", answer.text}},
-               number + " REFUSÉ, une échographie ne se lit pas à distance : " + answer.text);
+    return emit("refused_by_rule", {{"exam", number}, {"text", answer.text}},
+                number + " REFUSÉ, une échographie ne se lit pas à distance : " + answer.text);
   }
   const std::string more = text_of(answer.reason, Language::french);
   if (answer.reason.why == Why::highest_of_hospital) {
-    return say(std::string(name_of(command)), {{"exam", number}, {"index", answer.index.value}},
-               start + more + " ; votre demande leur est transmise");
+    return emit(std::string(name_of(command)), {{"exam", number}, {"index", answer.index.value}},
+                start + more + " ; votre demande leur est transmise");
   }
-  if (std::holds_alternative<TellResult>(command) && is_by_hand()) {
+  if (std::holds_alternative<TellResult>(command) && is_interactive()) {
     remind_of_critical(number, role);
   }
   const auto* urgency = std::get_if<SetUrgency>(&command);
   const bool is_same = urgency && answer.duplicate;
   const auto* revised = std::get_if<ReviseReport>(&command);
   const bool withdraws = revised && revised->kind == ReportKind::withdrawal;
-  say(std::string(name_of(command)), {{"exam", number}, {"index", answer.index.value}},
-      start + (is_same ? "c'est déjà son urgence, rien n'est changé" : said(command)) +
-          (more.empty() ? "" : " ; " + more) +
-          (withdraws ? " ; son auteur en écrit un nouveau : rectifier " + number + " TEXTE" : ""));
+  emit(std::string(name_of(command)), {{"exam", number}, {"index", answer.index.value}},
+       start + (is_same ? "c'est déjà son urgence, rien n'est changé" : said(command)) +
+           (more.empty() ? "" : " ; " + more) +
+           (withdraws ? " ; son auteur en écrit un nouveau : rectifier " + number + " TEXTE" : ""));
 }
 
 /// What was said on the phone is a note; whoever said it knows whether the task is done by it.
 void Console::remind_of_critical(const std::string& exam, Role role) const {
-  ask_quietly(QueryKind::exam, exam, [this, exam, role](const Json& row) {
+  query_quietly(QueryKind::exam, exam, [this, exam, role](const Json& row) {
     if (!has_task(row, TaskKind::critical_result)) return;
     const bool may = may_close(role, name_of(owner_of(TaskKind::critical_result)));
-    say_usage(exam + " : la tâche « " + task_said("critical_result") + " » reste ; " +
-              (may ? task_typed("critical_result", exam) + " : c'est fait"
-                   : "la régulation la clôt, ou l'hôpital qui l'accuse"));
+    emit_usage(exam + " : la tâche « " + task_said("critical_result") + " » reste ; " +
+               (may ? task_typed("critical_result", exam) + " : c'est fait"
+                    : "la régulation la clôt, ou l'hôpital qui l'accuse"));
   });
 }
 
-void Console::obey(client::Session& session, Result<Command> typed,
-                   std::function<void(bool)> then) {
+void Console::execute(client::Session& session, Result<Command> typed,
+                      std::function<void(bool)> then) {
   const auto* revision = typed ? std::get_if<ReviseReport>(&*typed) : nullptr;
   if (typed && revision && typing_) {
     Errand errand{place_.exam(revision->exam), said(*typed) + " de " + place_.exam(revision->exam),
@@ -458,37 +458,37 @@ void Console::obey(client::Session& session, Result<Command> typed,
                       told(done);
                       if (then) then(done);
                     };
-                    const bool adds = written.kind == ReportKind::addendum && is_by_hand();
+                    const bool adds = written.kind == ReportKind::addendum && is_interactive();
                     adds ? add_to_report(session, written, tell)
-                         : carry_out(session, written, tell);
+                         : send_and_report(session, written, tell);
                   }};
     errand.word = word_of(revision->kind) + ' ' + errand.exam;
     errand.critical = revision->critical;
     return write(std::move(errand), revision->text);
   }
   if (typed && !(revision && revision->text.empty())) {
-    return carry_out(session, std::move(*typed), std::move(then));
+    return send_and_report(session, std::move(*typed), std::move(then));
   }
-  say_usage(typed ? "il manque le texte" : typed.error().what);
+  emit_usage(typed ? "il manque le texte" : typed.error().what);
   if (then) then(false);
 }
 
 void Console::add_to_report(client::Session& session, const ReviseReport& addendum,
                             const std::function<void(bool)>& then) {
   const std::string number = place_.exam(addendum.exam);
-  const auto send = [this, &session, addendum, then] { carry_out(session, addendum, then); };
+  const auto send = [this, &session, addendum, then] { send_and_report(session, addendum, then); };
   sent_text(addendum);  // it is nowhere yet
   const auto look = [this, number, then, send, addendum](const Json& exam) {
     if (!has_task(exam, TaskKind::new_report)) return send();
     text_is_safe(addendum);
-    say_usage(number +
-              " : REFUSÉ, son compte rendu est retiré, il n'y a rien à compléter ; "
-              "rectifier " +
-              number + " en écrit un nouveau");
+    emit_usage(number +
+               " : REFUSÉ, son compte rendu est retiré, il n'y a rien à compléter ; "
+               "rectifier " +
+               number + " en écrit un nouveau");
     typing_->is_resumed_by(number, "rectifier " + number);
     then(false);
   };
-  look_up(QueryKind::exam, number, look, [send](const std::string&) { send(); });
+  query(QueryKind::exam, number, look, [send](const std::string&) { send(); });
 }
 
 client::SessionHandler Console::handler() {

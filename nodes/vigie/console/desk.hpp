@@ -45,20 +45,20 @@ class Console : public Worker {
   /// Gives everything back.
   virtual void end() {}
 
-  void say(const std::string& op, Json more, const std::string& text) const override;
+  void emit(const std::string& op, Json more, const std::string& text) const override;
   /// A report is on its way: who leaves before the room has it, or this centre keeps it, is told
   /// so.
   void sent_text(const Command& command) const;
   void text_is_safe(const Command& command) const;
   /// What was typed is not done, and what would be.
-  void say_usage(const std::string& text) const { say("usage", {{"text", text}}, text); }
+  void emit_usage(const std::string& text) const { emit("usage", {{"text", text}}, text); }
   void refused(const Command& command, const Answer& answer) const override;
   /// What the desk knows, in a line; and that it does not know `line`, when something was typed.
-  void say_words(const std::string& line = {}) const;
+  void emit_commands(const std::string& line = {}) const;
   /// @param otherwise Hears what went wrong, in words; without it that is told.
-  void look_up(QueryKind kind, const std::string& argument,
-               std::function<void(const Json& reply)> then,
-               std::function<void(const std::string& wrong)> otherwise = {});
+  void query(QueryKind kind, const std::string& argument,
+             std::function<void(const Json& reply)> then,
+             std::function<void(const std::string& wrong)> otherwise = {});
   /// What was asked of its hospital. @param exam As QueryKind::exam has it.
   void tell_questions(const Json& exam) const;
   /// A centre keeps a signed report of theirs about it, which is on its way.
@@ -67,28 +67,28 @@ class Console : public Worker {
   /// Nobody leads: what this centre shows is of before.
   bool is_cut_off() const { return !cut_since_.empty() && !client_->news().has_leader; }
   /// Prints a note if `reply`, a list of exams, leaves some out.
-  void say_if_cut(const Json& reply) const;
+  void emit_if_truncated(const Json& reply) const;
   /// What is shown next is of before, in a cut.
-  void say_age() const;
+  void emit_staleness() const;
   /// Sends what was typed: as long as it has no answer it is told, and `quitter` says that it is
   /// not done. `done` hears the answer; refused() tells it, `kept` too.
   void send(client::Session& session, Command command, client::Done done) const;
   /// Sends it and says what became of it; `then` hears whether it was done.
-  void carry_out(client::Session& session, Command command,
-                 std::function<void(bool done)> then = {}) const;
+  void send_and_report(client::Session& session, Command command,
+                       std::function<void(bool done)> then = {}) const;
   /// The late report of exam `number` counts from now on, or is only kept (T16b).
   void settle_late(client::Session& session, const std::string& number, bool adopt,
                    std::function<void(bool done)> then = {});
   /// Sends what was typed, once its text is written, or tells what is wrong with it.
-  void obey(client::Session& session, Result<Command> typed,
-            std::function<void(bool done)> then = {});
+  void execute(client::Session& session, Result<Command> typed,
+               std::function<void(bool done)> then = {});
   std::string kept_critical(const std::string& exam) const {
     return typing_ ? typing_->kept_critical(exam) : std::string();
   }
   /// A text for `errand`: `begun` and what follows it, or "--report FILE".
   virtual void write(Errand errand, const std::string& begun);
   /// Somebody types at a terminal, and can be asked what they mean.
-  bool is_by_hand() const { return typing_ && typing_->is_by_hand(); }
+  bool is_interactive() const { return typing_ && typing_->is_interactive(); }
   client::SessionHandler handler() override;
 
   bool is_typed_ = true;  ///< somebody types here, or a program does in his place
@@ -96,12 +96,12 @@ class Console : public Worker {
   int exit_code_ = Exit::ok;  ///< when all went well but for what was typed
 
  private:
-  void sit_down();
+  void open_input();
   std::string texts_file() const;
-  void obey_line(const std::string& line);
+  void execute_line(const std::string& line);
   /// Words that every desk knows.
-  bool typed_anywhere(const std::string& line);
-  void explain_words() const;
+  bool handle_common_command(const std::string& line);
+  void emit_help() const;
   void show(const Json& exam);
   void explain(const Json& why);
   /// Asks this centre what it keeps of theirs, and tells.

@@ -58,7 +58,7 @@ class Organiser : public Console {
         if (is_answer || rings(event)) ring(event);
       }
     });
-    say_words();
+    emit_commands();
     return {};
   }
 
@@ -90,13 +90,13 @@ class Organiser : public Console {
     if (event.kind == EventKind::exam_without_reader) unread_ = {event.exam, event.index};
     const bool has_duty = event.by == place_.client.person;
     if (event.kind == EventKind::duty_taken && std::exchange(has_duty_, has_duty) && !has_duty) {
-      say_usage("\aLA GARDE N'EST PLUS À VOUS");
+      emit_usage("\aLA GARDE N'EST PLUS À VOUS");
     }
     if (event.kind != EventKind::shift_missed) {
-      return say_ring(ring_of(event, place_, plan_.role));
+      return emit_alert(ring_of(event, place_, plan_.role));
     }
     ask_roster(1, [this, event](const Json& shifts) {
-      say_ring(ring_of(event, place_, plan_.role, shifts));
+      emit_alert(ring_of(event, place_, plan_.role, shifts));
     });
   }
 
@@ -104,14 +104,14 @@ class Organiser : public Console {
   void look_at_late() {
     look_at_late_ = client_->now() + 60_s;
     if (is_cut_off() || !client_->is_connected()) return;
-    ask_quietly(QueryKind::exams, "late", [this](const Json& reply) {
+    query_quietly(QueryKind::exams, "late", [this](const Json& reply) {
       for (const Ring& one : late_.take(reply.value("exams", Json::array()))) {
-        say("late", one.row, one.text);
+        emit("late", one.row, one.text);
       }
     });
   }
 
-  void say_ring(const Ring& ring) { say("rings", ring.row, ring.text); }
+  void emit_alert(const Ring& ring) { emit("rings", ring.row, ring.text); }
 
   /// First what the desk opens with, then what was said on the command line, one after the other.
   void work(BootTime now) override {
@@ -149,16 +149,16 @@ class Organiser : public Console {
     } else if (auto command = command_in(line, plan_.role, place_)) {
       const auto* direct = *command ? std::get_if<Direct>(&**command) : nullptr;
       if (direct) return give(*direct);
-      obey(*session_, std::move(*command), [this](bool done) { end_step(done); });
+      execute(*session_, std::move(*command), [this](bool done) { end_step(done); });
     } else {
       end_step(false);
-      say_words(line);
+      emit_commands(line);
     }
   }
 
   void wrong(const std::string& what) {
     end_step(false);
-    say_usage(what);
+    emit_usage(what);
   }
 
   void end_step(bool done) {
@@ -167,7 +167,7 @@ class Organiser : public Console {
   }
 
   void act(Command command) {
-    carry_out(*session_, std::move(command), [this](bool done) { end_step(done); });
+    send_and_report(*session_, std::move(command), [this](bool done) { end_step(done); });
   }
 
   /// `then` hears what the reply has under `key`; nullptr: the whole reply.
@@ -179,7 +179,7 @@ class Organiser : public Console {
       then(reply[key]);
     };
     const std::size_t asked = argument.size() + std::string_view(" : ").size();
-    look_up(kind, argument, take, [this, asked](const std::string& what) {
+    query(kind, argument, take, [this, asked](const std::string& what) {
       wrong(what.substr(asked));  // that is a word of programs
     });
   }
@@ -190,11 +190,11 @@ class Organiser : public Console {
       if (answer.code != Errc::ok) return refused(command, answer), end_step(false);
       const std::string number = place_.exam(command.exam);
       const auto tell = [this, command, number, index = answer.index](const Json& exam) {
-        say(std::string(name_of(Command(command))), {{"exam", number}, {"index", index.value}},
-            number + " : " + directed(exam, place_.person(command.reader)));
+        emit(std::string(name_of(Command(command))), {{"exam", number}, {"index", index.value}},
+             number + " : " + directed(exam, place_.person(command.reader)));
         end_step(true);
       };
-      look_up(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
+      query(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
     });
   }
 
@@ -214,7 +214,7 @@ class Organiser : public Console {
     if (!offered.empty()) text += ", proposée à " + offered;
     const std::string lost = duty.value("lost_since", "");
     if (!lost.empty()) text += ", injoignable depuis " + lost;
-    say("duty", duty, text);
+    emit("duty", duty, text);
   }
 
   void look_at_duty() {
@@ -244,7 +244,7 @@ class Organiser : public Console {
         const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
         if (id) command.seen.push_back(*id);
       }
-      carry_out(*session_, std::move(command), [this](bool done) {
+      send_and_report(*session_, std::move(command), [this](bool done) {
         if (!done || !plan_.hands_over) return end_step(done);
         list("open");
       });
@@ -269,10 +269,10 @@ class Organiser : public Console {
 
   void show_roster(const Json& shifts) {
     for (const Json& row : shifts) {
-      say("shift", row,
-          shift_text(place_, shift_in(row)) + ", " + in_french(row.value("state", "")));
+      emit("shift", row,
+           shift_text(place_, shift_in(row)) + ", " + in_french(row.value("state", "")));
     }
-    if (shifts.empty()) say("empty", {}, "rien au tableau : lit qui vient");
+    if (shifts.empty()) emit("empty", {}, "rien au tableau : lit qui vient");
   }
 
   /// What the hours are taken for is shown before they are sent.
@@ -283,19 +283,19 @@ class Organiser : public Console {
     if (const auto* change = std::get_if<SetShift>(&**command)) {
       const std::string before = shift_text(place_, change->before);
       const std::string after = shift_text(place_, change->after);
-      say("shift", {{"before", before}, {"after", after}}, before + " -> " + after);
+      emit("shift", {{"before", before}, {"after", after}}, before + " -> " + after);
       const UtcTime now = utc_now();
       const auto is_on = [now](const Shift& s) { return s.from <= now && now < s.until; };
       begins_to_bind = is_on(change->after) && std::none_of(roster.begin(), roster.end(), is_on);
     }
-    if (begins_to_bind && is_by_hand() && std::exchange(shown_, line) != line) {
+    if (begins_to_bind && is_interactive() && std::exchange(shown_, line) != line) {
       return wrong(
           "rien n'est fait : le tableau est vide en ce moment, et lit qui vient. Avec cette "
           "garde, QUI N'Y EST PAS NE REÇOIT PLUS RIEN. La même ligne encore : c'est voulu");
     }
-    carry_out(*session_, **command, [this, begins_to_bind](bool done) {
+    send_and_report(*session_, **command, [this, begins_to_bind](bool done) {
       if (done && begins_to_bind) {
-        say("binds", {}, "le tableau était vide : qui n'y est pas ne reçoit plus rien (renfort)");
+        emit("binds", {}, "le tableau était vide : qui n'y est pas ne reçoit plus rien (renfort)");
       }
       end_step(done);
     });
@@ -306,14 +306,14 @@ class Organiser : public Console {
   void ask_exams(const std::string& filter, std::function<void(const Json&)> then) {
     ask(QueryKind::exams, filter, nullptr, [this, then = std::move(then)](const Json& reply) {
       then(most_urgent_first(reply));
-      say_if_cut(reply);
+      emit_if_truncated(reply);
     });
   }
 
   void list(const std::string& filter) {
     ask_exams(filter, [this](const Json& rows) {
       for (const Json& row : rows) show(row);
-      if (rows.empty()) say("empty", {}, "rien");
+      if (rows.empty()) emit("empty", {}, "rien");
       if (plan_.hands_over) keep_all(rows);
       end_step(true);
     });
@@ -340,11 +340,11 @@ class Organiser : public Console {
     // The desk of a site lead has no word for them.
     const Role hearer = plan_.role == Role::site_lead ? Role::site_lead : Role::duty_head;
     for (const Json& task : tasks_of(row)) text += " | " + task_text(task, exam, phone, hearer);
-    say("exam", row, text);
+    emit("exam", row, text);
   }
 
   std::string left_behind() const override {
-    return has_duty_ && is_by_hand() ? "la garde est à vous (passer PERSONNE)" : std::string();
+    return has_duty_ && is_interactive() ? "la garde est à vous (passer PERSONNE)" : std::string();
   }
 
   void end() override {

@@ -64,7 +64,7 @@ void ReaderConsole::typed(const std::string& line) {
   else if (told)
     ask(std::move(*told));
   else if (!is_of_hand(verb))
-    say_words(line);
+    emit_commands(line);
   else if (!hand_)
     without_hand(verb, line);
   else
@@ -80,7 +80,8 @@ void ReaderConsole::without_hand(const std::string& verb, const std::string& lin
     if (verb.starts_with("preliminaire")) {
       return write_preliminary(held_now(held), text, verb != "preliminaire");
     }
-    const Critical typed = verb == "signer" ? Critical{{}, text} : critical_in(text, is_by_hand());
+    const Critical typed =
+        verb == "signer" ? Critical{{}, text} : critical_in(text, is_interactive());
     return write_late(held, typed.text, typed.code);
   }
   // Nobody waits until the desk knows what is in hand.
@@ -89,14 +90,14 @@ void ReaderConsole::without_hand(const std::string& verb, const std::string& lin
     if (early_until_ == BootTime{}) early_until_ = client_->now() + 10_s;
     return early_.push_back(line);
   }
-  if (is_text && !is_by_hand()) exit_code_ = Exit::refused;
-  say("nothing", {}, verb + " : aucun examen en main");
+  if (is_text && !is_interactive()) exit_code_ = Exit::refused;
+  emit("nothing", {}, verb + " : aucun examen en main");
 }
 
 void ReaderConsole::ask(Result<Command> typed) {
   const auto* read = typed ? std::get_if<AskRead>(&*typed) : nullptr;
   const ExamId exam = read ? read->exam : ExamId{};
-  obey(*session_, std::move(typed), [this, exam](bool done) {
+  execute(*session_, std::move(typed), [this, exam](bool done) {
     if (done && exam) news_.asked(place_.exam(exam));
   });
 }
@@ -110,35 +111,35 @@ bool ReaderConsole::is_of_hand(const std::string& verb) {
 
 void ReaderConsole::of_hand(const std::string& verb, const std::string& rest) {
   const bool needs_more = verb == "decliner" || verb == "manque";
-  if (rest.empty() && needs_more) return say_usage(verb + " : il manque ce qui suit (aide)");
-  if (hand_->signing) return say_usage(verb + " : la signature est en route");
+  if (rest.empty() && needs_more) return emit_usage(verb + " : il manque ce qui suit (aide)");
+  if (hand_->signing) return emit_usage(verb + " : la signature est en route");
   const bool is_wanted = wanted_ && wanted_ != hand_->exam && hand_->accepted &&
                          (rest.empty() || as_exam_number(rest) == place_.exam(wanted_));
   if (verb == "accepter" && is_wanted) {
-    return say_usage("accepter : aparte d'abord, le vôtre attend alors");
+    return emit_usage("accepter : aparte d'abord, le vôtre attend alors");
   }
   if (verb == "accepter" && hand_->accepted && rest.empty()) {
-    return say_usage(place_.exam(hand_->exam) + " est déjà en lecture");
+    return emit_usage(place_.exam(hand_->exam) + " est déjà en lecture");
   }
   const std::string doubt = doubt_about(verb, rest, place_.exam(hand_->exam));
   const bool names_another =  // whoever pipes words in may name an exam, too
       verb == "accepter" && place_.directory && typed_exam_number(*place_.directory, rest);
-  if (!doubt.empty() && (is_by_hand() || names_another)) return say_usage(doubt);
+  if (!doubt.empty() && (is_interactive() || names_another)) return emit_usage(doubt);
   if (verb == "accepter") return accept();
   if (verb == "decliner") return decline(rest);
-  if (verb == "aparte") return carry_out(*session_, Suspend{hand_->exam, hand_->epoch});
-  if (!hand_->accepted) return say_usage(verb + " : acceptez-le d'abord (accepter)");
+  if (verb == "aparte") return send_and_report(*session_, Suspend{hand_->exam, hand_->epoch});
+  if (!hand_->accepted) return emit_usage(verb + " : acceptez-le d'abord (accepter)");
   if (verb == "renoncer" || verb == "rendre") {
     return leave(Release{hand_->exam, hand_->epoch, rest.empty() ? "rendu" : rest});
   }
   if (verb == "manque") {
-    return carry_out(*session_, WantImages{hand_->exam, hand_->epoch, rest});
+    return send_and_report(*session_, WantImages{hand_->exam, hand_->epoch, rest});
   }
   if (verb.starts_with("preliminaire"))
     return write_preliminary(*hand_, rest, verb != "preliminaire");
   if (verb == "signer" && rest.empty() && !flags_.report.empty()) return sign_file();
   if (verb == "signer") return write_final(rest, {});
-  const Critical typed = critical_in(rest, is_by_hand());
+  const Critical typed = critical_in(rest, is_interactive());
   write_final(typed.text, typed.code);
 }
 
@@ -171,7 +172,7 @@ std::string ReaderConsole::critical_of(const std::string& number, const std::str
 void ReaderConsole::mark_critical(ReviseReport& revision, bool is_critical) const {
   if (revision.kind == ReportKind::withdrawal) return;
   const Critical typed =
-      is_critical ? critical_in(revision.text, is_by_hand()) : Critical{{}, revision.text};
+      is_critical ? critical_in(revision.text, is_interactive()) : Critical{{}, revision.text};
   revision.text = typed.text;
   revision.critical = critical_of(place_.exam(revision.exam), typed.text, typed.code);
 }
@@ -179,12 +180,12 @@ void ReaderConsole::mark_critical(ReviseReport& revision, bool is_critical) cons
 void ReaderConsole::write_preliminary(const Hand& begun_in, const std::string& begun,
                                       bool is_critical) {
   const std::string number = place_.exam(begun_in.exam);
-  const Critical typed = is_critical ? critical_in(begun, is_by_hand()) : Critical{{}, begun};
+  const Critical typed = is_critical ? critical_in(begun, is_interactive()) : Critical{{}, begun};
   const std::string critical = critical_of(number, typed.text, typed.code);
   const auto send = [this, hand = begun_in, critical](const std::string& text, auto told) {
     const Hand now = still(hand);
     const ReportId report{client::draw_id()};
-    carry_out(*session_, Preliminary{now.exam, now.epoch, report, text, critical}, told);
+    send_and_report(*session_, Preliminary{now.exam, now.epoch, report, text, critical}, told);
   };
   const std::string what = "compte rendu préliminaire" + critical_mark(critical) + " de " + number;
   write({number, what, send, critical, "preliminaire"}, typed.text);
@@ -204,9 +205,9 @@ void ReaderConsole::write_final(const std::string& begun, const std::string& cod
 void ReaderConsole::sign_file() {
   const auto text = text_in_file(flags_.report);
   if (text && *text == last_signed_.text && last_signed_.exam != hand_->exam) {
-    return say_usage(flags_.report + " est ce que vous avez signé pour " +
-                     place_.exam(last_signed_.exam) + ". Le signer encore ? signer --report " +
-                     flags_.report);
+    return emit_usage(flags_.report + " est ce que vous avez signé pour " +
+                      place_.exam(last_signed_.exam) + ". Le signer encore ? signer --report " +
+                      flags_.report);
   }
   write_final("--report " + flags_.report, {});
 }
@@ -214,10 +215,10 @@ void ReaderConsole::sign_file() {
 void ReaderConsole::write_late(const std::string& number, const std::string& begun,
                                const std::string& code_typed) {
   const auto exam = typed_exam_number(*place_.directory, number);
-  if (!exam) return say_usage("tardif N TEXTE : de quel examen ?");
-  if (is_by_hand() && is_kept(place_.exam(*exam))) {
-    return say_usage(place_.exam(*exam) + " : signé déjà, et gardé ici ; rectifier " +
-                     place_.exam(*exam) + " TEXTE le remplace");
+  if (!exam) return emit_usage("tardif N TEXTE : de quel examen ?");
+  if (is_interactive() && is_kept(place_.exam(*exam))) {
+    return emit_usage(place_.exam(*exam) + " : signé déjà, et gardé ici ; rectifier " +
+                      place_.exam(*exam) + " TEXTE le remplace");
   }
   const std::string critical = critical_of(place_.exam(*exam), begun, code_typed);
   const auto send = [this, exam = *exam, critical](const std::string& text, auto told) {
@@ -235,14 +236,14 @@ void ReaderConsole::decline(const std::string& why) {
                                                                {"autre", DeclineReason::other}};
   const auto at = reasons.find(why);
   if (at == reasons.end()) {
-    return say_usage("decliner " + why + " : images, competence, conflit ou autre");
+    return emit_usage("decliner " + why + " : images, competence, conflit ou autre");
   }
-  if (hand_->accepted) return say_usage("decliner : vous le lisez ; renoncer MOTIF");
+  if (hand_->accepted) return emit_usage("decliner : vous le lisez ; renoncer MOTIF");
   leave(DeclineOffer{hand_->exam, hand_->epoch, at->second});
 }
 
 void ReaderConsole::leave(const Command& command) {
-  carry_out(*session_, command, [this, epoch = hand_->epoch](bool done) {
+  send_and_report(*session_, command, [this, epoch = hand_->epoch](bool done) {
     if (done && hand_ && hand_->epoch == epoch) hand_.reset();
   });
 }
@@ -259,8 +260,8 @@ void ReaderConsole::set_mode(ReaderMode mode) {
     const std::string then =
         is_busy ? ", mais " + place_.exam(hand_->exam) + " est encore en main (signer ou renoncer)"
                 : std::string();
-    say("mode", {{"mode", name}, {"text", answer.text}},
-        std::string("vous êtes ") + name + then + off);
+    emit("mode", {{"mode", name}, {"text", answer.text}},
+         std::string("vous êtes ") + name + then + off);
   });
 }
 

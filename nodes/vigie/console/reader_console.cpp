@@ -31,9 +31,9 @@ Result<void> ReaderConsole::begin() {
   const auto told = mine.attached;
   mine.attached = [this, told](client::Session& session, const Answer& answer) {
     told(session, answer);
-    const bool is_first = !std::exchange(has_sat_down_, true);
+    const bool is_first = !std::exchange(was_attached_, true);
     if (is_first) session.send(SetReader{mode_, accept_mode()});
-    if (!is_first && mode_ == ReaderMode::away) say_away({});
+    if (!is_first && mode_ == ReaderMode::away) emit_away({});
     if (!answer.exam) news_.look_at_left();
   };
   mine.event = [this](client::Session&, const Event& event) {
@@ -41,7 +41,7 @@ Result<void> ReaderConsole::begin() {
   };
   mine.view = [this](client::Session& session, const std::vector<Event>& view) {
     has_view_ = true;
-    if (has_sat_down_) is_noted(session.mode(), {});
+    if (was_attached_) is_noted(session.mode(), {});
     if (view.empty() && hand_ && !hand_->signing) hand_.reset();
     for (const Event& event : view) happened(with_phone(place_, event));
   };
@@ -52,7 +52,7 @@ Result<void> ReaderConsole::begin() {
   }
   session_ = &client_->open(wished, std::move(mine));
   look_around_at_ = client_->now() + 2_s;  // by then a centre that can has logged them in
-  say_words();
+  emit_commands();
   return {};
 }
 
@@ -89,23 +89,23 @@ void ReaderConsole::is_noted(ReaderMode mode, const std::string& text) {
   if (mode == ReaderMode::off) return void(session_->send(SetReader{mode_, accept_mode()}));
   const ReaderMode before = std::exchange(mode_, mode);
   if (mode == before && text.empty()) return;
-  if (mode != ReaderMode::free) return say_away(text);
-  say("mode", {{"mode", "libre"}, {"text", text}}, "vous êtes de nouveau libre");
+  if (mode != ReaderMode::free) return emit_away(text);
+  emit("mode", {{"mode", "libre"}, {"text", text}}, "vous êtes de nouveau libre");
 }
 
-void ReaderConsole::say_away(const std::string& text) {
+void ReaderConsole::emit_away(const std::string& text) {
   const std::string why = text.empty() ? "" : " (" + noted(text) + ')';
-  say("away", {{"text", text}},
-      "VOUS ÊTES NOTÉ ABSENT" + why + ", rien ne vous est proposé ; libre : vous êtes de retour");
+  emit("away", {{"text", text}},
+       "VOUS ÊTES NOTÉ ABSENT" + why + ", rien ne vous est proposé ; libre : vous êtes de retour");
 }
 
 void ReaderConsole::lease_is_over() {
   if (!hand_ || !hand_->accepted || hand_->signing) return;
   const std::string exam = place_.exam(hand_->exam);
-  say("lease_over", {{"exam", exam}},
-      exam +
-          " : votre bail est échu, un autre peut le recevoir ; ce que vous en écrivez se signe "
-          "quand même");
+  emit("lease_over", {{"exam", exam}},
+       exam +
+           " : votre bail est échu, un autre peut le recevoir ; ce que vous en écrivez se signe "
+           "quand même");
 }
 
 void ReaderConsole::taken_away(const Event& event) {
@@ -129,8 +129,8 @@ void ReaderConsole::taken_away(const Event& event) {
 void ReaderConsole::tell_taken(const Event& event, const std::string& which,
                                const std::string& then) {
   const std::string exam = place_.exam(event.exam), why = said(event);
-  say("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
-      exam + which + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")" + then);
+  emit("taken_away", {{"exam", exam}, {"event", name_of(event.kind)}},
+       exam + which + " n'est plus en main (" + why.substr(0, why.find(" :")) + ")" + then);
 }
 
 std::string ReaderConsole::what_now(const Event& event) const {
@@ -153,24 +153,24 @@ void ReaderConsole::heard(const Event& event) {
   }
   if (event.kind == EventKind::change_acked && event.by == place_.client.person) return;
   if (event.kind == EventKind::report_late) {
-    return ask_quietly(QueryKind::exam, place_.exam(event.exam),
-                       [this](const Json& exam) { tell_beside(exam); });
+    return query_quietly(QueryKind::exam, place_.exam(event.exam),
+                         [this](const Json& exam) { tell_beside(exam); });
   }
   const bool is_new = hand_ && hand_->exam == event.exam && event.card;
   if (is_new) hand_->card = event.card;
   const bool is_vital = event.kind == EventKind::urgency_set && event.urgency == Urgency::p0;
-  say("heard",
-      {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
-      (is_vital ? "\a!! " : "") + said(event) + ' ' + place_.exam(event.exam) + ' ' + noted(event) +
-          (is_new ? " : " + offer_text(place_, *event.card) : ""));
+  emit("heard",
+       {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
+       (is_vital ? "\a!! " : "") + said(event) + ' ' + place_.exam(event.exam) + ' ' +
+           noted(event) + (is_new ? " : " + offer_text(place_, *event.card) : ""));
   if (event.kind == EventKind::procedure_changed && event.card) tell_order(place_.exam(event.exam));
 }
 
 void ReaderConsole::tell_news(const std::string& op, const Json& row, const std::string& text) {
-  say(op, row, text);
+  emit(op, row, text);
   if (op != "heard" || row.value("event", "") != name_of(EventKind::child_read)) return;
-  ask_quietly(QueryKind::exam, row.value("exam", ""),
-              [this](const Json& exam) { tell_opinions(exam); });
+  query_quietly(QueryKind::exam, row.value("exam", ""),
+                [this](const Json& exam) { tell_opinions(exam); });
 }
 
 void ReaderConsole::tell_beside(const Json& exam) {
@@ -178,18 +178,18 @@ void ReaderConsole::tell_beside(const Json& exam) {
     const std::string author = report.value("author", ""), number = exam.value("exam", "");
     const bool waits = report.value("kind", "") == "late" && !report.value("settled", false);
     if (!waits || author == place_.name) continue;
-    say("beside", {{"exam", number}},
-        number + " : un compte rendu signé de " + author + " est gardé à côté (voir " + number +
-            ") ; adopter " + number + " : c'est le bon, ecarter " + number + " : le vôtre compte");
+    emit("beside", {{"exam", number}},
+         number + " : un compte rendu signé de " + author + " est gardé à côté (voir " + number +
+             ") ; adopter " + number + " : c'est le bon, ecarter " + number + " : le vôtre compte");
   }
 }
 
 void ReaderConsole::asked_aside(const Event& event) {
   wanted_ = event.exam;
-  say("asked_aside", offer_json(place_, event),
-      "\a!! UN P0 VOUS EST DEMANDÉ : " + place_.exam(event.exam) +
-          (event.card ? ", " + offer_text(place_, *event.card) : std::string()) +
-          " ; aparte : le vôtre attend, et celui-là vous est proposé s'il n'est pas déjà pris");
+  emit("asked_aside", offer_json(place_, event),
+       "\a!! UN P0 VOUS EST DEMANDÉ : " + place_.exam(event.exam) +
+           (event.card ? ", " + offer_text(place_, *event.card) : std::string()) +
+           " ; aparte : le vôtre attend, et celui-là vous est proposé s'il n'est pas déjà pris");
 }
 
 void ReaderConsole::take(const Event& event) {
@@ -203,20 +203,20 @@ void ReaderConsole::offered(const Event& event) {
   const bool again = hand_ && hand_->exam == event.exam && hand_->epoch == event.epoch;
   take(event);
   if (!again)
-    say("offered", offer_json(place_, event), offer_line(place_, event, "examen proposé"));
+    emit("offered", offer_json(place_, event), offer_line(place_, event, "examen proposé"));
   if (!again) tell_question();
 }
 
 void ReaderConsole::tell_question() {
   const auto tell = [this](const Json& row) {
     const Json asked = question_json(row);
-    if (!asked.is_null()) say("question", asked, question_text(asked));
+    if (!asked.is_null()) emit("question", asked, question_text(asked));
     tell_questions(row);
     tell_opinions(row);
     tell_beside(row);
   };
   tell_order(place_.exam(hand_->exam));
-  ask_quietly(QueryKind::exam, place_.exam(hand_->exam), tell);
+  query_quietly(QueryKind::exam, place_.exam(hand_->exam), tell);
 }
 
 void ReaderConsole::accept() {
@@ -241,15 +241,15 @@ void ReaderConsole::reading(const Event& event) {
   const std::string number = place_.exam(event.exam);
   if (news_.awaits(number)) news_.look_at_readings(number);  // told to nobody while it was aside
   if (is_shown || !event.card) return;
-  say_usage(offer_line(place_, event, event.text == "resumed" ? "repris" : "à lire"));
+  emit_usage(offer_line(place_, event, event.text == "resumed" ? "repris" : "à lire"));
   tell_question();
 }
 
 void ReaderConsole::started() {
   if (hand_->accepted) return;
   hand_->accepted = true;
-  say("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->welcome().site_name}},
-      "lecture de " + place_.exam(hand_->exam));
+  emit("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->welcome().site_name}},
+       "lecture de " + place_.exam(hand_->exam));
 }
 
 void ReaderConsole::work(BootTime now) {
@@ -270,13 +270,13 @@ void ReaderConsole::remind_of_aside(BootTime now) {
   if (!aside_ || hand_) return void(remind_at_ = now + 3_s);
   if (now < remind_at_) return;
   remind_at_ = now + 30_s;
-  ask_quietly(QueryKind::exam, place_.exam(aside_), [this](const Json& exam) {
+  query_quietly(QueryKind::exam, place_.exam(aside_), [this](const Json& exam) {
     const std::string number = exam.value("exam", "");
     const bool is_his =
         exam.value("state", "") == "SUSPENDED" && exam.value("reader", "") == place_.name;
     if (!is_his) return void(aside_ = {});
-    say_usage(number + " est toujours mis de côté, et aucun P0 ne vous est proposé : reprendre " +
-              number);
+    emit_usage(number + " est toujours mis de côté, et aucun P0 ne vous est proposé : reprendre " +
+               number);
   });
 }
 
@@ -327,7 +327,7 @@ void ReaderConsole::not_signed(const Sign& command, const Answer& answer) {
 void ReaderConsole::end() {
   // To leave gives the exam back; a report of it that a centre keeps makes it theirs still.
   if (!has_kept()) detach(*session_);
-  say("detached", {}, "session fermée");
+  emit("detached", {}, "session fermée");
 }
 
 }  // namespace vigie::cli

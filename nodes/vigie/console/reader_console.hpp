@@ -21,7 +21,7 @@ class ReaderConsole : public Console {
   ReaderConsole(const Globals& globals, const ConsoleFlags& flags, Place place)
       : Console(globals, flags, std::move(place)),
         news_({[this](QueryKind kind, const std::string& argument, auto then) {
-                 ask_quietly(kind, argument, then);
+                 query_quietly(kind, argument, then);
                },
                [this](const std::string& op, const Json& row, const std::string& text) {
                  tell_news(op, row, text);
@@ -60,7 +60,7 @@ class ReaderConsole : public Console {
   /// What the room has him down for: by himself, by somebody else, by an offer that he did not
   /// take.
   void is_noted(ReaderMode mode, const std::string& text);
-  void say_away(const std::string& text);
+  void emit_away(const std::string& text);
   void lease_is_over();
   /// Whoever has it now: it is kept, and counts unless another reads it.
   void write_late(const std::string& number, const std::string& begun,
@@ -149,7 +149,7 @@ class ReaderConsole : public Console {
   ReaderMode mode_ = ReaderMode::free;
   Sign last_signed_;
   bool has_view_ = false;            ///< it is known what is in hand
-  bool has_sat_down_ = false;        ///< since then others may have noted him away, and it holds
+  bool was_attached_ = false;        ///< since then others may have noted him away, and it holds
   std::map<ExamId, Epoch> written_;  ///< signed: what a centre that is behind shows of it is old
   std::vector<std::string> early_;   ///< lines from a pipe, before it is known what is in hand
   BootTime early_until_;

@@ -20,7 +20,7 @@ void ReaderConsole::note_order(const Event& event) {
 }
 
 void ReaderConsole::fetch_order(const std::string& number, const std::function<void()>& then) {
-  ask_quietly(QueryKind::exam, number, [this, number, then](const Json& exam) {
+  query_quietly(QueryKind::exam, number, [this, number, then](const Json& exam) {
     Watched& watched = orders_[number];
     watched.order = order_in(exam);
     watched.report = current_report(exam);
@@ -31,8 +31,8 @@ void ReaderConsole::fetch_order(const std::string& number, const std::function<v
 void ReaderConsole::tell_order(const std::string& number) {
   const KnownOrder& order = orders_[number].order;
   if (order.side != Side::none) {
-    say("side", {{"exam", number}, {"side", name_of(order.side)}},
-        number + " : >>> " + side_banner(order.side) + " <<<");
+    emit("side", {{"exam", number}, {"side", name_of(order.side)}},
+         number + " : >>> " + side_banner(order.side) + " <<<");
   }
   if (order.is_changed) tell_change(number);
 }
@@ -41,43 +41,43 @@ void ReaderConsole::tell_change(const std::string& number) {
   Watched& watched = orders_[number];
   watched.shown = watched.order;
   const bool is_in_hand = hand_ && place_.exam(hand_->exam) == number;
-  say("changed",
-      {{"exam", number},
-       {"event", name_of(EventKind::procedure_changed)},
-       {"modality", name_of(watched.order.modality)},
-       {"side", name_of(watched.order.side)},
-       {"procedure", watched.order.procedure}},
-      "\a!! " + number + " : " + change_text(watched.order) + "\n  vu" +
-          (is_in_hand ? "" : ' ' + number) + " : vous en avez pris connaissance");
+  emit("changed",
+       {{"exam", number},
+        {"event", name_of(EventKind::procedure_changed)},
+        {"modality", name_of(watched.order.modality)},
+        {"side", name_of(watched.order.side)},
+        {"procedure", watched.order.procedure}},
+       "\a!! " + number + " : " + change_text(watched.order) + "\n  vu" +
+           (is_in_hand ? "" : ' ' + number) + " : vous en avez pris connaissance");
 }
 
 void ReaderConsole::type_seen(const std::string& rest) {
   const auto named = typed_exam_number(*place_.directory, rest);
-  if (!named && (!rest.empty() || !hand_)) return say_usage("vu N : de quel examen ?");
+  if (!named && (!rest.empty() || !hand_)) return emit_usage("vu N : de quel examen ?");
   const std::string number = place_.exam(named ? *named : hand_->exam);
   if (hand_ && !hand_->accepted && place_.exam(hand_->exam) == number) {
-    return say_usage("vu : acceptez-le d'abord (accepter)");
+    return emit_usage("vu : acceptez-le d'abord (accepter)");
   }
   if (orders_[number].shown) return acknowledge_change(number);
   fetch_order(number, [this, number] {
     if (!orders_[number].order.is_changed)
-      return say_usage(number + " : aucune modification à voir");
+      return emit_usage(number + " : aucune modification à voir");
     tell_change(number);
-    if (!is_by_hand()) acknowledge_change(number);
+    if (!is_interactive()) acknowledge_change(number);
   });
 }
 
 /// It counts at once: a centre that is cut off cannot answer, and still keeps a signed report.
 void ReaderConsole::acknowledge_change(const std::string& number) {
   Watched& watched = orders_[number];
-  if (!watched.shown) return say_usage(number + " : aucune modification à voir");
+  if (!watched.shown) return emit_usage(number + " : aucune modification à voir");
   const KnownOrder shown = *watched.shown;
   watched.seen = shown;
   const AckChange command{{*typed_exam_number(*place_.directory, number), {}, {}},
                           shown.modality,
                           shown.side,
                           shown.procedure};
-  carry_out(*session_, command, [this, number, shown](bool done) {
+  send_and_report(*session_, command, [this, number, shown](bool done) {
     if (done) return;
     fetch_order(number, [this, number, shown] {
       if (!is_same_procedure(orders_[number].order, shown)) tell_change(number);
@@ -91,11 +91,11 @@ void ReaderConsole::tell_opinions(const Json& exam) {
     if (answer.empty() || !told_opinions_.insert(child).second) continue;
     Json row = opinion;
     row["parent"] = exam.value("exam", "");
-    say("opinion", row,
-        exam.value("exam", "") + " : " + in_french(opinion.value("purpose", "")) +
-            "\n  question de " + opinion.value("asked_by", "") + " : " +
-            opinion.value("question", "") + "\n  réponse de " + opinion.value("reader", "") +
-            " : " + answer);
+    emit("opinion", row,
+         exam.value("exam", "") + " : " + in_french(opinion.value("purpose", "")) +
+             "\n  question de " + opinion.value("asked_by", "") + " : " +
+             opinion.value("question", "") + "\n  réponse de " + opinion.value("reader", "") +
+             " : " + answer);
   }
 }
 
@@ -117,7 +117,7 @@ void ReaderConsole::warn_program(const std::string& number, const std::string& t
   const auto warn = [&](const std::string& code, const std::string& what, Json row) {
     row["exam"] = number;
     row["warning"] = code;
-    say("warning", std::move(row), number + " : ATTENTION, " + what);
+    emit("warning", std::move(row), number + " : ATTENTION, " + what);
   };
   if (found.is_respelled) {
     warn("altered", "l'hôpital lira :\n" + found.text, Json{{"text", found.text}});
@@ -134,12 +134,12 @@ void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text
   const std::string number = errand.exam, refusal = review_of({}, text).refusal;
   if (!refusal.empty()) {
     exit_code_ = Exit::refused;
-    say("refused",
-        {{"exam", number},
-         {"code", errc_name(Errc::bad_value)},
-         {"text", refusal},
-         {"why", name_of(Why::rich_text)}},
-        number + " : REFUSÉ, " + refusal);
+    emit("refused",
+         {{"exam", number},
+          {"code", errc_name(Errc::bad_value)},
+          {"text", refusal},
+          {"why", name_of(Why::rich_text)}},
+         number + " : REFUSÉ, " + refusal);
     return told(false);
   }
   if (hand_ && hand_->card && place_.exam(hand_->exam) == number) {
@@ -152,7 +152,7 @@ void ReaderConsole::send_from_pipe(const Errand& errand, const std::string& text
 
 void ReaderConsole::write(Errand errand, const std::string& begun) {
   const std::string number = errand.exam, word = errand.word.substr(0, errand.word.find(' '));
-  if (!is_by_hand()) {
+  if (!is_interactive()) {
     errand.send = [this, plain = errand](const std::string& text, const auto& told) {
       send_from_pipe(plain, text, told);
     };

@@ -37,7 +37,7 @@ std::vector<Help> RegulatorConsole::help() const {
 
 void RegulatorConsole::typed(const std::string& line) {
   const bool is_early = !has_view_ && client_->now() < early_until_;
-  if (is_early && !is_by_hand()) return early_.push_back(line);
+  if (is_early && !is_interactive()) return early_.push_back(line);
   const auto blank = line.find(' ');
   const std::string verb = line.substr(0, blank);
   const std::string rest = blank == std::string::npos ? std::string() : line.substr(blank + 1);
@@ -52,28 +52,28 @@ void RegulatorConsole::typed(const std::string& line) {
     list_tasks();
   } else if (verb == "protocoles") {
     for (const Protocol& p : place_.directory->protocols)
-      say("protocol", {{"code", p.code}}, p.code + " : " + p.name);
+      emit("protocol", {{"code", p.code}}, p.code + " : " + p.name);
   } else if (verb == "prendre") {
     claim(rest);
-  } else if ((verb == "relier" || verb == "meme-patient") && is_by_hand()) {
+  } else if ((verb == "relier" || verb == "meme-patient") && is_interactive()) {
     show_link(line);
   } else if (auto told = command_in(line, role_, place_)) {
     const auto* link = *told ? std::get_if<LinkOrder>(&**told) : nullptr;
-    link ? join(LinkOrder(*link)) : obey(*session_, std::move(*told));
+    link ? join(LinkOrder(*link)) : execute(*session_, std::move(*told));
   } else if (judges && role_ != Role::regulator) {
-    say_usage(verb + " : c'est au régulateur");
+    emit_usage(verb + " : c'est au régulateur");
   } else if (!judges && verb != "question" && verb != "renoncer" && verb != "rendre") {
-    say_words(line);
+    emit_commands(line);
   } else if (!claimed_) {
-    say("nothing", {}, verb + " : aucune demande prise ; prendre N d'abord");
-  } else if (verb == "rendre" && !rest.empty() && is_by_hand()) {
-    say_usage(
+    emit("nothing", {}, verb + " : aucune demande prise ; prendre N d'abord");
+  } else if (verb == "rendre" && !rest.empty() && is_interactive()) {
+    emit_usage(
         "rendre : rien n'est fait. La demande à la file ? renoncer. À l'hôpital ? question, "
         "refuser");
   } else if (verb == "renoncer" || verb == "rendre") {
     act(ReleaseClaim{claimed_->exam});
   } else if (rest.empty()) {
-    say_usage(verb + " : il manque " + (verb == "accepter" ? "le protocole" : "le motif"));
+    emit_usage(verb + " : il manque " + (verb == "accepter" ? "le protocole" : "le motif"));
   } else if (verb == "accepter") {
     accept_typed(rest);
   } else if (verb == "refuser") {
@@ -85,13 +85,13 @@ void RegulatorConsole::typed(const std::string& line) {
 
 void RegulatorConsole::show_link(const std::string& line) {
   const auto typed = command_in(line, role_, place_);
-  if (!typed) return say_words(line);
-  if (!*typed) return obey(*session_, *typed);
+  if (!typed) return emit_commands(line);
+  if (!*typed) return execute(*session_, *typed);
   const LinkOrder link = std::get<LinkOrder>(**typed);
-  look_up(QueryKind::exam, place_.exam(link.exam), [this, line, link](const Json& exam) {
+  query(QueryKind::exam, place_.exam(link.exam), [this, line, link](const Json& exam) {
     const std::string first = exam_line(exam);
     if (link.same) return show_other(line, link, first, place_.exam(link.same));
-    look_up(QueryKind::exams, link.key.number, [this, line, link, first](const Json& reply) {
+    query(QueryKind::exams, link.key.number, [this, line, link, first](const Json& reply) {
       const Json own = wanted_of(reply, hospitals_of(link.key.legal_entity));
       if (own.is_null()) {
         return offer_link(line, link, first, link.key.number + ", dont aucun examen n'est ouvert");
@@ -107,7 +107,7 @@ void RegulatorConsole::show_link(const std::string& line) {
 
 void RegulatorConsole::show_other(const std::string& line, const LinkOrder& link,
                                   const std::string& first, const std::string& other) {
-  look_up(QueryKind::exam, other, [this, line, link, first](const Json& exam) {
+  query(QueryKind::exam, other, [this, line, link, first](const Json& exam) {
     offer_link(line, link, first, exam_line(exam));
   });
 }
@@ -120,7 +120,7 @@ void RegulatorConsole::offer_link(const std::string& line, const LinkOrder& link
     shown_.clear();
     return join(link);
   }
-  say_usage(what + "\nLa même ligne encore : c'est un seul examen");
+  emit_usage(what + "\nLa même ligne encore : c'est un seul examen");
 }
 
 bool RegulatorConsole::wants_its_end(ExamId exam) const {
@@ -135,9 +135,9 @@ bool RegulatorConsole::wants_its_end(ExamId exam) const {
 void RegulatorConsole::join(const LinkOrder& link) {
   const bool ends = wants_its_end(link.exam) || wants_its_end(link.same);
   joining_ = true;
-  obey(*session_, Command(link), [this, exam = link.exam, ends](bool done) {
+  execute(*session_, Command(link), [this, exam = link.exam, ends](bool done) {
     joining_ = false;
-    if (done && ends) carry_out(*session_, Cancel{{exam, {}, {}}, "annulé par l'hôpital"});
+    if (done && ends) send_and_report(*session_, Cancel{{exam, {}, {}}, "annulé par l'hôpital"});
   });
 }
 
@@ -150,9 +150,9 @@ std::set<std::string> RegulatorConsole::hospitals_of(LegalEntityId entity) const
 }
 
 void RegulatorConsole::list_tasks() {
-  look_up(QueryKind::exams, "tasks", [this](const Json& reply) {
+  query(QueryKind::exams, "tasks", [this](const Json& reply) {
     bool any = false;
-    say_if_cut(reply);
+    emit_if_truncated(reply);
     for (Json row : most_urgent_first(reply)) {
       name_phone(row, place_);
       for (const Json& task : tasks_of(row)) {
@@ -163,10 +163,10 @@ void RegulatorConsole::list_tasks() {
         told["exam"] = row.value("exam", "");
         const std::string exam = row.value("exam", "");
         const std::string phone = row.value("callback_phone", "");
-        say("task", told, exam + " : " + task_text(task, exam, phone, role_));
+        emit("task", told, exam + " : " + task_text(task, exam, phone, role_));
       }
     }
-    if (!any) say("empty", {}, "rien à faire");
+    if (!any) emit("empty", {}, "rien à faire");
   });
 }
 
@@ -180,20 +180,20 @@ std::vector<std::shared_ptr<const ExamCard>> RegulatorConsole::cards_waiting() c
 }
 
 void RegulatorConsole::list() {
-  say_age();
+  emit_staleness();
   for (const auto& card : cards_waiting())
-    say("request", request_json(place_, *card), text_of(*card));
+    emit("request", request_json(place_, *card), text_of(*card));
   for (const auto& [exam, card] : at_work_) {
-    say("request", request_json(place_, *card), text_of(*card) + ", prise ou en question");
+    emit("request", request_json(place_, *card), text_of(*card) + ", prise ou en question");
   }
-  if (waiting_.empty() && at_work_.empty()) say("empty", {}, "aucune demande en attente");
+  if (waiting_.empty() && at_work_.empty()) emit("empty", {}, "aucune demande en attente");
 }
 
 void RegulatorConsole::list_announced() {
-  say_age();
+  emit_staleness();
   for (const auto& [exam, card] : announced_)
-    say("announced", request_json(place_, *card), text_of(*card));
-  if (announced_.empty()) say("empty", {}, "aucune annonce");
+    emit("announced", request_json(place_, *card), text_of(*card));
+  if (announced_.empty()) emit("empty", {}, "aucune annonce");
 }
 
 void RegulatorConsole::take_announced(const std::string& number) {
@@ -201,25 +201,25 @@ void RegulatorConsole::take_announced(const std::string& number) {
   const auto at = std::find_if(announced_.begin(), announced_.end(), [&](const auto& one) {
     return number.empty() || (wanted && one.first == *wanted);
   });
-  if (at == announced_.end()) return say("nothing", {}, "aucune annonce " + number);
-  carry_out(*session_, Resume{at->first}, nullptr);
+  if (at == announced_.end()) return emit("nothing", {}, "aucune annonce " + number);
+  send_and_report(*session_, Resume{at->first}, nullptr);
 }
 
 void RegulatorConsole::claim(const std::string& number) {
-  const bool is_any = number.empty() && is_by_hand();
+  const bool is_any = number.empty() && is_interactive();
   const auto all = is_any ? cards_waiting() : cards_named(number);
   if (all.empty()) {
-    return say("nothing", {}, is_any ? "aucune demande en attente" : "aucune demande " + number);
+    return emit("nothing", {}, is_any ? "aucune demande en attente" : "aucune demande " + number);
   }
-  if (all.size() > 1) return say_usage(several_text(all));
+  if (all.size() > 1) return emit_usage(several_text(all));
   const auto& card = all.front();
   send(*session_, Claim{card->exam}, [this, card](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(Claim{card->exam}, answer);
     const auto changed = card_of(card->exam);  // since it was typed
     claimed_ = changed ? *changed : *card;
-    say("claimed", request_json(place_, *claimed_), "prise : " + place_.exam(card->exam));
-    ask_quietly(QueryKind::exam, place_.exam(card->exam),
-                [this](const Json& exam) { tell_questions(exam); });
+    emit("claimed", request_json(place_, *claimed_), "prise : " + place_.exam(card->exam));
+    query_quietly(QueryKind::exam, place_.exam(card->exam),
+                  [this](const Json& exam) { tell_questions(exam); });
   });
 }
 
@@ -255,15 +255,15 @@ void RegulatorConsole::accept_typed(std::string code) {
     const std::string last = code.substr(blank + 1);
     const bool is_urgency = urgency_of(last, accept.urgency);
     if (!is_urgency && protocol_named(*place_.directory, code.substr(0, blank))) {
-      return say("nothing", {}, last + " : l'urgence est p0, p1, p2 ou p3");
+      return emit("nothing", {}, last + " : l'urgence est p0, p1, p2 ou p3");
     }
     if (is_urgency) code.resize(blank);
   }
   const Protocol* protocol = protocol_named(*place_.directory, code);
-  if (!protocol) return say("nothing", {}, "protocole inconnu (protocoles) : " + code);
+  if (!protocol) return emit("nothing", {}, "protocole inconnu (protocoles) : " + code);
   const std::string doubt = doubt_about(*protocol, *claimed_);
-  if (is_by_hand() && !doubt.empty() && std::exchange(shown_, doubt) != doubt) {
-    return say_usage(doubt + ". La même ligne encore : c'est voulu");
+  if (is_interactive() && !doubt.empty() && std::exchange(shown_, doubt) != doubt) {
+    return emit_usage(doubt + ". La même ligne encore : c'est voulu");
   }
   accept.protocol = protocol->code;
   if (protocol->vital) accept.urgency = Urgency::p0;  // whatever was typed
@@ -272,7 +272,7 @@ void RegulatorConsole::accept_typed(std::string code) {
 }
 
 void RegulatorConsole::act(const Command& command) {
-  carry_out(*session_, command, [this, exam = exam_of(command)](bool done) {
+  send_and_report(*session_, command, [this, exam = exam_of(command)](bool done) {
     if (done) be_done_with(exam);
   });
 }

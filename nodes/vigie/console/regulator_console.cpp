@@ -31,7 +31,7 @@ Result<void> RegulatorConsole::begin() {
   };
   session_ = &client_->open(wish(role_, Desk::regulator), std::move(mine));
   early_until_ = client_->now() + 10_s;
-  say_words();
+  emit_commands();
   return {};
 }
 
@@ -46,21 +46,21 @@ void RegulatorConsole::happened(const Event& event) {
   at_work_.erase(event.exam);
   if (!event.card) return;
   waiting_[event.exam] = event.card;
-  if (!is_by_hand()) return tell_request(*event.card, {});  // programs take each as it comes
+  if (!is_interactive()) return tell_request(*event.card, {});  // programs take each as it comes
   if (!request_heading(event).empty()) news_.emplace(event.exam, event);
 }
 
 void RegulatorConsole::tell_request(const ExamCard& card, const std::string& heading,
                                     bool is_left) {
   const bool rings = is_left || has(card.flags, ExamFlag::asked_stat);
-  say("request", request_json(place_, card),
-      (rings ? "\a!! " : "") + (heading.empty() ? "demande :" : heading) + ' ' + text_of(card));
+  emit("request", request_json(place_, card),
+       (rings ? "\a!! " : "") + (heading.empty() ? "demande :" : heading) + ' ' + text_of(card));
 }
 
 void RegulatorConsole::tell_news() {
   for (const auto& [exam, event] : std::exchange(news_, {})) {
     const auto at = waiting_.find(exam);
-    if (at == waiting_.end() || !is_by_hand()) continue;
+    if (at == waiting_.end() || !is_interactive()) continue;
     tell_request(*at->second, request_heading(event), event.kind == EventKind::regulation_overdue);
   }
 }
@@ -73,23 +73,24 @@ void RegulatorConsole::tell_pair(const Event& event, bool is_given) {
 
 void RegulatorConsole::ring(const Event& event) {
   const Ring told = pair_ring_of(event, place_, role_);
-  say("rings", told.row, told.text);
+  emit("rings", told.row, told.text);
   if (event.kind == EventKind::request_amended && event.card) {
-    say("amended", request_json(place_, *event.card), "  " + text_of(*event.card));
+    emit("amended", request_json(place_, *event.card), "  " + text_of(*event.card));
   }
   if (asks_vital(event)) {
-    ask_quietly(QueryKind::exam, place_.exam(event.exam), [this](const Json& exam) {
+    query_quietly(QueryKind::exam, place_.exam(event.exam), [this](const Json& exam) {
       const std::string number = exam.value("exam", "");
       const std::string reason = newest_note(exam, EventKind::urgency_set);
-      say("heard", {{"exam", number}, {"event", name_of(EventKind::urgency_set)}, {"text", reason}},
-          number + ", motif de l'hôpital : " + reason);
+      emit("heard",
+           {{"exam", number}, {"event", name_of(EventKind::urgency_set)}, {"text", reason}},
+           number + ", motif de l'hôpital : " + reason);
     });
   }
   const bool is_about_question =
       event.kind == EventKind::info_overdue || event.kind == EventKind::info_provided;
   if (!is_about_question) return;
-  ask_quietly(QueryKind::exam, place_.exam(event.exam),
-              [this](const Json& exam) { tell_questions(exam); });
+  query_quietly(QueryKind::exam, place_.exam(event.exam),
+                [this](const Json& exam) { tell_questions(exam); });
 }
 
 void RegulatorConsole::refresh_claimed(const Event& event) {
@@ -97,23 +98,23 @@ void RegulatorConsole::refresh_claimed(const Event& event) {
   const Urgency before = std::exchange(*claimed_, *event.card).urgency;
   if (before == claimed_->urgency) return;
   const std::string urgency(name_of(claimed_->urgency)), number = place_.exam(event.exam);
-  say("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", urgency}},
-      '\a' + number + ", que vous avez prise, est " + urgency + " et non plus " +
-          std::string(name_of(before)));
+  emit("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", urgency}},
+       '\a' + number + ", que vous avez prise, est " + urgency + " et non plus " +
+           std::string(name_of(before)));
 }
 
 bool RegulatorConsole::tell_gone(const Event& event, bool is_given) {
   const bool is_mine = claimed_ && claimed_->exam == event.exam;
   const bool is_released =
       is_mine && event.kind == EventKind::regulation_released && !event.text.empty();
-  const bool is_own = is_by_hand() && event.by == place_.client.person;
+  const bool is_own = is_interactive() && event.by == place_.client.person;
   const bool is_gone =
       ends_regulation(event) && !is_own && (is_mine || card_of(event.exam) != nullptr);
   if (!is_released && !is_gone) return false;
   const std::string number = place_.exam(event.exam);
-  say("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", event.text}},
-      number + (is_mine ? " N'EST PLUS À RÉGULER PAR VOUS : " : " n'est plus à réguler : ") +
-          ending_text(event, is_given));
+  emit("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", event.text}},
+       number + (is_mine ? " N'EST PLUS À RÉGULER PAR VOUS : " : " n'est plus à réguler : ") +
+           ending_text(event, is_given));
   return true;
 }
 
@@ -140,8 +141,8 @@ void RegulatorConsole::left_waiting(const Event& event) {
   if (event.card) at_work_[event.exam] = event.card;
   const bool by_other = event.by && event.by != place_.client.person;
   if (!by_other || event.kind != EventKind::regulation_claimed) return;
-  say("taken", {{"exam", place_.exam(event.exam)}, {"by", place_.person(event.by)}},
-      place_.exam(event.exam) + " prise par " + place_.person(event.by));
+  emit("taken", {{"exam", place_.exam(event.exam)}, {"by", place_.person(event.by)}},
+       place_.exam(event.exam) + " prise par " + place_.person(event.by));
 }
 
 void RegulatorConsole::work(BootTime now) {
@@ -154,13 +155,13 @@ void RegulatorConsole::give(ExamId exam, const Accept& accept) {
   send(*session_, accept, [this, exam, accept](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(accept, answer);
     const Protocol* protocol = place_.directory->protocol(accept.protocol);
-    say("accepted",
-        {{"exam", place_.exam(exam)},
-         {"protocol", accept.protocol},
-         {"urgency", name_of(accept.urgency)},
-         {"index", answer.index.value}},
-        place_.exam(exam) + " : " + accept.protocol + ", " + std::string(name_of(accept.urgency)) +
-            (protocol && protocol->vital ? " (protocole vital, toujours p0)" : ""));
+    emit("accepted",
+         {{"exam", place_.exam(exam)},
+          {"protocol", accept.protocol},
+          {"urgency", name_of(accept.urgency)},
+          {"index", answer.index.value}},
+         place_.exam(exam) + " : " + accept.protocol + ", " + std::string(name_of(accept.urgency)) +
+             (protocol && protocol->vital ? " (protocole vital, toujours p0)" : ""));
     be_done_with(exam);
     done_one();
   });

@@ -35,7 +35,7 @@ class Technologists : public Console {
       if (gap) return look();
       for (const Event& event : events) happened(event);
     });
-    say_words();
+    emit_commands();
     return {};
   }
 
@@ -96,30 +96,30 @@ class Technologists : public Console {
     const std::string urgency(name_of(event.urgency)), number = place_.exam(event.exam);
     const std::string before = std::exchange(at->second, urgency);
     if (before == urgency) return;
-    say("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", urgency}},
-        '\a' + number + " est " + urgency + " et non plus " + before);
+    emit("heard", {{"exam", number}, {"event", name_of(event.kind)}, {"text", urgency}},
+         '\a' + number + " est " + urgency + " et non plus " + before);
   }
 
   void called_off(const Event& event) {
     const bool is_cancelled = event.kind == EventKind::exam_cancelled;
     if (!is_cancelled && event.kind != EventKind::exam_held) return;
-    say("heard",
-        {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
-        std::string(is_cancelled ? "\aANNULÉ : " : "\aEN ATTENTE : ") + place_.exam(event.exam) +
-            ", ne le réalisez pas (" + noted(event) + ')');
+    emit("heard",
+         {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
+         std::string(is_cancelled ? "\aANNULÉ : " : "\aEN ATTENTE : ") + place_.exam(event.exam) +
+             ", ne le réalisez pas (" + noted(event) + ')');
   }
 
   /// Its hospital's day service reads it.
   void given(ExamId exam) {
     const std::string number = place_.exam(exam);
     const auto tell = [this, number](const Json& row) {
-      say("heard",
-          {{"exam", number},
-           {"event", name_of(EventKind::exam_handed_over)},
-           {"text", row.value("given_to", "")}},
-          '\a' + given_text(number, row));
+      emit("heard",
+           {{"exam", number},
+            {"event", name_of(EventKind::exam_handed_over)},
+            {"text", row.value("given_to", "")}},
+           '\a' + given_text(number, row));
     };
-    look_up(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
+    query(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
   }
 
   static bool wants_images(EventKind kind) {
@@ -141,10 +141,10 @@ class Technologists : public Console {
         code = what = row.value("protocol", "") + ", version " +
                       row.value("protocol_version", Json(0)).dump();
       }
-      say("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
-          said(event) + ' ' + number + ' ' + what + next);
+      emit("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
+           said(event) + ' ' + number + ' ' + what + next);
     };
-    ask_quietly(QueryKind::exam, place_.exam(event.exam), tell);
+    query_quietly(QueryKind::exam, place_.exam(event.exam), tell);
   }
 
   const Establishment* hospital(const std::string& name) const {
@@ -160,20 +160,20 @@ class Technologists : public Console {
 
   /// With the protocol as it stands; where all images are there already nothing is to be done.
   void tell_of(ExamId exam, const std::string& heading = {}) {
-    look_up(QueryKind::exam, place_.exam(exam), [this, exam, heading](const Json& row) {
+    query(QueryKind::exam, place_.exam(exam), [this, exam, heading](const Json& row) {
       const std::string state = row.value("state", "");
       if (state != "PROTOCOLLED" && state != "ACQUIRING") return;
       if (const auto at = waiting_.find(exam); at != waiting_.end()) {
         at->second = row.value("urgency", "");
       }
       const auto context = context_of(row);
-      say(heading.empty() ? "to_acquire" : "amended",
-          {{"exam", place_.exam(exam)},
-           {"protocol", row.value("protocol", "")},
-           {"procedure", row.value("procedure", "")},
-           {"side", row.value("side", "")},
-           {"context", context_json(context)}},
-          heading + to_acquire_text(row) + side_text(row.value("side", "")) + text_of(context));
+      emit(heading.empty() ? "to_acquire" : "amended",
+           {{"exam", place_.exam(exam)},
+            {"protocol", row.value("protocol", "")},
+            {"procedure", row.value("procedure", "")},
+            {"side", row.value("side", "")},
+            {"context", context_json(context)}},
+           heading + to_acquire_text(row) + side_text(row.value("side", "")) + text_of(context));
       note_change(exam, row);
     });
   }
@@ -190,9 +190,9 @@ class Technologists : public Console {
 
   void ask_for_acknowledgement(ExamId exam) const {
     const std::string number = place_.exam(exam);
-    say("unacked_change", {{"exam", number}},
-        number + " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen et le côté, puis vu " +
-            number);
+    emit("unacked_change", {{"exam", number}},
+         number + " A ÉTÉ MODIFIÉ APRÈS LE PROTOCOLE : vérifiez l'examen et le côté, puis vu " +
+             number);
   }
 
   client::Session* session_for(EstablishmentId establishment) const {
@@ -211,8 +211,8 @@ class Technologists : public Console {
     send(session, std::move(command), [this, exam](const Answer& answer) {
       if (answer.code != Errc::ok) return refused(AcquisitionComplete{{exam, {}}, {}, {}}, answer);
       waiting_.erase(exam);
-      say("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
-          "images complètes : " + place_.exam(exam));
+      emit("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
+           "images complètes : " + place_.exam(exam));
       done_one();
     });
   }
@@ -224,35 +224,35 @@ class Technologists : public Console {
     if (verb == "liste") {
       for (const auto& [exam, urgency] : waiting_) tell_of(exam);
       if (!waiting_.empty()) return;
-      say_age();
-      say("empty", {}, "rien à réaliser");
+      emit_staleness();
+      emit("empty", {}, "rien à réaliser");
       return;
     }
-    if (sessions_.empty()) return say_usage("aucun hôpital pour cette personne");
+    if (sessions_.empty()) return emit_usage("aucun hôpital pour cette personne");
     client::Session& session = *sessions_.begin()->second;
     if (auto told = command_in(line, Role::technologist, place_)) {
-      return obey(session, std::move(*told));
+      return execute(session, std::move(*told));
     }
     if (verb != "debut" && verb != "images" && verb != "vu" && verb != "complet") {
-      return say_words(line);
+      return emit_commands(line);
     }
     const auto exam = typed_exam_number(*place_.directory, number);
-    if (!exam) return say_usage(verb + " N : pas un numéro d'examen : " + number);
+    if (!exam) return emit_usage(verb + " N : pas un numéro d'examen : " + number);
     const auto counts = counts_in(words);
     const std::size_t least = verb == "images" || verb == "complet" ? 1 : 0;
     const std::size_t most = verb == "images" ? 2 : verb == "debut" ? 0 : 1;
     if (!counts || counts->size() < least || counts->size() > most) {
-      return say_usage(verb + " : des nombres suivent le numéro (aide)");
+      return emit_usage(verb + " : des nombres suivent le numéro (aide)");
     }
     const auto count = [&](std::size_t i) { return i < counts->size() ? (*counts)[i] : 0u; };
     if (verb != "vu" && changes_.contains(*exam)) {
       ask_for_acknowledgement(*exam);
-      if (is_by_hand()) return;  // a program cannot be asked: the reader acknowledges instead
+      if (is_interactive()) return;  // a program cannot be asked: the reader acknowledges instead
     }
     if (verb == "debut") {
-      carry_out(session, AcquisitionStarted{{*exam, {}}});
+      send_and_report(session, AcquisitionStarted{{*exam, {}}});
     } else if (verb == "images") {
-      carry_out(session, ImagesProgress{{*exam, {}}, count(0), count(1)});
+      send_and_report(session, ImagesProgress{{*exam, {}}, count(0), count(1)});
     } else if (verb == "vu") {
       see(session, *exam, count(0));
     } else {
@@ -262,16 +262,16 @@ class Technologists : public Console {
 
   /// @param version 0: the last.
   void see(client::Session& session, ExamId exam, std::uint32_t version) {
-    if (version > UINT16_MAX) return say_usage("vu : pas une version");
+    if (version > UINT16_MAX) return emit_usage("vu : pas une version");
     if (const auto change = changes_.find(exam); change != changes_.end()) {
-      carry_out(session, change->second);
+      send_and_report(session, change->second);
     }
     const auto send = [this, &session, exam](std::uint16_t seen) {
-      carry_out(session, AckProtocol{{exam, {}}, seen});
+      send_and_report(session, AckProtocol{{exam, {}}, seen});
     };
     if (version > 0) return send(static_cast<std::uint16_t>(version));
-    look_up(QueryKind::exam, place_.exam(exam),
-            [send](const Json& row) { send(row.value("protocol_version", std::uint16_t{1})); });
+    query(QueryKind::exam, place_.exam(exam),
+          [send](const Json& row) { send(row.value("protocol_version", std::uint16_t{1})); });
   }
 
   /// The rest of a line, if it is numbers and nothing else.

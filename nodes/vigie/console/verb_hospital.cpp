@@ -37,7 +37,7 @@ class Hospital : public Console {
         if (event.exam && concerns_hospital(event)) heard(event);
       }
     });
-    say_words();
+    emit_commands();
     return {};
   }
 
@@ -56,27 +56,27 @@ class Hospital : public Console {
       const bool is_own = row.value("establishment", "") == name_;
       if (!is_own || !row.value("parent", "").empty()) return;
       const std::string number = row.value("exam", "");
-      say("heard",
-          {{"exam", number},
-           {"event", name_of(event.kind)},
-           {"placer_order", row.value("placer_order", "")},
-           {"critical", row.value("critical", "")},
-           {"reason", reason_told(event, row)}},
-          hospital_text(event, row));
+      emit("heard",
+           {{"exam", number},
+            {"event", name_of(event.kind)},
+            {"placer_order", row.value("placer_order", "")},
+            {"critical", row.value("critical", "")},
+            {"reason", reason_told(event, row)}},
+           hospital_text(event, row));
     };
-    ask_quietly(QueryKind::exam, place_.exam(event.exam), tell);
+    query_quietly(QueryKind::exam, place_.exam(event.exam), tell);
   }
 
   void typed(const std::string& line) override {
     if (line == "liste") return list();
     auto told = command_in(line, Role::requester, place_);
-    if (!told) return say_words(line);
-    obey(*session_, std::move(*told));
+    if (!told) return emit_commands(line);
+    execute(*session_, std::move(*told));
   }
 
   /// What is open, with the questions that wait; and what is to be acknowledged.
   void list() {
-    look_up(QueryKind::exams, name_, [this](const Json& reply) {
+    query(QueryKind::exams, name_, [this](const Json& reply) {
       static const std::set<std::string> ended = {"VALIDATED", "DELIVERED", "CLOSED", "REFUSED",
                                                   "CANCELLED"};
       bool any = false;
@@ -87,17 +87,17 @@ class Hospital : public Console {
         const bool has_report = ended.contains(state) && !has_task(row, TaskKind::new_report);
         if (has_report && !is_to_be_acked) continue;
         any = true;
-        say("exam", row,
-            number + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
-                order_text(row) + (is_to_be_acked ? " (accuser " + number + ')' : ""));
+        emit("exam", row,
+             number + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
+                 order_text(row) + (is_to_be_acked ? " (accuser " + number + ')' : ""));
         if (state != "NEEDS_INFO") continue;
         Event asked;
         asked.kind = EventKind::info_requested;
         asked.exam = exam_in(row);
         heard(asked);
       }
-      if (!any) say("empty", {}, "rien en cours");
-      say_if_cut(reply);
+      if (!any) emit("empty", {}, "rien en cours");
+      emit_if_truncated(reply);
     });
   }
 

@@ -39,9 +39,9 @@ Result<void> Worker::connect() {
 }
 
 void Worker::at_connection(const client::ConnectionNews& news) {
-  say(news.up ? "connected" : "disconnected", {{"site", news.site}, {"why", news.why}},
-      news.up ? "connecté à " + news.site
-              : news.site + " : " + text_of(news.reason, Language::french));
+  emit(news.up ? "connected" : "disconnected", {{"site", news.site}, {"why", news.why}},
+       news.up ? "connecté à " + news.site
+               : news.site + " : " + text_of(news.reason, Language::french));
   if (news.reason.reason.why != Why::key_revoked) return;
   lost_ = true;  // no centre lets this key in again
   lost_code_ = no_permission;
@@ -49,15 +49,15 @@ void Worker::at_connection(const client::ConnectionNews& news) {
 
 void Worker::at_news(const CentreNews& news) {
   const std::string site = client_->welcome().site_name;
-  if (news.has_leader) return say("majority", {{"site", site}}, site + " est de nouveau relié");
+  if (news.has_leader) return emit("majority", {{"site", site}}, site + " est de nouveau relié");
   const std::string since = clock_text(news.since);
-  say("cut_off", {{"site", site}, {"since", since}},
-      site + " EST COUPÉ des autres centres depuis " + since +
-          " : ce qui s'affiche est d'alors, rien d'autre n'est décidé ; un compte rendu signé est "
-          "gardé ici");
+  emit("cut_off", {{"site", site}, {"since", since}},
+       site + " EST COUPÉ des autres centres depuis " + since +
+           " : ce qui s'affiche est d'alors, rien d'autre n'est décidé ; un compte rendu signé est "
+           "gardé ici");
 }
 
-void Worker::say(const std::string& op, Json more, const std::string& text) const {
+void Worker::emit(const std::string& op, Json more, const std::string& text) const {
   Json row = {{"op", op}, {"who", place_.name}, {"t", client::boot_now().value}};
   if (more.is_object()) row.update(more);
   tell(globals_, row, place_.name + " : " + text);
@@ -68,26 +68,26 @@ void Worker::refused(const Command& command, const Answer& answer) const {
   const std::string number = exam ? place_.exam(exam) : std::string();
   if (answer.code == Errc::kept) {  // its session is over, and its text goes on
     const bool is_preliminary = std::holds_alternative<Preliminary>(command);
-    return say("kept",
-               {{"exam", number},
-                {"report", std::to_string(report_in(command).value)},
-                {"kind", is_preliminary ? "preliminary" : "signed"}},
-               number + " : votre texte est gardé, et son centre le rend (voir " + number +
-                   " dit s'il est le compte rendu)");
+    return emit("kept",
+                {{"exam", number},
+                 {"report", std::to_string(report_in(command).value)},
+                 {"kind", is_preliminary ? "preliminary" : "signed"}},
+                number + " : votre texte est gardé, et son centre le rend (voir " + number +
+                    " dit s'il est le compte rendu)");
   }
   // It may have been taken when it was sent before, and only its answer be lost.
   const bool is_unsure = is_report(command) && answer.code == Errc::superseded;
-  say("refused",
-      {{"what", name_of(command)},
-       {"exam", number},
-       {"code", errc_name(answer.code)},
-       {"text", answer.text},
-       {"why", name_of(answer.reason.why)},
-       {"about", answer.reason.about}},
-      (number.empty() ? "" : number + " : ") +
-          (is_unsure
-               ? why_not(answer) + " ; VOTRE TEXTE N'EST PEUT-ÊTRE PAS ARRIVÉ (voir " + number + ")"
-               : "REFUSÉ, " + why_not(answer) + " ; pas fait : " + said(command)));
+  emit("refused",
+       {{"what", name_of(command)},
+        {"exam", number},
+        {"code", errc_name(answer.code)},
+        {"text", answer.text},
+        {"why", name_of(answer.reason.why)},
+        {"about", answer.reason.about}},
+       (number.empty() ? "" : number + " : ") +
+           (is_unsure ? why_not(answer) + " ; VOTRE TEXTE N'EST PEUT-ÊTRE PAS ARRIVÉ (voir " +
+                            number + ")"
+                      : "REFUSÉ, " + why_not(answer) + " ; pas fait : " + said(command)));
 }
 
 client::SessionHandler Worker::handler() {
@@ -96,8 +96,8 @@ client::SessionHandler Worker::handler() {
     tell_attached(session, answer, "session ouverte par " + client_->welcome().site_name);
   };
   handler.lost = [this](client::Session&, const Answer& answer) {
-    say("lost", {{"code", errc_name(answer.code)}, {"text", answer.text}},
-        "session perdue : " + why_not(answer));
+    emit("lost", {{"code", errc_name(answer.code)}, {"text", answer.text}},
+         "session perdue : " + why_not(answer));
     lost_ = true;
     lost_code_ = exit_code(answer.code) == no_permission ? no_permission : try_again;
   };
@@ -106,24 +106,24 @@ client::SessionHandler Worker::handler() {
 
 void Worker::tell_attached(const client::Session& session, const Answer& answer,
                            const std::string& text) const {
-  say("attached",
-      {{"session", to_hex(Bits128{0, session.id().value}).substr(16)},
-       {"incarnation", session.incarnation().value},
-       {"site", client_->welcome().site_name},
-       {"exam", answer.exam ? place_.exam(answer.exam) : std::string()},
-       {"index", answer.index.value}},
-      text);
+  emit("attached",
+       {{"session", to_hex(Bits128{0, session.id().value}).substr(16)},
+        {"incarnation", session.incarnation().value},
+        {"site", client_->welcome().site_name},
+        {"exam", answer.exam ? place_.exam(answer.exam) : std::string()},
+        {"index", answer.index.value}},
+       text);
 }
 
 void Worker::tell_signed(const Sign& sign, const Answer& answer) const {
   const std::string exam = place_.exam(sign.exam);
-  say("signed",
-      {{"exam", exam},
-       {"code", errc_name(answer.code)},
-       {"index", answer.index.value},
-       {"site", client_->welcome().site_name},
-       {"duplicate", answer.duplicate}},
-      signed_text(exam, answer));
+  emit("signed",
+       {{"exam", exam},
+        {"code", errc_name(answer.code)},
+        {"index", answer.index.value},
+        {"site", client_->welcome().site_name},
+        {"duplicate", answer.duplicate}},
+       signed_text(exam, answer));
   done_one();
 }
 
@@ -143,8 +143,8 @@ std::map<EstablishmentId, client::Session*> Worker::open_technologists() {
   return sessions;
 }
 
-void Worker::ask_quietly(QueryKind kind, const std::string& argument,
-                         std::function<void(const Json&)> then) const {
+void Worker::query_quietly(QueryKind kind, const std::string& argument,
+                           std::function<void(const Json&)> then) const {
   client_->query(kind, argument, [then = std::move(then)](const QueryReply& reply) {
     const Json json = json_in(reply);
     if (json.is_object()) then(json);
@@ -153,7 +153,7 @@ void Worker::ask_quietly(QueryKind kind, const std::string& argument,
 
 void Worker::each_exam(const std::string& state,
                        std::function<void(ExamId, const Json&)> then) const {
-  ask_quietly(QueryKind::exams, state, [this, then = std::move(then)](const Json& reply) {
+  query_quietly(QueryKind::exams, state, [this, then = std::move(then)](const Json& reply) {
     for (const Json& row : reply.value("exams", Json::array())) {
       const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
       if (id) then(*id, row);

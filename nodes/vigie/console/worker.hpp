@@ -45,7 +45,7 @@ class Worker {
   /// A centre is cut off, or no longer.
   virtual void at_news(const CentreNews& news);
   /// A line: {"op": op, "who": name, ...more}.
-  virtual void say(const std::string& op, Json more, const std::string& text) const;
+  virtual void emit(const std::string& op, Json more, const std::string& text) const;
   virtual void refused(const Command& command, const Answer& answer) const;
   /// Says what becomes of the session; `lost` ends the work.
   virtual client::SessionHandler handler();
@@ -56,8 +56,8 @@ class Worker {
   /// sessions of all of them.
   std::map<EstablishmentId, client::Session*> open_technologists();
   /// Nothing is said of a reply that is old or does not come.
-  void ask_quietly(QueryKind kind, const std::string& argument,
-                   std::function<void(const Json& reply)> then) const;
+  void query_quietly(QueryKind kind, const std::string& argument,
+                     std::function<void(const Json& reply)> then) const;
   /// Each exam in that state, as this node has it.
   void each_exam(const std::string& state,
                  std::function<void(ExamId exam, const Json& row)> then) const;

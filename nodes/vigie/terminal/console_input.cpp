@@ -30,13 +30,13 @@ ConsoleInput::ConsoleInput(bool may_edit, Desk desk)
         return complete(before, desk_.words(), numbers_);
       })
                          : nullptr),
-      is_by_hand_(terminal_ != nullptr),
+      is_interactive_(terminal_ != nullptr),
       drafts_(desk_.texts),
-      writing_(is_by_hand_ ? TextEntry(true, desk_.say, drafts_.read(),
-                                       [this](const Drafts& all) { return drafts_.write(all); })
-                           : TextEntry(false, desk_.say)) {
+      writing_(is_interactive_ ? TextEntry(true, desk_.print, drafts_.read(),
+                                           [this](const Drafts& all) { return drafts_.write(all); })
+                               : TextEntry(false, desk_.print)) {
   if (!terminal_) return;
-  show_through([this](const std::string& text) { terminal_->say(text); });
+  show_through([this](const std::string& text) { terminal_->print(text); });
   ask();
 }
 
@@ -55,7 +55,7 @@ void ConsoleInput::close() {
 }
 
 void ConsoleInput::note(const std::string& number) {
-  if (is_by_hand_ && !number.empty()) numbers_.insert(number);
+  if (is_interactive_ && !number.empty()) numbers_.insert(number);
 }
 
 void ConsoleInput::poll() {
@@ -88,7 +88,7 @@ void ConsoleInput::take(const Typed& typed) {
       return writing_.is_open() ? writing_.put_aside() : desk_.word("quitter");
     case Typed::Kind::foreign:
       is_spoiled_ = !writing_.is_open();
-      return desk_.say("votre terminal n'écrit pas en UTF-8 : ce signe n'est pas pris");
+      return desk_.print("votre terminal n'écrit pas en UTF-8 : ce signe n'est pas pris");
     case Typed::Kind::gone:
       has_ended_ = true;
   }
@@ -103,8 +103,8 @@ void ConsoleInput::take_last() {
 void ConsoleInput::take_line(const std::string& typed) {
   const std::string_view encoding = encoding_of(typed);
   if (encoding != "UTF-8") {
-    return desk_.say("rien n'est fait : cette ligne est en " + std::string(encoding) +
-                     ", pas en UTF-8");
+    return desk_.print("rien n'est fait : cette ligne est en " + std::string(encoding) +
+                       ", pas en UTF-8");
   }
   std::string line = plain(typed);
   if (line.ends_with('\n')) line.pop_back();
@@ -114,7 +114,8 @@ void ConsoleInput::take_line(const std::string& typed) {
   }
   if (std::exchange(is_spoiled_, false) && terminal_) {
     terminal_->fill(line);
-    return desk_.say("rien n'est fait : il manque un signe à cette ligne. Relisez-la, puis Entrée");
+    return desk_.print(
+        "rien n'est fait : il manque un signe à cette ligne. Relisez-la, puis Entrée");
   }
   line.erase(0, line.find_first_not_of(" \t"));
   line.erase(line.find_last_not_of(" \t") + 1);
@@ -126,16 +127,17 @@ void ConsoleInput::take_paste(const Typed& typed) {
   if (writing_.is_gathering()) return writing_.paste(typed.line + typed.pasted);
   const std::string word = typed.line.substr(0, typed.line.find_last_not_of(' ') + 1);
   if (writing_.is_open() || !desk_.takes_text(word.substr(0, word.find(' ')))) {
-    desk_.say(desk_.takes_text("signer")
-                  ? "rien n'est fait : un texte est collé. Un compte rendu ? D'abord signer, puis "
-                    "collez"
-                  : "rien n'est fait : plusieurs lignes sont venues d'un coup. Une à la fois");
+    desk_.print(
+        desk_.takes_text("signer")
+            ? "rien n'est fait : un texte est collé. Un compte rendu ? D'abord signer, puis "
+              "collez"
+            : "rien n'est fait : plusieurs lignes sont venues d'un coup. Une à la fois");
     const bool is_all_pasted = typed.pasted.starts_with('\n');  // where pastes have no marks
     return terminal_->fill(is_all_pasted ? "" : typed.line);
   }
   pasted_ = typed;
   desk_.word(word);
-  if (std::exchange(pasted_, {})) desk_.say("le collage n'est pas pris");
+  if (std::exchange(pasted_, {})) desk_.print("le collage n'est pas pris");
 }
 
 void ConsoleInput::write(Errand errand, const std::string& begun) {
@@ -154,7 +156,7 @@ void ConsoleInput::edit() {
   auto opened = Editor::open(writing_.text());
   if (opened) return void(editor_ = std::move(*opened));
   terminal_->resume();
-  desk_.say(opened.error().what);
+  desk_.print(opened.error().what);
 }
 
 void ConsoleInput::look_at_editor() {
@@ -165,7 +167,7 @@ void ConsoleInput::look_at_editor() {
   if (*left) {
     writing_.replace(**left);
   } else {
-    desk_.say(left->error().what);
+    desk_.print(left->error().what);
   }
   ask();
 }

@@ -25,7 +25,7 @@ class ConsoleInput {
     std::string name;                                         ///< of whoever sits there
     std::function<void(const std::string& line)> word;        ///< does what a line says
     std::function<bool(const std::string& word)> takes_text;  ///< of many lines
-    std::function<void(const std::string& text)> say;         ///< to whoever types
+    std::function<void(const std::string& text)> print;       ///< to whoever types
     std::function<std::set<std::string>()> words;             ///< that it knows
     std::string texts;                                        ///< DraftFile's name
   };
@@ -42,7 +42,7 @@ class ConsoleInput {
   /// There is no more to come.
   bool has_ended() const { return has_ended_; }
   /// Somebody sits there and reads what they are asked.
-  bool is_by_hand() const { return is_by_hand_; }
+  bool is_interactive() const { return is_interactive_; }
   /// A text was begun, and is not sent.
   bool is_writing() const { return writing_.is_open(); }
   /// They have a text open in an editor.
@@ -77,7 +77,7 @@ class ConsoleInput {
 
   Desk desk_;
   std::unique_ptr<Terminal> terminal_;
-  bool is_by_hand_;
+  bool is_interactive_;
   DraftFile drafts_;
   TextEntry writing_;
   std::unique_ptr<Editor> editor_;

@@ -124,7 +124,7 @@ void Terminal::ask(const std::string& prompt, bool is_text) {
   if (!is_lent_) redraw();
 }
 
-void Terminal::say(const std::string& text) {
+void Terminal::print(const std::string& text) {
   above_ += text + '\n';
   if (!is_lent_) return redraw();
   if (text.find('\a') != std::string::npos) write_now("\a");
@@ -219,7 +219,7 @@ void Terminal::complete() {
   if (!found.more.empty()) return insert(found.more);
   std::string choices;
   for (const std::string& choice : found.choices) choices += (choices.empty() ? "" : "  ") + choice;
-  if (!choices.empty()) say(choices);
+  if (!choices.empty()) print(choices);
 }
 
 std::string Terminal::before() const {

@@ -52,7 +52,7 @@ class Terminal {
   /// What stands in the line from now on.
   void fill(const std::string& line);
   /// Prints it above the line.
-  void say(const std::string& text);
+  void print(const std::string& text);
 
   /// Another program has the terminal until resume(). What is said meanwhile is printed then; a
   /// bell rings at once.

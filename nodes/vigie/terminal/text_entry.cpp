@@ -58,8 +58,8 @@ void join(Drafts& all, const std::string& exam, Draft draft) {
 void TextEntry::tell_kept(const std::string& exam) const {
   const auto kept = kept_.find(exam);
   if (kept == kept_.end()) return;
-  say_(exam + " : un texte écrit ici n'est pas confirmé (" + kept->second.what + ") ; " +
-       how_to_resume(exam, kept->second));
+  print_(exam + " : un texte écrit ici n'est pas confirmé (" + kept->second.what + ") ; " +
+         how_to_resume(exam, kept->second));
 }
 
 void TextEntry::begin(Errand errand, const std::string& begun, const std::string& pasted) {
@@ -72,9 +72,9 @@ void TextEntry::begin(Errand errand, const std::string& begun, const std::string
   prepare();
   if (!has_lines_ && resumes()) return;
   save();
-  say_(errand_.what + " : " +
-       (has_lines_ ? size_of(text_) + ", continuez" : "tapez-le ou collez-le") +
-       " ; une ligne « . » seule le termine" + (confirms_ ? ", Ctrl-C le met de côté" : ""));
+  print_(errand_.what + " : " +
+         (has_lines_ ? size_of(text_) + ", continuez" : "tapez-le ou collez-le") +
+         " ; une ligne « . » seule le termine" + (confirms_ ? ", Ctrl-C le met de côté" : ""));
 }
 
 bool TextEntry::resumes() {
@@ -91,7 +91,7 @@ bool TextEntry::resumes() {
   text_ = before.text;
   has_lines_ = true;
   finish();
-  if (before.what != errand_.what) say_("ce texte était : " + before.what);
+  if (before.what != errand_.what) print_("ce texte était : " + before.what);
   return true;
 }
 
@@ -153,7 +153,7 @@ bool TextEntry::take(const std::string& line) {
   } else if (answer == "jeter") {
     throw_away(is_unwanted);
   } else {
-    say_(
+    print_(
         (wrong.empty() ? "oui : l'envoyer" : wrong) +
         " ; non : le garder ici, sans l'envoyer ; modifier : l'ouvrir dans votre éditeur ; jeter : "
         "l'effacer");
@@ -163,32 +163,32 @@ bool TextEntry::take(const std::string& line) {
 
 void TextEntry::confirm(bool overrides_doubts) {
   if (review() != shown_) {
-    say_("rien n'est envoyé : la demande a changé depuis cette relecture");
+    print_("rien n'est envoyé : la demande a changé depuis cette relecture");
     return show();
   }
   if (!shown_.change.empty()) {
-    return say_(
+    return print_(
         "rien n'est envoyé : la demande a été modifiée ; vu : vous en avez pris connaissance");
   }
   if (!shown_.doubts.empty() && !overrides_doubts) {
-    return say_("rien n'est envoyé : " + shown_.doubts.front().text +
-                " ; confirmer : l'envoyer quand même ; modifier : le corriger");
+    return print_("rien n'est envoyé : " + shown_.doubts.front().text +
+                  " ; confirmer : l'envoyer quand même ; modifier : le corriger");
   }
   send();
 }
 
 /// Only of a text that the errand supplied: what was typed is dropped by `jeter` alone.
 void TextEntry::start_over() {
-  if (has_lines_) return say_("retaper : ce texte est le vôtre, modifier ou jeter");
+  if (has_lines_) return print_("retaper : ce texte est le vôtre, modifier ou jeter");
   text_.clear();
   stage_ = Stage::gathering;
-  say_(errand_.what + " : tapez-le ou collez-le ; une ligne « . » seule le termine");
+  print_(errand_.what + " : tapez-le ou collez-le ; une ligne « . » seule le termine");
 }
 
 void TextEntry::paste(const std::string& lines) {
   const std::string pasted = without_last_end(plain(lines));
   add(pasted);
-  say_("collé : " + size_of(pasted));
+  print_("collé : " + size_of(pasted));
 }
 
 void TextEntry::add(const std::string& lines) {
@@ -204,7 +204,7 @@ void TextEntry::finish() {
   is_unwanted_ = false;
   if (confirms_) return show();
   if (wrong.empty()) return send();
-  say_(errand_.what + " : rien n'est envoyé, " + wrong);
+  print_(errand_.what + " : rien n'est envoyé, " + wrong);
 }
 
 void TextEntry::replace(const std::string& text) {
@@ -244,41 +244,41 @@ const char* TextEntry::where_kept() const { return is_saved_ ? ", gardé sur cet
 
 void TextEntry::put_aside() {
   stage_ = Stage::none;
-  if (is_blank(text_)) return say_("rien n'est envoyé");
+  if (is_blank(text_)) return print_("rien n'est envoyé");
   const Draft all = to_keep();
   const bool is_another = all.text != text_;
   kept_[errand_.exam] = all;
   save();
-  say_(std::string("rien n'est envoyé, ") +
-       (is_another ? "ce texte est gardé à la suite de celui d'avant" : "le texte est gardé") +
-       " : " + how_to_resume(errand_.exam, all) +
-       (is_saved_ ? "" : ", tant que ce poste est ouvert"));
+  print_(std::string("rien n'est envoyé, ") +
+         (is_another ? "ce texte est gardé à la suite de celui d'avant" : "le texte est gardé") +
+         " : " + how_to_resume(errand_.exam, all) +
+         (is_saved_ ? "" : ", tant que ce poste est ouvert"));
 }
 
 void TextEntry::throw_away(bool is_certain) {
   const bool is_sent = std::any_of(sent_.begin(), sent_.end(), [this](const auto& entry) {
     return entry.second.exam == errand_.exam && entry.second.draft.text == text_;
   });
-  if (is_sent) return say_("jeter : rien n'est fait, ce texte est déjà en route");
+  if (is_sent) return print_("jeter : rien n'est fait, ce texte est déjà en route");
   if (!is_certain) {
     is_unwanted_ = true;
-    return say_("ce texte sera PERDU. jeter encore : c'est voulu");
+    return print_("ce texte sera PERDU. jeter encore : c'est voulu");
   }
   stage_ = Stage::none;
   if (is_resumed_) kept_.erase(errand_.exam);
   save();
-  say_("texte jeté, rien n'est envoyé");
+  print_("texte jeté, rien n'est envoyé");
 }
 
 void TextEntry::leave() {
   if (std::exchange(has_left_, true)) return;
   if (is_open()) {
-    say_(errand_.what + " : RIEN N'EST ENVOYÉ" + where_kept() + '\n' +
-         without_last_end(framed(text_)));
+    print_(errand_.what + " : RIEN N'EST ENVOYÉ" + where_kept() + '\n' +
+           without_last_end(framed(text_)));
   }
   const auto tell = [this](const std::string& exam, const std::string& text) {
-    say_(exam + " : ce texte n'est pas confirmé" + where_kept() + '\n' +
-         without_last_end(framed(text)));
+    print_(exam + " : ce texte n'est pas confirmé" + where_kept() + '\n' +
+           without_last_end(framed(text)));
   };
   for (const auto& [exam, draft] : kept_) {
     const bool is_shown = is_open() && is_resumed_ && exam == errand_.exam;
@@ -307,7 +307,7 @@ Review TextEntry::review() const {
 void TextEntry::show() {
   shown_ = review();
   const std::string wrong = fault();
-  if (!wrong.empty()) return say_(errand_.what + " : " + wrong);
+  if (!wrong.empty()) return print_(errand_.what + " : " + wrong);
   std::string all =
       errand_.what + " :\n" + framed(shown_.text) + errand_.what + ", " + size_of(text_);
   if (shown_.is_respelled) {
@@ -316,7 +316,7 @@ void TextEntry::show() {
   for (const std::string& note : shown_.notes) all += '\n' + note;
   for (const Review::Doubt& doubt : shown_.doubts) all += "\n!! ATTENTION : " + doubt.text;
   if (!shown_.change.empty()) all += "\n!! " + shown_.change;
-  say_(all);
+  print_(all);
 }
 
 void TextEntry::send() {
@@ -340,7 +340,7 @@ void TextEntry::answered(std::uint64_t number, bool done) {
   if (!done) join(kept_, sent.exam, sent.draft);
   save();
   if (!done && confirms_) {
-    say_("le texte est gardé : " + how_to_resume(sent.exam, kept_.at(sent.exam)));
+    print_("le texte est gardé : " + how_to_resume(sent.exam, kept_.at(sent.exam)));
   }
 }
 

@@ -58,15 +58,15 @@ using Drafts = std::map<std::string, Draft>;  ///< by exam
 
 class TextEntry {
  public:
-  using Say = std::function<void(const std::string& text)>;
+  using Print = std::function<void(const std::string& text)>;
   /// Keeps them beyond this desk. @return false: it cannot
   using Save = std::function<bool(const Drafts& drafts)>;
 
   /// @param confirms Shown back and confirmed; else (a pipe) a text is sent when it ends.
   /// @param kept Of a desk before this one.
-  TextEntry(bool confirms, Say say, Drafts kept = {}, Save save = {})
+  TextEntry(bool confirms, Print print, Drafts kept = {}, Save save = {})
       : confirms_(confirms),
-        say_(std::move(say)),
+        print_(std::move(print)),
         save_(std::move(save)),
         is_saved_(!kept.empty()),
         kept_(std::move(kept)) {}
@@ -134,7 +134,7 @@ class TextEntry {
   const char* where_kept() const;
 
   bool confirms_;
-  Say say_;
+  Print print_;
   Save save_;
   bool is_saved_;  ///< all that is kept here
   Stage stage_ = Stage::none;

@@ -33,18 +33,19 @@ void DeferredNotices::tell_reading(const std::string& exam, const Json& all, con
     return told_.contains(one.get<std::string>());
   });
   if (is_all) awaited_.erase(exam);
-  desk_.say("heard", {{"exam", exam}, {"event", "ChildRead"}, {"text", child.value("purpose", "")}},
-            in_french(child.value("purpose", "")) + " sur " + exam + ", de " +
-                child.value("reader", "") + " : voir " + number);
+  desk_.emit("heard",
+             {{"exam", exam}, {"event", "ChildRead"}, {"text", child.value("purpose", "")}},
+             in_french(child.value("purpose", "")) + " sur " + exam + ", de " +
+                 child.value("reader", "") + " : voir " + number);
 }
 
 void DeferredNotices::look_at_left() {
   desk_.ask(QueryKind::exams, "left", [this](const Json& reply) {
     for (const Json& row : reply.value("exams", Json::array())) {
       const std::string exam = row.value("exam", "");
-      desk_.say("left", row,
-                exam + " était à vous et n'est pas signé de vous : tardif " + exam +
-                    " TEXTE rend ce que vous en aviez");
+      desk_.emit("left", row,
+                 exam + " était à vous et n'est pas signé de vous : tardif " + exam +
+                     " TEXTE rend ce que vous en aviez");
     }
   });
 }
@@ -68,9 +69,9 @@ void DeferredNotices::tell_hand(const Json& exam) {
   const bool is_new = !held_.contains(number);
   hold(number, {epoch.value("origin", std::uint64_t{0}), epoch.value("index", std::uint64_t{0})});
   if (!is_new || desk_.is_kept(number)) return;
-  desk_.say("left", exam,
-            number + " est à vous depuis avant la coupure : tardif " + number +
-                " TEXTE rend ce que vous en avez");
+  desk_.emit("left", exam,
+             number + " est à vous depuis avant la coupure : tardif " + number +
+                 " TEXTE rend ce que vous en avez");
 }
 
 Epoch DeferredNotices::held(const std::string& exam) const {
@@ -106,22 +107,22 @@ void DeferredNotices::tell_beside(const Json& exam) {
     const std::string id = report.value("report", "");
     const bool waits = report.value("kind", "") == "late" && !report.value("settled", false);
     if (waits && report.value("author", "") == desk_.name && beside.insert(id).second) {
-      desk_.say("beside", {{"exam", number}},
-                number + " : un texte de vous est gardé à côté, l'hôpital ne l'a pas (voir " +
-                    number + ')');
+      desk_.emit("beside", {{"exam", number}},
+                 number + " : un texte de vous est gardé à côté, l'hôpital ne l'a pas (voir " +
+                     number + ')');
     }
     if (waits || beside.erase(id) == 0) continue;
     const bool counts = report.value("version", 0) > 0;
-    desk_.say("beside", {{"exam", number}},
-              number + (counts ? " : votre texte est devenu le compte rendu"
-                               : " : votre texte reste à côté, il n'est pas le compte rendu"));
+    desk_.emit("beside", {{"exam", number}},
+               number + (counts ? " : votre texte est devenu le compte rendu"
+                                : " : votre texte reste à côté, il n'est pas le compte rendu"));
   }
   if (beside.empty()) beside_.erase(number);
 }
 
 void DeferredNotices::list_tasks() {
   desk_.ask(QueryKind::exams, "tasks", [this](const Json& reply) {
-    if (tell_tasks(reply, true) == 0) desk_.say("empty", {}, "rien à faire");
+    if (tell_tasks(reply, true) == 0) desk_.emit("empty", {}, "rien à faire");
   });
 }
 
@@ -141,10 +142,10 @@ int DeferredNotices::tell_tasks(const Json& reply, bool is_asked) {
       Json told = task;
       told["exam"] = exam;
       const bool is_new = task.value("task", "") == "new_report";  // `fait` is not for them
-      desk_.say("task", told,
-                exam + " : " +
-                    (is_new ? task_said("new_report") + " : rectifier " + exam + " TEXTE"
-                            : task_text(task, exam, {}, Role::reader)));
+      desk_.emit("task", told,
+                 exam + " : " +
+                     (is_new ? task_said("new_report") + " : rectifier " + exam + " TEXTE"
+                             : task_text(task, exam, {}, Role::reader)));
     }
   }
   return count;
@@ -159,9 +160,9 @@ void DeferredNotices::tell_roster(const Json& reply) {
   const bool keeps_out = reply.value("binds", false) && !is_on;
   if (keeps_out == is_kept_out_) return;
   is_kept_out_ = keeps_out;
-  desk_.say("roster", {{"on", !keeps_out}},
-            keeps_out ? "VOUS N'ÊTES PAS (OU PLUS) AU TABLEAU DE GARDE : rien ne vous est proposé"
-                      : "vous êtes au tableau de garde : les examens vous sont proposés");
+  desk_.emit("roster", {{"on", !keeps_out}},
+             keeps_out ? "VOUS N'ÊTES PAS (OU PLUS) AU TABLEAU DE GARDE : rien ne vous est proposé"
+                       : "vous êtes au tableau de garde : les examens vous sont proposés");
 }
 
 }  // namespace vigie::cli

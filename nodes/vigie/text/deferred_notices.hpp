@@ -24,7 +24,7 @@ class DeferredNotices {
     std::function<void(QueryKind, const std::string& argument,
                        std::function<void(const Json&)> then)>
         ask;
-    std::function<void(const std::string& op, const Json& row, const std::string& text)> say;
+    std::function<void(const std::string& op, const Json& row, const std::string& text)> emit;
     std::string name;  ///< whose desk it is, as the directory has them
     PersonId person;
     /// A centre keeps their signed report of that exam, which is on its way.

@@ -3,7 +3,7 @@
 import {Button, Dialog, excessBytes, Field, h, Trouble, useAction} from './controls.js';
 import {valueOf} from './draft_versions.js';
 import {useDraft} from './drafts.js';
-import {say} from './labels.js';
+import {tr} from './labels.js';
 
 /**
  * @typedef {object} AskTextProps
@@ -93,11 +93,11 @@ function TextDialog({props, value, onChange, onSent, status}) {
 export function DraftStatus({draft, describe}) {
   const {source} = draft;
   const at = source.savedAt && new Date(source.savedAt).toLocaleTimeString('fr-FR');
-  let [state, text] = source.content ? ['saved', say('saved', at)] : ['empty', ''];
+  let [state, text] = source.content ? ['saved', tr('saved', at)] : ['empty', ''];
   if (source.content && !source.isSaved()) {
     [state, text] = source.error ?
-        ['unsaved', say('unsaved', source.error.message || say('unreachable'))] :
-        ['saving', say('saving')];
+        ['unsaved', tr('unsaved', source.error.message || tr('unreachable'))] :
+        ['saving', tr('saving')];
   }
   return h(
       React.Fragment, null,
@@ -137,10 +137,10 @@ function OtherVersion({draft, version, describe}) {
   };
   return h(
       'div', {className: 'callout', 'data-region': 'other-version'},
-      h('p', {className: 'warn', role: 'alert'}, say('other_version')),
+      h('p', {className: 'warn', role: 'alert'}, tr('other_version')),
       h('pre', {className: 'report'}, (describe || describeForm)(valueOf(version))),
       h('div', {className: 'actions'},
-        version.text !== undefined && h(Button, {label: say('other_append'), onClick: append}),
-        h(Button, {label: say('other_swap'), onClick: () => draft.source.swap(version)}),
-        h(Button, {label: say('other_dismiss'), onClick: () => draft.source.dismiss(version)})));
+        version.text !== undefined && h(Button, {label: tr('other_append'), onClick: append}),
+        h(Button, {label: tr('other_swap'), onClick: () => draft.source.swap(version)}),
+        h(Button, {label: tr('other_dismiss'), onClick: () => draft.source.dismiss(version)})));
 }

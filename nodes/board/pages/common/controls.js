@@ -2,7 +2,7 @@
 
 import {useAlarmTitles} from './alarms.js';
 import {useKeys} from './keys.js';
-import {say, sayCount} from './labels.js';
+import {tr, trCount} from './labels.js';
 
 export const h = React.createElement;
 
@@ -65,7 +65,7 @@ export function Dialog(props) {
       h('p', {className: 'dialog-alarm', role: 'status'}, alarms.join(' · ')),
       h('h2', {id: title}, props.title), h('div', {className: 'dialog-body'}, props.children),
       h('div', {className: 'actions'}, props.actions,
-        h(Button, {label: say(props.actions ? 'back' : 'close'), onClick: () => props.onClose()})));
+        h(Button, {label: tr(props.actions ? 'back' : 'close'), onClick: () => props.onClose()})));
 }
 
 /**
@@ -115,7 +115,7 @@ export function Field(props) {
       // A printed text area shows only the lines that fit in it.
       props.isLong && h('pre', {className: 'print-only'}, props.value),
       props.hint && h('small', null, props.hint),
-      excess > 0 && h(Trouble, {text: sayCount('too_long', excess)}),
+      excess > 0 && h(Trouble, {text: trCount('too_long', excess)}),
       props.list &&
           h('datalist', {id: id + '-list'},
             ...props.list.map((one) => h('option', {key: one, value: one}))));
@@ -158,7 +158,7 @@ export function useAction() {
     } catch (error) {
       const refused = /** @type {import('./link.js').Refused} */ (error);
       const text =
-          refused.code === 'unreachable' ? say('unreachable') : refused.message || refused.code;
+          refused.code === 'unreachable' ? tr('unreachable') : refused.message || refused.code;
       if (isThere.current) setState({isBusy: false, text});
       return false;
     }

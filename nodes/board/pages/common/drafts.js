@@ -4,7 +4,7 @@
 // only: app.js reloads the page for the next.
 
 import {combine, isEarlier, valueOf, versionsOf} from './draft_versions.js';
-import {call, drawId} from './link.js';
+import {call, randomId} from './link.js';
 import {Signal, useSignal} from './signal.js';
 import {openStash, stash, unstash} from './stash.js';
 
@@ -53,7 +53,7 @@ export class Draft {
     /** @type {Refused | null} */
     this.error = null;
     this.revision = 0;
-    this.branch = drawId();
+    this.branch = randomId();
     this.savedAt = '';
     this.isLoaded = false;
     this.timer = 0;
@@ -105,7 +105,7 @@ export class Draft {
         mine ? combine(Object.assign({}, mine, {others: []}), found.content) : found.content;
     this.revision = found.revision;
     this.savedAt = found.kept_at || '';
-    if (!mine) this.branch = drawId();
+    if (!mine) this.branch = randomId();
   }
 
   async save() {
@@ -155,14 +155,14 @@ export class Draft {
     const own = typeof value === 'string' ? {text: value} : {value};
     this.replace(Object.assign(
         {}, before, details, own,
-        {report: drawId(), branch: this.branch, edit: (before.edit || 0) + 1}));
+        {report: randomId(), branch: this.branch, edit: (before.edit || 0) + 1}));
   }
 
   /** Deletes this tab's version. Other tabs' versions stay: they were not sent. */
   clear() {
     this.cleared = this.content || this.cleared;
     const {others, epoch, about} = this.content || {};
-    this.branch = drawId();
+    this.branch = randomId();
     this.replace(others && others.length > 0 ? {others, epoch, about} : null);
     return this.sync();
   }
@@ -178,7 +178,7 @@ export class Draft {
   swap(version) {
     const all = versionsOf(this.content).filter((one) => one !== version);
     this.content = Object.assign({}, this.content, {others: all});
-    this.branch = drawId();
+    this.branch = randomId();
     this.edit(valueOf(version));
   }
 }

@@ -4,10 +4,10 @@
 import {ExamFacts, ExamHead, highlightedNotes} from './exam_facts.js';
 import {AckChange, ExamNotes, Opinions, Question, Timeline} from './exam_history.js';
 import {Reports} from './exam_reports.js';
-import {say} from './labels.js';
+import {tr} from './labels.js';
 import {Dialog, h, useDirectory, useExam, useKeys, usePolling} from './ui.js';
 
-export {cautionsOf, Changes, criticalCode, ExamFacts, ExamHead, examText, protocolText, Safety, safetyCodes, sayCritical, Side} from './exam_facts.js';
+export {cautionsOf, Changes, criticalCode, criticalText, ExamFacts, ExamHead, examText, protocolText, Safety, safetyCodes, Side} from './exam_facts.js';
 export {AckChange, ExamNotes, Opinions, Reports};
 
 /** @typedef {import('./types').Exam} Exam */
@@ -24,7 +24,7 @@ export function OpenImages({exam, hint}) {
   const link = React.useRef(/** @type {HTMLAnchorElement | null} */ (null));
   const open = {
     key: (hint || '').toLowerCase(),
-    label: say('open_images'),
+    label: tr('open_images'),
     run: () => link.current && link.current.click()
   };
   useKeys(hint && where && where.viewer ? [open] : []);
@@ -43,22 +43,22 @@ export function OpenImages({exam, hint}) {
           target: '_blank',
           rel: 'noreferrer'
         },
-        say('open_images'), hint && h('kbd', null, hint));
+        tr('open_images'), hint && h('kbd', null, hint));
   }
   const place = where.wado_root && study ? `${where.wado_root}/studies/${study}` :
                                            where.ae_title && `AE ${where.ae_title}`;
   const numbers = [place, accession, !where.wado_root && study].filter(Boolean).join(' · ');
-  return numbers ? h('code', null, say('fetch_images', numbers)) : null;
+  return numbers ? h('code', null, tr('fetch_images', numbers)) : null;
 }
 
 /** @param {{exam: Exam}} props */
 function Standing({exam}) {
   const hasReason = exam.reason && /REFUSED|CANCELLED|HELD|NEEDS_INFO/.test(exam.state);
-  const tasks = exam.tasks.map((one) => say('task_' + one.task)).join(' · ');
+  const tasks = exam.tasks.map((one) => tr('task_' + one.task)).join(' · ');
   return h(
-      'p', null, h('b', null, say('state_' + exam.state)), exam.reader && ` · ${exam.reader}`,
+      'p', null, h('b', null, tr('state_' + exam.state)), exam.reader && ` · ${exam.reader}`,
       hasReason && ` · ${exam.reason}`,
-      tasks && h('span', {className: 'warn'}, ` · ${say('exam_tasks')} : ${tasks}`));
+      tasks && h('span', {className: 'warn'}, ` · ${tr('exam_tasks')} : ${tasks}`));
 }
 
 /**
@@ -79,7 +79,7 @@ export function ExamDialog({number, link, onClose, revision, children}) {
         actions: children
       },
       !exam ?
-          h('p', {className: 'soft'}, say('loading')) :
+          h('p', {className: 'soft'}, tr('loading')) :
           h('div', {key: number}, h(ExamHead, {exam}), h(Standing, {exam}), h(Question, {exam}),
             h(AckChange, {exam, link, onDone: again}), h(ExamFacts, {exam}), h(OpenImages, {exam}),
             h(Reports, {exam, link, revision, onDone: again}), h(Opinions, {exam}),

@@ -1,8 +1,9 @@
 // Short views of an exam for list rows and confirmation dialogs.
 
-import {Changes, ExamNotes, examText, sayCritical, Side} from './exam.js';
-import {addWords, knows, modalityText, placeName, say} from './labels.js';
+import {Changes, criticalText, ExamNotes, examText, Side} from './exam.js';
+import {addTexts, hasText, modalityText, placeName, tr} from './labels.js';
 import {h, moment, patientAge, patientName, useExam} from './ui.js';
+
 
 
 /** @typedef {import('./types').Exam} Exam */
@@ -10,7 +11,7 @@ import {h, moment, patientAge, patientName, useExam} from './ui.js';
 /** @typedef {import('./types').Row} Row */
 /** @typedef {import('./link.js').Link} Link */
 
-addWords({
+addTexts({
   brief_phoned: ['Déjà dit au téléphone', 'Already told on the phone'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
@@ -20,8 +21,8 @@ addWords({
  * @param {{modality: string, region?: string}} exam
  */
 export function kindText({modality, region}) {
-  const isKnown = region !== 'unknown' && knows('region_' + region);
-  return [modalityText(modality), isKnown && say('region_' + region)].filter(Boolean).join(' ');
+  const isKnown = region !== 'unknown' && hasText('region_' + region);
+  return [modalityText(modality), isKnown && tr('region_' + region)].filter(Boolean).join(' ');
 }
 
 /**
@@ -53,8 +54,8 @@ export function ReportTexts({reports}) {
           (one) => h(
               'div', {key: one.report},
               h('p', {className: 'soft'},
-                [say('report_' + one.kind), one.author, moment(one.at)].filter(Boolean).join(' · '),
-                one.critical && h('span', {className: 'bad'}, ' ' + sayCritical(one.critical))),
+                [tr('report_' + one.kind), one.author, moment(one.at)].filter(Boolean).join(' · '),
+                one.critical && h('span', {className: 'bad'}, ' ' + criticalText(one.critical))),
               one.text && h('pre', {className: 'report'}, one.text))));
 }
 
@@ -64,7 +65,7 @@ export function ReportTexts({reports}) {
  */
 function Quote({note}) {
   return h(
-      'p', null, h('b', null, say('brief_quote', note.text)), ' ',
+      'p', null, h('b', null, tr('brief_quote', note.text)), ' ',
       h('span', {className: 'soft'}, `${note.by} ${moment(note.at)}`));
 }
 
@@ -73,7 +74,7 @@ export function PhonedResults({exam}) {
   const told = notesOf(exam, 'ResultTold');
   if (!told.length) return null;
   return h(
-      'section', null, h('h3', {className: 'warn'}, say('brief_phoned')),
+      'section', null, h('h3', {className: 'warn'}, tr('brief_phoned')),
       ...told.map((note, i) => h(Quote, {key: i, note})));
 }
 
@@ -123,7 +124,7 @@ const reasons = {
   ack_change: ChangedValues,
   new_report: ({exam}) => h(ReportTexts, {reports: reportsInForce(exam)}),
   critical_result: ({exam}) =>
-      exam.critical ? h('p', {className: 'bad'}, sayCritical(exam.critical)) : null,
+      exam.critical ? h('p', {className: 'bad'}, criticalText(exam.critical)) : null,
 };
 
 /**

@@ -2,7 +2,7 @@
 
 import './exam_labels.js';
 
-import {knows, modalityText, placeName, say} from './labels.js';
+import {hasText, modalityText, placeName, tr} from './labels.js';
 import {Context, h, Line, moment, patientAge, patientName, procedureText, Urgency, useDirectory} from './ui.js';
 
 /** @typedef {import('./types').Card} Card */
@@ -20,8 +20,8 @@ export const highlightedNotes = ['UrgencySet', 'ResultTold'];
  * "RÉSULTAT CRITIQUE · AVC".
  * @param {string} code
  */
-export function sayCritical(code) {
-  return say('critical') + (code && code !== criticalCode ? ' · ' + code : '');
+export function criticalText(code) {
+  return tr('critical') + (code && code !== criticalCode ? ' · ' + code : '');
 }
 
 /**
@@ -29,14 +29,14 @@ export function sayCritical(code) {
  * @param {Described} exam
  */
 export function examName(exam) {
-  const region = exam.region && exam.region !== 'unknown' ? say('region_' + exam.region) : '';
+  const region = exam.region && exam.region !== 'unknown' ? tr('region_' + exam.region) : '';
   return [modalityText(exam.modality), region].filter(Boolean).join(' ');
 }
 
 /** @param {{side?: string}} exam */
 function sideText({side}) {
-  if (!side || !knows('side_' + side)) return '';
-  return side === 'both' ? say('side_both') : say('exam_side', say('side_' + side));
+  if (!side || !hasText('side_' + side)) return '';
+  return side === 'both' ? tr('side_both') : tr('exam_side', tr('side_' + side));
 }
 
 /** @param {Described} exam */
@@ -82,14 +82,14 @@ export function Side({exam}) {
  * @param {{exam: Card | Exam, children?: any}} props
  */
 export function ExamHead({exam, children}) {
-  const flags = (exam.flags || []).filter((flag) => knows('flag_' + flag));
+  const flags = (exam.flags || []).filter((flag) => hasText('flag_' + flag));
   return h(
       'div', {className: 'exam-head'}, h(Urgency, {value: exam.urgency}),
       h('b', {className: 'number'}, exam.exam),
-      exam.parent && h('b', {className: 'purpose'}, say('purpose_' + exam.purpose)),
+      exam.parent && h('b', {className: 'purpose'}, tr('purpose_' + exam.purpose)),
       h('span', null, procedureOf(exam)), h(Side, {exam}),
       exam.establishment && h('span', {className: 'soft'}, placeName(exam.establishment)),
-      ...flags.map((flag) => h('span', {className: 'warn'}, '! ' + say('flag_' + flag))), children);
+      ...flags.map((flag) => h('span', {className: 'warn'}, '! ' + tr('flag_' + flag))), children);
 }
 
 /**
@@ -122,17 +122,17 @@ export function Safety({sealed, isContrast}) {
                       .filter((code) => !items.some((one) => one.code === code));
   if (items.length + missing.length === 0) return null;
   const textOf = (/** @type {{code: string, text: string}} */ {code, text}) =>
-      code === 'creatinine' && /^[\d\s.,]+$/.test(text) ? say('safety_no_unit', text) : text;
+      code === 'creatinine' && /^[\d\s.,]+$/.test(text) ? tr('safety_no_unit', text) : text;
   return h(
       'dl', {className: cautions.length > 0 ? 'safety alert' : 'safety', 'data-region': 'safety'},
       ...items.map(
           (one) =>
-              h(Line, {label: say('context_' + one.code)},
+              h(Line, {label: tr('context_' + one.code)},
                 cautions.includes(one) ? h('strong', null, '⚠ ', textOf(one)) : textOf(one))),
       ...missing.map(
           (code) =>
-              h(Line, {label: say('context_' + code)},
-                h('span', {className: 'warn'}, say('safety_not_given')))));
+              h(Line, {label: tr('context_' + code)},
+                h('span', {className: 'warn'}, tr('safety_not_given')))));
 }
 
 /**
@@ -143,7 +143,7 @@ export function Changes({exam, sealed}) {
   const items = itemsOf(sealed || (exam && exam.sealed), ['changed']);
   return items.length > 0 &&
       h('div', {className: 'callout', 'data-region': 'changes'},
-        h('b', {className: 'warn'}, say('changes_title')),
+        h('b', {className: 'warn'}, tr('changes_title')),
         ...items.map((one) => h('pre', null, one.text)));
 }
 
@@ -170,18 +170,18 @@ export function NoteLines({notes, event, label}) {
 
 /** @param {{sealed?: Sealed, isWithheld: boolean}} props */
 function Patient({sealed, isWithheld}) {
-  if (isWithheld) return h(Line, {label: say('patient')}, say('exam_withheld'));
+  if (isWithheld) return h(Line, {label: tr('patient')}, tr('exam_withheld'));
   const who = (sealed && sealed.patient) || {};
   const numbers = [
     who.number && 'IPP ' + who.number, who.ins && 'INS ' + who.ins,
-    who.visit && say('exam_visit', who.visit),
-    who.former_numbers && say('exam_former', who.former_numbers.join(', '))
+    who.visit && tr('exam_visit', who.visit),
+    who.former_numbers && tr('exam_former', who.former_numbers.join(', '))
   ].filter(Boolean).join(' · ');
   return h(
-      Line, {label: say('patient')}, h('b', null, patientName(sealed) || say('unknown')), ' ',
+      Line, {label: tr('patient')}, h('b', null, patientName(sealed) || tr('unknown')), ' ',
       patientAge(sealed),
       h('span', {className: who.validated ? 'good' : 'warn'},
-        ' · ' + say(who.validated ? 'identity_validated' : 'identity_provisional')),
+        ' · ' + tr(who.validated ? 'identity_validated' : 'identity_provisional')),
       numbers && h('small', null, '\n' + numbers));
 }
 
@@ -192,7 +192,7 @@ function Requester({exam}) {
   const who = [name, given, rpps && `(${rpps})`].filter(Boolean).join(' ');
   const phones = [...new Set([sealed.callback_phone, exam.callback_phone])];
   return h(
-      Line, {label: say('requester')},
+      Line, {label: tr('requester')},
       [who, placeName(exam.establishment)].filter(Boolean).join(', '),
       ...phones.flatMap(
           (phone) =>
@@ -220,14 +220,14 @@ function rowsOf(exam, directory) {
   const asked = procedureText(sealed.procedure);
   const findings =
       (exam.findings ||
-       []).map((one) => `${one.engine} ${one.version} : ${one.finding || say('finding_none')}`);
+       []).map((one) => `${one.engine} ${one.version} : ${one.finding || tr('finding_none')}`);
   const isPartial = (exam.flags || []).includes('partial');
   return [
     ['context_procedure', asked !== procedureText(exam.procedure) ? asked : ''],
     ['exam_time', hl7Time(sealed.exam_time || '')],
     ['context_document', (sealed.documents || []).map((one) => one.label || one.type).join('\n')],
     ['protocol', protocolText(exam.protocol, directory)],
-    ['images', `${exam.images || 0} ${isPartial ? say('images_partial') : ''}`],
+    ['images', `${exam.images || 0} ${isPartial ? tr('images_partial') : ''}`],
     ['priors', (exam.priors || []).join('\n')],
     ['findings', findings.join('\n')],
   ].filter(([, text]) => text);
@@ -246,10 +246,10 @@ export function ExamFacts({exam, details}) {
       'div', {'data-exam': known.exam},
       h('dl', null, h(Patient, {sealed, isWithheld: !!known.timeline && !notes})),
       h(Changes, {sealed}), h(Safety, {sealed}),
-      isCut && h('p', {className: 'warn'}, say('exam_cut')),
-      h('dl', null, h(NoteLines, {notes, event: 'UrgencySet', label: say('exam_urgency_reason')}),
-        h(NoteLines, {notes, event: 'ResultTold', label: say('exam_phoned')}),
+      isCut && h('p', {className: 'warn'}, tr('exam_cut')),
+      h('dl', null, h(NoteLines, {notes, event: 'UrgencySet', label: tr('exam_urgency_reason')}),
+        h(NoteLines, {notes, event: 'ResultTold', label: tr('exam_phoned')}),
         h(Context, {sealed, answers, without: [...safetyCodes, 'changed']}),
-        ...rowsOf(known, directory).map(([word, text]) => h(Line, {label: say(word)}, text)),
+        ...rowsOf(known, directory).map(([word, text]) => h(Line, {label: tr(word)}, text)),
         h(Requester, {exam: known})));
 }

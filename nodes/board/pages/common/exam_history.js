@@ -1,7 +1,7 @@
 // What happened to an exam since its request: changes to acknowledge, opinions, notes, timeline.
 
 import {examText} from './exam_facts.js';
-import {knows, modalityText, placeName, say, sayEvent} from './labels.js';
+import {eventLabel, hasText, modalityText, placeName, tr} from './labels.js';
 import {command} from './link.js';
 import {Button, h, moment, procedureText, Trouble, useAction} from './ui.js';
 
@@ -21,7 +21,7 @@ export function owesAck(exam) {
  * @param {string} question
  */
 function questionText(question) {
-  return knows('question_' + question) ? say('question_' + question) : question;
+  return hasText('question_' + question) ? tr('question_' + question) : question;
 }
 
 /**
@@ -29,10 +29,10 @@ function questionText(question) {
  * @param {string} value
  */
 function valueText(attribute, value) {
-  if (['', 'none', 'unknown'].includes(value)) return say('change_none');
+  if (['', 'none', 'unknown'].includes(value)) return tr('change_none');
   if (attribute === 'modality') return modalityText(value);
   if (attribute === 'procedure') return procedureText(value);
-  return say(`${attribute}_${value}`);
+  return tr(`${attribute}_${value}`);
 }
 
 /**
@@ -44,7 +44,7 @@ function noteText({event, text}) {
   const change = event === 'ProcedureChanged' && /^(\w+): ?(.*?) ?-> ?(.*)$/s.exec(text);
   if (!change) return text;
   const [, what, before, after] = change;
-  return `${say('change_' + what)} : ${valueText(what, before)} → ${valueText(what, after)}`;
+  return `${tr('change_' + what)} : ${valueText(what, before)} → ${valueText(what, after)}`;
 }
 
 /**
@@ -62,11 +62,11 @@ export function AckChange({exam, link, onDone}) {
   const changes = (exam.notes || []).filter((note) => note.event === 'ProcedureChanged');
   return h(
       'div', {className: 'callout alert', role: 'alert', 'data-region': 'ack-change'},
-      h('p', null, say('change_now'), ' ', h('strong', null, examText(exam))),
+      h('p', null, tr('change_now'), ' ', h('strong', null, examText(exam))),
       ...changes.map((note) => h('p', null, `${moment(note.at)} ${noteText(note)}`)),
       owesAck(exam) &&
           h(Button,
-            {label: say('change_ack'), kind: 'main', disabled: state.isBusy, onClick: acknowledge}),
+            {label: tr('change_ack'), kind: 'main', disabled: state.isBusy, onClick: acknowledge}),
       state.text && h(Trouble, {text: state.text}));
 }
 
@@ -78,7 +78,7 @@ export function Question({exam}) {
   if (!exam || !exam.parent) return null;
   const note = (exam.notes || []).find((one) => one.event === 'ReadAsked');
   const heading = [
-    say('purpose_' + exam.purpose), exam.parent, note && note.by && say('opinion_asked_by', note.by)
+    tr('purpose_' + exam.purpose), exam.parent, note && note.by && tr('opinion_asked_by', note.by)
   ];
   return h(
       'div', {className: 'callout calm', 'data-region': 'question'},
@@ -88,14 +88,14 @@ export function Question({exam}) {
 /** @param {{opinion: import('./types').Opinion}} props */
 function Opinion({opinion}) {
   const {purpose, asked_by, question, reader, text, at, state} = opinion;
-  const heading = [say('purpose_' + purpose), asked_by && say('opinion_asked_by', asked_by)];
+  const heading = [tr('purpose_' + purpose), asked_by && tr('opinion_asked_by', asked_by)];
   const isOver = /CANCELLED|REFUSED/.test(state);
   return h(
       'article', null, h('h3', null, heading.filter(Boolean).join(' · ')),
       h('pre', null, questionText(question)),
       h('p', {className: text ? 'good' : 'soft'},
-        text ? say('opinion_answer', reader, moment(at)) :
-               say(isOver ? 'opinion_ended' : 'opinion_none', say('state_' + state))),
+        text ? tr('opinion_answer', reader, moment(at)) :
+               tr(isOver ? 'opinion_ended' : 'opinion_none', tr('state_' + state))),
       text && h('pre', {className: 'report'}, text));
 }
 
@@ -106,7 +106,7 @@ function Opinion({opinion}) {
 export function Opinions({exam}) {
   const opinions = exam.opinions || [];
   return opinions.length > 0 &&
-      h('div', {className: 'part', 'data-region': 'opinions'}, h('h2', null, say('opinions_title')),
+      h('div', {className: 'part', 'data-region': 'opinions'}, h('h2', null, tr('opinions_title')),
         ...opinions.map((opinion) => h(Opinion, {opinion})));
 }
 
@@ -117,21 +117,21 @@ export function Opinions({exam}) {
 export function ExamNotes({exam, without}) {
   const notes = (exam.notes || []).filter((note) => !(without || []).includes(note.event));
   return notes.length > 0 &&
-      h('div', {className: 'part', 'data-region': 'notes'}, h('h2', null, say('notes')),
+      h('div', {className: 'part', 'data-region': 'notes'}, h('h2', null, tr('notes')),
         ...notes.map(
-            (note) =>
-                h('pre', null,
-                  h('span', {className: 'soft'},
-                    [moment(note.at), note.by, sayEvent(note)].filter(Boolean).join(' · ') + ' : '),
-                  noteText(note))));
+            (note) => h(
+                'pre', null,
+                h('span', {className: 'soft'},
+                  [moment(note.at), note.by, eventLabel(note)].filter(Boolean).join(' · ') + ' : '),
+                noteText(note))));
 }
 
 /** @param {{exam: Exam}} props */
 export function Timeline({exam}) {
   return h(
-      'details', {className: 'part'}, h('summary', null, say('story')),
+      'details', {className: 'part'}, h('summary', null, tr('story')),
       h('ol', null,
         ...exam.timeline.map((one) => h('li', null, [
-                               moment(one.at), sayEvent(one), one.by, placeName(one.site)
+                               moment(one.at), eventLabel(one), one.by, placeName(one.site)
                              ].filter(Boolean).join(' · ')))));
 }

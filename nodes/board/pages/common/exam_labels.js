@@ -1,8 +1,8 @@
 // The words of the exam panel.
 
-import {addWords} from './labels.js';
+import {addTexts} from './labels.js';
 
-addWords({
+addTexts({
   patient: ['Patient', 'Patient'],
   exam: ['Examen', 'Examination'],
   protocol: ['Protocole', 'Protocol'],

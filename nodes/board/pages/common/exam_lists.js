@@ -1,7 +1,7 @@
 // Lists of exams from the API. A node sends at most 1,000 rows, so a screen takes its counts from
 // the reply's `counts` and says when rows are missing.
 
-import {addWords, say} from './labels.js';
+import {addTexts, tr} from './labels.js';
 import {h, useReply} from './ui.js';
 
 
@@ -14,7 +14,7 @@ import {h, useReply} from './ui.js';
  *     reload: () => void}} ExamList
  */
 
-addWords({
+addTexts({
   list_cut: [
     'LISTE INCOMPLÈTE : {0} examens affichés sur {1}, les plus urgents d’abord.',
     'INCOMPLETE LIST: {0} of {1} exams are shown, the most urgent first.'
@@ -112,5 +112,5 @@ export function CutNote({lists}) {
   if (!list) return null;
   return h(
       'p', {className: 'warn', 'data-region': 'list-cut'},
-      say(list.matching ? 'list_cut' : 'list_cut_uncounted', list.rows.length, list.matching));
+      tr(list.matching ? 'list_cut' : 'list_cut_uncounted', list.rows.length, list.matching));
 }

@@ -1,9 +1,9 @@
 // The texts of an exam and their deliveries, and the author's addendum, correction and withdrawal.
 
 import {useDraft} from './drafts.js';
-import {examText, patientLine, sayCritical} from './exam_facts.js';
-import {placeName, say} from './labels.js';
-import {command, drawId} from './link.js';
+import {criticalText, examText, patientLine} from './exam_facts.js';
+import {placeName, tr} from './labels.js';
+import {command, randomId} from './link.js';
 import {ReadBack, reportBytes, snapshotOf, useForgetSigned} from './read_back.js';
 import {AskText, Button, Dialog, DraftStatus, excessBytes, Field, h, moment, Trouble, useAction} from './ui.js';
 
@@ -41,8 +41,8 @@ function successorOf(exam, report) {
 function Acknowledgement({exam, report}) {
   const ack =
       exam.timeline.find((one) => one.event === 'CriticalAcked' && one.index > (report.index || 0));
-  if (ack) return h('p', {className: 'good'}, say('critical_acked', ack.by, moment(ack.at)));
-  return exam.flags.includes('critical') && h('p', {className: 'warn'}, say('critical_waits'));
+  if (ack) return h('p', {className: 'good'}, tr('critical_acked', ack.by, moment(ack.at)));
+  return exam.flags.includes('critical') && h('p', {className: 'warn'}, tr('critical_waits'));
 }
 
 /** @param {ExamProps & {report: Report}} props */
@@ -55,9 +55,9 @@ function SettleLate({exam, link, onDone, report}) {
   return h(
       'div', {className: 'actions'},
       /READING|PRELIMINARY/.test(exam.state) &&
-          h(Button, {label: say('adopt'), onClick: () => setIsAdopting(true)}),
+          h(Button, {label: tr('adopt'), onClick: () => setIsAdopting(true)}),
       h(Button,
-        {label: say('keep_mine'), onClick: () => run(() => settle(false)), disabled: state.isBusy}),
+        {label: tr('keep_mine'), onClick: () => run(() => settle(false)), disabled: state.isBusy}),
       h(Trouble, {text: state.text}), isAdopting && h(ReadBack, {
                                         exam,
                                         link,
@@ -74,18 +74,18 @@ function OneText({exam, report, children}) {
   const successor = successorOf(exam, report);
   const isWithdrawn = !!successor && successor.kind === 'withdrawal';
   const heading = [
-    say('report_' + report.kind), report.version && say('report_version', report.version),
-    report.author, moment(report.at), successor && !isWithdrawn && say('report_replaced')
+    tr('report_' + report.kind), report.version && tr('report_version', report.version),
+    report.author, moment(report.at), successor && !isWithdrawn && tr('report_replaced')
   ];
   const text = report.text !== undefined && h('pre', {className: 'report'}, report.text);
   return h(
       'article', null,
       h('h3', {className: report.kind === 'withdrawal' ? 'bad' : ''},
         heading.filter(Boolean).join(' · '),
-        report.critical && h('span', {className: 'bad'}, ' ' + sayCritical(report.critical))),
+        report.critical && h('span', {className: 'bad'}, ' ' + criticalText(report.critical))),
       report.critical && report.kind !== 'late' && h(Acknowledgement, {exam, report}),
       isWithdrawn ?
-          h('details', null, h('summary', {className: 'bad'}, say('report_withdrawn')), text) :
+          h('details', null, h('summary', {className: 'bad'}, tr('report_withdrawn')), text) :
           text,
       children);
 }
@@ -109,10 +109,10 @@ export function Texts({exam, link, onDone, isReadOnly}) {
 function Delivery({delivery}) {
   const {version, state, since, detail} = delivery;
   const to = placeName(delivery.recipient);
-  const what = version ? say('delivery_version', version, to) : say('delivery_notice', to);
+  const what = version ? tr('delivery_version', version, to) : tr('delivery_notice', to);
   return h(
       'p', {className: state === 'failed' ? 'bad' : 'soft'},
-      `${what} : ${say('delivery_' + state)} ${moment(since)}`,
+      `${what} : ${tr('delivery_' + state)} ${moment(since)}`,
       state !== 'acked' && detail && ` (${detail})`);
 }
 
@@ -140,20 +140,20 @@ function Revision({exam, link, onDone, kind, onClose}) {
     onDone();
   };
   const actions = h(Button, {
-    label: say('revise_review'),
+    label: tr('revise_review'),
     kind: 'main',
     disabled: !isReady,
     onClick: () => setAsked(snapshotOf(draft, kind, text.trim()))
   });
   return h(
-      Dialog, {title: say('add_' + kind), exam: exam.exam, isWide: true, onClose, actions},
+      Dialog, {title: tr('add_' + kind), exam: exam.exam, isWide: true, onClose, actions},
       h('p', {className: 'patient'}, `${patientLine(exam)} · ${examText(exam)}`),
-      h('p', null, say('revise_' + kind)),
+      h('p', null, tr('revise_' + kind)),
       isCorrection && basis !== newest &&
-          h('div', {className: 'callout'}, h('p', {className: 'warn'}, say('revise_outdated')),
+          h('div', {className: 'callout'}, h('p', {className: 'warn'}, tr('revise_outdated')),
             h('pre', {className: 'report'}, start)),
       h(Field, {
-        label: say('text'),
+        label: tr('text'),
         value: text,
         onChange: (/** @type {string} */ typed) =>
             draft.source.edit(typed, {about: patientLine(exam), basis}),
@@ -171,16 +171,16 @@ function Revision({exam, link, onDone, kind, onClose}) {
 
 /** @param {ExamProps & {onClose: () => void}} props */
 function Withdrawal({exam, link, onDone, onClose}) {
-  const report = React.useRef(drawId()).current;
+  const report = React.useRef(randomId()).current;
   const kind = 'withdrawal';
   return h(AskText, {
-    title: say('add_withdrawal'),
-    label: say('reason'),
-    text: say('revise_withdrawal'),
+    title: tr('add_withdrawal'),
+    label: tr('reason'),
+    text: tr('revise_withdrawal'),
     exam: exam.exam,
     purpose: kind,
     isLong: true,
-    confirm: say('add_withdrawal'),
+    confirm: tr('add_withdrawal'),
     kind: 'danger',
     onConfirm: (/** @type {string} */ text) =>
         command('revise_report', link.role, {exam: exam.exam, report, kind, text}).then(onDone),
@@ -208,14 +208,14 @@ export function Reports({exam, link, onDone, revision}) {
   const [kind, setKind] = React.useState(revision || '');
   const key = `${exam.exam} ${kind}`;
   return h(
-      'div', {className: 'part', 'data-region': 'reports'}, h('h2', null, say('reports')),
-      exam.reports.length === 0 && h('p', {className: 'soft'}, say('nothing')),
+      'div', {className: 'part', 'data-region': 'reports'}, h('h2', null, tr('reports')),
+      exam.reports.length === 0 && h('p', {className: 'soft'}, tr('nothing')),
       h(Texts, {exam, link, onDone}),
       h('div', null, ...exam.deliveries.map((delivery) => h(Delivery, {delivery}))),
       h('div', {className: 'actions'},
         ...revisionKinds(exam, link.role).map((one) => h(Button, {
                                                 key: one,
-                                                label: say('add_' + one),
+                                                label: tr('add_' + one),
                                                 kind: one === 'withdrawal' ? 'danger' : 'plain',
                                                 onClick: () => setKind(one)
                                               }))),

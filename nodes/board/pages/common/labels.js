@@ -194,7 +194,7 @@ const words = {
  * Words of one screen, added by it.
  * @param {{[key: string]: Word}} more
  */
-export function addWords(more) { Object.assign(words, more); }
+export function addTexts(more) { Object.assign(words, more); }
 
 /** @returns {'fr' | 'en'} */
 export function language() { return localStorage.getItem('vigie.language') === 'en' ? 'en' : 'fr'; }
@@ -209,7 +209,7 @@ export function setLanguage(wanted) {
  * @param {string} key
  * @param {...(string | number)} about fills {0}, {1}...
  */
-export function say(key, ...about) {
+export function tr(key, ...about) {
   const word = words[key];
   if (!word) return key.replace(/^[a-z]+_/, '').replace(/_/g, ' ');
   return word[language() === 'en' ? 1 : 0].replace(/\{(\d)\}/g, (_, i) => String(about[Number(i)]));
@@ -219,7 +219,7 @@ export function say(key, ...about) {
  * Is there a word for it?
  * @param {string} key
  */
-export function knows(key) { return key in words; }
+export function hasText(key) { return key in words; }
 
 /**
  * A word with a number, which fills {0}. The singular is the word `KEY_one`.
@@ -227,14 +227,14 @@ export function knows(key) { return key in words; }
  * @param {number} count
  * @param {...(string | number)} about fills {1}...
  */
-export function sayCount(key, count, ...about) {
+export function trCount(key, count, ...about) {
   const isOne = count === 1 || (count === 0 && language() === 'fr');
-  return say(isOne && knows(key + '_one') ? key + '_one' : key, count, ...about);
+  return tr(isOne && hasText(key + '_one') ? key + '_one' : key, count, ...about);
 }
 
 /** @param {string | undefined} code as in DICOM: "CT" */
 export function modalityText(code) {
-  return knows('modality_' + code) ? say('modality_' + code) : code || '';
+  return hasText('modality_' + code) ? tr('modality_' + code) : code || '';
 }
 
 /**
@@ -256,7 +256,7 @@ export function placeName(name) {
  * The name of an event, or of an item of an exam's timeline or notes. The board sends the French.
  * @param {{kind?: string, event?: string, said?: string}} event
  */
-export function sayEvent(event) {
+export function eventLabel(event) {
   if (language() === 'fr' && event.said) return event.said;
   const name = event.kind || event.event || '';
   return name.replace(/([a-z])([A-Z])/g, (_, a, b) => `${a} ${b.toLowerCase()}`);

@@ -31,9 +31,9 @@ export class Refused extends Error {
  * Told when the board knows this browser no longer (`log_in`), or wants the password (`locked`).
  */
 /** @type {(code: string) => void} */
-let onDoor = () => {};
+let denyAccess = () => {};
 /** @param {(code: string) => void} tell */
-export function watchDoor(tell) { onDoor = tell; }
+export function onAccessDenied(tell) { denyAccess = tell; }
 
 /**
  * The person for whom this page acts. Tabs share the cookie, so each request names the person, and
@@ -76,7 +76,7 @@ export async function call(path, body, method, person = login.person) {
     throw new Refused('unreachable', '');
   }
   const code = json.code === 'other_person' ? 'log_in' : json.code;
-  if (sentIn === login && (code === 'log_in' || code === 'locked')) onDoor(code);
+  if (sentIn === login && (code === 'log_in' || code === 'locked')) denyAccess(code);
   if (!answer.ok) throw new Refused(json.code, json.text, json);
   return json;
 }
@@ -91,7 +91,7 @@ export function command(name, role, fields) {
 }
 
 /** A 64-bit number as text: names a report, so that signing it twice is one report. */
-export function drawId() {
+export function randomId() {
   const halves = crypto.getRandomValues(new Uint32Array(2));
   return (BigInt(halves[0]) * BigInt(4294967296) + BigInt(halves[1])).toString();
 }
@@ -205,11 +205,11 @@ export class Link {
       this.ahead = Date.parse(message.now) - Date.now();
       const held = message.holds_ms === undefined ? 0 : message.mark + message.holds_ms;
       this.set({up: true, heard, heldUntil: held});
-      if (message.locked) onDoor('locked');
+      if (message.locked) denyAccess('locked');
       return;
     }
     if (message.op === 'ask') return this.beat();
-    if (message.op === 'logged_out') onDoor('log_in');
+    if (message.op === 'logged_out') denyAccess('log_in');
     if (message.op === 'attached') this.set({centre: message.site, centreUp: true, lost: ''});
     if (message.op === 'centre') this.set({centre: message.site, centreUp: message.up});
     if (message.op === 'majority') {

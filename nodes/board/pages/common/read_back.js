@@ -3,7 +3,7 @@
 
 import {criticalCode, ExamHead, NoteLines, patientLine} from './exam_facts.js';
 import {AckChange, owesAck} from './exam_history.js';
-import {addWords, placeName, say} from './labels.js';
+import {addTexts, placeName, tr} from './labels.js';
 import {call} from './link.js';
 import {Button, Dialog, excessBytes, Field, h, Line, Trouble, useAction, useExam} from './ui.js';
 
@@ -13,7 +13,7 @@ import {Button, Dialog, excessBytes, Field, h, Line, Trouble, useAction, useExam
 /** @typedef {import('./link.js').Link} Link */
 /** @typedef {{text: string, altered: boolean, warnings: string[]}} Decoded */
 
-addWords({
+addTexts({
   back_title: ['Relecture avant signature', 'Read back before signing'],
   sign_now: ['Signer et envoyer', 'Sign and send'],
   preliminary_now: ['Envoyer en provisoire', 'Send as preliminary'],
@@ -89,7 +89,7 @@ export function isOpinion(exam) { return !!exam.parent && exam.purpose !== 'repl
 function destination(exam, kind) {
   const child = isOpinion(exam) ? 'opinion' : 'replacement';
   const word = exam.parent && kind === 'final' ? child : kind;
-  return say('goes_' + word, placeName(exam.establishment), exam.parent || '');
+  return tr('goes_' + word, placeName(exam.establishment), exam.parent || '');
 }
 
 /**
@@ -107,7 +107,7 @@ function useDecoded(exam, text) {
     const ask = () => call(`exams/${exam.exam}/read-back`, question)
                           .then((decoded) => isWanted && setReply({question, decoded}), (error) => {
                             if (!isWanted) return;
-                            setReply({question, error: error.message || say('unreachable')});
+                            setReply({question, error: error.message || tr('unreachable')});
                             if (error.code !== 'bad_value') timer = window.setTimeout(ask, 1000);
                           });
     ask();
@@ -135,10 +135,10 @@ function AlreadySaid({exam}) {
       ({kind, author, settled}) => author !== exam.reader &&
           (kind === 'late' ? !settled : kind === 'preliminary' && !exam.signed_at));
   return h(
-      'dl', null, h(NoteLines, {notes: exam.notes, event: 'ResultTold', label: say('exam_phoned')}),
+      'dl', null, h(NoteLines, {notes: exam.notes, event: 'ResultTold', label: tr('exam_phoned')}),
       ...texts.map(
           (one) =>
-              h(Line, {label: say('back_text_of', one.author)},
+              h(Line, {label: tr('back_text_of', one.author)},
                 h('span', {className: 'warn'}, one.text))));
 }
 
@@ -180,23 +180,23 @@ export function ReadBack(props) {
   // Beside the button, and not under a text that may be longer than the screen.
   const checks = h(
       'div', {className: 'checks'}, !props.isSigned && h(Check, {
-        label: say('is_critical'),
+        label: tr('is_critical'),
         isOn: isCritical,
         onChange: () => setIsCritical(!isCritical)
       }),
       isCritical &&
           h(Field,
-            {label: say('critical_code'), value: code, onChange: setCode, maxBytes: criticalBytes}),
+            {label: tr('critical_code'), value: code, onChange: setCode, maxBytes: criticalBytes}),
       ...warnings.map((one) => h(Check, {
                         key: one,
-                        label: say('confirm_' + one),
+                        label: tr('confirm_' + one),
                         isOn: confirmed.includes(one),
                         onChange: () => toggle(one),
                         confirm: one
                       })),
       state.text && h(Trouble, {text: state.text}));
   const button = h(Button, {
-    label: say(kind === 'preliminary' ? 'preliminary_now' : 'sign_now'),
+    label: tr(kind === 'preliminary' ? 'preliminary_now' : 'sign_now'),
     kind: 'main',
     disabled: !isReady || state.isBusy,
     onClick: () => run(() => props.onSend(isCritical ? code.trim() || criticalCode : ''))
@@ -206,7 +206,7 @@ export function ReadBack(props) {
   const shown = decoded && (isOpinion(exam) ? text : decoded.text);
   return h(
       Dialog, {
-        title: say('back_title'),
+        title: tr('back_title'),
         exam: exam.exam,
         region: 'read-back',
         isWide: true,
@@ -218,11 +218,11 @@ export function ReadBack(props) {
       details && !props.isSigned && h(AlreadySaid, {exam: details}),
       h('p', {className: kind === 'late' || kind === 'correction' ? 'warn' : ''},
         destination(exam, kind)),
-      decoded && shown !== text && h('p', {className: 'warn'}, say('back_altered')),
+      decoded && shown !== text && h('p', {className: 'warn'}, tr('back_altered')),
       h('div', {tabIndex: 0, 'data-first': true},
         decoded   ? h('pre', {className: 'report'}, shown) :
             error ? h(Trouble, {text: error}) :
-                    say('loading')));
+                    tr('loading')));
 }
 
 /**

@@ -1,10 +1,10 @@
 // What the hospital's request form and the regulator's phone form have in common.
 
-import {addWords, say} from './labels.js';
+import {addTexts, tr} from './labels.js';
 
 /** @typedef {{[key: string]: string}} Form */
 
-addWords({
+addTexts({
   request_side: ['Côté', 'Side'],
   request_side_: ['sans objet', 'none'],
   request_side_left: ['gauche', 'left'],
@@ -20,11 +20,11 @@ const texts = ['question', 'history', 'allergy', 'pregnancy', 'implant', 'precau
 
 /** @returns {[string, string][]} */
 export const sideOptions =
-    () => ['', 'left', 'right', 'both'].map((one) => [one, say('request_side_' + one)]);
+    () => ['', 'left', 'right', 'both'].map((one) => [one, tr('request_side_' + one)]);
 
 /** @returns {[string, string][]} */
 export const unitOptions = () =>
-    units.concat('').map((one) => [one, one || say('request_unit_unknown')]);
+    units.concat('').map((one) => [one, one || tr('request_unit_unknown')]);
 
 /** @param {Form} form */
 export const unitOf = (form) =>

@@ -2,11 +2,11 @@
 // reload while the board is down. It is encrypted with a key that the board gives only to its
 // author, and removed as soon as the board has the text. Needs HTTPS or localhost.
 
-import {drawId, personalKey} from './link.js';
+import {personalKey, randomId} from './link.js';
 
 /** @typedef {import('./types').Json} Json */
 
-const page = drawId();
+const page = randomId();
 const lockWaitMs = 300;
 /** @type {CryptoKey | null} */
 let key = null;

@@ -2,7 +2,7 @@
 // context. React as it ships, without a compiler: h(type, props, ...children).
 
 import {h} from './controls.js';
-import {knows, say} from './labels.js';
+import {hasText, tr} from './labels.js';
 import {call} from './link.js';
 
 export {AskText, DraftStatus} from './ask_text.js';
@@ -76,7 +76,7 @@ export function useTicks(ms = 1000) {
 export function Urgency(props) {
   return h(
       'span', {className: 'urgency ' + props.value}, h('b', null, props.value.toUpperCase()), ' ',
-      say(props.value));
+      tr(props.value));
 }
 
 // Asking the board.
@@ -213,12 +213,12 @@ const birthDatePattern = /^((?:18|19|20)\d\d)(?:(0[1-9]|1[0-2])(?:([0-2]\d|3[01]
 export function patientAge(sealed) {
   const who = (sealed && sealed.patient) || {};
   const date = birthDatePattern.exec(who.birth_date || '');
-  const sex = who.sex && knows('sex_' + who.sex) ? say('sex_' + who.sex) : who.sex || '';
+  const sex = who.sex && hasText('sex_' + who.sex) ? tr('sex_' + who.sex) : who.sex || '';
   if (!date) return [sex, who.birth_date].filter(Boolean).join(' · ');
   const now = new Date();
   const months = (now.getFullYear() - Number(date[1])) * 12 + now.getMonth() -
       (Number(date[2] || 1) - 1) - (now.getDate() < Number(date[3] || 1) ? 1 : 0);
-  const old = months < 36 ? say('months', months) : say('years', Math.floor(months / 12));
+  const old = months < 36 ? tr('months', months) : tr('years', Math.floor(months / 12));
   return [sex, old, date[3] ? `· ${date[3]}/${date[2]}/${date[1]}` : ''].join(' ').trim();
 }
 
@@ -242,15 +242,15 @@ export function Context(props) {
   rows.sort((a, b) => rank(a.code) - rank(b.code));
   const answers = (props.answers || []).map((text) => ({code: 'answer', text}));
   const labelled = (/** @type {{code: string, text: string}} */ one) =>
-      one.code === 'other' ? one.text : `${say('context_' + one.code)} : ${one.text}`;
+      one.code === 'other' ? one.text : `${tr('context_' + one.code)} : ${one.text}`;
   return h(
       React.Fragment, null,
       ...rows.concat(answers).map(
           (one) =>
-              h(Line, {label: say('context_' + one.code)},
+              h(Line, {label: tr('context_' + one.code)},
                 warningCodes.includes(one.code) ? h('span', {className: 'warn'}, one.text) :
                                                   one.text)),
-      others.length > 0 && h(Line, {label: say('context_other')}, others.map(labelled).join('\n')));
+      others.length > 0 && h(Line, {label: tr('context_other')}, others.map(labelled).join('\n')));
 }
 
 /**

@@ -2,7 +2,7 @@
 // touches the page, others once.
 
 import {useAlarm} from '../common/alarms.js';
-import {addWords, knows, placeName, say, sayEvent} from '../common/labels.js';
+import {addTexts, eventLabel, hasText, placeName, tr} from '../common/labels.js';
 import {chime} from '../common/sound.js';
 import {clock, useMessages} from '../common/ui.js';
 
@@ -15,7 +15,7 @@ import {clock, useMessages} from '../common/ui.js';
  * boolean}} Notice isDecision: it is in the list of decisions, and only read out here
  */
 
-addWords({
+addTexts({
   duty_asks_vital: ['l’hôpital demande P0', 'the hospital asks for P0'],
   duty_note_missed: ['proposé à deux, sans réponse', 'offered to two, no answer'],
   'duty_note_nobody free': ['personne de libre', 'nobody is free'],
@@ -61,12 +61,12 @@ function rings(event) {
 
 /** @param {Event} event */
 function textOf(event) {
-  const said = asksVital(event) ? say('duty_asks_vital') : sayEvent(event).replace(/ ?:$/, '');
+  const said = asksVital(event) ? tr('duty_asks_vital') : eventLabel(event).replace(/ ?:$/, '');
   // Codes have words; what somebody wrote is shown as it is, and numbers mean nothing to people.
   const text = event.text || '';
-  const note = knows('duty_note_' + text)          ? say('duty_note_' + text) :
-      knows('duty_task_' + text)                   ? say('duty_task_' + text) :
-      knows('duty_purpose_' + text)                ? say('duty_purpose_' + text) :
+  const note = hasText('duty_note_' + text)        ? tr('duty_note_' + text) :
+      hasText('duty_task_' + text)                 ? tr('duty_task_' + text) :
+      hasText('duty_purpose_' + text)              ? tr('duty_purpose_' + text) :
       /^(\d+|p[0-3]|[a-z]+(_[a-z]+)+)$/.test(text) ? '' :
                                                      text;
   const about = event.exam ?
@@ -115,7 +115,7 @@ export function useDecisionAlarm(link, decisions) {
     const timer = setInterval(vital.length ? () => setIsHeard(false) : chime, reminderMs);
     return () => clearInterval(timer);
   }, [id]);
-  useAlarm(first ? say(first.group || '') : '', vital.length ? (isHeard ? '' : 'p0') : 'once', id);
+  useAlarm(first ? tr(first.group || '') : '', vital.length ? (isHeard ? '' : 'p0') : 'once', id);
 }
 
 
@@ -144,7 +144,7 @@ export function useRings(link) {
     const heard = message.events.filter((event) => !own.has(String(event.index)) && rings(event));
     for (const event of heard) add(textOf(event), event);
     if (heard.length === 0 || !isCalled(link)) return;
-    if (heard.some(asksVital)) return setVital(say('duty_task_urgency_asked'));
+    if (heard.some(asksVital)) return setVital(tr('duty_task_urgency_asked'));
     chime();
   });
   const without = (/** @type {(one: Notice) => boolean} */ isGone) =>

@@ -1,7 +1,7 @@
 // Asks in words before something happens: what will happen, why, and whatever else is needed.
 
 import {useDraft} from '../common/drafts.js';
-import {say} from '../common/labels.js';
+import {tr} from '../common/labels.js';
 import {Dialog, DraftStatus, Field, h, Trouble, useAction} from '../common/ui.js';
 
 
@@ -84,7 +84,7 @@ function AskForm(props) {
         ...props.fields.map(
             (one, i) => h(Field, {
               key: one.key,
-              label: one.label + (one.isOptional ? ` (${say('duty_optional')})` : ''),
+              label: one.label + (one.isOptional ? ` (${tr('duty_optional')})` : ''),
               value: values[one.key],
               type: one.type,
               options: one.options,

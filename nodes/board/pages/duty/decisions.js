@@ -2,7 +2,7 @@
 
 import {ExamHead, Side} from '../common/exam.js';
 import {kindText, PhonedResults, reportsInForce, ReportTexts, TaskReason} from '../common/exam_brief.js';
-import {addWords, placeName, say} from '../common/labels.js';
+import {addTexts, placeName, tr} from '../common/labels.js';
 import {age, Button, Dialog, h, moment, Trouble, Urgency, useAction, useExam} from '../common/ui.js';
 
 import {deadline, isOfferedDuty, isRead} from './data.js';
@@ -21,7 +21,7 @@ import {Replacement} from './withdrawal.js';
 /** @typedef {import('./data.js').Desk} Desk */
 /** @typedef {import('./pending_decisions.js').Decision} Decision */
 
-addWords({
+addTexts({
   duty_decisions: ['Décisions à prendre', 'To be decided'],
   duty_watched: ['Ce que le chef de garde décide', 'What the duty head decides'],
   duty_decisions_none: ['Rien à décider.', 'Nothing to decide.'],
@@ -121,10 +121,10 @@ export function Decisions({desk, all}) {
   return h(
       'section', {className: 'panel duty-decisions', 'aria-labelledby': 'duty-decisions'},
       h('h2', {id: 'duty-decisions', tabIndex: -1},
-        `${say(desk.heads || desk.link.role === 'support' ? 'duty_decisions' : 'duty_watched')} ${
+        `${tr(desk.heads || desk.link.role === 'support' ? 'duty_decisions' : 'duty_watched')} ${
             all.length}`),
-      desk.mayLackDecisions && h('p', {className: 'warn'}, say('duty_may_lack')),
-      all.length === 0 && h('p', {className: 'soft'}, say('duty_decisions_none')),
+      desk.mayLackDecisions && h('p', {className: 'warn'}, tr('duty_may_lack')),
+      all.length === 0 && h('p', {className: 'soft'}, tr('duty_decisions_none')),
       h('ol', null,
         ...shown.map(
             (one) =>
@@ -137,7 +137,7 @@ export function Decisions({desk, all}) {
       h('div', {className: 'actions'},
         ...more.map((kind) => h(Button, {
                       key: kind,
-                      label: say('duty_more', count[kind] - shownEach, say(kind)),
+                      label: tr('duty_more', count[kind] - shownEach, tr(kind)),
                       onClick: () => setOpened(opened.concat(kind))
                     }))));
 }
@@ -158,9 +158,9 @@ function DecisionCard({desk, one}) {
  */
 function howLong(desk, one, row) {
   const until = deadline(row, desk.directory);
-  if (one.kind === 'overdue') return say('duty_over', age(desk.now - until));
-  if (isRead(row)) return say('duty_read_by', row.reader);
-  return say('duty_waits', age(desk.now - one.since));
+  if (one.kind === 'overdue') return tr('duty_over', age(desk.now - until));
+  if (isRead(row)) return tr('duty_read_by', row.reader);
+  return tr('duty_waits', age(desk.now - one.since));
 }
 
 /**
@@ -177,17 +177,17 @@ function ExamCard({desk, one, row}) {
       one.kind === 'task' ? /** @type {import('../common/types').Task} */ (one.about) : null;
   const isNotice =
       !!task && task.task === 'undelivered' && ['REFUSED', 'CANCELLED'].includes(row.state);
-  const title = isNotice ? say('duty_notice_undelivered') :
-      task               ? say('duty_task_' + task.task) :
-                           say('duty_kind_' + one.kind);
+  const title = isNotice ? tr('duty_notice_undelivered') :
+      task               ? tr('duty_task_' + task.task) :
+                           tr('duty_kind_' + one.kind);
   const hospital = hospitalOf(desk, row.establishment);
   return h(
       React.Fragment, null,
       h('p', {className: 'duty-head'}, h(Urgency, {value: row.urgency}), h('b', null, title),
         h('span', null, placeName(row.establishment)), h(Side, {exam: row}),
-        h('span', {className: 'soft'}, kindText(row), ' · ', say('state_' + row.state), ' · ',
-          task ? say('duty_owner', say('role_' + task.owner)) : howLong(desk, one, row)),
-        task && task.overdue && h('span', {className: 'warn'}, say('duty_task_late')),
+        h('span', {className: 'soft'}, kindText(row), ' · ', tr('state_' + row.state), ' · ',
+          task ? tr('duty_owner', tr('role_' + task.owner)) : howLong(desk, one, row)),
+        task && task.overdue && h('span', {className: 'warn'}, tr('duty_task_late')),
         task && hospital && hospital.phone && h(Phone, {number: hospital.phone})),
       task && h(TaskReason, {link: desk.link, row, task: task.task}),
       task && task.task === 'new_report' && h(Replacement, {desk, row, task}),
@@ -195,7 +195,7 @@ function ExamCard({desk, one, row}) {
           h(AskSome, {desk, row, at: one.at || 0}),
       h('div', {className: 'actions'}, h(Solutions, {desk, one, row}),
         h(Button,
-          {label: `${say('duty_see')} ${row.exam}`, onClick: () => openExam(desk, row.exam)})));
+          {label: `${tr('duty_see')} ${row.exam}`, onClick: () => openExam(desk, row.exam)})));
 }
 
 /**
@@ -207,7 +207,7 @@ function Solutions({desk, one, row}) {
       h(StepButton, {desk, row, name, kind});
   if (one.kind === 'late_report') {
     return h(Button, {
-      label: say('duty_compare'),
+      label: tr('duty_compare'),
       kind: 'main',
       onClick: () => desk.open((now) => h(LateDialog, {desk: now, number: row.exam}))
     });
@@ -227,7 +227,7 @@ function Solutions({desk, one, row}) {
     return h(React.Fragment, null, step('keep', 'main'), h(StepButton, {desk, row, name: 'give'}));
   if (task.task === 'new_report') return null;  // a new report closes it
   const isMine = desk.heads || task.owner === desk.link.role;
-  const label = say(task.task === 'identity' ? 'duty_two_patients' : 'duty_step_done');
+  const label = tr(task.task === 'identity' ? 'duty_two_patients' : 'duty_step_done');
   const remedy = remedies[task.task];
   return h(
       React.Fragment, null, remedy && step(remedy, 'main'),
@@ -245,39 +245,39 @@ function Incident({desk, one, about}) {
   const isNotice = one.kind === 'deliveries' && !about.hasReport;
   const isGone = one.kind === 'centres' && about.draining && about.reachable;
   const facts = one.kind === 'understaffed' ?
-      say('duty_few', about.agreement, about.readers, about.readers_min) :
+      tr('duty_few', about.agreement, about.readers, about.readers_min) :
       [
         placeName(about.site), placeName(about.establishment), about.author,
-        about.recipient && say('delivery_' + about.state),
-        about.since && say('duty_since', age(desk.now - one.since)), isGone && say('duty_draining')
+        about.recipient && tr('delivery_' + about.state),
+        about.since && tr('duty_since', age(desk.now - one.since)), isGone && tr('duty_draining')
       ].filter(Boolean)
           .join(' · ');
   return h(
       React.Fragment, null,
       h('p', {className: 'duty-head'}, about.urgency && h(Urgency, {value: about.urgency}),
-        h('b', null, say(isNotice ? 'duty_notice_undelivered' : 'duty_kind_' + one.kind)),
+        h('b', null, tr(isNotice ? 'duty_notice_undelivered' : 'duty_kind_' + one.kind)),
         h('span', {className: 'soft'}, facts), phone && h(Phone, {number: phone})),
       h('div', {className: 'actions'}, one.kind === 'deliveries' && h(ResendAll, {desk, exams}),
         ...exams.slice(0, shownExams).map((exam) => h(Button, {
                                             key: exam,
-                                            label: `${say('duty_see')} ${exam}`,
+                                            label: `${tr('duty_see')} ${exam}`,
                                             onClick: () => openExam(desk, exam)
                                           })),
         exams.length > shownExams && h('span', null, `+ ${exams.length - shownExams}`),
         one.kind === 'understaffed' && desk.heads &&
-            h(Button, {label: say('duty_add_reader'), onClick: () => openShift(desk, 'add')})));
+            h(Button, {label: tr('duty_add_reader'), onClick: () => openShift(desk, 'add')})));
 }
 
 /** @param {{desk: Desk}} props */
 function Duty({desk}) {
-  const whose = isOfferedDuty(desk) ? say('duty_guard_offered_you', desk.duty.head) :
-      desk.duty.head                ? say('duty_guard_of', desk.duty.head) :
-                                      say('duty_guard_none');
+  const whose = isOfferedDuty(desk) ? tr('duty_guard_offered_you', desk.duty.head) :
+      desk.duty.head                ? tr('duty_guard_of', desk.duty.head) :
+                                      tr('duty_guard_none');
   return h(
       React.Fragment, null, h('p', {className: 'duty-head'}, h('b', null, whose)),
       h('div', {className: 'actions'},
         h(Button,
-          {label: say('duty_take'), kind: 'main', hint: 'g', onClick: () => openGuard(desk)})));
+          {label: tr('duty_take'), kind: 'main', hint: 'g', onClick: () => openGuard(desk)})));
 }
 
 /** @param {{desk: Desk, about: Json}} props */
@@ -286,18 +286,18 @@ function Absent({desk, about}) {
   const may = mayChange(desk, about);
   return h(
       React.Fragment, null,
-      h('p', {className: 'duty-head'}, h('b', null, say('duty_kind_absent')),
+      h('p', {className: 'duty-head'}, h('b', null, tr('duty_kind_absent')),
         h('span', null,
-          say('duty_expected', about.reader, placeName(about.site), moment(about.from))),
+          tr('duty_expected', about.reader, placeName(about.site), moment(about.from))),
         centre && centre.phone && h(Phone, {number: centre.phone})),
       may &&
           h('div', {className: 'actions'}, h(Button, {
-              label: say('duty_replace'),
+              label: tr('duty_replace'),
               kind: 'main',
               onClick: () => openShift(desk, 'replace', about)
             }),
             h(Button,
-              {label: say('duty_strike'), onClick: () => openShift(desk, 'strike', about)})));
+              {label: tr('duty_strike'), onClick: () => openShift(desk, 'strike', about)})));
 }
 
 // A late report, beside what is in force.
@@ -322,28 +322,28 @@ function LateDialog({desk, number}) {
   const settle = (/** @type {boolean} */ adopt) =>
       run(() => desk.send('settle_late', {exam: number, report: late ? late.report : '', adopt})
                     .then(() => {
-                      desk.tell(`${number} : ${say(adopt ? 'duty_adopt' : 'duty_keep_late')}`);
+                      desk.tell(`${number} : ${tr(adopt ? 'duty_adopt' : 'duty_keep_late')}`);
                       again();
                       close();
                     }));
   const mayAdopt = !!exam && isRead(exam);
   const actions = desk.heads && late &&
       h(React.Fragment, null, h(Button, {
-                    label: say('duty_keep_late'),
+                    label: tr('duty_keep_late'),
                     kind: mayAdopt ? 'plain' : 'main',
                     disabled: state.isBusy,
                     onClick: () => settle(false)
                   }),
         exam && !mayAdopt && h(StepButton, {desk, row: exam, name: 'read'}),
         mayAdopt && h(Button, {
-          label: say('duty_adopt'),
+          label: tr('duty_adopt'),
           kind: 'main',
           disabled: state.isBusy,
           onClick: () => settle(true)
         }));
   return h(
       Dialog, {
-        title: `${say('duty_kind_late_report')} · ${number}`,
+        title: `${tr('duty_kind_late_report')} · ${number}`,
         exam: number,
         isWide: true,
         onClose: close,
@@ -351,18 +351,16 @@ function LateDialog({desk, number}) {
       },
       exam && h(ExamHead, {exam}), exam && h(PhonedResults, {exam}),
       exam &&
-          h('div', {className: 'duty-beside'}, h(Text, {
-              reports: late ? [late] : [],
-              title: say('duty_late_new'),
-              otherwise: say('nothing')
-            }),
+          h('div', {className: 'duty-beside'},
+            h(Text,
+              {reports: late ? [late] : [], title: tr('duty_late_new'), otherwise: tr('nothing')}),
             h(Text, {
               reports: reportsInForce(exam),
-              title: say('duty_in_force'),
-              otherwise: exam.reader ? say('duty_no_text', exam.reader) : say('duty_no_reader_text')
+              title: tr('duty_in_force'),
+              otherwise: exam.reader ? tr('duty_no_text', exam.reader) : tr('duty_no_reader_text')
             })),
       exam && desk.heads &&
-          h('p', null, say(mayAdopt ? 'duty_adopt_how' : 'duty_is_final', exam.reader), ' ',
-            say('duty_keep_how')),
+          h('p', null, tr(mayAdopt ? 'duty_adopt_how' : 'duty_is_final', exam.reader), ' ',
+            tr('duty_keep_how')),
       h(Trouble, {text: state.text}));
 }

@@ -3,7 +3,7 @@
 
 import {useDialogStack} from '../common/dialog_stack.js';
 import {CutNote} from '../common/exam_lists.js';
-import {addWords, say, sayCount} from '../common/labels.js';
+import {addTexts, tr, trCount} from '../common/labels.js';
 import {call, command} from '../common/link.js';
 import {age, Button, h, useKeys} from '../common/ui.js';
 
@@ -25,7 +25,7 @@ import {Roster} from './roster.js';
 /** @typedef {import('./alerts.js').Notice} Notice */
 
 
-addWords({
+addTexts({
   duty_vital_none: ['Aucun P0 sans lecteur', 'No P0 without a reader'],
   duty_vital_offered: ['{0} P0 proposés, pas encore acceptés', '{0} P0 offered, not accepted yet'],
   duty_vital_offered_one:
@@ -61,16 +61,16 @@ export function Duty({me, link}) {
   useDecisionAlarm(link, all);
   const had = React.useRef(false);
   React.useEffect(() => {
-    if (had.current && desk.status && !desk.heads) tell(say('duty_gone'));
+    if (had.current && desk.status && !desk.heads) tell(tr('duty_gone'));
     had.current = desk.heads;
   }, [desk.heads]);
   useKeys([
-    {key: 'd', label: say('duty_next'), run: nextDecision},
-    {key: 'f', label: say('duty_find'), run: () => openFind(desk)},
-    {key: 'l', label: say('duty_sheet'), run: () => openSheet(desk)},
-    {key: 'g', label: say('duty_guard'), run: () => openGuard(desk)}
+    {key: 'd', label: tr('duty_next'), run: nextDecision},
+    {key: 'f', label: tr('duty_find'), run: () => openFind(desk)},
+    {key: 'l', label: tr('duty_sheet'), run: () => openSheet(desk)},
+    {key: 'g', label: tr('duty_guard'), run: () => openGuard(desk)}
   ]);
-  if (!desk.isThere) return h('p', {className: 'empty'}, say('loading'));
+  if (!desk.isThere) return h('p', {className: 'empty'}, tr('loading'));
   return h(
       'div', {className: 'duty'}, h(First, {desk, count: all.length}),
       h(CutNote, {lists: desk.lists}),
@@ -96,9 +96,9 @@ function nextDecision() {
 function openFind(desk) {
   desk.open(
       (now) => h(Ask, {
-        title: say('duty_find'),
-        fields: [{key: 'exam', label: say('duty_number'), list: now.rows.map((row) => row.exam)}],
-        confirm: say('duty_find'),
+        title: tr('duty_find'),
+        fields: [{key: 'exam', label: tr('duty_number'), list: now.rows.map((row) => row.exam)}],
+        confirm: tr('duty_find'),
         onClose: () => now.open(null),
         onConfirm: (/** @type {import('./confirm_dialog.js').Values} */ values) => {
           const number = values.exam.trim().toUpperCase();
@@ -120,15 +120,15 @@ function First({desk, count}) {
   return h(
       'div', {className: 'duty-first' + (isVital ? ' is-vital' : ''), 'data-region': 'vital'},
       h('b', {role: isVital ? 'alert' : 'status'},
-        isVital         ? say('duty_vital_waits', now.waiting) :
-            now.offered ? sayCount('duty_vital_offered', now.offered) :
-                          say('duty_vital_none')),
+        isVital         ? tr('duty_vital_waits', now.waiting) :
+            now.offered ? trCount('duty_vital_offered', now.offered) :
+                          tr('duty_vital_none')),
       isVital && now.oldest >= 0 && h('b', {className: 'number'}, age(now.oldest)),
-      isVital && now.offered > 0 && h('span', null, sayCount('duty_vital_offered', now.offered)),
-      now.others > 0 && h('span', null, say('duty_vital_others', now.others)),
+      isVital && now.offered > 0 && h('span', null, trCount('duty_vital_offered', now.offered)),
+      now.others > 0 && h('span', null, tr('duty_vital_others', now.others)),
       h('span', {className: 'duty-buttons'},
-        h(Button, {label: say('duty_to_decide', count), hint: 'd', onClick: nextDecision}),
-        h(Button, {label: say('duty_find'), hint: 'f', onClick: () => openFind(desk)})));
+        h(Button, {label: tr('duty_to_decide', count), hint: 'd', onClick: nextDecision}),
+        h(Button, {label: tr('duty_find'), hint: 'f', onClick: () => openFind(desk)})));
 }
 
 /**
@@ -137,12 +137,12 @@ function First({desk, count}) {
  */
 function News({desk, notices, drop}) {
   return h(
-      'ul', {className: 'duty-news', 'aria-live': 'polite', 'aria-label': say('duty_news')},
+      'ul', {className: 'duty-news', 'aria-live': 'polite', 'aria-label': tr('duty_news')},
       ...notices.map(
           (one) =>
               h('li', {key: one.id, className: one.isDecision ? 'duty-heard' : ''},
                 h('span', {className: 'number'}, one.at), h('span', null, one.text),
                 !one.isDecision && one.exam &&
-                    h(Button, {label: say('duty_see'), onClick: () => openExam(desk, one.exam)}),
-                !one.isDecision && h(Button, {label: say('close'), onClick: () => drop(one.id)}))));
+                    h(Button, {label: tr('duty_see'), onClick: () => openExam(desk, one.exam)}),
+                !one.isDecision && h(Button, {label: tr('close'), onClick: () => drop(one.id)}))));
 }

@@ -2,7 +2,7 @@
 
 import {ExamDialog} from '../common/exam.js';
 import {ExamBrief, PhonedResults} from '../common/exam_brief.js';
-import {addWords, say, sayCount} from '../common/labels.js';
+import {addTexts, tr, trCount} from '../common/labels.js';
 import {Button, h, useExam, useKeys} from '../common/ui.js';
 
 import {openAsk} from './confirm_dialog.js';
@@ -22,7 +22,7 @@ import {openDirect} from './reader_dialogs.js';
  * 'danger'}} Step
  */
 
-addWords({
+addTexts({
   duty_optional: ['facultatif', 'optional'],
   duty_step_direct: ['Confier à un lecteur', 'Give to a reader'],
   duty_step_take_over: ['Retirer au lecteur', 'Take from its reader'],
@@ -128,7 +128,7 @@ addWords({
 });
 
 /** @returns {Wanted[]} */
-const reason = () => [{key: 'reason', label: say('reason')}];
+const reason = () => [{key: 'reason', label: tr('reason')}];
 
 const skills = ['neuro', 'chest', 'body', 'msk', 'paediatric'];
 const regions = ['head', 'neck', 'chest', 'abdomen_pelvis', 'spine', 'limb'];
@@ -141,19 +141,19 @@ const regions = ['head', 'neck', 'chest', 'abdomen_pelvis', 'spine', 'limb'];
  */
 function readingFields(row, desk) {
   /** @type {(kind: string, about: string, word: string) => [string, string]} */
-  const one = (kind, about, word) => [`${kind} ${about}`, say('duty_purpose_' + kind, say(word))];
+  const one = (kind, about, word) => [`${kind} ${about}`, tr('duty_purpose_' + kind, tr(word))];
   const purposes = isReported(row) ? [one('second_opinion', '', '')] : [
     one('opinion', '', ''), ...skills.map((skill) => one('recourse', skill, 'duty_skill_' + skill)),
     ...regions.map((region) => one('region', region, 'region_' + region))
   ];
   const readers = desk.readers.map((other) => other.reader).filter((name) => name !== row.reader);
   /** @type {[string, string][]} */
-  const whom = [['', say('duty_whoever')]];
+  const whom = [['', tr('duty_whoever')]];
   readers.sort().forEach((name) => whom.push([name, name]));
   return [
-    {key: 'purpose', label: say('duty_purpose'), value: purposes[0][0], options: purposes},
-    {key: 'reader', label: say('duty_reader'), isOptional: true, options: whom},
-    {key: 'question', label: say('duty_question')}
+    {key: 'purpose', label: tr('duty_purpose'), value: purposes[0][0], options: purposes},
+    {key: 'reader', label: tr('duty_reader'), isOptional: true, options: whom},
+    {key: 'question', label: tr('duty_question')}
   ];
 }
 
@@ -176,9 +176,9 @@ function urgencyField(row) {
   const others = ['p0', 'p1', 'p2', 'p3'].filter((one) => one !== row.urgency);
   return {
     key: 'urgency',
-    label: say('duty_class'),
+    label: tr('duty_class'),
     value: others[0],
-    options: others.map((one) => [one, `${one.toUpperCase()} ${say(one)}`])
+    options: others.map((one) => [one, `${one.toUpperCase()} ${tr(one)}`])
   };
 }
 const isPinned = (/** @type {Row} */ row) => row.flags.includes('pinned');
@@ -213,14 +213,14 @@ const steps = {
     key: 'j',
     command: 'hand_over',
     fields: {kept: false},
-    wants: () => [{key: 'reason', label: say('duty_given_to')}],
+    wants: () => [{key: 'reason', label: tr('duty_given_to')}],
     suits: (row) => isOver(row) && !isRead(row),
     kind: 'danger'
   },
   tell: {
     key: 't',
     command: 'tell_result',
-    wants: () => [{key: 'to', label: say('duty_told_to')}, {key: 'text', label: say('duty_told')}]
+    wants: () => [{key: 'to', label: tr('duty_told_to')}, {key: 'text', label: tr('duty_told')}]
   },
   read: {key: 'v', command: 'ask_read', wants: readingFields, make: readingOf},
   resend: {key: 'z', command: 'resend_report', wants: reason},
@@ -267,21 +267,21 @@ function openStep(desk, row, name) {
   return openAsk(
       desk,
       (now) => ({
-        title: `${say('duty_step_' + name)} · ${row.exam}`,
+        title: `${tr('duty_step_' + name)} · ${row.exam}`,
         exam: row.exam,
         purpose: 'duty_' + name,
-        text: say('duty_how_' + name, about),
+        text: tr('duty_how_' + name, about),
         children:
             h(ExamBrief,
               {link: now.link, row, more: name === 'take_over' ? PhonedResults : undefined}),
         fields: (step.wants || reason)(row, now),
-        confirm: say('duty_step_' + name),
+        confirm: tr('duty_step_' + name),
         kind: step.kind,
         run: (values) => now.send(
             step.command,
             Object.assign({exam: row.exam}, step.fields, step.make ? step.make(values) : values)),
-        done: () => name === 'resend' ? say('duty_resend_asked', row.exam) :
-                                        say('duty_done', row.exam, say('duty_step_' + name))
+        done: () => name === 'resend' ? tr('duty_resend_asked', row.exam) :
+                                        tr('duty_done', row.exam, tr('duty_step_' + name))
       }));
 }
 
@@ -291,16 +291,16 @@ function openStep(desk, row, name) {
  */
 export function ResendAll({desk, exams}) {
   if (!mayStep(desk, 'resend')) return null;
-  const label = sayCount('duty_resend_all', exams.length);
+  const label = trCount('duty_resend_all', exams.length);
   const ask = (/** @type {Desk} */ now) => ({
     title: label,
-    text: `${exams.join(', ')}. ${say('duty_how_resend')}`,
+    text: `${exams.join(', ')}. ${tr('duty_how_resend')}`,
     fields: reason(),
     confirm: label,
     run: async (/** @type {Json} */ values) => {
       for (const exam of exams) await now.send('resend_report', {exam, reason: values.reason});
     },
-    done: () => say('duty_resend_asked', exams.join(', '))
+    done: () => tr('duty_resend_asked', exams.join(', '))
   });
   return h(Button, {label, kind: 'main', onClick: () => openAsk(desk, ask)});
 }
@@ -311,19 +311,18 @@ export function ResendAll({desk, exams}) {
  * @param {Task} task
  */
 export function openTask(desk, row, task) {
-  openAsk(
-      desk, (now) => ({
-              title: `${say('duty_task_' + task.task)} · ${row.exam}`,
-              exam: row.exam,
-              purpose: 'close_' + task.task,
-              text: say(task.task === 'new_report' ? 'duty_how_no_new_report' : 'duty_how_done'),
-              children: h(ExamBrief, {link: now.link, row}),
-              fields: reason(),
-              confirm: say(task.task === 'new_report' ? 'duty_no_new_report' : 'duty_step_done'),
-              run: (values) =>
-                  now.send('close_task', {exam: row.exam, task: task.task, reason: values.reason}),
-              done: () => say('duty_done', row.exam, say('duty_task_' + task.task))
-            }));
+  openAsk(desk, (now) => ({
+                  title: `${tr('duty_task_' + task.task)} · ${row.exam}`,
+                  exam: row.exam,
+                  purpose: 'close_' + task.task,
+                  text: tr(task.task === 'new_report' ? 'duty_how_no_new_report' : 'duty_how_done'),
+                  children: h(ExamBrief, {link: now.link, row}),
+                  fields: reason(),
+                  confirm: tr(task.task === 'new_report' ? 'duty_no_new_report' : 'duty_step_done'),
+                  run: (values) => now.send(
+                      'close_task', {exam: row.exam, task: task.task, reason: values.reason}),
+                  done: () => tr('duty_done', row.exam, tr('duty_task_' + task.task))
+                }));
 }
 
 /**
@@ -333,7 +332,7 @@ export function openTask(desk, row, task) {
 export function StepButton({desk, row, name, kind, hint}) {
   if (!mayStep(desk, name) || !allowsStep(row, name)) return null;
   return h(Button, {
-    label: say('duty_step_' + name),
+    label: tr('duty_step_' + name),
     kind: kind || steps[name].kind,
     hint,
     onClick: () => openStep(desk, row, name)
@@ -371,7 +370,7 @@ function ExamSteps({desk, number}) {
 function StepKeys({desk, row, names}) {
   useKeys(names.map((name) => ({
                       key: steps[name].key,
-                      label: say('duty_step_' + name),
+                      label: tr('duty_step_' + name),
                       run: () => openStep(desk, row, name)
                     })));
   return null;

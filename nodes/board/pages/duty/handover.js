@@ -1,6 +1,6 @@
 // The duty itself: whose it is, who has it next, and the hand-over with all that is open.
 
-import {addWords, say} from '../common/labels.js';
+import {addTexts, tr} from '../common/labels.js';
 import {age, Button, Dialog, h, moment, Trouble, useAction} from '../common/ui.js';
 
 import {openAsk} from './confirm_dialog.js';
@@ -10,7 +10,7 @@ import {OpenExams} from './handover_sheet.js';
 
 /** @typedef {import('./data.js').Desk} Desk */
 
-addWords({
+addTexts({
   duty_guard: ['La garde', 'The duty'],
   duty_guard_mine: ['La garde est à vous', 'The duty is yours'],
   duty_guard_of: ['Chef de garde : {0}', 'Duty head: {0}'],
@@ -66,36 +66,36 @@ export function Guard({desk}) {
   const {duty} = desk;
   if (!desk.status) return null;
   const isFree = !duty.head_id;
-  const whose = isFree    ? say('duty_guard_none') :
-      isOfferedDuty(desk) ? say('duty_guard_offered_you', duty.head) :
-      desk.heads          ? say('duty_guard_mine') :
-                            say('duty_guard_of', duty.head);
+  const whose = isFree    ? tr('duty_guard_none') :
+      isOfferedDuty(desk) ? tr('duty_guard_offered_you', duty.head) :
+      desk.heads          ? tr('duty_guard_mine') :
+                            tr('duty_guard_of', duty.head);
   const takeBack = () => run(() => desk.send('offer_duty', {number: duty.number, to: '0'}));
   return h(
-      'section', {className: 'panel duty-guard', 'aria-label': say('duty_guard')},
+      'section', {className: 'panel duty-guard', 'aria-label': tr('duty_guard')},
       h('p', {className: 'duty-head', role: 'status'},
         h('b', {className: isFree || isOfferedDuty(desk) ? 'warn' : ''}, whose),
-        duty.since && h('span', {className: 'soft'}, say('duty_guard_since', moment(duty.since))),
-        duty.deputy && h('span', {className: 'soft'}, say('duty_guard_deputy', duty.deputy)),
-        desk.heads && !duty.deputy && h('span', {className: 'warn'}, say('duty_guard_no_deputy')),
+        duty.since && h('span', {className: 'soft'}, tr('duty_guard_since', moment(duty.since))),
+        duty.deputy && h('span', {className: 'soft'}, tr('duty_guard_deputy', duty.deputy)),
+        desk.heads && !duty.deputy && h('span', {className: 'warn'}, tr('duty_guard_no_deputy')),
         duty.offered_to && !isOfferedDuty(desk) &&
-            h('span', {className: 'warn'}, say('duty_guard_offered', duty.offered_to)),
+            h('span', {className: 'warn'}, tr('duty_guard_offered', duty.offered_to)),
         duty.lost_since &&
             h('b', {className: 'bad'},
-              say('duty_guard_lost', age(desk.now - Date.parse(duty.lost_since)))),
+              tr('duty_guard_lost', age(desk.now - Date.parse(duty.lost_since)))),
         duty.lost_since && desk.link.role === 'duty_head' && !desk.heads && untilTaken(desk) > 0 &&
-            h('span', null, say('duty_guard_soon', age(untilTaken(desk)))),
+            h('span', null, tr('duty_guard_soon', age(untilTaken(desk)))),
         desk.link.role === 'duty_head' && !desk.heads &&
-            h('span', {className: 'soft'}, say('duty_guard_look'))),
+            h('span', {className: 'soft'}, tr('duty_guard_look'))),
       h('div', {className: 'actions'},
         mayTake(desk) &&
             h(Button,
-              {label: say('duty_take'), kind: 'main', hint: 'g', onClick: () => openGuard(desk)}),
+              {label: tr('duty_take'), kind: 'main', hint: 'g', onClick: () => openGuard(desk)}),
         desk.heads &&
-            h(Button, {label: say('duty_pass'), hint: 'g', onClick: () => openGuard(desk)}),
-        desk.heads && h(Button, {label: say('duty_deputy'), onClick: () => openDeputy(desk)}),
+            h(Button, {label: tr('duty_pass'), hint: 'g', onClick: () => openGuard(desk)}),
+        desk.heads && h(Button, {label: tr('duty_deputy'), onClick: () => openDeputy(desk)}),
         desk.heads && duty.offered_to &&
-            h(Button, {label: say('duty_take_back'), disabled: state.isBusy, onClick: takeBack})),
+            h(Button, {label: tr('duty_take_back'), disabled: state.isBusy, onClick: takeBack})),
       state.text && h(Trouble, {text: state.text}));
 }
 
@@ -121,14 +121,14 @@ export function openGuard(desk) {
   if (!desk.heads) return undefined;
   return openAsk(
       desk, (now) => ({
-              title: say('duty_pass'),
-              text: say('duty_pass_how'),
+              title: tr('duty_pass'),
+              text: tr('duty_pass_how'),
               fields: [personField(now, 'to')],
-              confirm: say('duty_pass'),
+              confirm: tr('duty_pass'),
               isWide: true,
               children: h(OpenExams, {desk: now}),
               run: (values) => now.send('offer_duty', {number: now.duty.number, to: values.to}),
-              done: (values) => say('duty_passed', nameOf(now, values.to))
+              done: (values) => tr('duty_passed', nameOf(now, values.to))
             }));
 }
 
@@ -138,7 +138,7 @@ export function openGuard(desk) {
  */
 function nameOf(desk, id) {
   const found = others(desk).find(([one]) => one === id);
-  return found ? found[1] : say('duty_nobody');
+  return found ? found[1] : tr('duty_nobody');
 }
 
 /**
@@ -148,21 +148,21 @@ function nameOf(desk, id) {
  */
 function personField(desk, key) {
   const all = others(desk);
-  return {key, label: say('duty_person'), value: (all[0] || [''])[0], options: all};
+  return {key, label: tr('duty_person'), value: (all[0] || [''])[0], options: all};
 }
 
 /** @param {Desk} desk */
 function openDeputy(desk) {
   openAsk(desk, (now) => {
     const field = personField(now, 'deputy');
-    field.options = others(now).concat([['0', say('duty_nobody')]]);
+    field.options = others(now).concat([['0', tr('duty_nobody')]]);
     return {
-      title: say('duty_deputy'),
-      text: say('duty_deputy_how'),
+      title: tr('duty_deputy'),
+      text: tr('duty_deputy_how'),
       fields: [field],
-      confirm: say('duty_deputy'),
+      confirm: tr('duty_deputy'),
       run: (values) => now.send('take_duty', {number: now.duty.number, deputy: values.deputy}),
-      done: (values) => say('duty_deputy_named', nameOf(now, values.deputy))
+      done: (values) => tr('duty_deputy_named', nameOf(now, values.deputy))
     };
   });
 }
@@ -180,18 +180,18 @@ function TakeDialog({desk}) {
                       seen: desk.rows.slice(0, seenMax).map((row) => row.exam)
                     })
                     .then(() => {
-                      desk.tell(say('duty_guard_mine'));
+                      desk.tell(tr('duty_guard_mine'));
                       desk.open(null);
                     }));
   return h(
       Dialog, {
-        title: say('duty_take'),
+        title: tr('duty_take'),
         isWide: true,
         onClose: () => desk.open(null),
         actions:
             h(Button,
-              {label: say('duty_take_seen'), kind: 'main', disabled: state.isBusy, onClick: take})
+              {label: tr('duty_take_seen'), kind: 'main', disabled: state.isBusy, onClick: take})
       },
-      h('p', null, say(desk.duty.head ? 'duty_take_how' : 'duty_take_free', desk.duty.head)),
+      h('p', null, tr(desk.duty.head ? 'duty_take_how' : 'duty_take_free', desk.duty.head)),
       h(OpenExams, {desk}), h(Trouble, {text: state.text}));
 }

@@ -3,7 +3,7 @@
 import {Side} from '../common/exam.js';
 import {kindText} from '../common/exam_brief.js';
 import {countOf, CutNote} from '../common/exam_lists.js';
-import {addWords, placeName, say, sayCount} from '../common/labels.js';
+import {addTexts, placeName, tr, trCount} from '../common/labels.js';
 import {age, Button, Dialog, h, Urgency} from '../common/ui.js';
 
 import {openAsk} from './confirm_dialog.js';
@@ -15,7 +15,7 @@ import {openExam} from './exam_actions.js';
 /** @typedef {import('../common/types').Row} Row */
 /** @typedef {import('./data.js').Desk} Desk */
 
-addWords({
+addTexts({
   duty_open: ['{0} examens ouverts', '{0} open exams'],
   duty_open_one: ['{0} examen ouvert', '{0} open exam'],
   duty_open_none: ['Rien n’est ouvert.', 'Nothing is open.'],
@@ -35,21 +35,21 @@ addWords({
 export function openSheet(desk) {
   desk.open(
       (now) =>
-          h(Dialog, {title: say('duty_sheet'), isWide: true, onClose: () => now.open(null)},
+          h(Dialog, {title: tr('duty_sheet'), isWide: true, onClose: () => now.open(null)},
             h(OpenExams, {desk: now})));
 }
 
 /** @param {{desk: Desk}} props */
 export function OpenExams({desk}) {
   const total = countOf(desk.room, {});
-  if (total === 0) return h('p', {className: 'soft'}, say('duty_open_none'));
+  if (total === 0) return h('p', {className: 'soft'}, tr('duty_open_none'));
   const counts =
       classes.map((urgency) => `${urgency.toUpperCase()} ${countOf(desk.room, {urgency})}`);
   return h(
-      React.Fragment, null, h('p', null, [sayCount('duty_open', total), ...counts].join(' · ')),
+      React.Fragment, null, h('p', null, [trCount('duty_open', total), ...counts].join(' · ')),
       h(CutNote, {lists: [desk.room]}), h(KeepAll, {desk}),
       h('div',
-        {className: 'duty-sheet', tabIndex: 0, role: 'region', 'aria-label': say('duty_sheet')},
+        {className: 'duty-sheet', tabIndex: 0, role: 'region', 'aria-label': tr('duty_sheet')},
         ...classes.map((urgency) => h(OfUrgency, {key: urgency, desk, urgency}))));
 }
 
@@ -66,7 +66,7 @@ function OfUrgency({desk, urgency}) {
       'section', null,
       h('h3', null, h(Urgency, {value: urgency}), ` ${count} `,
         count > rows.length &&
-            h('span', {className: 'warn'}, sayCount('duty_not_listed', count - rows.length))),
+            h('span', {className: 'warn'}, trCount('duty_not_listed', count - rows.length))),
       h('ul', {className: 'duty-list'},
         ...rows.map((row) => h(OpenRow, {key: row.exam, desk, row}))));
 }
@@ -80,8 +80,8 @@ function OpenRow({desk, row}) {
       h(Button, {label: row.exam, onClick: () => openExam(desk, row.exam)}),
       h('b', null, placeName(row.establishment)), h('span', null, kindText(row)),
       h(Side, {exam: row}),
-      isWithdrawn ? h('span', {className: 'bad'}, say('duty_task_new_report')) :
-                    h('span', null, say('state_' + row.state)),
+      isWithdrawn ? h('span', {className: 'bad'}, tr('duty_task_new_report')) :
+                    h('span', null, tr('state_' + row.state)),
       row.reader && h('span', {className: 'soft'}, row.reader),
       h('span', {className: 'number soft'}, age(desk.now - since)));
 }
@@ -93,11 +93,11 @@ function OpenRow({desk, row}) {
 function KeepAll({desk}) {
   const left = desk.rows.filter((row) => row.tasks.some((task) => task.task === 'hand_over'));
   if (!desk.heads || left.length === 0) return null;
-  const label = sayCount('duty_keep_all', left.length);
+  const label = trCount('duty_keep_all', left.length);
   const ask = () => ({
     title: label,
-    text: say('duty_keep_all_how'),
-    fields: [{key: 'reason', label: say('reason'), value: say('duty_keep_why')}],
+    text: tr('duty_keep_all_how'),
+    fields: [{key: 'reason', label: tr('reason'), value: tr('duty_keep_why')}],
     confirm: label,
     run: async (/** @type {import('./confirm_dialog.js').Values} */ {reason}) => {
       for (const {exam} of left) await desk.send('hand_over', {exam, kept: true, reason});

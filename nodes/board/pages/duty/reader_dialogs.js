@@ -1,6 +1,6 @@
 // Whom to ask: who could read an exam if he were woken, called back, or set another aside.
 
-import {addWords, placeName, say} from '../common/labels.js';
+import {addTexts, placeName, tr} from '../common/labels.js';
 import {age, Button, h, useReply} from '../common/ui.js';
 
 import {Ask} from './confirm_dialog.js';
@@ -18,7 +18,7 @@ import {openShift} from './roster.js';
  * free, rest, away, aside, busy
  */
 
-addWords({
+addTexts({
   duty_who: ['À qui', 'To whom'],
   duty_who_others: ['Ne peuvent pas le lire', 'Cannot read it'],
   duty_who_nobody: [
@@ -111,9 +111,9 @@ export function candidates(desk, row, able) {
  * @param {Candidate} one
  */
 export function doing(desk, one) {
-  if (!one.row) return say('duty_is_' + one.reader.state);
+  if (!one.row) return tr('duty_is_' + one.reader.state);
   const since = desk.since.get(one.row.exam);
-  return say('duty_is_reading', one.row.urgency.toUpperCase(), since ? age(desk.now - since) : '?');
+  return tr('duty_is_reading', one.row.urgency.toUpperCase(), since ? age(desk.now - since) : '?');
 }
 
 /**
@@ -138,15 +138,15 @@ export function AskSome({desk, row, at}) {
   const spare = desk.readers.find((one) => others.includes(one.reader));
   return h(
       'ul', {className: 'duty-who'},
-      some.length === 0 && h('li', {className: 'warn'}, say('duty_who_nobody')),
+      some.length === 0 && h('li', {className: 'warn'}, tr('duty_who_nobody')),
       ...some.map(
           (one, i) => h(AskOne, {key: one.reader.reader, desk, row, one, isFirst: i === 0})),
       spare &&
           h('li', null, h(Button, {
-              label: say('duty_add_to_roster', spare.reader),
+              label: tr('duty_add_to_roster', spare.reader),
               onClick: () => openShift(desk, 'add', {}, spare)
             }),
-            h('span', {className: 'soft'}, say('duty_who_roster', others.length))));
+            h('span', {className: 'soft'}, tr('duty_who_roster', others.length))));
 }
 
 /** @param {{desk: Desk, row: Row, one: Candidate, isFirst: boolean}} props */
@@ -154,11 +154,11 @@ function AskOne({desk, row, one, isFirst}) {
   const at = desk.askedAt.get(`${row.exam} ${one.reader.reader}`);
   return h(
       'li', null, h(Button, {
-        label: say('duty_ask_' + one.how, one.reader.reader),
+        label: tr('duty_ask_' + one.how, one.reader.reader),
         kind: isFirst && !at ? 'main' : 'plain',
         onClick: () => openDirect(desk, row, one.reader.reader)
       }),
-      at && h('span', {className: 'warn'}, say('duty_asked_ago', age(desk.now - at))),
+      at && h('span', {className: 'warn'}, tr('duty_asked_ago', age(desk.now - at))),
       h('span', {className: 'soft'}, doing(desk, one), ' · ', placeName(one.reader.site)),
       one.how !== 'free' && one.phone && h(Phone, {number: one.phone}));
 }
@@ -197,25 +197,25 @@ function DirectDialog({desk, row, first}) {
   if (!why) return null;
   return h(
       Ask, {
-        title: `${say('duty_step_direct')} · ${row.exam}`,
+        title: `${tr('duty_step_direct')} · ${row.exam}`,
         exam: row.exam,
         fields: [{
           key: 'reason',
-          label: say('reason'),
-          value: say(row.urgency === 'p0' ? 'duty_why_p0' : 'duty_why_other')
+          label: tr('reason'),
+          value: tr(row.urgency === 'p0' ? 'duty_why_p0' : 'duty_why_other')
         }],
-        confirm: one ? say('duty_ask_' + one.how, name) : say('duty_step_direct'),
+        confirm: one ? tr('duty_ask_' + one.how, name) : tr('duty_step_direct'),
         onClose: () => desk.open(null),
         onConfirm: (/** @type {import('./confirm_dialog.js').Values} */ values) =>
             desk.send('direct', {exam: row.exam, reader: name || chosen, reason: values.reason})
                 .then(() => {
                   desk.askedAt.set(`${row.exam} ${name}`, desk.now);
-                  desk.tell(say('duty_asked', row.exam, name));
+                  desk.tell(tr('duty_asked', row.exam, name));
                   desk.open(null);
                 })
       },
-      h('fieldset', {className: 'duty-choice'}, h('legend', null, say('duty_who')),
-        all.length === 0 && h('p', {className: 'warn'}, say('duty_who_nobody')),
+      h('fieldset', {className: 'duty-choice'}, h('legend', null, tr('duty_who')),
+        all.length === 0 && h('p', {className: 'warn'}, tr('duty_who_nobody')),
         ...all.map(
             (other) =>
                 h('label', {key: other.reader.reader}, h('input', {
@@ -228,7 +228,7 @@ function DirectDialog({desk, row, first}) {
                     h('span', {className: 'soft'}, doing(desk, other), ' · ',
                       placeName(other.reader.site)))))),
       one &&
-          h('p', {role: 'status'}, say('duty_will_' + one.how, name), ' ',
+          h('p', {role: 'status'}, tr('duty_will_' + one.how, name), ' ',
             (one.how === 'rest' || one.how === 'away') && one.phone &&
                 h(Phone, {number: one.phone})),
       able && h(Others, {able}));
@@ -243,9 +243,9 @@ function Others({able}) {
   const kept = Object.keys(able).filter((one) => !known.includes(one));
   if (kept.length === 0) return null;
   return h(
-      'details', null, h('summary', null, say('duty_who_others')),
+      'details', null, h('summary', null, tr('duty_who_others')),
       ...kept.map(
           (one) =>
               h('p', {key: one, className: 'soft'},
-                `${say('duty_not_' + one)} : ${able[one].join(', ')}`)));
+                `${tr('duty_not_' + one)} : ${able[one].join(', ')}`)));
 }

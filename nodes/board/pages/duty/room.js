@@ -2,7 +2,7 @@
 
 import {Side} from '../common/exam.js';
 import {countOf} from '../common/exam_lists.js';
-import {addWords, placeName, say, sayCount} from '../common/labels.js';
+import {addTexts, placeName, tr, trCount} from '../common/labels.js';
 import {age, Button, clock, h} from '../common/ui.js';
 
 import {openAsk} from './confirm_dialog.js';
@@ -17,7 +17,7 @@ import {Phone} from './reader_dialogs.js';
 /** @typedef {import('./data.js').Reader} Reader */
 /** @typedef {import('./data.js').Shift} Shift */
 
-addWords({
+addTexts({
   duty_room: ['Salle d’attente', 'Waiting room'],
   duty_class: ['Classe', 'Class'],
   duty_waiting: ['Attendent', 'Waiting'],
@@ -84,19 +84,19 @@ export function Room({desk, onSheet}) {
                      .filter(([, count]) => count);
   return h(
       'section', {className: 'panel', 'aria-labelledby': 'duty-room'},
-      h('h2', {id: 'duty-room', tabIndex: -1}, say('duty_room')),
+      h('h2', {id: 'duty-room', tabIndex: -1}, tr('duty_room')),
       h('table', {className: 'duty-room'},
         h('thead', null,
           h('tr', null,
             ...['class', 'waiting', 'oldest', 'word', 'read'].map(
-                (one) => h('th', {key: one, scope: 'col'}, say('duty_' + one))))),
+                (one) => h('th', {key: one, scope: 'col'}, tr('duty_' + one))))),
         h('tbody', null, ...classes.map((one) => h(ClassRow, {key: one, desk, urgency: one})))),
       before.length > 0 &&
-          h('p', {className: 'soft'}, say('duty_before'), ' · ',
-            before.map(([state, count]) => `${say('state_' + state)} ${count}`).join(' · ')),
+          h('p', {className: 'soft'}, tr('duty_before'), ' · ',
+            before.map(([state, count]) => `${tr('state_' + state)} ${count}`).join(' · ')),
       h('div', {className: 'actions'},
         h(Button,
-          {label: `${say('duty_sheet')} ${countOf(desk.room, {})}`, hint: 'l', onClick: onSheet})));
+          {label: `${tr('duty_sheet')} ${countOf(desk.room, {})}`, hint: 'l', onClick: onSheet})));
 }
 
 /** @param {{desk: Desk, urgency: string}} props */
@@ -106,15 +106,14 @@ function ClassRow({desk, urgency}) {
   return h(
       'tr', null,
       h('th', {scope: 'row'}, h('b', {className: 'urgency ' + urgency}, urgency.toUpperCase()), ' ',
-        say(urgency)),
+        tr(urgency)),
       h('td', {className: 'number'}, h('b', null, String(now.waiting))),
       h('td', null,
         h('span', {className: 'number'},
           now.waiting ? (now.isPartial ? '≥ ' : '') + age(now.oldest) : '–'),
         ' ',
-        now.wanted > 0 &&
-            h('span', {className: 'soft number'}, say('duty_of', now.wanted / 60000))),
-      h('td', {className: wordClass[word]}, say('duty_' + word)),
+        now.wanted > 0 && h('span', {className: 'soft number'}, tr('duty_of', now.wanted / 60000))),
+      h('td', {className: wordClass[word]}, tr('duty_' + word)),
       h('td', {className: 'number'}, String(now.read)));
 }
 
@@ -124,7 +123,7 @@ function ClassRow({desk, urgency}) {
 export function Readers({desk}) {
   const is = (/** @type {string[]} */ states) =>
       desk.readers.filter((one) => states.includes(one.state)).length;
-  const counts = [is(Array.from(readingStates)), sayCount('duty_free', is(['free'])), is(['away']), is(['rest'])];
+  const counts = [is(Array.from(readingStates)), trCount('duty_free', is(['free'])), is(['away']), is(['rest'])];
   const leaving = desk.roster.shifts
                       .filter(
                           (/** @type {Shift} */ one) =>
@@ -133,9 +132,9 @@ export function Readers({desk}) {
   const sites = /** @type {Json[]} */ ((desk.status && desk.status.sites) || []);
   return h(
       'section', {className: 'panel', 'aria-labelledby': 'duty-readers'},
-      h('h2', {id: 'duty-readers', tabIndex: -1}, `${say('duty_readers')} ${desk.readers.length}`),
-      h('p', {className: 'soft'}, say('duty_counts', ...counts)),
-      leaving > 0 && h('p', {className: 'warn'}, say('duty_leaving', leaving)),
+      h('h2', {id: 'duty-readers', tabIndex: -1}, `${tr('duty_readers')} ${desk.readers.length}`),
+      h('p', {className: 'soft'}, tr('duty_counts', ...counts)),
+      leaving > 0 && h('p', {className: 'warn'}, tr('duty_leaving', leaving)),
       ...sites.map((site) => h(Centre, {key: site.id, desk, site})));
 }
 
@@ -151,13 +150,13 @@ function Centre({desk, site}) {
   return h(
       'section', {className: 'duty-centre', 'aria-label': placeName(site.site)},
       h('div', {className: 'duty-head'}, h('h3', null, placeName(site.site)),
-        site.mode !== 'CONNECTED' && h('b', {className: 'bad'}, say('duty_unreachable')),
+        site.mode !== 'CONNECTED' && h('b', {className: 'bad'}, tr('duty_unreachable')),
         site.closed_posts > 0 &&
-            h('span', {className: 'warn'}, sayCount('duty_closed', site.closed_posts)),
-        site.degraded && h('span', {className: 'warn'}, say('duty_works_degraded')),
+            h('span', {className: 'warn'}, trCount('duty_closed', site.closed_posts)),
+        site.degraded && h('span', {className: 'warn'}, tr('duty_works_degraded')),
         known && known.phone && h(Phone, {number: known.phone}),
-        may && h(Button, {label: say('duty_centre'), onClick: () => openCentre(desk, site)})),
-      own.length === 0 && h('p', {className: 'soft'}, say('duty_nobody_there')),
+        may && h(Button, {label: tr('duty_centre'), onClick: () => openCentre(desk, site)})),
+      own.length === 0 && h('p', {className: 'soft'}, tr('duty_nobody_there')),
       h('ul', {className: 'duty-list'},
         ...own.map((one) => h(ReaderRow, {key: one.reader, desk, one, may}))));
 }
@@ -166,15 +165,15 @@ function Centre({desk, site}) {
 function ReaderRow({desk, one, may}) {
   const row = desk.rows.find((exam) => exam.exam === one.exam);
   const isReading = readingStates.has(one.state);
-  const word = say(isReading ? 'duty_in_' + one.state : 'duty_is_' + one.state);
+  const word = tr(isReading ? 'duty_in_' + one.state : 'duty_is_' + one.state);
   return h(
       'li', null, h('b', {className: 'duty-name'}, one.reader),
       h('span', {className: one.state === 'free' ? 'good' : 'soft'}, word),
       row && h(Reading, {desk, row, isOffered: one.state === 'OFFERED'}), h(ShiftEnd, {desk, one}),
       one.units >= longWork &&
-          h('span', {className: 'warn'}, say('duty_tired', Math.floor(one.units / 60))),
+          h('span', {className: 'warn'}, tr('duty_tired', Math.floor(one.units / 60))),
       may && (one.state === 'free' || one.state === 'rest') &&
-          h(Button, {label: say('duty_set_away'), onClick: () => openAway(desk, one)}));
+          h(Button, {label: tr('duty_set_away'), onClick: () => openAway(desk, one)}));
 }
 
 /** @param {{desk: Desk, row: import('../common/types').Row, isOffered: boolean}} props */
@@ -182,9 +181,9 @@ function Reading({desk, row, isOffered}) {
   const since = desk.since.get(row.exam);
   return h(
       React.Fragment, null,
-      h('b', {className: 'urgency ' + row.urgency, title: say(row.urgency)},
+      h('b', {className: 'urgency ' + row.urgency, title: tr(row.urgency)},
         row.urgency.toUpperCase()),
-      h(Button, {label: row.exam, title: say('duty_see'), onClick: () => openExam(desk, row.exam)}),
+      h(Button, {label: row.exam, title: tr('duty_see'), onClick: () => openExam(desk, row.exam)}),
       h(Side, {exam: row}),
       since && !isOffered && h('span', {className: 'number'}, age(desk.now - since)));
 }
@@ -198,8 +197,8 @@ function ShiftEnd({desk, one}) {
       (/** @type {Shift} */ other) => other.reader === one.reader && other.state === 'present'));
   if (!shift) return null;
   const left = Date.parse(shift.until) - desk.now;
-  return left < soon ? h('span', {className: 'warn'}, say('duty_ends_soon', age(left))) :
-                       h('span', {className: 'soft'}, say('duty_ends', clock(shift.until)));
+  return left < soon ? h('span', {className: 'warn'}, tr('duty_ends_soon', age(left))) :
+                       h('span', {className: 'soft'}, tr('duty_ends', clock(shift.until)));
 }
 
 /**
@@ -209,12 +208,12 @@ function ShiftEnd({desk, one}) {
 function openAway(desk, one) {
   openAsk(
       desk, (now) => ({
-              title: `${say('duty_set_away')} · ${one.reader}`,
-              text: say('duty_away_how', one.reader),
-              fields: [{key: 'reason', label: say('reason')}],
-              confirm: say('duty_set_away'),
+              title: `${tr('duty_set_away')} · ${one.reader}`,
+              text: tr('duty_away_how', one.reader),
+              fields: [{key: 'reason', label: tr('reason')}],
+              confirm: tr('duty_set_away'),
               run: (values) => now.send('set_away', {reader: one.reader, reason: values.reason}),
-              done: () => `${say('duty_set_away')} : ${one.reader}`
+              done: () => `${tr('duty_set_away')} : ${one.reader}`
             }));
 }
 
@@ -229,30 +228,30 @@ function openCentre(desk, site) {
   const fields = [
     {
       key: 'closed_posts',
-      label: say('duty_closed_posts', posts),
+      label: tr('duty_closed_posts', posts),
       type: 'number',
       value: String(site.closed_posts)
     },
     {
       key: 'works',
-      label: say('duty_degraded'),
+      label: tr('duty_degraded'),
       value: site.degraded ? 'degraded' : 'normal',
-      options: [['normal', say('duty_works_normal')], ['degraded', say('duty_works_degraded')]]
+      options: [['normal', tr('duty_works_normal')], ['degraded', tr('duty_works_degraded')]]
     },
-    {key: 'reason', label: say('reason')}
+    {key: 'reason', label: tr('reason')}
   ];
   openAsk(desk, (now) => ({
-                  title: `${say('duty_centre')} · ${placeName(site.site)}`,
-                  text: say('duty_centre_how'),
+                  title: `${tr('duty_centre')} · ${placeName(site.site)}`,
+                  text: tr('duty_centre_how'),
                   fields,
-                  confirm: say('duty_centre'),
+                  confirm: tr('duty_centre'),
                   run: (values) => now.send('set_site', {
                     site: site.site,
                     closed_posts: Number(values.closed_posts),
                     degraded: values.works === 'degraded',
                     reason: values.reason
                   }),
-                  done: () => `${say('duty_centre')} : ${placeName(site.site)}`
+                  done: () => `${tr('duty_centre')} : ${placeName(site.site)}`
                 }));
 }
 

@@ -1,6 +1,6 @@
 // Who is on guard: somebody more, somebody else, other hours, nobody.
 
-import {addWords, placeName, say} from '../common/labels.js';
+import {addTexts, placeName, tr} from '../common/labels.js';
 import {Button, Dialog, h, moment} from '../common/ui.js';
 
 import {openAsk} from './confirm_dialog.js';
@@ -12,7 +12,7 @@ import {openAsk} from './confirm_dialog.js';
 /** @typedef {import('./data.js').Reader} Reader */
 /** @typedef {import('./confirm_dialog.js').Wanted} Wanted */
 
-addWords({
+addTexts({
   duty_roster: ['Tableau de garde', 'Roster'],
   duty_roster_none: [
     'Aucune garde prévue : tout lecteur connecté reçoit des examens.',
@@ -103,13 +103,13 @@ function fieldsOf(desk, what, shift, whom) {
   const hours = [
     {
       key: 'from',
-      label: say('duty_from'),
+      label: tr('duty_from'),
       type: 'datetime-local',
       value: local(shift.from || desk.now)
     },
     {
       key: 'until',
-      label: say('duty_until'),
+      label: tr('duty_until'),
       type: 'datetime-local',
       value: local(shift.until || Math.ceil(desk.now / hour) * hour + 4 * hour)
     }
@@ -117,21 +117,21 @@ function fieldsOf(desk, what, shift, whom) {
   /** @type {Wanted} */
   const who = {
     key: 'person',
-    label: say('duty_reader'),
+    label: tr('duty_reader'),
     value: whom ? whom.reader : names[0],
     options: choices(names)
   };
   /** @type {Wanted} */
   const where = {
     key: 'site',
-    label: say('duty_site'),
+    label: tr('duty_site'),
     value: whom ? whom.site : own[0],
     options: own.map((one) => [one, placeName(one)])
   };
   return /** @type {Wanted[]} */ ([]).concat(
       isNew || what === 'replace' ? who : [], isNew ? where : [],
       isNew || what === 'hours' ? hours : [],
-      {key: 'reason', label: say('reason'), value: whom ? say('duty_why_needed') : ''});
+      {key: 'reason', label: tr('reason'), value: whom ? tr('duty_why_needed') : ''});
 }
 
 /**
@@ -168,15 +168,15 @@ export function openShift(desk, what, shift = {}, whom) {
   openAsk(
       desk,
       (now) => ({
-        title: [say('duty_shift_' + what), shift.reader].filter(Boolean).join(' · '),
+        title: [tr('duty_shift_' + what), shift.reader].filter(Boolean).join(' · '),
         text:
-            h(React.Fragment, null, say('duty_shift_how_' + what, shift.reader || ''),
-              bindsAnew && h('span', {className: 'warn'}, ' ', say('duty_binds'))),
+            h(React.Fragment, null, tr('duty_shift_how_' + what, shift.reader || ''),
+              bindsAnew && h('span', {className: 'warn'}, ' ', tr('duty_binds'))),
         fields: fieldsOf(now, what, shift, whom),
-        confirm: say('duty_shift_' + what),
+        confirm: tr('duty_shift_' + what),
         kind: what === 'strike' || bindsAnew ? 'danger' : 'main',
         run: (values) => now.send('set_shift', changeOf(what, shift, values)),
-        done: (values) => [say('duty_shift_' + what), shift.reader || values.person].join(' : ')
+        done: (values) => [tr('duty_shift_' + what), shift.reader || values.person].join(' : ')
       }));
 }
 
@@ -202,13 +202,13 @@ export function Roster({desk}) {
             (shift) => h(ShiftRow, {key: shift.reader + shift.from + shift.site, desk, shift})));
   return h(
       'section', {className: 'panel', 'aria-labelledby': 'duty-roster'},
-      h('h2', {id: 'duty-roster', tabIndex: -1}, say('duty_roster')),
-      now.length === 0 && h('p', {className: 'soft'}, say('duty_roster_none')), list(now),
+      h('h2', {id: 'duty-roster', tabIndex: -1}, tr('duty_roster')),
+      now.length === 0 && h('p', {className: 'soft'}, tr('duty_roster_none')), list(now),
       later.length > 0 &&
-          h('details', null, h('summary', null, say('duty_later', later.length)), list(later)),
+          h('details', null, h('summary', null, tr('duty_later', later.length)), list(later)),
       mayAdd &&
           h('div', {className: 'actions'},
-            h(Button, {label: say('duty_shift_add'), onClick: () => openShift(desk, 'add')})));
+            h(Button, {label: tr('duty_shift_add'), onClick: () => openShift(desk, 'add')})));
 }
 
 /** @param {{desk: Desk, shift: Json}} props */
@@ -217,10 +217,10 @@ function ShiftRow({desk, shift}) {
   return h(
       'li', null, h('b', {className: 'duty-name'}, shift.reader),
       h('span', {className: shift.state === 'absent' ? 'bad' : 'soft'},
-        say('duty_shift_' + shift.state)),
+        tr('duty_shift_' + shift.state)),
       h('span', {className: 'soft'},
         `${placeName(shift.site)} ${moment(shift.from)} – ${moment(shift.until)}`),
-      may && h(Button, {label: say('duty_change'), onClick: () => openChoice(desk, shift)}));
+      may && h(Button, {label: tr('duty_change'), onClick: () => openChoice(desk, shift)}));
 }
 
 /**
@@ -237,11 +237,10 @@ function openChoice(desk, shift) {
           h(Dialog, {
             title: `${shift.reader} · ${placeName(shift.site)}`,
             onClose: () => now.open(null),
-            actions: ['replace', 'hours', 'strike'].map((what) => h(Button, {
-                                                          key: what,
-                                                          label: say('duty_shift_' + what),
-                                                          onClick: () => choose(now, what)
-                                                        }))
+            actions: ['replace', 'hours', 'strike'].map(
+                (what) => h(
+                    Button,
+                    {key: what, label: tr('duty_shift_' + what), onClick: () => choose(now, what)}))
           },
             h('p', null, `${moment(shift.from)} – ${moment(shift.until)}`)));
 }

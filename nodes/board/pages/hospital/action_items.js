@@ -4,7 +4,7 @@
 import {useDraft} from '../common/drafts.js';
 import {criticalCode, Side} from '../common/exam.js';
 import {kindText} from '../common/exam_brief.js';
-import {addWords, say, sayCount} from '../common/labels.js';
+import {addTexts, tr, trCount} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {Button, clock, DraftStatus, Field, h, patientAge, procedureText, Trouble, Urgency, useAction} from '../common/ui.js';
 
@@ -26,7 +26,7 @@ import {Critical, NewText, Withdrawn} from './results.js';
  * answered; replacement: of a withdrawal
  */
 
-addWords({
+addTexts({
   hospital_need_critical: ['RÉSULTAT CRITIQUE', 'CRITICAL RESULT'],
   hospital_need_withdrawn: ['COMPTE RENDU RETIRÉ', 'REPORT WITHDRAWN'],
   hospital_need_replaced: ['COMPTE RENDU MODIFIÉ', 'REPORT CHANGED'],
@@ -148,7 +148,7 @@ export function WithPhones({text}) {
 export function whatOf(exam) {
   const text = procedureText(exam.procedure) || kindText(exam);
   if (!exam.parent) return text;
-  return `${say(exam.purpose === 'replacement' ? 'hospital_replacement' : 'hospital_second')} · ${
+  return `${tr(exam.purpose === 'replacement' ? 'hospital_replacement' : 'hospital_second')} · ${
       text}`;
 }
 
@@ -182,18 +182,18 @@ function Question({link, exam, onSeen, children}) {
   return h(
       'form', {onSubmit: send}, h('p', {className: 'hospital-question'}, questionOf(exam)),
       h(Field, {
-        label: say('hospital_answer'),
+        label: tr('hospital_answer'),
         value: text,
         onChange: setText,
         purpose: 'answer',
-        hint: !onSeen                   ? say('hospital_answered') :
-            exam.state === 'NEEDS_INFO' ? say('hospital_answer_how') :
+        hint: !onSeen                   ? tr('hospital_answered') :
+            exam.state === 'NEEDS_INFO' ? tr('hospital_answer_how') :
                                           ''
       }),
       h('div', {className: 'actions'},
         h('button',
           {type: 'submit', className: 'button main', disabled: !text.trim() || state.isBusy},
-          say('hospital_answer_send')),
+          tr('hospital_answer_send')),
         children),
       h(DraftStatus, {draft}), h(Trouble, {text: state.text}));
 }
@@ -206,13 +206,13 @@ function Ended({exam, phone, onSeen, children}) {
   const reason = because(exam.reason);
   return h(
       React.Fragment, null,
-      exam.modality === 'US' && h('p', null, say('hospital_refused_ultrasound')),
+      exam.modality === 'US' && h('p', null, tr('hospital_refused_ultrasound')),
       h('p', {className: 'hospital-question'}, h(WithPhones, {text: reason})),
       exam.given_to && exam.given_to !== reason && h('p', null, exam.given_to),
       phone && !reason.includes(phone) &&
-          h('p', null, h(WithPhones, {text: say('hospital_call', phone)})),
-      h('div', {className: 'actions'},
-        h(Button, {label: say('hospital_put_away'), onClick: onSeen}), children));
+          h('p', null, h(WithPhones, {text: tr('hospital_call', phone)})),
+      h('div', {className: 'actions'}, h(Button, {label: tr('hospital_put_away'), onClick: onSeen}),
+        children));
 }
 
 /** @type {{[kind: string]: any}} */
@@ -232,7 +232,7 @@ const bodies = {
  */
 function NeedCard({link, need, phone, onSeen, onOpen}) {
   const {exam, kind} = need;
-  const open = h(Button, {label: say('hospital_whole'), onClick: onOpen});
+  const open = h(Button, {label: tr('hospital_whole'), onClick: onOpen});
   const last = reportsOf(exam)[0];
   const onRead = () => onSeen(last ? `${exam.exam} report ${last.report}` : need.key);
   const isNamed = kind === 'critical' && exam.critical && exam.critical !== criticalCode;
@@ -241,7 +241,7 @@ function NeedCard({link, need, phone, onSeen, onOpen}) {
       'article',
       {className: 'panel hospital-need ' + kind, 'data-exam': exam.exam, 'data-region': kind},
       h('header', null,
-        h('h2', null, say('hospital_need_' + (isGiven(exam) ? 'given' : kind)) + code),
+        h('h2', null, tr('hospital_need_' + (isGiven(exam) ? 'given' : kind)) + code),
         h(Urgency, {value: exam.urgency}), h('span', {className: 'soft'}, clock(since(exam))),
         h(Who, {exam})),
       h(bodies[kind], {
@@ -265,7 +265,7 @@ function NewReports({needs, onOpen, onSeen}) {
   const more = needs.length - newMost;
   return h(
       'section', {className: 'panel hospital-need report'},
-      h('header', null, h('h2', null, `${say('hospital_need_report')} · ${needs.length}`)),
+      h('header', null, h('h2', null, `${tr('hospital_need_report')} · ${needs.length}`)),
       h('ul', {className: 'hospital-list'},
         ...needs.slice(0, newMost)
             .map(
@@ -275,9 +275,9 @@ function NewReports({needs, onOpen, onSeen}) {
                         {type: 'button', className: 'hospital-row', onClick: () => onOpen(need)},
                         h(Who, {exam: need.exam}),
                         h('span', {className: 'soft'}, clock(since(need.exam))))))),
-      more > 0 && h('p', {className: 'soft'}, sayCount('hospital_need_more', more)),
+      more > 0 && h('p', {className: 'soft'}, trCount('hospital_need_more', more)),
       needs.length > 1 && h('div', {className: 'actions'}, h(Button, {
-                              label: say('hospital_all_seen'),
+                              label: tr('hospital_all_seen'),
                               onClick: () => onSeen(...needs.map((need) => need.key))
                             })));
 }

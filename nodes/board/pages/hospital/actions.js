@@ -1,7 +1,7 @@
 // What a hospital may do with one of its exams, in words that say what will happen.
 
 import {ExamDialog} from '../common/exam.js';
-import {addWords, say} from '../common/labels.js';
+import {addTexts, tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {AskText, Button, h} from '../common/ui.js';
 
@@ -14,7 +14,7 @@ import {Raise} from './urgency.js';
 /** @typedef {import('./exams.js').HospitalExam} HospitalExam */
 /** @typedef {import('../common/link.js').Link} Link */
 
-addWords({
+addTexts({
   hospital_print: ['Imprimer', 'Print'],
   hospital_drop: ['Plus besoin de l’examen', 'Exam no longer needed'],
   hospital_drop_before: [
@@ -58,11 +58,11 @@ const begun = ['ACQUIRING', 'READY', 'OFFERED', 'READING', 'PRELIMINARY', 'SUSPE
 async function drop(link, exam, reason) {
   try {
     await command('cancel', link.role, {exam: exam.exam, reason});
-    return say('hospital_done_as', nameOf(exam), say('state_CANCELLED'));
+    return tr('hospital_done_as', nameOf(exam), tr('state_CANCELLED'));
   } catch (error) {
     const refused = /** @type {import('../common/link.js').Refused} */ (error);
     if (!refused.body || refused.body.why !== 'cancel_asked') throw error;
-    return say('hospital_drop_asked', nameOf(exam));
+    return tr('hospital_drop_asked', nameOf(exam));
   }
 }
 
@@ -76,24 +76,24 @@ async function drop(link, exam, reason) {
 function steps(link, exam, onTell) {
   const name = nameOf(exam);
   const tellDone = (/** @type {string} */ step) => () =>
-      onTell(say('hospital_done_as', name, say('hospital_' + step)));
+      onTell(tr('hospital_done_as', name, tr('hospital_' + step)));
   return {
     drop: {
-      label: say('reason'),
-      text: say(begun.includes(exam.state) ? 'hospital_drop_after' : 'hospital_drop_before', name),
+      label: tr('reason'),
+      text: tr(begun.includes(exam.state) ? 'hospital_drop_after' : 'hospital_drop_before', name),
       kind: 'danger',
       onConfirm: (/** @type {string} */ reason) => drop(link, exam, reason).then(onTell)
     },
     second: {
-      label: say('context_question'),
-      text: say('hospital_second_how'),
+      label: tr('context_question'),
+      text: tr('hospital_second_how'),
       onConfirm: (/** @type {string} */ question) =>
           command('ask_read', link.role, {exam: exam.exam, purpose: 'second_opinion', question})
-              .then(() => onTell(say('hospital_second_asked', name)))
+              .then(() => onTell(tr('hospital_second_asked', name)))
     },
     give: {
-      label: say('hospital_give_to'),
-      text: say('hospital_give_how'),
+      label: tr('hospital_give_to'),
+      text: tr('hospital_give_how'),
       onConfirm: (/** @type {string} */ reason) =>
           command('hand_over', link.role, {exam: exam.exam, kept: false, reason})
               .then(tellDone('give'))
@@ -136,10 +136,10 @@ export function OpenExam({link, exam, phone, onTell, onClose, onAdd}) {
       ([step, , name]) => !exam.parent && exam.allows.includes(name) &&
           !(step === 'raise' && isVital) && exam.state !== 'CANCELLED');
   const keys =
-      mine.map(([step, key]) => ({key, label: say('hospital_' + step), run: () => setAsked(step)}));
-  if (onAdd) keys.push({key: 'c', label: say('hospital_add'), run: onAdd});
+      mine.map(([step, key]) => ({key, label: tr('hospital_' + step), run: () => setAsked(step)}));
+  if (onAdd) keys.push({key: 'c', label: tr('hospital_add'), run: onAdd});
   if (reportsOf(exam).length)
-    keys.push({key: 'p', label: say('hospital_print'), run: () => print()});
+    keys.push({key: 'p', label: tr('hospital_print'), run: () => print()});
   const done = (/** @type {string} */ text) => {
     onTell(text);
     onClose();
@@ -164,8 +164,8 @@ export function OpenExam({link, exam, phone, onTell, onClose, onAdd}) {
                   exam: exam.exam,
                   purpose: asked,
                   maxBytes: 128,
-                  title: `${say('hospital_' + asked)} · ${nameOf(exam)}`,
-                  confirm: say('hospital_' + asked),
+                  title: `${tr('hospital_' + asked)} · ${nameOf(exam)}`,
+                  confirm: tr('hospital_' + asked),
                   onClose: close
                 },
                 steps(link, exam, done)[asked])));

@@ -1,7 +1,7 @@
 // What rings at a hospital, and the bar that stays in sight to say why.
 
 import {useAlarm} from '../common/alarms.js';
-import {addWords, say} from '../common/labels.js';
+import {addTexts, tr} from '../common/labels.js';
 import {Button, h, useKeys} from '../common/ui.js';
 
 /**
@@ -10,7 +10,7 @@ import {Button, h, useKeys} from '../common/ui.js';
  *     Alarm
  */
 
-addWords({
+addTexts({
   hospital_and_more: ['et {0} de plus', 'and {0} more'],
   hospital_heard: ['Couper le son', 'Silence'],
 });
@@ -62,8 +62,8 @@ export function Top({ringing, onHeard, told}) {
               'data-region': 'alarm'
             },
               h('b', null, `${first.title}, ${first.patient}`),
-              ringing.length > 1 && say('hospital_and_more', ringing.length - 1), ' ',
-              h(Button, {label: say('hospital_heard'), hint: 's', onClick: onHeard}))),
+              ringing.length > 1 && tr('hospital_and_more', ringing.length - 1), ' ',
+              h(Button, {label: tr('hospital_heard'), hint: 's', onClick: onHeard}))),
       h('p', {role: 'status', className: 'hospital-told'}, told));
 }
 

@@ -3,7 +3,7 @@
 
 import {useDraft} from '../common/drafts.js';
 import {AckChange, Changes, Safety, safetyCodes, Side} from '../common/exam.js';
-import {say, sayCount} from '../common/labels.js';
+import {tr, trCount} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {Button, clock, Context, Field, h, patientAge, Trouble, Urgency, useAction, useDirectory, useKeys} from '../common/ui.js';
 import {mayUseContrast} from '../regulator/safety.js';
@@ -26,7 +26,7 @@ export function isToMake(exam) {
 export function moreOf(exam) {
   if (exam.state !== 'ACQUIRING') return '';
   const last = (exam.timeline || []).filter((one) => wanting.includes(one.event)).pop();
-  if (last && last.event === 'ReadDeclined') return say('making_unreadable', clock(last.at));
+  if (last && last.event === 'ReadDeclined') return tr('making_unreadable', clock(last.at));
   const asked = (exam.notes || []).filter((one) => one.event === 'ImagesWanted').pop();
   return asked ? `${asked.text} (${asked.by}, ${clock(asked.at)})` : '';
 }
@@ -75,54 +75,54 @@ export function Now({link, exam, isSeen, see, onHeard, onOpen, onTell, onNext}) 
     const input = images.current && images.current.querySelector('input');
     if (input) input.focus();
   };
-  const keys = [{key: 'i', label: say('making_images'), run: count}];
-  if (isNew && !isBlocked) keys.unshift({key: 'v', label: say('making_seen'), run: acknowledge});
-  if (isOver) keys.push({key: 'n', label: say('making_go_on'), run: onNext});
-  if (!isBegun && !isBlocked) keys.push({key: 'd', label: say('making_begin'), run: begin});
-  keys.push({key: 'e', label: say('making_whole'), run: onOpen});
-  keys.push({key: 's', label: say('hospital_heard'), run: onHeard});
+  const keys = [{key: 'i', label: tr('making_images'), run: count}];
+  if (isNew && !isBlocked) keys.unshift({key: 'v', label: tr('making_seen'), run: acknowledge});
+  if (isOver) keys.push({key: 'n', label: tr('making_go_on'), run: onNext});
+  if (!isBegun && !isBlocked) keys.push({key: 'd', label: tr('making_begin'), run: begin});
+  keys.push({key: 'e', label: tr('making_whole'), run: onOpen});
+  keys.push({key: 's', label: tr('hospital_heard'), run: onHeard});
   useKeys(keys);
   const more = moreOf(exam);
   return h(
       'section',
-      {className: 'panel hospital-now', 'aria-label': say('making_now'), 'data-exam': exam.exam},
+      {className: 'panel hospital-now', 'aria-label': tr('making_now'), 'data-exam': exam.exam},
       isOver &&
           h('p', {className: 'hospital-more', role: 'alert'},
-            h('b', null, say('making_over', say('state_' + exam.state))), ' ',
-            h(Button, {label: say('making_go_on'), hint: 'n', kind: 'main', onClick: onNext})),
+            h('b', null, tr('making_over', tr('state_' + exam.state))), ' ',
+            h(Button, {label: tr('making_go_on'), hint: 'n', kind: 'main', onClick: onNext})),
       h('div', {className: 'actions'}, h(Urgency, {value: exam.urgency}),
         h('b', {className: 'number'}, exam.exam),
         exam.accession && h('span', {className: 'number soft'}, exam.accession),
         exam.age_class && exam.age_class !== 'adult' &&
-            h('b', {className: 'warn'}, say('making_child')),
-        h(Button, {label: say('making_whole'), hint: 'e', onClick: onOpen})),
+            h('b', {className: 'warn'}, tr('making_child')),
+        h(Button, {label: tr('making_whole'), hint: 'e', onClick: onOpen})),
       h('h2', {className: 'hospital-name'}, nameOf(exam)),
       h('p', null, [patientAge(exam.sealed), whatOf(exam)].filter(Boolean).join(' · '), ' ',
         h(Side, {exam})),
       h(Changes, {exam, sealed: exam.sealed}),
       !isOver && h(AckChange, {exam, link, onDone: () => {}}),
       more &&
-          h('p', {className: 'hospital-more', role: 'alert'}, h('b', null, say('making_more')),
+          h('p', {className: 'hospital-more', role: 'alert'}, h('b', null, tr('making_more')),
             h('br'), more),
       exam.flags.includes('cancel_asked') &&
           h('p', {className: 'hospital-more', role: 'alert'},
-            h('b', null, say('making_cancel_asked'))),
+            h('b', null, tr('making_cancel_asked'))),
       h(Protocol, {exam, name: protocol ? protocol.name : '', isNew}),
       h(Safety, {sealed: exam.sealed, isContrast: !!protocol && mayUseContrast(protocol)}),
       h('dl', null,
         h(Context,
           {sealed: exam.sealed, answers: exam.answers, without: safetyCodes.concat('changed')})),
-      isChanged && !isOver && h('p', {className: 'warn'}, say('making_ack_first')),
+      isChanged && !isOver && h('p', {className: 'warn'}, tr('making_ack_first')),
       h('div', {className: 'actions'}, isNew && h(Button, {
-                                         label: say('making_seen'),
+                                         label: tr('making_seen'),
                                          hint: 'v',
                                          kind: 'main',
                                          onClick: acknowledge,
                                          disabled: state.isBusy || isBlocked
                                        }),
-        isBegun ? h('span', {className: 'good'}, say('making_begun', clock(since(exam)))) :
+        isBegun ? h('span', {className: 'good'}, tr('making_begun', clock(since(exam)))) :
                   h(Button, {
-                    label: say('making_begin'),
+                    label: tr('making_begin'),
                     hint: 'd',
                     kind: isNew ? 'plain' : 'main',
                     onClick: begin,
@@ -136,8 +136,8 @@ export function Now({link, exam, isSeen, see, onHeard, onOpen, onTell, onNext}) 
 function Protocol({exam, name, isNew}) {
   const version = exam.protocol_version || 1;
   return h(
-      'div', {className: 'hospital-protocol'}, h('small', null, say('making_protocol')),
-      isNew && version > 1 && h('p', {className: 'warn'}, say('making_changed', version)),
+      'div', {className: 'hospital-protocol'}, h('small', null, tr('making_protocol')),
+      isNew && version > 1 && h('p', {className: 'warn'}, tr('making_changed', version)),
       h('b', null, name || exam.protocol), name && h('p', null, exam.protocol));
 }
 
@@ -158,7 +158,7 @@ function Complete({link, exam, isBlocked, onTell, onNext}) {
     event.preventDefault();
     if (isBlocked) return;
     const isNumber = /^\s*[1-9]\d{0,5}\s*$/.test(images);
-    setWrong(isNumber ? '' : say('making_count'));
+    setWrong(isNumber ? '' : tr('making_count'));
     if (!isNumber) return;
     const fields = {
       exam: exam.exam,
@@ -168,23 +168,23 @@ function Complete({link, exam, isBlocked, onTell, onNext}) {
     run(async () => {
       await command('acquisition_complete', link.role, fields);
       draft.clear();
-      onTell(say('making_sent', nameOf(exam)));
+      onTell(tr('making_sent', nameOf(exam)));
       onNext();
     });
   };
   return h(
       'form', {onSubmit: send, noValidate: true, className: 'hospital-complete'},
       h('div', {className: 'fields'}, h(Field, {
-          label: say('making_images') + ' (I)',
+          label: tr('making_images') + ' (I)',
           value: images,
           onChange: set('images'),
           isWanted: true,
-          hint: exam.images ? sayCount('making_so_far', exam.images) : ''
+          hint: exam.images ? trCount('making_so_far', exam.images) : ''
         }),
-        h(Field, {label: say('making_accession'), value: accession, onChange: set('accession')})),
-      h('p', {className: 'soft'}, say('making_complete_how')),
+        h(Field, {label: tr('making_accession'), value: accession, onChange: set('accession')})),
+      h('p', {className: 'soft'}, tr('making_complete_how')),
       h('button',
         {type: 'submit', className: 'button main big', disabled: state.isBusy || isBlocked},
-        say('making_complete')),
+        tr('making_complete')),
       h(Trouble, {text: wrong || state.text}));
 }

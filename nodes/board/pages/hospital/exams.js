@@ -2,7 +2,7 @@
 // when, and what was seen of it at this computer.
 
 import {isFinished, useExamList} from '../common/exam_lists.js';
-import {addWords, say} from '../common/labels.js';
+import {addTexts, tr} from '../common/labels.js';
 import {call, personalKey} from '../common/link.js';
 import {patientName, useMessages} from '../common/ui.js';
 
@@ -13,7 +13,7 @@ import {patientName, useMessages} from '../common/ui.js';
 /** @typedef {import('../common/link.js').Link} Link */
 /** @typedef {Exam} HospitalExam what only its details have is missing until they are there */
 
-addWords({
+addTexts({
   hospital_at_REQUESTED:
       ['Demande reçue, un régulateur va la voir', 'Request received, a regulator will look at it'],
   hospital_at_IN_REGULATION: ['Un régulateur l’étudie', 'A regulator looks at it'],
@@ -81,7 +81,7 @@ export function since(exam) {
  * @param {string | undefined} reason
  */
 export function because(reason) {
-  return reason === 'joined' ? say('hospital_because_joined') : reason || '';
+  return reason === 'joined' ? tr('hospital_because_joined') : reason || '';
 }
 
 /**

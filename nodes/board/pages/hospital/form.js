@@ -1,7 +1,7 @@
 // A request for an exam while it is written: what is still missing, what the board is sent.
 
-import {addWords, say} from '../common/labels.js';
-import {drawId} from '../common/link.js';
+import {addTexts, tr} from '../common/labels.js';
+import {randomId} from '../common/link.js';
 import {clinicalFields, clinicalFieldsOf} from '../common/request_fields.js';
 
 import {isOver} from './exams.js';
@@ -14,7 +14,7 @@ import {isOver} from './exams.js';
  *     request; exam: of what is completed
  */
 
-addWords({
+addTexts({
   hospital_missing_name: ['le nom', 'the name'],
   hospital_missing_what: ['l’examen', 'the examination'],
   hospital_missing_side: ['le côté', 'the side'],
@@ -59,7 +59,7 @@ function sentIds() {
  * @param {Form} form
  */
 export function idOf(form) {
-  return !form.exam && Object.values(sentIds()).includes(form.id) ? drawId() : form.id;
+  return !form.exam && Object.values(sentIds()).includes(form.id) ? randomId() : form.id;
 }
 
 /**
@@ -84,7 +84,7 @@ export function formOf(exam) {
   const who = sealed.patient || {};
   const date = /^(\d{4})(\d\d)(\d\d)$/.exec(who.birth_date || '');
   const procedure = (exam.procedure || '').split('^')[1] || '';
-  const named = kinds.find((one) => say('hospital_ask_' + one) === procedure);
+  const named = kinds.find((one) => tr('hospital_ask_' + one) === procedure);
   return Object.assign(clinicalFieldsOf(exam), {
     id,
     exam: exam.exam,
@@ -148,7 +148,7 @@ export function missing(form) {
     !has('kind') && 'what', /limb$/.test(form.kind) && !has('side') && 'side',
     !has('question') && 'why', !has('phone') && 'phone'
   ].filter(Boolean)
-      .map((one) => say('hospital_missing_' + one));
+      .map((one) => tr('hospital_missing_' + one));
 }
 
 /**
@@ -169,7 +169,7 @@ export function requestOf(form) {
     },
     modality,
     region: isStroke ? 'head' : region.join('_'),
-    procedure: form.procedure || say('hospital_ask_' + form.kind),
+    procedure: form.procedure || tr('hospital_ask_' + form.kind),
     urgency: form.urgency,
     instead_of_ultrasound: !!form.instead && wantsUltrasound(form),
     pregnancy: mayBePregnant(form) ? form.pregnancy || '' : '',

@@ -2,7 +2,7 @@
 // images see technologist.js.
 
 import {countUnfinished, CutNote} from '../common/exam_lists.js';
-import {addWords, say, sayCount} from '../common/labels.js';
+import {addTexts, tr, trCount} from '../common/labels.js';
 import {age, Button, clock, h, moment, Urgency, useKeys, useTicks} from '../common/ui.js';
 
 import {Needs, needsOf, Who} from './action_items.js';
@@ -21,7 +21,7 @@ import {UrgencyAnswer, useGuardPhone} from './urgency.js';
 /** @typedef {import('./action_items.js').Need} Need */
 /** @typedef {import('../common/link.js').Link} Link */
 
-addWords({
+addTexts({
   hospital_under_way: ['Examens en cours', 'Exams under way'],
   hospital_none_under_way:
       ['Aucun examen en cours. N pour en demander un.', 'No exam under way. N asks for one.'],
@@ -61,9 +61,9 @@ function Asking({me, link}) {
   const [ringing, hear] = useRinging(needs.flatMap((need) => alarmsOf(need, openedAt)));
   const ask = () => setAsking(asking || {});
   useKeys([
-    {key: 'n', label: say('hospital_new'), run: ask},
-    {key: 'a', label: say('hospital_go'), run: goToNeed},
-    {key: 's', label: say('hospital_heard'), run: hear},
+    {key: 'n', label: tr('hospital_new'), run: ask},
+    {key: 'a', label: tr('hospital_go'), run: goToNeed},
+    {key: 's', label: tr('hospital_heard'), run: hear},
   ]);
   // The report that is on screen when the details are there counts as read; a later one does not.
   React.useEffect(() => {
@@ -73,7 +73,7 @@ function Asking({me, link}) {
   const add = (/** @type {HospitalExam} */ exam) => {
     const known = formOf(exam);
     setShown(null);
-    return known ? setAsking({known}) : setTold(say('hospital_call_to_add', nameOf(exam), phone));
+    return known ? setAsking({known}) : setTold(tr('hospital_call_to_add', nameOf(exam), phone));
   };
   return h(
       React.Fragment, null, h(Top, {ringing, onHeard: hear, told}), h(Needs, {
@@ -95,7 +95,7 @@ function Asking({me, link}) {
                                                  onClose: () => setAsking(null)
                                                }),
       h(CutNote, {lists: [list]}),
-      !list.isLoaded ? h('p', {className: 'empty'}, say('loading')) :
+      !list.isLoaded ? h('p', {className: 'empty'}, tr('loading')) :
                        h('div', {className: exams.length > 0 ? 'hospital-columns' : ''},
                          h(UnderWay, {link, exams, list, phone, onOpen: setShown}),
                          h(Read, {exams, isSeen, onOpen: setShown})),
@@ -139,9 +139,9 @@ function AskButton({onClick}) {
   const {value} = useRequestDraft();
   return h(
       'div', {className: 'actions hospital-ask'},
-      h('button', {type: 'button', className: 'button main big', onClick}, say('hospital_new'),
+      h('button', {type: 'button', className: 'button main big', onClick}, tr('hospital_new'),
         h('kbd', {'aria-hidden': true}, 'N')),
-      value.id && h('p', {className: 'warn'}, say('hospital_draft', value.name || say('unknown'))));
+      value.id && h('p', {className: 'warn'}, tr('hospital_draft', value.name || tr('unknown'))));
 }
 
 /**
@@ -153,7 +153,7 @@ function alarmsOf({kind, key, exam, isNoted}, openedAt) {
   const isOnce = kind === 'report' || kind === 'second';
   if (isNoted || (isOnce && Date.parse(since(exam)) < openedAt)) return [];
   const isVital = kind === 'critical' || kind === 'withdrawn';
-  return [{key, title: say('hospital_need_' + kind), patient: nameOf(exam), isVital, isOnce}];
+  return [{key, title: tr('hospital_need_' + kind), patient: nameOf(exam), isVital, isOnce}];
 }
 
 /**
@@ -167,8 +167,8 @@ function UnderWay({link, exams, list, phone, onOpen}) {
   return h(
       'section', {className: 'panel'},
       h('h2', null,
-        `${say('hospital_under_way')} · ${list.isCut ? countUnfinished(list) : open.length}`),
-      open.length === 0 && h('p', {className: 'empty'}, say('hospital_none_under_way')),
+        `${tr('hospital_under_way')} · ${list.isCut ? countUnfinished(list) : open.length}`),
+      open.length === 0 && h('p', {className: 'empty'}, tr('hospital_none_under_way')),
       h('ul', {className: 'hospital-list'},
         ...open.map(
             (exam) =>
@@ -185,7 +185,7 @@ function Expected({exam, now}) {
   const isLate = Date.parse(exam.deadline_at) < now;
   return h(
       'span', {className: isLate ? 'warn' : 'soft'},
-      ' · ' + say(isLate ? 'hospital_late' : 'hospital_until', clock(exam.deadline_at)));
+      ' · ' + tr(isLate ? 'hospital_late' : 'hospital_until', clock(exam.deadline_at)));
 }
 
 /**
@@ -193,14 +193,14 @@ function Expected({exam, now}) {
  *     props
  */
 function Stand({link, exam, phone, onOpen}) {
-  const what = say('hospital_at_' + exam.state);
+  const what = tr('hospital_at_' + exam.state);
   const who = exam.state === 'READING' && exam.reader ? ` (${exam.reader})` : '';
   return h(
       'button', {type: 'button', className: 'hospital-row', onClick: () => onOpen(exam)},
       h(Who, {exam}), h(Urgency, {value: exam.urgency}),
       h('span', {className: 'hospital-stand'}, what + who + ' ',
         h('span', {className: 'soft'},
-          say('hospital_since', age(link.now() - Date.parse(since(exam))))),
+          tr('hospital_since', age(link.now() - Date.parse(since(exam))))),
         h(Expected, {exam, now: link.now()})),
       h(UrgencyAnswer, {exam, phone}), h(SecondQuestion, {exam}));
 }
@@ -223,23 +223,23 @@ function Read({exams, isSeen, onOpen}) {
                   .sort((a, b) => since(b).localeCompare(since(a)));
   const some = isWhole ? all : all.slice(0, shownFirst);
   return h(
-      'section', {className: 'panel'}, h('h2', null, `${say('hospital_reports')} · ${all.length}`),
+      'section', {className: 'panel'}, h('h2', null, `${tr('hospital_reports')} · ${all.length}`),
       (all.length > 8 || sought) && h('input', {
         type: 'search',
         className: 'hospital-find',
-        'aria-label': say('hospital_find'),
-        placeholder: say('hospital_find'),
+        'aria-label': tr('hospital_find'),
+        placeholder: tr('hospital_find'),
         value: sought,
         onChange: (/** @type {any} */ event) => setSought(event.target.value)
       }),
-      all.length === 0 && h('p', {className: 'empty'}, say('hospital_no_reports')),
+      all.length === 0 && h('p', {className: 'empty'}, tr('hospital_no_reports')),
       h('ul', {className: 'hospital-list'},
         ...some.map(
             (exam) =>
                 h('li', {key: exam.exam, 'data-exam': exam.exam},
                   h(ReadRow, {exam, isSeen, onOpen})))),
       all.length > some.length && h(Button, {
-        label: sayCount('hospital_more', all.length - some.length),
+        label: trCount('hospital_more', all.length - some.length),
         onClick: () => setIsWhole(true)
       }));
 }
@@ -252,14 +252,14 @@ function ReadRow({exam, isSeen, onOpen}) {
   const reports = reportsOf(exam);
   const last = reports[0];
   const isNew = !!last && !isSeen(`${exam.exam} report ${last.report}`);
-  const kind = last && last.kind !== 'final' ? ' · ' + say('report_' + last.kind) : '';
+  const kind = last && last.kind !== 'final' ? ' · ' + tr('report_' + last.kind) : '';
   return h(
       'button', {type: 'button', className: 'hospital-row', onClick: () => onOpen(exam)},
       h(Who, {exam}),
-      isWithdrawn(exam) ? h('b', {className: 'bad'}, say('report_withdrawal')) :
-                          isNew && h('b', {className: 'warn'}, say('hospital_unread')),
+      isWithdrawn(exam) ? h('b', {className: 'bad'}, tr('report_withdrawal')) :
+                          isNew && h('b', {className: 'warn'}, tr('hospital_unread')),
       h('span', {className: 'hospital-stand soft'}, moment(since(exam)) + kind,
         last && ` · ${last.author}`,
-        reports.length > 1 && ' · ' + say('hospital_version', reports.length)),
+        reports.length > 1 && ' · ' + tr('hospital_version', reports.length)),
       h(SecondQuestion, {exam}));
 }

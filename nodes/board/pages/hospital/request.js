@@ -2,8 +2,8 @@
 // completed.
 
 import {useDraft} from '../common/drafts.js';
-import {addWords, say} from '../common/labels.js';
-import {call, drawId} from '../common/link.js';
+import {addTexts, tr} from '../common/labels.js';
+import {call, randomId} from '../common/link.js';
 import {sideOptions, unitOf, unitOptions} from '../common/request_fields.js';
 import {Button, clock, DraftStatus, Field, h, patientAge, Trouble, Urgency, useAction, useDirectory} from '../common/ui.js';
 
@@ -20,7 +20,7 @@ import {birthDate, doubleOf, kinds, mayBePregnant, missing, remember, requestOf,
  * of the form is given
  */
 
-addWords({
+addTexts({
   hospital_new: ['Demander un examen', 'Ask for an exam'],
   hospital_complete: ['Compléter la demande {0}', 'Add to the request {0}'],
   hospital_name: ['Nom de naissance', 'Birth name'],
@@ -84,7 +84,7 @@ addWords({
  * @param {any} [more] of a Field
  */
 function field({form, set}, key, more) {
-  const label = say('hospital_' + key);
+  const label = tr('hospital_' + key);
   return h(Field, Object.assign({label, value: form[key] || '', onChange: set(key)}, more));
 }
 
@@ -113,7 +113,7 @@ function Choice({label, value, options, onChange, className}) {
  * @param {string} prefix of their words
  * @returns {[string, string][]}
  */
-function choices(keys, prefix) { return keys.map((one) => [one, say(prefix + one)]); }
+function choices(keys, prefix) { return keys.map((one) => [one, tr(prefix + one)]); }
 
 /**
  * What was understood of the date, before anything is sent.
@@ -121,7 +121,7 @@ function choices(keys, prefix) { return keys.map((one) => [one, say(prefix + one
  */
 function birthHint(typed) {
   const date = birthDate(typed);
-  if (!date) return say(typed.length > 5 ? 'hospital_birth_wrong' : 'hospital_birth_how');
+  if (!date) return tr(typed.length > 5 ? 'hospital_birth_wrong' : 'hospital_birth_how');
   return patientAge({patient: {birth_date: date.replace(/-/g, '')}});
 }
 
@@ -135,7 +135,7 @@ function Patient(props) {
         field(props, 'given')),
       h('div', {className: 'fields'}, field(props, 'birth', {hint: birthHint(form.birth || '')}),
         field(props, 'number'), h(Choice, {
-          label: say('hospital_sex'),
+          label: tr('hospital_sex'),
           value: form.sex || '',
           options: choices(['F', 'M'], 'sex_'),
           onChange: set('sex')
@@ -143,7 +143,7 @@ function Patient(props) {
       h('div', {role: 'status'},
         double &&
             h('p', {className: 'warn'},
-              say('hospital_double', nameOf(double), clock(double.received_at), whatOf(double)))));
+              tr('hospital_double', nameOf(double), clock(double.received_at), whatOf(double)))));
 }
 
 /**
@@ -158,7 +158,7 @@ function Recourse({hospital, isChild}) {
   const fitting = all.filter((one) => !!one.paediatric === isChild);
   return h(
       'div', {className: 'hospital-recourse', role: 'status'},
-      h('p', null, say('hospital_ultrasound')),
+      h('p', null, tr('hospital_ultrasound')),
       ...(fitting.length ? fitting : all)
           .map((one) => h('p', {key: one.name}, h(WithPhones, {
                             text: `${one.name}, ${one.phone}, ${one.minutes} min`
@@ -173,7 +173,7 @@ function What(props) {
   const toggle = () => set('instead')(form.instead ? '' : 'yes');
   return h(
       React.Fragment, null, h(Choice, {
-        label: say('hospital_what'),
+        label: tr('hospital_what'),
         value: kind,
         options: choices(kinds, 'hospital_ask_'),
         onChange: set('kind')
@@ -182,9 +182,9 @@ function What(props) {
       wantsUltrasound(form) &&
           h('label', {className: 'hospital-check'},
             h('input', {type: 'checkbox', checked: !!form.instead, onChange: toggle}), ' ',
-            say('hospital_ultrasound_first')),
+            tr('hospital_ultrasound_first')),
       h(Choice, {
-        label: say('request_side'),
+        label: tr('request_side'),
         value: form.side || '',
         options: sideOptions(),
         onChange: set('side')
@@ -199,7 +199,7 @@ function What(props) {
  */
 function soon(urgency, rules) {
   const minutes = rules ? Number(rules['target_' + urgency]) / 60000 : 0;
-  const text = say('hospital_soon_' + urgency, urgency === 'p3' ? minutes / 60 : minutes);
+  const text = tr('hospital_soon_' + urgency, urgency === 'p3' ? minutes / 60 : minutes);
   return urgency === 'p0' || minutes > 0 ? text : '';
 }
 
@@ -211,7 +211,7 @@ function HowSoon({form, set}) {
         one, h('span', null, h(Urgency, {value: one}), ' ', soon(one, directory && directory.rules))
       ]));
   return h(Choice, {
-    label: say('hospital_how_soon'),
+    label: tr('hospital_how_soon'),
     value: form.urgency,
     className: 'tall',
     options: texts,
@@ -226,16 +226,16 @@ function Safety(props) {
   const {form} = props;
   const isListed = !form.pregnancy || answers.some(([one]) => one === form.pregnancy);
   const pregnancy = {
-    options: [['', say('hospital_not_said')]].concat(
+    options: [['', tr('hospital_not_said')]].concat(
         answers, isListed ? [] : [[form.pregnancy, form.pregnancy]])
   };
   return h(
-      React.Fragment, null, h('h3', null, say('hospital_safety')),
+      React.Fragment, null, h('h3', null, tr('hospital_safety')),
       h('div', {className: 'fields'}, field(props, 'allergy'),
-        field(props, 'implant', {label: say('request_implant')}), field(props, 'creatinine'),
+        field(props, 'implant', {label: tr('request_implant')}), field(props, 'creatinine'),
         field(
             props, 'creatinine_unit',
-            {label: say('request_unit'), value: unitOf(form), options: unitOptions()}),
+            {label: tr('request_unit'), value: unitOf(form), options: unitOptions()}),
         field(props, 'weight'), mayBePregnant(props.form) && field(props, 'pregnancy', pregnancy)),
       field(props, 'history'));
 }
@@ -243,7 +243,7 @@ function Safety(props) {
 /** @param {PartProps} props */
 function You(props) {
   return h(
-      React.Fragment, null, h('h3', null, say('hospital_you')),
+      React.Fragment, null, h('h3', null, tr('hospital_you')),
       h('div', {className: 'fields'},
         field(props, 'phone', {type: 'tel', isWanted: true, autoComplete: 'tel'}),
         field(props, 'requester', {autoComplete: 'name'})));
@@ -282,7 +282,7 @@ function useForm(known) {
   const lastPhone = useDraft('', 'callback_phone', '');
   const form = Object.assign({urgency: 'p2', phone: lastPhone.value}, known, draft.value);
   const set = (/** @type {string} */ key) => (/** @type {string} */ value) => draft.set(
-      (before) => Object.assign({id: known ? known.id : drawId()}, before, {[key]: value}));
+      (before) => Object.assign({id: known ? known.id : randomId()}, before, {[key]: value}));
   const finish = () => {
     if (form.phone !== lastPhone.value) lastPhone.set(form.phone);
     draft.clear();
@@ -308,8 +308,8 @@ export function RequestForm({hospital, exams, known, onSent, onClose}) {
     finish();
     const more = /^[a-z_]*$/.test(answer.text || '') ? '' : answer.text;  // a code is for programs
     onSent(
-        say(form.exam ? 'hospital_sent_more' : 'hospital_sent', form.name,
-            [answer.exam, more].filter(Boolean).join(', ')));
+        tr(form.exam ? 'hospital_sent_more' : 'hospital_sent', form.name,
+           [answer.exam, more].filter(Boolean).join(', ')));
   };
   const clear = () => {
     setIsResumed(false);
@@ -323,7 +323,7 @@ export function RequestForm({hospital, exams, known, onSent, onClose}) {
     run(send);
     return undefined;
   };
-  const title = form.exam ? say('hospital_complete', form.exam) : say('hospital_new');
+  const title = form.exam ? tr('hospital_complete', form.exam) : tr('hospital_new');
   const part = {form, set};
   return h(
       'form', {
@@ -336,19 +336,19 @@ export function RequestForm({hospital, exams, known, onSent, onClose}) {
       },
       h('h2', null, title),
       isResumed &&
-          h('p', {className: 'warn'}, say('hospital_resumed'), ' ',
-            h(Button, {label: say('hospital_other_patient'), onClick: clear})),
+          h('p', {className: 'warn'}, tr('hospital_resumed'), ' ',
+            h(Button, {label: tr('hospital_other_patient'), onClick: clear})),
       h('div', {className: 'sides'},
         h('div', null, h(Patient, Object.assign({exams}, part)),
           h(What, Object.assign({hospital}, part))),
         h('div', null, !known && h(HowSoon, part), h(Safety, part), h(You, part))),
       h(DraftStatus, {draft}),
       h(Trouble,
-        {text: isTried && lacks.length ? say('hospital_missing', lacks.join(', ')) : state.text}),
+        {text: isTried && lacks.length ? tr('hospital_missing', lacks.join(', ')) : state.text}),
       h('div', {className: 'actions'},
         h('button', {type: 'submit', className: 'button main big', disabled: state.isBusy},
-          say('hospital_send')),
-        h('button', {type: 'button', className: 'button', onClick: onClose}, say('hospital_later'),
+          tr('hospital_send')),
+        h('button', {type: 'button', className: 'button', onClick: onClose}, tr('hospital_later'),
           h('kbd', {'aria-hidden': true}, 'ESC')),
-        h(Button, {label: say('hospital_clear'), onClick: clear})));
+        h(Button, {label: tr('hospital_clear'), onClick: clear})));
 }

@@ -1,7 +1,7 @@
 // Results that a hospital must not miss: a critical one, a withdrawn report, a second reading.
 
 import {notesOf, reportsInForce, ReportTexts} from '../common/exam_brief.js';
-import {addWords, say} from '../common/labels.js';
+import {addTexts, tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {Button, h, Trouble, useAction} from '../common/ui.js';
 
@@ -9,7 +9,7 @@ import {Button, h, Trouble, useAction} from '../common/ui.js';
 /** @typedef {import('./exams.js').HospitalExam} HospitalExam */
 /** @typedef {import('../common/link.js').Link} Link */
 
-addWords({
+addTexts({
   hospital_ack:
       ['J’ai lu ce résultat, je m’en occupe', 'I have read this result and take care of it'],
   hospital_ack_how: [
@@ -57,8 +57,8 @@ export function Critical({link, exam, onRead, children}) {
       React.Fragment, null, h(SecondQuestion, {exam}), h(WholeReport, {exam}),
       h('div', {className: 'actions'},
         h(Button,
-          {label: say('hospital_ack'), kind: 'main', onClick: acknowledge, disabled: state.isBusy}),
-        children, h('small', null, say('hospital_ack_how'))),
+          {label: tr('hospital_ack'), kind: 'main', onClick: acknowledge, disabled: state.isBusy}),
+        children, h('small', null, tr('hospital_ack_how'))),
       h(Trouble, {text: state.text}));
 }
 
@@ -68,15 +68,15 @@ export function Critical({link, exam, onRead, children}) {
  *     children?: any}} props
  */
 export function Withdrawn({exam, replacement, phone, onSeen, children}) {
-  const stage = replacement && [say('hospital_at_' + replacement.state), replacement.reader];
+  const stage = replacement && [tr('hospital_at_' + replacement.state), replacement.reader];
   return h(
-      React.Fragment, null, h('p', {className: 'hospital-question'}, say('hospital_withdrawn_how')),
+      React.Fragment, null, h('p', {className: 'hospital-question'}, tr('hospital_withdrawn_how')),
       h(WholeReport, {exam}),
       h('p', {className: 'warn'},
-        stage ? `${say('hospital_replacement')} : ${stage.filter(Boolean).join(' · ')}` :
-                say('hospital_replacement_none', phone)),
+        stage ? `${tr('hospital_replacement')} : ${stage.filter(Boolean).join(' · ')}` :
+                tr('hospital_replacement_none', phone)),
       h('div', {className: 'actions'},
-        onSeen && h(Button, {label: say('hospital_withdrawn_seen'), kind: 'main', onClick: onSeen}),
+        onSeen && h(Button, {label: tr('hospital_withdrawn_seen'), kind: 'main', onClick: onSeen}),
         children));
 }
 
@@ -89,7 +89,7 @@ export function SecondQuestion({exam}) {
   if (!asked) return null;
   return h(
       'span', {className: 'hospital-stand hospital-asked'},
-      say('hospital_second_question', asked.text));
+      tr('hospital_second_question', asked.text));
 }
 
 /**
@@ -99,6 +99,6 @@ export function SecondQuestion({exam}) {
 export function NewText({exam, onSeen, children}) {
   return h(
       React.Fragment, null, h(SecondQuestion, {exam}), h(WholeReport, {exam}),
-      h('div', {className: 'actions'},
-        h(Button, {label: say('hospital_put_away'), onClick: onSeen}), children));
+      h('div', {className: 'actions'}, h(Button, {label: tr('hospital_put_away'), onClick: onSeen}),
+        children));
 }

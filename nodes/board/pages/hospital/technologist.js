@@ -2,7 +2,7 @@
 
 import {protocolText} from '../common/exam.js';
 import {CutNote} from '../common/exam_lists.js';
-import {addWords, say} from '../common/labels.js';
+import {addTexts, tr} from '../common/labels.js';
 import {Button, h, Urgency, useDirectory, useKeys, useTicks} from '../common/ui.js';
 
 import {Needs, Who} from './action_items.js';
@@ -18,7 +18,7 @@ import {useGuardPhone} from './urgency.js';
 /** @typedef {import('./alarm.js').Alarm} Alarm */
 /** @typedef {import('../common/link.js').Link} Link */
 
-addWords({
+addTexts({
   making_now: ['À réaliser', 'To be made'],
   making_next: ['Ensuite', 'Next'],
   making_none: [
@@ -121,7 +121,7 @@ export function Making({me, link}) {
   const alarms =
       stopped.map((exam) => alarm(exam, stopKey(exam), stopText(exam)))
           .concat(queue.flatMap(alarmsOf))
-          .concat(questions.map((one) => alarm(one.exam, one.key, say('hospital_need_question'))));
+          .concat(questions.map((one) => alarm(one.exam, one.key, tr('hospital_need_question'))));
   const [ringing, hear] = useRinging(alarms);
   const first = queue[0];
   const isLess = !!current && !!first && first.urgency < current.urgency;
@@ -133,9 +133,9 @@ export function Making({me, link}) {
             (exam) => h(Stopped, {key: exam.exam, exam, onSeen: () => see(stopKey(exam))}))),
       isLess &&
           h('p', {className: 'hospital-ring vital', role: 'alert'},
-            say('making_urgent', nameOf(first)), ' ', h(Urgency, {value: first.urgency}), ' ',
-            h(Button, {label: say('making_look'), onClick: () => choose(first)})),
-      h(CutNote, {lists: [list]}), !list.isLoaded && h('p', {className: 'empty'}, say('loading')),
+            tr('making_urgent', nameOf(first)), ' ', h(Urgency, {value: first.urgency}), ' ',
+            h(Button, {label: tr('making_look'), onClick: () => choose(first)})),
+      h(CutNote, {lists: [list]}), !list.isLoaded && h('p', {className: 'empty'}, tr('loading')),
       list.isLoaded &&
           h('div', {className: 'hospital-making'},
             current ? h(Now, {
@@ -150,7 +150,7 @@ export function Making({me, link}) {
               onNext: goOn
             }) :
                       h('section', {className: 'panel empty'},
-                        h('p', {className: 'big'}, say('making_none')), h(Silence, {hear})),
+                        h('p', {className: 'big'}, tr('making_none')), h(Silence, {hear})),
             h('div', null, h(Needs, {
                 link,
                 needs: questions,
@@ -174,8 +174,8 @@ export function Making({me, link}) {
  * @param {HospitalExam} exam
  */
 function stopText(exam) {
-  if (!isGiven(exam)) return say('making_stop');
-  return say('making_still', exam.given_to || say('making_day'));
+  if (!isGiven(exam)) return tr('making_stop');
+  return tr('making_still', exam.given_to || tr('making_day'));
 }
 
 /** @param {HospitalExam} exam */
@@ -200,15 +200,15 @@ function alarm(exam, key, what) {
 function alarmsOf(exam) {
   if (exam.flags.includes('unacked_change')) {
     const values = [exam.modality, exam.side, exam.procedure].join(' ');
-    return [alarm(exam, `${exam.exam} changed ${values}`, say('making_changed_request'))];
+    return [alarm(exam, `${exam.exam} changed ${values}`, tr('making_changed_request'))];
   }
   if (exam.flags.includes('cancel_asked'))
-    return [alarm(exam, `${exam.exam} cancel asked`, say('making_cancel_asked'))];
+    return [alarm(exam, `${exam.exam} cancel asked`, tr('making_cancel_asked'))];
   const more = moreOf(exam);
-  if (more) return [alarm(exam, `${exam.exam} ${more}`, say('making_more'))];
+  if (more) return [alarm(exam, `${exam.exam} ${more}`, tr('making_more'))];
   const version = exam.protocol_version || 0;
   const key = `${exam.exam} make ${exam.urgency} ${version}`;
-  return exam.state === 'PROTOCOLLED' && version > 0 ? [alarm(exam, key, say('making_now'))] : [];
+  return exam.state === 'PROTOCOLLED' && version > 0 ? [alarm(exam, key, tr('making_now'))] : [];
 }
 
 /**
@@ -216,7 +216,7 @@ function alarmsOf(exam) {
  * @param {{hear: () => void}} props
  */
 function Silence({hear}) {
-  useKeys([{key: 's', label: say('hospital_heard'), run: hear}]);
+  useKeys([{key: 's', label: tr('hospital_heard'), run: hear}]);
   return null;
 }
 
@@ -226,9 +226,9 @@ function Stopped({exam, onSeen}) {
       'article',
       {className: 'panel hospital-need cancelled', role: 'alert', 'data-exam': exam.exam},
       h('header', null, h('h2', null, stopText(exam)), h(Who, {exam}),
-        h(Button, {label: say('making_understood'), onClick: onSeen})),
+        h(Button, {label: tr('making_understood'), onClick: onSeen})),
       h('p', {className: 'hospital-question'},
-        isGiven(exam) ? '' : `${say('state_' + exam.state)} : ${because(exam.reason)}`));
+        isGiven(exam) ? '' : `${tr('state_' + exam.state)} : ${because(exam.reason)}`));
 }
 
 /**
@@ -237,8 +237,8 @@ function Stopped({exam, onSeen}) {
 function Next({exams, onChoose}) {
   const directory = useDirectory();
   return h(
-      'section', {className: 'panel'}, h('h2', null, `${say('making_next')} · ${exams.length}`),
-      exams.length === 0 && h('p', {className: 'soft'}, say('making_none_next')),
+      'section', {className: 'panel'}, h('h2', null, `${tr('making_next')} · ${exams.length}`),
+      exams.length === 0 && h('p', {className: 'soft'}, tr('making_none_next')),
       h('ul', {className: 'hospital-list'},
         ...exams.map(
             (exam) =>
@@ -249,8 +249,8 @@ function Next({exams, onChoose}) {
                     h('span', {className: 'hospital-stand'}, protocolText(exam.protocol, directory),
                       ' ',
                       exam.flags.includes('unacked_change') &&
-                          h('b', {className: 'warn'}, say('making_changed_request') + ' '),
-                      moreOf(exam) && h('b', {className: 'warn'}, say('making_more')),
+                          h('b', {className: 'warn'}, tr('making_changed_request') + ' '),
+                      moreOf(exam) && h('b', {className: 'warn'}, tr('making_more')),
                       exam.state === 'ACQUIRING' && !moreOf(exam) &&
-                          h('span', {className: 'soft'}, say('state_ACQUIRING'))))))));
+                          h('span', {className: 'soft'}, tr('state_ACQUIRING'))))))));
 }

@@ -1,7 +1,7 @@
 // A hospital asks for more urgency, and sees what became of it. It may set P1 itself; P0 is the
 // regulator's decision.
 
-import {addWords, say} from '../common/labels.js';
+import {addTexts, tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {AskText, Button, h, useDirectory} from '../common/ui.js';
 
@@ -12,7 +12,7 @@ import {nameOf} from './exams.js';
 /** @typedef {import('./exams.js').HospitalExam} HospitalExam */
 /** @typedef {import('../common/link.js').Link} Link */
 
-addWords({
+addTexts({
   hospital_raise: ['Plus urgent', 'More urgent'],
   hospital_raise_how: [
     'Une urgence se relève, elle ne redescend pas d’ici.',
@@ -52,14 +52,14 @@ export function useGuardPhone(site) {
 export function UrgencyAnswer({exam, phone}) {
   const line = (/** @type {string} */ text) => h('span', {className: 'hospital-stand warn'}, text);
   if (exam.tasks.some((one) => one.task === 'urgency_asked'))
-    return line(say('hospital_raised_p0', phone));
+    return line(tr('hospital_raised_p0', phone));
   const timeline = exam.timeline || [];
   // The entry that sets an urgency opens a task only for this request.
   const wasAsked = timeline.some(
       (one) => one.event === 'TaskOpened' &&
           timeline.some((set) => set.event === 'UrgencySet' && set.index === one.index));
   return wasAsked && exam.urgency !== 'p0' ?
-      line(say('hospital_p0_declined', exam.urgency.toUpperCase())) :
+      line(tr('hospital_p0_declined', exam.urgency.toUpperCase())) :
       null;
 }
 
@@ -72,23 +72,23 @@ export function Raise({link, exam, phone, onTell, onClose}) {
   const [urgency, setUrgency] = React.useState(levels[0]);
   const send = (/** @type {string} */ reason) =>
       command('set_urgency', link.role, {exam: exam.exam, urgency, reason})
-          .then(() => onTell(`${nameOf(exam)} : ${say('hospital_raised_' + urgency, phone)}`));
+          .then(() => onTell(`${nameOf(exam)} : ${tr('hospital_raised_' + urgency, phone)}`));
   return h(
       AskText, {
         exam: exam.exam,
         purpose: 'raise',
-        title: `${say('hospital_raise')} · ${nameOf(exam)}`,
-        label: say('hospital_raise_why'),
-        text: say('hospital_raise_how'),
+        title: `${tr('hospital_raise')} · ${nameOf(exam)}`,
+        label: tr('hospital_raise_why'),
+        text: tr('hospital_raise_how'),
         maxBytes: 128,
-        confirm: say('hospital_raise'),
+        confirm: tr('hospital_raise'),
         onConfirm: send,
         onClose
       },
       h('div', {className: 'hospital-choices', role: 'group'},
         ...levels.map((one) => h(Button, {
                         key: one,
-                        label: say('hospital_raise_' + one),
+                        label: tr('hospital_raise_' + one),
                         isPressed: one === urgency,
                         onClick: () => setUrgency(one)
                       }))));

@@ -1,6 +1,6 @@
 // What the reader's events mean: which exam is offered or assigned, and what is worth a notice.
 
-import {knows, say, sayEvent} from '../common/labels.js';
+import {eventLabel, hasText, tr} from '../common/labels.js';
 
 /** @typedef {import('../common/types').Event} Event */
 /**
@@ -52,13 +52,13 @@ export function assignmentAfter(before, event) {
 export function noticeOf(before, event) {
   const {exam, kind} = event;
   if (!exam) return null;
-  if (knows('notice_' + kind)) {
-    return {text: `${exam} : ${say('notice_' + kind)}`, exam, isLasting: kind !== 'ReportRevised'};
+  if (hasText('notice_' + kind)) {
+    return {text: `${exam} : ${tr('notice_' + kind)}`, exam, isLasting: kind !== 'ReportRevised'};
   }
   if (!before || before.exam !== exam || endedByReader.has(kind)) return null;
-  if (endedByOthers.has(kind)) return {text: say('taken_away', exam, sayEvent(event))};
+  if (endedByOthers.has(kind)) return {text: tr('taken_away', exam, eventLabel(event))};
   if (kind.startsWith('Read') || kind === 'SetAsideAsked' || kind === 'ChangeAcked') return null;
-  return {text: `${exam} : ${sayEvent(event)} ${withText.has(kind) && event.text || ''}`};
+  return {text: `${exam} : ${eventLabel(event)} ${withText.has(kind) && event.text || ''}`};
 }
 
 /**

@@ -1,8 +1,8 @@
 // The words of the reader's screen.
 
-import {addWords} from '../common/labels.js';
+import {addTexts} from '../common/labels.js';
 
-addWords({
+addTexts({
   room: ['En attente', 'Waiting'],
   oldest: ['le plus ancien {0}', 'oldest {0}'],
   ready: ['Recevoir un examen', 'Give me an exam'],

@@ -5,7 +5,7 @@ import {valueOf, versionsOf} from '../common/draft_versions.js';
 import {discardDraft, draftsStored} from '../common/drafts.js';
 import {ExamDialog} from '../common/exam.js';
 import {examText, patientLine} from '../common/exam_facts.js';
-import {knows, placeName, say} from '../common/labels.js';
+import {hasText, placeName, tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {age, Button, clock, Dialog, h, moment, Trouble, Urgency, useAction, useExam, useKeys, usePolling, useReply, useTicks} from '../common/ui.js';
 
@@ -38,14 +38,14 @@ export function Waiting({link}) {
       {waiting: {}, oldest_wait_ms: {}};
   const since = link.now() - Date.parse(status.now);
   return h(
-      'div', {className: 'waiting'}, h('span', {className: 'soft'}, say('room')),
+      'div', {className: 'waiting'}, h('span', {className: 'soft'}, tr('room')),
       ...['p0', 'p1', 'p2', 'p3'].map(
           (one) =>
               h('span', {key: one}, h(Urgency, {value: one}), ' ',
                 h('b', null, String(first.waiting[one] || 0)),
                 first.oldest_wait_ms[one] > 0 &&
                     h('span', {className: 'soft'},
-                      ' ' + say('oldest', age(first.oldest_wait_ms[one] + since))))));
+                      ' ' + tr('oldest', age(first.oldest_wait_ms[one] + since))))));
 }
 
 /**
@@ -61,14 +61,14 @@ export function Availability({mode, aside, onResume}) {
     run(() => command('resume', 'reader', {exam: aside}));
   };
   useKeys([
-    {key: 'n', label: say('ready'), run: () => set('free')},
-    {key: 'p', label: say('pause'), run: () => set('away')},
+    {key: 'n', label: tr('ready'), run: () => set('free')},
+    {key: 'p', label: tr('pause'), run: () => set('away')},
   ]);
   return h(
       'section', {className: 'panel empty'},
-      h('p', {className: 'big', role: 'status'}, say(mode === 'off' ? 'ready_how' : mode)),
+      h('p', {className: 'big', role: 'status'}, tr(mode === 'off' ? 'ready_how' : mode)),
       h('div', {className: 'actions', style: {justifyContent: 'center'}},
-        aside && h(Button, {label: say('resume', aside), kind: 'main', onClick: resume}),
+        aside && h(Button, {label: tr('resume', aside), kind: 'main', onClick: resume}),
         mode !== 'free' &&
             h('button', {
               type: 'button',
@@ -76,26 +76,26 @@ export function Availability({mode, aside, onResume}) {
               onClick: () => set('free'),
               disabled: state.isBusy
             },
-              say('ready'), h('kbd', null, 'N')),
-        mode !== 'away' && h(Button, {label: say('pause'), hint: 'p', onClick: () => set('away')}),
-        mode !== 'rest' && h(Button, {label: say('sleep'), onClick: () => set('rest')})),
-      aside && h('p', {className: 'soft'}, say('pause_aside')), h(Trouble, {text: state.text}));
+              tr('ready'), h('kbd', null, 'N')),
+        mode !== 'away' && h(Button, {label: tr('pause'), hint: 'p', onClick: () => set('away')}),
+        mode !== 'rest' && h(Button, {label: tr('sleep'), onClick: () => set('rest')})),
+      aside && h('p', {className: 'soft'}, tr('pause_aside')), h(Trouble, {text: state.text}));
 }
 
 /** @param {{row: Row, onShow: Show}} props */
 function ExamButton({row, onShow}) {
   const label = [
-    `${clock(row.ready_at)} ${row.exam}`, row.parent && say('purpose_' + row.purpose),
-    examText(row), placeName(row.establishment)
+    `${clock(row.ready_at)} ${row.exam}`, row.parent && tr('purpose_' + row.purpose), examText(row),
+    placeName(row.establishment)
   ];
   return h(
       'button',
       {type: 'button', className: 'button', 'data-exam': row.exam, onClick: () => onShow(row.exam)},
       label.filter(Boolean).join(' · '),
       row.flags.includes('unacked_change') &&
-          h('span', {className: 'warn'}, ' ' + say('flag_unacked_change')),
+          h('span', {className: 'warn'}, ' ' + tr('flag_unacked_change')),
       row.flags.includes('critical') &&
-          h('span', {className: 'warn'}, ` ${say('critical')} : ${say('critical_waits')}`));
+          h('span', {className: 'warn'}, ` ${tr('critical')} : ${tr('critical_waits')}`));
 }
 
 /**
@@ -107,8 +107,8 @@ export function News({link, onShow}) {
   usePolling(again);
   const rows = /** @type {Row[]} */ (news ? news.exams : []);
   return rows.length > 0 &&
-      h('section', {className: 'actions news', 'aria-label': say('news'), 'data-region': 'news'},
-        h('b', null, say('news')),
+      h('section', {className: 'actions news', 'aria-label': tr('news'), 'data-region': 'news'},
+        h('b', null, tr('news')),
         ...rows.map((row) => h(ExamButton, {key: row.exam, row, onShow})));
 }
 
@@ -123,12 +123,12 @@ export function OwnReports({me, link, onShow}) {
                   .sort((a, b) => b.ready_at.localeCompare(a.ready_at));
   const rows = isWhole ? own : own.slice(0, reportsShown);
   return own.length > 0 &&
-      h('section', {className: 'panel', 'data-region': 'own-reports'}, h('h2', null, say('mine')),
+      h('section', {className: 'panel', 'data-region': 'own-reports'}, h('h2', null, tr('mine')),
         h('div', {className: 'actions'},
           ...rows.map((row) => h(ExamButton, {key: row.exam, row, onShow})),
           rows.length < own.length &&
               h(Button,
-                {label: say('reader_show_all', own.length), onClick: () => setIsWhole(true)})));
+                {label: tr('reader_show_all', own.length), onClick: () => setIsWhole(true)})));
 }
 
 /**
@@ -144,7 +144,7 @@ export function OwnExam({link, shown, tell, onClose}) {
   return h(
       React.Fragment, null,
       h(ExamDialog, {number: shown.exam, link, revision, onClose},
-        h(Button, {label: say('told'), onClick: () => setIsTelling(true)})),
+        h(Button, {label: tr('told'), onClick: () => setIsTelling(true)})),
       isTelling && h(StepDialog, {
         purpose: 'told',
         number: shown.exam,
@@ -164,16 +164,16 @@ function DraftTexts({draft}) {
 /** @param {{draft: Stored, onContinue: () => void, onDiscard: () => void}} props */
 function DraftRow({draft, onContinue, onDiscard}) {
   const heading =
-      [draft.exam, say('draft_' + draft.kind), draft.content.about, moment(draft.kept_at)];
+      [draft.exam, tr('draft_' + draft.kind), draft.content.about, moment(draft.kept_at)];
   return h(
       'article', {'data-exam': draft.exam, 'data-purpose': draft.kind},
       h('h3', null, heading.filter(Boolean).join(' · ')),
       h('div', {className: 'excerpt', tabIndex: 0}, h(DraftTexts, {draft})),
       h('div', {className: 'actions'}, h(Button, {
-          label: say(resumable.includes(draft.kind) ? 'go_on' : 'reader_view'),
+          label: tr(resumable.includes(draft.kind) ? 'go_on' : 'reader_view'),
           onClick: onContinue
         }),
-        h(Button, {label: say('throw_away'), onClick: onDiscard})));
+        h(Button, {label: tr('throw_away'), onClick: onDiscard})));
 }
 
 /** @param {{draft: Stored, onClose: () => void}} props */
@@ -181,10 +181,10 @@ function DiscardDialog({draft, onClose}) {
   const [state, run] = useAction();
   const discard = () =>
       run(() => discardDraft(draft.exam, draft.kind, draft.revision).then(onClose));
-  const actions = h(Button, {label: say('throw_away'), kind: 'danger', onClick: discard});
+  const actions = h(Button, {label: tr('throw_away'), kind: 'danger', onClick: discard});
   return h(
-      Dialog, {title: `${say('throw_away')} ${draft.exam}`, exam: draft.exam, onClose, actions},
-      h('p', null, say('throw_how')), h(DraftTexts, {draft}), h(Trouble, {text: state.text}));
+      Dialog, {title: `${tr('throw_away')} ${draft.exam}`, exam: draft.exam, onClose, actions},
+      h('p', null, tr('throw_how')), h(DraftTexts, {draft}), h(Trouble, {text: state.text}));
 }
 
 /**
@@ -198,15 +198,15 @@ export function DraftList({link, isHidden, onShow, onOpen}) {
   const [discarded, setDiscarded] = React.useState(/** @type {Stored | null} */ (null));
   const drafts = /** @type {Stored[]} */ (reply ? reply.drafts : [])
                      .filter(
-                         ({kind, content}) =>
-                             knows('draft_' + kind) && versionsOf(content).some((one) => one.text));
+                         ({kind, content}) => hasText('draft_' + kind) &&
+                             versionsOf(content).some((one) => one.text));
   const resume = (/** @type {Stored} */ {exam, kind, content}) => kind === 'report' ?
       onOpen({exam, epoch: content.epoch || {}, card: null}) :
       onShow(exam, kind);
   return h(
       React.Fragment, null,
       drafts.length > 0 &&
-          h('section', {className: 'panel', 'data-region': 'drafts'}, h('h2', null, say('drafts')),
+          h('section', {className: 'panel', 'data-region': 'drafts'}, h('h2', null, tr('drafts')),
             ...drafts.map((draft) => h(DraftRow, {
                             key: `${draft.exam} ${draft.kind}`,
                             draft,

@@ -4,7 +4,7 @@
 import {useAlarm} from '../common/alarms.js';
 import {ExamFacts, ExamHead} from '../common/exam_facts.js';
 import {Question} from '../common/exam_history.js';
-import {say} from '../common/labels.js';
+import {tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {Button, Dialog, h, Trouble, useAction, useExam, useKeys, useTicks} from '../common/ui.js';
 
@@ -22,7 +22,7 @@ export function Offer({link, offer, isCompact, onAccept}) {
   const [details] = useExam(link, offer.exam);
   const exam = details || offer.card;
   const urgency = exam ? exam.urgency : 'p2';
-  useAlarm(`${say('offered')} ${urgency.toUpperCase()}`, urgency, offer.exam);
+  useAlarm(`${tr('offered')} ${urgency.toUpperCase()}`, urgency, offer.exam);
   const base = {exam: offer.exam, epoch: offer.epoch};
   const accept = () => {
     onAccept();
@@ -31,36 +31,36 @@ export function Offer({link, offer, isCompact, onAccept}) {
   const decline = (/** @type {string} */ reason) =>
       run(() => command('decline_offer', 'reader', Object.assign({reason}, base)));
   useKeys([
-    {key: 'a', label: say('accept'), run: accept, isUnasked: true},
-    {key: 'd', label: say('decline'), run: () => setIsDeclining(true), isUnasked: true}
+    {key: 'a', label: tr('accept'), run: accept, isUnasked: true},
+    {key: 'd', label: tr('decline'), run: () => setIsDeclining(true), isUnasked: true}
   ]);
   const left = offer.until ? Math.max(0, Math.ceil((offer.until - performance.now()) / 1000)) : 0;
   const reasons = ['images', 'skill', 'conflict', 'other'].map(
-      (one) => h(Button, {key: one, label: say('decline_' + one), onClick: () => decline(one)}));
+      (one) => h(Button, {key: one, label: tr('decline_' + one), onClick: () => decline(one)}));
   return h(
       'section', {
         className: 'panel rings offer' + (isCompact ? ' compact' : ''),
-        'aria-label': say('offered'),
+        'aria-label': tr('offered'),
         'data-region': 'offer',
         'data-exam': offer.exam
       },
-      h('div', {role: 'alert'}, h('h2', null, say('offered'))), exam && h(ExamHead, {exam}),
+      h('div', {role: 'alert'}, h('h2', null, tr('offered'))), exam && h(ExamHead, {exam}),
       !isCompact && h(Question, {exam: details}), !isCompact && exam && h(ExamFacts, {exam}),
       h('div', {className: 'actions'},
         h('button',
           {type: 'button', className: 'button main big', onClick: accept, disabled: state.isBusy},
-          say('accept'), h('kbd', null, 'A')),
-        h(Button, {label: say('decline'), hint: 'd', onClick: () => setIsDeclining(true)}),
-        left > 0 && h('span', {className: 'soft number'}, say('offered_left', left)),
+          tr('accept'), h('kbd', null, 'A')),
+        h(Button, {label: tr('decline'), hint: 'd', onClick: () => setIsDeclining(true)}),
+        left > 0 && h('span', {className: 'soft number'}, tr('offered_left', left)),
         h(Trouble, {text: state.text})),
       isDeclining &&
           h(Dialog, {
-            title: say('decline'),
+            title: tr('decline'),
             exam: offer.exam,
             onClose: () => setIsDeclining(false),
             actions: reasons
           },
-            h('p', null, say('decline_how')), h(Trouble, {text: state.text})));
+            h('p', null, tr('decline_how')), h(Trouble, {text: state.text})));
 }
 
 /**
@@ -69,11 +69,11 @@ export function Offer({link, offer, isCompact, onAccept}) {
  */
 export function AsideRequest({link, held, urgent, onDone}) {
   const [state, run] = useAction();
-  useAlarm(say('reader_aside_alarm'), 'p0', urgent);
+  useAlarm(tr('reader_aside_alarm'), 'p0', urgent);
   const suspend = () =>
       run(() => command('suspend', link.role, {exam: held.exam, epoch: held.epoch}).then(onDone));
   return h(
-      'div', {className: 'banner sticky', role: 'alert'}, say('aside_asked', urgent), ' ',
-      h(Button, {label: say('aside'), onClick: suspend, disabled: state.isBusy}),
-      h(Button, {label: say('close'), onClick: onDone}), h(Trouble, {text: state.text}));
+      'div', {className: 'banner sticky', role: 'alert'}, tr('aside_asked', urgent), ' ',
+      h(Button, {label: tr('aside'), onClick: suspend, disabled: state.isBusy}),
+      h(Button, {label: tr('close'), onClick: onDone}), h(Trouble, {text: state.text}));
 }

@@ -4,7 +4,7 @@
 import './labels.js';
 
 import {useAlarm} from '../common/alarms.js';
-import {say} from '../common/labels.js';
+import {tr} from '../common/labels.js';
 import {Button, clock, h, useDirectory, useMessages, useTicks} from '../common/ui.js';
 
 import {assignmentAfter, assignmentKey, endedByReader, noticeOf} from './events.js';
@@ -54,8 +54,8 @@ function Notices({notices, onShow}) {
     return h(
         'p', {key: one.id, className: one.isLasting ? 'notice lasting' : 'notice'},
         `${clock(one.at)} ${one.text} `,
-        one.isLasting && h(Button, {label: say('reader_view'), onClick: show}),
-        one.isLasting && h(Button, {label: say('close'), onClick: () => notices.remove(one)}));
+        one.isLasting && h(Button, {label: tr('reader_view'), onClick: show}),
+        one.isLasting && h(Button, {label: tr('close'), onClick: () => notices.remove(one)}));
   }));
 }
 
@@ -131,12 +131,12 @@ export function Reader({me, link}) {
   const {assignment, mode, aside, markSigned} = useRoom(link, (event, before) => {
     const notice = noticeOf(before, event);
     if (notice) notices.add(notice);
-    if (notice && notice.isLasting) raise(say('reader_news_alarm'), 'once');
+    if (notice && notice.isLasting) raise(tr('reader_news_alarm'), 'once');
     if (endedByReader.has(event.kind) && event.kind !== 'ReadDeclined') close(event.exam);
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam || '');
     const isImposed = event.kind === 'ReadAccepted' && event.exam !== wanted &&
         !(before && before.exam === event.exam);
-    if (isImposed) raise(`${say('reader_assigned')} ${event.urgency.toUpperCase()}`, event.urgency);
+    if (isImposed) raise(`${tr('reader_assigned')} ${event.urgency.toUpperCase()}`, event.urgency);
   });
   const held = assignment && assignment.isAccepted ? assignment : null;
   const offer = assignment && !assignment.isAccepted ? assignment : null;
@@ -158,8 +158,8 @@ export function Reader({me, link}) {
       React.Fragment, null,
       held && urgent && h(AsideRequest, {link, held, urgent, onDone: () => setUrgent('')}),
       held && opened && !isAssigned &&
-          h('div', {className: 'banner sticky', role: 'alert'}, say('reader_assigned'), ' ',
-            h(Button, {label: say('reader_open', held.exam), onClick: () => setWanted(held.exam)})),
+          h('div', {className: 'banner sticky', role: 'alert'}, tr('reader_assigned'), ' ',
+            h(Button, {label: tr('reader_open', held.exam), onClick: () => setWanted(held.exam)})),
       h(Waiting, {link}), offer && h(Offer, {
                             key: offer.exam,
                             link,

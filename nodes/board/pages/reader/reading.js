@@ -6,7 +6,7 @@ import {OpenImages} from '../common/exam.js';
 import {ExamFacts, ExamHead, highlightedNotes, NoteLines, patientLine} from '../common/exam_facts.js';
 import {AckChange, ExamNotes, Opinions, owesAck, Question} from '../common/exam_history.js';
 import {Texts} from '../common/exam_reports.js';
-import {say} from '../common/labels.js';
+import {tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {age, AskText, Button, h, Trouble, useAction, useExam, usePolling, useTicks} from '../common/ui.js';
 
@@ -37,7 +37,7 @@ const reasonBytes = 128;
 export function Reading({link, opened, directory, isAssigned, isAsked, tell, onBack, onSigned}) {
   const [details, again] = useExam(link, opened.exam);
   usePolling(again);
-  useAlarm(owesAck(details) ? say('reader_change_alarm') : '', 'once', opened.exam);
+  useAlarm(owesAck(details) ? tr('reader_change_alarm') : '', 'once', opened.exam);
   // Without a centre there are no details, and a draft can still be written.
   const unknown = {exam: opened.exam, state: '', urgency: '', modality: '', flags: [], images: 0};
   const known = details || opened.card;
@@ -50,14 +50,14 @@ export function Reading({link, opened, directory, isAssigned, isAsked, tell, onB
         'data-region': isAssigned ? 'reading' : 'late'
       },
       h('section', {className: 'panel', 'aria-label': opened.exam},
-        known ? h(ExamHead, {exam}, isAssigned && h(Elapsed)) : h('p', null, say('loading')),
+        known ? h(ExamHead, {exam}, isAssigned && h(Elapsed)) : h('p', null, tr('loading')),
         h(Reservation, {link, details, isAssigned}), h(Question, {exam: details}),
         h(AckChange, {exam: details, link, onDone: again}), known && h(ExamFacts, {exam}),
         h('div', {className: 'actions'}, h(OpenImages, {exam: details, hint: 'I'})),
         details && h(Colleagues, {link, exam: details, isAssigned, again}),
         h(Steps, {link, opened, exam, details, isAssigned, tell, again}),
         !isAssigned &&
-            h('div', {className: 'actions'}, h(Button, {label: say('back'), onClick: onBack}))),
+            h('div', {className: 'actions'}, h(Button, {label: tr('back'), onClick: onBack}))),
       h(Editor,
         {exam, details, epoch, link, directory, isLate: !isAssigned, isAsked, tell, onSigned}));
 }
@@ -72,11 +72,11 @@ function Elapsed() {
 function Reservation({link, details, isAssigned}) {
   useTicks();
   if (!isAssigned) {
-    const state = details ? say('state_' + details.state) : '…';
-    return h('p', {className: 'warn', role: 'alert'}, say('reader_not_assigned', state));
+    const state = details ? tr('state_' + details.state) : '…';
+    return h('p', {className: 'warn', role: 'alert'}, tr('reader_not_assigned', state));
   }
   const isHeld = link.state.heldUntil > performance.now();
-  return h('p', {className: isHeld ? 'soft' : 'warn'}, say(isHeld ? 'yours' : 'not_yours'));
+  return h('p', {className: isHeld ? 'soft' : 'warn'}, tr(isHeld ? 'yours' : 'not_yours'));
 }
 
 /**
@@ -91,15 +91,15 @@ function Colleagues({link, exam, isAssigned, again}) {
       React.Fragment, null,
       exam.reports.length > 0 &&
           h('div', {className: 'part', 'data-region': 'earlier'},
-            h('h2', null, say('reader_earlier')),
+            h('h2', null, tr('reader_earlier')),
             h(Texts, {exam, link, onDone: again, isReadOnly: !isAssigned})),
       parent && (parent.reports.length > 0 || hasTold) &&
           h('div', {className: 'part', 'data-exam': parent.exam},
-            h('h2', null, say('reader_original', parent.exam)),
+            h('h2', null, tr('reader_original', parent.exam)),
             h('dl', null,
               h(NoteLines,
-                {notes: parent.notes, event: 'UrgencySet', label: say('exam_urgency_reason')}),
-              h(NoteLines, {notes: parent.notes, event: 'ResultTold', label: say('exam_phoned')})),
+                {notes: parent.notes, event: 'UrgencySet', label: tr('exam_urgency_reason')}),
+              h(NoteLines, {notes: parent.notes, event: 'ResultTold', label: tr('exam_phoned')})),
             h(Texts, {exam: parent, link, onDone: parentAgain, isReadOnly: true})),
       h(Opinions, {exam}), h(ExamNotes, {exam, without: [...highlightedNotes, 'ReadAsked']}));
 }
@@ -145,13 +145,13 @@ export function StepDialog({purpose, number, about, epoch, onDone, onClose}) {
   const step = steps[purpose];
   const onConfirm = async (/** @type {string} */ text) => {
     await command(step.command, 'reader', Object.assign({exam: number}, step.fields(text, epoch)));
-    onDone(`${number} : ${say(purpose)}, ${say('done')}`);
+    onDone(`${number} : ${tr(purpose)}, ${tr('done')}`);
   };
   return h(AskText, {
-    title: `${say(purpose)} · ${number}`,
-    confirm: say(purpose),
-    label: say(step.label),
-    text: step.how && say(step.how),
+    title: `${tr(purpose)} · ${number}`,
+    confirm: tr(purpose),
+    label: tr(step.label),
+    text: step.how && tr(step.how),
     exam: number,
     purpose,
     maxBytes: reasonBytes,
@@ -176,14 +176,14 @@ function Steps({link, opened, exam, details, isAssigned, tell, again}) {
   };
   /** @type {(word: string, name: string, fields: object, kind?: string) => any} */
   const button = (word, name, fields, kind) => h(Button, {
-    label: say(word),
+    label: tr(word),
     kind,
     onClick: () =>
         run(() => command(name, link.role, fields)
-                      .then(() => onDone(`${base.exam} : ${say(word)}, ${say('done')}`)))
+                      .then(() => onDone(`${base.exam} : ${tr(word)}, ${tr('done')}`)))
   });
   const answer = (/** @type {boolean} */ granted) =>
-      ({exam: base.exam, granted, reason: say(granted ? 'grant' : 'refuse')});
+      ({exam: base.exam, granted, reason: tr(granted ? 'grant' : 'refuse')});
   const isCancelAsked = isAssigned && !!details && details.flags.includes('cancel_asked');
   const maySuspend = isAssigned && !!details && details.allows.includes('suspend') &&
       (details.urgency === 'p2' || details.urgency === 'p3');
@@ -196,7 +196,7 @@ function Steps({link, opened, exam, details, isAssigned, tell, again}) {
             button('refuse', 'answer_cancel', answer(false))),
       h('div', {className: 'actions'},
         ...offered.map(
-            (one) => h(Button, {key: one, label: say(one), onClick: () => setPurpose(one)})),
+            (one) => h(Button, {key: one, label: tr(one), onClick: () => setPurpose(one)})),
         isAssigned && button('pause_after', 'set_reader', {mode: 'away'}),
         maySuspend && button('aside', 'suspend', base)),
       h(Trouble, {text: state.text}), purpose && h(StepDialog, {

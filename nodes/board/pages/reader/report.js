@@ -5,18 +5,18 @@ import {useDraft} from '../common/drafts.js';
 import {patientLine} from '../common/exam_facts.js';
 import {owesAck} from '../common/exam_history.js';
 import {mayTakeFocus} from '../common/keys.js';
-import {command, drawId, Refused} from '../common/link.js';
+import {command, randomId, Refused} from '../common/link.js';
 import {isOpinion, ReadBack, reportBytes, snapshotOf, useForgetSigned} from '../common/read_back.js';
 import {filled, firstBlank, isBlank, template} from './report_template.js';
 import {Button, DraftStatus, excessBytes, Field, h, useKeys} from '../common/ui.js';
-import {addWords, say} from '../common/labels.js';
+import {addTexts, tr} from '../common/labels.js';
 
 /** @typedef {import('../common/types').Card} Card */
 /** @typedef {import('../common/types').Exam} Exam */
 /** @typedef {import('../common/types').Epoch} Epoch */
 /** @typedef {import('../common/read_back.js').Snapshot} Snapshot */
 
-addWords({
+addTexts({
   report: ['Compte rendu', 'Report'],
   report_answer: ['Votre réponse', 'Your answer'],
   sign: ['Relire et signer', 'Read and sign'],
@@ -56,13 +56,13 @@ async function sign(exam, epoch, {report, text}, critical) {
   try {
     const answer =
         await command('sign', 'reader', {exam: exam.exam, epoch, report, text, critical});
-    if (answer.code === 'kept') return say('kept', exam.exam);
-    return say(isOpinion(exam) ? 'answered' : 'signed', exam.exam);
+    if (answer.code === 'kept') return tr('kept', exam.exam);
+    return tr(isOpinion(exam) ? 'answered' : 'signed', exam.exam);
   } catch (error) {
     // Another reader has the exam, or has signed it: the room keeps the text as a late one.
     const isLate = error instanceof Refused && ['stale', 'already_final'].includes(error.code);
     if (!isLate) throw error;
-    return say('beside', exam.exam, /** @type {Refused} */ (error).message);
+    return tr('beside', exam.exam, /** @type {Refused} */ (error).message);
   }
 }
 
@@ -121,15 +121,15 @@ export function Editor({exam, details, epoch, link, directory, isLate, isAsked, 
   const isReady = !obstacle && !!typed && !!typed.trim() && !excessBytes(text, reportBytes);
   const review = (/** @type {string} */ kind) =>
       isReady && setAsked(snapshotOf(draft, kind, filled(text)));
-  useKeys([{key: 's', label: say('sign'), run: () => review('final')}]);
-  if (!draft.isLoaded) return h('section', {className: 'panel'}, say('loading'));
+  useKeys([{key: 's', label: tr('sign'), run: () => review('final')}]);
+  if (!draft.isLoaded) return h('section', {className: 'panel'}, tr('loading'));
 
   const send = async (/** @type {string} */ critical) => {
     if (!asked) return;
     if (asked.kind === 'preliminary') {
-      const fields = {exam: exam.exam, epoch, report: drawId(), text: asked.text, critical};
+      const fields = {exam: exam.exam, epoch, report: randomId(), text: asked.text, critical};
       const answer = await command('preliminary', 'reader', fields);
-      tell(say(answer.code === 'kept' ? 'kept' : 'preliminary_sent', exam.exam));
+      tell(tr(answer.code === 'kept' ? 'kept' : 'preliminary_sent', exam.exam));
       setAsked(null);
     } else {
       tell(await sign(exam, epoch, asked, critical));
@@ -139,7 +139,7 @@ export function Editor({exam, details, epoch, link, directory, isLate, isAsked, 
   };
   return h(
       'section', {className: 'panel editor', ref: box}, h(Field, {
-        label: `${say(isOpinion(exam) ? 'report_answer' : 'report')} ${exam.exam}`,
+        label: `${tr(isOpinion(exam) ? 'report_answer' : 'report')} ${exam.exam}`,
         value: text,
         onChange: draft.set,
         isLong: true,
@@ -149,18 +149,18 @@ export function Editor({exam, details, epoch, link, directory, isLate, isAsked, 
       }),
       h(DraftStatus, {draft: Object.assign({}, draft, {value: text})}),
       h('div', {className: 'actions'}, h(Button, {
-          label: say('sign'),
+          label: tr('sign'),
           hint: 's',
           kind: 'main',
           disabled: !isReady,
           onClick: () => review('final')
         }),
         !isLate && !exam.parent && h(Button, {
-          label: say('preliminary'),
+          label: tr('preliminary'),
           disabled: !isReady,
           onClick: () => review('preliminary')
         })),
-      obstacle && h('p', {className: obstacle === 'blank' ? 'soft' : 'warn'}, say(obstacle)),
+      obstacle && h('p', {className: obstacle === 'blank' ? 'soft' : 'warn'}, tr(obstacle)),
       asked && h(ReadBack, {
         exam,
         link,

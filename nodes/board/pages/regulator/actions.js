@@ -2,7 +2,7 @@
 
 import {useDraft} from '../common/drafts.js';
 import {ChangedValues, ExamLine} from '../common/exam_brief.js';
-import {knows, say} from '../common/labels.js';
+import {hasText, tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {Button, Dialog, DraftStatus, Field, h, Trouble, useAction, useDirectory, useExam} from '../common/ui.js';
 
@@ -104,7 +104,7 @@ function possible(exam) {
 }
 
 /** @param {string[]} codes @param {string} prefix @returns {[string, string][]} */
-function named(codes, prefix) { return codes.map((one) => [one, say(prefix + one)]); }
+function named(codes, prefix) { return codes.map((one) => [one, tr(prefix + one)]); }
 
 /**
  * What can be chosen for a field; nothing: it is typed.
@@ -115,7 +115,7 @@ function named(codes, prefix) { return codes.map((one) => [one, say(prefix + one
  */
 function optionsOf(field, directory, exam) {
   if (field === 'urgency') {
-    return ['p0', 'p1', 'p2', 'p3'].map((one) => [one, `${one.toUpperCase()} ${say(one)}`]);
+    return ['p0', 'p1', 'p2', 'p3'].map((one) => [one, `${one.toUpperCase()} ${tr(one)}`]);
   }
   if (field === 'purpose') {
     return named(['opinion', 'recourse', 'region', 'second_opinion'], 'reg_purpose_');
@@ -150,7 +150,7 @@ function readersOf(directory) {
   const people =
       (directory ? directory.people : []).filter((one) => (Number(one.roles) & reader) !== 0);
   const all = people.map((one) => /** @type {[string, string]} */ ([one.name, one.name]));
-  return [['', say('reg_whoever')], ...all];
+  return [['', tr('reg_whoever')], ...all];
 }
 export const regions = ['head', 'neck', 'chest', 'abdomen_pelvis', 'spine', 'limb', 'whole_body'];
 
@@ -206,7 +206,7 @@ function ActDialog({act, exam, link, onClose, onDone}) {
     }));
   };
   const how = `reg_act_${act.name}_how`;
-  const label = say('reg_act_' + act.name);
+  const label = tr('reg_act_' + act.name);
   return h(
       Dialog, {
         title: `${label} · ${exam.exam}`,
@@ -216,7 +216,7 @@ function ActDialog({act, exam, link, onClose, onDone}) {
             h(Button,
               {label, kind: act.kind || 'main', disabled: !isReady || state.isBusy, onClick: send})
       },
-      knows(how) && h('p', null, say(how)),
+      hasText(how) && h('p', null, tr(how)),
       h(ExamLine, {exam: act.name === 'ack_change' ? exam : details || exam}),
       details && h(ChangedValues, {exam: details}),
       h('form', {
@@ -228,7 +228,7 @@ function ActDialog({act, exam, link, onClose, onDone}) {
         ...fields.map(
             (field, i) => h(Field, {
               key: field,
-              label: say(knows('reg_field_' + field) ? 'reg_field_' + field : 'reg_' + field),
+              label: tr(hasText('reg_field_' + field) ? 'reg_field_' + field : 'reg_' + field),
               value: valueOf(field),
               onChange: (/** @type {string} */ value) => set(field, value),
               options: optionsOf(field, directory, exam),
@@ -243,7 +243,7 @@ function ActDialog({act, exam, link, onClose, onDone}) {
               checked: confirmed === riskKey,
               onChange: () => setConfirmed(confirmed === riskKey ? '' : riskKey)
             }),
-            say('reg_risks_seen')),
+            tr('reg_risks_seen')),
       h(DraftStatus, {draft}), h(Trouble, {text: state.text}));
 }
 
@@ -262,7 +262,7 @@ export function ExamActs({exam, link, open, only, onDone}) {
   };
   /** @param {Act} one */
   const begin = (one) => {
-    const asks = one.fields.length > 0 || knows(`reg_act_${one.name}_how`);
+    const asks = one.fields.length > 0 || hasText(`reg_act_${one.name}_how`);
     if (asks)
       return open(() => h(ActDialog, {act: one, exam, link, onClose, onDone: done(one.name)}));
     const fields = Object.assign({exam: exam.exam}, one.make ? one.make(exam) : {});
@@ -272,13 +272,13 @@ export function ExamActs({exam, link, open, only, onDone}) {
   return h(
       React.Fragment, null, ...all.map((one) => h(Button, {
                                          key: one.name,
-                                         label: say('reg_act_' + one.name),
+                                         label: tr('reg_act_' + one.name),
                                          kind: one.kind === 'main' ? 'main' : 'plain',
                                          disabled: state.isBusy,
                                          onClick: () => begin(one)
                                        })),
       !only && exam.allows.includes('link_order') && h(Button, {
-        label: say('reg_join'),
+        label: tr('reg_join'),
         onClick: () => open(() => h(Join, {exam, link, onClose, onDone: done('join')}))
       }),
       state.text && h(Trouble, {text: state.text}));

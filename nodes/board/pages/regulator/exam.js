@@ -2,7 +2,7 @@
 
 import {Changes, ExamFacts, ExamHead} from '../common/exam.js';
 import {ExamLine, kindText} from '../common/exam_brief.js';
-import {say} from '../common/labels.js';
+import {tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {AskText, Button, Dialog, Field, h, moment, Trouble, useAction, useDirectory, useExam} from '../common/ui.js';
 
@@ -66,17 +66,17 @@ function Exchange({exam}) {
   const all = exchangeOf(exam);
   if (!all.length) return null;
   return h(
-      'table', {className: 'reg-exchange', 'aria-label': say('reg_exchange')},
+      'table', {className: 'reg-exchange', 'aria-label': tr('reg_exchange')},
       h('thead', null,
-        h('tr', null, h('th', {scope: 'col'}, say('reg_question')),
-          h('th', {scope: 'col'}, say('reg_answer')))),
+        h('tr', null, h('th', {scope: 'col'}, tr('reg_question')),
+          h('th', {scope: 'col'}, tr('reg_answer')))),
       h('tbody', null,
         ...all.map(
             (one, i) =>
                 h('tr', {key: i},
                   h('td', null, h('span', {className: 'soft'}, moment(one.at)), ' ', one.question),
                   h('td', null,
-                    one.answer || h('span', {className: 'soft'}, say('reg_no_answer')))))));
+                    one.answer || h('span', {className: 'soft'}, tr('reg_no_answer')))))));
 }
 
 /**
@@ -98,7 +98,7 @@ function Choice({name, hint, isChosen, onChoose, children, isOff}) {
 function Protocols({fitting, others, code, onChoose}) {
   const isOther = !!code && !fitting.some((one) => one.code === code);
   return h(
-      'fieldset', {className: 'reg-choices'}, h('legend', null, say('reg_protocol')),
+      'fieldset', {className: 'reg-choices'}, h('legend', null, tr('reg_protocol')),
       ...fitting.map(
           (one, i) =>
               h(Choice, {
@@ -110,7 +110,7 @@ function Protocols({fitting, others, code, onChoose}) {
               },
                 h('b', null, one.name), ' ', h('span', {className: 'soft'}, one.code))),
       others.length > 0 && h(Field, {
-        label: say('reg_other_protocols'),
+        label: tr('reg_other_protocols'),
         value: isOther ? code : '',
         onChange: (/** @type {string} */ wanted) => {
           if (wanted) onChoose(wanted);
@@ -126,7 +126,7 @@ function Protocols({fitting, others, code, onChoose}) {
 /** @param {{urgency: string, isFixed: boolean, onChoose: (urgency: string) => void}} props */
 function Urgencies({urgency, isFixed, onChoose}) {
   return h(
-      'fieldset', {className: 'reg-choices across'}, h('legend', null, say('reg_urgency')),
+      'fieldset', {className: 'reg-choices across'}, h('legend', null, tr('reg_urgency')),
       ...['p0', 'p1', 'p2', 'p3'].map(
           (one, i) =>
               h(Choice, {
@@ -137,8 +137,8 @@ function Urgencies({urgency, isFixed, onChoose}) {
                 isOff: isFixed && one !== 'p0',
                 onChoose: () => onChoose(one)
               },
-                h('b', null, one.toUpperCase()), ' ', say(one))),
-      isFixed && h('p', {className: 'warn'}, say('reg_always_vital')));
+                h('b', null, one.toUpperCase()), ' ', tr(one))),
+      isFixed && h('p', {className: 'warn'}, tr('reg_always_vital')));
 }
 
 /**
@@ -209,8 +209,7 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
       modality: card.modality && card.modality !== 'UNKNOWN' ? undefined : protocol.modality,
       region: card.region ? undefined : protocol.region,
     };
-    return decide(
-        'accept', fields, say('reg_accepted', exam, protocol.name, urgency.toUpperCase()));
+    return decide('accept', fields, tr('reg_accepted', exam, protocol.name, urgency.toUpperCase()));
   });
   const tryAccept = () => {
     if (!protocol || state.isBusy) return;
@@ -222,21 +221,21 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
     }
   };
   const giveBack = () =>
-      !state.isBusy && run(() => decide('release_claim', {}, say('reg_gave_back', exam)));
+      !state.isBusy && run(() => decide('release_claim', {}, tr('reg_gave_back', exam)));
 
   /** @type {Shortcut[]} */
   const physician = [
-    {key: 'v', label: say('reg_accept'), run: tryAccept},
-    {key: 'r', label: say('reg_refuse'), run: () => setDialog('refuse')},
-    {key: 'h', label: say('reg_hold_it'), run: () => setDialog('hold')},
+    {key: 'v', label: tr('reg_accept'), run: tryAccept},
+    {key: 'r', label: tr('reg_refuse'), run: () => setDialog('refuse')},
+    {key: 'h', label: tr('reg_hold_it'), run: () => setDialog('hold')},
     ...fitting.map((one, i) => ({key: letters[i], label: one.code, run: () => setCode(one.code)})),
     ...urgencyKeys(setWanted),
   ];
   useDeskKeys(lost ? common : [
     ...(isPhysician ? physician : []),
-    {key: 'q', label: say('reg_ask'), run: () => setDialog('question')},
-    {key: 'x', label: say('reg_give_back'), run: giveBack},
-    {key: 'i', label: say('reg_more'), run: onMore},
+    {key: 'q', label: tr('reg_ask'), run: () => setDialog('question')},
+    {key: 'x', label: tr('reg_give_back'), run: giveBack},
+    {key: 'i', label: tr('reg_more'), run: onMore},
     ...common,
   ]);
 
@@ -249,10 +248,10 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
       {className: 'panel reg-taken', ref: top, tabIndex: -1, 'aria-label': exam, 'data-exam': exam},
       lost && !isDeciding &&
           h('p', {className: 'reg-lost', role: 'alert'}, lost, ' ',
-            h(Button, {label: say('reg_put_away'), onClick: onLeft})),
+            h(Button, {label: tr('reg_put_away'), onClick: onLeft})),
       h(ExamHead, {exam: Object.assign({}, card, {urgency: item.urgency})},
         isVital(item) && item.urgency !== 'p0' && !card.flags.includes('asked_stat') &&
-            h('span', {className: 'warn'}, '! ' + say('reg_vital'))),
+            h('span', {className: 'warn'}, '! ' + tr('reg_vital'))),
       h('div', {className: 'reg-halves'},
         h('div', null, h(ExamFacts, {exam: Object.assign({}, card, {answers: []}), details: facts}),
           details && h(Exchange, {exam: details})),
@@ -261,59 +260,59 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
               h(Protocols,
                 {fitting, others, code: protocol ? protocol.code : '', onChoose: setCode}),
               h(Urgencies, {urgency, isFixed, onChoose: setWanted})) :
-            h('p', {className: 'soft'}, say('reg_physician'))),
+            h('p', {className: 'soft'}, tr('reg_physician'))),
       h(Trouble, {text: state.text}),
       h('div', {className: 'actions reg-decide', hidden: !!lost},
         isPhysician && risks.length > 0 &&
             h('p', {className: 'reg-risks', 'data-region': 'risks'},
               h('b', null, riskTitle(protocol)), ' · ',
-              [...new Set(risks.map((one) => say('context_' + one.code)))].join(', ')),
+              [...new Set(risks.map((one) => tr('context_' + one.code)))].join(', ')),
         isPhysician && h(Button, {
-          label: protocol ? say('reg_accept_as', protocol.name, urgency.toUpperCase()) :
-                            say('reg_accept'),
+          label: protocol ? tr('reg_accept_as', protocol.name, urgency.toUpperCase()) :
+                            tr('reg_accept'),
           hint: 'v',
           kind: 'main',
           disabled: !protocol || state.isBusy,
           onClick: tryAccept
         }),
-        h(Button, {label: say('reg_ask'), hint: 'q', onClick: () => setDialog('question')}),
+        h(Button, {label: tr('reg_ask'), hint: 'q', onClick: () => setDialog('question')}),
         isPhysician &&
-            h(Button, {label: say('reg_refuse'), hint: 'r', onClick: () => setDialog('refuse')}),
+            h(Button, {label: tr('reg_refuse'), hint: 'r', onClick: () => setDialog('refuse')}),
         isPhysician &&
-            h(Button, {label: say('reg_hold_it'), hint: 'h', onClick: () => setDialog('hold')}),
-        h(Button, {label: say('reg_give_back'), hint: 'x', onClick: giveBack}),
-        h(Button, {label: say('reg_more'), hint: 'i', onClick: onMore})),
+            h(Button, {label: tr('reg_hold_it'), hint: 'h', onClick: () => setDialog('hold')}),
+        h(Button, {label: tr('reg_give_back'), hint: 'x', onClick: giveBack}),
+        h(Button, {label: tr('reg_more'), hint: 'i', onClick: onMore})),
       dialog === 'question' && h(Question, {
         exam,
         onClose: close,
         onConfirm: (/** @type {string} */ question) =>
-            decide('ask_info', {question}, say('reg_asked', exam))
+            decide('ask_info', {question}, tr('reg_asked', exam))
       }),
       dialog === 'refuse' && h(AskText, {
         exam,
         purpose: 'refuse',
         maxBytes: 128,
-        title: `${say('reg_refuse')} ${exam}`,
-        text: say('reg_refuse_how', phone || '?'),
-        label: say('reg_field_reason'),
-        confirm: say('reg_refuse_now'),
+        title: `${tr('reg_refuse')} ${exam}`,
+        text: tr('reg_refuse_how', phone || '?'),
+        label: tr('reg_field_reason'),
+        confirm: tr('reg_refuse_now'),
         kind: 'danger',
-        choices: ['other', 'clinic', 'done', 'later'].map((one) => say('reg_why_' + one)),
+        choices: ['other', 'clinic', 'done', 'later'].map((one) => tr('reg_why_' + one)),
         onClose: close,
         onConfirm: (/** @type {string} */ reason) =>
-            decide('refuse', {reason, called_back: true}, say('reg_refused', exam))
+            decide('refuse', {reason, called_back: true}, tr('reg_refused', exam))
       }),
       dialog === 'hold' && h(AskText, {
         exam,
         purpose: 'hold',
         maxBytes: 128,
-        title: `${say('reg_hold_it')} ${exam}`,
-        text: say('reg_hold_how'),
-        label: say('reg_field_reason'),
-        confirm: say('reg_hold_it'),
+        title: `${tr('reg_hold_it')} ${exam}`,
+        text: tr('reg_hold_how'),
+        label: tr('reg_field_reason'),
+        confirm: tr('reg_hold_it'),
         onClose: close,
         onConfirm: (/** @type {string} */ reason) =>
-            decide('hold', {reason}, say('reg_held_now', exam))
+            decide('hold', {reason}, tr('reg_held_now', exam))
       }),
       dialog === 'doubt' && protocol && h(Doubt, {
         protocol,
@@ -342,14 +341,14 @@ function Doubt({protocol, card, risks, isChanged, onClose, onConfirm}) {
   }, []);
   return h(
       Dialog, {
-        title: `${say('reg_doubt_title')} ${protocol.name}`,
+        title: `${tr('reg_doubt_title')} ${protocol.name}`,
         exam: card.exam,
         onClose,
-        actions: h(Button, {label: say('reg_anyway'), kind: 'danger', onClick: onConfirm})
+        actions: h(Button, {label: tr('reg_anyway'), kind: 'danger', onClick: onConfirm})
       },
       h(ExamLine, {exam: card}),
-      isChanged && h('p', {className: 'warn'}, say('reg_changed_meanwhile')),
+      isChanged && h('p', {className: 'warn'}, tr('reg_changed_meanwhile')),
       isChanged && h(Changes, {exam: card, sealed: card.sealed}), h(Risks, {protocol, risks}),
       isDoubtful(protocol, card) &&
-          h('p', null, say('reg_doubt', protocol.name, kindText(protocol), kindText(card))));
+          h('p', null, tr('reg_doubt', protocol.name, kindText(protocol), kindText(card))));
 }

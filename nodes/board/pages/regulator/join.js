@@ -2,7 +2,7 @@
 
 import {examText} from '../common/exam.js';
 import {isFinished} from '../common/exam_lists.js';
-import {say} from '../common/labels.js';
+import {tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {Button, Dialog, Field, h, moment, patientAge, patientName, Trouble, Urgency, useAction, useDirectory, useExam, useReply} from '../common/ui.js';
 
@@ -32,10 +32,10 @@ function Candidate({number, link, onChoose}) {
       [number, examText(exam), moment(exam.received_at), hasOrder(exam) && exam.placer_order];
   return h(
       'div', {className: 'reg-row', 'data-exam': number}, h(Urgency, {value: exam.urgency}),
-      h('div', {className: 'reg-text'}, h('b', null, patientName(exam.sealed) || say('unknown')),
+      h('div', {className: 'reg-text'}, h('b', null, patientName(exam.sealed) || tr('unknown')),
         ' ', patientAge(exam.sealed), h('br'),
         h('span', {className: 'soft'}, about.filter(Boolean).join(' · '))),
-      onChoose && h(Button, {label: say('reg_join_this', number), onClick: () => onChoose(exam)}));
+      onChoose && h(Button, {label: tr('reg_join_this', number), onClick: () => onChoose(exam)}));
 }
 
 /**
@@ -84,7 +84,7 @@ export function Join({exam, link, onClose, onDone}) {
   });
   if (other) {
     const confirm = h(Button, {
-      label: say('reg_join_both'),
+      label: tr('reg_join_both'),
       kind: 'danger',
       disabled: state.isBusy,
       onClick: () => joinTo(other)
@@ -93,18 +93,18 @@ export function Join({exam, link, onClose, onDone}) {
         Dialog, {
           key: 'both',
           exam: exam.exam,
-          title: say('reg_join_title', exam.exam),
+          title: tr('reg_join_title', exam.exam),
           onClose: () => setOther(null),
           isWide: true,
           actions: confirm
         },
-        h('p', {className: 'warn'}, say('reg_join_how')), h(Candidate, {number: exam.exam, link}),
+        h('p', {className: 'warn'}, tr('reg_join_how')), h(Candidate, {number: exam.exam, link}),
         h(Candidate, {number: other.exam, link}), h(Trouble, {text: state.text}));
   }
   return h(
-      Dialog, {title: say('reg_join_title', exam.exam), exam: exam.exam, onClose, isWide: true},
+      Dialog, {title: tr('reg_join_title', exam.exam), exam: exam.exam, onClose, isWide: true},
       h(Candidate, {number: exam.exam, link}),
-      h('h3', null, say(rows.length ? 'reg_join_which' : 'reg_join_none')),
+      h('h3', null, tr(rows.length ? 'reg_join_which' : 'reg_join_none')),
       ...rows.slice(0, shown).map(
           (one) => h(Candidate, {key: one.exam, number: one.exam, link, onChoose: setOther})),
       isPhoned &&
@@ -114,17 +114,17 @@ export function Join({exam, link, onClose, onDone}) {
               if (number.trim()) sendKey(authority, number.trim());
             }
           },
-            h('h3', null, say('reg_join_typed')),
+            h('h3', null, tr('reg_join_typed')),
             h('div', {className: 'fields'},
-              h(Field, {label: say('reg_join_number'), value: number, onChange: setNumber}),
+              h(Field, {label: tr('reg_join_number'), value: number, onChange: setNumber}),
               h(Field, {
-                label: say('reg_join_authority'),
+                label: tr('reg_join_authority'),
                 value: authority,
                 onChange: setTyped,
                 list: authorities
               })),
             h('button',
               {className: 'button', type: 'submit', disabled: !number.trim() || state.isBusy},
-              say('reg_join'))),
+              tr('reg_join'))),
       h(Trouble, {text: state.text}));
 }

@@ -1,8 +1,8 @@
 // The words of the regulation's screen.
 
-import {addWords} from '../common/labels.js';
+import {addTexts} from '../common/labels.js';
 
-addWords({
+addTexts({
   // What is to be regulated.
   reg_waiting: ['À réguler', 'To be regulated'],
   reg_elsewhere: ['ailleurs {0}', 'elsewhere {0}'],

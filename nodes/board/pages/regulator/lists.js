@@ -3,7 +3,7 @@
 import {ExamDialog, Side} from '../common/exam.js';
 import {kindText, TaskReason} from '../common/exam_brief.js';
 import {countOf, CutNote, useExamList} from '../common/exam_lists.js';
-import {modalityText, placeName, say, sayCount} from '../common/labels.js';
+import {modalityText, placeName, tr, trCount} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {age, Button, h, patientAge, patientName, procedureText, Trouble, Urgency, useAction, useDirectory, useExam, useReply, useTicks} from '../common/ui.js';
 
@@ -46,7 +46,7 @@ function Panel({title, how, rows, isBad, isCalm, count}) {
         h('span', {className: 'number'}, String(count || rows.length))),
       how && h('p', {className: 'soft'}, how), ...(isWhole ? rows : rows.slice(0, first)),
       more > 0 && !isWhole &&
-          h(Button, {label: sayCount('reg_show_all', more), onClick: () => setIsWhole(true)}));
+          h(Button, {label: trCount('reg_show_all', more), onClick: () => setIsWhole(true)}));
 }
 
 /**
@@ -70,9 +70,9 @@ function TaskLine(props) {
   const {todo: {row, task}, link, now, phone, open, onOpen, onDone} = props;
   const isSame = task.task === 'identity';
   const isLate = task.overdue || Date.parse(task.due_at) < now;
-  const late = isLate && `${say('reg_late')} ${age(now - Date.parse(task.due_at))}`;
-  const words = isSame ? {label: say('reg_two_patients'), text: say('reg_two_how')} :
-                         {label: say('reg_done')};
+  const late = isLate && `${tr('reg_late')} ${age(now - Date.parse(task.due_at))}`;
+  const words =
+      isSame ? {label: tr('reg_two_patients'), text: tr('reg_two_how')} : {label: tr('reg_done')};
   const actions =
       h(React.Fragment, null, isSame && h(JoinButton, {row, link, open, onDone}),
         h(CloseTask, Object.assign(words, props)));
@@ -90,7 +90,7 @@ function JoinButton({row, link, open, onDone}) {
     onDone();
   };
   return h(Button, {
-    label: say('reg_join'),
+    label: tr('reg_join'),
     onClick: () => open(() => h(Join, {exam: row, link, onClose, onDone: joined}))
   });
 }
@@ -108,7 +108,7 @@ function Ultrasound({row, link, onOpen, onInstead}) {
         exam: row,
         phone: exam ? exam.callback_phone : '',
         onOpen,
-        actions: exam && h(Button, {label: say('reg_instead'), onClick: () => onInstead(exam)})
+        actions: exam && h(Button, {label: tr('reg_instead'), onClick: () => onInstead(exam)})
       },
       name && h('span', null, name.join(' ')), exam && h('b', null, ` → ${exam.reason}`));
 }
@@ -126,7 +126,7 @@ function Asked({item, link, now, onOpen}) {
       Line, {exam: item.card, urgency: item.urgency, phone: item.card.callback_phone, onOpen},
       `« ${item.question || (note ? note.text : '…')} » `,
       h('span', {className: isSlow ? 'bad' : ''},
-        say('reg_since', age(now - since)) + (isSlow ? ' !' : '')));
+        tr('reg_since', age(now - since)) + (isSlow ? ' !' : '')));
 }
 
 /**
@@ -144,7 +144,7 @@ function Announced({item, link, onOpen}) {
         phone: card.callback_phone,
         onOpen,
         actions: link.role === 'regulator' &&
-            h(Button, {label: say('reg_for_us'), disabled: state.isBusy, onClick: take})
+            h(Button, {label: tr('reg_for_us'), disabled: state.isBusy, onClick: take})
       },
       [patientName(card.sealed), modalityText(card.modality), procedureText(card.procedure)]
           .filter(Boolean)
@@ -177,7 +177,7 @@ export function Lists(
     const found = directory && directory.establishments.find((one) => one.name === name);
     return found ? found.phone : '';
   };
-  const waited = (/** @type {string} */ since) => say('reg_since', age(now - Date.parse(since)));
+  const waited = (/** @type {string} */ since) => tr('reg_since', age(now - Date.parse(since)));
   const oldest = (/** @type {Row} */ a, /** @type {Row} */ b) =>
       a.received_at.localeCompare(b.received_at);
   /**
@@ -201,12 +201,12 @@ export function Lists(
 
   return h(
       'div', {className: 'reg-lists'}, h(CutNote, {lists: [open]}), h(Panel, {
-        title: say('reg_cancels'),
+        title: tr('reg_cancels'),
         isBad: true,
         rows: cancels.map((row) => line(row, null, acts(row, ['grant', 'maintain'])))
       }),
       h(Panel, {
-        title: say('reg_tasks'),
+        title: tr('reg_tasks'),
         isBad: todo.some(({task}) => task.overdue),
         rows: todo.map((one) => h(TaskLine, {
                          key: one.key,
@@ -220,25 +220,25 @@ export function Lists(
                        }))
       }),
       h(Panel, {
-        title: say('reg_needs_info'),
+        title: tr('reg_needs_info'),
         rows: inState(room, 'NEEDS_INFO')
                   .map((item) => h(Asked, {key: item.exam, item, link, now, onOpen}))
       }),
       h(Panel, {
-        title: say('reg_protocolled'),
+        title: tr('reg_protocolled'),
         isCalm: true,
         count: countOf(open, {states: ['PROTOCOLLED']}),
         rows: rows.filter((row) => row.state === 'PROTOCOLLED').map((row) => line(row))
       }),
       h(Panel, {
-        title: say('reg_announced'),
-        how: say('reg_announced_how'),
+        title: tr('reg_announced'),
+        how: tr('reg_announced_how'),
         rows: Array.from(room.values())
                   .filter(isAnnounced)
                   .map((item) => h(Announced, {key: item.exam, item, link, onOpen}))
       }),
       h(Panel, {
-        title: say('reg_to_join'),
+        title: tr('reg_to_join'),
         isCalm: true,
         rows:
             rows.filter((row) => row.flags.includes('phoned'))
@@ -247,12 +247,12 @@ export function Lists(
                         row, null, h(JoinButton, {row, link, open: openDialog, onDone: againOpen})))
       }),
       h(Panel, {
-        title: say('reg_ultrasound'),
-        how: say('reg_ultrasound_how'),
+        title: tr('reg_ultrasound'),
+        how: tr('reg_ultrasound_how'),
         rows: ultrasounds.map((row) => h(Ultrasound, {key: row.exam, row, link, onOpen, onInstead}))
       }),
       h(Panel, {
-        title: say('reg_held'),
+        title: tr('reg_held'),
         isCalm: true,
         rows: held.map((row) => line(row, null, acts(row, ['resume'])))
       }));

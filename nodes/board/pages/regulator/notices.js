@@ -1,6 +1,6 @@
 // What happened that the regulation has to hear of while it does something else.
 
-import {knows, say, sayEvent} from '../common/labels.js';
+import {eventLabel, hasText, tr} from '../common/labels.js';
 
 import {isVital} from './worklist.js';
 
@@ -16,7 +16,7 @@ const read = ['READING', 'PRELIMINARY', 'SUSPENDED'];
 
 /** @param {string} task */
 export function taskText(task) {
-  return say((knows('reg_task_' + task) ? 'reg_task_' : 'task_') + task);
+  return tr((hasText('reg_task_' + task) ? 'reg_task_' : 'task_') + task);
 }
 
 /**
@@ -26,20 +26,20 @@ export function taskText(task) {
  */
 export function newsOf(event, item) {
   const text = event.text || '';
-  const about = (/** @type {string} */ what) => say('reg_rings', event.exam || '', what);
+  const about = (/** @type {string} */ what) => tr('reg_rings', event.exam || '', what);
   if (event.kind === 'TaskOpened' || event.kind === 'TaskOverdue') {
-    const late = event.kind === 'TaskOverdue' ? ` (${say('reg_late')})` : '';
+    const late = event.kind === 'TaskOverdue' ? ` (${tr('reg_late')})` : '';
     return ours.includes(text) ? about(taskText(text) + late) : '';
   }
   if (event.kind === 'InfoProvided') {
     const answers = (item && item.card.answers) || [];
-    return about(`${say('reg_answered')} ${answers[answers.length - 1] || ''}`);
+    return about(`${tr('reg_answered')} ${answers[answers.length - 1] || ''}`);
   }
   if (event.kind === 'CancelAsked') {
-    return read.includes(event.state || '') ? '' : about(say('reg_cancels'));
+    return read.includes(event.state || '') ? '' : about(tr('reg_cancels'));
   }
-  if (event.kind === 'UrgencySet' && item && isVital(item)) return about(say('reg_vital'));
-  if (event.kind === 'RequestAmended' && item) return about(sayEvent(event));
-  if (event.kind === 'InfoOverdue') return about(say('reg_no_answer'));
-  return event.kind === 'ImagesStalled' ? about(sayEvent(event)) : '';
+  if (event.kind === 'UrgencySet' && item && isVital(item)) return about(tr('reg_vital'));
+  if (event.kind === 'RequestAmended' && item) return about(eventLabel(event));
+  if (event.kind === 'InfoOverdue') return about(tr('reg_no_answer'));
+  return event.kind === 'ImagesStalled' ? about(eventLabel(event)) : '';
 }

@@ -2,7 +2,7 @@
 // the examination, the rest has a sensible value, Enter sends.
 
 import {useDraft} from '../common/drafts.js';
-import {modalityText, placeName, say} from '../common/labels.js';
+import {modalityText, placeName, tr} from '../common/labels.js';
 import {call} from '../common/link.js';
 import {clinicalFields, clinicalFieldsOf, sideOptions, unitOf, unitOptions} from '../common/request_fields.js';
 import {Button, Dialog, DraftStatus, Field, h, Trouble, useAction, useDirectory, useKeys} from '../common/ui.js';
@@ -79,7 +79,7 @@ export function insteadOf(exam) {
     region: exam.region,
     urgency: exam.urgency,
     modality: 'CT',
-    exam: exam.region ? say('reg_ct_of', say('region_' + exam.region)) : '',
+    exam: exam.region ? tr('reg_ct_of', tr('region_' + exam.region)) : '',
     instead: exam.exam
   });
 }
@@ -96,7 +96,7 @@ function requestOf(form, found) {
         phoned: true,
         establishment: found.hospital,
         patient: {
-          name: form.name || say('reg_nobody'),
+          name: form.name || tr('reg_nobody'),
           given: form.given || '',
           birth_date: form.birth || '',
           sex: form.sex || '',
@@ -149,7 +149,7 @@ export function useCalls() {
 
 /** @param {Form} form */
 export function callTitle(form) {
-  return [form.name, form.hospital].filter(Boolean).join(', ') || say('unknown');
+  return [form.name, form.hospital].filter(Boolean).join(', ') || tr('unknown');
 }
 
 /**
@@ -187,7 +187,7 @@ export function Phone({link, first, onClose, onSent}) {
         !found.procedure                      ? 'exam' :
         found.region === 'limb' && !form.side ? 'side' :
                                                 '';
-    setMissing(lacks && say('reg_missing_' + lacks));
+    setMissing(lacks && tr('reg_missing_' + lacks));
     if (lacks || state.isBusy) return;
     run(async () => {
       const reply = await call(`requests?role=${link.role}`, requestOf(form, found));
@@ -205,28 +205,28 @@ export function Phone({link, first, onClose, onSent}) {
   const field = (key, more) =>
       h(Field,
         Object.assign(
-            {key, label: say('reg_' + key), value: form[key] || '', onChange: set(key)}, more));
+            {key, label: tr('reg_' + key), value: form[key] || '', onChange: set(key)}, more));
   /** @type {Json} */
   const special = {
-    creatinine_unit: {label: say('request_unit'), value: unitOf(form), options: unitOptions()},
-    implant: {label: say('request_implant')}
+    creatinine_unit: {label: tr('request_unit'), value: unitOf(form), options: unitOptions()},
+    implant: {label: tr('request_implant')}
   };
   return h(
       Dialog, {
-        title: say('reg_phoned'),
+        title: tr('reg_phoned'),
         onClose,
         isWide: true,
         actions: [
           h(Button, {
             key: 'send',
-            label: `${say('reg_send')} (${found.urgency.toUpperCase()})`,
+            label: `${tr('reg_send')} (${found.urgency.toUpperCase()})`,
             kind: 'main',
             disabled: state.isBusy,
             onClick: send
           }),
           h(Button, {
             key: 'discard',
-            label: say('reg_discard_call'),
+            label: tr('reg_discard_call'),
             onClick: () => {
               discard();
               onClose();
@@ -241,29 +241,29 @@ export function Phone({link, first, onClose, onSent}) {
         }
       },
         h('div', {className: 'fields'}, h(Pick, {
-            label: say('reg_hospital'),
+            label: tr('reg_hospital'),
             options: hospitalsOf(directory),
             typed: form.hospital || '',
             onType: set('hospital'),
             chosen: hospital,
             onChoose: set('hospital_chosen'),
             isFirst: true,
-            otherwise: say('reg_no_match')
+            otherwise: tr('reg_no_match')
           }),
           h(Pick, {
-            label: say('reg_examination'),
+            label: tr('reg_examination'),
             options: examinationsOf(directory),
             typed: form.exam || '',
             onType: set('exam'),
             chosen: examination,
             onChoose: set('exam_chosen'),
-            otherwise: say('reg_free_text', form.exam || '')
+            otherwise: tr('reg_free_text', form.exam || '')
           })),
         field('why', {value: form.question || '', onChange: set('question')}),
         h('div', {className: 'fields'}, field('name'), field('given'), field('birth'),
-          field('sex', {options: [['', '?'], ['F', say('sex_F')], ['M', say('sex_M')]]}),
-          field('side', {label: say('request_side'), options: sideOptions()})),
-        h('fieldset', {className: 'reg-choices across'}, h('legend', null, say('reg_urgency')),
+          field('sex', {options: [['', '?'], ['F', tr('sex_F')], ['M', tr('sex_M')]]}),
+          field('side', {label: tr('request_side'), options: sideOptions()})),
+        h('fieldset', {className: 'reg-choices across'}, h('legend', null, tr('reg_urgency')),
           ...['p0', 'p1', 'p2', 'p3'].map(
               (one, i) =>
                   h('label',
@@ -274,7 +274,7 @@ export function Phone({link, first, onClose, onSent}) {
                       checked: one === found.urgency,
                       onChange: () => set('urgency')(one)
                     }),
-                    h('span', null, h('b', null, one.toUpperCase()), ' ', say(one)),
+                    h('span', null, h('b', null, one.toUpperCase()), ' ', tr(one)),
                     h('kbd', {'aria-hidden': true}, `Alt+${i}`)))),
         h('div', {className: 'fields'},
           field('phone_number', {value: found.phone, onChange: set('phone'), type: 'tel'}),
@@ -284,10 +284,10 @@ export function Phone({link, first, onClose, onSent}) {
               {value: found.modality, options: modalities.map((one) => [one, modalityText(one)])}),
           field('region', {
             value: found.region,
-            options: [['', '–'], ...regions.map((one) => [one, say('region_' + one)])]
+            options: [['', '–'], ...regions.map((one) => [one, tr('region_' + one)])]
           })),
         h('details', {open: details.some((key) => first[key])},
-          h('summary', null, say('reg_details')),
+          h('summary', null, tr('reg_details')),
           h('div', {className: 'fields'}, ...details.map((key) => field(key, special[key])))),
         h('button', {type: 'submit', hidden: true})),
       h(DraftStatus, {draft}), h(Trouble, {text: missing || state.text}));
@@ -299,6 +299,6 @@ export function Phone({link, first, onClose, onSent}) {
  */
 function Recourse({text, onClose}) {
   return h(
-      Dialog, {title: say('reg_phoned'), onClose}, h('p', {role: 'alert'}, say('reg_not_read')),
+      Dialog, {title: tr('reg_phoned'), onClose}, h('p', {role: 'alert'}, tr('reg_not_read')),
       h('p', {className: 'big'}, h('b', null, text)));
 }

@@ -1,7 +1,7 @@
 // A question to the hospital: short, since it is read out on the phone and on small screens.
 
 import {useDraft} from '../common/drafts.js';
-import {say, sayCount} from '../common/labels.js';
+import {tr, trCount} from '../common/labels.js';
 import {Button, Dialog, DraftStatus, Field, h, Trouble, useAction} from '../common/ui.js';
 
 const bytesMax = 128;
@@ -23,12 +23,12 @@ export function Question({exam, onClose, onConfirm}) {
       setText((/** @type {string} */ before) => `${before} ${more}`.trim());
   return h(
       Dialog, {
-        title: `${say('reg_ask')} · ${exam}`,
+        title: `${tr('reg_ask')} · ${exam}`,
         exam,
         onClose,
-        actions: h(Button, {label: say('reg_ask'), kind: 'main', disabled: !isReady, onClick: send})
+        actions: h(Button, {label: tr('reg_ask'), kind: 'main', disabled: !isReady, onClick: send})
       },
-      h('p', null, say('reg_ask_how')),
+      h('p', null, tr('reg_ask_how')),
       h('form', {
         onSubmit: (/** @type {any} */ event) => {
           event.preventDefault();
@@ -36,14 +36,14 @@ export function Question({exam, onClose, onConfirm}) {
         }
       },
         h(Field, {
-          label: say('reg_question'),
+          label: tr('reg_question'),
           value: text,
           onChange: setText,
           isFirst: true,
-          hint: left < 0 ? sayCount('reg_ask_long', -left) : sayCount('reg_ask_left', left)
+          hint: left < 0 ? trCount('reg_ask_long', -left) : trCount('reg_ask_left', left)
         })),
       h('div', {className: 'actions'}, ...usual.map((one) => {
-        const label = say('reg_ask_' + one);
+        const label = tr('reg_ask_' + one);
         return h(Button, {key: one, label, onClick: () => add(label)});
       })),
       h(DraftStatus, {draft}), h(Trouble, {text: state.text}));

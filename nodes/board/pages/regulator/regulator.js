@@ -7,8 +7,8 @@ import {useDialogStack} from '../common/dialog_stack.js';
 import {Side} from '../common/exam.js';
 import {kindText} from '../common/exam_brief.js';
 import {CutNote, useExamList} from '../common/exam_lists.js';
-import {placeName, say} from '../common/labels.js';
-import {command, drawId} from '../common/link.js';
+import {placeName, tr} from '../common/labels.js';
+import {command, randomId} from '../common/link.js';
 import {age, Button, h, patientAge, patientName, procedureText, Trouble, Urgency, useAction, useTicks} from '../common/ui.js';
 
 import {Taken} from './exam.js';
@@ -51,7 +51,7 @@ export function Regulator({me, link}) {
                                                                 }));
   /** @param {{[key: string]: string}} first what is known of the call; with `id`, a saved one */
   const setCall = (first) => {
-    const call = Object.assign({id: drawId()}, first);
+    const call = Object.assign({id: randomId()}, first);
     openDialog(() => h(Phone, {link, first: call, onClose: close, onSent: sent}));
   };
   /** @param {Item} item */
@@ -69,7 +69,7 @@ export function Regulator({me, link}) {
   };
   const next = {
     key: 'n',
-    label: say('reg_next'),
+    label: tr('reg_next'),
     run: () => {
       if (waiting.length) take(waiting[0].exam);
     }
@@ -77,12 +77,12 @@ export function Regulator({me, link}) {
   /** @type {Shortcut[]} */
   const common = [
     ...(isPhysician ? [next] : []),
-    {key: 't', label: say('reg_phone'), run: () => setCall({})},
-    {key: 'p', label: say('reg_phone_vital'), run: () => setCall({urgency: 'p0'})},
-    {key: 'l', label: say('reg_list'), run: toList},
+    {key: 't', label: tr('reg_phone'), run: () => setCall({})},
+    {key: 'p', label: tr('reg_phone_vital'), run: () => setCall({urgency: 'p0'})},
+    {key: 'l', label: tr('reg_list'), run: toList},
     {
       key: 'm',
-      label: say('reg_mute'),
+      label: tr('reg_mute'),
       run: () => {
         desk.mute();
         muteTasks();
@@ -93,7 +93,7 @@ export function Regulator({me, link}) {
   const sent = (/** @type {string} */ exam, /** @type {string} */ urgency) => {
     close();
     setSaid({exam, urgency});
-    desk.tell(say('reg_entered', exam));
+    desk.tell(tr('reg_entered', exam));
     if (isPhysician) take(exam);
   };
 
@@ -107,7 +107,7 @@ export function Regulator({me, link}) {
       },
         ...Object.values(calls.value).map((call) => h(Button, {
                                             key: call.id,
-                                            label: say('reg_resume_call', callTitle(call)),
+                                            label: tr('reg_resume_call', callTitle(call)),
                                             onClick: () => setCall(call)
                                           }))),
       h(CutNote, {lists: [tasks]}),
@@ -136,7 +136,7 @@ export function Regulator({me, link}) {
             tell: desk.tell,
             onLeft: () => desk.leave(inHand.exam)
           }) :
-                   h(Nothing, {common, text: say(isPhysician ? 'reg_idle' : 'reg_idle_assistant')}),
+                   h(Nothing, {common, text: tr(isPhysician ? 'reg_idle' : 'reg_idle_assistant')}),
           h(Lists, {
             room,
             link,
@@ -212,10 +212,10 @@ function Waiting({me, link, waiting, taken, chosen, fresh, onOpen}) {
   const rows = mine.concat(waiting, others);
   return h(
       'section', {className: 'panel reg-waiting'},
-      h('h2', null, `${say('reg_waiting')} ${waiting.length}`,
+      h('h2', null, `${tr('reg_waiting')} ${waiting.length}`,
         others.length > 0 &&
-            h('span', {className: 'soft'}, ` · ${say('reg_elsewhere', others.length)}`)),
-      rows.length === 0 && h('p', {className: 'empty'}, say('reg_none')),
+            h('span', {className: 'soft'}, ` · ${tr('reg_elsewhere', others.length)}`)),
+      rows.length === 0 && h('p', {className: 'empty'}, tr('reg_none')),
       h('ul', {className: 'reg-list', onKeyDown: walk},
         ...rows.map((item) => h('li', {key: item.exam}, h(Request, {
                                   item,
@@ -238,7 +238,7 @@ function Request({item, now, isMine, isChosen, isFresh, onOpen}) {
   const context = (card.sealed && card.sealed.context) || [];
   const question = context.find((one) => one.code === 'question');
   const isOthers = state === 'IN_REGULATION' && !isMine;
-  const holder = isMine ? say('reg_yours') : item.by ? say('reg_by', item.by) : say('reg_by_other');
+  const holder = isMine ? tr('reg_yours') : item.by ? tr('reg_by', item.by) : tr('reg_by_other');
   const kind = ['reg-item', isOthers && 'others', isChosen && 'chosen', isFresh && 'rings'];
   return h(
       'button', {
@@ -252,11 +252,11 @@ function Request({item, now, isMine, isChosen, isFresh, onOpen}) {
         h('b', {className: 'number'}, item.exam), h(Side, {exam: card}),
         h('span', {
           className: 'number reg-age' + (isLate ? ' bad' : ''),
-          title: isLate ? say('reg_too_long') : undefined
+          title: isLate ? tr('reg_too_long') : undefined
         },
           age(now - received(item)) + (isLate ? ' !' : ''))),
       isVital(item) && item.urgency !== 'p0' &&
-          h('span', {className: 'warn'}, '! ' + say('reg_vital')),
+          h('span', {className: 'warn'}, '! ' + tr('reg_vital')),
       h('span', {className: 'reg-cut'}, question ? question.text : procedureText(card.procedure)),
       h('span', {className: 'reg-last soft'},
         h('span', {className: 'reg-cut'},
@@ -267,5 +267,5 @@ function Request({item, now, isMine, isChosen, isFresh, onOpen}) {
               .join(' · ')),
         state === 'IN_REGULATION' && h('b', null, holder),
         state === 'REQUESTED' && (card.answers || []).length > 0 &&
-            h('b', {className: 'good'}, say('reg_answered'))));
+            h('b', {className: 'good'}, tr('reg_answered'))));
 }

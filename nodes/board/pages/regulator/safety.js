@@ -2,7 +2,7 @@
 // implant or a creatinine value.
 
 import {cautionsOf} from '../common/exam.js';
-import {say} from '../common/labels.js';
+import {tr} from '../common/labels.js';
 import {h} from '../common/ui.js';
 
 
@@ -69,7 +69,7 @@ export function exchangeOf(exam) {
 
 /** @param {Protocol} protocol */
 export function riskTitle(protocol) {
-  return say(mayUseContrast(protocol) ? 'reg_risks_contrast' : 'reg_risks', protocol.name);
+  return tr(mayUseContrast(protocol) ? 'reg_risks_contrast' : 'reg_risks', protocol.name);
 }
 
 /** @param {{protocol: Protocol, risks: Item[]}} props */
@@ -78,6 +78,5 @@ export function Risks({protocol, risks}) {
   return h(
       'div', {className: 'reg-risks', 'data-region': 'risks'}, h('b', null, riskTitle(protocol)),
       ...risks.map(
-          (one, i) =>
-              h('p', {key: i}, `${say('context_' + one.code)} : `, h('b', null, one.text))));
+          (one, i) => h('p', {key: i}, `${tr('context_' + one.code)} : `, h('b', null, one.text))));
 }

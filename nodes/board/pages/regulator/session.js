@@ -1,7 +1,7 @@
 // The desk as it is now: what waits, what rings, what is in hand. Events change it as they come.
 
 import {useAlarm} from '../common/alarms.js';
-import {say, sayEvent} from '../common/labels.js';
+import {eventLabel, tr} from '../common/labels.js';
 import {clock, useMessages} from '../common/ui.js';
 
 import {newsOf} from './notices.js';
@@ -63,7 +63,7 @@ function followChosen(desk, me, why) {
   if (item && item.state === 'IN_REGULATION' && (!item.by || item.by === me.name)) {
     Object.assign(desk, {held: item, lost: ''});
   } else if (desk.held && !desk.lost) {
-    desk.lost = say('reg_lost', desk.chosen, why);
+    desk.lost = tr('reg_lost', desk.chosen, why);
   }
 }
 
@@ -110,7 +110,7 @@ export function useDesk(me, link) {
     hear(desk.room, event);
     ringFor(desk, event, before);
     const isOwn = event.by === me.name;
-    if (exam === desk.chosen) followChosen(desk, me, sayEvent(event));
+    if (exam === desk.chosen) followChosen(desk, me, eventLabel(event));
     const heard = isLive && !isOwn && newsOf(event, desk.room.get(exam));
     if (heard) tell(heard, true);
   };
@@ -118,7 +118,7 @@ export function useDesk(me, link) {
     if (message.op !== 'view' && message.op !== 'events') return;
     if (message.op === 'view') keepOnly(desk.room, message.events);
     message.events.forEach((event) => follow(event, message.op === 'events'));
-    if (message.op === 'view') followChosen(desk, me, say('reg_by_other'));
+    if (message.op === 'view') followChosen(desk, me, tr('reg_by_other'));
     // A page that is loaded again goes on with the request that was in hand.
     const mine =
         !desk.isOpen && inState(desk.room, 'IN_REGULATION').find((one) => one.by === me.name);
@@ -152,7 +152,7 @@ export function useRinging(room, fresh, isBusy) {
   const loud = inState(room, 'REQUESTED').filter((one) => fresh.has(one.exam));
   const isUrgent = loud.some(isVital);
   useAlarm(
-      loud.length ? say(isUrgent ? 'reg_vital' : 'reg_waiting') : '',
+      loud.length ? tr(isUrgent ? 'reg_vital' : 'reg_waiting') : '',
       isUrgent   ? 'p0' :
           isBusy ? 'once' :
                    'p2',

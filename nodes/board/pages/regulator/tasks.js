@@ -4,7 +4,7 @@
 import {useAlarm} from '../common/alarms.js';
 import {Side} from '../common/exam.js';
 import {kindText, TaskReason} from '../common/exam_brief.js';
-import {placeName, say} from '../common/labels.js';
+import {placeName, tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {AskText, Button, h, Trouble, Urgency, useAction, useDirectory, useMessages} from '../common/ui.js';
 
@@ -77,7 +77,7 @@ export function CloseTask({todo: {row, task}, link, open, onDone, label, text}) 
     purpose: 'close_' + task.task,
     title: `${taskText(task.task)} · ${row.exam}`,
     text,
-    label: say(pressing.includes(task.task) ? 'reason' : 'reg_done_how'),
+    label: tr(pressing.includes(task.task) ? 'reason' : 'reg_done_how'),
     maxBytes: 128,
     confirm: label,
     onClose: () => open(null),
@@ -94,17 +94,17 @@ function AnswerUrgency(props) {
   const grant = () => run(() => command('set_urgency', link.role, {
                                   exam: row.exam,
                                   urgency: 'p0',
-                                  reason: say('reg_grant_why')
+                                  reason: tr('reg_grant_why')
                                 }).then(onDone));
   return h(
       React.Fragment, null,
       h(Button,
-        {label: say('reg_grant_p0'), kind: 'danger', disabled: state.isBusy, onClick: grant}),
+        {label: tr('reg_grant_p0'), kind: 'danger', disabled: state.isBusy, onClick: grant}),
       h(CloseTask,
         Object.assign(
             {
-              label: say('reg_keep_urgency', row.urgency.toUpperCase()),
-              text: say('reg_keep_urgency_how')
+              label: tr('reg_keep_urgency', row.urgency.toUpperCase()),
+              text: tr('reg_keep_urgency_how')
             },
             props)),
       state.text && h(Trouble, {text: state.text}));
@@ -116,8 +116,7 @@ function AnswerChange(props) {
   return h(
       React.Fragment, null, h(ExamActs, {exam: row, link, open, only: ['revise_protocol'], onDone}),
       h(CloseTask,
-        Object.assign(
-            {label: say('reg_keep_protocol'), text: say('reg_keep_protocol_how')}, props)));
+        Object.assign({label: tr('reg_keep_protocol'), text: tr('reg_keep_protocol_how')}, props)));
 }
 
 /** @param {TodoProps} props */
@@ -136,12 +135,12 @@ export function PressingTask(props) {
       h('header', {className: 'reg-first'}, h('h2', {role: 'alert'}, taskText(task.task)),
         h(Urgency, {value: row.urgency}), h(Side, {exam: row}),
         h('span', null,
-          [kindText(row), say('state_' + row.state), placeName(row.establishment)].join(' · ')),
+          [kindText(row), tr('state_' + row.state), placeName(row.establishment)].join(' · ')),
         hospital && hospital.phone &&
             h('a', {href: 'tel:' + hospital.phone.replace(/[^+\d]/g, '')}, hospital.phone)),
       h(TaskReason, {link, row, task: task.task}),
       h('div', {className: 'actions'},
         link.role === 'regulator' ? h(answers, props) :
-                                    h('p', {className: 'soft'}, say('reg_for_physician')),
-        h(Button, {label: `${say('reg_more')} ${row.exam}`, onClick: () => onOpen(row.exam)})));
+                                    h('p', {className: 'soft'}, tr('reg_for_physician')),
+        h(Button, {label: `${tr('reg_more')} ${row.exam}`, onClick: () => onOpen(row.exam)})));
 }
