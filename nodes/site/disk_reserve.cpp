@@ -81,7 +81,7 @@ void DiskReserve::set_open(bool open) {
     telemetry::log_error("intake_stopped",
                          {{"free_bytes", space_.free},
                           {"reserve_bytes", reserve_},
-                          {"advice", "free space: ops/docs/runbook-disk-full.md"}});
+                          {"advice", "free some disk space: see ops/docs/runbook-disk-full.md"}});
   }
 }
 

@@ -4,9 +4,33 @@
 #include <array>
 #include <fstream>
 #include <limits>
+#include <string>
+#include <utility>
+
+#include "actors/core/views/undelivered.hpp"
 
 namespace vigie::site {
 namespace {
+
+void set_service(const actors::Host& host, telemetry::ServiceMetrics& service) {
+  const Directory& directory = host.directory();
+  telemetry::GaugeSet::Values in_service, problems, relayed;
+  for (const Site& site : directory.sites) {
+    if (site.membership == Membership::removed) continue;
+    const actors::ServiceProblem problem = host.service_problem(site.id);
+    in_service[{{"centre", site.name}}] = problem == actors::ServiceProblem::none ? 1 : 0;
+    if (problem != actors::ServiceProblem::none) {
+      problems[{{"centre", site.name}, {"reason", std::string(problem_name(problem))}}] = 1;
+    }
+    if (const Site* via = directory.site(host.relay_to(site.id))) {
+      relayed[{{"peer", site.name}, {"via", via->name}}] = 1;
+    }
+  }
+  service.in_service.set(host.is_in_service() ? 1 : 0);
+  service.site_in_service.set(std::move(in_service));
+  service.problems.set(std::move(problems));
+  service.relayed.set(std::move(relayed));
+}
 
 void set_raft(const actors::Host& host, actors::Now now, telemetry::RaftMetrics& raft) {
   const replica::Replica& replica = host.replica();
@@ -87,6 +111,30 @@ void set_keys(const Directory& directory, UtcTime now, telemetry::RoomMetrics& r
   }
 }
 
+void set_deliveries(const actors::Host& host, FedTime now, telemetry::RoomMetrics& room) {
+  views::View view{host.room().state(), host.directory(), now};
+  view.kept = host.kept_reports();
+  const auto pending = views::undelivered(view.state, views::undelivered_exams(view.state));
+  Millis oldest = 0_ms;
+  for (const views::Undelivered& one : pending) oldest = std::max(oldest, now - one.since);
+  for (const FileReport& kept : view.kept) oldest = std::max(oldest, now - kept.written);
+  room.kept_reports.set(view.kept.size());
+  room.undelivered.set(view.state.owed().size());
+  room.oldest_undelivered.set(static_cast<double>(oldest.value) / 1000);
+
+  telemetry::GaugeSet::Values urgent;
+  for (const views::UrgentWait& one : views::urgent_waits(view, pending)) {
+    const Establishment* hospital = view.directory.establishment(one.establishment);
+    const telemetry::Labels labels = {
+        {"establishment", hospital ? hospital->name : std::to_string(one.establishment.value)},
+        {"phone", hospital ? hospital->phone : std::string{}},
+        {"stage", one.is_stored ? "stored" : "sending"},
+        {"urgency", std::string(name_of(one.urgency))}};
+    urgent[labels] = static_cast<double>(one.wait.value) / 1000;
+  }
+  room.urgent_undelivered.set(std::move(urgent));
+}
+
 void set_room(const actors::Host& host, FedTime now, telemetry::RoomMetrics& room) {
   const room::State& state = host.room().state();
   for (int s = 0; s < exam_state_count; ++s) {
@@ -103,11 +151,7 @@ void set_room(const actors::Host& host, FedTime now, telemetry::RoomMetrics& roo
     room.oldest_wait.at(static_cast<std::size_t>(u)).set(seconds(state.by_age()));
     room.oldest_request.at(static_cast<std::size_t>(u)).set(seconds(state.untouched()));
   }
-  room.kept_reports.set(host.kept_reports().size());
-  room.undelivered.set(state.owed().size());
-  Millis oldest = room::oldest_owed(state, {}, now);
-  for (const FileReport& kept : host.kept_reports()) oldest = std::max(oldest, now - kept.written);
-  room.oldest_undelivered.set(static_cast<double>(oldest.value) / 1000);
+  set_deliveries(host, now, room);
   room.archive_complete.set(host.is_archive_complete() ? 1 : 0);
   room.apply_halted.set(host.is_halted() ? 1 : 0);
   room.level.set(state.scalars().level.value);
@@ -136,6 +180,7 @@ double last_backup(const std::filesystem::path& data_dir) {
 void set_gauges(const actors::Host& host, actors::Now now, telemetry::NodeMetrics& metrics) {
   metrics.set_mode(host.mode());
   metrics.unreplicated.set(host.unreplicated());
+  set_service(host, metrics.service);
   set_raft(host, now, metrics.raft);
   set_room(host, host.fed_now(now), metrics.room);
 }

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "ops/telemetry/version.hpp"
+
 namespace vigie::telemetry {
 namespace {
 
@@ -44,7 +46,7 @@ Labelled<Histogram> histograms(Metrics& metrics, const char* name, const char* h
 Labelled<Counter> rejected(Metrics& metrics, const char* door, Names reasons) {
   return {std::move(reasons), [=, &metrics](const std::string& reason) -> Counter& {
             return metrics.counter("vigie_messages_rejected_total",
-                                   "Messages refused before they became a command",
+                                   "Messages rejected before they became a command",
                                    {{"door", door}, {"reason", reason}});
           }};
 }
@@ -53,7 +55,7 @@ Labelled<Gauge> certificate_ends(Metrics& metrics, const char* certificate, Name
   return {std::move(feeds), [=, &metrics](const std::string& feed) -> Gauge& {
             if (feed == "other") return no_metrics().gauge("", "");
             return metrics.gauge("vigie_certificate_expiry_timestamp_seconds",
-                                 "When a feed's certificate ends, since 1970; 0: it has none",
+                                 "Expiry of a feed's certificate, in Unix time; 0 if it has none",
                                  {{"certificate", certificate}, {"feed", feed}});
           }};
 }
@@ -61,7 +63,7 @@ Labelled<Gauge> certificate_ends(Metrics& metrics, const char* certificate, Name
 Labelled<Counter> reported_from(Metrics& metrics, const std::string& origin, Names centres) {
   return {std::move(centres), [=, &metrics](const std::string& reading) -> Counter& {
             return metrics.counter("vigie_exams_reported_total",
-                                   "Exams signed, by where from and where read",
+                                   "Signed exams, by receiving centre and reading centre",
                                    {{"origin", origin}, {"reading", reading}});
           }};
 }
@@ -148,33 +150,42 @@ std::string hl7_reason(int code) {
   return "hl7_application_error";
 }
 
+ServiceMetrics::ServiceMetrics(Metrics& m)
+    : in_service(m.gauge("vigie_in_service", "1 while this centre's own proposals commit")),
+      site_in_service(m, "vigie_site_in_service",
+                      "1 while a centre is in service; reliable if this node is in service"),
+      problems(m, "vigie_service_problem", "1 for each centre that is out of service, by reason"),
+      relayed(m, "vigie_peer_relayed", "1 for each peer that is reached only through a relay") {}
+
 RaftMetrics::RaftMetrics(Metrics& m, const NodeLabels& labels)
-    : has_leader(m.gauge("vigie_raft_has_leader", "1 when this node knows a leader")),
-      is_leader(m.gauge("vigie_raft_is_leader", "1 when this node leads")),
+    : has_leader(m.gauge("vigie_raft_has_leader", "1 while this node knows a leader")),
+      is_leader(m.gauge("vigie_raft_is_leader", "1 while this node is the leader")),
       role(gauges(m, "vigie_raft_role", "1 for the current role", "role",
                   {"follower", "pre_candidate", "candidate", "leader", "learner"})),
       term(m.gauge("vigie_raft_term", "Current term")),
       commit_index(m.gauge("vigie_raft_commit_index", "Highest index known to be committed")),
       applied_index(m.gauge("vigie_raft_applied_index", "Highest index applied to the room")),
       voters(m.gauge("vigie_raft_voters", "Voters of the current configuration")),
-      leader_changes(m.counter("vigie_raft_leader_changes_total", "Times this node began to lead")),
+      leader_changes(
+          m.counter("vigie_raft_leader_changes_total", "Times this node became the leader")),
       proposals_failed(counters(m, "vigie_raft_proposals_failed_total",
                                 "Proposals that were not committed", "reason", errc_names())),
       commit_seconds(m.histogram("vigie_raft_commit_duration_seconds",
-                                 "From an entry's append to its commit, as leader", short_times)),
+                                 "Time from append to commit, on the leader", short_times)),
       peer_lag(gauges(m, "vigie_raft_peer_lag_entries",
-                      "Entries a peer still lacks (on the leader)", "peer", labels.peers)),
+                      "Entries that a peer lacks; 0 unless this node is the leader", "peer",
+                      labels.peers)),
       peer_last_contact(gauges(m, "vigie_raft_peer_last_contact_seconds",
-                               "Since the last message from a peer", "peer", labels.peers)),
+                               "Time since the last message from a peer", "peer", labels.peers)),
       peer_up(gauges(m, "vigie_raft_peer_up", "1 while the link to a peer is up", "peer",
                      labels.peers)),
       clock_offset(gauges(m, "vigie_clock_offset_seconds",
-                          "A peer's wall clock before this node's, with the way of its message",
+                          "How far a peer's clock is ahead of this node's, less the network delay",
                           "peer", labels.peers)) {
   for (const char* reason : {"duplicate", "forgot", "itself"}) {
     peer_quarantined.emplace_back(labels.peers, [&m, reason](const std::string& peer) -> Gauge& {
       if (peer == "other") return no_metrics().gauge("", "");
-      return m.gauge("vigie_raft_peer_quarantined", "1 while a peer's votes do not count",
+      return m.gauge("vigie_raft_peer_quarantined", "1 while a peer is quarantined",
                      {{"peer", peer}, {"reason", reason}});
     });
   }
@@ -198,86 +209,94 @@ void RaftMetrics::set_role(std::size_t position) { set_one(role, position); }
 
 StorageMetrics::StorageMetrics(Metrics& m)
     : sync_seconds(m.histogram("vigie_storage_sync_duration_seconds",
-                               "One gathered write with its sync", short_times)),
+                               "Duration of a batched write and its sync", short_times)),
       synced_entries(m.counter("vigie_storage_synced_entries_total", "Log entries made durable")),
-      free_bytes(m.gauge("vigie_storage_free_bytes", "Free space under the data folder")),
-      size_bytes(m.gauge("vigie_storage_size_bytes", "Size of the data folder's file system")),
+      free_bytes(
+          m.gauge("vigie_storage_free_bytes", "Free space on the data directory's file system")),
+      size_bytes(m.gauge("vigie_storage_size_bytes", "Size of the data directory's file system")),
       journal_bytes(m.gauge("vigie_storage_journal_bytes", "Bytes of the journal on disk")),
-      intake_stopped(
-          m.gauge("vigie_storage_intake_stopped", "1 while intake is stopped for space")),
+      intake_stopped(m.gauge("vigie_storage_intake_stopped",
+                             "1 while requests are refused because the disk is full")),
       last_backup(m.gauge("vigie_storage_last_backup_timestamp_seconds",
-                          "When this centre's last backup was made; 0: never")),
+                          "Time of this centre's last backup, in Unix time; 0 if there is none")),
       slow(m.gauge("vigie_storage_slow", "1 while syncs take more than a second")),
       checksum_errors(counters(m, "vigie_storage_checksum_errors_total",
                                "Stored records found to be damaged", "kind",
                                {"log", "snapshot", "node", "archive"})),
-      scrubs(m.counter("vigie_storage_scrubs_total", "Times all that is stored was checked")),
+      scrubs(m.counter("vigie_storage_scrubs_total", "Completed checks of all stored data")),
       repaired(m.counter("vigie_archive_repaired_total",
-                         "Damaged records of the archive replaced by a peer's")),
+                         "Damaged archive records repaired from a peer")),
       archive_damaged(m.gauge("vigie_archive_damaged_records",
-                              "Damaged records of the archive that no peer has whole")) {}
+                              "Damaged archive records for which no peer has an intact copy")),
+      archive_file_damaged(m.gauge("vigie_archive_file_damaged",
+                                   "1 if an archive file is damaged and the node must rejoin")) {}
 
 RoomMetrics::RoomMetrics(Metrics& m, const NodeLabels&)
     : digest(m.gauge("vigie_state_digest_low48", "Low 48 bits of the state's digest")),
       digest_index(m.gauge("vigie_state_digest_index", "Log index of state_digest_low48")),
-      apply_halted(m.gauge("vigie_apply_halted", "1 while this node applies nothing more")),
+      apply_halted(m.gauge("vigie_apply_halted", "1 while this node is halted at a log entry")),
       digest_mismatches(m.counter("vigie_state_digest_mismatches_total",
                                   "Times this node's state differed from the leader's")),
       archive_complete(
           m.gauge("vigie_archive_complete",
-                  "1 if every closed exam is archived here, 0 while some are fetched")),
-      archives_refused(m.counter("vigie_archive_refused_total",
-                                 "Times a peer's archive was not what the federation archived")),
-      level(m.gauge("vigie_state_level", "Schema level of the room")),
+                  "1 if every closed exam is archived here; 0 while some are being fetched")),
+      archives_refused(
+          m.counter("vigie_archive_refused_total", "Archives from peers that failed verification")),
+      level(m.gauge("vigie_state_level", "Feature level of the federation")),
       directory_version(m.gauge("vigie_state_directory_version", "Version of the directory")),
-      calendar_horizon(m.gauge("vigie_calendar_horizon_seconds",
-                               "Time that all guard calendars still know; it grows by itself")),
-      key_ends(gauges(m, "vigie_key_expiry_timestamp_seconds",
-                      "When the last good key of somebody in the role ends first, since 1970; 0: "
-                      "none ends",
-                      "role", role_names())),
+      calendar_horizon(
+          m.gauge("vigie_calendar_horizon_seconds",
+                  "Time until the first guard calendar ends; the leader extends them")),
+      key_ends(gauges(
+          m, "vigie_key_expiry_timestamp_seconds",
+          "Earliest time at which a person in this role has no valid key, in Unix time; 0 if never",
+          "role", role_names())),
       commands(counters(m, "vigie_commands_applied_total",
-                        "Commands applied, with those refused or repeated", "command",
+                        "Commands applied, including refused and repeated ones", "command",
                         command_names(std::make_index_sequence<std::variant_size_v<Command>>{}))),
       commands_refused(counters(m, "vigie_commands_refused_total",
-                                "Commands that apply refused; nothing changed", "reason",
-                                errc_names())),
-      duplicates(m.counter("vigie_commands_repeated_total", "Commands answered from memory")),
+                                "Commands that the state machine refused", "reason", errc_names())),
+      duplicates(m.counter("vigie_commands_repeated_total",
+                           "Repeated commands that were given their earlier reply")),
       events(counters(m, "vigie_events_total", "Events derived from applied entries", "event",
                       event_names())),
       oldest_wait(gauges(m, "vigie_exam_oldest_wait_seconds",
-                         "Longest wait since READY of an exam not in a reader's hand", "urgency",
+                         "Longest current wait of a ready exam for a reader", "urgency",
                          urgency_names())),
       oldest_request(gauges(m, "vigie_exam_oldest_request_seconds",
-                            "Longest wait of a request that no regulator has taken up", "urgency",
+                            "Longest current wait of a request for a regulator", "urgency",
                             urgency_names())),
-      wait_seconds(histograms(m, "vigie_exam_wait_seconds", "From READY to the first offer",
+      wait_seconds(histograms(m, "vigie_exam_wait_seconds", "Time from READY to the first offer",
                               waiting_times, "urgency", urgency_names())),
       offers_open(m.gauge("vigie_offers_open", "Exams offered and not yet accepted")),
-      offers(counters(m, "vigie_offers_total", "Offers by how they ended", "result",
+      offers(counters(m, "vigie_offers_total", "Offers, by outcome", "result",
                       {"accepted", "automatic", "declined", "expired", "withdrawn"})),
-      readers(gauges(m, "vigie_readers", "Readers with a session, by what they do", "state",
+      readers(gauges(m, "vigie_readers", "Logged-in readers, by state", "state",
                      {"free", "offered", "reading", "away", "rest", "off"})),
-      sessions(m.gauge("vigie_sessions", "Live sessions of clients that came by this door")),
+      sessions(m.gauge("vigie_sessions", "Live client sessions on this node")),
       reports(counters(m, "vigie_reports_total", "Reports received", "kind",
                        {"preliminary", "final", "late"})),
       kept_reports(m.gauge("vigie_reports_kept",
-                           "Texts of readers on this node's disk, not yet filed with the room")),
-      undelivered(m.gauge("vigie_reports_undelivered", "Report versions owed to a hospital")),
+                           "Reports stored on this node's disk and not yet forwarded")),
+      undelivered(m.gauge("vigie_reports_undelivered", "Exams with a pending delivery")),
       oldest_undelivered(
           m.gauge("vigie_reports_oldest_undelivered_seconds",
-                  "Age of the oldest report that its hospital waits for, also of one kept here")),
-      deliveries(counters(m, "vigie_deliveries_total", "Deliveries of reports by how they ended",
-                          "result", {"acked", "failed"})),
-      duty_number(m.gauge("vigie_duty_number", "Number of the duty; 0: nobody ever had it")),
-      duty_lost(m.gauge("vigie_duty_lost_seconds", "How long the duty head is out of reach")),
-      overflowing(m.gauge("vigie_groups_overflowing", "Groups whose overflow is open by load")) {
+                  "Age of the oldest undelivered report: pending, failed or stored here")),
+      urgent_undelivered(m, "vigie_urgent_report_undelivered_seconds",
+                         "Longest wait of a hospital for a signed P0 or P1 report, if over 30 s"),
+      deliveries(counters(m, "vigie_deliveries_total", "Report deliveries, by outcome", "result",
+                          {"acked", "failed"})),
+      duty_number(m.gauge("vigie_duty_number",
+                          "Sequence number of the duty; 0 before the first duty head")),
+      duty_lost(m.gauge("vigie_duty_lost_seconds", "Time since the duty head became unreachable")),
+      overflowing(
+          m.gauge("vigie_groups_overflowing", "Groups whose overflow is open because of load")) {
   const Names states = state_names();
   const Names urgencies = urgency_names();
   for (std::size_t s = 0; s < states.size(); ++s) {
     for (std::size_t u = 0; u < urgencies.size(); ++u) {
       exams_[s][u] = s == 0 ? &no_metrics().gauge("", "")  // "none" is not a state to show
-                            : &m.gauge("vigie_exams", "Exams in the room",
+                            : &m.gauge("vigie_exams", "Exams in the waiting room",
                                        {{"state", states[s]}, {"urgency", urgencies[u]}});
     }
   }
@@ -291,44 +310,46 @@ void RoomMetrics::set_digest(LogIndex index, const Bits128& bits) {
 
 GuardMetrics::GuardMetrics(Metrics& m, const NodeLabels& labels)
     : request_to_report(histograms(m, "vigie_exam_request_to_report_seconds",
-                                   "From the request to its report, available", labels.spans,
-                                   "urgency", urgency_names())),
+                                   "Time from request to delivered report", labels.spans, "urgency",
+                                   urgency_names())),
       protocol_to_report(histograms(m, "vigie_exam_protocol_to_report_seconds",
-                                    "From the first protocol to the report, available",
-                                    labels.spans, "urgency", urgency_names())),
+                                    "Time from first protocol to delivered report", labels.spans,
+                                    "urgency", urgency_names())),
       first_image_to_report(histograms(m, "vigie_exam_first_image_to_report_seconds",
-                                       "From the first image to the report, available",
-                                       labels.spans, "urgency", urgency_names())),
+                                       "Time from first image to delivered report", labels.spans,
+                                       "urgency", urgency_names())),
       ready_to_report(histograms(m, "vigie_exam_ready_to_report_seconds",
-                                 "From READY to the report, available", labels.spans, "urgency",
+                                 "Time from READY to delivered report", labels.spans, "urgency",
                                  urgency_names())),
       ready_to_signed(histograms(m, "vigie_exam_ready_to_signed_seconds",
-                                 "From READY to the report's signature", labels.spans, "urgency",
+                                 "Time from READY to signature", labels.spans, "urgency",
                                  urgency_names())),
       request_to_touch(histograms(m, "vigie_regulation_request_to_touch_seconds",
-                                  "From the request to its first claim by the regulators",
-                                  labels.spans, "urgency", urgency_names())),
+                                  "Time from request to a regulator's first claim", labels.spans,
+                                  "urgency", urgency_names())),
       request_to_protocol(histograms(m, "vigie_regulation_request_to_protocol_seconds",
-                                     "From the request to the regulator's protocol", labels.spans,
+                                     "Time from request to the regulator's protocol", labels.spans,
                                      "urgency", urgency_names())),
-      late(counters(m, "vigie_exams_late_total", "Exams whose report came after the class's target",
-                    "urgency", urgency_names())),
-      offers_made(m.counter("vigie_offers_made_total", "Offers made, each to be accepted")),
+      late(counters(m, "vigie_exams_late_total",
+                    "Exams whose report missed the target for its urgency", "urgency",
+                    urgency_names())),
+      offers_made(m.counter("vigie_offers_made_total", "Offers that needed a reader's answer")),
       declines(counters(m, "vigie_offers_declined_total", "Offers declined, by the reader's reason",
                         "reason", decline_names())),
-      reads(m.counter("vigie_reads_total", "Readings begun")),
+      reads(m.counter("vigie_reads_total", "Readings started")),
       interruptions(m.counter("vigie_read_interruptions_total",
-                              "Events on a reader's screen about another exam than he reads")),
+                              "Events about another exam sent to a reader who is reading")),
       posts(gauges(m, "vigie_posts", "Reading posts of a centre", "centre", labels.centres)),
       posts_staffed(gauges(m, "vigie_posts_staffed", "Reading posts with a reader logged in",
                            "centre", labels.centres)),
       logged_seconds(counters(m, "vigie_reader_logged_seconds_total",
-                              "Time of readers logged in at a centre", "centre", labels.centres)),
+                              "Time that a centre's readers were logged in", "centre",
+                              labels.centres)),
       busy_seconds(counters(m, "vigie_reader_busy_seconds_total",
-                            "Time of a centre's readers with an exam in hand", "centre",
+                            "Time that a centre's readers spent reading", "centre",
                             labels.centres)),
       slow(gauges(m, "vigie_establishments_slow",
-                  "Hospitals that wait over 1.5 times the mean of the class", "urgency",
+                  "Hospitals that wait over 1.5 times the mean for the urgency", "urgency",
                   urgency_names())),
       metrics_(m) {
   for (const std::string& origin : with(labels.centres, {"other"})) {
@@ -367,34 +388,38 @@ DoorMetrics::DoorMetrics(Metrics& m, const NodeLabels& labels)
       feed_messages(
           counters(m, "vigie_feed_messages_total", "HL7 messages received", "feed", labels.feeds)),
       feed_unconcerned(counters(m, "vigie_feed_unconcerned_total",
-                                "HL7 messages that were acknowledged and concern no exam here",
-                                "feed", labels.feeds)),
-      feed_silent(gauges(m, "vigie_feed_silent_seconds", "Since a feed's last message", "feed",
+                                "Acknowledged HL7 messages that concern no known exam", "feed",
+                                labels.feeds)),
+      feed_silent(gauges(m, "vigie_feed_silent_seconds", "Time since a feed's last message", "feed",
                          labels.feeds)),
-      feed_late(gauges(m, "vigie_feed_silent_alert", "1 when a feed is silent for too long", "feed",
+      feed_late(gauges(m, "vigie_feed_silent_alert",
+                       "1 while a feed has been silent for longer than silent_after", "feed",
                        labels.feeds)),
       client_ca_ends(certificate_ends(m, "client_ca", labels.feeds)),
       server_cert_ends(certificate_ends(m, "server_cert", labels.feeds)),
       client_cert_ends(certificate_ends(m, "client_cert", labels.feeds)),
       canaries(counters(m, "vigie_canary_total",
-                        "Orders by which this centre tried whether orders come through", "result",
+                        "Synthetic exams submitted by this centre, by result", "result",
                         {"ok", "bad"})),
-      canary_seconds(m.histogram("vigie_canary_duration_seconds",
-                                 "From such an order to its answer", canary_times)),
+      canary_seconds(m.histogram("vigie_canary_duration_seconds", "Time to accept a synthetic exam",
+                                 canary_times)),
       event_gaps(m.counter("vigie_notify_gaps_total",
-                           "Subscriptions that missed events and were told GAP")),
+                           "Subscriptions that missed events and had to reload")),
       answer_seconds(histograms(m, "vigie_feed_answer_duration_seconds",
-                                "From an HL7 message's arrival to its acknowledgement", short_times,
-                                "answer", {"taken", "refused", "none"})) {}
+                                "Time to acknowledge an HL7 message", short_times, "answer",
+                                {"taken", "refused", "none"})) {}
 
 NodeMetrics::NodeMetrics(Metrics& m, const NodeLabels& labels)
     : mode(gauges(m, "vigie_site_mode", "1 for the current mode", "mode", mode_names())),
       unreplicated(m.gauge("vigie_intake_unreplicated",
-                           "Requests on this disk that are not yet on a majority")),
-      build(m.gauge("vigie_build_info", "1; the labels tell",
-                    {{"level_max", std::to_string(level_max.value)}, {"version", labels.version}})),
-      stall_seconds(m.histogram("vigie_event_loop_stall_seconds",
-                                "How late the room's loop came to a deadline", short_times)),
+                           "Commands received here that are not yet committed")),
+      build(m.gauge("vigie_build_info", "Always 1; the labels identify the build",
+                    {{"commit", commit()},
+                     {"level_max", std::to_string(level_max.value)},
+                     {"version", labels.version}})),
+      stall_seconds(m.histogram("vigie_event_loop_stall_seconds", "Delay of the main event loop",
+                                short_times)),
+      service(m),
       raft(m, labels),
       storage(m),
       room(m, labels),

@@ -2,9 +2,9 @@
 // to.
 //
 // Names are vigie_<noun>_<unit>[_total]; all carry the label `site`, none a patient, exam or
-// person. All exist at 0 from the start. Times are seconds. Shells get a reference to this struct
-// and touch their part; what is a mere picture of the state (gauges) is set once per applied batch
-// or per scrape.
+// person. All but the GaugeSets exist at 0 from the start. Times are seconds. Shells get a
+// reference to this struct and touch their part; what is a mere picture of the state (gauges) is
+// set once per applied batch or per scrape.
 #pragma once
 
 #include <array>
@@ -16,6 +16,7 @@
 #include "messages/types/exam.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/wire.hpp"
+#include "ops/telemetry/gauge_set.hpp"
 #include "ops/telemetry/labelled.hpp"
 #include "ops/telemetry/metrics.hpp"
 
@@ -29,6 +30,15 @@ struct NodeLabels {
   std::vector<std::string> centres = {};  ///< names of all centres, this one too
   /// Of the measures of the guard, ascending; the last bucket (+Inf) is added.
   Buckets spans = {};
+};
+
+/// Which centres are in service: those whose own proposals commit.
+struct ServiceMetrics {
+  explicit ServiceMetrics(Metrics& metrics);
+  Gauge& in_service;         ///< in_service: this centre
+  GaugeSet site_in_service;  ///< site_in_service{centre}: every centre, as this node knows it
+  GaugeSet problems;         ///< service_problem{centre,reason}: 1 for each that is out of service
+  GaugeSet relayed;          ///< peer_relayed{peer,via}: 1 for each peer reached through another
 };
 
 /// raft_*: the replicated log, as this node sees it. `role` is in the order of replica::Role,
@@ -75,6 +85,7 @@ struct StorageMetrics {
   Counter& scrubs;         ///< storage_scrubs_total: times everything stored was read and checked
   Counter& repaired;       ///< archive_repaired_total: damaged records replaced by a peer's
   Gauge& archive_damaged;  ///< archive_damaged_records: known ones that no peer has whole
+  Gauge& archive_file_damaged;  ///< archive_file_damaged: 1 if the node must rejoin: page
 };
 
 /// The replicated state: room, queue, readers, reports.
@@ -112,10 +123,12 @@ struct RoomMetrics {
   Gauge& kept_reports;                 ///< reports_kept: on this node's disk alone
   Gauge& undelivered;                  ///< reports_undelivered
   Gauge& oldest_undelivered;           ///< reports_oldest_undelivered_seconds
-  Labelled<Counter> deliveries;        ///< deliveries_total{result}: acked, failed
-  Gauge& duty_number;                  ///< duty_number: 0 until somebody takes it
-  Gauge& duty_lost;                    ///< duty_lost_seconds: its head out of reach for so long
-  Gauge& overflowing;                  ///< groups_overflowing
+  /// urgent_report_undelivered_seconds{establishment,phone,urgency,stage}: see views::urgent_waits
+  GaugeSet urgent_undelivered;
+  Labelled<Counter> deliveries;  ///< deliveries_total{result}: acked, failed
+  Gauge& duty_number;            ///< duty_number: 0 until somebody takes it
+  Gauge& duty_lost;              ///< duty_lost_seconds: its head out of reach for so long
+  Gauge& overflowing;            ///< groups_overflowing
 
  private:
   std::array<std::array<Gauge*, urgency_count>, exam_state_count> exams_;
@@ -183,8 +196,9 @@ struct NodeMetrics {
   void set_mode(NodeMode mode);
   Labelled<Gauge> mode;      ///< site_mode{mode}: state set of NodeMode
   Gauge& unreplicated;       ///< intake_unreplicated: taken here, not yet on a majority
-  Gauge& build;              ///< build_info{version,level_max}: 1
+  Gauge& build;              ///< build_info{version,commit,level_max}: 1
   Histogram& stall_seconds;  ///< event_loop_stall_seconds: how late the room's loop was
+  ServiceMetrics service;
   RaftMetrics raft;
   StorageMetrics storage;
   RoomMetrics room;

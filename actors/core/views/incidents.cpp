@@ -1,20 +1,47 @@
 #include "actors/core/views/incidents.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "actors/core/room/listing.hpp"
 #include "actors/core/views/exam_view.hpp"
+#include "actors/core/views/undelivered.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::views {
 namespace {
 
+bool is_in_service(const View& v, SiteId site) {
+  return std::ranges::find(v.silent, site) == v.silent.end();
+}
+
+/// The hospital's number in the directory. Support may not see a request's own callback number.
+std::string phone_of(const View& v, const Exam& exam) {
+  const Establishment* hospital = v.directory.establishment(exam.request.establishment);
+  return hospital ? hospital->phone : std::string{};
+}
+
+const char* delivery_problem(const View& v, const Delivery& delivery) {
+  if (delivery.state == DeliveryState::failed) return "failed";
+  return is_in_service(v, delivery.owner) ? "no_acknowledgement" : "centre_out_of_service";
+}
+
+/// Without a leader no task is opened, so the age counts as well as the task.
+bool is_incident(const View& v, const Undelivered& one) {
+  const Millis allowed = one.is_urgent()
+                             ? std::min(urgent_report_wait_max, v.directory.rules.undelivered)
+                             : v.directory.rules.undelivered;
+  return one.delivery->state == DeliveryState::failed || one.since + allowed < v.now ||
+         room::has_task(*one.exam, TaskKind::undelivered);
+}
+
 /// Reports whose exam had left the room: somebody must look where they belong.
 Json parked_rows(const View& v) {
   Json rows = Json::array();
   for (const auto& [id, slot] : v.state.parked().slots()) {
     const room::ParkedReport& parked = slot.record;
+    if (parked.report.settled) continue;
     rows.push_back({{"exam", exam_number(v.directory, parked.exam)},
                     {"report", std::to_string(id.value)},
                     {"author", v.person(parked.report.author)},
@@ -33,25 +60,22 @@ Json kept_rows(const View& v) {
                     {"author", v.person(kept.author)},
                     {"urgency", exam ? name_of(exam->urgency) : ""},
                     {"establishment", exam ? v.establishment(exam->request.establishment) : ""},
-                    {"since", v.when(kept.written)}});
+                    {"since", v.when(kept.written)},
+                    {"phone", exam ? phone_of(v, *exam) : ""}});
   }
   return rows;
 }
 
 Json centre_rows(const View& v) {
   Json rows = Json::array();
-  const auto is_among = [](const std::vector<SiteId>& sites, SiteId site) {
-    return std::find(sites.begin(), sites.end(), site) != sites.end();
-  };
   for (const Site& site : v.directory.sites) {
     if (site.membership == Membership::removed) continue;
     const room::SiteWork work = v.state.work_of(site.id);
-    // Where nobody leads the room does not know who is lost.
-    const bool is_reachable =
-        !is_among(v.state.scalars().unreachable, site.id) && !is_among(v.silent, site.id);
-    if (is_reachable && !site.draining && work.closed_posts == 0 && !work.degraded) continue;
+    const bool in_service = is_in_service(v, site.id);
+    if (in_service && !site.draining && work.closed_posts == 0 && !work.degraded) continue;
     rows.push_back({{"site", site.name},
-                    {"reachable", is_reachable},
+                    {"in_service", in_service},
+                    {"reachable", in_service},
                     {"draining", site.draining},
                     {"closed_posts", work.closed_posts},
                     {"degraded", work.degraded}});
@@ -70,28 +94,23 @@ struct Found {
     is_complete = is_complete && has;
     return has;
   }
-  void look_at_deliveries(const View& v, const Exam& e);
+  void add_delivery(const View& v, const Undelivered& one);
   void look_at_images(const View& v, const Exam& e);
   void look_at_wait(const View& v, const Exam& e);
   void look_at_tasks(const View& v, const Exam& e);
 };
 
-void Found::look_at_deliveries(const View& v, const Exam& e) {
-  for (const Delivery& d : e.deliveries) {
-    if (d.state == DeliveryState::acked) continue;
-    const FedTime since = room::owed_since(e, d);
-    const bool is_known =
-        room::has_task(e, TaskKind::undelivered) || since + v.directory.rules.undelivered < v.now;
-    // Where nobody leads no task is opened, and the report is as late.
-    const bool is_late = d.state == DeliveryState::failed || is_known;
-    if (!is_late || !has_room(deliveries)) continue;
-    Json row = {{"exam", exam_number(v.directory, e.id)},
-                {"establishment", v.establishment(e.request.establishment)},
-                {"urgency", name_of(e.urgency)}};
-    row.update(delivery_row(v, e, d));
-    row["since"] = v.when(since);
-    deliveries.push_back(std::move(row));
-  }
+void Found::add_delivery(const View& v, const Undelivered& one) {
+  if (!is_incident(v, one) || !has_room(deliveries)) return;
+  const Exam& e = *one.exam;
+  Json row = {{"exam", exam_number(v.directory, e.id)},
+              {"establishment", v.establishment(e.request.establishment)},
+              {"urgency", name_of(e.urgency)}};
+  row.update(delivery_row(v, e, *one.delivery));
+  row["since"] = v.when(one.since);
+  row["reason"] = delivery_problem(v, *one.delivery);
+  row["phone"] = phone_of(v, e);
+  deliveries.push_back(std::move(row));
 }
 
 /// An acquisition of which time has already said that something is wrong.
@@ -115,8 +134,14 @@ void Found::look_at_wait(const View& v, const Exam& e) {
 
 void Found::look_at_tasks(const View& v, const Exam& e) {
   for (const Task& t : e.tasks) {
-    if (owner_of(t.kind) != Role::support || !has_room(tasks)) continue;
+    // The last two belong to clinicians, but they result from an outage.
+    const bool is_listed = owner_of(t.kind) == Role::support ||
+                           t.kind == TaskKind::phone_hospital || t.kind == TaskKind::settle_late;
+    if (!is_listed || !has_room(tasks)) continue;
     tasks.push_back({{"exam", exam_number(v.directory, e.id)},
+                     {"establishment", v.establishment(e.request.establishment)},
+                     {"urgency", name_of(e.urgency)},
+                     {"phone", phone_of(v, e)},
                      {"task", name_of(t.kind)},
                      {"due_at", v.when(t.due)},
                      {"overdue", t.is_overdue}});
@@ -131,11 +156,14 @@ Json incidents(const View& v) {
       v.state, [&](const Exam& exam) { return room::is_late(exam, v.directory, v.now); });
   found.is_complete = late.exams.size() == late.matching;
   for (const ExamId id : late.exams) found.look_at_wait(v, *v.state.exams().find(id));
+  std::set<ExamId> unacknowledged;
   for (const auto& [id, slot] : v.state.exams().slots()) {
-    found.look_at_deliveries(v, slot.record);
+    const auto is_open = [](const Delivery& d) { return d.state != DeliveryState::acked; };
+    if (std::ranges::any_of(slot.record.deliveries, is_open)) unacknowledged.insert(id);
     found.look_at_images(v, slot.record);
     found.look_at_tasks(v, slot.record);
   }
+  for (const Undelivered& one : undelivered(v.state, unacknowledged)) found.add_delivery(v, one);
   return {{"as_of", v.as_of().value},
           {"complete", found.is_complete},
           {"late", std::move(found.late)},

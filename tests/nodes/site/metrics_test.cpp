@@ -16,6 +16,8 @@ TEST_F(Node, ShowsItsLeadershipCommitsAndSessions) {
   client.send(ClientRequest{{77}, {1}, {}, {}, attach});
   ASSERT_TRUE(client.next<ClientAnswer>());
   EXPECT_EQ(metric("vigie_raft_has_leader{site=\"lyon\"}"), 1);
+  EXPECT_EQ(metric("vigie_in_service{site=\"lyon\"}"), 1);
+  EXPECT_EQ(metric("vigie_site_in_service{site=\"lyon\",centre=\"lyon\"}"), 1);
   EXPECT_EQ(metric("vigie_raft_role{site=\"lyon\",role=\"leader\"}"), 1);
   EXPECT_GE(metric("vigie_raft_commit_duration_seconds_count{site=\"lyon\"}"), 1);
   EXPECT_LT(metric("vigie_raft_commit_duration_seconds_sum{site=\"lyon\"}"), 60);

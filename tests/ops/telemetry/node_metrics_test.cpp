@@ -35,6 +35,9 @@ class Recorder final : public Metrics {
     EXPECT_TRUE(std::is_sorted(buckets.begin(), buckets.end()));
     return cell(name, l);
   }
+  void remove_gauge(const std::string& name, const Labels& l) override {
+    EXPECT_EQ(cells.erase(key_of(name, l)), 1u);
+  }
   double value(const std::string& key) { return cells.at(key)->value; }
   bool has(const std::string& key) { return cells.count(key) != 0; }
 
@@ -42,11 +45,13 @@ class Recorder final : public Metrics {
   std::set<std::string> names, counters;
 
  private:
+  static std::string key_of(std::string key, const Labels& labels) {
+    for (const auto& [label, value] : labels) key += "," + label + "=" + value;
+    return key;
+  }
   Cell& cell(const std::string& name, const Labels& labels) {
     names.insert(name);
-    std::string key = name;
-    for (const auto& [label, value] : labels) key += "," + label + "=" + value;
-    auto& at = cells[key];
+    auto& at = cells[key_of(name, labels)];
     if (!at) at = std::make_unique<Cell>();
     return *at;
   }
@@ -147,6 +152,18 @@ TEST_F(NodeMetricsTest, TheMeasuresOfTheGuardExistForEveryClassAndCentre) {
   EXPECT_EQ(recorder.value("vigie_exams_reported_total,origin=other,reading=lyon"), 1);
   EXPECT_TRUE(recorder.has("vigie_reader_busy_seconds_total,centre=lyon"));
   EXPECT_TRUE(recorder.has("vigie_posts_staffed,centre=lyon"));
+}
+
+TEST_F(NodeMetricsTest, AThousandHospitalsThatWaitInTurnLeaveNoSeriesBehind) {
+  const std::size_t before = recorder.cells.size();
+  for (int i = 0; i < 1000; ++i) {
+    const Labels hospital = {{"establishment", std::to_string(i)}};
+    node.room.urgent_undelivered.set({{hospital, 60}});
+    ASSERT_EQ(recorder.cells.size(), before + 1);
+  }
+  EXPECT_EQ(recorder.value("vigie_urgent_report_undelivered_seconds,establishment=999"), 60);
+  node.room.urgent_undelivered.set({});
+  EXPECT_EQ(recorder.cells.size(), before);
 }
 
 TEST(Hl7Reasons, CodesOfTable0357HaveNames) {
