@@ -1,30 +1,71 @@
 #include "nodes/site/readiness.hpp"
 
+#include <nlohmann/json.hpp>
+
+#include "actors/host/host.hpp"
+
 namespace vigie::site {
+namespace {
+
+struct ProblemText {
+  const char* mode;
+  const char* words;
+};
+
+ProblemText problem_text(actors::ServiceProblem problem) {
+  using enum actors::ServiceProblem;
+  switch (problem) {
+    case none:
+      return {"CONNECTED", ""};
+    case no_leader:
+      return {"CUT_OFF", "no leader; waiting for a majority of the centres"};
+    case not_founded:
+      return {"STARTING", "no data yet; waiting for the other centres"};
+    case quarantined:
+      return {"QUARANTINED", "quarantined; see runbook-rejoin.md"};
+    case halted:
+      return {"HALTED", "halted at a log entry; see runbook-apply-halted.md"};
+    case not_committing:
+    case unreachable:
+      break;
+  }
+  return {"CUT_OFF", "its requests are not being committed"};
+}
+
+/// Empty if the node is ready.
+std::string_view unready_reason(const Readiness& node) {
+  if (node.problem == actors::ServiceProblem::halted) return "apply_halted";
+  if (node.is_refused) return "refused_by_peers";
+  return node.intake_open ? actors::problem_name(node.problem) : "disk_full";
+}
+
+}  // namespace
+
+Readiness readiness_of(const actors::Host& host, bool intake_open) {
+  const SiteId leader = host.replica().leader();
+  const Site* relay = leader ? host.directory().site(host.relay_to(leader)) : nullptr;
+  return {host.service_problem(), intake_open, host.is_refused(),
+          relay ? relay->name : std::string{}};
+}
 
 ReadyAnswer readiness(const Readiness& node) {
-  const bool ready = node.has_leader && node.intake_open && !node.is_halted && !node.is_refused;
-  const std::string mode = node.is_halted        ? "HALTED"
-                           : node.is_refused     ? "QUARANTINED"
-                           : node.has_leader     ? "CONNECTED"
-                           : node.is_quarantined ? "QUARANTINED"
-                                                 : "STARTING";
-  const std::string reason = node.is_halted      ? "apply_halted"
-                             : node.is_refused   ? "refused_by_peers"
-                             : !node.intake_open ? "disk_full"
-                                                 : "";
-  return {ready ? 200 : 503, "{\"ready\":" + std::string(ready ? "true" : "false") +
-                                 ",\"mode\":\"" + mode + "\"" +
-                                 (reason.empty() ? "" : ",\"reason\":\"" + reason + "\"") + "}\n"};
+  const bool in_service = node.problem == actors::ServiceProblem::none;
+  const bool is_ready = in_service && node.intake_open;
+  nlohmann::ordered_json body = {{"ready", is_ready}, {"mode", problem_text(node.problem).mode}};
+  if (!is_ready) body["reason"] = unready_reason(node);
+  body["in_service"] = in_service;
+  body["service_problem"] = actors::problem_name(node.problem);
+  body["via"] = node.via;
+  return {is_ready ? 200 : 503,
+          body.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + '\n'};
 }
 
 std::string in_words(const Readiness& node) {
-  if (node.is_halted) return "Halted: applies nothing more";
-  if (node.is_refused) return "Quarantined: the other centres do not listen to it";
-  if (node.is_quarantined && !node.has_leader) return "Quarantined: waits for the other centres";
-  if (!node.has_leader) return "Waits for a majority of the centres";
-  if (!node.intake_open) return "Takes no requests: the disk is full";
-  return "Serves";
+  if (node.problem != actors::ServiceProblem::none) {
+    return std::string("Out of service: ") + problem_text(node.problem).words;
+  }
+  if (!node.intake_open) return "In service, but refusing new requests: the disk is full";
+  return node.via.empty() ? "In service" : "In service, relayed through " + node.via;
 }
 
 }  // namespace vigie::site

@@ -1,27 +1,36 @@
-// What /readyz and systemd are told: is this a node to send people and hospitals to?
+// The answer of /readyz and systemd's status line: should users and hospitals use this centre?
+// It is ready while it is in service (its own proposals commit) and its disk has room for requests.
 #pragma once
 
 #include <string>
 
+#include "actors/host/cluster/service_problem.hpp"
+
+namespace vigie::actors {
+class Host;
+}
+
 namespace vigie::site {
 
+/// The default describes a node whose room does not answer: nothing commits there.
 struct Readiness {
-  bool has_leader = false;
-  bool is_halted = false;  ///< applies nothing more (faults F33)
-  bool is_quarantined = false;
+  actors::ServiceProblem problem = actors::ServiceProblem::not_committing;
   bool intake_open = true;
-  bool is_refused = false;  ///< the others do not listen to it
+  bool is_refused = false;  ///< quarantined by its peers, and not by itself
+  std::string via = {};     ///< the centre that relays its messages to the leader; empty: none
 };
+
+/// On the room's thread.
+Readiness readiness_of(const actors::Host& host, bool intake_open);
 
 struct ReadyAnswer {
   int status = 503;
-  std::string body;  ///< JSON: ready, mode, reason (disk_full, apply_halted,
-                     ///< refused_by_peers)
+  std::string body;  ///< JSON; the keys are in ops/docs/json-keys.md
 };
 
 /// 200, or 503 with the reason.
 ReadyAnswer readiness(const Readiness& node);
-/// The same in a few words, for whoever runs the machine.
+/// The same as one line of text, for `systemctl status`.
 std::string in_words(const Readiness& node);
 
 }  // namespace vigie::site
