@@ -11,6 +11,8 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
+GONE = "marseille: out of service: unreachable"
+
 
 class Look(demo.Case):
     @classmethod
@@ -24,9 +26,9 @@ class Look(demo.Case):
         self.nodes.vigie("status", "--check", code=None)
         said = demo.wait_until("a silent centre", lambda: next(
             (said for said in [self.nodes.vigie("status", "--check", code=None)]
-             if "marseille: UNREACHABLE" in said), None))
-        self.assertEqual([line for line in said.splitlines() if line.startswith("look at: ")],
-                         ["look at: marseille: UNREACHABLE"])
+             if GONE in said), None))
+        self.assertEqual([line for line in said.splitlines() if line.startswith("problem: ")],
+                         ["problem: " + GONE])
         self.nodes.vigie("status", "--check", code=75)
 
     def test_the_doctor_names_what_is_amiss_and_its_page(self) -> None:
@@ -35,9 +37,26 @@ class Look(demo.Case):
             self.assertTrue(any("centre lyon" in what for what in said["fine"]), said)
             return {trouble["what"]: trouble["page"] for trouble in said["troubles"]}
         troubles = demo.wait_until("a silent centre", lambda: next(
-            (seen for seen in [found()] if "marseille: UNREACHABLE" in seen), None))
-        self.assertEqual(troubles["marseille: UNREACHABLE"], "ops/docs/runbook-alerts.md#vigienodedown")
-        self.assertEqual(troubles["no backup was made here yet"], "ops/docs/runbook-backup.md")
+            (seen for seen in [found()] if GONE in seen), None))
+        self.assertEqual(troubles[GONE], "ops/docs/runbook-alerts.md#vigienodedown")
+        self.assertEqual(troubles["this centre has no backup yet"], "ops/docs/runbook-backup.md")
+
+    def test_the_doctor_notices_a_read_only_data_directory_and_a_key_that_is_not_valid(self) -> None:
+        def pages() -> dict[str, str]:
+            said = self.nodes.ask("doctor", self.nodes.settings("marseille"), code=75)
+            return {trouble["page"].removeprefix("ops/docs/"): trouble["what"]
+                    for trouble in said["troubles"]}
+        self.assertFalse({"runbook-keys.md", "runbook-disk-full.md#read-only-data-directory"} & set(pages()))
+        data = self.nodes.path("marseille", "data")
+        self.addCleanup(os.chmod, data, 0o700)
+        os.chmod(data, 0o500)
+        key = self.nodes.path("marseille", "node.key")
+        valid = self.nodes.rows("key", "show", key, config=None)[0]["public"]
+        os.remove(key)
+        self.nodes.vigie("key", "new", key, config=None)
+        found = pages()
+        self.assertIn("read-only", found["runbook-disk-full.md#read-only-data-directory"])
+        self.assertIn(valid, found["runbook-keys.md"])
 
     def test_the_directory_may_be_shown_into_the_file_that_it_is_kept_in(self) -> None:
         kept = pathlib.Path(self.nodes.path("directory.toml"))
@@ -67,7 +86,8 @@ class Look(demo.Case):
 
     def test_a_filter_that_means_nothing_is_refused_with_what_is_allowed(self) -> None:
         for words in (["exams", "redy"], ["exams", "p4", "--json"], ["figures", "nowhere"],
-                      ["roster", "--days", "0"], ["watch", "--count", "-1"], ["incidents", "p1"]):
+                      ["roster", "--days", "0"], ["watch", "--count", "-1"], ["incidents", "p1"],
+                      ["status", "--centre", "paris"], ["incidents", "--centre", "paris"]):
             self.assertEqual(self.nodes.vigie(*words, code=64), "")
         self.nodes.vigie("exams", "in regulation")
         self.assertIn("no exam: X404", self.nodes.vigie("exams", "X404"))

@@ -1,24 +1,30 @@
-// vigie doctor: looks at a centre as a colleague would, and names the page to open.
+// vigie doctor: checks a centre and its federation, and names the runbook for each problem.
 #include <sys/timex.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include <optional>
 
 #include "config/settings/expiries.hpp"
 #include "config/settings/named_files.hpp"
 #include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
+#include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/query/machine_checks.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
+#include "nodes/vigie/query/status_source.hpp"
 
 namespace vigie::cli {
 namespace fs = std::filesystem;
 namespace {
 
 constexpr const char* installed_site = "/etc/vigie/site.toml";
+constexpr const char* installed_manual = "/usr/share/doc/vigie";
 /// Of the data folder's disk; below, new requests are refused soon.
 constexpr std::uintmax_t free_percent_min = 15;
 
@@ -30,7 +36,7 @@ UtcTime utc_of_machine() {
 /// What was looked at: what is well, and what is not.
 struct Findings {
   std::vector<std::string> fine;
-  std::vector<StatusProblem> troubles;
+  std::vector<StatusProblem> troubles, warnings;
 
   void judge(bool is_fine, const std::string& good, StatusProblem bad) {
     is_fine ? fine.push_back(good) : troubles.push_back(std::move(bad));
@@ -42,22 +48,26 @@ void look_at_disk(Findings& out, const settings::SiteSettings& site) {
   const fs::space_info space = fs::space(site.data_dir, error);
   if (error) {
     out.troubles.push_back({site.data_dir.string() + ": " + error.message() +
-                                ". A node that lost its folder begins anew as a learner",
+                                ". A node that has lost its data directory must rejoin",
                             "ops/docs/runbook-rejoin.md"});
+    return;
+  }
+  if (const std::string fault = write_fault(site.data_dir, site.key_file); !fault.empty()) {
+    out.troubles.push_back({fault, "ops/docs/runbook-disk-full.md#read-only-data-directory"});
     return;
   }
   const std::uintmax_t percent = space.capacity == 0 ? 0 : space.available * 100 / space.capacity;
   const std::string words =
       std::to_string(percent) + " % free for " + fs::absolute(site.data_dir).string();
-  out.judge(percent >= free_percent_min, "disk: " + words,
-            {"the disk fills: " + words, "ops/docs/runbook-disk-full.md"});
+  out.judge(percent >= free_percent_min, "disk: writable, " + words,
+            {"the disk is almost full: " + words, "ops/docs/runbook-disk-full.md"});
 }
 
 void look_at_clock(Findings& out) {
   timex clock{};
   const bool is_kept = ::adjtimex(&clock) != TIME_ERROR && (clock.status & STA_UNSYNC) == 0;
-  out.judge(is_kept, "clock: kept by a time server",
-            {"no time server keeps this machine's clock (timedatectl)",
+  out.judge(is_kept, "clock: synchronised with a time server",
+            {"this machine's clock is not synchronised (see timedatectl)",
              "ops/docs/runbook-alerts.md#vigieclockwrong"});
 }
 
@@ -67,7 +77,7 @@ void look_at_backup(Findings& out, const settings::SiteSettings& site) {
   std::int64_t made = 0;
   std::ifstream(site.data_dir.string() + ".backup") >> made;
   const std::int64_t hours = (utc_of_machine().value / 1000 - made) / 3600;
-  const std::string words = made == 0 ? "no backup was made here yet"
+  const std::string words = made == 0 ? "this centre has no backup yet"
                                       : "last backup " + std::to_string(hours) + " hours ago";
   out.judge(made != 0 && hours < hours_max, words, {words, "ops/docs/runbook-backup.md"});
 }
@@ -93,63 +103,107 @@ void look_at_recipients_nearby(Findings& out, const Globals& globals) {
   }
 }
 
-/// What only this machine knows.
-void look_at_machine(Findings& out, const fs::path& file) {
+/// What only this machine knows. @return Its settings, if they can be read.
+std::optional<settings::SiteSettings> look_at_machine(Findings& out, const fs::path& file) {
   const auto site = settings::load_site(file);
   if (!site) {
     out.troubles.push_back({site.error().what, "ops/docs/install.md"});
-    return;
+    return std::nullopt;
   }
   out.fine.push_back("settings: " + file.string() + ", centre " + site->site);
   const std::string fault = settings::file_fault(site->key_file, settings::FileKind::secret);
-  out.judge(fault.empty(), "key: " + site->key_file.string(),
+  out.judge(fault.empty(), "key file: " + site->key_file.string() + " is readable and private",
             {site->key_file.string() + ": " + fault, "ops/docs/install.md"});
   look_at_disk(out, *site);
   const auto ending = settings::expiries(site->feeds, utc_of_machine());
   for (const settings::Expiry& e : ending) {
     out.troubles.push_back({e.words, "ops/docs/runbook-alerts.md#vigiecertificateends"});
   }
-  if (ending.empty()) out.fine.emplace_back("certificates: none ends within 30 days");
+  if (ending.empty()) out.fine.emplace_back("certificates: none expires within 30 days");
   look_at_recipients(out, *site);
   look_at_clock(out);
   look_at_backup(out, *site);
+  return *site;
 }
 
-/// What the centres say of each other. @return the exit code where none says anything.
-int look_at_federation(Findings& out, const Globals& globals) {
+/// Without a centre that has the directory, the client file is the best evidence.
+void look_at_pinned_key(Findings& out, const settings::SiteSettings& site, const Place& place) {
+  const auto own = link::read_public_key_file(site.key_file.string());
+  for (const settings::Centre& centre : place.client.centres) {
+    if (!own || centre.site != site.site || centre.key == *own) continue;
+    out.troubles.push_back({site.key_file.string() + " is not the key that " + place.file.string() +
+                                " has for " + site.site + "; one of them is outdated",
+                            "ops/docs/runbook-keys.md"});
+  }
+}
+
+void look_at_node_key(Findings& out, const settings::SiteSettings& site, const Place& place,
+                      const Welcome& welcome) {
+  const auto is_own = [&](const CentreKeys& centre) { return centre.site == site.site; };
+  if (std::ranges::none_of(welcome.centres, is_own)) return look_at_pinned_key(out, site, place);
+  const auto own = link::read_public_key_file(site.key_file.string());
+  if (!own) return;  // look_at_machine() has reported it
+  const std::string fault = node_key_fault(site.site, *own, welcome.centres);
+  out.judge(fault.empty(), "key: valid in the directory of " + welcome.site_name,
+            {site.key_file.string() + ": " + fault, "ops/docs/runbook-keys.md"});
+}
+
+/// @param site This machine's centre, if it is one. @return 0, or the exit code without service.
+int look_at_federation(Findings& out, const Globals& globals,
+                       const std::optional<settings::SiteSettings>& site) {
   const auto place = open_place(globals);
-  const auto client = place ? connect(globals, *place) : place.error();
-  const auto status = client ? ask(globals, **client, QueryKind::status, {}) : client.error();
-  if (!status) {
-    const bool is_silent = static_cast<bool>(place);
-    out.troubles.push_back(
-        {"the centres were not asked: " + status.error().what,
-         is_silent ? "ops/docs/runbook-alerts.md#vigienodedown" : "ops/docs/install.md"});
-    return is_silent ? unavailable : configuration;
+  if (!place) {
+    out.troubles.push_back({"cannot ask the centres: " + place.error().what,
+                            "ops/docs/runbook-alerts.md#first-steps"});
+    return configuration;
   }
-  auto seen = troubles(*status);
-  if (seen.empty()) {
-    out.fine.push_back("centres: all of " + std::to_string((*status)["sites"].size()) +
-                       " agree, as " + status->value("served_by", "") + " sees it");
+  const auto source = ask_status(globals, *place, {});
+  if (!source) {
+    out.troubles.push_back({"cannot ask the centres: " + source.error().what,
+                            "ops/docs/runbook-alerts.md#vigienodedown"});
+    if (site) look_at_pinned_key(out, *site, *place);
+    return unavailable;
   }
+  const Json& status = source->json;
+  const std::string served_by = status.value("served_by", "");
+  if (site) look_at_node_key(out, *site, *place, source->client->welcome());
+  const Json rows = status.value("sites", Json::array());
+  const auto is_out = [](const Json& row) { return !service_problem(row).empty(); };
+  if (is_in_service(status) && std::none_of(rows.begin(), rows.end(), is_out)) {
+    out.fine.push_back("centres: " + std::to_string(rows.size()) + " of " +
+                       std::to_string(rows.size()) + " in service, according to " + served_by);
+  }
+  const auto seen = troubles(status);
   out.troubles.insert(out.troubles.end(), seen.begin(), seen.end());
-  return status->value("has_leader", false) ? int{Exit::ok} : int{unavailable};
+  out.warnings = warnings(status);
+  return is_in_service(status) ? int{Exit::ok} : int{unavailable};
+}
+
+/// Appends `problems` to `text`, each with the path of its page. @return The same as JSON.
+Json list_problems(const std::vector<StatusProblem>& problems, const char* label,
+                   std::string& text) {
+  const fs::path manual = fs::exists(installed_manual) ? installed_manual : "";
+  Json rows = Json::array();
+  for (const auto& [what, page] : problems) {
+    rows.push_back({{"what", what}, {"page", page}});
+    text += label + what + "\n         see " + (manual / page).string() + '\n';
+  }
+  return rows;
 }
 
 int examine(const Globals& globals, std::string file) {
   Findings out;
   if (file.empty() && fs::exists(installed_site)) file = installed_site;
-  file.empty() ? look_at_recipients_nearby(out, globals) : look_at_machine(out, file);
-  const int code = look_at_federation(out, globals);
-  Json troubles = Json::array();
+  if (file.empty()) look_at_recipients_nearby(out, globals);
+  const int code =
+      look_at_federation(out, globals, file.empty() ? std::nullopt : look_at_machine(out, file));
   std::string text;
   for (const std::string& what : out.fine) text += "ok       " + what + '\n';
-  for (const auto& [what, page] : out.troubles) {
-    troubles.push_back({{"what", what}, {"page", page}});
-    text += "look at  " + what + "\n         " + page + '\n';
-  }
+  Json answer = {{"ok", out.troubles.empty()}, {"fine", out.fine}};
+  answer["troubles"] = list_problems(out.troubles, "problem  ", text);
+  answer["warnings"] = list_problems(out.warnings, "warning  ", text);
   text.pop_back();
-  tell(globals, {{"ok", out.troubles.empty()}, {"fine", out.fine}, {"troubles", troubles}}, text);
+  tell(globals, answer, text);
   return code != Exit::ok || out.troubles.empty() ? code : int{try_again};
 }
 
@@ -159,14 +213,13 @@ void add_doctor(CLI::App& app, Globals& globals, int& code) {
   auto file = std::make_shared<std::string>();
   auto* verb = app.add_subcommand(
       "doctor",
-      "look at a centre and at its federation: what is wrong, and which page to open\nOn the "
-      "centre's machine also its settings, key, disk, clock, certificates and recipients. Changes "
-      "nothing. "
-      "Exit 0: all is well; 75: something is to be looked at; 69: no service.");
+      "check the federation, and name the runbook for each problem\nOn a centre's machine, also "
+      "checks its settings, key, data directory, clock, certificates, recipients and backup. "
+      "Changes nothing. Exits 0 if healthy, 75 if there is a problem, 69 without service.");
   verb->fallthrough();
   verb->add_option(
       "SITE.toml", *file,
-      std::string("the node's settings (default: ") + installed_site + ", where it exists)");
+      std::string("the node's settings (default: ") + installed_site + ", if it exists)");
   verb->callback([&globals, &code, file] { code = examine(globals, *file); });
 }
 

@@ -24,7 +24,7 @@ std::string area_in(const Directory& directory, const std::string& typed) {
 int no_such_area(const Directory& directory, const std::string& typed) {
   std::string all;
   for (const Area& area : directory.areas) all += (all.empty() ? "" : ", ") + area.name;
-  complain({Errc::bad_value, '"' + typed + "\" is no area; there are: " + all});
+  complain({Errc::bad_value, '"' + typed + "\" is not an area; the areas are: " + all});
   return Exit::usage;
 }
 
@@ -59,12 +59,12 @@ int figures(const Globals& globals, const FiguresWish& options) {
 void add_figures(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "figures",
-      "counts of an area's exams by urgency, for its health agency\nOf the exams that are in the "
-      "room; counts below five are told as \"<5\". An agency sees its own area.");
+      "count an area's exams by urgency, for its health agency\nCovers the exams in the waiting "
+      "room. Counts from 1 to 4 are shown as \"<5\". An agency sees only its own area.");
   auto options = std::make_shared<FiguresWish>();
-  verb->add_option("AREA", options->area, "its name or id (default: all areas)");
+  verb->add_option("AREA", options->area, "name or id of the area (default: all areas)");
   verb->add_option("--person", options->who,
-                   "as whom: id or name (default: the client file's own)");
+                   "act as this person: id or name (default: the client file's owner)");
   verb->callback([&, options] { code = figures(globals, *options); });
 }
 

@@ -4,93 +4,80 @@
 #include <nlohmann/json.hpp>
 
 #include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/query/incident_text.hpp"
+#include "nodes/vigie/query/status_problems.hpp"
+#include "nodes/vigie/query/status_source.hpp"
 
 namespace vigie::cli {
 namespace {
 
-std::string delivery_line(const Json& r) {
-  const std::string detail = field(r, "detail");
-  return "delivery " + field(r, "exam") + ' ' + field(r, "urgency") + ' ' +
-         field(r, "establishment") + ": version " + field(r, "version") + " to " +
-         field(r, "recipient") + ", " + field(r, "state") + " since " + clock(r, "since") +
-         ", by " + field(r, "owner") + (detail.empty() ? "" : ": ") + detail;
-}
+struct IncidentsOptions {
+  std::string who, centre;
+};
 
-std::string late_line(const Json& r) {
-  const bool is_untouched = field(r, "state") == "REQUESTED";
-  return "LATE " + field(r, "exam") + ' ' + field(r, "urgency") + ' ' + field(r, "establishment") +
-         ": " + field(r, "state") + (is_untouched ? ", untouched since " : ", was due at ") +
-         clock(r, "since");
-}
-
-std::string parked_line(const Json& r) {
-  return "report without its exam: " + field(r, "exam") + ", by " + field(r, "author") + ' ' +
-         clock(r, "at");
-}
-
-std::string kept_line(const Json& r) {
-  const std::string urgency = field(r, "urgency");
-  const bool is_urgent = urgency == "p0" || urgency == "p1";
-  return "report " + field(r, "exam") + ' ' + urgency + ' ' + field(r, "establishment") + ", by " +
-         field(r, "author") + ": kept here since " + clock(r, "since") +
-         ", its hospital has nothing" + (is_urgent ? "; phone it" : "");
-}
-
-std::string images_line(const Json& r) {
-  return "images " + field(r, "exam") + ' ' + field(r, "establishment") + ": " + field(r, "state") +
-         " since " + clock(r, "since");
-}
-
-std::string task_line(const Json& r) {
-  return "to do " + field(r, "exam") + ": " + field(r, "task") + " until " + clock(r, "due_at") +
-         (r.value("overdue", false) ? ", OVERDUE" : "");
-}
-
-/// Empty: it works as it should.
-std::string centre_line(const Json& r) {
-  std::string troubles;
-  const auto add = [&](const std::string& what) {
-    troubles += (troubles.empty() ? "" : ", ") + what;
-  };
-  if (!r.value("reachable", true)) add("out of reach");
-  if (r.value("draining", false)) add("draining");
-  if (r.value("degraded", false)) add("works degraded");
-  if (r.value("closed_posts", 0) > 0) add("posts closed: " + field(r, "closed_posts"));
-  return troubles.empty() ? troubles : "centre " + field(r, "site") + ": " + troubles;
-}
-
-int incidents(const Globals& globals, const std::string& who) {
-  const auto got = look(globals, who, QueryKind::incidents, {});
-  if (!got) return complain(got.error());
-  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
-  constexpr std::pair<const char*, std::string (*)(const Json&)> kinds[] = {
-      {"late", late_line},     {"parked", parked_line}, {"deliveries", delivery_line},
-      {"kept", kept_line},     {"images", images_line}, {"tasks", task_line},
-      {"centres", centre_line}};
-  bool none = true;
-  for (const auto& [key, line_of] : kinds) {
-    for (const Json& row : got->value(key, Json::array())) {
-      const std::string line = line_of(row);
-      if (line.empty()) continue;
-      none = false;
-      std::cout << line << '\n';
+/// Reports signed at a centre that is out of service are known only there, so those centres are
+/// asked too.
+void add_stored_reports(const Globals& globals, const Place& place, const Json& status,
+                        Json& incidents) {
+  std::vector<std::string> centres;
+  for (const Json& row : status.value("sites", Json::array())) {
+    const bool may_store = !is_in_service(status) || !service_problem(row).empty();
+    if (may_store && field(row, "site") != field(status, "served_by")) {
+      centres.push_back(field(row, "site"));
     }
   }
-  if (none) std::cout << "no incident\n";
-  if (!got->value("complete", true)) std::cout << "and more: 1,000 of a kind are shown\n";
+  for (const CentreReply& reply : ask_each(globals, place, centres, QueryKind::incidents)) {
+    for (Json row : reply.json.value("kept", Json::array())) {
+      row["site"] = reply.client->welcome().site_name;
+      incidents["kept"].push_back(std::move(row));
+    }
+  }
+}
+
+Result<Json> ask_for_incidents(const Globals& globals, const IncidentsOptions& options) {
+  const auto place = options.who.empty() ? open_place(globals) : place_of(globals, options.who);
+  if (!place) return place.error();
+  const auto source = ask_status(globals, *place, options.centre);
+  if (!source) return source.error();
+  auto got = ask(globals, *source->client, QueryKind::incidents, {});
+  if (!got) return got;
+  Json& incidents = *got;
+  incidents["served_by"] = field(source->json, "served_by");
+  incidents["in_service"] = is_in_service(source->json);
+  for (Json& row : incidents["kept"]) row["site"] = field(source->json, "served_by");
+  if (options.centre.empty()) add_stored_reports(globals, *place, source->json, incidents);
+  return got;
+}
+
+int incidents(const Globals& globals, const IncidentsOptions& options) {
+  const auto got = ask_for_incidents(globals, options);
+  if (!got && got.error().code == Errc::bad_value) return complain(got.error()), Exit::usage;
+  if (!got) return complain(got.error());
+  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
+  std::vector<std::string> lines = incident_lines(*got);
+  if (!got->value("complete", true)) lines.emplace_back("LIST CUT: at most 1,000 of each kind");
+  if (!got->value("in_service", true)) {
+    lines.push_back("NO SERVICE at " + field(*got, "served_by") + ": this list may be outdated");
+  }
+  if (lines.empty()) lines.emplace_back("no incident");
+  for (const std::string& line : lines) std::cout << line << '\n';
   return Exit::ok;
 }
 
 }  // namespace
 
 void add_incidents(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand("incidents",
-                                  "what support has to look after\nA line for each: exams past "
-                                  "their deadline, reports that do not arrive, images that do "
-                                  "not, support's tasks, centres in trouble. Nothing clinical.");
-  auto who = std::make_shared<std::string>();
-  verb->add_option("--person", *who, "as whom: id or name (default: the client file's own)");
-  verb->callback([&, who] { code = incidents(globals, *who); });
+  auto* verb = app.add_subcommand(
+      "incidents",
+      "list current incidents, undelivered urgent reports first\nOne line each for undelivered "
+      "reports, centres that are out of service, overdue exams, missing images and open tasks. It "
+      "shows no clinical data.");
+  auto options = std::make_shared<IncidentsOptions>();
+  verb->add_option("--person", options->who,
+                   "act as this person: id or name (default: the client file's owner)");
+  verb->add_option("--centre", options->centre,
+                   "ask only this centre (default: the first that is in service)");
+  verb->callback([&, options] { code = incidents(globals, *options); });
 }
 
 }  // namespace vigie::cli

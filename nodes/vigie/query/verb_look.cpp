@@ -8,66 +8,21 @@
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
+#include "nodes/vigie/query/status_source.hpp"
+#include "nodes/vigie/query/status_text.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 
 namespace vigie::cli {
 namespace {
 
-std::string by_urgency(const Json& row, const char* key, int divisor) {
-  std::string all;
-  const auto at = row.find(key);
-  for (const char* u : {"p0", "p1", "p2", "p3"}) {
-    const auto value = at == row.end() ? 0 : at->value(u, std::int64_t{0});
-    all += (all.empty() ? "" : "/") + std::to_string(value / divisor);
-  }
-  return all;
-}
+struct StatusOptions {
+  bool check = false, check_exams = false, wide = false;
+  std::string centre;
+};
 
-/// "3 (oldest 125 s)"
-std::string undelivered(const Json& row) {
-  const std::int64_t oldest = row.value("oldest_undelivered_ms", std::int64_t{0}) / 1000;
-  const std::string count = field(row, "undelivered");
-  return oldest == 0 ? count : count + " (oldest " + std::to_string(oldest) + " s)";
-}
-
-/// Whose last key ends soon, or how many's. Nothing is amiss yet, so --check passes it over.
-std::string ending_keys(const Json& status) {
-  const Json keys = status.value("keys_ending", Json::array());
-  const auto end_of = [](const Json& key) { return key.value("until_ms", std::int64_t{0}); };
-  Json first;
-  for (const Json& key : keys) {
-    if (first.is_null() || end_of(key) < end_of(first)) first = key;
-  }
-  if (first.is_null()) return {};
-  const std::string others =
-      keys.size() > 1 ? " (and others: " + std::to_string(keys.size() - 1) + ')' : "";
-  return "key " + field(first, "id") + " of " + field(first, "person") + " ends " +
-         moment_text(UtcTime{end_of(first)}) + others + ": vigie key confirm\n";
-}
-
-/// Who has the duty of the federation.
-std::string duty_line(const Json& duty) {
-  const std::string head = field(duty, "head"), deputy = field(duty, "deputy");
-  if (head.empty()) return "nobody has the duty: vigie duty";
-  std::string line =
-      "duty " + field(duty, "number") + ": " + head + " since " + field(duty, "since");
-  if (!deputy.empty()) line += ", deputy " + deputy;
-  if (!field(duty, "offered_to").empty()) line += ", offered to " + field(duty, "offered_to");
-  if (!field(duty, "lost_since").empty())
-    line += ", out of reach since " + field(duty, "lost_since");
-  return with_local_times(std::move(line));
-}
-
-/// 0: all is well. 75: some centre is missing or behind. 69: no leader, so no service.
-int judge(const Json& status) {
-  if (!status.value("has_leader", false)) return unavailable;
-  return troubles(status).empty() ? int{Exit::ok} : int{try_again};
-}
-
-/// Those past their deadline, and requests that no regulator has looked at in time. @return 75:
-/// some.
-int check_exams(const Globals& globals) {
-  const auto got = look(globals, {}, QueryKind::exams, "late");
+/// Prints the overdue exams and the requests that no regulator claimed in time. @return 75 if any.
+int check_exams(const Globals& globals, client::Client& client) {
+  const auto got = ask(globals, client, QueryKind::exams, "late");
   if (!got) return complain(got.error()), unavailable;
   std::ostream& out = globals.json ? std::cerr : std::cout;  // the status is one JSON object
   for (const Json& row : (*got)["exams"]) {
@@ -78,37 +33,20 @@ int check_exams(const Globals& globals) {
   return (*got)["exams"].empty() ? int{Exit::ok} : int{try_again};
 }
 
-int status(const Globals& globals, bool check) {
-  const auto got = look(globals, {}, QueryKind::status, {});
+int status(const Globals& globals, const StatusOptions& options) {
+  const bool check = options.check || options.check_exams;
+  const auto place = open_place(globals);
+  const auto got = place ? ask_status(globals, *place, options.centre) : place.error();
   if (!got) {
     const int code = complain(got.error());
+    if (got.error().code == Errc::bad_value) return Exit::usage;
     return check ? unavailable : code;
   }
-  if (globals.json) {
-    std::cout << got->dump(2) << '\n';
-  } else {
-    std::vector<std::vector<std::string>> rows = {
-        {"SITE", "MODE", "RAFT", "MEMBER", "TERM", "COMMIT", "APPLIED", "DIGEST", "LAG",
-         "CONTACT ms", "READERS", "WAITING p0/1/2/3", "OLDEST s", "UNTOUCHED s", "LOCAL",
-         "UNDELIVERED", "ARCHIVE", "VERSION"}};
-    for (const Json& r : (*got)["sites"]) {
-      rows.push_back(
-          {field(r, "site"), field(r, "mode"), field(r, "raft"), field(r, "member"),
-           field(r, "term"), field(r, "commit_index"), field(r, "applied_index"),
-           field(r, "digest").substr(0, 8), field(r, "lag"), field(r, "last_contact_ms"),
-           field(r, "readers"), by_urgency(r, "waiting", 1), by_urgency(r, "oldest_wait_ms", 1000),
-           by_urgency(r, "oldest_request_ms", 1000), field(r, "local_unreplicated"), undelivered(r),
-           r.value("archive_complete", true) ? "complete" : "fetching", field(r, "version")});
-    }
-    print_table(rows);
-    std::cout << "seen by " << field(*got, "served_by") << " at index " << field(*got, "as_of")
-              << '\n';
-    std::cout << duty_line(got->value("duty", Json::object())) << '\n' << ending_keys(*got);
-    for (const StatusProblem& trouble : troubles(*got)) {
-      std::cout << "look at: " << trouble.what << '\n';
-    }
-  }
-  return check ? judge(*got) : Exit::ok;
+  std::cout << (globals.json ? got->json.dump(2) + '\n' : status_text(got->json, options.wide));
+  if (!check) return Exit::ok;
+  const int code = health_code(got->json);
+  if (!options.check_exams || code == unavailable) return code;
+  return std::max(code, check_exams(globals, *got->client));
 }
 
 /// The filter that a node knows by another writing: a state, an urgency, a hospital. Empty: none.
@@ -140,8 +78,8 @@ Error no_filter(const std::string& typed) {
   for (int state = 1; state < exam_state_count; ++state) {
     states += ", " + std::string(name_of(static_cast<ExamState>(state)));
   }
-  return {Errc::bad_value, '"' + typed + "\" is no filter: open, tasks, p0 to p3" + states +
-                               ", a hospital's name, an exam's or an order's number"};
+  return {Errc::bad_value, '"' + typed + "\" is not a filter; use open, late, tasks, p0 to p3" +
+                               states + ", a hospital's name, an exam number or an order number"};
 }
 
 Result<Json> ask_for_exams(const Globals& globals, const std::string& typed) {
@@ -165,7 +103,7 @@ int exams(const Globals& globals, const std::string& filter) {
   if (!got) return complain(got.error());
   if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
   std::vector<std::vector<std::string>> rows = {
-      {"EXAM", "URG", "STATE", "MOD", "SIDE", "HOSPITAL", "ORDER", "DOOR", "READ AT", "READER",
+      {"EXAM", "URG", "STATE", "MOD", "SIDE", "HOSPITAL", "ORDER", "SENT TO", "READ AT", "READER",
        "RECEIVED (" + zone_text(utc_now()) + ')', "READY", "DEADLINE", "FLAGS"}};
   for (const Json& r : most_urgent_first(*got)) {
     std::string flags;
@@ -181,7 +119,7 @@ int exams(const Globals& globals, const std::string& filter) {
     const std::string note = cut_list_note(*got, Language::english);
     if (!note.empty()) std::cout << note << "; name a filter to see the others\n";
   } else {
-    std::cout << (filter == "tasks" ? "nothing to do"
+    std::cout << (filter == "tasks" ? "no open task"
                   : filter.empty()  ? "no exam"
                                     : "no exam: " + filter)
               << '\n';
@@ -230,22 +168,22 @@ int why(const Globals& globals, const std::string& id) {
 }  // namespace
 
 void add_look(CLI::App& app, Globals& globals, int& code) {
-  auto* state = app.add_subcommand("status",
-                                   "how each centre is, who has the duty, what to look at\nA row "
-                                   "for each centre, as one node sees them.");
-  auto check = std::make_shared<bool>(false);
-  state->add_flag("--check", *check,
-                  "exit 0: well; 75: degraded (a centre missing, degraded, with closed posts or a "
-                  "full disk, closed exams being fetched, a report undelivered); 69: no service");
-  auto exams_too = std::make_shared<bool>(false);
+  auto* state = app.add_subcommand(
+      "status",
+      "show which centres are in service, the duty head and any problems\nA centre is in service "
+      "while its own requests are committed. The answer comes from the first centre of the client "
+      "file that is in service.");
+  auto options = std::make_shared<StatusOptions>();
+  state->add_flag("--check", options->check,
+                  "exit 0 if healthy, 75 if a problem is listed (for example a centre out of "
+                  "service, a full disk or an undelivered report), 69 without service");
   state->add_flag(
-      "--check-exams", *exams_too,
-      "as --check, and 75 too when an exam is past its deadline or a request untouched for "
-      "as long as its report may take; each is printed");
-  state->callback([&, check, exams_too] {
-    code = status(globals, *check || *exams_too);
-    if (*exams_too && code != unavailable) code = std::max(code, check_exams(globals));
-  });
+      "--check-exams", options->check_exams,
+      "like --check; also list overdue exams and requests, and exit 75 if there is one");
+  state->add_flag("--wide", options->wide,
+                  "add the log indexes, digest, queues, deliveries and release of each centre");
+  state->add_option("--centre", options->centre, "ask only this centre, even if out of service");
+  state->callback([&, options] { code = status(globals, *options); });
 
   auto argument = std::make_shared<std::string>();
   auto* list = app.add_subcommand(
@@ -254,23 +192,21 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
       "1,000 rows are shown; the last line says when there are more.");
   list->add_option(
       "FILTER", *argument,
-      "a state (READY, READING...), p0 to p3, tasks, open (without a report), late (and "
-      "due), left (yours, lost with a console), a "
-      "hospital, an exam's or an order's number");
+      "a state (READY, READING...), p0 to p3, tasks, open (no report yet), late (overdue), left "
+      "(yours, unsigned when your console closed), a hospital, an exam number or an order number");
   list->callback([&, argument] { code = exams(globals, *argument); });
 
-  auto* one = app.add_subcommand(
-      "exam", "all of one exam: what is to be done about it, its timeline, its reports");
+  auto* one = app.add_subcommand("exam", "show one exam with its tasks, timeline and reports");
   one->add_option("ID", *argument,
-                  "its number (MRS-7K2Q, mrs7k2q, or the id that events carry), or its order's")
+                  "exam number (MRS-7K2Q or mrs7k2q), exam id as in events, or order number")
       ->required();
   one->callback([&, argument] { code = exam(globals, *argument); });
 
   auto* reason =
       app.add_subcommand("why",
-                         "why an exam went where it went, or what it waits for\nThe decision, its "
-                         "candidates, and what removed each other reader at a desk; of an exam "
-                         "that waits, what keeps each reader from it now.");
+                         "explain an exam's assignment, or why it is waiting\nShows the decision, "
+                         "the candidates' scores and why other logged-in readers were excluded. "
+                         "For a waiting exam, shows what excludes each reader now.");
   reason->add_option("ID", *argument, "as for `vigie exam`")->required();
   reason->callback([&, argument] { code = why(globals, *argument); });
 }

@@ -23,12 +23,12 @@ int roster(const Globals& globals, const std::string& who, unsigned days) {
   }
   if (rows.size() > 1) print_table(rows);
   for (const Json& r : got->value("understaffed", Json::array())) {
-    std::cout << "look at: " << field(r, "agreement") << " asks for " << field(r, "readers_min")
-              << " readers, on the roster: " << field(r, "readers") << '\n';
+    std::cout << "problem: " << field(r, "agreement") << " requires " << field(r, "readers_min")
+              << " readers; the roster has " << field(r, "readers") << '\n';
   }
   std::cout << (got->value("binds", false)
-                    ? "now: who is not on it is offered nothing"
-                    : "now: nobody is on the roster, whoever sits down is offered exams")
+                    ? "the roster applies now: only readers on it are offered exams"
+                    : "the roster is empty now: every logged-in reader is offered exams")
             << '\n';
   return Exit::ok;
 }
@@ -38,12 +38,13 @@ int roster(const Globals& globals, const std::string& who, unsigned days) {
 void add_roster(CLI::App& app, Globals& globals, int& code) {
   auto* verb =
       app.add_subcommand("roster",
-                         "who is on guard when, and who did not come\nA row for each shift that is "
-                         "under way or begins soon. `vigie duty` and `vigie lead` change them.");
+                         "show the readers' shifts and absences\nOne row for each current or "
+                         "upcoming shift. Change shifts with `vigie duty` or `vigie lead`.");
   auto who = std::make_shared<std::string>();
-  verb->add_option("--person", *who, "as whom: id or name (default: the client file's own)");
+  verb->add_option("--person", *who,
+                   "act as this person: id or name (default: the client file's owner)");
   auto days = std::make_shared<unsigned>(1);
-  verb->add_option("--days", *days, "those that begin within so many days (default: 1)")
+  verb->add_option("--days", *days, "include shifts that start within this many days (default: 1)")
       ->check(CLI::Range(1, 366));
   verb->callback([&, who, days] { code = roster(globals, *who, *days); });
 }

@@ -44,7 +44,7 @@ int watch(const Globals& globals, std::uint64_t from, int count_max) {
   if (!client) return complain(client.error());
   catch_signals();
   if (const LogIndex here = (*client)->welcome().applied; from > here.value) {
-    std::cerr << "vigie: --from " << from << " has not come yet: " << (*client)->welcome().site_name
+    std::cerr << "vigie: --from " << from << " is in the future: " << (*client)->welcome().site_name
               << " is at index " << here.value << '\n';
   }
   int told = 0;
@@ -60,13 +60,14 @@ int watch(const Globals& globals, std::uint64_t from, int count_max) {
     const bool of_ours = complaint.what == "subscribe" && complaint.code == Errc::unauthorised;
     if (of_ours)
       refused = Error{complaint.code,
-                      "the event stream shows requests; this role has vigie incidents or figures"};
+                      "this role may not watch events, which contain clinical data; use `vigie "
+                      "incidents` or `vigie figures`"};
   };
   (*client)->subscribe(
       Desk::all, LogIndex{from}, [&](bool gap, LogIndex cursor, const std::vector<Event>& events) {
         if (gap && !std::exchange(is_begin, false)) {
           tell(globals, {{"event", "Gap"}, {"index", cursor.value}},
-               "events before index " + std::to_string(cursor.value) + " are not kept any more");
+               "events before index " + std::to_string(cursor.value) + " are no longer retained");
         }
         if (gap) return;  // what is open, and no event
         for (const Event& event : events) {
@@ -86,13 +87,13 @@ int watch(const Globals& globals, std::uint64_t from, int count_max) {
 }  // namespace
 
 void add_watch(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand(
-      "watch",
-      "print every event as it is applied, a line each\nThrough failovers, until interrupted.");
+  auto* verb = app.add_subcommand("watch",
+                                  "print each event as it is applied\nOne line per event. "
+                                  "Continues through failovers until interrupted.");
   auto from = std::make_shared<std::uint64_t>(0);
   auto count = std::make_shared<int>(0);
   verb->add_option("--from", *from, "events after this log index (default: from now on)");
-  verb->add_option("--count", *count, "stop after so many events")->check(CLI::Range(0, INT_MAX));
+  verb->add_option("--count", *count, "stop after this many events")->check(CLI::Range(0, INT_MAX));
   verb->callback([&, from, count] { code = watch(globals, *from, *count); });
 }
 

@@ -1,50 +1,150 @@
-// What somebody has to look at, and the page that says how.
+// How `status`, `doctor` and `incidents` interpret and print a node's replies.
 #include "nodes/vigie/query/status_problems.hpp"
 
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "nodes/vigie/query/incident_text.hpp"
+#include "nodes/vigie/query/status_text.hpp"
 
 namespace vigie::cli {
 namespace {
 
-/// Two centres that are well.
-Json status() {
-  const auto row = [](const char* site) {
-    return Json{{"site", site}, {"mode", "CONNECTED"}, {"clock_ahead_ms", 20}};
-  };
-  return {{"has_leader", true}, {"sites", {row("lyon"), row("nice")}}};
+Json healthy(const std::vector<std::string>& centres = {"lyon", "nice", "pau"}) {
+  Json status = Json::parse(R"({"served_by": "lyon", "has_leader": true, "in_service": true})");
+  for (const std::string& centre : centres) {
+    Json row = Json::parse(R"({"mode": "CONNECTED", "in_service": true, "service_problem": "",
+        "via": "", "clock_ahead_ms": 20, "raft": "follower", "member": "voter", "lag": 0})");
+    row["site"] = centre;
+    status["sites"].push_back(row);
+  }
+  return status;
 }
 
-/// With `value` for the first centre: "WHAT -> PAGE".
-std::string told(const char* key, const Json& value) {
-  Json changed = status();
-  changed["sites"][0][key] = value;
+std::string listed(const std::vector<StatusProblem>& problems) {
   std::string all;
-  for (const StatusProblem& t : troubles(changed)) all += t.what + " -> " + t.page;
+  for (const StatusProblem& one : problems) all += one.what + " -> " + one.page;
   return all;
 }
 
-TEST(Troubles, OfAFederationThatIsWellThereAreNone) { EXPECT_TRUE(troubles(status()).empty()); }
-
-TEST(Troubles, EachNamesTheCentreAndItsPage) {
-  EXPECT_EQ(told("mode", "QUARANTINED"), "lyon: QUARANTINED -> ops/docs/runbook-rejoin.md");
-  EXPECT_EQ(told("mode", "UNREACHABLE"),
-            "lyon: UNREACHABLE -> ops/docs/runbook-alerts.md#vigienodedown");
-  EXPECT_EQ(told("intake_stopped", true),
-            "lyon: disk full, takes no requests -> ops/docs/runbook-disk-full.md");
-  EXPECT_EQ(told("undelivered", 2),
-            "lyon: reports not delivered: 2 -> ops/docs/runbook-alerts.md#vigiereportundelivered");
-  EXPECT_EQ(told("clock_ahead_ms", -700),
-            "lyon: its clock is 700 ms behind -> ops/docs/runbook-alerts.md#vigieclockwrong");
+/// With `value` for the second centre: "WHAT -> PAGE".
+std::string problem_with(const char* key, const Json& value) {
+  Json changed = healthy();
+  changed["sites"][1][key] = value;
+  EXPECT_EQ(health_code(changed), 75);
+  return listed(troubles(changed));
 }
 
-TEST(Troubles, WithoutALeaderNothingElseComesFirst) {
-  Json lost = status();
-  lost["has_leader"] = false;
-  lost["sites"][1]["mode"] = "UNREACHABLE";
-  ASSERT_EQ(troubles(lost).size(), 2u);
-  EXPECT_EQ(troubles(lost).front().page, "ops/docs/runbook-alerts.md#vigienoleader");
+TEST(StatusProblems, AHealthyFederationHasNone) {
+  EXPECT_EQ(listed(troubles(healthy())) + listed(warnings(healthy())), "");
+  EXPECT_EQ(health_code(healthy()), 0);
+}
+
+TEST(StatusProblems, EachNamesTheCentreAndItsPage) {
+  EXPECT_EQ(problem_with("service_problem", "quarantined"),
+            "nice: out of service: quarantined -> ops/docs/runbook-rejoin.md");
+  EXPECT_EQ(problem_with("service_problem", "unreachable"),
+            "nice: out of service: unreachable -> ops/docs/runbook-alerts.md#vigienodedown");
+  EXPECT_EQ(problem_with("service_problem", "of_a_newer_release"),
+            "nice: out of service: of_a_newer_release -> ops/docs/runbook-alerts.md#vigiecutoff");
+  EXPECT_EQ(problem_with("intake_stopped", true),
+            "nice: disk full: it refuses new requests -> ops/docs/runbook-disk-full.md");
+  EXPECT_EQ(problem_with("undelivered", 2),
+            "nice: undelivered reports: 2 -> ops/docs/runbook-alerts.md#vigiereportundelivered");
+}
+
+TEST(StatusProblems, ALeaderIsNotEnoughForService) {
+  Json wiped = healthy();
+  wiped["in_service"] = false;
+  wiped["sites"][0]["service_problem"] = "not_founded";
+  EXPECT_EQ(health_code(wiped), 69);
+  EXPECT_EQ(troubles(wiped).front().page, "ops/docs/runbook-alerts.md#vigienoleader");
+  EXPECT_EQ(status_text(wiped, false).find(" yes "), std::string::npos);
+}
+
+TEST(StatusProblems, ARelayedCentreIsOnlyAWarning) {
+  Json status = healthy();
+  status["sites"][1]["via"] = "pau";
+  EXPECT_EQ(health_code(status), 0);
+  EXPECT_NE(listed(warnings(status)).find("nice: relayed through pau"), std::string::npos);
+}
+
+TEST(StatusProblems, TheReplyOfAnOlderReleaseIsJudgedByLeaderAndModes) {
+  Json old = healthy();
+  old.erase("in_service");
+  for (Json& row : old["sites"]) {
+    for (const char* key : {"in_service", "service_problem", "via"}) row.erase(key);
+  }
+  EXPECT_EQ(health_code(old), 0);
+  EXPECT_NE(listed(warnings(old)).find("older release"), std::string::npos);
+  old["sites"][1]["mode"] = "UNREACHABLE";
+  EXPECT_EQ(health_code(old), 75);
+  old["has_leader"] = false;
+  EXPECT_EQ(health_code(old), 69);
+}
+
+TEST(StatusProblems, TheSameClockIsBlamedWhicheverCentreAnswers) {
+  for (const std::int64_t error : {(24_h * 400).value, std::int64_t{-700}}) {
+    for (std::size_t answering = 0; answering < 3; ++answering) {
+      Json status = healthy();
+      for (std::size_t i = 0; i < 3; ++i) {
+        status["sites"][i]["clock_ahead_ms"] = (i == 0 ? error : 0) - (answering == 0 ? error : 0);
+      }
+      ASSERT_EQ(troubles(status).size(), 1u);
+      EXPECT_EQ(troubles(status)[0].what,
+                error > 0 ? "lyon: its clock is 400 days ahead of the other centres"
+                          : "lyon: its clock is 700 ms behind the other centres");
+    }
+  }
+}
+
+TEST(StatusProblems, OfTwoClocksNeitherIsBlamed) {
+  Json status = healthy({"lyon", "nice"});
+  status["sites"][1]["clock_ahead_ms"] = 5020;
+  ASSERT_EQ(troubles(status).size(), 1u);
+  EXPECT_EQ(troubles(status)[0].what, "the clocks of lyon and nice differ by 5 s; check both");
+}
+
+TEST(StatusText, NineCentresInTroubleFitTheScreen) {
+  for (const std::size_t name_length : {4u, 16u, 60u}) {
+    std::vector<std::string> centres;
+    for (char c = 'a'; c < 'j'; ++c) centres.emplace_back(name_length, c);
+    Json status = healthy(centres);
+    for (Json& row : status["sites"]) {
+      row.update(Json::parse(R"json({"mode": "QUARANTINED", "service_problem": "quarantined",
+          "quarantine": "the federation was recovered without this centre, and its data is older",
+          "raft": "pre_candidate", "member": "learner", "lag": 12345678, "readers": 100,
+          "last_contact_ms": 9999999999, "version": "0.1.0+abcdef0"})json"));
+    }
+    status["sites"][0]["version"] = "0.1.0+1234567";
+    const std::string text = status_text(status, false);
+    std::istringstream lines(text);
+    for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100u) << line;
+    EXPECT_EQ(text.find("READERS") != std::string::npos, name_length <= 16) << text;
+    EXPECT_NE(text.find("release 0.1.0+1234567: " + centres[0]), std::string::npos);
+    EXPECT_NE(status_text(status, true).find("VERSION"), std::string::npos);
+  }
+}
+
+TEST(IncidentText, UrgentReportsComeFirstWithTheReasonAndThePhoneNumber) {
+  const auto lines = incident_lines(Json::parse(R"({
+      "late": [{"exam": "L", "urgency": "p0", "state": "READY"}],
+      "centres": [{"site": "pau", "reachable": false}],
+      "deliveries": [
+        {"exam": "A", "urgency": "p2", "version": 1, "state": "pending"},
+        {"exam": "N", "urgency": "p0", "version": 0, "state": "pending"},
+        {"exam": "B", "urgency": "p1", "version": 1, "state": "failed", "recipient": "gap-ris",
+         "establishment": "gap", "detail": "AR unknown order", "phone": "04 92"}],
+      "kept": [{"exam": "K", "urgency": "p0", "site": "pau"}]})"));
+  ASSERT_EQ(lines.size(), 6u);
+  EXPECT_TRUE(lines[0].starts_with("undelivered K p0")) << lines[0];
+  EXPECT_TRUE(lines[0].ends_with("`vigie exam K` shows the number")) << lines[0];
+  EXPECT_TRUE(lines[1].starts_with("undelivered B p1 gap")) << lines[1];
+  EXPECT_TRUE(lines[1].ends_with(
+      "gap-ris failed (AR unknown order) and is not retried; PHONE THE RESULT: 04 92"));
+  EXPECT_EQ(lines[2], "centre pau: out of service");
 }
 
 }  // namespace
