@@ -65,7 +65,8 @@ void note_key(const Key* was, const Key& key, PersonId by) {
 bool concerns_directory(const Command& command) {
   return std::holds_alternative<ApplyDirectory>(command) ||
          std::holds_alternative<ChangeSite>(command) ||
-         std::holds_alternative<RotateKey>(command) || std::holds_alternative<SetShift>(command);
+         std::holds_alternative<RotateKey>(command) || std::holds_alternative<ChangeKey>(command) ||
+         std::holds_alternative<MoveSite>(command) || std::holds_alternative<SetShift>(command);
 }
 
 void note_directory(const Directory& before, const Directory& now, const Proposal& proposal) {

@@ -345,24 +345,6 @@ class DirectoryChecker {
 
 }  // namespace
 
-bool has_administrator(const Directory& directory, UtcTime now) {
-  std::vector<const vigie::Key*> keys;
-  for (const vigie::Key& key : directory.keys) {
-    const Person* owner = owner_of(directory, key);
-    const bool is_one = owner && !key.revoked && owner->roles.contains(Role::administrator);
-    if (is_one) keys.push_back(&key);
-  }
-  if (!now) return !keys.empty();
-  for (UtcTime until = now; true; now = until) {  // when one ends, another must be good
-    for (const vigie::Key* key : keys) {
-      if (!key->is_good(now)) continue;
-      if (!key->until) return true;
-      until = std::max(until, key->until);
-    }
-    if (until == now) return false;
-  }
-}
-
 Result<DirectoryCheck> check_directory(const std::filesystem::path& path, UtcTime today) {
   DirectoryCheck found{{}, Problems(path.string()), Problems(path.string())};
   DirectorySource source;

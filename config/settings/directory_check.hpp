@@ -8,6 +8,7 @@
 
 #include "config/settings/problems.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/node/key_change.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::settings {
@@ -24,9 +25,6 @@ struct DirectoryCheck {
 /// @errors Errc::not_found: the file cannot be read. Problems are no error here.
 Result<DirectoryCheck> check_directory(const std::filesystem::path& path, UtcTime today = {});
 
-/// Has an administrator a key that is good, now and at any later time? Else nobody could change the
-/// directory again: a sample may be so, a federation's must not.
-/// @param now 0: dates are not judged.
-bool has_administrator(const Directory& directory, UtcTime now);
+using vigie::has_administrator;
 
 }  // namespace vigie::settings

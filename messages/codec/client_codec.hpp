@@ -22,6 +22,9 @@ std::string encode_client(const std::vector<ClientMessage>& messages);
 /// @errors malformed, too_large, bad_value, unknown_command (a message kind of a newer version):
 /// send a Complaint.
 Result<std::vector<ClientMessage>> decode_client(std::string_view frame);
+/// Decodes a frame that arrived in UploadPart messages: one ApplyDirectory request, of at most
+/// limits::upload_bytes. @errors malformed; too_large: it is longer, or holds anything else.
+Result<ClientRequest> decode_uploaded(std::string_view frame);
 
 /// One frame, whatever its size.
 std::string encode_node(const std::vector<NodeMessage>& messages);

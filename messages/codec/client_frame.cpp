@@ -50,6 +50,14 @@ void put(const Query& from, ClientBody to) {
   out.setLinearizable(from.linearizable);
 }
 
+void put(const UploadPart& from, ClientBody to) {
+  auto out = to.initUploadPart();
+  out.setUpload(from.upload);
+  out.setSize(from.size);
+  out.setOffset(from.offset);
+  out.setBytes(data(from.bytes));
+}
+
 void take(schema::Hello::Reader from, Hello& to) {
   to.federation = take_name(from.getFederation(), "federation");
   to.version_min = from.getVersionMin();
@@ -109,6 +117,13 @@ void take(schema::Query::Reader from, Query& to) {
   to.linearizable = from.getLinearizable();
 }
 
+void take(schema::UploadPart::Reader from, UploadPart& to) {
+  to.upload = from.getUpload();
+  to.size = from.getSize();
+  to.offset = from.getOffset();
+  to.bytes = take_data(from.getBytes(), limits::upload_part_bytes, "bytes");
+}
+
 void take(From from, ClientMessage& to) {
   using W = schema::ClientMessage::Body::Which;
   switch (from.which()) {
@@ -124,6 +139,8 @@ void take(From from, ClientMessage& to) {
       return take(from.getSubscribe(), to.emplace<Subscribe>());
     case W::QUERY:
       return take(from.getQuery(), to.emplace<Query>());
+    case W::UPLOAD_PART:
+      return take(from.getUploadPart(), to.emplace<UploadPart>());
   }
   throw Refused{Errc::unknown_command, "message: of a newer version"};
 }
@@ -161,6 +178,15 @@ Result<std::vector<ClientMessage>> decode_client(std::string_view frame) {
   });
   const bool is_no_frame = is_long && !got && got.error().code == Errc::malformed;
   return is_no_frame ? Error{Errc::too_large, "frame"} : std::move(got);
+}
+
+Result<ClientRequest> decode_uploaded(std::string_view frame) {
+  constexpr FrameLimits bounds{limits::upload_bytes, limits::client_nesting};
+  return decode<schema::ClientFrame, ClientRequest>(
+      frame, bounds, [](schema::ClientFrame::Reader root, ClientRequest& out) {
+        need_one_directory(root);
+        take(root.getMessages()[0].getBody().getRequest(), out);
+      });
 }
 
 }  // namespace vigie::codec

@@ -209,6 +209,26 @@ void take(s::RotateKey::Reader from, RotateKey& to) {
   to.until = {from.getUntil()};
 }
 
+void put(const ChangeKey& from, CommandSlot to) {
+  auto out = to.initChangeKey();
+  out.setKey(data(from.key));
+  out.setPerson(from.person.value);
+  out.setSetsFrom(from.from.has_value());
+  out.setFrom(from.from.value_or(UtcTime{}).value);
+  out.setUntil(from.until.value);
+  out.setConcentrator(from.concentrator);
+  out.setRevoke(from.revoke);
+}
+
+void take(s::ChangeKey::Reader from, ChangeKey& to) {
+  to.key = take_key(from.getKey(), "key");
+  to.person = {from.getPerson()};
+  if (from.getSetsFrom()) to.from = UtcTime{from.getFrom()};
+  to.until = {from.getUntil()};
+  to.concentrator = from.getConcentrator();
+  to.revoke = from.getRevoke();
+}
+
 void put(const Resume& from, CommandSlot to) { to.setResume(from.exam.value); }
 
 void take(std::uint64_t from, Resume& to) { to.exam = {from}; }

@@ -13,7 +13,8 @@ namespace vigie::codec {
 /// One Cap'n Proto `Directory` message.
 std::string encode_directory(const Directory& directory);
 /// Takes any alignment. Values are bounded, not judged: normalise() does that.
-/// @errors malformed, too_large (1 MiB, or a list or text beyond its bound), bad_value.
+/// @errors malformed, too_large (limits::large_entry_bytes, or a list or text beyond its bound),
+/// bad_value.
 Result<Directory> decode_directory(std::string_view bytes);
 
 }  // namespace vigie::codec

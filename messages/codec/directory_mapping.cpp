@@ -490,8 +490,8 @@ void read(schema::Directory::Reader from, Directory& to) {
   read_list(from.getAgreements(), agreements_count, "agreements", to.agreements, read_item);
   read_list(from.getEstablishments(), directory_items_count, "establishments", to.establishments,
             read_item);
-  read_list(from.getPeople(), directory_items_count, "people", to.people, read_item);
-  read_list(from.getKeys(), directory_items_count, "keys", to.keys, read_item);
+  read_list(from.getPeople(), directory_people_count, "people", to.people, read_item);
+  read_list(from.getKeys(), directory_people_count, "keys", to.keys, read_item);
   read_list(from.getProtocols(), directory_items_count, "protocols", to.protocols, read_item);
   read_list(from.getEngines(), limits::engines_count, "engines", to.engines, read_item);
   read_list(from.getRoster(), limits::roster_count, "roster", to.roster, read_shift);
@@ -503,8 +503,11 @@ std::string encode_directory(const Directory& directory) {
 }
 
 Result<Directory> decode_directory(std::string_view frame) {
-  return decode<schema::Directory, Directory>(frame, peer_frame,
-                                              [](auto root, Directory& out) { read(root, out); });
+  constexpr FrameLimits bounds{limits::large_entry_bytes, limits::peer_nesting};
+  return decode<schema::Directory, Directory>(frame, bounds, [](auto root, Directory& out) {
+    read(root, out);
+    out.build_index();
+  });
 }
 
 }  // namespace vigie::codec

@@ -24,6 +24,8 @@ inline constexpr std::size_t entries_per_append = 65'536;
 inline constexpr std::size_t sites_count = 64;
 inline constexpr std::size_t agreements_count = 1024;
 inline constexpr std::size_t directory_items_count = 8192;
+/// People and keys. Well above the stated limits, so that a room's directory always decodes.
+inline constexpr std::size_t directory_people_count = 65'536;
 inline constexpr std::size_t areas_count = 1024;
 inline constexpr std::size_t recipients_count = 16;
 inline constexpr std::size_t recourses_count = 16;

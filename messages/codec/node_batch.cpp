@@ -45,6 +45,7 @@ std::size_t bytes_of(const Cover& m) { return bytes_of(m.events); }
 std::size_t bytes_of(const Gap& m) { return bytes_of(m.view); }
 std::size_t bytes_of(const QueryReply& m) { return bytes_of(m.json); }
 std::size_t bytes_of(const CentreNews&) { return 0; }
+std::size_t bytes_of(const UploadAck&) { return 0; }
 std::size_t bytes_of(const Complaint& m) { return bytes_of(m.what); }
 
 // Collects messages and closes a frame before it would grow too long.

@@ -99,6 +99,13 @@ void put(const CentreNews& from, NodeBody to) {
   out.setSince(from.since.value);
 }
 
+void put(const UploadAck& from, NodeBody to) {
+  auto out = to.initUploadAck();
+  out.setUpload(from.upload);
+  out.setCode(static_cast<std::uint16_t>(from.code));
+  out.setReceived(from.received);
+}
+
 void put(const Complaint& from, NodeBody to) {
   auto out = to.initComplaint();
   out.setCode(static_cast<std::uint16_t>(from.code));
@@ -187,6 +194,12 @@ void take(schema::CentreNews::Reader from, CentreNews& to) {
   to.since = {from.getSince()};
 }
 
+void take(schema::UploadAck::Reader from, UploadAck& to) {
+  to.upload = from.getUpload();
+  to.code = static_cast<Errc>(from.getCode());
+  to.received = from.getReceived();
+}
+
 void take(schema::Complaint::Reader from, Complaint& to) {
   to.code = static_cast<Errc>(from.getCode());
   to.what = take_text(from.getWhat(), details_bytes, "what");
@@ -218,6 +231,8 @@ void take(schema::NodeMessage::Body::Reader from, std::vector<NodeMessage>& to) 
       return add<Complaint>(from.getComplaint(), to);
     case W::NEWS:
       return add<CentreNews>(from.getNews(), to);
+    case W::UPLOAD_ACK:
+      return add<UploadAck>(from.getUploadAck(), to);
   }
 }
 

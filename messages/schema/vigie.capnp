@@ -83,7 +83,26 @@ struct ClientMessage {
     renew @7 :Renew;
     subscribe @8 :Subscribe;
     query @9 :Query;
+    uploadPart @10 :UploadPart;
   }
+}
+
+struct UploadPart {
+  # From level 9 on, for an administrator's key: a part of a ClientFrame that holds one
+  # applyDirectory request and is too large to send whole. The node replies to each part with an
+  # UploadAck, and handles the frame once it is complete.
+
+  upload @0 :UInt64;
+  # A random number that the client chooses once for each frame.
+
+  size @1 :UInt32;
+  # Of the whole frame: at most 6,291,456.
+
+  offset @2 :UInt32;
+
+  bytes @3 :Data;
+  # At most 16,384. Send a part without bytes first, also after a reconnection: its UploadAck says
+  # where to continue. For a frame that is already complete, such a part repeats the request.
 }
 
 struct Hello {
@@ -200,6 +219,7 @@ struct NodeMessage {
     reply @6 :QueryReply;
     complaint @7 :Complaint;
     news @8 :CentreNews;
+    uploadAck @9 :UploadAck;
   }
   # A client skips a member that it does not know.
 }
@@ -343,6 +363,14 @@ struct CentreNews {
   # UTC, in milliseconds: of when what this node shows is. 0 with a majority.
 }
 
+struct UploadAck {
+  upload @0 :UInt64;
+  code @1 :UInt16;
+  # 0, or why the request was not proposed. After `busy`, wait and send a part without bytes.
+  received @2 :UInt32;
+  # How many bytes the node holds, from the start of the frame.
+}
+
 struct Complaint {
   # About a frame that cannot be decoded, of which nothing was done; or about one of its messages, which
   # `what` names: the others were handled.
@@ -429,6 +457,8 @@ struct Command {
     ackChange @60 :AckChange;
     resendReport @61 :ResendReport;
     skipExamNumbers @62 :SkipExamNumbers;
+    changeKey @63 :ChangeKey;
+    moveSite @64 :MoveSite;
   }
 }
 
@@ -770,6 +800,10 @@ enum TaskKind {
   # The report's author has not acknowledged such a change.
   urgencyAsked @13;
   # The hospital asks for a higher urgency than it may set.
+  phoneHospital @14;
+  # A p0 or p1 waits for images, and the centre through which its hospital sends is lost.
+  settleLate @15;
+  # A late report stands beside one that another reader signed, or its exam is closed.
 }
 
 struct CloseTask {
@@ -954,6 +988,31 @@ struct RotateKey {
   # 32 bytes. None: a centre's old key is over, since it has another.
   until @2 :Int64 $means(moment);
   # When a person's old key ends: UTC, milliseconds since 1970, whole minutes.
+}
+
+struct ChangeKey {
+  # From level 9 on, by an administrator: confirms, dates or revokes one person's key. If anything
+  # changes, the directory's version grows by one. Refused if it would leave no administrator with a
+  # key that stays valid.
+  key @0 :Data;
+  # The public key, 32 bytes. A new key gets the next free id; a known key gets the new dates.
+  person @1 :UInt32 $means(person);
+  setsFrom @2 :Bool;
+  # False: `from` is ignored, and a known key keeps its start date.
+  from @3 :Int64 $means(moment);
+  until @4 :Int64 $means(moment);
+  # UTC, ms, in whole minutes; `until` is exclusive; 0: no limit.
+  concentrator @5 :Bool;
+  revoke @6 :Bool;
+  # Revokes the key permanently. The other fields are then ignored.
+}
+
+struct MoveSite {
+  # From level 9 on, by an administrator: changes the address at which the other nodes reach a centre.
+  site @0 :Text;
+  # Its name.
+  address @1 :Text;
+  # "host:port", or "[address]:port" for IPv6.
 }
 
 struct Tick {

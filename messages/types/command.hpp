@@ -252,6 +252,22 @@ struct RotateKey {
   UtcTime until;     ///< when a person's old one ends; whole minutes
   bool operator==(const RotateKey&) const = default;
 };
+/// Confirms, dates or revokes one person's key without sending the directory (change_key()).
+struct ChangeKey {
+  PublicKey key{};
+  PersonId person;
+  std::optional<UtcTime> from;  ///< nullopt: unchanged, or no start date for a new key
+  UtcTime until;                ///< 0: no expiry
+  bool concentrator = false;
+  bool revoke = false;  ///< then only `key` is read
+  bool operator==(const ChangeKey&) const = default;
+};
+/// Changes the address at which the other nodes reach a centre. Its vote and its data stay.
+struct MoveSite {
+  std::string site;     ///< by name
+  std::string address;  ///< "host:port"
+  bool operator==(const MoveSite&) const = default;
+};
 /// A door hands in what its reader wrote while nobody led: kept on its disk, and in the room
 /// whatever became of the exam, of the session that it was written in, or of the console. By report
 /// id, so that it may come twice, and by its author as well. Answered `ok` once it is in the room.

@@ -194,3 +194,9 @@ COMMAND(ResendReport, resend_report, nothing, (support, duty_head),
 COMMAND(SkipExamNumbers, skip_exam_numbers, nothing, (node),
         "written by `vigie recover`: no centre issues an exam number up to this one",
         "")
+COMMAND(ChangeKey, change_key, nothing, (administrator),
+        "confirms, dates or revokes one person's key",
+        "")
+COMMAND(MoveSite, move_site, nothing, (administrator),
+        "changes the address at which the other nodes reach a centre",
+        "")

@@ -4,7 +4,6 @@
 #include <array>
 #include <bit>
 #include <iterator>
-#include <map>
 #include <utility>
 
 #include "messages/types/limits.hpp"
@@ -38,12 +37,14 @@ Role owner_of(TaskKind kind) {
     case TaskKind::identity:
     case TaskKind::review_change:
     case TaskKind::urgency_asked:
+    case TaskKind::phone_hospital:
       return Role::regulator;
     case TaskKind::images_after_report:
     case TaskKind::ack_change:
       return Role::reader;
     case TaskKind::new_report:
     case TaskKind::hand_over:
+    case TaskKind::settle_late:
       return Role::duty_head;
     case TaskKind::none:
     case TaskKind::call_technologist:
@@ -142,34 +143,6 @@ const Site* Directory::site_named(std::string_view name) const {
   return at == sites.end() ? nullptr : &*at;
 }
 
-const Key* Directory::key_with(const PublicKey& bytes) const {
-  const auto at =
-      std::find_if(keys.begin(), keys.end(), [&](const Key& k) { return k.key == bytes; });
-  return at == keys.end() ? nullptr : &*at;
-}
-
-std::vector<const Key*> Directory::ending_keys(UtcTime now) const {
-  std::map<std::pair<PersonId, bool>, const Key*> last;
-  for (const Key& key : keys) {
-    if (!key.person || key.revoked || key.has_ended(now)) continue;
-    const Key*& known = last[{key.person, key.concentrator}];
-    if (!known || (known->until && (!key.until || known->until < key.until))) known = &key;
-  }
-  std::vector<const Key*> ending;
-  for (const auto& [owner, key] : last) {
-    if (key->until) ending.push_back(key);
-  }
-  return ending;
-}
-
-std::vector<PublicKey> Directory::node_keys(SiteId site) const {
-  std::vector<PublicKey> all;
-  for (const Key& key : keys) {
-    if (site && key.node == site && !key.revoked) all.push_back(key.key);
-  }
-  return all;
-}
-
 UtcTime Directory::next_key_turn(UtcTime after) const {
   UtcTime next;
   for (const Key& key : keys) {
@@ -178,12 +151,6 @@ UtcTime Directory::next_key_turn(UtcTime after) const {
     }
   }
   return next;
-}
-
-const Protocol* Directory::protocol(std::string_view code) const {
-  const auto at = std::find_if(protocols.begin(), protocols.end(),
-                               [&](const Protocol& p) { return p.code == code; });
-  return at == protocols.end() ? nullptr : &*at;
 }
 
 AreaPath Directory::path_of(AreaId id) const {
@@ -230,11 +197,6 @@ const Ceiling* Engine::ceiling(std::string_view finding) const {
 const Engine* Directory::engine(std::string_view name) const {
   const auto at = std::ranges::find(engines, name, &Engine::name);
   return at == engines.end() ? nullptr : &*at;
-}
-
-const Agreement* Directory::agreement_named(std::string_view name) const {
-  const auto at = std::ranges::find(agreements, name, &Agreement::name);
-  return at == agreements.end() ? nullptr : &*at;
 }
 
 Millis Directory::target(const Exam& exam) const {

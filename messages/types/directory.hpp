@@ -248,6 +248,15 @@ struct Rules {
   bool operator==(const Rules&) const = default;
 };
 
+/// Positions in a Directory's lists, for lookups by something other than an id. Derived data: it is
+/// never stored, sent or compared.
+struct DirectoryIndex {
+  using Positions = std::vector<std::uint32_t>;
+  Positions keys_by_bytes, keys_by_person, node_keys;
+  Positions establishments_by_name, agreements_by_name, protocols_by_code;
+  bool operator==(const DirectoryIndex&) const { return true; }
+};
+
 struct Directory {
   std::uint32_t version = 0;
   std::string federation;
@@ -264,14 +273,18 @@ struct Directory {
   std::vector<Area> areas;
   std::vector<Engine> engines;
   std::vector<Shift> roster;  ///< by when they begin
+  DirectoryIndex index = {};
   bool operator==(const Directory&) const = default;
 
-  // Lookups by id: O(log n); every vector is sorted by id (normalise()). nullptr: none.
+  // Lookups return nullptr if there is no such item. Call normalise() after an edit: it sorts every
+  // list by id and builds the index. A lookup by id then takes O(log n), and so does one that finds
+  // a key by its bytes, or an establishment, agreement or protocol by name.
   const Site* site(SiteId id) const;
   const Site* site_named(std::string_view name) const;
   const Calendar* calendar(CalendarId id) const;
   const ProviderGroup* group(GroupId id) const;
   const Establishment* establishment(EstablishmentId id) const;
+  const Establishment* establishment_named(std::string_view name) const;
   const LegalEntity* entity(LegalEntityId id) const;
   const Area* area(AreaId id) const;
   /// The areas around `id`, itself among them.
@@ -312,6 +325,8 @@ struct Directory {
   /// Sorts by id. @errors Errc::bad_value: the first inconsistency (duplicate id, dangling
   /// reference, more queue keys than limits::queue_keys_count), in words.
   Result<void> normalise();
+  /// For a directory that was normalised before it was stored or sent.
+  void build_index();
 
  private:
   const Agreement* in_force(EstablishmentId establishment, Modality modality, UtcTime when,

@@ -152,7 +152,8 @@ Result<void> check_establishment(const Directory& d, const Establishment& e) {
       return wrong("viewer and wado_root are http or https URLs");
     }
   }
-  if (e.ae_title.size() > limits::ae_title_bytes) return wrong("an AE title has 16 signs at most");
+  if (e.ae_title.size() > limits::ae_title_bytes)
+    return wrong("an AE title has at most 16 characters");
   return {};
 }
 
@@ -163,10 +164,10 @@ Result<void> check_key(const Directory& d, const Key& k) {
   if (!d.person(k.person) && !d.site(k.node)) {
     return bad_value("a key names neither person nor node");
   }
-  if (k.node && (k.from || k.until)) return wrong("a centre's has no dates");
+  if (k.node && (k.from || k.until)) return wrong("a node's key cannot have dates");
   if (!is_in_calendars(k.from) || !is_in_calendars(k.until)) return wrong("a date is out of range");
   const bool whole = k.from.value % (1_min).value == 0 && k.until.value % (1_min).value == 0;
-  if (!whole) return wrong("its dates are whole minutes");  // as files say them
+  if (!whole) return wrong("its dates must be whole minutes");  // as files say them
   if (k.until && k.until <= k.from) return wrong("ends before it begins");
   return {};
 }
@@ -174,9 +175,8 @@ Result<void> check_key(const Directory& d, const Key& k) {
 /// Each of its `after` stands before it.
 Result<void> check_order(const Directory& d, const Agreement& a) {
   for (const std::string& name : a.after) {
-    const auto at = std::find_if(d.agreements.begin(), d.agreements.end(),
-                                 [&](const Agreement& other) { return other.name == name; });
-    if (at == d.agreements.end() || &*at >= &a) {
+    const Agreement* other = d.agreement_named(name);
+    if (!other || other >= &a) {
       return bad_value("agreement " + a.name + ": after " + name +
                        ", which does not stand before it");
     }
@@ -222,8 +222,7 @@ Result<void> check_times(const Directory& d, const Agreement& a) {
   if (a.bands == Set<Band>{}) return {};
   const bool is_for_all = a.establishments.empty() && a.entities.empty() && a.areas.empty();
   for (const Establishment& e : d.establishments) {
-    const bool is_named = !is_for_all && a.covers(d.place(e.id), first_of(a.modalities));
-    if (is_named && !e.calendar) {
+    if (!e.calendar && !is_for_all && a.covers(d.place(e.id), first_of(a.modalities))) {
       return bad_value("agreement " + a.name + ": has bands, and " + e.name + " has no calendar");
     }
   }
@@ -233,6 +232,7 @@ Result<void> check_times(const Directory& d, const Agreement& a) {
 }  // namespace
 
 Result<void> Directory::normalise() {
+  index = {};
   if (!sort_unique(sites)) return bad_value("sites: an id is missing or used twice");
   if (!sort_unique(calendars)) return bad_value("calendars: an id is missing or used twice");
   if (!sort_unique(groups)) return bad_value("groups: an id is missing or used twice");
@@ -242,6 +242,7 @@ Result<void> Directory::normalise() {
   if (!sort_unique(keys)) return bad_value("keys: an id is missing or used twice");
   if (!sort_unique(entities)) return bad_value("entities: an id is missing or used twice");
   if (!sort_unique(areas)) return bad_value("areas: an id is missing or used twice");
+  build_index();
   if (const auto nested = check_areas(*this); !nested) return nested.error();
   for (const Site& s : sites) {
     if (const auto fine = check_site(*this, s); !fine) return fine.error();

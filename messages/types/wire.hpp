@@ -20,6 +20,8 @@ inline constexpr std::uint16_t protocol_version_min = 1;
 inline constexpr std::uint16_t protocol_version = 1;
 /// The room's level that this build can apply.
 inline constexpr Level level_max{9};
+/// From this level on, every node can receive a directory above limits::directory_frame_bytes.
+inline constexpr Level large_directory_level{9};
 
 enum class NodeMode : std::uint8_t {
   starting,
@@ -111,6 +113,16 @@ struct Query {
   bool operator==(const Query&) const = default;
 };
 
+/// A part of a frame that holds one ApplyDirectory and is too large to send whole. From level 9 on.
+/// A part without bytes starts or resumes the upload. The node handles the frame once it is whole.
+struct UploadPart {
+  std::uint64_t upload = 0;  ///< chosen at random by the client, once for each frame
+  std::uint32_t size = 0;    ///< of the whole frame
+  std::uint32_t offset = 0;
+  std::string bytes;
+  bool operator==(const UploadPart&) const = default;
+};
+
 // Node to client.
 
 /// With which its node may come: two while it changes from one to the other, the newest last.
@@ -184,9 +196,16 @@ struct Complaint {
   std::string what;
   bool operator==(const Complaint&) const = default;
 };
+/// The reply to each UploadPart.
+struct UploadAck {
+  std::uint64_t upload = 0;
+  Errc code = Errc::ok;
+  std::uint32_t received = 0;  ///< bytes that the node holds, from the start of the frame
+  bool operator==(const UploadAck&) const = default;
+};
 
-using ClientMessage = std::variant<Hello, ClientRequest, Renew, Subscribe, Query>;
-using NodeMessage =
-    std::variant<Welcome, ClientAnswer, RenewAck, Cover, Gap, QueryReply, Complaint, CentreNews>;
+using ClientMessage = std::variant<Hello, ClientRequest, Renew, Subscribe, Query, UploadPart>;
+using NodeMessage = std::variant<Welcome, ClientAnswer, RenewAck, Cover, Gap, QueryReply, Complaint,
+                                 CentreNews, UploadAck>;
 
 }  // namespace vigie

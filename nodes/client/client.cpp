@@ -84,12 +84,14 @@ std::string Client::trouble(Language language) const {
 
 // Connecting.
 
-/// Where a centre may have either of two keys, now one and now the other.
+/// Failed attempts take turns with a centre's keys, of which it has two during a rotation, and then
+/// with the address families of its host name.
 Endpoint Client::next_endpoint() const {
   Endpoint endpoint = options_.endpoints[endpoint_];
   const auto told = centre_keys_.find(endpoint.site);
-  if (told == centre_keys_.end()) return endpoint;
-  endpoint.key = told->second[tried_[endpoint_] % told->second.size()];
+  const std::size_t keys = told == centre_keys_.end() ? 1 : told->second.size();
+  if (told != centre_keys_.end()) endpoint.key = told->second[tried_[endpoint_] % keys];
+  endpoint.prefers_ipv6 ^= tried_[endpoint_] / keys % 2 == 1;
   return endpoint;
 }
 
@@ -130,6 +132,7 @@ void Client::leave(const Error& why) {
   leaderless_since_ = {};
   outbox_.clear();
   frames_.clear();
+  for (auto& [id, uploading] : uploads_) uploading.upload.pause();
   for (auto& [number, asked] : queries_) asked.json.clear();
   for (const auto& s : sessions_) s->on_disconnected();
   endpoint_ = (endpoint_ + 1) % options_.endpoints.size();
@@ -204,7 +207,12 @@ Result<void> Client::flush() {
   std::vector<ClientMessage> batch;
   std::size_t bytes = 0;
   for (ClientMessage& message : outbox_) {
-    const std::size_t more = frame_bytes(message);
+    std::size_t more = frame_bytes(message);
+    const auto* request = std::get_if<ClientRequest>(&message);
+    if (request && needs_upload(more)) {
+      message = resume_upload(*request);
+      more = frame_bytes(message);
+    }
     if (bytes + more > limits::client_frame_bytes || batch.size() == messages_per_frame) {
       pack(batch);
       bytes = 0;
@@ -214,6 +222,7 @@ Result<void> Client::flush() {
   }
   outbox_.clear();
   pack(batch);
+  pack_uploads();
   if (const auto kept = history_.flush(); !kept) return kept.error();
   while (!frames_.empty() && connection_.send(frames_.front())) frames_.pop_front();
   return {};
@@ -260,6 +269,7 @@ Session& Client::open(SessionWish wish, SessionHandler handler) {
 
 void Client::forget(Session& gone) {
   by_subscription_.erase(gone.subscription());
+  uploads_.erase(gone.id());
   std::erase_if(by_id_, [&](const auto& entry) { return entry.second == &gone; });
   const auto at = std::find_if(sessions_.begin(), sessions_.end(),
                                [&](const auto& s) { return s.get() == &gone; });
@@ -369,6 +379,7 @@ void Client::handle(ClientAnswer& answer) {
   if (answer.answer.code == Errc::stopping) {
     leaving_ = lost(Why::node_stopping);
   }
+  end_upload(answer);
   if (Session* s = session(answer.session)) s->on_answer(answer);
 }
 
@@ -433,6 +444,7 @@ void Client::handle(Complaint& complaint) {
     leaving_ = Error{complaint.code, complaint.what};
     return;
   }
+  if (complaint.code == Errc::unknown_command && refuse_unsupported_upload()) return;
   if (complaint.what == "subscribe") {
     for (const auto& s : sessions_) s->on_complaint();
     // After a reconnection whose desk it is may have to attach first.
@@ -498,6 +510,9 @@ struct CommandBytes {
   std::size_t operator()(const ChangeSite& c) const {
     return codec::encode_client({ClientRequest{{}, {}, {}, {}, c}}).size();
   }
+  std::size_t operator()(const MoveSite& c) const {
+    return 128 + padded(c.site) + padded(c.address);
+  }
 };
 
 }  // namespace
@@ -508,6 +523,7 @@ std::size_t frame_bytes(const ClientMessage& message) {
     return fixed + std::visit(CommandBytes{}, r->command);
   }
   if (const auto* q = std::get_if<Query>(&message)) return fixed + padded(q->argument);
+  if (const auto* p = std::get_if<UploadPart>(&message)) return fixed + padded(p->bytes);
   if (const auto* h = std::get_if<Hello>(&message)) {
     return fixed + padded(h->federation) + padded(h->program);
   }

@@ -23,6 +23,7 @@
 #include "messages/types/wire.hpp"
 #include "nodes/client/connection.hpp"
 #include "nodes/client/session.hpp"
+#include "nodes/client/upload.hpp"
 
 namespace vigie::client {
 
@@ -53,6 +54,9 @@ Millis pause_after(std::size_t rounds, const ClientOptions& options);
 /// Reads the key file and turns addresses into endpoints.
 /// @errors as link::read_key_file().
 Result<ClientOptions> options_from(const settings::ClientSettings& settings);
+
+/// Why a federation at `level` refuses a large directory, and the remedy.
+std::string large_directory_advice(Level level);
 
 struct ConnectionNews {
   std::string site;
@@ -143,6 +147,12 @@ class Client : private Lane {
     SessionId session;
   };
 
+  struct Uploading {
+    Incarnation incarnation;
+    RequestNo request;
+    Upload upload;
+  };
+
   explicit Client(ClientOptions options);
   void push(ClientMessage message) override {
     if (!std::exchange(was_owed_, true)) heard_at_ = now();  // silence counts from here
@@ -174,6 +184,14 @@ class Client : private Lane {
   void tell(std::uint32_t number, Watch& watch, Cursor::Verdict verdict,
             const std::vector<Event>& events);
   Session* session(SessionId id) const;
+  // client_uploads.cpp
+  bool needs_upload(std::size_t bytes) const;
+  UploadPart resume_upload(const ClientRequest& request);
+  void pack_uploads();
+  void handle(UploadAck& ack);
+  void refuse_upload(SessionId id, Errc code);
+  bool refuse_unsupported_upload();
+  void end_upload(const ClientAnswer& answer);
 
   ClientOptions options_;
   History history_;
@@ -203,6 +221,7 @@ class Client : private Lane {
   std::map<std::uint64_t, Asked> queries_;
   std::uint64_t next_query_ = 1;
 
+  std::map<SessionId, Uploading> uploads_;
   std::vector<ClientMessage> outbox_;
   std::deque<std::string> frames_;  ///< ready to go
   LogIndex seen_;

@@ -7,6 +7,7 @@
 #include <utility>
 #include <zmq.hpp>
 
+#include "config/settings/values.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::client {
@@ -20,6 +21,15 @@ constexpr int watched = ZMQ_EVENT_DISCONNECTED | ZMQ_EVENT_CLOSED | ZMQ_EVENT_CO
 template <class T>
 void set(zmq::socket_t& socket, int option, const T& value) {
   if (zmq_setsockopt(socket.handle(), option, &value, sizeof value) != 0) throw zmq::error_t();
+}
+
+/// ZeroMQ connects to one address of a name, and with ZMQ_IPV6 that is usually an IPv6 address.
+bool uses_ipv6(const Endpoint& endpoint) {
+  const std::string_view address = endpoint.address;
+  constexpr std::string_view scheme = "tcp://";
+  if (!address.starts_with(scheme)) return false;
+  const auto literal = settings::parse_listen(address.substr(scheme.size()));
+  return literal ? settings::is_ipv6(*literal) : endpoint.prefers_ipv6;
 }
 
 }  // namespace
@@ -38,6 +48,7 @@ struct Connection::Sockets {
           const std::string& monitor_address)
       : dealer(context, zmq::socket_type::dealer), monitor(context, zmq::socket_type::pair) {
     set(dealer, ZMQ_LINGER, 0);
+    set(dealer, ZMQ_IPV6, uses_ipv6(endpoint) ? 1 : 0);
     set(dealer, ZMQ_SNDHWM, 1000);
     set(dealer, ZMQ_RCVHWM, 10'000);
     set(dealer, ZMQ_MAXMSGSIZE, static_cast<std::int64_t>(2 * limits::client_frame_bytes));

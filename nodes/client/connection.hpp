@@ -20,6 +20,8 @@ struct Endpoint {
   std::string site;
   std::string address;  ///< "tcp://127.0.0.1:7400"
   PublicKey key{};      ///< of its node: no other is talked to
+  /// For a host name: use its IPv6 address, if it has one. A Client tries both families.
+  bool prefers_ipv6 = false;
 };
 
 /// What became of the connection.

@@ -10,7 +10,7 @@
 namespace vigie::client {
 namespace {
 
-constexpr std::size_t directory_bytes_max = limits::peer_frame_bytes;  // as codec::decode_directory
+constexpr std::size_t directory_bytes_max = limits::large_entry_bytes;  // as the codec
 
 std::optional<std::string> from_base64(std::string_view text) {
   std::string bytes(text.size(), '\0');
@@ -25,14 +25,25 @@ std::optional<std::string> from_base64(std::string_view text) {
 
 }  // namespace
 
+std::string DirectoryParts::argument() const {
+  if (!bytes_.empty()) return std::to_string(bytes_.size());
+  return content_.empty() ? "" : "unless=" + content_;
+}
+
 Result<void> DirectoryParts::take(const DirectoryPart& part) {
+  is_unchanged_ = bytes_.empty() && !content_.empty() && part.content == content_;
+  if (is_unchanged_) {
+    version_ = part.version;
+    return {};
+  }
   if (!bytes_.empty() && part.version != version_) return begin_anew();
   const auto more = from_base64(part.part);
   const bool fits = more && !more->empty() && part.offset == bytes_.size() &&
                     part.bytes <= directory_bytes_max &&
                     more->size() <= part.bytes - std::min(part.bytes, part.offset);
-  if (!fits) return Error{Errc::malformed, "the node's reply is no part of a directory"};
+  if (!fits) return Error{Errc::malformed, "the node's reply is not a part of a directory"};
   version_ = part.version;
+  content_ = part.content;
   bytes_ += *more;
   is_whole_ = bytes_.size() == part.bytes;
   return {};
@@ -40,9 +51,10 @@ Result<void> DirectoryParts::take(const DirectoryPart& part) {
 
 Result<void> DirectoryParts::begin_anew() {
   if (tries_++ == tries_max) {
-    return Error{Errc::busy, "the directory changes while it is read: try again"};
+    return Error{Errc::busy, "the directory kept changing during the download: try again"};
   }
   bytes_.clear();
+  content_.clear();
   is_whole_ = false;
   return {};
 }

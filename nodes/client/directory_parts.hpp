@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "messages/types/result.hpp"
 
@@ -16,12 +17,19 @@ struct DirectoryPart {
   std::size_t bytes = 0;   ///< of the whole
   std::size_t offset = 0;  ///< where this part begins
   std::string_view part;   ///< Base64
+  /// Checksum of all but the version and the keys; empty from an older node.
+  std::string_view content = {};
 };
 
 class DirectoryParts {
  public:
+  DirectoryParts() = default;
+  /// For a client that holds a directory and does not need its keys: nothing is downloaded if the
+  /// rest is unchanged. @param known content() of the directory that it holds.
+  explicit DirectoryParts(std::string known) : content_(std::move(known)) {}
+
   /// What to ask for next.
-  std::string argument() const { return bytes_.empty() ? "" : std::to_string(bytes_.size()); }
+  std::string argument() const;
   /// Takes the reply to argument(). One of another version than those before: begin_anew().
   /// @errors Errc::malformed: it is no such part; ask another node. As begin_anew().
   Result<void> take(const DirectoryPart& part);
@@ -30,16 +38,22 @@ class DirectoryParts {
   Result<void> begin_anew();
 
   bool is_whole() const { return is_whole_; }
+  /// True if the known content is still current. There are no bytes then, and nothing more to ask.
+  bool is_unchanged() const { return is_unchanged_; }
+  /// Once is_whole() or is_unchanged().
+  std::uint32_t version() const { return version_; }
+  const std::string& content() const { return content_; }
   /// Once is_whole(): for codec::decode_directory().
   const std::string& bytes() const { return bytes_; }
 
   static constexpr int tries_max = 3;
 
  private:
-  std::string bytes_;
+  std::string bytes_, content_;
   std::uint32_t version_ = 0;
   int tries_ = 1;
   bool is_whole_ = false;
+  bool is_unchanged_ = false;
 };
 
 }  // namespace vigie::client

@@ -9,8 +9,9 @@
 namespace vigie::client {
 namespace {
 
-constexpr Millis silence{2000};        // then an unanswered request is sent again
-constexpr Millis renewal_retry{1000};  // and an unanswered renewal
+constexpr Millis silence{2000};          // then an unanswered request is sent again
+constexpr Millis large_silence{60'000};  // a large one takes long to replicate on a slow link
+constexpr Millis renewal_retry{1000};    // and an unanswered renewal
 constexpr Millis renewal_max{10'000};
 constexpr Millis subscribe_retry{200};
 constexpr BootTime never{INT64_MAX};
@@ -40,16 +41,17 @@ Session::Session(Lane& lane, SessionWish wish, SessionHandler handler)
 void Session::send(Command command, Done done) {
   Answer refused;
   if (state_ == State::lost) refused.code = Errc::superseded;
-  const bool is_long = std::holds_alternative<ApplyDirectory>(command);
-  const std::size_t most = is_long ? limits::directory_frame_bytes : limits::client_frame_bytes;
-  if (frame_bytes(ClientRequest{id_, {}, {}, {}, command}) > most) {
+  const bool is_directory = std::holds_alternative<ApplyDirectory>(command);
+  const std::size_t bytes = frame_bytes(ClientRequest{id_, {}, {}, {}, command});
+  if (bytes > (is_directory ? limits::upload_bytes : limits::client_frame_bytes)) {
     refused.code = Errc::too_large;
   }
   if (refused.code != Errc::ok) {
     if (done) done(refused);
     return;
   }
-  backlog_.push_back({std::move(command), std::move(done)});
+  backlog_.push_back(
+      {std::move(command), std::move(done), false, bytes > limits::client_frame_bytes});
   come_back();
   pump();
   if (is_shut_out_) hand_in();
@@ -62,9 +64,16 @@ void Session::come_back() {
 
 void Session::due(BootTime at) { next_time_ = std::min(next_time_, at); }
 
+/// A large request travels alone. Otherwise a request that overtook it, or that it overtook, would
+/// be answered retry_from and sent again and again.
+bool Session::may_send(const Asked& asked) const {
+  if (unanswered_ > 0 && (asked.is_large || window_.back().is_large)) return false;
+  return window_.size() < limits::answers_remembered;
+}
+
 void Session::pump() {
   if (state_ != State::live) return;
-  while (!backlog_.empty() && window_.size() < limits::answers_remembered) {
+  while (!backlog_.empty() && may_send(backlog_.front())) {
     Asked asked = std::move(backlog_.front());
     backlog_.pop_front();
     send_next(std::move(asked));
@@ -81,10 +90,16 @@ void Session::send_next(Asked asked) {
 void Session::transmit(Sent& sent) {
   const BootTime now = lane_.now();
   ++sent.attempts;
-  sent.retry_at = now + silence;
+  sent.retry_at = now + (sent.is_large ? large_silence : silence);
   due(sent.retry_at);
   lane_.history().invoke(now, id_, incarnation_, sent.request, sent.command, sent.attempts);
   lane_.push(ClientRequest{id_, incarnation_, sent.request, lane_.seen(), sent.command});
+}
+
+void Session::on_upload_progress() {
+  for (Sent& sent : window_) {
+    if (sent.is_large && !sent.answered) sent.retry_at = lane_.now() + large_silence;
+  }
 }
 
 void Session::on_connected() {
@@ -235,6 +250,7 @@ void Session::answered(Sent& sent, const Answer& answer) {
 /// The number goes to nothing; @return who waits for what it was.
 Done Session::use_up(Sent& sent) {
   sent.command = Claim{};
+  sent.is_large = false;
   sent.retry_at = lane_.now();
   due(sent.retry_at);
   return std::exchange(sent.done, {});
@@ -246,7 +262,7 @@ void Session::refuse_unreadable() {
   const BootTime now = lane_.now();
   std::vector<std::pair<Done, Answer>> refused;
   for (Sent& sent : window_) {
-    if (sent.answered || now < sent.retry_at) continue;
+    if (sent.answered || sent.is_large || now < sent.retry_at) continue;
     const ClientRequest request{id_, incarnation_, sent.request, lane_.seen(), sent.command};
     const auto read = codec::decode_client(codec::encode_client({request}));
     const auto* taken = read ? std::get_if<ClientRequest>(&read->front()) : nullptr;
@@ -291,7 +307,7 @@ void Session::finish(Sent& sent, const Answer& answer) {
 void Session::requeue(Sent& sent) {
   sent.answered = true;
   --unanswered_;
-  requeued_.push_back({std::move(sent.command), std::move(sent.done), sent.is_kept});
+  requeued_.push_back({std::move(sent.command), std::move(sent.done), sent.is_kept, sent.is_large});
 }
 
 /// Before what was asked for since.

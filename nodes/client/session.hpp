@@ -115,6 +115,8 @@ class Session {
   void on_connected();
   void on_disconnected();
   void on_answer(const ClientAnswer& message);
+  /// The node has acknowledged a part of the large request that is being uploaded.
+  void on_upload_progress();
   void on_renewed(const RenewAck& ack);
   void on_cover(const Cover& cover);
   void on_gap(const Gap& gap);
@@ -130,7 +132,8 @@ class Session {
   struct Asked {
     Command command;
     Done done;
-    bool is_kept = false;  ///< a centre has this report on its disk
+    bool is_kept = false;   ///< a centre has this report on its disk
+    bool is_large = false;  ///< a directory above limits::client_frame_bytes
   };
   struct Sent : Asked {
     RequestNo request;
@@ -142,6 +145,7 @@ class Session {
   void send_next(Asked asked);
   void transmit(Sent& sent);
   void pump();
+  bool may_send(const Asked& asked) const;
   void settle();
   void settled();
   bool hand_in();

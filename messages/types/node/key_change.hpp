@@ -1,7 +1,5 @@
-// What becomes of a directory when a key is confirmed, changed for another, or taken back.
+// How a directory changes when a key is confirmed, rotated or revoked.
 #pragma once
-
-#include <optional>
 
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
@@ -9,25 +7,24 @@
 
 namespace vigie {
 
-struct KeyWish {
-  PublicKey key{};
-  PersonId person;
-  std::optional<UtcTime> from;  ///< nothing: as it is, or from the beginning
-  UtcTime until;
-  bool concentrator = false;
-};
+/// Gives a person a key under the next free id, changes the dates of a key that they have, or
+/// revokes one. If anything changes, the directory is normalised and its version grows by one.
+/// @return The key's id.
+/// @errors not_found, unknown_person, limit_reached, bad_value: discard `directory`.
+Result<KeyId> change_key(Directory& directory, const ChangeKey& change, UtcTime now);
 
-/// Gives the person this key, under the next free id. If they have it, only its dates change.
-/// @errors bad_value: it is revoked, or somebody else's, or no such concentrator's.
-Result<KeyId> confirm_key(Directory& directory, const KeyWish& wish);
-
-/// It stays listed, revoked. @errors not_found; bad_value: a centre's, which rotate_key() ends.
-Result<void> revoke_key(Directory& directory, KeyId id);
-
-/// Lets the next key in beside the old one, which ends as `change` says; a centre's goes on until
-/// it is said to be over. So a centre has two keys at most, and one always.
-/// @return The key that came, or the old one where none did. What was done already changes nothing.
-/// @errors not_found; bad_value, in words: nothing is changed.
+/// Adds the next key beside the old one. A person's old key expires as `change` says; a node's
+/// stays valid until it is revoked. A node therefore always has one or two keys.
+/// @return The new key, or the old one if none was added. Repeating a rotation changes nothing.
+/// @errors not_found, bad_value: nothing is changed.
 Result<KeyId> rotate_key(Directory& directory, const RotateKey& change, UtcTime now);
+
+/// @errors limit_reached: the directory has more than limits::keys_count keys.
+Result<void> check_key_count(const Directory& directory);
+
+/// True if some administrator has a valid key now and at every later time. Without one, the
+/// directory could never be changed again. The directory need not be normalised.
+/// @param now 0: dates are ignored.
+bool has_administrator(const Directory& directory, UtcTime now);
 
 }  // namespace vigie

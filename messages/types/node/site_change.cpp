@@ -155,6 +155,23 @@ Result<Directory> replace_directory(const Directory& now, Directory wanted) {
   return wanted;
 }
 
+Result<void> move_site(Directory& directory, const MoveSite& move) {
+  Site* site = find(directory, move.site);
+  if (!site || site->membership == Membership::removed) {
+    return Error{Errc::not_found, "the federation has no site " + move.site};
+  }
+  if (move.address.empty()) return bad_value("site " + site->name + ": the address is empty");
+  for (const Site& other : directory.sites) {
+    const bool is_member = other.id != site->id && other.membership != Membership::removed;
+    if (is_member && other.address == move.address) {
+      return bad_value(move.address + " is the address of site " + other.name);
+    }
+  }
+  if (site->address != move.address) ++directory.version;
+  site->address = move.address;
+  return {};
+}
+
 std::size_t wanted_voters(const Directory& directory) {
   return static_cast<std::size_t>(std::ranges::count_if(directory.sites, is_wanted_voter));
 }

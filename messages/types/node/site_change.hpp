@@ -18,6 +18,10 @@ std::size_t wanted_voters(const Directory& directory);
 /// @errors Errc::bad_value, Errc::limit_reached, Errc::not_found: in words; nothing is changed.
 Result<std::string> change_site(Directory& directory, const ChangeSite& change);
 
+/// Sets the address of a site. If it differs from the current one, the version grows by one.
+/// @errors Errc::not_found, Errc::bad_value: nothing is changed.
+Result<void> move_site(Directory& directory, const MoveSite& move);
+
 /// The directory that an administrator wants in place of `now`: what only change_site() gives a
 /// site (its membership, generation, priority, address and key) stays as it is, and a site that
 /// once was removed stays known. normalise() has not looked at it.

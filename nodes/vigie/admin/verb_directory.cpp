@@ -30,21 +30,27 @@ void print(const settings::Problems& problems, const char* what_it_is) {
 }
 
 std::string summary(const Directory& d) {
+  const Level level = level_needed(d);
   return "version " + std::to_string(d.version) + ": " + std::to_string(d.sites.size()) +
          " sites, " + std::to_string(d.establishments.size()) + " establishments, " +
          std::to_string(d.agreements.size()) + " agreements, " + std::to_string(d.people.size()) +
-         " people";
+         " people, " + std::to_string(d.keys.size()) + " keys, " +
+         std::to_string((request_bytes(d) + 1023) / 1024) + " KiB" +
+         (level > Level{1} ? " (this size needs level " + std::to_string(level.value) + ')' : "");
 }
 
 /// Tells what is wrong, and what may be. @return The exit code.
 int tell_check(const Globals& globals, const settings::DirectoryCheck& found) {
   const std::string& file = found.problems.file();
   if (globals.json) {
-    tell(globals,
-         {{"file", file},
-          {"problems", json_of(found.problems)},
-          {"warnings", json_of(found.warnings)}},
-         {});
+    Json row{{"file", file},
+             {"problems", json_of(found.problems)},
+             {"warnings", json_of(found.warnings)}};
+    if (!found.problems.any()) {
+      row["bytes"] = request_bytes(found.directory);
+      row["level"] = level_needed(found.directory).value;
+    }
+    tell(globals, row, {});
   } else {
     print(found.problems, "");
     print(found.warnings, "warning: ");
@@ -98,8 +104,9 @@ int show(const Globals& globals) {
 Result<settings::DirectoryDiff> compare(const Directory& live, const Directory& wanted,
                                         const std::string& file) {
   if (wanted.federation != live.federation) {
-    return Error{Errc::wrong_federation, file + " is of federation \"" + wanted.federation +
-                                             "\"; this one is \"" + live.federation + '"'};
+    return Error{Errc::wrong_federation, file + " is for federation \"" + wanted.federation +
+                                             "\", but this federation is \"" + live.federation +
+                                             '"'};
   }
   return settings::diff_directory(live, wanted);
 }
@@ -145,16 +152,15 @@ int apply(const Globals& globals, const std::string& file, bool is_dry, bool ane
   wanted.version = live.version + 1;
   const Level level = now->client->welcome().level;
   if (!room::levels::keeps_dates_and_viewers(level) && drop_dates_and_viewers(wanted)) {
-    checked->warnings.add(
-        1, "level",
-        std::to_string(level.value) +
-            ", at which keys' dates and where hospitals' images are do not count: "
-            "they are left out",
-        "6 (`vigie level 6`); then apply this file again");
+    checked->warnings.add(1, "level",
+                          std::to_string(level.value) +
+                              ", which does not support key dates and hospitals' image addresses: "
+                              "they are left out",
+                          "6 (`vigie level 6`); then apply this file again");
   }
   const auto found = compare(live, wanted, file);
   if (!found) return complain(found.error());
-  if (const auto good = may_be_sent(wanted, file); !good) return complain(good.error());
+  if (const auto good = may_be_sent(wanted, level, file); !good) return complain(good.error());
   Json row = diff_row(*found);
   row["warnings"] = json_of(checked->warnings);
   row["applied"] = false;
@@ -176,7 +182,8 @@ int apply(const Globals& globals, const std::string& file, bool is_dry, bool ane
 
 void add_directory(CLI::App& app, Globals& globals, int& code) {
   auto* directory = app.add_subcommand(
-      "directory", "who exists, who may do what, who reads for whom: as a file, and as it is");
+      "directory",
+      "check, show or change the directory of centres, hospitals, people and agreements");
   directory->require_subcommand(1)->fallthrough();
   const auto make = [&](const char* verb, const char* help) {
     auto* sub = directory->add_subcommand(verb, help);
@@ -185,29 +192,29 @@ void add_directory(CLI::App& app, Globals& globals, int& code) {
   };
   auto file = std::make_shared<std::string>();
   auto* c = make("check",
-                 "look for all that is wrong in a file; needs no federation\nPrints FILE:LINE: for "
+                 "check a directory file; needs no running federation\nPrints FILE:LINE: for "
                  "each problem (exit 78) and each warning (exit 0).");
   c->add_option("FILE", *file, "a directory.toml")->required();
   c->callback([&, file] { code = check(globals, *file); });
   make("show",
-       "print the directory that the federation has, as a file for `apply`\nKeys are public ones.")
+       "print the live directory in the format that `apply` reads\nIt contains public keys only.")
       ->callback([&] { code = show(globals); });
   auto* d = make("diff",
-                 "tell what a file would change\n+ added, - removed, ~ changed: a line for each; "
-                 "or \"no difference\".");
-  d->add_option("FILE", *file, "a directory.toml; its version does not matter")->required();
+                 "show what a file would change\nPrints one line per item (+ added, - removed, "
+                 "~ changed), or \"no difference\".");
+  d->add_option("FILE", *file, "a directory.toml; its `version` is ignored")->required();
   d->callback([&, file] { code = diff(globals, *file); });
   auto* a = make("apply",
-                 "make a file the next version of the directory, as an administrator\nChecks it "
-                 "and prints what it changes first. Exit 75: somebody else was quicker.");
+                 "replace the live directory with a file (administrator)\nChecks the file and "
+                 "prints the changes first. Exit 75: the directory changed in the meantime.");
   auto is_dry = std::make_shared<bool>(false);
-  a->add_option("FILE", *file, "a directory.toml; its version does not matter")->required();
+  a->add_option("FILE", *file, "a directory.toml; its `version` is ignored")->required();
   auto anew = std::make_shared<bool>(false);
-  a->add_flag("--dry-run", *is_dry, "send nothing");
+  a->add_flag("--dry-run", *is_dry, "check the file and print the changes, but do not apply it");
   a->add_flag(
       "--anew", *anew,
-      "send it even without a difference: calendars are expanded anew, by the time zones that "
-      "the centre's node knew when it started");
+      "apply the file even if nothing differs, so that the node expands the calendars again "
+      "with the time zone data that it loaded at startup");
   a->callback([&, file, is_dry, anew] { code = apply(globals, *file, *is_dry, *anew); });
 }
 

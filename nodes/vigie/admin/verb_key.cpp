@@ -1,8 +1,11 @@
 // vigie key new|show: an identity is drawn where it will live; only its public half travels.
 // vigie key confirm|revoke: an administrator lets it in, for a time, and takes that back.
 // vigie key rotate: another key takes the place of one, and both are good meanwhile.
+#include <sodium.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
@@ -27,8 +30,8 @@ int new_key(const Globals& globals, const std::string& file) {
   }
   const std::string key = link::to_z85(keys.public_key);
   tell(globals, {{"file", file}, {"public", key}},
-       "public = \"" + key + "\"\nThe secret is in " + file +
-           " (mode 0600) and stays there; send the public line to the administrator.");
+       "public = \"" + key + "\"\nThe secret key is in " + file +
+           " (mode 0600). Keep it on this machine, and send the public line to the administrator.");
   return Exit::ok;
 }
 
@@ -51,8 +54,8 @@ Result<PublicKey> public_key(const std::string& typed) {
   if (read || read.error().code != Errc::not_found) return read;
   return Error{Errc::bad_value,
                typed +
-                   ": neither a public key, 40 signs, nor a file with one. A shell "
-                   "takes some of its signs for its own: put it in single quotes"};
+                   ": neither a 40-character public key nor a file that contains one. Put "
+                   "the key in single quotes: the shell interprets some of its characters"};
 }
 
 struct ConfirmFlags {
@@ -65,9 +68,10 @@ Result<void> read_date(const char* flag, const std::string& typed, std::optional
   if (typed.empty()) return {};
   moment = settings::parse_day_or_moment(typed);
   if (moment) return {};
-  return Error{Errc::bad_value, std::string(flag) + ' ' + typed +
-                                    ": a day, 2026-11-22 (from its midnight in UTC), or a minute, "
-                                    "2026-11-22T18:00+01:00"};
+  return Error{Errc::bad_value,
+               std::string(flag) + ' ' + typed +
+                   ": expected a date such as 2026-11-22 (midnight UTC) or a time such as "
+                   "2026-11-22T18:00+01:00"};
 }
 
 /// In a year, at noon: no guard ends with it. The same all day long, so that who says it twice
@@ -77,8 +81,8 @@ UtcTime in_a_year() {
   return now - Millis{now.value % (24_h).value} + 24_h * 365 + 12_h;
 }
 
-Result<KeyWish> wish_of(const ConfirmFlags& flags) {
-  KeyWish wish;
+Result<ChangeKey> change_of(const ConfirmFlags& flags) {
+  ChangeKey wish;
   const auto key = public_key(flags.key);
   if (!key) return key.error();
   wish.key = *key;
@@ -105,69 +109,105 @@ Json row_of(const Directory& directory, const Key& key) {
 /// Until when it lets its person in, on this machine's clocks.
 std::string end_of(const Key& key) {
   const std::string name = "key " + std::to_string(key.id.value);
-  if (key.revoked) return name + " is turned away for good";
-  return key.until ? name + " ends " + moment_text(key.until) : name + " has no end";
+  if (key.revoked) return name + " is revoked";
+  return key.until ? name + " expires " + moment_text(key.until) : name + " does not expire";
 }
 
-/// Changes one key of the federation's directory, and says what became of it.
-/// @param change Of a directory; @return which key.
-int change_key(const Globals& globals, Result<Live> live,
-               const std::function<Result<KeyId>(const Live&, Directory&)>& change) {
-  if (!live) return complain(live.error());
+/// What the federation made of a key change.
+struct KeyOutcome {
+  Directory directory;  ///< the one that was fetched, with the change
+  KeyId key;
+  LogIndex index;  ///< 0: nothing changed
+};
+
+/// From level 9 on: the log carries only the change.
+Result<KeyOutcome> send_key_change(const Globals& globals, const Live& live,
+                                   const ChangeKey& change, KeyOutcome expected) {
+  const auto answer = send_as_administrator(globals, live.place, *live.client, change);
+  if (!answer) return answer.error();
+  if (answer->code != Errc::ok) return Error{answer->code, answer->text};
+  expected.index = answer->index;
+  if (live.directory.key(expected.key)) return expected;
+  // The key is new, and another administrator's new key may have taken the expected id.
+  std::array<char, 2 * sizeof(PublicKey) + 1> hex{};
+  sodium_bin2hex(hex.data(), hex.size(), change.key.data(), change.key.size());
+  const auto now =
+      ask(globals, *live.client, QueryKind::directory, std::string("key=") + hex.data());
+  if (!now) {
+    return Error{now.error().code,
+                 "the key is confirmed, but the node did not report its id: "
+                 "`vigie directory show` lists it"};
+  }
+  Key& key = *std::ranges::find(expected.directory.keys, expected.key, &Key::id);
+  key.id = expected.key = KeyId{now->value("id", key.id.value)};
+  expected.directory.version = now->value("version", expected.directory.version);
+  return expected;
+}
+
+/// Below level 9 the whole directory is sent, and fetched again if it changed in the meantime.
+Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change) {
+  const Level level = live.client->welcome().level;
   for (int left = tries; true; --left) {
-    Directory wanted = live->directory;
-    ++wanted.version;
-    const auto id = change(*live, wanted);
-    if (!id) return complain(id.error());
-    const auto found = settings::diff_directory(live->directory, wanted);
-    if (!found) return complain(found.error());
-    const Key& key = *std::ranges::find(wanted.keys, *id, &Key::id);
-    Json row = row_of(wanted, key);
-    row["applied"] = !found->is_empty();
-    row["version"] = live->directory.version;
-    if (found->is_empty()) {
-      tell(globals, row, "nothing changes: " + end_of(key));
-      return Exit::ok;
+    KeyOutcome outcome{live.directory, {}, {}};
+    const auto id = change_key(outcome.directory, change, utc_now());
+    if (!id) return id.error();
+    outcome.key = *id;
+    if (outcome.directory.version == live.directory.version) return outcome;
+    if (level >= Level{9}) return send_key_change(globals, live, change, std::move(outcome));
+    if (const auto good = may_be_sent(outcome.directory, level, "directory"); !good) {
+      return good.error();
     }
-    if (const auto good = may_be_sent(wanted, "refused"); !good) return complain(good.error());
-    const auto answer = send_directory(globals, live->place, *live->client, wanted);
+    const auto answer = send_directory(globals, live.place, *live.client, outcome.directory);
     if (answer) {
-      row["version"] = wanted.version;
-      row["index"] = answer->index.value;
-      tell(globals, row,
-           diff_text(*found) + "directory version " + std::to_string(wanted.version) +
-               " applied at index " + std::to_string(answer->index.value) + '\n' + end_of(key));
-      return Exit::ok;
+      outcome.index = answer->index;
+      return outcome;
     }
-    if (answer.error().code != Errc::busy || left == 1) return complain(answer.error());
-    auto now = fetch_directory(globals, *live->client, true);
-    if (!now) return complain(now.error());
-    live->directory = std::move(*now);
+    if (answer.error().code != Errc::busy || left == 1) return answer.error();
+    auto now = fetch_directory(globals, *live.client, true);
+    if (!now) return now.error();
+    live.directory = std::move(*now);
   }
 }
 
+int change_and_report(const Globals& globals, Live& live, const ChangeKey& change) {
+  const auto done = apply_key_change(globals, live, change);
+  if (!done) return complain(done.error());
+  const Key& key = *std::ranges::find(done->directory.keys, done->key, &Key::id);
+  Json row = row_of(done->directory, key);
+  row["applied"] = static_cast<bool>(done->index);
+  row["version"] = done->directory.version;
+  if (!done->index) {
+    tell(globals, row, "nothing changes: " + end_of(key));
+    return Exit::ok;
+  }
+  row["index"] = done->index.value;
+  const auto difference = settings::diff_directory(live.directory, done->directory);
+  tell(globals, row,
+       (difference ? diff_text(*difference) : std::string()) + "directory version " +
+           std::to_string(done->directory.version) + " applied at index " +
+           std::to_string(done->index.value) + '\n' + end_of(key));
+  return Exit::ok;
+}
+
 int confirm(const Globals& globals, const ConfirmFlags& flags) {
-  auto wish = wish_of(flags);
-  if (!wish) return complain(wish.error());
-  auto begun = ask_for_directory(globals, true);
-  const auto change = [&](const Live& live, Directory& directory) -> Result<KeyId> {
-    const Level level = live.client->welcome().level;
-    if (!room::levels::keeps_dates_and_viewers(level)) {  // it would be good for ever
-      return Error{Errc::level_too_low, "keys have no end before level 6, and this is level " +
-                                            std::to_string(level.value) +
-                                            ": `vigie level 6` raises it, once every centre has "
-                                            "this release"};
-    }
-    const auto person = person_in(directory, flags.person);
-    if (!person) {
-      return Error{Errc::bad_value, '"' + flags.person +
-                                        "\": nobody of the directory, or several: `vigie directory "
-                                        "show` has their names and ids"};
-    }
-    wish->person = *person;
-    return confirm_key(directory, *wish);
-  };
-  return change_key(globals, std::move(begun), change);
+  auto change = change_of(flags);
+  if (!change) return complain(change.error());
+  auto live = ask_for_directory(globals, true);
+  if (!live) return complain(live.error());
+  const Level level = live->client->welcome().level;
+  if (!room::levels::keeps_dates_and_viewers(level)) {  // it would be good for ever
+    return complain({Errc::level_too_low, "key expiry needs level 6, and the level is " +
+                                              std::to_string(level.value) +
+                                              ": upgrade every node, then run `vigie level 6`"});
+  }
+  const auto person = person_in(live->directory, flags.person);
+  if (!person) {
+    return complain({Errc::bad_value, '"' + flags.person +
+                                          "\" matches no person in the directory, or several: "
+                                          "`vigie directory show` lists names and ids"});
+  }
+  change->person = *person;
+  return change_and_report(globals, *live, *change);
 }
 
 /// By its id, by its signs as public_key() reads them, or the one that a centre has.
@@ -186,16 +226,15 @@ Result<const Key*> key_named(const Directory& directory, const std::string& type
     key = directory.key_with(*bytes);
   }
   if (key) return key;
-  return Error{Errc::not_found, typed + ": no key of the directory"};
+  return Error{Errc::not_found, typed + ": no such key in the directory"};
 }
 
 Result<void> knows_rotation(const client::Client& client) {
   const Level level = client.welcome().level;
   if (level >= Level{7}) return {};
-  return Error{Errc::level_too_low, "keys change from level 7 on, and this is level " +
+  return Error{Errc::level_too_low, "key rotation needs level 7, and the level is " +
                                         std::to_string(level.value) +
-                                        ": `vigie level 7` raises it, once every centre has this "
-                                        "release"};
+                                        ": upgrade every node, then run `vigie level 7`"};
 }
 
 Result<Answer> send_rotation(const Globals& globals, const Place& place, client::Client& client,
@@ -220,8 +259,8 @@ Result<bool> shows(const Live& live, const Key& key) {
   const auto centre = std::ranges::find(centres, site.name, &settings::Centre::site);
   if (centre == centres.end()) {
     return Error{Errc::not_found, live.place.file.string() + " has no [[centre]] " + site.name +
-                                      ", so nobody can look whether its node has its new key by "
-                                      "now: --now goes without"};
+                                      ", so it cannot be checked that the node uses its new key. "
+                                      "--now skips this check"};
   }
   settings::ClientSettings there = live.place.client;
   there.centres = {{site.name, centre->address, key.key}};
@@ -245,8 +284,8 @@ int end_node_key(const Globals& globals, const Live& live, const Key& key, bool 
     });
     if (!has_another) {
       return complain({Errc::busy, site + (*has ? " still runs with " + name : " does not answer") +
-                                       ": start its node with its new key first. --now ends " +
-                                       name + " at once"});
+                                       ": start its node with its new key first. --now revokes " +
+                                       name + " immediately"});
     }
   }
   const auto done =
@@ -255,7 +294,7 @@ int end_node_key(const Globals& globals, const Live& live, const Key& key, bool 
   Json row = row_of(live.directory, key);
   row["revoked"] = true;
   row["index"] = done->index.value;
-  tell(globals, row, name + " of " + site + " is turned away for good");
+  tell(globals, row, name + " of " + site + " is revoked");
   return Exit::ok;
 }
 
@@ -265,11 +304,10 @@ int revoke(const Globals& globals, const std::string& typed, bool is_now) {
   const auto key = key_named(live->directory, typed);
   if (!key) return complain(key.error());
   if ((*key)->node) return end_node_key(globals, *live, **key, is_now);
-  return change_key(globals, std::move(live),
-                    [id = (*key)->id](const Live&, Directory& directory) -> Result<KeyId> {
-                      if (const auto done = revoke_key(directory, id); !done) return done.error();
-                      return id;
-                    });
+  ChangeKey change;
+  change.key = (*key)->key;
+  change.revoke = true;
+  return change_and_report(globals, *live, change);
 }
 
 struct RotateFlags {
@@ -285,13 +323,13 @@ int rotate_own(const Globals& globals, RotateKey change) {
   if (!client) return complain(client.error());
   const Role role = place->client.role;
   if (role == Role::none) {
-    return complain({Errc::bad_configuration, place->file.string() + ": it names no role"});
+    return complain({Errc::bad_configuration, place->file.string() + ": `role` is not set"});
   }
   // Of these roles a person has one session: another would close the desk.
   constexpr auto seated = Set<Role>::of(Role::reader, Role::regulator, Role::assistant,
                                         Role::duty_head, Role::site_lead);
   if (seated.contains(role) && !check_no_desk(globals, **client, *place, role)) {
-    return complain({Errc::busy, place->name + " sits at an open desk: leave it first"});
+    return complain({Errc::busy, place->name + " has an open console or screen: close it first"});
   }
   const auto done = send_rotation(globals, *place, **client, role, change);
   if (!done) return complain(done.error());
@@ -300,8 +338,8 @@ int rotate_own(const Globals& globals, RotateKey change) {
         {"next", link::to_z85(change.next)},
         {"until", when(change.until)},
         {"index", done->index.value}},
-       "the new key is good, and the old one until " + moment_text(change.until) +
-           ": name the new one's file as key_file in " + place->file.string());
+       "the new key is valid; the old key expires " + moment_text(change.until) +
+           ". Set key_file to the new key's file in " + place->file.string());
   return Exit::ok;
 }
 
@@ -322,12 +360,12 @@ int rotate(const Globals& globals, const RotateFlags& flags) {
   if (!done) return complain(done.error());
   const std::string name = "key " + std::to_string(old.id.value);
   const std::string text =
-      old.node
-          ? live->directory.site(old.node)->name + " may come with its new key, or with " + name +
-                " as before.\nStart its node with the new one (key_file in its "
-                "site.toml); then: vigie key revoke " +
-                std::to_string(old.id.value)
-          : "the new key is good, and " + name + " until " + moment_text(change.until);
+      old.node ? live->directory.site(old.node)->name +
+                     " may now connect with its new key or with " + name +
+                     ".\nRestart its node with the new key (key_file in its "
+                     "site.toml), then run: vigie key revoke " +
+                     std::to_string(old.id.value)
+               : "the new key is valid; " + name + " expires " + moment_text(change.until);
   tell(globals,
        {{"id", old.id.value},
         {"next", link::to_z85(change.next)},
@@ -341,17 +379,19 @@ void add_rotate(CLI::App& key, Globals& globals, int& code) {
   auto flags = std::make_shared<RotateFlags>();
   auto* verb = key.add_subcommand(
       "rotate",
-      "let a new key in beside the old one\nPUBLIC is the new one's public half, which `vigie key "
-      "new` printed. It has the old one's end. A person's old key ends after some days. A centre's "
-      "does not: once its node runs with the new one, `vigie key revoke` ends it.\n"
+      "replace a key; both keys are valid for a time\nPUBLIC is the new public key, as printed by "
+      "`vigie key new`. It inherits the old key's expiry date. A person's old key expires after "
+      "--days. A centre's old key does not: revoke it once the node runs with the new key.\n"
       "vigie key rotate 'public = \"...\"' --of lyon");
   verb->fallthrough();
-  verb->add_option("PUBLIC", flags->next, "40 signs, their whole line, or a file with it")
+  verb->add_option(
+          "PUBLIC", flags->next,
+          "the 40-character key, its whole `public = ...` line, or a file that contains it")
       ->required();
   verb->add_option("--of", flags->of,
-                   "the old key: its id or its signs; or the name of a centre; as an administrator "
-                   "(default: that of the client file)");
-  verb->add_option("--days", flags->days, "a person's old key goes on for so many days")
+                   "the old key: its id, its public key or a centre's name; needs an administrator "
+                   "(default: the client file's key)");
+  verb->add_option("--days", flags->days, "days for which a person's old key stays valid")
       ->check(CLI::Range(1, 31))
       ->capture_default_str();
   verb->callback([&globals, &code, flags] { code = rotate(globals, *flags); });
@@ -361,34 +401,36 @@ void add_confirm(CLI::App& key, Globals& globals, int& code) {
   auto flags = std::make_shared<ConfirmFlags>();
   auto* verb = key.add_subcommand(
       "confirm",
-      "let somebody in with their key, as an administrator\nPUBLIC is what they were shown, in "
-      "single quotes, since a shell takes some of its signs for its own:\n"
+      "authorise a person's key (administrator)\nPut PUBLIC in single quotes, because the shell "
+      "interprets some of its characters:\n"
       "vigie key confirm 104 'public = \"...\"' --until 2027-06-30\n"
-      "Said again for the same key it changes its dates.");
+      "For a key that is already confirmed, this changes its dates.");
   verb->fallthrough();
   verb->add_option("PERSON", flags->person, "name or id in the directory")->required();
-  verb->add_option("PUBLIC", flags->key, "40 signs, their whole line, or a file with it")
+  verb->add_option(
+          "PUBLIC", flags->key,
+          "the 40-character key, its whole `public = ...` line, or a file that contains it")
       ->required();
   verb->add_option("--until", flags->until,
-                   "when it ends: a day (its midnight in UTC), or a minute, "
-                   "2027-06-30T12:00+02:00 (default: in a year, at noon UTC)");
-  verb->add_option("--from", flags->from, "when it begins (default: at once)");
+                   "expiry: a date (midnight UTC), or a time such as "
+                   "2027-06-30T12:00+02:00 (default: in one year, at noon UTC)");
+  verb->add_option("--from", flags->from, "start of validity (default: immediately)");
   verb->add_flag("--concentrator", flags->concentrator,
-                 "it carries sessions of everybody of that person's centre");
+                 "the key may open sessions for any person of that person's centre");
   verb->callback([&globals, &code, flags] { code = confirm(globals, *flags); });
 }
 
 }  // namespace
 
 void add_key(CLI::App& app, Globals& globals, int& code) {
-  auto* key = app.add_subcommand("key", "draw a key pair, show its public half, let it in or out");
+  auto* key = app.add_subcommand("key", "generate, show, confirm, rotate or revoke a key");
   key->require_subcommand(1)->fallthrough();
   auto file = std::make_shared<std::string>();
   auto* fresh =
       key->add_subcommand("new",
-                          "draw a key pair into a new file\nFILE gets mode 0600 and is never "
-                          "overwritten (exit 73). Prints the public key, 40 signs.");
-  fresh->fallthrough()->add_option("FILE", *file, "key file to make")->required();
+                          "generate a key pair in a new file\nFILE gets mode 0600 and is never "
+                          "overwritten (exit 73). Prints the 40-character public key.");
+  fresh->fallthrough()->add_option("FILE", *file, "key file to create")->required();
   fresh->callback([&, file] { code = new_key(globals, *file); });
   auto* show = key->add_subcommand("show", "print the public key of a file");
   show->fallthrough()->add_option("FILE", *file, "key file")->required();
@@ -397,14 +439,15 @@ void add_key(CLI::App& app, Globals& globals, int& code) {
   add_rotate(*key, globals, code);
   auto* out = key->add_subcommand(
       "revoke",
-      "turn a key away for good, as an administrator\nIt stays listed, and never counts "
-      "again: who is to come back draws another.");
+      "revoke a key permanently (administrator)\nThe key stays listed and cannot be confirmed "
+      "again. Its owner must generate a new one.");
   auto which = std::make_shared<std::string>();
   out->fallthrough()
-      ->add_option("KEY", *which, "its id, or the public key as `confirm` takes it; a centre's too")
+      ->add_option("KEY", *which,
+                   "the key's id, or the public key as for `confirm`; may be a centre's key")
       ->required();
   auto is_now = std::make_shared<bool>(false);
-  out->add_flag("--now", *is_now, "of a centre: though its node still runs with it");
+  out->add_flag("--now", *is_now, "revoke a centre's key even if its node still uses it");
   out->callback([&, which, is_now] { code = revoke(globals, *which, *is_now); });
 }
 

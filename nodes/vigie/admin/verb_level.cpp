@@ -4,7 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "messages/types/wire.hpp"
-#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -21,12 +21,7 @@ int tell_level(const Globals& globals, std::uint16_t level) {
 /// The leader raises it by itself once every member can follow. By hand, because one of them will
 /// be away for long: it is upgraded before it comes back.
 int raise(const Globals& globals, client::Client& client, const Place& place, std::uint16_t level) {
-  client::SessionWish wish;
-  wish.person = place.client.person;
-  wish.role = Role::administrator;
-  const auto session = attach(globals, client, wish);
-  if (!session) return complain(session.error());
-  const auto answer = send(globals, client, **session, SetLevel{{level}});
+  const auto answer = send_as_administrator(globals, place, client, SetLevel{{level}});
   if (!answer) return complain(answer.error());
   if (answer->code != Errc::ok) return complain({answer->code, answer->text});
   return tell_level(globals, level);
@@ -51,11 +46,13 @@ int show_or_raise(const Globals& globals, int level) {
 
 void add_level(CLI::App& app, Globals& globals, int& code) {
   auto level = std::make_shared<int>(0);
-  auto* verb = app.add_subcommand("level",
-                                  "show by which rules the room goes, or raise them\nRaising takes "
-                                  "an administrator; nodes of older releases cannot follow.");
+  auto* verb = app.add_subcommand(
+      "level",
+      "show or raise the federation's feature level\nRaising it needs an administrator. "
+      "A node whose release does not support the new level stops.");
   verb->fallthrough();
-  verb->add_option("N", *level, "1 and up; never lower than it is")->check(CLI::Range(1, 65535));
+  verb->add_option("N", *level, "the new level; it can never be lowered")
+      ->check(CLI::Range(1, 65535));
   verb->callback([&globals, &code, level] { code = show_or_raise(globals, *level); });
 }
 

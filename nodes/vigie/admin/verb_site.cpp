@@ -1,4 +1,4 @@
-// vigie site add|promote|rejoin|remove: who is in the federation. The order is a command of an
+// vigie site add|promote|rejoin|move|remove: who is in the federation. The order is a command of an
 // administrator, written into the log; whoever leads then changes the members, one at a time.
 #include <CLI/CLI.hpp>
 #include <chrono>
@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "config/settings/values.hpp"
-#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -33,14 +33,21 @@ Result<ChangeSite> order_of(SiteChange what, const SiteFlags& flags) {
   site.name = flags.name.substr(0, equals);
   site.address = equals == std::string::npos ? flags.address : flags.name.substr(equals + 1);
   if (!settings::is_name(site.name)) {
-    return Error{Errc::bad_value, "NAME: 1 to 32 of a-z, 0-9 and '-'"};
+    return Error{Errc::bad_value, "NAME: expected 1 to 32 characters of a-z, 0-9 and '-'"};
   }
-  if (!site.address.empty() && !settings::parse_connect(site.address)) {
-    return Error{Errc::bad_value, "address " + site.address + ": HOST:PORT of its peer_listen"};
+  if (!site.address.empty()) {
+    const auto address = settings::parse_connect(site.address);
+    if (!address) {
+      return bad_value("address " + site.address +
+                       ": expected the HOST:PORT or [IPV6]:PORT at which other nodes reach it");
+    }
+    site.address = settings::text_of(*address);
   }
   if (!flags.key.empty()) {
     const auto key = settings::parse_public_key(flags.key);
-    if (!key) return Error{Errc::bad_value, "--key: 40 signs, as `vigie key show FILE` prints"};
+    if (!key)
+      return Error{Errc::bad_value,
+                   "--key: expected the 40 characters that `vigie key show FILE` prints"};
     site.node_key = *key;
   }
   site.id = {static_cast<std::uint16_t>(flags.id)};
@@ -81,12 +88,46 @@ int wait_for(const Globals& globals, client::Client& client, SiteChange what,
   const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(seconds);
   while (!is_done(what, row_of(globals, client, name))) {
     if (std::chrono::steady_clock::now() >= end) {
-      std::cerr << "vigie: site " << name << ": ordered, but not done within " << seconds
-                << " s: look at `vigie status`\n";
+      std::cerr << "vigie: site " << name << ": the change is recorded but did not complete within "
+                << seconds << " s: check `vigie status`\n";
       return try_again;
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(200));
   }
+  return Exit::ok;
+}
+
+/// A node of an older release cannot connect to an IPv6 address, and does not know `move_site`.
+Result<void> need_level_9(const client::Client& client, const std::string& what) {
+  const Level level = client.welcome().level;
+  if (level >= Level{9}) return {};
+  return Error{Errc::level_too_low, what + " needs level 9, and the level is " +
+                                        std::to_string(level.value) +
+                                        ": upgrade every node, then check `vigie level`"};
+}
+
+int move_centre(const Globals& globals, const SiteFlags& flags) {
+  const auto order = order_of(SiteChange::none, flags);
+  if (!order) return complain(order.error());
+  const MoveSite move{order->site.name, order->site.address};
+  const auto address = settings::parse_connect(move.address);
+  if (!address || settings::is_any_address(*address)) {
+    return complain(bad_value(flags.name + ": expected NAME=HOST:PORT, with a reachable HOST"));
+  }
+  const auto place = open_place(globals);
+  if (!place) return complain(place.error());
+  const auto client = connect(globals, *place);
+  if (!client) return complain(client.error());
+  if (const auto known = need_level_9(**client, "`site move`"); !known) {
+    return complain(known.error());
+  }
+  const auto answer = send_as_administrator(globals, *place, **client, move);
+  if (!answer) return complain(answer.error());
+  if (answer->code != Errc::ok) return complain({answer->code, answer->text});
+  tell(globals, {{"site", move.site}, {"address", move.address}, {"index", answer->index.value}},
+       "site " + move.site + ": the other nodes now connect to " + move.address + " (index " +
+           std::to_string(answer->index.value) +
+           ")\nIts node is out of service until it listens there: set peer_listen and restart it.");
   return Exit::ok;
 }
 
@@ -97,12 +138,12 @@ int change_site(const Globals& globals, SiteChange what, const SiteFlags& flags)
   if (!place) return complain(place.error());
   const auto client = connect(globals, *place);
   if (!client) return complain(client.error());
-  client::SessionWish wish;
-  wish.person = place->client.person;
-  wish.role = Role::administrator;
-  const auto session = attach(globals, **client, wish);
-  if (!session) return complain(session.error());
-  const auto answer = send(globals, **client, **session, *order);
+  if (order->site.address.starts_with('[')) {
+    if (const auto known = need_level_9(**client, "an IPv6 address"); !known) {
+      return complain(known.error());
+    }
+  }
+  const auto answer = send_as_administrator(globals, *place, **client, *order);
   if (!answer) return complain(answer.error());
   if (answer->code != Errc::ok) return complain({answer->code, answer->text});
   const int waited = flags.wait_s > 0
@@ -129,42 +170,55 @@ int change_site(const Globals& globals, SiteChange what, const SiteFlags& flags)
 
 void add_site(CLI::App& app, Globals& globals, int& code) {
   auto* site = app.add_subcommand(
-      "site", "change who is in the federation, while it runs; as an administrator");
+      "site", "add, promote, move or remove a centre while the federation runs (administrator)");
   site->require_subcommand(1)->fallthrough();
   const auto make = [&](SiteChange what, const char* verb, const char* help) {
     auto flags = std::make_shared<SiteFlags>();
     auto* sub = site->add_subcommand(verb, help);
     sub->fallthrough();
-    sub->add_option("--wait", flags->wait_s, "seconds to wait until it is done (exit 75: not yet)")
+    sub->add_option("--wait", flags->wait_s,
+                    "seconds to wait for completion (exit 75: still pending)")
         ->check(CLI::Range(0, 3600));
     sub->callback([&globals, &code, what, flags] { code = change_site(globals, what, *flags); });
     return std::pair{sub, flags};
   };
   const auto [add, a] = make(SiteChange::add, "add",
-                             "take a new site in as a learner: it gets the log, and has no vote");
-  add->add_option("NAME=HOST:PORT", a->name, "its name, and where its peers reach it")->required();
+                             "add a centre as a learner, which receives the log but does not vote");
+  add->add_option("NAME=HOST:PORT", a->name,
+                  "its name, and the address at which the other nodes reach it")
+      ->required();
   add->add_option("--key", a->key, "its public key (`vigie key show`)")->required();
   add->add_option("--code", a->code, "three letters that start its exam numbers")->required();
   add->add_option("--id", a->id, "its number, as in its site.toml (default: the next free one)")
       ->check(CLI::Range(1, 64));
   add->add_option("--area", a->area, "id of the [[area]] it is in, for \"territory first\"")
       ->check(CLI::Range(1, 65535));
-  add->add_option("--posts", a->posts, "readers who can sit there at once")
+  add->add_option("--posts", a->posts, "number of reading workstations")
       ->check(CLI::Range(0, 1000));
-  add->add_option("--phone", a->phone, "of its guard");
-  add->add_option("--priority", a->priority, "for leadership")->check(CLI::Range(0, 100));
+  add->add_option("--phone", a->phone, "its on-call phone number");
+  add->add_option("--priority", a->priority, "leadership priority; the highest is preferred")
+      ->check(CLI::Range(0, 100));
   const auto [promote, p] = make(
       SiteChange::promote, "promote",
-      "let a learner vote\nDone once it has caught up and its archive is complete and checked.");
+      "make a learner a voter\nCompletes once its log has caught up and its archive is verified.");
   promote->add_option("NAME", p->name, "the site")->required();
   const auto [rejoin, r] =
       make(SiteChange::rejoin, "rejoin",
-           "take a site that lost its data in anew, as a learner\nops/docs/runbook-rejoin.md");
+           "readmit a centre that lost its data, as a learner\nSee ops/docs/runbook-rejoin.md");
   rejoin->add_option("NAME", r->name, "the site")->required();
   rejoin->add_option("--key", r->key, "its new public key, if it has one");
   rejoin->add_option("--address", r->address, "HOST:PORT, if it moved");
+  auto moved = std::make_shared<SiteFlags>();
+  auto* move = site->add_subcommand(
+      "move",
+      "change the address at which the other nodes reach a centre\nThe centre keeps its data and "
+      "its vote. See ops/docs/runbook-new-centre.md");
+  move->fallthrough()
+      ->add_option("NAME=HOST:PORT", moved->name, "its name and its new address")
+      ->required();
+  move->callback([&globals, &code, moved] { code = move_centre(globals, *moved); });
   const auto [remove, x] =
-      make(SiteChange::remove, "remove", "let a site go; its id stays its own");
+      make(SiteChange::remove, "remove", "remove a centre; its id is never reused");
   remove->add_option("NAME", x->name, "the site")->required();
 }
 

@@ -1,6 +1,7 @@
 #include "nodes/vigie/common/live_directory.hpp"
 
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "config/settings/directory_check.hpp"
 #include "messages/codec/directory_codec.hpp"
@@ -16,27 +17,34 @@ Json json_of(const settings::DirectoryItem& item) {
   return {{"kind", item.kind}, {"name", item.name}};
 }
 
-/// Is `directory` small enough for a command (decision 6)?
-Result<void> fits(const Directory& directory, const std::string& file) {
-  static_assert(2 * limits::directory_frame_bytes <= limits::entry_bytes);  // and its calendars
-  const std::size_t bytes =
-      client::frame_bytes(ClientRequest{{}, {}, {}, {}, ApplyDirectory{directory}});
-  if (bytes <= limits::directory_frame_bytes) return {};
-  return Error{Errc::too_large, file + ": " + std::to_string(bytes) +
-                                    " bytes as a command; an administrator's frame takes at most " +
-                                    std::to_string(limits::directory_frame_bytes)};
+/// On a slow link the upload and the replication of a large directory take minutes.
+Globals with_time_for(const Directory& directory, Globals globals) {
+  constexpr std::size_t slowest_bytes_per_s = 10'000;
+  globals.patience_s += static_cast<int>(request_bytes(directory) / slowest_bytes_per_s);
+  return globals;
 }
 
 }  // namespace
+
+std::size_t request_bytes(const Directory& directory) {
+  return client::frame_bytes(ClientRequest{{}, {}, {}, {}, ApplyDirectory{directory}});
+}
+
+Level level_needed(const Directory& directory) {
+  return request_bytes(directory) > limits::directory_frame_bytes ? large_directory_level
+                                                                  : Level{1};
+}
 
 Result<Directory> fetch_directory(const Globals& globals, client::Client& client,
                                   bool linearizable) {
   client::DirectoryParts parts;
   while (!parts.is_whole()) {
-    const auto reply = ask(globals, client, QueryKind::directory, parts.argument(), linearizable);
+    // The client's later queries are answered at or after the index of the first.
+    const auto reply = ask(globals, client, QueryKind::directory, parts.argument(),
+                           std::exchange(linearizable, false));
     const Errc code = reply ? Errc::ok : reply.error().code;
     if (code == Errc::not_found) {
-      return Error{code, "this node has no directory yet: look at `vigie status`"};
+      return Error{code, "this node has no directory yet: check `vigie status`"};
     }
     if (!reply && code != Errc::bad_value) return reply.error();
     // Refused is an offset beyond the end of a directory that is newer, and shorter.
@@ -79,34 +87,47 @@ std::string diff_text(const settings::DirectoryDiff& diff) {
   return diff.is_empty() ? "no difference\n" : settings::text_of(diff);
 }
 
-Result<void> may_be_sent(const Directory& wanted, const std::string& what) {
-  if (settings::has_administrator(wanted, utc_now())) return fits(wanted, what);
-  return Error{Errc::bad_value, what +
-                                    ": no administrator has a key in it that neither is revoked "
-                                    "nor ends: nobody could change the directory again"};
+Result<void> may_be_sent(const Directory& wanted, Level level, const std::string& what) {
+  if (!has_administrator(wanted, utc_now())) {
+    return Error{Errc::bad_value, what +
+                                      ": no administrator has a key that stays valid, so the "
+                                      "directory could never be changed again"};
+  }
+  if (level >= level_needed(wanted)) return {};
+  return Error{Errc::level_too_low, what + ": " + std::to_string(request_bytes(wanted) / 1024) +
+                                        " KiB: " + client::large_directory_advice(level)};
 }
 
-Result<Answer> send_directory(const Globals& globals, const Place& place, client::Client& client,
-                              const Directory& directory) {
+Result<Answer> send_as_administrator(const Globals& globals, const Place& place,
+                                     client::Client& client, Command command) {
   client::SessionWish wish;
   wish.person = place.client.person;
   wish.role = Role::administrator;
   const auto session = attach(globals, client, wish);
   if (!session) return session.error();
-  auto answer = send(globals, client, **session, ApplyDirectory{directory});
+  return send(globals, client, **session, std::move(command));
+}
+
+Result<Answer> send_directory(const Globals& globals, const Place& place, client::Client& client,
+                              const Directory& directory) {
+  auto answer = send_as_administrator(with_time_for(directory, globals), place, client,
+                                      ApplyDirectory{directory});
   if (!answer || answer->code == Errc::ok) return answer;
   const auto now = fetch_directory(globals, client, true);
-  const bool is_in_force = now && now->version == directory.version &&
-                           settings::diff_directory(*now, directory)->is_empty();
-  if (is_in_force) {  // it was, and the answer was lost
+  const auto is_in_force = [&] {
+    const auto difference = settings::diff_directory(*now, directory);
+    return difference && difference->is_empty();
+  };
+  if (now && now->version == directory.version &&
+      is_in_force()) {  // it was, and the answer was lost
     Answer done;
     done.index = answer->index;
     return done;
   }
   if (now && now->version >= directory.version) {
-    return Error{Errc::busy, "somebody else applied version " + std::to_string(now->version) +
-                                 " meanwhile; nothing of yours was done: look at `vigie directory "
-                                 "diff`, then try again"};
+    return Error{Errc::busy, "the directory changed to version " + std::to_string(now->version) +
+                                 " in the meantime, so your change was not applied: check `vigie "
+                                 "directory diff`, then try again"};
   }
   return Error{answer->code, answer->text};
 }

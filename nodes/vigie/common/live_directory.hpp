@@ -25,8 +25,16 @@ Json diff_row(const settings::DirectoryDiff& diff);
 /// "no difference", or a line for each.
 std::string diff_text(const settings::DirectoryDiff& diff);
 
-/// May `wanted` take the place of the live one? @param what It is, in a complaint.
-Result<void> may_be_sent(const Directory& wanted, const std::string& what);
+/// The size of the request that applies `directory`.
+std::size_t request_bytes(const Directory& directory);
+/// The lowest level at which a federation takes a directory of this size.
+Level level_needed(const Directory& directory);
+/// Can `wanted` replace the directory of a federation at `level`? @param what Begins the error.
+Result<void> may_be_sent(const Directory& wanted, Level level, const std::string& what);
+
+/// Sends one command in a session of its own. A refusal is an Answer, not an error.
+Result<Answer> send_as_administrator(const Globals& globals, const Place& place,
+                                     client::Client& client, Command command);
 
 /// Sends it as the administrator of `place`. @errors The federation's refusal, in its words; busy:
 /// somebody else was quicker, and nothing was done.

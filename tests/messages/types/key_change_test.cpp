@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "messages/types/limits.hpp"
+
 namespace vigie {
 namespace {
 
@@ -14,45 +16,93 @@ Directory directory() {
   return d;
 }
 
-TEST(KeyChange, ANewKeyHasTheNextIdAndItsDates) {
+/// Anna is the administrator; her key has id 4.
+Directory with_people() {
   Directory d = directory();
-  const auto id = confirm_key(d, {PublicKey{7}, anna, day, day + 24_h, true});
+  d.sites.resize(1);
+  d.sites[0].id = {1};
+  d.sites[0].code = "LYS";
+  d.people.resize(2);
+  d.people[0].id = anna;
+  d.people[0].roles.add(Role::administrator);
+  d.people[1].id = bruno;
+  d.keys.push_back({{4}, PublicKey{4}, anna, {}});
+  EXPECT_TRUE(d.normalise());
+  return d;
+}
+
+ChangeKey revocation(PublicKey key) { return {key, {}, {}, {}, false, true}; }
+
+Errc refusal_of(Directory d, const ChangeKey& change) {
+  const auto id = change_key(d, change, day);
+  return id ? Errc::ok : id.error().code;
+}
+
+TEST(KeyChange, ANewKeyHasTheNextIdAndItsDates) {
+  Directory d = with_people();
+  const auto id = change_key(d, {PublicKey{7}, anna, day, day + 24_h, true}, day);
   ASSERT_TRUE(id);
   EXPECT_EQ(*id, KeyId{10}) << "revoked ones keep theirs";
   const Key expected{{10}, PublicKey{7}, anna, {}, true, false, day, day + 24_h};
   EXPECT_EQ(d.keys.back(), expected);
+  EXPECT_EQ(d.version, 1u);
 }
 
 TEST(KeyChange, TheSameKeyAgainChangesItsDatesOnly) {
-  Directory d = directory();
-  ASSERT_TRUE(confirm_key(d, {PublicKey{7}, anna, day, day + 24_h}));
+  Directory d = with_people();
+  ASSERT_TRUE(change_key(d, {PublicKey{7}, anna, day, day + 24_h}, day));
   const Directory before = d;
-  EXPECT_EQ(*confirm_key(d, {PublicKey{7}, anna, {}, day + 24_h}), KeyId{10});
+  EXPECT_EQ(*change_key(d, {PublicKey{7}, anna, {}, day + 24_h}, day), KeyId{10});
   EXPECT_EQ(d, before);
-  EXPECT_EQ(*confirm_key(d, {PublicKey{7}, anna, {}, day + 48_h}), KeyId{10});
+  EXPECT_EQ(*change_key(d, {PublicKey{7}, anna, {}, day + 48_h}, day), KeyId{10});
   EXPECT_EQ(d.keys.back().from, day);
   EXPECT_EQ(d.keys.back().until, day + 48_h);
-  EXPECT_EQ(d.keys.size(), 3u);
+  EXPECT_EQ(d.keys.size(), before.keys.size());
+  EXPECT_EQ(d.version, before.version + 1);
 }
 
 TEST(KeyChange, WhatIsRevokedOrAnothersIsRefused) {
-  Directory d = directory();
-  EXPECT_FALSE(confirm_key(d, {PublicKey{9}, bruno, {}, day})) << "it stays revoked";
-  EXPECT_FALSE(confirm_key(d, {PublicKey{3}, anna, {}, day})) << "a centre's";
-  ASSERT_TRUE(confirm_key(d, {PublicKey{7}, anna, {}, day}));
-  EXPECT_FALSE(confirm_key(d, {PublicKey{7}, bruno, {}, day}));
-  EXPECT_FALSE(confirm_key(d, {PublicKey{7}, anna, {}, day, true})) << "no concentrator's";
-  EXPECT_EQ(d.keys.size(), 3u);
+  Directory d = with_people();
+  EXPECT_EQ(refusal_of(d, {PublicKey{9}, bruno, {}, day}), Errc::bad_value) << "it stays revoked";
+  EXPECT_EQ(refusal_of(d, {PublicKey{3}, anna, {}, day}), Errc::bad_value) << "a centre's";
+  ASSERT_TRUE(change_key(d, {PublicKey{7}, anna, {}, day}, day));
+  EXPECT_EQ(refusal_of(d, {PublicKey{7}, bruno, {}, day}), Errc::bad_value);
+  EXPECT_EQ(refusal_of(d, {PublicKey{7}, anna, {}, day, true}), Errc::bad_value);
+}
+
+TEST(KeyChange, BadValuesAreRefused) {
+  const Directory d = with_people();
+  EXPECT_EQ(refusal_of(d, {PublicKey{7}, {99}, {}, day}), Errc::unknown_person);
+  EXPECT_EQ(refusal_of(d, {PublicKey{}, bruno, {}, day}), Errc::bad_value);
+  EXPECT_EQ(refusal_of(d, {PublicKey{7}, bruno, day, day}), Errc::bad_value);
+  EXPECT_EQ(refusal_of(d, {PublicKey{7}, bruno, {}, day + 1_s}), Errc::bad_value);
 }
 
 TEST(KeyChange, ARevokedKeyStaysListed) {
-  Directory d = directory();
-  ASSERT_TRUE(confirm_key(d, {PublicKey{7}, anna, {}, day}));
-  ASSERT_TRUE(revoke_key(d, {10}));
+  Directory d = with_people();
+  ASSERT_TRUE(change_key(d, {PublicKey{7}, anna, {}, day}, day));
+  EXPECT_EQ(*change_key(d, revocation(PublicKey{7}), day), KeyId{10});
   EXPECT_TRUE(d.keys.back().revoked);
-  EXPECT_EQ(d.keys.size(), 3u);
-  EXPECT_EQ(revoke_key(d, {3}).error().code, Errc::bad_value) << "a centre's";
-  EXPECT_EQ(revoke_key(d, {77}).error().code, Errc::not_found);
+  EXPECT_EQ(d.keys.size(), 4u);
+  EXPECT_EQ(refusal_of(d, revocation(PublicKey{3})), Errc::bad_value) << "a centre's";
+  EXPECT_EQ(refusal_of(d, revocation(PublicKey{77})), Errc::not_found);
+}
+
+TEST(KeyChange, TheLastLastingAdministratorKeyIsNeitherRevokedNorDated) {
+  Directory d = with_people();
+  EXPECT_EQ(refusal_of(d, revocation(PublicKey{4})), Errc::bad_value);
+  EXPECT_EQ(refusal_of(d, {PublicKey{4}, anna, {}, day + 24_h}), Errc::bad_value);
+  ASSERT_TRUE(change_key(d, {PublicKey{7}, anna, {}, {}}, day));
+  EXPECT_EQ(refusal_of(d, revocation(PublicKey{4})), Errc::ok);
+}
+
+TEST(KeyChange, AFullDirectoryTakesNoNewKeyButStillRevokes) {
+  Directory d = with_people();
+  for (std::uint32_t id = 100; d.keys.size() < limits::keys_count; ++id) {
+    d.keys.push_back({{id}, PublicKey{1}, bruno, {}});
+  }
+  EXPECT_EQ(refusal_of(d, {PublicKey{7}, bruno, {}, day}), Errc::limit_reached);
+  EXPECT_EQ(refusal_of(d, revocation(PublicKey{1})), Errc::ok);
 }
 
 Directory with_a_centre() {
