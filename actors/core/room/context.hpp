@@ -47,6 +47,8 @@ struct Context {
   std::vector<ExamId> to_give = {};  ///< for give_waiting()
   FedTime written = {};              ///< of a report, when that was before this entry; 0: now
   const Exam* exam = nullptr;        ///< that the command names, where its row wants it found
+  /// The lost centres, the directory or the level changed: see update_derived_tasks().
+  bool concerns_all_exams = false;
 
   const Directory& directory() const { return state.directory(); }
   const Rules& rules() const { return state.directory().rules; }
@@ -198,6 +200,9 @@ void close_task(Context& ctx, Exam& exam, TaskKind kind);
 /// When the next task is overdue; 0: none will be.
 FedTime task_due(const Exam& exam);
 void ring_tasks(Context& ctx, Exam& exam);
+/// Ends an entry: opens and closes the tasks that follow from an exam's state, whichever command or
+/// deadline changed it.
+void update_derived_tasks(Context& ctx);
 // children.cpp
 /// Is there a reading without which it may not be signed?
 bool has_open_mandatory(const State& state, const Exam& exam);

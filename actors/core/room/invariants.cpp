@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <map>
 
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/lost_centres.hpp"
+
 namespace vigie::room {
 namespace {
 
@@ -18,7 +21,21 @@ struct Check {
   }
 };
 
+void check_derived_tasks(Check& check, const Exam& e) {
+  const State& state = check.room.state();
+  const bool is_marked = has(e.flags, ExamFlag::centre_lost);
+  check.expect(is_marked == (levels::opens_phone_task(check.room.level()) && is_stranded(state, e)),
+               "an urgent exam without images has had its phone task while its centre is lost", e);
+  check.expect(is_marked || !has_task(e, TaskKind::phone_hospital),
+               "a phone task closes when it no longer applies", e);
+  const bool is_disputed =
+      levels::opens_late_report_task(check.room.level()) && has_disputed_report(state, e);
+  check.expect(is_disputed == has_task(e, TaskKind::settle_late),
+               "a late report beside another reader's signed one is a task", e);
+}
+
 void check_exam(Check& check, const Exam& e) {
+  check_derived_tasks(check, e);
   const State& state = check.room.state();
   const bool given = is_in_hand(e.state) || e.state == ExamState::offered;
   const Session* holder = state.sessions().find(e.reader_session);

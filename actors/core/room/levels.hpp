@@ -154,5 +154,9 @@ constexpr bool doubts_identity_on_change(Level level) { return level >= Level{9}
 constexpr bool refuses_rich_text(Level level) { return level >= Level{9}; }
 /// A list that is cut keeps the most urgent exams, and the duty is handed over with those seen.
 constexpr bool lists_most_urgent(Level level) { return level >= Level{9}; }
+/// A P0 or P1 that waits for images gets a phone_hospital task when its hospital's centre is lost.
+constexpr bool opens_phone_task(Level level) { return level >= Level{9}; }
+/// A late report beside another reader's signed one, or for a closed exam, is a settle_late task.
+constexpr bool opens_late_report_task(Level level) { return level >= Level{9}; }
 
 }  // namespace vigie::room::levels

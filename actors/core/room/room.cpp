@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
+#include "actors/core/room/rules/late_reports.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
@@ -31,6 +33,9 @@ std::optional<Answer> missing(Context& ctx, const C& command) {
     ctx.exam = find_exam(ctx.state, command.exam);
   } else if constexpr (needs != Needs::nothing) {
     ctx.exam = ctx.state.exams().find(command.exam);
+  }
+  if constexpr (requires { obey_without_exam(ctx, command); }) {
+    if (!ctx.exam) return obey_without_exam(ctx, command);
   }
   if (needs != Needs::nothing && !ctx.exam) return refuse(Errc::unknown_exam);
   if (is_own && !may_speak_for(ctx, ctx.exam->request.establishment)) {
@@ -75,8 +80,14 @@ Answer on_clock_correction(Context& ctx, const ClockCorrection& command) {
 Answer on_set_level(Context& ctx, const SetLevel& command) {
   Scalars& scalars = ctx.state.edit_scalars();
   if (command.level < scalars.level || command.level > level_max) return refuse(Errc::bad_value);
-  scalars.level = command.level;
+  const Level before = std::exchange(scalars.level, command.level);
   announce(ctx, EventKind::level_set, std::to_string(command.level.value));
+  ctx.concerns_all_exams = true;
+  if (!levels::opens_late_report_task(before) && levels::opens_late_report_task(command.level)) {
+    for (const ExamId id : ctx.state.reported()) {
+      update_late_report_task(ctx, *ctx.state.exams().find(id));
+    }
+  }
   return {};
 }
 
@@ -150,6 +161,7 @@ Answer on_checkpoint(Context&, const Checkpoint&) { return {}; }  // compared by
 void take_directory(Context& ctx, Directory directory) {
   ctx.state.set_directory(std::move(directory));
   give_to_free(ctx);
+  ctx.concerns_all_exams = true;
   ctx.out.directory_changed = true;
   announce(ctx, EventKind::directory_applied, std::to_string(ctx.directory().version));
 }
@@ -244,6 +256,7 @@ Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects
   Answer answer = answer_request(ctx);
   give_waiting(ctx);
   follow_duty(ctx);
+  update_derived_tasks(ctx);
   answer.request = proposal.request;
   if (!answer.index) answer.index = index;
   count_archived(out, archived_before);

@@ -216,6 +216,7 @@ void State::leave_place(ExamId id, const Indexed& place) {
   if (place.claimed) claimed_.erase({place.claimed, id});
   if (is_reported(place.state)) reported_.erase(id);
   if (place.is_renumbered) renumbered_.erase(id);
+  if (is_urgent_without_images(place.state, place.urgency)) urgent_without_images_.erase(id);
   for (SiteId owner : place.owed) owed_.erase({owner, id});
   --counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
 }
@@ -247,6 +248,7 @@ void State::enter_place(ExamId id, const Indexed& place) {
   if (place.claimed) claimed_.emplace(place.claimed, id);
   if (is_reported(place.state)) reported_.insert(id);
   if (place.is_renumbered) renumbered_.insert(id);
+  if (is_urgent_without_images(place.state, place.urgency)) urgent_without_images_.insert(id);
   for (SiteId owner : place.owed) owed_.emplace(owner, id);
   ++counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
 }

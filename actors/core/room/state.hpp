@@ -60,6 +60,7 @@ class State {
   /// most limits::deadlines_per_entry at a time.
   void prune_orders(FedTime now);
   void insert_parked(ParkedReport report);
+  ParkedReport& edit_parked(ReportId report) { return parked_.edit(report); }
   void erase_parked(ReportId report) { parked_.erase(report); }
   Scalars& edit_scalars() { return scalars_; }
   /// Cost: linear in the exams when the rules or the protocols changed.
@@ -100,6 +101,8 @@ class State {
   const ExamCounts& counts() const { return counts_; }
   /// Exams that are VALIDATED or DELIVERED.
   const std::set<ExamId>& reported() const { return reported_; }
+  /// Exams for which is_urgent_without_images() holds.
+  const std::set<ExamId>& urgent_without_images() const { return urgent_without_images_; }
   /// Exams whose patient had other numbers before.
   const std::set<ExamId>& renumbered() const { return renumbered_; }
   /// Waiting exams (READY, OFFERED) by urgency, oldest first.
@@ -195,11 +198,17 @@ class State {
   Finder by_patient_;
   Finder by_order_;
   std::set<std::pair<SessionId, ExamId>> claimed_;
-  std::set<ExamId> reported_, renumbered_;
+  std::set<ExamId> reported_, renumbered_, urgent_without_images_;
   std::map<std::pair<PersonId, Role>, SessionId> by_person_;
   std::set<std::pair<FedTime, ExamId>> closed_orders_;
   ExamCounts counts_{};
 };
+
+/// A P0 or P1 that has its protocol and waits for images.
+constexpr bool is_urgent_without_images(ExamState state, Urgency urgency) {
+  return urgency <= Urgency::p1 &&
+         (state == ExamState::protocolled || state == ExamState::acquiring);
+}
 
 /// Is it to be done?
 bool has_task(const Exam& exam, TaskKind kind);

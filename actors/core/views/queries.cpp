@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "actors/core/room/listing.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/area_statistics.hpp"
 #include "actors/core/views/exam_view.hpp"
@@ -13,6 +14,7 @@
 #include "actors/core/views/roster_view.hpp"
 #include "actors/core/views/why_view.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/limits.hpp"
 
 namespace vigie::views {
 namespace {
@@ -102,19 +104,27 @@ Json counts_json(const ExamCounts& counts) {
   return by_urgency;
 }
 
-Json exams(const View& v, const Choice& is_wanted, EstablishmentId hospital, Visibility sight) {
-  const room::Listing listing = room::list_exams(
+/// @param closed Stand-ins for closed exams, listed after the others.
+Json exams(const View& v, const Choice& is_wanted, EstablishmentId hospital, Visibility sight,
+           const std::vector<Exam>& closed) {
+  room::Listing listing = room::list_exams(
       v.state, [&](const Exam& exam) { return room::is_seen(exam, hospital) && is_wanted(exam); });
   Json rows = Json::array();
-  for (const ExamId id : listing.exams) {
-    Json row = exam_row(v, *v.state.exams().find(id));
+  const auto add_row = [&](const Exam& exam) {
+    Json row = exam_row(v, exam);
     if (sight == Visibility::unclinical) {
       for (const char* clinical : {"region", "side", "procedure"}) row.erase(clinical);
     }
     rows.push_back(std::move(row));
+  };
+  for (const ExamId id : listing.exams) add_row(*v.state.exams().find(id));
+  for (const Exam& exam : closed) {
+    ++listing.matching;
+    ++listing.counts[static_cast<std::size_t>(exam.state)][static_cast<std::size_t>(exam.urgency)];
+    if (rows.size() < limits::hand_over_count) add_row(exam);
   }
   return {{"as_of", v.as_of().value},
-          {"complete", listing.exams.size() == listing.matching},
+          {"complete", rows.size() == listing.matching},
           {"matching", listing.matching},
           {"counts", counts_json(listing.counts)},
           {"exams", std::move(rows)}};
@@ -213,7 +223,9 @@ Result<Json> look(const View& v, const Query& query, const PublicKey& by) {
     case QueryKind::exams: {
       const Choice is_wanted = choice_of(v, query.argument, asker);
       if (!is_wanted) return no(Errc::bad_value);
-      return exams(v, is_wanted, hospital, sight);
+      const bool lists_closed = query.argument == "tasks" && !hospital;
+      return exams(v, is_wanted, hospital, sight,
+                   lists_closed ? room::closed_exams_with_task(v.state) : std::vector<Exam>{});
     }
     case QueryKind::readers: {
       const auto person = number_in(query.argument, 0);
@@ -223,8 +235,12 @@ Result<Json> look(const View& v, const Query& query, const PublicKey& by) {
     case QueryKind::exam:
     case QueryKind::why: {
       const Exam* exam = find_named(v, query.argument, hospital);
-      if (!exam) return no(Errc::unknown_exam);
-      return one_exam(v, *exam, query.kind, sight);
+      if (exam) return one_exam(v, *exam, query.kind, sight);
+      const auto id = typed_exam_number(v.directory, query.argument);
+      const bool may_be_closed = id && !hospital && query.kind == QueryKind::exam;
+      const auto closed = may_be_closed ? room::closed_exam_with_task(v.state, *id) : std::nullopt;
+      if (!closed) return no(Errc::unknown_exam);
+      return one_exam(v, *closed, query.kind, sight);
     }
     case QueryKind::roster: {
       const auto days = number_in(query.argument, 1);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 
 namespace vigie::room {
 namespace {
@@ -83,7 +84,7 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
     const Exam* exam = ctx.state.exams().find(id);
     Report kept = late_report(theirs, command);
     if (!exam) {
-      ctx.state.insert_parked({kept.id, id, std::move(kept)});
+      park_report(theirs, id, std::move(kept));
     } else {
       answer = keep_late(theirs, ctx.state.edit_exam(id), std::move(kept));
     }

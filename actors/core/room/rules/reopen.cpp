@@ -16,10 +16,17 @@ void take_parked_in(Context& ctx, Exam& exam) {
     if (slot.record.exam == exam.id) late.push_back(slot.record.report);
   }
   for (Report& report : late) {
+    const bool is_full = exam.reports.size() >= limits::reports_per_exam;
+    if (report.settled && is_full) continue;
     ctx.state.erase_parked(report.id);
     const bool is_there = std::any_of(exam.reports.begin(), exam.reports.end(),
                                       [&](const Report& r) { return r.id == report.id; });
-    if (!is_there) (void)keep_late(ctx, exam, std::move(report));
+    if (is_there) continue;
+    if (report.settled) {
+      exam.reports.emplace_back(std::move(report)).kind = ReportKind::late;
+    } else {
+      (void)keep_late(ctx, exam, std::move(report));
+    }
   }
 }
 

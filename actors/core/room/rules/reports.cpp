@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
 #include "messages/types/utf8.hpp"
 
 namespace vigie::room {
@@ -134,14 +135,6 @@ Answer keep_until_read(Context& ctx, Exam& exam, Report report) {
   return answer;
 }
 
-void clear_late_flag(Exam& exam) {
-  const bool open = std::any_of(exam.reports.begin(), exam.reports.end(), [](const Report& r) {
-    return r.kind == ReportKind::late && !r.settled;
-  });
-  if (open) return;
-  set_flag(exam, ExamFlag::late_report, false);
-}
-
 /// Must it be read once more before a text of `author` is final? A supervised reader's must be, by
 /// an autonomous one (R13), whom this asks; who adopts it answers for it as its author does.
 bool waits_for_reading(Context& ctx, const Exam& exam, PersonId author) {
@@ -188,7 +181,7 @@ Answer on_sign(Context& ctx, const Sign& command) {
   report.critical = command.critical;
   const Exam* found = ctx.state.exams().find(command.exam);
   if (!found) {
-    ctx.state.insert_parked({command.report, command.exam, std::move(report)});
+    park_report(ctx, command.exam, std::move(report));
     Answer answer = refuse(Errc::unknown_exam, Why::report_parked);
     answer.exam = command.exam;
     return answer;
@@ -231,7 +224,9 @@ Answer on_sign(Context& ctx, const Sign& command) {
 Answer on_settle_late(Context& ctx, const SettleLate& command) {
   const Exam* found = ctx.exam;
   const Report* late = find_report(*found, command.report);
-  if (!late || late->kind != ReportKind::late) {
+  const ParkedReport* parked = late ? nullptr : parked_report_of(ctx, command);
+  if (parked) late = &parked->report;
+  if (!late || (!parked && late->kind != ReportKind::late) || (parked && command.adopt)) {
     return refuse(Errc::bad_value, Why::no_late_report);
   }
   if (late->settled) return done_again(*found);
@@ -247,7 +242,7 @@ Answer on_settle_late(Context& ctx, const SettleLate& command) {
   Exam& exam = ctx.state.edit_exam(found->id);
   const auto at = std::find_if(exam.reports.begin(), exam.reports.end(),
                                [&](const Report& r) { return r.id == command.report; });
-  at->settled = true;
+  (parked ? ctx.state.edit_parked(command.report).report : *at).settled = true;
   record(ctx, exam, EventKind::late_settled, command.adopt ? "adopted" : "kept mine");
   if (command.adopt) {
     Report adopted = *at;

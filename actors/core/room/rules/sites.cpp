@@ -13,6 +13,7 @@ bool may_steer(const Context& ctx, SiteId site) {
 
 void site_is_back(Context& ctx, SiteId site) {
   if (std::erase(ctx.state.edit_scalars().unreachable, site) == 0) return;
+  ctx.concerns_all_exams = true;
   Event& event = announce(ctx, EventKind::site_reachable);
   event.site = site;
   std::vector<SessionId> waiting;
@@ -57,6 +58,7 @@ Answer on_site_contact(Context& ctx, const SiteContact& command) {
   if (std::find(lost.begin(), lost.end(), command.site) != lost.end()) return {};
   lost.push_back(command.site);
   std::sort(lost.begin(), lost.end());
+  ctx.concerns_all_exams = true;
   Event& event = announce(ctx, EventKind::site_unreachable);
   event.site = command.site;
   leave_door(ctx, command.site);

@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/rules/lost_centres.hpp"
 
 namespace vigie::room {
 namespace {
@@ -57,6 +59,19 @@ void ring_tasks(Context& ctx, Exam& exam) {
   }
 }
 
+void update_derived_tasks(Context& ctx) {
+  const auto update = [&ctx](ExamId id) {
+    const Exam* exam = ctx.state.exams().find(id);
+    if (!exam) return;
+    if (levels::opens_phone_task(ctx.level())) update_phone_task(ctx, *exam);
+    if (levels::opens_late_report_task(ctx.level())) update_late_report_task(ctx, *exam);
+  };
+  // Neither list changes meanwhile: the first holds each exam once, and indexes change in settle().
+  for (const ExamId id : ctx.state.exams().edited()) update(id);
+  if (!ctx.concerns_all_exams) return;
+  for (const ExamId id : ctx.state.urgent_without_images()) update(id);
+}
+
 Answer on_close_task(Context& ctx, const CloseTask& command) {
   const Exam* found = ctx.exam;
   const bool is_known =
@@ -73,6 +88,7 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::identity) set_flag(exam, ExamFlag::other_patient, false);
   if (command.task == TaskKind::ack_change) set_flag(exam, ExamFlag::unacked_change, false);
   if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
+  if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
   if (command.task == TaskKind::new_report) cancel_replacement(ctx, exam);
   return done(exam);
 }

@@ -338,6 +338,14 @@ const std::map<std::string, Make>& commands() {
        [](Scene& s) {
          return AddFinding{{s.exam, {}}, "aidoc", "3.1", "haemorrhage"};
        }},
+      {"close_phone_task",
+       [](Scene& s) {
+         return CloseTask{s.exam, TaskKind::phone_hospital, "called"};
+       }},
+      {"close_late_task",
+       [](Scene& s) {
+         return CloseTask{s.exam, TaskKind::settle_late, "compared"};
+       }},
       {"ask_opinion",
        [](Scene& s) {
          return AskRead{s.exam, Purpose::opinion, Skill::general, Region::unknown, {}, false, "?"};
@@ -362,6 +370,12 @@ std::string outcome(const std::string& command, const std::string& role, const s
     corrected.side = Side::left;
     scene.night.node(marseille, Amend{corrected, "MSG-4"});
   }
+  if (command == "close_phone_task") {
+    scene.actor("regulator").say(SetUrgency{{scene.exam, {}}, Urgency::p1, "worse"});
+    scene.night.node(lyon, SiteContact{marseille, {1}, false});
+    scene.night.node(bordeaux, SiteContact{lyon, {1}, false});  // where the order was entered
+  }
+  if (command == "close_late_task") scene.actor("reader_else").sign(scene.exam, 900, Epoch{});
   if (command.starts_with("hand_over")) scene.night.wait(1_s);  // the guard is over
   const std::string was = scene.state(), before = scene.bytes();
   const std::size_t parked = scene.parked();

@@ -319,6 +319,29 @@ TEST(RandomNights, InvariantsHoldWhateverIsSent) {
   EXPECT_GT(archived, nights * 2u);
 }
 
+TEST(RandomNights, DerivedTasksFollowEveryEntryAtTheNewestLevel) {
+  std::map<std::string, std::size_t> opened;
+  for (std::uint64_t seed : seeds(20'001, 40)) {
+    Replay run;
+    Driver driver(seed, run.room);
+    Stamped raise = tick_at(founding().at);
+    raise.proposal.command = SetLevel{level_max};
+    for (int step = -2; step < steps; ++step) {
+      run.apply(step == -2 ? founding() : step == -1 ? raise : driver.draw());
+      driver.saw(run.effects);
+      for (const Event& event : run.effects.events) {
+        if (event.kind == EventKind::task_opened) ++opened[event.text];
+      }
+      if (step % 5 != 0) continue;
+      const auto broken = violations(run.room);
+      ASSERT_TRUE(broken.empty()) << broken.front() << "; " << replay(seed);
+    }
+  }
+  if (alone()) return;
+  EXPECT_GT(opened["phone_hospital"], 0u);
+  EXPECT_GT(opened["settle_late"], 0u);
+}
+
 // domain N3
 TEST(RandomNights, EqualEntriesMakeEqualRoomsEvenFromAPhotographTakenMeanwhile) {
   for (std::uint64_t seed : seeds(10'001, nights / 3)) {

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "actors/core/views/hospitals_view.hpp"
 #include "messages/types/limits.hpp"
 #include "tests/actors/core/room/night.hpp"
 
@@ -19,6 +20,42 @@ View view_of(const Night& night) { return {night.room.state(), night.room.direct
 
 Result<Json> ask(const Night& night, QueryKind kind, const std::string& argument = {}) {
   return look(view_of(night), {1, kind, argument, {}, false}, a_node);
+}
+
+TEST(Look, ALateReportOfAClosedExamIsATaskThatCanBeRead) {
+  Night night;
+  room::test::Actor& anne = night.read(room::test::p_anne);
+  const ExamId exam = night.being_read("A1", anne);
+  anne.sign(exam, 1);
+  night.acknowledge(exam);
+  night.wait(13_h);
+  night.read(room::test::p_bruno).say(Sign{exam, {}, {2}, "M1 occlusion"});
+  const Json list = *ask(night, QueryKind::exams, "tasks");
+  ASSERT_EQ(list["exams"].size(), 1u);
+  EXPECT_EQ(list["complete"], true);
+  EXPECT_EQ(list["exams"][0]["state"], "CLOSED");
+  EXPECT_EQ(list["exams"][0]["tasks"][0]["task"], "settle_late");
+  const std::string number = list["exams"][0]["exam"];
+  EXPECT_EQ((*ask(night, QueryKind::exam, number))["reports"][0]["text"], "M1 occlusion");
+  night.head().settle(exam, 2, false);
+  EXPECT_TRUE((*ask(night, QueryKind::exams, "tasks"))["exams"].empty());
+  EXPECT_FALSE(ask(night, QueryKind::exam, number));
+}
+
+TEST(Look, HospitalStaffSeeOnlyTheirOwnHospitalTryingToSend) {
+  Directory directory = room::test::three_centres();
+  const PublicKey requester{1};
+  std::ranges::find(directory.keys, room::test::p_requester, &Key::person)->key = requester;
+  const Night night(directory);
+  const std::vector<HospitalTrying> trying = {{"edouard", "edouard-ris", 3, 20_s, 1_s},
+                                              {"timone", "timone-ris", 1, 5_s, 5_s}};
+  const Json all = hospitals_trying(view_of(night), trying, a_node);
+  ASSERT_EQ(all.size(), 2u);
+  EXPECT_EQ(all[0].dump(), R"({"establishment":"edouard","feed":"edouard-ris","attempts":3,)"
+                           R"("first_ms":20000,"last_ms":1000})");
+  const Json own = hospitals_trying(view_of(night), trying, requester);
+  ASSERT_EQ(own.size(), 1u);
+  EXPECT_EQ(own[0]["establishment"], "timone");
 }
 
 TEST(Look, SaysOfAListThatThereIsMore) {
