@@ -47,7 +47,12 @@ void Administrator::on_event(std::uint32_t kind, std::uint64_t value) {
   for (const auto& centre : town_.centres) {
     if (centre) look_after(centre->site);
   }
-  if (++looks_ % 5 == 0 && caller_.session().unanswered() == 0) change_key();
+  ++looks_;
+  if (caller_.session().unanswered() == 0) {
+    if (looks_ % 5 == 0) change_key();
+    if (looks_ % 10 == 2) change_person_key();
+    if (looks_ % 20 == 8) move_site();
+  }
   town_.world.at(town_.world.now() + 2 * second, *this, look);
 }
 
@@ -80,6 +85,23 @@ void Administrator::change_key() {
     if (keys.size() == 1) change.next = key_drawn(looks_);
     return caller_.send(change, [](const Answer&) {});
   }
+}
+
+/// Confirms a second key for the assistant, and revokes it the next time.
+void Administrator::change_person_key() {
+  ChangeKey change;
+  change.person = {person_assistant};
+  change.revoke = second_key_.has_value();
+  change.key = second_key_.value_or(key_drawn(looks_));
+  second_key_ = change.revoke ? std::nullopt : std::optional(change.key);
+  caller_.send(change, [](const Answer&) {});
+}
+
+/// The simulated network ignores addresses, so only the directory changes.
+void Administrator::move_site() {
+  const std::string name = site_named({2}).name;
+  caller_.send(MoveSite{name, name + ":" + std::to_string(7000 + looks_ % 1000)},
+               [](const Answer&) {});
 }
 
 void Administrator::order(SiteChange what, SiteId site, Stage then) {

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 
 #include "tests/sim/town.hpp"
 
@@ -27,6 +28,8 @@ class Administrator final : public Person {
   enum class Stage : std::uint8_t { none, ordered, joining, promoting, leaving };
   void look_after(SiteId site);
   void change_key();
+  void change_person_key();
+  void move_site();
   void order(SiteChange what, SiteId site, Stage then);
   void ordered(SiteId site, Stage then, const Answer& answer);
   const std::vector<Member>* members() const;
@@ -37,6 +40,7 @@ class Administrator final : public Person {
   std::map<SiteId, Stage> stages_;
   std::map<SiteId, Time> out_since_;
   std::uint32_t looks_ = 0;
+  std::optional<PublicKey> second_key_;
   Caller caller_;
 };
 

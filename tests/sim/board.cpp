@@ -38,6 +38,12 @@ void Board::take(const Event& event) {
     if (closed_.size() > 32) closed_.pop_front();
   }
   if (over) return void(rows_.erase(event.exam));
+  if (event.state == ExamState::closed) {  // a late report for an exam that has left the room
+    if (event.kind == EventKind::task_opened) closed_with_task_.insert(event.exam);
+    if (event.kind == EventKind::task_closed) closed_with_task_.erase(event.exam);
+    return;
+  }
+  closed_with_task_.erase(event.exam);  // reopened
   Row& row = rows_[event.exam];
   if (row.state != event.state) row.since = event.at;
   row.state = event.state;

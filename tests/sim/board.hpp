@@ -45,6 +45,10 @@ class Board {
   const Row* row(ExamId exam) const;
   /// One of those that were closed of late; 0 when there is none.
   ExamId any_closed(Chance& chance) const;
+  /// A closed exam whose late report waits for the duty head; 0 when there is none.
+  ExamId closed_with_task() const {
+    return closed_with_task_.empty() ? ExamId{} : *closed_with_task_.begin();
+  }
 
  private:
   void take_duty(const Event& event);
@@ -52,6 +56,7 @@ class Board {
   Duty duty_;
   std::map<ExamId, Row> rows_;
   std::deque<ExamId> closed_;  ///< no children
+  std::set<ExamId> closed_with_task_;
 };
 
 }  // namespace vigie::sim

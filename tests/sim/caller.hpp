@@ -97,6 +97,7 @@ class Caller final : public Target, public ClientSide, private client::Lane {
   void handle(Gap& gap);
   void handle(QueryReply& reply);
   void handle(Complaint& complaint);
+  void handle(UploadAck&) {}  // a caller sends every request in one frame
   void handle(CentreNews& news) {
     if (on_news) on_news(news);
   }

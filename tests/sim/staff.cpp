@@ -105,6 +105,10 @@ class Staff final : public Person {
     if (exam) caller_.send(HandOver{{exam, {}}, kept, "morning"});
   }
   void close_task() {
+    const ExamId closed = town_.tracks.board().closed_with_task();
+    if (closed && role_ == Role::duty_head) {
+      return caller_.send(CloseTask{closed, TaskKind::settle_late, "compared"});
+    }
     const ExamId exam = any([](const Row& row) { return !row.tasks.empty(); });
     if (!exam) return;
     const auto& tasks = town_.tracks.board().row(exam)->tasks;

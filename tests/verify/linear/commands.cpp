@@ -423,6 +423,20 @@ void Commands::operator()(const ChangeSite& c) {
   }
 }
 
+void Commands::operator()(const ChangeKey& c) {
+  out.predicted = false;
+  Directory changed = m.directory_;
+  if (!done() || !change_key(changed, c, m.utc(m.at_).value_or(UtcTime{}))) return;
+  if (changed.version != m.directory_.version) m.take_directory(std::move(changed));
+}
+
+void Commands::operator()(const MoveSite& c) {
+  out.predicted = false;
+  Directory changed = m.directory_;
+  if (!done() || !move_site(changed, c)) return;
+  if (changed.version != m.directory_.version) m.take_directory(std::move(changed));
+}
+
 void Commands::operator()(const RotateKey& c) {
   out.predicted = false;
   Directory changed = m.directory_;

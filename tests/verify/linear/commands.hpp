@@ -92,6 +92,8 @@ struct Commands {
     m.level_ = std::max(m.level_, c.level);
   }
   void operator()(const ChangeSite& c);
+  void operator()(const ChangeKey& c);
+  void operator()(const MoveSite& c);
 
  private:
   using Codes = std::initializer_list<Errc>;

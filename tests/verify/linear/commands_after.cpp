@@ -218,6 +218,8 @@ void Commands::operator()(const AckCritical& c) {
 
 /// Which tasks are open is a matter of times, which the words leave to the directory.
 void Commands::operator()(const CloseTask& c) {
+  // A parked report is a task even if its exam never existed, and the model does not follow those.
+  if (c.task == TaskKind::settle_late && !m.find(c.exam)) return void(out.predicted = false);
   Exam* exam = named(c.exam);
   if (!exam) return;
   reasoned(c.reason);

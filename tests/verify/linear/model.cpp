@@ -154,6 +154,8 @@ void Model::blur_named(const Proposal& p) {
   if (std::holds_alternative<ClockCorrection>(p.command)) utc_offset_.reset();
   directory_followed_ &= !std::holds_alternative<SetShift>(p.command) &&
                          !std::holds_alternative<ApplyDirectory>(p.command) &&
+                         !std::holds_alternative<ChangeKey>(p.command) &&
+                         !std::holds_alternative<MoveSite>(p.command) &&
                          !std::holds_alternative<ChangeSite>(p.command);
   for (const OrderKey& key : said.orders) {
     const auto order = orders_.find(key);
