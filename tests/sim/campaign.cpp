@@ -1,9 +1,12 @@
 #include "tests/sim/campaign.hpp"
 
+#include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <cstdio>
 #include <random>
 
+#include "tests/sim/directed.hpp"
 #include "tests/sim/minimize.hpp"
 #include "tests/sim/report.hpp"
 
@@ -53,7 +56,7 @@ bool one(const Campaign& c, const Options& options, LogKeeper& log, Totals& tota
   Outcome outcome = run(options);
   if (const std::size_t found = log.patients_found(); found > 0) {
     outcome.violations.push_back({"I20",
-                                  std::to_string(found) + " patients in what was logged",
+                                  std::to_string(found) + " patient identifiers in the log output",
                                   outcome.simulated,
                                   {},
                                   {},
@@ -67,7 +70,7 @@ bool one(const Campaign& c, const Options& options, LogKeeper& log, Totals& tota
     (void)log.patients_found();
     if (again.hash != outcome.hash) {
       outcome.violations.push_back(
-          {"determinism", "a second run was another one", outcome.simulated, {}, {}, {}});
+          {"determinism", "a second run of this seed differed", outcome.simulated, {}, {}, {}});
     }
   }
   totals.add(outcome);
@@ -85,7 +88,49 @@ bool one(const Campaign& c, const Options& options, LogKeeper& log, Totals& tota
   return false;
 }
 
+/// Of ten seeds with one profile, seven have 3 centres, two have 5 and one has 9. Larger
+/// federations get shorter runs, so that the average seed costs little more than one with 3
+/// centres.
+void choose_size(Options& options) {
+  const std::uint64_t turn = options.seed / profile_names().size() % 10;
+  options.sites = turn < 7 ? 3 : turn < 9 ? 5 : 9;
+  const Time percent = options.sites == 3 ? 100 : options.sites == 5 ? 60 : 40;
+  options.faults_for = options.faults_for / ms * percent / 100 * ms;
+}
+
+/// The runs of one seed: a random one, or each chosen directed run for each profile and size.
+std::vector<Options> runs_of(const Campaign& c, std::uint64_t seed,
+                             const std::vector<Profile>& profiles) {
+  Options options = c.options;
+  options.seed = seed;
+  if (c.options.directed.empty()) {
+    options.profile = profiles[seed % profiles.size()];
+    if (c.sites == "all") choose_size(options);
+    return {options};
+  }
+  std::vector<Options> runs;
+  for (const DirectedRun& directed : directed_runs()) {
+    if (c.options.directed != "all" && c.options.directed != directed.name) continue;
+    options.directed = directed.name;
+    for (const Profile& profile : profiles) {
+      if (std::ranges::count(directed.profiles, profile.name) == 0) continue;
+      options.profile = profile;
+      for (const int sites : c.sites == "all" ? std::vector{3, 5, 9} : std::vector{options.sites}) {
+        options.sites = sites;
+        runs.push_back(options);
+      }
+    }
+  }
+  return runs;
+}
+
 }  // namespace
+
+std::string directed_names() {
+  std::string names;
+  for (const DirectedRun& directed : directed_runs()) names += std::string(directed.name) + ", ";
+  return names + "or all";
+}
 
 int run_campaign(Campaign c, const std::string& seeds, const std::string& profile, double hours,
                  const std::string& without) {
@@ -93,22 +138,33 @@ int run_campaign(Campaign c, const std::string& seeds, const std::string& profil
   for (const std::string_view name : profile_names()) {
     if (profile == "all" || profile == name) profiles.push_back(*profile_named(name));
   }
-  if (profiles.empty()) return refuse("no profile " + profile);
-  if (c.options.sites < 3 || c.options.sites > 9 || c.options.sites % 2 == 0) {
-    return refuse("--sites: 3, 5, 7 or 9");
+  if (profiles.empty()) return refuse("unknown profile " + profile);
+  if (c.sites == "3" || c.sites == "5" || c.sites == "7" || c.sites == "9") {
+    c.options.sites = std::stoi(c.sites);
+  } else if (c.sites != "all") {
+    return refuse("--sites must be 3, 5, 7, 9 or all");
   }
-  if (!seeds.empty() && !seeds_of(seeds, c)) return refuse("--seeds: A..B");
-  if (!(hours > 0 && hours < 1000)) return refuse("--hours: more than 0, less than 1000");
-  c.options.faults_for = static_cast<Time>(hours * 60 * static_cast<double>(minute));
+  if (!seeds.empty() && !seeds_of(seeds, c)) return refuse("--seeds must be a range A..B");
+  if (!(hours > 0 && hours < 1000)) return refuse("--hours must be above 0 and below 1000");
+  c.options.faults_for = std::llround(hours * 3'600'000) * ms;
   c.options.without = numbers_of(without);
   const bool fresh = !c.first;
   std::uint64_t seed = c.first.value_or(fresh_seed());
   const std::uint64_t last = seeds.empty() ? (c.seconds > 0 ? UINT64_MAX : seed) : c.last;
 
-  c.options.seed = seed;
-  c.options.profile = profiles[seed % profiles.size()];
+  const std::vector<Options> first_runs = runs_of(c, seed, profiles);
+  if (first_runs.empty()) {
+    return refuse("no directed run " + c.options.directed + " for profile " + profile +
+                  "; the runs are " + directed_names());
+  }
+  const bool is_directed = !c.options.directed.empty();
+  if (is_directed && (c.list_faults || c.minimize)) {
+    return refuse("--faults and --minimize apply only to random runs");
+  }
   if (c.list_faults) {
-    for (const Fault& fault : draw_faults(c.options)) std::printf("%s\n", describe(fault).c_str());
+    for (const Fault& fault : draw_faults(first_runs.front())) {
+      std::printf("%s\n", describe(fault).c_str());
+    }
     return 0;
   }
   LogKeeper log;
@@ -116,14 +172,14 @@ int run_campaign(Campaign c, const std::string& seeds, const std::string& profil
   bool good = true;
   const auto begun = Clock::now();
   while (seed <= last) {
-    c.options.seed = seed;
-    c.options.profile = profiles[seed % profiles.size()];
-    good = one(c, c.options, log, totals) && good;
+    for (const Options& options : runs_of(c, seed, profiles)) {
+      good = one(c, options, log, totals) && good;
+    }
     const std::chrono::duration<double> passed = Clock::now() - begun;
     if (c.seconds > 0 && (passed.count() > c.seconds || !good)) break;
     seed = fresh && c.seconds > 0 ? fresh_seed() : seed + 1;
   }
-  if (!c.quiet) totals.print();
+  if (!c.quiet && !is_directed) totals.print();
   return good ? 0 : 1;
 }
 

@@ -134,6 +134,7 @@ void Centre::hang_up(Time span) {
 void Centre::calm() {
   calm_ = true;
   platter_.slow = 1;
+  platter_.write_time = 0;
   platter_.capacity = 0;
   platter_.disk.fill_at(UINT64_MAX);
   steps_left_ = passes_left_ = 0;

@@ -18,7 +18,7 @@ Time Disk::begin() {
   }
   work_.work(jobs);
   const Time span = chance_.between(profile_.sync_min, profile_.sync_max);
-  return platter_.slow * (writes ? span : span / 8 + 1);
+  return writes ? platter_.slow * span + platter_.write_time : platter_.slow * (span / 8 + 1);
 }
 
 std::vector<actors::DiskDone> Disk::finish(std::vector<WriteMark>& marks) {

@@ -26,9 +26,11 @@ struct Platter {
   storage::MemoryDisk disk;
   std::optional<site::GuardMark> guard;                ///< the file beside the folder (design D16)
   int slow = 1;                                        ///< times slower than usual
+  Time write_time = 0;                                 ///< added to every synced write
   std::uint64_t capacity = 0;                          ///< bytes; 0: enough
   static constexpr std::uint64_t reserve = 96 * 1024;  ///< the guard's (design D17)
   bool intake_open() const { return capacity == 0 || disk.bytes() + reserve < capacity; }
+  Time longest_write(const Profile& profile) const { return slow * profile.sync_max + write_time; }
 };
 
 class Disk {

@@ -208,7 +208,7 @@ void ExamTracks::shown(SessionId session, std::size_t& place, const Event& event
                      all[place].exam == event.exam && all[place].kind == event.kind;
   if (!right) {
     findings_.add("I17",
-                  "a desk showed " + std::string(name_of(event.kind)) + ", next was " +
+                  "a subscription delivered " + std::string(name_of(event.kind)) + ", expected " +
                       (place < all.size() ? std::string(name_of(all[place].kind)) + " of index " +
                                                 std::to_string(all[place].index.value)
                                           : std::string("nothing")),

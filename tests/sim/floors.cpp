@@ -85,9 +85,11 @@ constexpr Transition transitions[] = {
     {"site", EventKind::directory_applied},
 };
 
-/// Nobody in this world gives these: there is one version, and the clocks are what the leaders say.
+/// Nobody in this world gives these: there is one version, the clocks are what the leaders say, and
+/// no federation is recovered.
 constexpr bool is_given(std::size_t command) {
-  return command != 0 && command != Command(ClockCorrection{}).index();
+  return command != 0 && command != Command(ClockCorrection{}).index() &&
+         command != Command(SkipExamNumbers{}).index();
 }
 
 /// From here on in the variant they steer an exam under way or the guard (exam_command.hpp,
@@ -98,7 +100,8 @@ constexpr std::uint64_t steered_min = 10;
 
 /// A node's own, which nobody is answered.
 constexpr bool is_answered(std::size_t command) {
-  return command != Command(FileReport{}).index() && command != Command(ReaderContact{}).index();
+  return command != Command(FileReport{}).index() && command != Command(ReaderContact{}).index() &&
+         command != Command(SkipExamNumbers{}).index();
 }
 
 std::uint64_t at(const std::array<std::uint64_t, event_kinds>& events, EventKind kind) {
@@ -122,6 +125,7 @@ void Floors::add(const Outcome& r) {
   for (std::size_t i = 0; i < commands_.size(); ++i) commands_[i] += r.commands[i];
   for (std::size_t i = 0; i < done_.size(); ++i) done_[i] += r.done[i];
   guard_.add(r.guard);
+  service_.add(r.service);
   installs_ += r.installs;
   in_order_ += r.in_order;
   by_deadline_ += r.by_deadline;
@@ -146,12 +150,19 @@ std::string Floors::table() const {
     text += " " + command_named(i) + "=" + std::to_string(done_[i]);
   }
   text += "\nguard: duty handed over=" + std::to_string(guard_.handed_over) +
-          " followed=" + std::to_string(guard_.followed) +
+          " taken by a deputy=" + std::to_string(guard_.followed) +
           " raised by engines=" + std::to_string(guard_.raised) +
-          " and no more=" + std::to_string(guard_.capped) +
-          " quotas used up=" + std::to_string(guard_.full);
-  return text + "\nsnapshots taken over: " + std::to_string(installs_) +
-         ", given before others: " + std::to_string(in_order_) +
+          " refused by an engine's limit=" + std::to_string(guard_.capped) +
+          " quotas used up=" + std::to_string(guard_.full) +
+          " phone tasks=" + std::to_string(guard_.phone_tasks) +
+          " late report tasks=" + std::to_string(guard_.late_report_tasks);
+  text += "\nliveness: commits=" + std::to_string(service_.commits) +
+          " relayed=" + std::to_string(service_.relayed) +
+          " thin_line=" + std::to_string(service_.thin_line) +
+          " slow_disks=" + std::to_string(service_.slow_disks) +
+          " outages=" + std::to_string(service_.outages);
+  return text + "\nsnapshots installed: " + std::to_string(installs_) +
+         ", assignments that overtook others: " + std::to_string(in_order_) +
          ", by deadline: " + std::to_string(by_deadline_) + "\n";
 }
 
@@ -172,13 +183,19 @@ std::vector<std::string> Floors::missing() const {
       all.push_back("command " + command_named(i) + " done");
   }
   if (guard_.handed_over == 0) all.push_back("duty handed over");
-  if (guard_.followed == 0) all.push_back("duty followed by a deputy");
+  if (guard_.followed == 0) all.push_back("duty taken by a deputy");
   if (guard_.raised == 0) all.push_back("exam raised by an engine");
-  if (guard_.capped == 0) all.push_back("engine that had raised enough");
+  if (guard_.capped == 0) all.push_back("engine at its hourly limit");
   if (guard_.full == 0) all.push_back("quota used up");
-  if (installs_ == 0) all.push_back("snapshot taken over");
-  if (in_order_ == 0) all.push_back("given before others");
-  if (by_deadline_ == 0) all.push_back("given by deadline");
+  if (guard_.phone_tasks == 0) all.push_back("task to phone a hospital");
+  if (guard_.late_report_tasks == 0) all.push_back("task to settle a late report");
+  if (service_.relayed == 0) all.push_back("commit through a relay");
+  if (service_.thin_line == 0) all.push_back("commit over a thin line");
+  if (service_.slow_disks == 0) all.push_back("commit on very slow disks");
+  if (service_.outages == 0) all.push_back("centre reported as out of service");
+  if (installs_ == 0) all.push_back("snapshot installed");
+  if (in_order_ == 0) all.push_back("assignment that overtook others");
+  if (by_deadline_ == 0) all.push_back("assignment by deadline");
   return all;
 }
 

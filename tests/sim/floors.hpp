@@ -25,6 +25,7 @@ class Floors {
   Invariants::Commands commands_{};
   Records::Done done_{};
   GuardRules::Counts guard_;
+  ServiceCheck::Counts service_;
   std::uint64_t installs_ = 0, in_order_ = 0, by_deadline_ = 0;
 };
 

@@ -26,12 +26,18 @@ void GuardRules::Counts::add(const Counts& other) {
   raised += other.raised;
   capped += other.capped;
   full += other.full;
+  phone_tasks += other.phone_tasks;
+  late_report_tasks += other.late_report_tasks;
 }
 
 void GuardRules::take(const Event& event, const Directory& directory) {
   if (event.kind == EventKind::duty_taken) {
     counts_.handed_over += event.text == "handed over";
     counts_.followed += event.text == "succession";
+  }
+  if (event.kind == EventKind::task_opened) {
+    counts_.phone_tasks += event.text == name_of(TaskKind::phone_hospital);
+    counts_.late_report_tasks += event.text == name_of(TaskKind::settle_late);
   }
   if (is_duty_heads(event.kind) && event.by != board_.duty().head) {
     findings_.add("R3",
@@ -45,7 +51,7 @@ void GuardRules::take(const Event& event, const Directory& directory) {
   const bool read = event.kind == EventKind::exam_delivered || event.kind == EventKind::exam_closed;
   const Board::Row* row = read ? board_.row(event.exam) : nullptr;
   if (row && row->tasks.contains("hand_over")) {
-    findings_.add("O17", "read, and on the list of what was left unread", event.index, event.exam);
+    findings_.add("O17", "read, but still on the handover list", event.index, event.exam);
   }
 }
 
@@ -88,7 +94,7 @@ void GuardRules::check_finding(const Event& event, const Directory& directory) {
     findings_.add("A1", event.text + ": " + what, event.index, event.exam);
   };
   const Engine* engine = directory.engine(event.text.substr(0, cut));
-  if (!engine) return bad("an engine that nobody knows");
+  if (!engine) return bad("an unknown engine");
   const Ceiling* ceiling = engine->ceiling(event.text.substr(cut + 2));
   if (event.urgency > row->urgency) return bad("lowered an exam");
   Hour& hour = hours_[engine->name];
@@ -147,8 +153,7 @@ void GuardRules::check_end(SiteId site, const room::State& state) {
   for (const auto& [id, slot] : state.exams().slots()) {
     const Exam& exam = slot.record;
     if (!is_open(exam) && is_open_task(exam, TaskKind::hand_over)) {
-      findings_.add("O17",
-                    std::string(name_of(exam.state)) + ", and on the list of what was left unread",
+      findings_.add("O17", std::string(name_of(exam.state)) + ", but still on the handover list",
                     state.scalars().index, id, site);
     }
     const Establishment* e = state.directory().establishment(exam.request.establishment);
@@ -161,7 +166,7 @@ void GuardRules::check_end(SiteId site, const room::State& state) {
       if (static_cast<std::size_t>(owed) >= e->recipients.size()) continue;
       findings_.add(
           "T17",
-          "version " + std::to_string(report.version.value) + " of its report is owed to nobody",
+          "version " + std::to_string(report.version.value) + " of its report lacks a delivery",
           report.index, id, site);
     }
   }

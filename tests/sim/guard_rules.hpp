@@ -38,6 +38,7 @@ class GuardRules {
     std::uint64_t raised = 0;       ///< exams, by an engine
     std::uint64_t capped = 0;       ///< findings of an engine that had raised too many
     std::uint64_t full = 0;         ///< guards in which an agreement's quota was used up
+    std::uint64_t phone_tasks = 0, late_report_tasks = 0;  ///< opened
     void add(const Counts& other);
   };
   const Counts& counts() const { return counts_; }

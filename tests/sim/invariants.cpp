@@ -22,7 +22,7 @@ Invariants::Invariants(World& world, Findings& findings, Records& records, int s
       nodes_(static_cast<std::size_t>(sites + 2)),
       exams_(findings, records),
       guard_(findings, exams_.board()) {
-  for (std::uint16_t i = 1; i <= sites; ++i) members_.push_back({{i}, true, 0, 0});
+  for (std::uint16_t i = 1; i <= sites; ++i) members_.push_back({{i}, i <= voters_of(sites), 0, 0});
 }
 
 Invariants::Mark Invariants::mark_of(const LogEntry& entry) {
@@ -62,7 +62,7 @@ void Invariants::started(SiteId site, const replica::Start& found) {
     node.durable.push_back(mark_of(entry));
     const bool known = entry.index.value <= log_.size() && entry.index <= found.commit_seen;
     if (known && log_[entry.index.value - 1] != node.durable.back()) {
-      findings_.add("I1", "a committed entry came back as another one", entry.index, {}, site);
+      findings_.add("I1", "a committed entry changed across a restart", entry.index, {}, site);
     }
   }
 }
@@ -174,7 +174,7 @@ void Invariants::applied(SiteId site, const actors::Host& host, const AppliedBat
     } else if (i.value > log_.size()) {
       findings_.add("I1", "applied beyond what was committed anywhere", i, {}, site);
     } else if (log_[i.value - 1] != mark_of(entry)) {
-      findings_.add("I1", "another entry was applied here than elsewhere", i, {}, site);
+      findings_.add("I1", "this node applied a different entry from the others", i, {}, site);
     }
   }
   check_digest(site, host, batch.to);
@@ -203,7 +203,7 @@ void Invariants::check_digest(SiteId site, const actors::Host& host, LogIndex at
   const Bits128 digest = host.room().digest();
   const auto [known, fresh] = digests_.try_emplace(at, digest);
   if (!fresh && known->second != digest) {
-    findings_.add("I5", "another room than elsewhere at this index", at, {}, site);
+    findings_.add("I5", "the state differs from the other nodes' at this index", at, {}, site);
   }
   world_.note("applied", (std::uint64_t{site.value} << 48) | at.value, digest.low);
   if (digests_.size() > 20'000) digests_.erase(digests_.begin());
@@ -269,7 +269,7 @@ void Invariants::begin_term(SiteId site, const replica::Replica& replica) {
   while (last && committed_in_[last.value - 1] >= term) last = previous(last);
   if (!last || last <= replica.log().base()) return;
   if (replica.log().term(last) != log_[last.value - 1].term) {
-    findings_.add("I2", "a leader without what was committed", last, {}, site);
+    findings_.add("I2", "a leader lacks a committed entry", last, {}, site);
   }
 }
 
@@ -280,8 +280,9 @@ void Invariants::peer_frame(SiteId from, SiteId to, const codec::PeerFrame& fram
       const bool kept = promise.term > m.term || (promise.term == m.term && promise.vote == to);
       if (vote->granted && !vote->pre && !kept) {
         findings_.add(
-            "I4", "a vote in term " + std::to_string(m.term.value) + " left before it was synced",
-            {}, {}, from);
+            "I4",
+            "a vote in term " + std::to_string(m.term.value) + " was sent before it was synced", {},
+            {}, from);
       }
     } else if (const auto* ack = std::get_if<replica::AppendAnswer>(&m.body)) {
       if (ack->ok && ack->index > promise.last) {
@@ -294,11 +295,13 @@ void Invariants::peer_frame(SiteId from, SiteId to, const codec::PeerFrame& fram
 
 void Invariants::second_passed(SiteId site, const actors::Host& host, BootTime) {
   if (host.replica().absurd_messages() == 0) return;
-  findings_.add("I3", "a peer said what no honest peer says", host.room().applied(), {}, site);
+  findings_.add("I3", "a peer sent a message that no correct node sends", host.room().applied(), {},
+                site);
 }
 
 void Invariants::not_sent(SiteId door, ExamId exam) {
-  findings_.add("I11", "a report was owed when its door started, and is not sent", {}, exam, door);
+  findings_.add("I11", "a report was pending when its node started, and was not sent", {}, exam,
+                door);
 }
 
 void Invariants::delivered(SiteId door, const DeliveryJob& job) {
@@ -307,8 +310,7 @@ void Invariants::delivered(SiteId door, const DeliveryJob& job) {
                                      [&](const Report& r) { return r.version == job.version; });
   const bool owed = job.version ? is_signed : is_ended_unread(job.record.state);
   if (!owed) {
-    findings_.add("I11", "a hospital was sent a report that nobody signed", job.index, job.exam,
-                  door);
+    findings_.add("I11", "a hospital was sent an unsigned report", job.index, job.exam, door);
   }
 }
 
@@ -336,7 +338,7 @@ void Invariants::check_end(SiteId site, const actors::Host& host, const storage:
     if (!chain) continue;
     const auto [known, fresh] = chains_.try_emplace(i, *chain);
     if (!fresh && known->second != *chain) {
-      findings_.add("I18", "another history than elsewhere", i, {}, site);
+      findings_.add("I18", "the hash chain differs from the other nodes'", i, {}, site);
     }
     if (i.value < 64) break;
   }
@@ -364,12 +366,12 @@ void Invariants::check_reports(SiteId site, const actors::Host& host,
     }
     if (!found && !open) found = is_archived(exam, journal, report);
     if (!found && !is_just_closed(exam))
-      findings_.add("I11", "a report that was said to be kept is gone", index, exam, site);
+      findings_.add("I11", "an acknowledged report is lost", index, exam, site);
   }
   for (const auto& [exam, index] : records_.kept_exams()) {  // I8
     if (index > host.room().applied() || state.exams().find(exam)) continue;
     if (!is_archived(exam, journal, {}) && !is_just_closed(exam)) {
-      findings_.add("I8", "a submitted exam is gone", index, exam, site);
+      findings_.add("I8", "a submitted exam is lost", index, exam, site);
     }
   }
   guard_.check_end(site, state);
@@ -380,7 +382,8 @@ void Invariants::check_reports(SiteId site, const actors::Host& host,
     // A late report is owed since somebody adopted it, not since it was written.
     const FedTime written = exam->reports.empty() ? FedTime{} : exam->reports.back().at;
     if (std::max(written, exam->signed_at) + 60_s < state.scalars().at) {
-      findings_.add("I11", "a report is owed since a minute", host.room().applied(), id, door);
+      findings_.add("I11", "a delivery has been pending for a minute", host.room().applied(), id,
+                    door);
     }
   }
 }

@@ -68,6 +68,8 @@ class Invariants final : public Watch {
   ExamTracks& exams() { return exams_; }
   const GuardRules& guard() const { return guard_; }
   LogIndex committed() const { return {log_.size()}; }
+  /// By the committed log.
+  const std::vector<Member>& members() const { return members_; }
   std::uint64_t failovers() const { return failovers_; }
   /// Without a leader that a majority follows: when the last one was lost, until the next led.
   const std::vector<Time>& gaps() const { return gaps_; }

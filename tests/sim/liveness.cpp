@@ -45,7 +45,7 @@ void Liveness::begin() {
   next_ = calm_at_ + 1 * second;
   std::size_t out = 0;
   for (const auto& centre : town_.centres) out += centre && centre->is_out();
-  const auto spare = static_cast<std::size_t>((town_.sites - 1) / 2);
+  const auto spare = static_cast<std::size_t>((voters_of(town_.sites) - 1) / 2);
   if (out >= spare || !nemesis_.is_whole() || chance.percent(50)) return;
   std::vector<SiteId> minority;
   while (minority.size() < spare - out) {
@@ -65,10 +65,12 @@ const actors::Host* Liveness::leader() const {
     std::size_t followers = 0;
     for (const auto& other : town_.centres) {
       const actors::Host* theirs = other ? other->host() : nullptr;
-      followers +=
-          theirs && is_in_majority(other->site) && theirs->replica().leader() == centre->site;
+      const bool is_learner =
+          theirs && other->site.value > voters_of(town_.sites) && other->site.value <= town_.sites;
+      followers += theirs && !is_learner && is_in_majority(other->site) &&
+                   theirs->replica().leader() == centre->site;
     }
-    if (2 * followers > static_cast<std::size_t>(town_.sites)) return host;
+    if (2 * followers > static_cast<std::size_t>(voters_of(town_.sites))) return host;
   }
   return nullptr;
 }
@@ -91,8 +93,8 @@ std::string Liveness::pending() {
     if (wait.told != now.told) wait = now;
     if (now.since - wait.since < calls_within) continue;
     found = caller->name() +
-            (caller->is_live() ? " gets no answer" : "'s session is not attached") + ", at door " +
-            std::to_string(caller->door().value);
+            (caller->is_live() ? " gets no answer" : "'s session is not attached") +
+            ", at centre " + std::to_string(caller->door().value);
   }
   return found;
 }
@@ -121,8 +123,8 @@ void Liveness::look_at_offers() {
   if (!waits || waits != idle_exam_) idle_since_ = town_.world.now();
   idle_exam_ = waits;
   if (waits && town_.world.now() - idle_since_ > offers_within) {
-    findings_.add("liveness", "an exam stays READY beside a free reader", host->room().applied(),
-                  waits, host->settings().self);
+    findings_.add("liveness", "an exam stays READY although a reader is free",
+                  host->room().applied(), waits, host->settings().self);
   }
 }
 
@@ -152,7 +154,7 @@ std::string Liveness::disagreement() const {
     const std::string name = "centre " + std::to_string(centre->site.value);
     if (!centre->host()) return name + " is down";
     if (centre->host()->replica().leader() && !centre->host()->kept_reports().empty()) {
-      return name + " has not filed what it kept";
+      return name + " has not forwarded its stored reports";
     }
     if (!centre->host()->replica().is_member()) continue;
     const LogIndex applied = centre->host()->room().applied();

@@ -39,7 +39,15 @@ constexpr std::array<unsigned, fault_kinds> weights = {
     2,  // hospitals_silent
     6,  // grow
     6,  // shrink
+    5,  // leader_link
+    6,  // one_way_link
+    3,  // blocked_port
+    5,  // thin_line
+    3,  // very_slow_disks
 };
+
+/// Elections on very slow disks need time to end before the checks after the faults begin.
+constexpr Time slow_disks_end_early = 40 * second;
 
 FaultKind draw_kind(Chance& chance, const Options& options) {
   if (options.leader_kills_only) return FaultKind::crash_leader;
@@ -77,7 +85,14 @@ std::vector<Fault> draw_faults(const Options& options) {
     f.a = {static_cast<std::uint16_t>(1 + chance.below(sites))};
     f.b = {static_cast<std::uint16_t>(1 + (f.a.value + chance.below(sites - 1)) % sites)};
     f.x = chance.draw();
-    faults.push_back(f);
+    if (is_lasting(f.kind)) {
+      f.span = chance.between(40 * second, 120 * second);
+      if (chance.percent(50)) at += 40 * second;  // undisturbed for longer than the liveness bound
+    }
+    if (f.kind == FaultKind::very_slow_disks) {
+      f.span = std::min(f.span, options.faults_for - slow_disks_end_early - f.at);
+    }
+    if (f.span > 0) faults.push_back(f);
     at += options.leader_kills_only ? chance.between(25 * second, 35 * second)
                                     : 1 * second + chance.around(options.profile.fault_every);
   }
@@ -100,7 +115,8 @@ Nemesis::Nemesis(Town& town, Invariants& invariants, std::vector<std::unique_ptr
       administrator_(administrator),
       faults_(std::move(faults)),
       options_(options),
-      cuts_(faults_.size() + 1) {
+      cuts_(faults_.size() + 1),
+      blocks_(faults_.size() + 1) {
   town.world.join(*this);
   for (std::size_t i = 0; i < faults_.size(); ++i) town.world.at(faults_[i].at, *this, begin, i);
 }
@@ -112,9 +128,10 @@ std::uint64_t Nemesis::total() const {
 }
 
 SiteId Nemesis::target(const Fault& fault) const {
-  const bool leader = fault.kind == FaultKind::crash_leader ||
-                      fault.kind == FaultKind::pause_leader ||
-                      fault.kind == FaultKind::isolate_leader;
+  const bool leader =
+      fault.kind == FaultKind::crash_leader || fault.kind == FaultKind::pause_leader ||
+      fault.kind == FaultKind::isolate_leader || fault.kind == FaultKind::leader_link ||
+      fault.kind == FaultKind::one_way_link || fault.kind == FaultKind::very_slow_disks;
   if (!leader) return fault.a;
   SiteId found = fault.a;
   Term term;
@@ -158,6 +175,10 @@ void Nemesis::on_event(std::uint32_t kind, std::uint64_t value) {
 
 void Nemesis::strike(const Fault& fault) {
   const SiteId at = target(fault);
+  if (is_lasting(fault.kind)) {
+    if (strike_lasting(fault, at)) count(fault.kind);
+    return;
+  }
   switch (fault.kind) {
     case FaultKind::client_drop:
     case FaultKind::client_sleep:
@@ -243,6 +264,8 @@ void Nemesis::cut(std::size_t fault, SiteId from, SiteId to) {
 void Nemesis::heal(std::size_t fault) {
   for (const auto& [from, to] : cuts_[fault]) town_.network.cut(from, to, false);
   cuts_[fault].clear();
+  for (const auto& [from, to] : blocks_[fault]) town_.network.block(from, to, false);
+  blocks_[fault].clear();
 }
 
 void Nemesis::isolate(std::size_t fault, SiteId at, bool out, bool in) {
@@ -323,6 +346,13 @@ void Nemesis::lift(const Fault& fault) {
       return;
     case FaultKind::loss:
       return town_.network.lose(0);
+    case FaultKind::thin_line:
+      if (thin_line_fault_ != &fault) return;
+      thin_line_fault_ = nullptr;
+      return town_.network.throttle({}, 0, 0);
+    case FaultKind::very_slow_disks:
+      for (std::uint16_t i = 1; i <= town_.sites; ++i) town_.centre({i}).platter().write_time = 0;
+      return;
     case FaultKind::crash_again:
       return town_.centre(fault.a).crash(100 * ms);
     case FaultKind::rollback:
@@ -355,6 +385,9 @@ void Nemesis::leave_out(const std::vector<SiteId>& minority, bool down) {
       town_.centre(site).crash(-1);
     } else {
       isolate(faults_.size(), site, true, true);
+      const SiteId spare = town_.centres.back()->site;  // or it would relay
+      cut(faults_.size(), site, spare);
+      cut(faults_.size(), spare, site);
     }
   }
 }

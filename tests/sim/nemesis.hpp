@@ -46,7 +46,12 @@ namespace vigie::sim {
   X(expiry_race)       /* a reader comes back just as his session is to end */                    \
   X(hospitals_silent)  /* no report is acknowledged at one door, and it is started again */       \
   X(grow)              /* a spare centre becomes a learner, then a voter */                       \
-  X(shrink)            /* and goes again */
+  X(shrink)            /* and goes again */                                                       \
+  X(leader_link)       /* from here on, lasting faults: the leader and one centre are cut apart */\
+  X(one_way_link)      /* only one of the two connections between them is blocked */              \
+  X(blocked_port)      /* no peer can connect to one centre */                                    \
+  X(thin_line)         /* one centre has little bandwidth and a long round trip */                \
+  X(very_slow_disks)   /* 1 to 5 s per write, at most centres */
 // clang-format on
 
 enum class FaultKind : std::uint8_t {
@@ -60,6 +65,8 @@ inline constexpr std::array fault_names = {
 #undef VIGIE_SIM_FAULT_NAME
 };
 inline constexpr std::size_t fault_kinds = fault_names.size();
+
+constexpr bool is_lasting(FaultKind kind) { return kind >= FaultKind::leader_link; }
 
 struct Fault {
   std::uint32_t number = 0;
@@ -99,6 +106,9 @@ class Nemesis final : public Target {
   void strike_disk(const Fault& fault, SiteId at);
   bool strike_client(const Fault& fault);
   bool strike_data(const Fault& fault, SiteId at);
+  bool strike_lasting(const Fault& fault, SiteId at);
+  bool strike_thin_line(const Fault& fault);
+  void strike_slow_disks(const Fault& fault, SiteId leader);
   bool roll_back(const Fault& fault);
   bool begin_race(const Fault& fault);
   void run_race();
@@ -108,6 +118,7 @@ class Nemesis final : public Target {
   void lift(const Fault& fault);
   SiteId target(const Fault& fault) const;
   void cut(std::size_t fault, SiteId from, SiteId to);
+  void block(std::size_t fault, SiteId from, SiteId to);
   void heal(std::size_t fault);
   void isolate(std::size_t fault, SiteId at, bool out, bool in);
 
@@ -118,7 +129,8 @@ class Nemesis final : public Target {
   const std::vector<Fault> faults_;
   const Options& options_;
   std::array<std::uint64_t, fault_kinds> counts_{};
-  std::vector<std::vector<std::pair<SiteId, SiteId>>> cuts_;  ///< by fault: to be healed
+  std::vector<std::vector<std::pair<SiteId, SiteId>>> cuts_, blocks_;  ///< by fault: to be healed
+  const Fault* thin_line_fault_ = nullptr;                             ///< the one in force
   bool calm_ = false;
   struct Image {
     storage::MemoryDisk disk;

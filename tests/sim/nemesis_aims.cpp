@@ -19,6 +19,9 @@ bool Nemesis::may_lose_data() const {
 }
 
 bool Nemesis::strike_data(const Fault& fault, SiteId at) {
+  // The administrator promotes every centre that rejoins, so learners keep their data.
+  const bool loses_data = fault.kind == FaultKind::rot || fault.kind == FaultKind::rollback;
+  if (loses_data && at.value > voters_of(town_.sites)) return false;
   Centre& centre = town_.centre(at);
   switch (fault.kind) {
     case FaultKind::grow:

@@ -1,12 +1,11 @@
 #include "tests/sim/network.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace vigie::sim {
 namespace {
 
-// As nodes/link is set: peers 200 + 600 ms, clients 2000 + 6000 ms.
-constexpr Time peer_silence = 800 * ms;
 constexpr Time client_silence = 8 * second;
 /// Longer than a client lets pass between two renewals of its lease.
 constexpr Time mute_after = 12 * second;
@@ -18,9 +17,12 @@ std::uint64_t two(SiteId a, SiteId b) { return (std::uint64_t{a.value} << 16) | 
 Network::Network(World& world, const Profile& profile, int founding, Chance chance, int spare)
     : world_(world),
       profile_(profile),
+      founding_(founding),
       sites_(founding + spare),
       chance_(chance),
-      nodes_(static_cast<std::size_t>(founding + spare + 1)) {
+      nodes_(static_cast<std::size_t>(founding + spare + 1)),
+      uplink_(world, *this, profile.ping_timeout),
+      downlink_(world, *this, profile.ping_timeout) {
   const int sites = sites_;
   world.join(*this);
   const auto squared = static_cast<std::size_t>((sites + 1) * (sites + 1));
@@ -49,8 +51,15 @@ std::uint32_t Network::pack(Parcel parcel) {
   return slot;
 }
 
-Time Network::travel(const Path& way) {
-  return way.delay + way.clog +
+Network::Parcel Network::unpack(std::uint32_t slot) {
+  free_.push_back(slot);
+  return std::move(parcels_[slot]);
+}
+
+Time Network::travel(const Parcel& parcel) {
+  const Path& way = path(parcel.from, parcel.to);
+  const bool is_thin = parcel.way == Way::peer && line(parcel.from, parcel.to);
+  return std::max(way.delay, is_thin ? thin_delay_ : 0) + way.clog +
          static_cast<Time>(chance_.below(static_cast<std::uint64_t>(profile_.jitter) + 1));
 }
 
@@ -63,14 +72,14 @@ void Network::dispatch(Parcel parcel, Time not_before, Time& last) {
   const bool hit = loss > 0 && chance_.below(1'000'000) < loss;
   if (profile_.tcp) {
     if (way.cuts > 0) return way.stuck.push_back(pack(std::move(parcel)));
-    Time when = start + travel(way);
+    Time when = start + travel(parcel);
     if (hit) ++lost_, when += 200 * ms + 2 * way.delay;  // sent again by TCP
     when = std::max(when, last + 1);
     last = when;
     return world_.at(when, *this, Kind::parcel_due, pack(std::move(parcel)));
   }
   if (hit || way.cuts > 0) return void(++lost_);
-  Time when = start + travel(way);
+  Time when = start + travel(parcel);
   if (!calm_ && chance_.below(1'000'000) < profile_.duplicated) {
     ++doubled_;
     const Time later = when + chance_.around(chance_.percent(10) ? 5 * second : 50 * ms);
@@ -86,8 +95,7 @@ void Network::dispatch(Parcel parcel, Time not_before, Time& last) {
 }
 
 void Network::arrive(std::uint32_t slot) {
-  Parcel parcel = std::move(parcels_[slot]);
-  free_.push_back(slot);
+  Parcel parcel = unpack(slot);
   world_.hash_bytes(parcel.bytes);
   arrive(parcel);
 }
@@ -124,9 +132,12 @@ void Network::arrive(Parcel& p) {
 void Network::send_peer(SiteId from, SiteId to, std::string bytes, const Promise& promise) {
   const Link& between = link(from, to);
   if (!between.up) return;
+  if (path(from, to).blocks > 0) return void(++lost_);
   if (lost_if_ && lost_if_(from, to, bytes)) return void(++lost_);
-  dispatch({Way::peer, from, to, 0, between.generation, std::move(bytes), promise}, 0,
-           path(from, to).last);
+  const std::size_t size = bytes.size();
+  Parcel parcel{Way::peer, from, to, 0, between.generation, std::move(bytes), promise};
+  if (ThinLine* thin = line(from, to)) return thin->send(from, to, pack(std::move(parcel)), size);
+  dispatch(std::move(parcel), 0, path(from, to).last);
 }
 
 void Network::tell(SiteId to, SiteId about, bool up) {
@@ -144,17 +155,37 @@ void Network::refresh(SiteId site) {
 }
 
 void Network::refresh(SiteId a, SiteId b) {
-  Link& l = link(a, b);
+  ++changes_;
   const bool run =
       node(a).is_running() && node(b).is_running() && !node(a).is_paused() && !node(b).is_paused();
   const bool there = is_open(a, b), back = is_open(b, a);
-  const bool wanted = run && (profile_.tcp ? there && back : there || back);
-  if (wanted == l.wanted) return;
-  l.wanted = wanted;
-  ++l.epoch;
-  const Time after =
-      wanted ? 2 * path(a, b).delay + chance_.between(20 * ms, 600 * ms) : peer_silence;
-  world_.at(world_.now() + after, *this, link_check, (std::uint64_t{l.epoch} << 32) | two(a, b));
+  const bool is_connected = run && (profile_.tcp ? there && back : there || back);
+  Time reconnect = 0;
+  for (const auto& [from, to] : {std::pair(a, b), std::pair(b, a)}) {
+    const bool wanted = is_connected && path(from, to).blocks == 0;
+    if (std::exchange(link(from, to).wanted, wanted) == wanted) continue;
+    if (wanted && reconnect == 0) reconnect = reconnection(from, to);
+    check_link_in(wanted ? reconnect : profile_.ping_every + profile_.ping_timeout, from, to);
+  }
+}
+
+/// On a long line the four round trips of TCP, ZMTP and CURVE dominate.
+Time Network::reconnection(SiteId from, SiteId to) {
+  const Time handshake = line(from, to) ? 8 * thin_delay_ : 0;
+  return std::max(2 * path(from, to).delay, handshake) + chance_.between(20 * ms, 600 * ms);
+}
+
+void Network::check_link_in(Time span, SiteId from, SiteId to) {
+  const std::uint64_t epoch = ++link(from, to).epoch;
+  world_.at(world_.now() + span, *this, link_check, (epoch << 32) | two(from, to));
+}
+
+/// Whatever was queued or in flight on the previous connection is lost.
+void Network::set_link(SiteId from, SiteId to, bool up) {
+  Link& l = link(from, to);
+  l.up = up;
+  ++l.generation;
+  if (ThinLine* thin = line(from, to)) thin->close(from, to);
 }
 
 void Network::tell_again(SiteId site) {
@@ -173,11 +204,11 @@ void Network::process_ended(SiteId site, std::uint64_t life) {
   for (std::uint16_t i = 1; i <= sites_; ++i) {
     const SiteId other{i};
     if (other == site) continue;
-    Link& l = link(site, other);
-    if (l.up) {
-      l.up = false;
-      ++l.generation;
-      const Time after = is_open(site, other) ? path(site, other).delay : peer_silence;
+    set_link(site, other, false);
+    if (link(other, site).up) {
+      set_link(other, site, false);
+      const Time after = is_open(site, other) ? path(site, other).delay
+                                              : profile_.ping_every + profile_.ping_timeout;
       world_.at(world_.now() + after, *this, lost_notice, two(other, site));
     }
     refresh(site, other);
@@ -221,7 +252,7 @@ void Network::send_client(SiteId from, Connection connection, std::string bytes)
 
 void Network::calm() {
   calm_ = true;
-  extra_loss_ = 0;
+  lose(0);
   for (auto& [connection, open] : connections_) open.mute_from = INT64_MAX, open.late = 0;
 }
 
@@ -257,6 +288,70 @@ void Network::cut(SiteId from, SiteId to, bool on) {
   if (from != to) refresh(from, to);
 }
 
+void Network::block(SiteId from, SiteId to, bool on) {
+  path(from, to).blocks += on ? 1 : -1;
+  refresh(from, to);
+}
+
+void Network::clog(SiteId from, SiteId to, Time extra) {
+  changes_ += std::exchange(path(from, to).clog, extra) != extra;
+}
+
+void Network::lose(std::uint32_t of_a_million) {
+  changes_ += std::exchange(extra_loss_, of_a_million) != of_a_million;
+}
+
+/// A TCP connection needs the way back for its acknowledgements.
+bool Network::can_send(SiteId from, SiteId to) const {
+  return is_open(from, to) && path(from, to).blocks == 0 && (!profile_.tcp || is_open(to, from));
+}
+
+bool Network::is_degraded(SiteId from, SiteId to) const {
+  return extra_loss_ > 0 || path(from, to).clog > 0;
+}
+
+// The thin line.
+
+void Network::throttle(SiteId site, std::int64_t bits_per_second, Time delay) {
+  ++changes_;
+  uplink_.set_rate(0);
+  downlink_.set_rate(0);
+  thin_site_ = site;
+  thin_delay_ = delay;
+  if (!site) return;
+  // Pings are not simulated one by one, but they take their share. In each direction, each of the
+  // two connections to a peer carries a ping and a pong per interval.
+  const std::int64_t ping_bytes =
+      4 * (founding_ - 1) * (frame_overhead_bytes + segment_header_bytes);
+  const std::int64_t pings =
+      profile_.ping_every > 0 ? ping_bytes * second / profile_.ping_every : 0;
+  const std::int64_t rate = std::max(bits_per_second / 8 - pings, bits_per_second / 80);
+  uplink_.set_rate(rate);
+  downlink_.set_rate(rate);
+}
+
+ThinLine* Network::line(SiteId from, SiteId to) {
+  return from == thin_site_ ? &uplink_ : to == thin_site_ ? &downlink_ : nullptr;
+}
+
+void Network::transmitted(std::uint32_t frame) {
+  Parcel parcel = unpack(frame);
+  Time& last = path(parcel.from, parcel.to).last;
+  dispatch(std::move(parcel), 0, last);
+}
+
+void Network::discarded(std::uint32_t frame) {
+  ++lost_;
+  unpack(frame);
+}
+
+void Network::timed_out(SiteId from, SiteId to) {
+  world_.note("heartbeat timed out behind data", from.value, to.value);
+  set_link(from, to, false);
+  tell(from, to, false);
+  check_link_in(reconnection(from, to), from, to);
+}
+
 void Network::on_event(std::uint32_t kind, std::uint64_t value) {
   const SiteId a{static_cast<std::uint16_t>((value >> 16) & 0xffff)};
   const SiteId b{static_cast<std::uint16_t>(value & 0xffff)};
@@ -266,11 +361,9 @@ void Network::on_event(std::uint32_t kind, std::uint64_t value) {
     case Kind::link_check: {
       Link& l = link(a, b);
       if (l.epoch != value >> 32 || l.up == l.wanted) return;
-      l.up = l.wanted;
-      ++l.generation;
+      set_link(a, b, l.wanted);
       world_.note(l.up ? "link up" : "link lost", a.value, b.value);
       tell(a, b, l.up);
-      tell(b, a, l.up);
       return;
     }
     case Kind::lost_notice:

@@ -6,8 +6,11 @@
 // is given up. Like nothing that is sold (chaos): frames are lost, doubled, overtaken and years
 // late, one at a time, and a cut in one direction goes unnoticed by the link.
 //
-// It tells nodes what nodes/link would: a peer is lost at once when its process died, else when it
-// was silent for a heartbeat and its timeout; it is up again some reconnection later.
+// As in nodes/link, a node sends to a peer over its own connection to that peer, so two centres
+// have two connections. A node learns only about its own: it is lost at once when the peer's
+// process dies, otherwise after the heartbeat timeout, and comes back after a reconnection delay.
+//
+// One centre at a time can be put on a line with limited bandwidth (thin_line.hpp).
 #pragma once
 
 #include <cstdint>
@@ -21,6 +24,7 @@
 #include "messages/types/wire.hpp"
 #include "tests/sim/chance.hpp"
 #include "tests/sim/profile.hpp"
+#include "tests/sim/thin_line.hpp"
 #include "tests/sim/world.hpp"
 
 namespace vigie::sim {
@@ -53,7 +57,7 @@ class ClientSide {
   virtual void broken(Connection connection) = 0;  ///< refused, or lost
 };
 
-class Network final : public Target {
+class Network final : public Target, private ThinLine::Owner {
  public:
   /// @param spare Places behind the `sites`.
   Network(World& world, const Profile& profile, int sites, Chance chance, int spare = 0);
@@ -78,14 +82,27 @@ class Network final : public Target {
 
   // From the nemesis. Cuts add up: each must be healed as often as it was made.
   void cut(SiteId from, SiteId to, bool on);
-  void clog(SiteId from, SiteId to, Time extra) { path(from, to).clog = extra; }
-  void lose(std::uint32_t of_a_million) { extra_loss_ = of_a_million; }
+  /// Blocks `from`'s connection to the peer `to`, as a firewall does. Unlike cut(), it leaves the
+  /// opposite connection and the clients alone. Blocks add up like cuts.
+  void block(SiteId from, SiteId to, bool on);
+  void clog(SiteId from, SiteId to, Time extra);
+  void lose(std::uint32_t of_a_million);
+  /// All of `site`'s peer traffic shares a line with this rate in each direction, and takes at
+  /// least `delay` one way. Site 0 removes the line.
+  void throttle(SiteId site, std::int64_t bits_per_second, Time delay);
   /// Frames between centres of which `which` says so are lost; empty: none.
   using Which = std::function<bool(SiteId from, SiteId to, const std::string& bytes)>;
   void lose_if(Which which) { lost_if_ = std::move(which); }
   /// The end of faults: nothing is lost, doubled or overtaken any more.
   void calm();
   bool is_open(SiteId from, SiteId to) const { return path(from, to).cuts == 0; }
+
+  // For the liveness oracle.
+  bool can_send(SiteId from, SiteId to) const;
+  bool is_degraded(SiteId from, SiteId to) const;
+  SiteId thin_site() const { return thin_site_; }
+  /// Grows with every fault of the network, and when a process starts, ends, pauses or resumes.
+  std::uint64_t changes() const { return changes_; }
 
   std::uint64_t frames() const { return frames_; }
   std::uint64_t lost() const { return lost_; }
@@ -107,10 +124,10 @@ class Network final : public Target {
   };
   struct Path {
     Time delay = 0, clog = 0, last = 0;
-    int cuts = 0;
+    int cuts = 0, blocks = 0;
     std::deque<std::uint32_t> stuck;
   };
-  struct Link {
+  struct Link {  ///< one node's connection to one peer
     bool up = false, wanted = false;
     std::uint32_t epoch = 0;
     std::uint64_t generation = 0;
@@ -131,26 +148,34 @@ class Network final : public Target {
   const Path& path(SiteId from, SiteId to) const {
     return paths_[from.value * static_cast<std::size_t>(sites_ + 1) + to.value];
   }
-  Link& link(SiteId a, SiteId b) {
-    return links_[std::min(a.value, b.value) * static_cast<std::size_t>(sites_ + 1) +
-                  std::max(a.value, b.value)];
+  Link& link(SiteId from, SiteId to) {
+    return links_[from.value * static_cast<std::size_t>(sites_ + 1) + to.value];
   }
   bool& told(SiteId node, SiteId peer) {
     return told_[node.value * static_cast<std::size_t>(sites_ + 1) + peer.value];
   }
   NodeSide& node(SiteId site) const { return *nodes_[site.value]; }
   std::uint32_t pack(Parcel parcel);
+  Parcel unpack(std::uint32_t slot);
   void dispatch(Parcel parcel, Time not_before, Time& last);
-  Time travel(const Path& way);
+  Time travel(const Parcel& parcel);
   void arrive(std::uint32_t slot);
   void arrive(Parcel& parcel);
   void refresh(SiteId site);
   void refresh(SiteId a, SiteId b);
   void tell(SiteId to, SiteId about, bool up);
+  Time reconnection(SiteId from, SiteId to);
+  void check_link_in(Time span, SiteId from, SiteId to);
+  void set_link(SiteId from, SiteId to, bool up);
+  /// The line that frames between these peers pass; null: none.
+  ThinLine* line(SiteId from, SiteId to);
+  void transmitted(std::uint32_t frame) override;
+  void discarded(std::uint32_t frame) override;
+  void timed_out(SiteId from, SiteId to) override;
 
   World& world_;
   const Profile profile_;
-  const int sites_;
+  const int founding_, sites_;
   Chance chance_;
   std::vector<NodeSide*> nodes_;
   std::vector<Path> paths_;
@@ -164,6 +189,10 @@ class Network final : public Target {
   Which lost_if_;
   std::uint64_t frames_ = 0, lost_ = 0, doubled_ = 0, overtaken_ = 0;
   std::deque<bool> told_;
+  std::uint64_t changes_ = 0;
+  SiteId thin_site_;
+  Time thin_delay_ = 0;
+  ThinLine uplink_, downlink_;
 };
 
 }  // namespace vigie::sim

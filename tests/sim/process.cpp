@@ -111,7 +111,7 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
   s.raft.inflight_max = profile.inflight_max;
   for (std::uint16_t i = 1; i <= birth.sites; ++i) {
     const bool overseas = profile.overseas_delay > 0 && i == birth.sites;
-    s.raft.members.push_back({{i}, true, overseas ? 0 : 1});
+    s.raft.members.push_back({{i}, i <= voters_of(birth.sites), overseas ? 0 : 1});
   }
   if (site_.value > birth.sites) s.raft.members.push_back({site_, false, 0});
   desks_.start(

@@ -1,5 +1,7 @@
 #include "tests/sim/profile.hpp"
 
+#include "nodes/site/link_times.hpp"
+
 namespace vigie::sim {
 namespace {
 
@@ -63,11 +65,19 @@ Profile chaos() {
   return p;
 }
 
+Profile with_pings(Profile p) {
+  const link::Heartbeat pings =
+      site::peer_heartbeat({p.heartbeat, p.election_min, p.election_max, p.site_unreachable});
+  p.ping_every = pings.interval.value * ms;
+  p.ping_timeout = pings.timeout.value * ms;
+  return p;
+}
+
 }  // namespace
 
 std::optional<Profile> profile_named(std::string_view name) {
   for (const Profile& p : {lan(), wan(), overseas(), storage(), chaos()}) {
-    if (p.name == name) return p;
+    if (p.name == name) return with_pings(p);
   }
   return {};
 }

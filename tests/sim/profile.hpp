@@ -18,6 +18,8 @@ struct Profile {
   // The nodes' settings (config/settings, same names).
   Millis heartbeat{50}, election_min{300}, election_max{600}, site_unreachable{2000};
   std::size_t inflight_max = 2;
+  /// ZMTP heartbeats between nodes, as nodes/site derives them from the timings above.
+  Time ping_every = 0, ping_timeout = 0;
   // Between centres, one way.
   Time delay = 200 * us, jitter = 300 * us;
   /// The last centre is overseas: this far from the others.
@@ -40,6 +42,9 @@ struct Profile {
 std::optional<Profile> profile_named(std::string_view name);
 const std::vector<std::string_view>& profile_names();
 
+/// Nine centres have the real service's shape: the last two are learners. Otherwise all vote.
+constexpr int voters_of(int sites) { return sites == 9 ? 7 : sites; }
+
 struct Options {
   std::uint64_t seed = 1;
   Profile profile;
@@ -48,6 +53,7 @@ struct Options {
   std::set<std::uint32_t> without;  ///< numbers of faults left out, for minimising
   std::string trace;                ///< file; empty: none
   bool leader_kills_only = false;   ///< failover campaign: kill -9 of the leader, nothing else
+  std::string directed;             ///< name of a directed run; empty: random faults
 };
 
 }  // namespace vigie::sim

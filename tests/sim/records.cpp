@@ -46,8 +46,8 @@ void Records::told(const std::string&, SiteId by, const ClientAnswer& m, Time no
   ++answers_;
   const auto at = open_.find(name);
   if (at == open_.end()) {
-    return findings_.add(
-        "I12", "an answer to what was never asked, session " + std::to_string(m.session.value));
+    return findings_.add("I12", "a reply to a request that was never sent, session " +
+                                    std::to_string(m.session.value));
   }
   if (answer.code == Errc::kept) ++kept_, kept(at->second.command, by);
   judge(at->second, m);
@@ -87,8 +87,8 @@ void Records::judge(Open& open, const ClientAnswer& m) {
   }
   if (!open.answered && !answer.duplicate && answer.index <= open.floor) {
     findings_.add("I16",
-                  "asked when index " + std::to_string(open.floor.value) +
-                      " had been told, applied before it",
+                  "sent after index " + std::to_string(open.floor.value) +
+                      " had been acknowledged, but applied before it",
                   answer.index, answer.exam);
   }
   if (!open.answered) {
@@ -146,13 +146,13 @@ void Records::looked(const std::string& who, const Query& query, const QueryRepl
 }
 
 void Records::broken_frame(const std::string& who, const Error& error) {
-  findings_.add("codec", who + " was sent what cannot be decoded: " + error.what);
+  findings_.add("codec", who + " received a frame that cannot be decoded: " + error.what);
 }
 
 void Records::forgotten(const std::string& who, const ClientAnswer& m) {
   findings_.add("I12",
                 who + "'s request " + std::to_string(m.answer.request.value) +
-                    " is among its last and is not remembered",
+                    " is recent, but its reply was forgotten",
                 m.answer.index);
 }
 
@@ -172,12 +172,13 @@ void Records::check_all() {
   for (const auto& [name, open] : open_) {
     if (!open.answered) continue;
     if (open.index.value > history_.log.size()) {
-      findings_.add("I6", "answered, and not in the log", open.index);
+      findings_.add("I6", "an answered request is not in the log", open.index);
       continue;
     }
     const auto& entry = history_.log[open.index.value - 1];
     const bool own = open.duplicate || (entry.proposal && entry.proposal->session == name.session);
-    if (!own) findings_.add("I6", "another entry stands where it was answered", open.index);
+    if (!own)
+      findings_.add("I6", "the index of an answered request holds another entry", open.index);
   }
 }
 

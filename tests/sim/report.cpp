@@ -81,14 +81,21 @@ std::string replay_command(const Options& o) {
   char hours[32];
   std::snprintf(hours, sizeof hours, "%.9g", static_cast<double>(o.faults_for) / (60 * minute));
   std::string command = "vigie-sim --seed " + std::to_string(o.seed) + " --profile " +
-                        std::string(o.profile.name) + " --sites " + std::to_string(o.sites) +
-                        " --hours " + hours;
+                        std::string(o.profile.name) + " --sites " + std::to_string(o.sites);
+  if (!o.directed.empty()) return command + " --directed " + o.directed;
+  command += std::string(" --hours ") + hours;
   if (o.leader_kills_only) command += " --leader-kills";
   if (!o.without.empty()) command += " --without " + ranges(o.without);
   return command;
 }
 
 void print_run(const Options& o, const Outcome& r) {
+  if (!o.directed.empty()) {
+    std::printf("directed=%s seed=%llu profile=%s sites=%d violations=%zu %s\n", o.directed.c_str(),
+                Number{r.seed}, std::string(o.profile.name).c_str(), o.sites, r.violations.size(),
+                r.measured.c_str());
+    return void(std::fflush(stdout));
+  }
   std::printf(
       "seed=%llu commit=%s profile=%s sites=%d violations=%zu faults=%llu operations=%llu "
       "judged=%llu reads=%llu entries=%llu exams=%llu offers=%llu reports=%llu late=%llu "
@@ -160,8 +167,7 @@ void Totals::print() const {
 
 void tell_on_abort(const Options& options) {
   abort_text =
-      "VIOLATION assertion: production code stopped itself\nreplay: " + replay_command(options) +
-      "\n";
+      "VIOLATION assertion: production code aborted\nreplay: " + replay_command(options) + "\n";
   signal(SIGABRT, on_abort);
   signal(SIGSEGV, on_abort);
 }

@@ -1,9 +1,8 @@
 #include "tests/sim/simulation.hpp"
 
 #include <chrono>
-#include <cstdio>
 
-#include "tests/sim/invariants.hpp"
+#include "tests/sim/directed.hpp"
 #include "tests/sim/liveness.hpp"
 #include "tests/sim/town.hpp"
 #include "tests/verify/linear/linear.hpp"
@@ -11,31 +10,12 @@
 namespace vigie::sim {
 namespace {
 
-struct CloseFile {
-  void operator()(std::FILE* file) const { std::fclose(file); }
-};
-
 class Simulation {
  public:
   explicit Simulation(const Options& options)
-      : options_(options),
-        trace_(options.trace.empty() ? nullptr : std::fopen(options.trace.c_str(), "w")),
-        chance_(options.seed),
-        world_(trace_.get()),
-        findings_(world_),
-        records_(findings_),
-        invariants_(world_, findings_, records_, options.sites),
-        network_(world_, options.profile, options.sites, chance_.fork(), 1),
-        founding_(founding(options)),
-        town_{world_,   network_,      records_,      invariants_.exams(),
-              centres_, options.sites, chance_.fork()} {
-    centres_.resize(1);
-    for (std::uint16_t i = 1; i <= options.sites + 1; ++i) {  // one is spare
-      centres_.push_back(std::make_unique<Centre>(world_, network_, options_, founding_,
-                                                  invariants_, SiteId{i}, chance_.fork()));
-    }
-    centres_.back()->stay_down(true);
-    for (std::size_t i = 1; i < centres_.size(); ++i) centres_[i]->start();
+      : cluster_(options), town_{cluster_.world,      cluster_.network, records_,
+                                 invariants_.exams(), cluster_.centres, options.sites,
+                                 chance_.fork()} {
     populate();
     administrator_ = std::make_unique<Administrator>(town_);
     nemesis_ = std::make_unique<Nemesis>(town_, invariants_, people_, *administrator_,
@@ -45,34 +25,20 @@ class Simulation {
   Outcome run();
 
  private:
-  static Directory founding(const Options& options) {
-    Directory d = town_directory(options.sites, options.profile.close_after);
-    const auto sound = d.normalise();
-    VIGIE_ASSERT(static_cast<bool>(sound));
-    return d;
-  }
   void populate();
-  bool pass(Time until) {
-    while (!findings_.any() && world_.step(until)) {
-    }
-    return !findings_.any();
-  }
-  void judge(Outcome& out);
+  linear::Findings judge();
 
-  const Options options_;
-  std::unique_ptr<std::FILE, CloseFile> trace_;
-  Chance chance_;
-  World world_;
-  Findings findings_;
-  Records records_;
-  Invariants invariants_;
-  Network network_;
-  const Directory founding_;
-  std::vector<std::unique_ptr<Centre>> centres_;
+  Cluster cluster_;
+  const Options& options_ = cluster_.options;
+  Chance& chance_ = cluster_.chance;
+  Findings& findings_ = cluster_.findings;
+  Records& records_ = cluster_.records;
+  Invariants& invariants_ = cluster_.invariants;
   Town town_;
   std::vector<std::unique_ptr<Person>> people_;
   std::unique_ptr<Administrator> administrator_;
   std::unique_ptr<Nemesis> nemesis_;
+  ServiceCheck service_{cluster_, [this] { return administrator_->is_settled(); }};
 };
 
 void Simulation::populate() {
@@ -108,9 +74,9 @@ void Simulation::populate() {
 }
 
 /// What only the whole history can tell.
-void Simulation::judge(Outcome& out) {
-  if (findings_.is_unsafe()) return;
-  for (const auto& centre : centres_) {
+linear::Findings Simulation::judge() {
+  if (findings_.is_unsafe()) return {};
+  for (const auto& centre : cluster_.centres) {
     const bool hears = centre && centre->host() && centre->host()->replica().leader();
     if (centre && (!hears || invariants_.is_rolled_back(centre->site))) {  // refused by the others
       records_.disk_lost(centre->site);
@@ -120,63 +86,76 @@ void Simulation::judge(Outcome& out) {
       records_.still_kept(report_of(report));
     }
   }
-  for (const auto& centre : centres_) {
+  for (const auto& centre : cluster_.centres) {
     if (findings_.any() || !centre || !centre->host()) continue;  // it ended before its end
     invariants_.check_end(centre->site, *centre->host(), centre->process()->journal());
   }
   records_.check_all();
-  const linear::Findings found = linear::sweep(records_.history());
-  out.judged = found.swept;
-  out.reads = found.reads;
-  out.in_order = found.in_order;
-  out.by_deadline = found.by_deadline;
+  linear::Findings found = linear::sweep(records_.history());
   for (const linear::Fault& fault : found.faults) {
     findings_.add("I16", fault.kind + ": " + fault.what + " (" + fault.where + ")", fault.index,
                   fault.exam);
   }
+  return found;
 }
 
 Outcome Simulation::run() {
-  const auto begun = std::chrono::steady_clock::now();
-  Outcome out;
-  out.seed = options_.seed;
-  if (pass(options_.faults_for)) {
+  if (cluster_.run_until(options_.faults_for)) {
     Liveness liveness(town_, *nemesis_, people_, findings_, options_);
     liveness.begin();
     while (const Time until = liveness.next()) {
-      if (!pass(until)) break;
+      if (!cluster_.run_until(until)) break;
       liveness.look();
     }
   }
-  judge(out);
-  out.hash = world_.hash();
-  out.violations = findings_.all();
-  out.simulated = world_.now();
-  out.events = world_.events();
-  out.operations = records_.operations();
-  out.kept = records_.kept_answers();
-  out.entries = invariants_.committed().value;
-  for (const auto& centre : centres_) {
-    out.restarts += centre && centre->restarts() > 0 ? centre->restarts() - 1 : 0;
-  }
-  out.failovers = invariants_.failovers();
-  out.frames = network_.frames();
-  out.lost = network_.lost();
-  out.doubled = network_.doubled();
-  out.overtaken = network_.overtaken();
+  const linear::Findings found = judge();
+  Outcome out = outcome_of(cluster_, service_);
+  out.judged = found.swept;
+  out.reads = found.reads;
+  out.in_order = found.in_order;
+  out.by_deadline = found.by_deadline;
   out.faults = nemesis_->counts();
-  out.exams = invariants_.exams().counts();
-  out.guard = invariants_.guard().counts();
-  out.commands = invariants_.commands();
-  out.done = records_.done();
-  out.installs = invariants_.installs();
-  out.gaps = invariants_.gaps();
-  out.wall_seconds =
-      std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count();
   return out;
 }
 
+Outcome run_untimed(const Options& options) {
+  for (const DirectedRun& directed : directed_runs()) {
+    if (directed.name == options.directed) return directed.run(options);
+  }
+  VIGIE_ASSERT(options.directed.empty());
+  return Simulation(options).run();
+}
+
 }  // namespace
+
+Outcome outcome_of(Cluster& cluster, const ServiceCheck& service) {
+  Invariants& invariants = cluster.invariants;
+  Outcome out;
+  out.seed = cluster.options.seed;
+  out.hash = cluster.world.hash();
+  out.violations = cluster.findings.all();
+  out.simulated = cluster.world.now();
+  out.events = cluster.world.events();
+  out.operations = cluster.records.operations();
+  out.kept = cluster.records.kept_answers();
+  out.entries = invariants.committed().value;
+  for (const auto& centre : cluster.centres) {
+    out.restarts += centre && centre->restarts() > 0 ? centre->restarts() - 1 : 0;
+  }
+  out.failovers = invariants.failovers();
+  out.frames = cluster.network.frames();
+  out.lost = cluster.network.lost();
+  out.doubled = cluster.network.doubled();
+  out.overtaken = cluster.network.overtaken();
+  out.exams = invariants.exams().counts();
+  out.guard = invariants.guard().counts();
+  out.service = service.counts();
+  out.commands = invariants.commands();
+  out.done = cluster.records.done();
+  out.installs = invariants.installs();
+  out.gaps = invariants.gaps();
+  return out;
+}
 
 std::uint64_t Outcome::fault_count() const {
   std::uint64_t sum = 0;
@@ -184,6 +163,12 @@ std::uint64_t Outcome::fault_count() const {
   return sum;
 }
 
-Outcome run(const Options& options) { return Simulation(options).run(); }
+Outcome run(const Options& options) {
+  const auto begun = std::chrono::steady_clock::now();
+  Outcome out = run_untimed(options);
+  out.wall_seconds =
+      std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count();
+  return out;
+}
 
 }  // namespace vigie::sim

@@ -11,6 +11,7 @@
 #include "tests/sim/invariants.hpp"
 #include "tests/sim/nemesis.hpp"
 #include "tests/sim/profile.hpp"
+#include "tests/sim/service_check.hpp"
 
 namespace vigie::sim {
 
@@ -31,15 +32,20 @@ struct Outcome {
   std::array<std::uint64_t, fault_kinds> faults{};
   ExamTracks::Counts exams;
   GuardRules::Counts guard;
+  ServiceCheck::Counts service;
   Invariants::Commands commands{};  ///< committed
   Records::Done done{};             ///< answered OK
   std::uint64_t installs = 0;       ///< snapshots taken over from a leader
   std::vector<Time> gaps;
+  std::string measured;  ///< by a directed run: "key=value ..."
 
   std::uint64_t fault_count() const;
   /// Simulated seconds for a second of the clock on the wall.
   double factor() const { return wall_seconds > 0 ? double(simulated) / second / wall_seconds : 0; }
 };
+
+/// The counts that every kind of run has.
+Outcome outcome_of(Cluster& cluster, const ServiceCheck& service);
 
 /// Same options, same outcome but for `wall_seconds`.
 Outcome run(const Options& options);

@@ -112,6 +112,24 @@ std::vector<SiteId> doors_from(SiteId home, int sites) {
   return doors;
 }
 
+void enlarge(Directory& directory, std::uint32_t hospitals, std::uint32_t readers) {
+  constexpr std::uint32_t first = 10'000;
+  Establishment added = directory.establishments.front();
+  for (std::uint32_t id = first; id < first + hospitals; ++id) {
+    added.id = {id};
+    added.name = "hospital" + std::to_string(id);
+    added.legal_entity = {id};
+    added.recipients = {added.name + "-ris"};
+    directory.entities.push_back({added.legal_entity, added.name, {}});
+    directory.establishments.push_back(added);
+  }
+  for (std::uint32_t id = first; id < first + readers; ++id) {
+    add_person(directory, id, Role::reader, {1}, {}, false);
+  }
+  const auto sound = directory.normalise();
+  VIGIE_ASSERT(static_cast<bool>(sound));
+}
+
 Directory town_directory(int sites, Millis close_after) {
   Directory d;
   d.version = 1;

@@ -23,6 +23,8 @@ inline constexpr int hospitals_per_site = 1, readers_per_site = 3, regulators = 
 
 /// Everyone in it is known; version 1 is proposed by the first leader.
 Directory town_directory(int sites, Millis close_after = 5_min);
+/// Adds hospitals, and readers with keys, that take no part in the run.
+void enlarge(Directory& directory, std::uint32_t hospitals, std::uint32_t readers);
 PublicKey key_of(PersonId person);
 /// As a directory names it: of the founding ones, or the spare one behind them.
 Site site_named(SiteId id);

@@ -20,6 +20,8 @@ sim::Profile mainland() {
   p.jitter = 0;
   p.loss = 0;
   p.drift = 0;
+  p.ping_every = 200 * sim::ms;  // the scripts' waits assume that a cut is noticed within a second
+  p.ping_timeout = 600 * sim::ms;
   p.sync_min = p.sync_max = 1 * sim::ms;
   return p;
 }

@@ -6,27 +6,35 @@
 
 int main(int count, char** words) {
   CLI::App app{
-      "Simulates a federation from a seed: the production code, on virtual time, with faults."};
+      "Runs a federation's production code on virtual time, with faults generated from a seed."};
   vigie::sim::Campaign c;
   std::string seeds, without, profile = "lan";
   double hours = 1.0 / 6;
-  app.add_option("--seed", c.first, "the run's seed; without it a fresh one, printed");
-  app.add_option("--seeds", seeds, "A..B: a run for each");
-  app.add_option("--seconds", c.seconds, "fresh seeds until a violation is found or this is over");
-  app.add_option("--profile", profile, "lan, wan, overseas, storage, chaos, or all in turn")
+  app.add_option("--seed", c.first, "seed of the run (default: a random one, which is printed)");
+  app.add_option("--seeds", seeds, "A..B: run each of these seeds");
+  app.add_option("--seconds", c.seconds, "run random seeds for this long, or until a violation");
+  const CLI::Option* profile_option =
+      app.add_option("--profile", profile, "lan, wan, overseas, storage, chaos, or all in turn")
+          ->capture_default_str();
+  app.add_option(
+         "--sites", c.sites,
+         "number of centres: 3, 5, 7, 9, or all (3, 5 and 9; larger ones rarer and shorter)")
       ->capture_default_str();
-  app.add_option("--sites", c.options.sites, "centres: 3 to 9, odd")->capture_default_str();
+  app.add_option(
+      "--directed", c.options.directed,
+      "instead of random faults, a directed run (by default with each of its profiles): " +
+          vigie::sim::directed_names());
   app.add_option("--hours", hours, "simulated hours of faults")->capture_default_str();
-  app.add_option("--trace", c.options.trace, "writes each event that matters to this file");
-  app.add_option("--without", without, "numbers of faults to leave out: 3,5-7");
-  app.add_flag("--minimize", c.minimize, "on a violation, looks for a shorter list of faults");
+  app.add_option("--trace", c.options.trace, "write the main events of the run to this file");
+  app.add_option("--without", without, "numbers of faults to leave out, such as 3,5-7");
+  app.add_flag("--minimize", c.minimize, "after a violation, search for a shorter list of faults");
   app.add_flag("--leader-kills", c.options.leader_kills_only,
-               "only kill -9 of the leader, each 30 s");
-  app.add_flag("--faults", c.list_faults, "prints the faults of the seed, and runs nothing");
-  app.add_flag("--quiet", c.quiet, "one line a run, no summary");
-  app.add_option("--twice", c.twice_percent, "percent of seeds run twice, hashes compared")
+               "the only fault is a kill of the leader every 30 s");
+  app.add_flag("--faults", c.list_faults, "list the faults of the seed without running it");
+  app.add_flag("--quiet", c.quiet, "print one line per run and no summary");
+  app.add_option("--twice", c.twice_percent, "percentage of seeds run twice to check determinism")
       ->capture_default_str();
-  app.add_option("--progress", c.progress, "file that gets a line for each run that ended");
+  app.add_option("--progress", c.progress, "append a line to this file for each finished run");
   const vigie::night::NightCommand night(app);
   try {
     app.parse(count, words);
@@ -34,5 +42,6 @@ int main(int count, char** words) {
     return app.exit(error) == 0 ? 0 : 64;
   }
   if (night.wanted()) return night.run();
+  if (!c.options.directed.empty() && profile_option->count() == 0) profile = "all";
   return vigie::sim::run_campaign(c, seeds, profile, hours, without);
 }

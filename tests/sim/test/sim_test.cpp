@@ -4,6 +4,7 @@
 #include <random>
 #include <set>
 
+#include "tests/sim/directed.hpp"
 #include "tests/sim/floors.hpp"
 #include "tests/sim/minimize.hpp"
 #include "tests/sim/report.hpp"
@@ -26,13 +27,18 @@ Floors& floors() {
   return all;
 }
 
-void expect_clean(const Options& options) {
-  const Outcome outcome = run(options);
-  floors().add(outcome);
+Outcome expect_no_violation(const Options& options) {
+  Outcome outcome = run(options);
   for (const Violation& v : outcome.violations) {
     ADD_FAILURE() << v.invariant << ": " << v.what << " index=" << v.index.value
                   << "\nreplay: " << replay_command(options);
   }
+  return outcome;
+}
+
+void expect_clean(const Options& options) {
+  const Outcome outcome = expect_no_violation(options);
+  floors().add(outcome);
   EXPECT_GT(outcome.fault_count(), 0u) << replay_command(options);
   EXPECT_GT(outcome.exams.reports, 0u) << replay_command(options);
 }
@@ -40,6 +46,23 @@ void expect_clean(const Options& options) {
 TEST(Simulation, KnownSeedsOfEachProfileAreClean) {
   for (const std::string_view profile : profile_names()) {
     for (std::uint64_t seed = 1; seed <= 3; ++seed) expect_clean(options_of(profile, seed));
+  }
+}
+
+TEST(Simulation, FiveAndNineCentresAreClean) {
+  for (const int sites : {5, 9}) {
+    Options options = options_of("wan", 1);
+    options.sites = sites;
+    expect_clean(options);
+  }
+}
+
+// With the profile of the shortest timeouts, which is the hardest one.
+TEST(Simulation, EachDirectedRunMeetsItsTarget) {
+  for (const DirectedRun& directed : directed_runs()) {
+    Options options = options_of(directed.profiles.front(), 1);
+    options.directed = directed.name;
+    expect_no_violation(options);
   }
 }
 

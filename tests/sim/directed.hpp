@@ -1,0 +1,20 @@
+// Directed runs: one fault each, held until its target is met or missed. Random runs meet the same
+// faults, but with little data and for too short a time to measure them.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "tests/sim/simulation.hpp"
+
+namespace vigie::sim {
+
+struct DirectedRun {
+  std::string_view name;
+  std::vector<std::string_view> profiles;  ///< the timing profiles that its target applies to
+  Outcome (*run)(const Options& options);
+};
+
+const std::vector<DirectedRun>& directed_runs();
+
+}  // namespace vigie::sim

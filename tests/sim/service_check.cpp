@@ -1,0 +1,170 @@
+#include "tests/sim/service_check.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace vigie::sim {
+namespace {
+
+constexpr Time never = INT64_MAX;
+constexpr Time first_probe_after = 3 * second, probe_every = 20 * second;
+
+// The bound covers detecting the fault, finding a relay, a few elections and the first commits.
+constexpr Time bound_base = 20 * second;
+constexpr int bound_elections = 5, bound_writes = 12;
+constexpr Time catch_up_default = 45 * second;
+/// Election timeouts that grew on slow disks stay long for a while after the disks recover.
+constexpr Time slow_disks_remembered = 60 * second;
+
+std::string centre_text(SiteId site) { return "centre " + std::to_string(site.value); }
+
+}  // namespace
+
+void ServiceCheck::Counts::add(const Counts& other) {
+  commits += other.commits;
+  relayed += other.relayed;
+  thin_line += other.thin_line;
+  slow_disks += other.slow_disks;
+  outages += other.outages;
+}
+
+ServiceCheck::ServiceCheck(Cluster& cluster, std::function<bool()> are_members_settled)
+    : cluster_(cluster),
+      are_members_settled_(std::move(are_members_settled)),
+      catch_up_(catch_up_default) {
+  cluster.world.join(*this);
+  cluster.world.at(cluster.world.now() + 1 * second, *this, 0);
+}
+
+ServiceCheck::Conditions ServiceCheck::observe() const {
+  Conditions seen;
+  Topology& topology = seen.topology;
+  seen.network_changes = cluster_.network.changes();
+  topology.wiped = wiped_;
+  for (const Member& member : cluster_.invariants.members()) {
+    topology.voters[member.site.value] = member.voter;
+  }
+  for (std::size_t a = 1; a < cluster_.centres.size(); ++a) {
+    Centre& centre = *cluster_.centres[a];
+    const Platter& disk = centre.platter();
+    // Nothing is demanded of the spare centre: nodes that were down when it joined do not know it.
+    const bool is_spare = centre.site.value > cluster_.options.sites;
+    topology.running[a] = centre.is_running() && !centre.is_paused();
+    topology.healthy[a] = topology.running[a] && !is_spare && disk.capacity == 0;
+    seen.write_time = std::max(seen.write_time, disk.longest_write(cluster_.options.profile));
+    for (std::size_t b = 1; b < cluster_.centres.size(); ++b) {
+      const SiteId to = cluster_.centres[b]->site;
+      topology.open[a][b] = cluster_.network.can_send(centre.site, to);
+      topology.good[a][b] = topology.open[a][b] && !cluster_.network.is_degraded(centre.site, to);
+    }
+  }
+  return seen;
+}
+
+void ServiceCheck::begin_period(const Conditions& conditions) {
+  const Time now = cluster_.world.now();
+  conditions_ = conditions;
+  expected_ = expectations_of(conditions.topology);
+  period_since_ = now;
+  bound_ = bound_base + bound_elections * cluster_.options.profile.election_max.value * ms +
+           bound_writes * slowest_write_;
+  for (SiteState& site : sites_) {
+    site = {now + first_probe_after, now, site.committed_at, now, now, false};
+  }
+}
+
+void ServiceCheck::on_event(std::uint32_t, std::uint64_t) {
+  const Time now = cluster_.world.now();
+  cluster_.world.at(now + 1 * second, *this, 0);
+  const Conditions conditions = observe();
+  if (conditions.write_time >= slowest_write_ || now - slowest_write_at_ > slow_disks_remembered) {
+    slowest_write_ = conditions.write_time;
+    slowest_write_at_ = now;
+  }
+  // The founding waits for every voter, not only for a quorum.
+  is_founded_ = is_founded_ || std::ranges::any_of(cluster_.centres, [](const auto& centre) {
+                  return centre && centre->host() && centre->host()->room().directory().version > 0;
+                });
+  const bool is_suspended = !is_founded_ || (are_members_settled_ && !are_members_settled_());
+  if (is_suspended || conditions != conditions_) return begin_period(conditions);
+  for (std::uint16_t i = 1; i <= cluster_.options.sites; ++i) {
+    if (!expected_.out_of_service[i] && now >= sites_[i].probe_at) probe({i});
+    check({i});
+  }
+}
+
+/// A Tick changes nothing in the room, and is accepted at every level and on a full disk.
+void ServiceCheck::probe(SiteId site) {
+  sites_[site.value].probe_at = never;
+  cluster_.centre(site).propose(Tick{}, [this, site, period = period_since_](const Answer& answer) {
+    if (period == period_since_) answered(site, answer);
+  });
+}
+
+void ServiceCheck::answered(SiteId site, const Answer& answer) {
+  const Time now = cluster_.world.now();
+  SiteState& state = sites_[site.value];
+  state.probe_at = now;
+  if (!answer.index) return;
+  state.committed_at = now;
+  state.probe_at = state.due_since = now + probe_every;
+  if (!expected_.in_service[site.value]) return;
+  ++counts_.commits;
+  counts_.relayed += expected_.relayed[site.value];
+  counts_.thin_line += cluster_.network.thin_site() == site;
+  counts_.slow_disks += conditions_.write_time >= 1 * second;
+}
+
+ServiceCheck::Reports ServiceCheck::reports_on(SiteId site) const {
+  Reports reports;
+  for (std::uint16_t i = 1; i <= cluster_.options.sites; ++i) {
+    const actors::Host* host = cluster_.centres[i]->host();
+    if (!host || !conditions_.topology.running[i]) continue;
+    if (host->is_in_service() && host->is_in_service(site)) {
+      reports.claimed_by = {i};
+    } else if (expected_.in_service[i]) {
+      reports.denied_by = {i};
+    }
+  }
+  return reports;
+}
+
+void ServiceCheck::check(SiteId site) {
+  const Time now = cluster_.world.now();
+  SiteState& state = sites_[site.value];
+  const Reports reports = reports_on(site);
+  if (!reports.claimed_by) state.claimed_since = now;
+  if (!reports.denied_by) state.denied_since = now;
+  if (expected_.out_of_service[site.value]) {
+    if (now - period_since_ <= bound_) return;
+    if (reports.claimed_by) {
+      return fail(site, "has no path to a quorum, but " + centre_text(reports.claimed_by) +
+                            " reports it as in service");
+    }
+    counts_.outages += !std::exchange(state.is_outage_counted, true);
+    return;
+  }
+  if (now - std::max(state.due_since, state.claimed_since) > bound_) {
+    return fail(site, "commits none of its own commands, but " + centre_text(reports.claimed_by) +
+                          " reports it as in service");
+  }
+  if (!expected_.in_service[site.value]) return;
+  const Time allowed = bound_ + (cluster_.network.thin_site() ? catch_up_ : 0);
+  if (now - state.due_since > allowed) {
+    return fail(site, "has a path to a quorum, but commits none of its own commands");
+  }
+  if (now - state.denied_since > allowed) {
+    fail(site, "has a path to a quorum, but " + centre_text(reports.denied_by) +
+                   " reports it, or itself, as out of service");
+  }
+}
+
+void ServiceCheck::fail(SiteId site, const std::string& what) {
+  const Time unchanged = cluster_.world.now() - period_since_;
+  cluster_.findings.add("liveness",
+                        centre_text(site) + " " + what + ", " + std::to_string(unchanged / second) +
+                            " s after the last change",
+                        {}, {}, site);
+}
+
+}  // namespace vigie::sim
