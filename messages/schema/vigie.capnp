@@ -1857,6 +1857,66 @@ struct PeerFrame {
   # who has applied that much.
   readStates @20 :List(ReadState);
   # From the leader.
+
+  transport @21 :UInt8;
+  # 1: the sender understands `flow`, `piece` and `relayed`. 0: it must be sent whole frames directly.
+  flow @22 :Flow;
+  piece @23 :Piece;
+  relayed @24 :Relayed;
+  proposalChecksums @25 :List(UInt32);
+  # One for each of `proposals`, computed by the entry node. Empty: not provided.
+}
+
+struct Flow {
+  # Flow control between the frame's sender and its final recipient.
+  sent @0 :UInt64;
+  # Bytes of bulk data that the sender's process has sent to the recipient, retransmissions included.
+  seen @1 :UInt64;
+  # The highest `sent` that the sender has received from the recipient.
+  stamp @2 :UInt32;
+  # The sender's clock in milliseconds, modulo 2^32.
+  echo @3 :UInt32;
+  # The last `stamp` that the sender has received, `heldMs` ago.
+  heldMs @4 :UInt16;
+  run @5 :UInt32;
+  # The recipient's `run` (low 32 bits, lowest bit set) that `seen`, `echo` and `positions` refer to. 0: none.
+  wantsReply @6 :Bool;
+  # The recipient should send a Flow at once.
+  wantsPositions @7 :Bool;
+  # The sender has unconfirmed transfers.
+  positions @8 :List(UInt64);
+  # If wanted, for each lane the next byte that the sender expects: transfer * 2^32 + offset.
+}
+
+struct Piece {
+  # Part of a transfer. A transfer is one encoded PeerFrame with an empty header.
+  lane @0 :UInt8;
+  # 0 proposals, 1 log and snapshot, 2 archive, 3 large proposals.
+  transfer @1 :UInt32;
+  # Consecutive within the lane.
+  offset @2 :UInt32;
+  size @3 :UInt32;
+  # Of the whole transfer; at most 9,437,184.
+  oldest @4 :UInt32;
+  # The sender has confirmed or abandoned all earlier transfers.
+  bytes @5 :Data;
+  # At most 262,144.
+}
+
+struct Relayed {
+  # A frame that travels through a third centre. Its recipient checks its header as if it had come directly.
+  origin @0 :UInt16;
+  destination @1 :UInt16;
+  frame @2 :Data;
+  # An encoded PeerFrame without `relayed`.
+}
+
+struct SiteService {
+  site @0 :UInt16;
+  problem @1 :UInt8;
+  # As SiteStatus.serviceProblem.
+  via @2 :UInt16;
+  # The centre that relays between it and the leader. 0: none.
 }
 
 struct ReadState {
@@ -1953,6 +2013,17 @@ struct SiteStatus {
   # What its machine's clock says; 0: it does not tell.
   refusesYou @19 :Bool;
   # It does not listen to whom it says this: another node spoke for that centre, or it forgot what it had kept.
+  serviceProblem @20 :UInt8;
+  # Only if the frame's `transport` is not 0. 0 in service, 1 no leader, 2 not committing, 3 unreachable,
+  # 4 not founded, 5 quarantined, 6 halted.
+  via @21 :UInt16;
+  # The centre that relays its frames to the leader. 0: none.
+  hearsYou @22 :Bool;
+  # It has recently received a frame directly from the recipient.
+  reaches @23 :List(UInt16);
+  # The centres to which it can relay frames.
+  services @24 :List(SiteService);
+  # From a leader that has committed an entry of its term: the state of every other centre.
 }
 
 struct RaftMessage {
@@ -1991,6 +2062,8 @@ struct RaftMessage {
       hintTerm @16 :UInt64;
       commit @31 :UInt64;
       # Known to the sender; 0: it learns commits from `commit` alone, not from `synced`.
+      damaged @33 :Bool;
+      # Not ok: the entry at `index` did not match its checksum.
     }
     heartbeat :group {
       commit @17 :UInt64;
@@ -2001,6 +2074,8 @@ struct RaftMessage {
     }
     heartbeatAnswer :group {
       round @19 :UInt64;
+      holdsChunk @34 :Bool;
+      # The sender has received a snapshot chunk and will answer it later.
     }
     snapshotChunk :group {
       index @20 :UInt64;
@@ -2034,5 +2109,7 @@ struct LogEntry {
   kind @2 :UInt8;
   # 0 a leader's first entry of its term, 1 a command, 2 a change of members.
   payload @3 :Data;
-  # At most 262,144.
+  # At most 524,288; from level 9 on, 8,388,608.
+  checksum @4 :UInt32;
+  # Over index, term, kind and payload, computed when the leader appended the entry. 0: not provided.
 }
