@@ -312,7 +312,7 @@ class Proposals {
       case 3:
         return SetLevel{{static_cast<std::uint16_t>(in_.number(1))}};
       case 4:
-        return UnknownCommand{in_.take<std::uint16_t>()};
+        return numbered_command(in_.take<std::uint16_t>());
       case 5:
         return attach({1 + static_cast<std::uint32_t>(in_.below(people_count))});
       case 6:
@@ -326,6 +326,14 @@ class Proposals {
       default:
         return node_command();
     }
+  }
+  /// Mostly an unknown command. Taking three of its numbers leaves the corpus its meaning.
+  Command numbered_command(std::uint16_t number) {
+    if (number == Command(SkipExamNumbers{}).index()) return SkipExamNumbers{in_.number(1000)};
+    if (number == Command(MoveSite{}).index()) return MoveSite{text(), text()};
+    if (number != Command(ChangeKey{}).index()) return UnknownCommand{number};
+    const UtcTime until{static_cast<std::int64_t>(in_.number(1000))};
+    return ChangeKey{PublicKey{in_.byte()}, person(), {}, until, in_.chance(20), in_.chance(40)};
   }
   std::string reason() { return in_.chance(95) ? "r" : text(); }
   PersonId person() { return {static_cast<std::uint32_t>(in_.below(people_count + 2))}; }
