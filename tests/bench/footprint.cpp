@@ -92,7 +92,7 @@ Result<void> wait_for_snapshots(const Federation& f) {
     });
     if (!due) return {};
   }
-  return Error{Errc::timeout, "snapshots go on 60 s after the start"};
+  return Error{Errc::timeout, "snapshots were still running 60 s after the start"};
 }
 
 /// One reader works off what waits and signs at once, so that the room always has one assignment to
@@ -162,7 +162,7 @@ Result<Json> footprint(Federation& f, int backlog, double seconds) {
   const auto waited = urgent(f, seconds, taken);
   if (!waited) return waited.error();
   row["urgent_ms"] = *waited;
-  tell("urgent exams, how many", (*waited)["n"].get<double>());
+  tell("number of urgent exams", (*waited)["n"].get<double>());
 
   for (int n = 0; n < f.nodes(); ++n) f.kill(n);
   const auto again = first_assignment(f, one);
@@ -178,7 +178,8 @@ Result<Json> footprint(Federation& f, int backlog, double seconds) {
     const auto pause = longest_pause(f, snapshots);
     if (!pause) return pause.error();
     row[snapshots ? "snapshot_pause_ms" : "no_snapshot_pause_ms"] = *pause;
-    tell(snapshots ? "longest pause with snapshots, ms" : "without any", *pause);
+    tell(snapshots ? "longest pause with snapshots, ms" : "longest pause without snapshots, ms",
+         *pause);
     taken = looked_at;
   }
 

@@ -255,21 +255,21 @@ int traffic(TrafficSettings settings) {
 void add_load(CLI::App& app, TrafficSettings& t, int& code) {
   auto* verb = app.add_subcommand(
       "load",
-      "one concentrator's steady load on a federation that runs: exams go in, are read, signed, "
-      "whatever happens to the nodes. SIGTERM: no new ones. Prints what became of them, as JSON");
+      "steady load from one concentrator on a running federation: submits, reads and signs exams "
+      "despite node failures. SIGTERM stops new exams. Prints their outcome as JSON");
   verb->add_option("--client", t.client, "the concentrator's client file")->required();
-  verb->add_option("--name", t.name, "of the client, in its history")->required();
-  verb->add_option("--history", t.history, "file to append to");
-  verb->add_option("--site", t.site.value, "number of the centre where its readers sit")
+  verb->add_option("--name", t.name, "the client's name in its history")->required();
+  verb->add_option("--history", t.history, "history file to append to");
+  verb->add_option("--site", t.site.value, "number of the centre where its readers work")
       ->required();
   verb->add_option("--first", t.first, "its first reader among the centre's extra readers")
       ->required();
-  verb->add_option("--readers", t.readers, "how many")->capture_default_str();
+  verb->add_option("--readers", t.readers, "number of readers")->capture_default_str();
   verb->add_option("--rate", t.rate, "exams a second")
       ->check(CLI::Range(0.01, 1000.0))
       ->capture_default_str();
-  verb->add_option("--seconds", t.seconds, "how long new exams go in")->capture_default_str();
-  verb->add_option("--patience", t.patience, "seconds for those under way then")
+  verb->add_option("--seconds", t.seconds, "how long to submit new exams")->capture_default_str();
+  verb->add_option("--patience", t.patience, "seconds to wait for unfinished exams afterwards")
       ->capture_default_str();
   verb->callback([&] { code = traffic(t); });
 }
@@ -284,7 +284,7 @@ int main(int argc, char** argv) {
   int code = 0;
   const auto common = [&](CLI::App* verb) {
     verb->add_option("--nodes", o.nodes, "centres, 1 to 3")->check(CLI::Range(1, 3));
-    verb->add_option("--seconds", o.seconds, "measured, after a warm-up of one second");
+    verb->add_option("--seconds", o.seconds, "seconds to measure, after a one-second warm-up");
     verb->add_option("--dir", o.dir, "folder on a real disk for the nodes' data");
     verb->add_option("--history", o.history,
                      "folder for the clients' histories; dispatch and failover then keep the "
@@ -297,27 +297,28 @@ int main(int argc, char** argv) {
                                       "assigned to one waiting reader, report committed"));
   d->add_option("--outstanding,-C", o.outstanding, "exams under way at a time")
       ->check(CLI::Range(1, 700));
-  d->add_option("--backlog", o.backlog, "exams that wait behind, read by nobody");
+  d->add_option("--backlog", o.backlog, "additional waiting exams that are never read");
   d->add_option("--directory", o.directory,
-                "file whose hospitals, people and agreements the directory has too, such as "
+                "add the hospitals, people and agreements of this file, such as "
                 "config/samples/federation-8/directory.toml");
   d->callback([&] { code = dispatch(o); });
-  auto* p =
-      common(app.add_subcommand("push", "a lone exam each 15 ms: submitted to in a reader's hand"));
+  auto* p = common(app.add_subcommand(
+      "push", "latency from submission to assignment, with one exam every 15 ms"));
   p->callback([&] { code = push(o); });
-  auto* l = app.add_subcommand("floor",
-                               "the least that a commit can be here: four processes, one synced "
-                               "write on each of three; no Vigie");
-  l->add_option("--every-ms", o.every_ms, "from one request to the next; 0: back to back")
+  auto* l =
+      app.add_subcommand("floor",
+                         "lower bound of a commit on this machine: four processes, one synced "
+                         "write in each of three, without Vigie");
+  l->add_option("--every-ms", o.every_ms, "interval between requests; 0: back to back")
       ->check(CLI::Range(0.0, 1000.0))
       ->capture_default_str();
-  l->add_option("--seconds", o.seconds, "measured, after a warm-up of one second");
+  l->add_option("--seconds", o.seconds, "seconds to measure, after a one-second warm-up");
   l->add_option("--dir", o.dir, "folder on a real disk");
   l->add_flag("--json", o.json, "one JSON object on standard output");
   l->callback([&] { code = floor(o); });
   auto* w = common(app.add_subcommand(
       "footprint",
-      "memory, disk, idle processor, cold start, restart after kill -9 of all, an urgent exam "
+      "memory, disk, idle CPU use, cold start, restart after kill -9 of all, an urgent exam "
       "behind a backlog"));
   w->add_option("--backlog", o.backlog, "exams that wait (default 100000)")->default_str("100000");
   w->callback([&] {
@@ -326,10 +327,10 @@ int main(int argc, char** argv) {
   });
   auto* k =
       common(app.add_subcommand("failover", "kill -9 of the leader under 100 exams a second"));
-  k->add_option("--rounds", o.rounds, "kills");
+  k->add_option("--rounds", o.rounds, "number of kills");
   k->callback([&] { code = failover(o, SIGKILL); });
   auto* z = common(app.add_subcommand("freeze", "the same with SIGSTOP"));
-  z->add_option("--rounds", o.rounds, "freezes");
+  z->add_option("--rounds", o.rounds, "number of freezes");
   z->callback([&] { code = failover(o, SIGSTOP); });
   TrafficSettings load;
   add_load(app, load, code);

@@ -44,8 +44,8 @@ def parse(words: list[str]):
         sys.exit(64)
     unknown = [kind for kind in args.only.split(",") if kind and kind not in FAULTS]
     if unknown or args.minutes <= 0:
-        print(f"chaos: no fault {', '.join(unknown)}; there are {', '.join(FAULTS)}"
-              if unknown else "chaos: --minutes: more than 0", file=sys.stderr)
+        print(f"chaos: unknown fault {', '.join(unknown)}; choose from {', '.join(FAULTS)}"
+              if unknown else "chaos: --minutes must be above 0", file=sys.stderr)
         sys.exit(64)
     args.seed = args.seed or random.SystemRandom().randrange(1, 1 << 31)
     return args
@@ -91,16 +91,16 @@ class Run:
 
     def calm(self) -> None:
         """The end of all faults: what is under way is finished, all nodes agree, all are stopped."""
-        self.say("healed; what is under way is finished")
+        self.say("all faults healed; finishing pending work")
         self.rig.heal()
         loads = self.federation.loads(everywhere=True)
         for client, code in zip(loads, stop(*(c.process for c in loads), seconds=100)):
             if code != 0:
-                self.rig.anomaly(f"client {client.name} did not end well")
+                self.rig.anomaly(f"client {client.name} exited with an error")
         others = [client for client in self.federation.clients if client not in loads]
         for client, code in zip(others, stop(*(c.process for c in others))):
             if code is None:
-                self.rig.anomaly(f"client {client.name} did not end")
+                self.rig.anomaly(f"client {client.name} did not exit")
         self.rig.wait_same(60)
         self.rig.watch.end()
         self.rig.look_for_ends()
@@ -145,7 +145,7 @@ class Run:
         only = [kind for kind in self.args.only.split(",") if kind]
         kinds = [kind for kind in kinds if not only or kind in only]
         if not kinds:
-            self.say("none of the faults asked for can be done here")
+            self.say("none of the requested faults can be injected here")
             return 70
         self.say(f"seed {self.args.seed}; {', '.join(kinds)}")
         self.load()
@@ -173,7 +173,7 @@ class Run:
 def main() -> int:
     args = parse(sys.argv[1:])
     if args.keep and os.path.exists(args.keep):
-        print(f"chaos: {args.keep} is there already", file=sys.stderr)
+        print(f"chaos: {args.keep} already exists", file=sys.stderr)
         return 73
 
     def leave(number, _frame):

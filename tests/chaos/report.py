@@ -47,7 +47,7 @@ def text(result: dict) -> str:
              "(gaps: no call of any client that reaches all centres completed; p50, p99 and max over "
              "the faults of a kind)"]
     lines += [f"left out: {kind}: {why}" for kind, why in result["left_out"].items()]
-    lines += [f"below the floor: {kind} was not done once" for kind in result["below_floor"]]
+    lines += [f"never injected: {kind}" for kind in result["below_floor"]]
     lines += [f"anomaly: {what}" for what in result["anomalies"]]
     lines += [f"verify: {v['kind']}: {v['what']}" for v in verdict.get("violations", [])[:20]]
     lines.append(f"partitions {result['partitions']['count']}, leader changes at most "

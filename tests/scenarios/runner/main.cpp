@@ -46,9 +46,9 @@ int main(int count, char** words) {
   std::vector<std::string> files;
   bool rewrite = false;
   app.add_option("FILE", files, "scenarios (tests/scenarios/*.txt)")->required();
-  app.add_flag("--rewrite", rewrite, "writes what happened into the files, as what must happen");
+  app.add_flag("--rewrite", rewrite, "replace the expected trace in each file with the actual one");
   app.footer(
-      "Exit code 0: each went as it says; 1: some did not; 2: a file or a sentence is wrong."
+      "Exit codes: 0 all traces match; 1 a trace differs; 2 a file or a step is invalid."
       "\n\nVocabulary:\n\n" +
       vigie::scenarios::vocabulary());
   CLI11_PARSE(app, count, words);

@@ -47,7 +47,7 @@ std::optional<std::string> read(const std::string& path) {
 int run_one(const NightOptions& o, const LoadOptions& load, const Staffing& staffing) {
   Discipline discipline{};
   if (!discipline_of(o.discipline, discipline)) {
-    return complain(usage, "no discipline '" + o.discipline + "' (see --help)");
+    return complain(usage, "unknown queue order '" + o.discipline + "' (see --help)");
   }
   const auto arrivals = draw_load(load);
   const auto result = o.isolated ? run_isolated(arrivals, staffing, discipline)
@@ -74,15 +74,15 @@ int run_one(const NightOptions& o, const LoadOptions& load, const Staffing& staf
 NightCommand::NightCommand(CLI::App& app)
     : command_(app.add_subcommand(
           "night",
-          "the waiting room under the load of a day, without faults; without --profile, "
-          "the figures of the domain study beside ours")),
+          "run the waiting room under a day's load, without faults; without --profile, "
+          "compare the results with the reference study")),
       options_(std::make_unique<NightOptions>()) {
   NightOptions& o = *options_;
   command_->add_option("--profile", o.exams_per_day, "exams a day: 685, 1000 or any number")
       ->check(CLI::Range(1.0, 100'000.0));
-  command_->add_option("--seed", o.load.seed, "of arrivals and reading times")
+  command_->add_option("--seed", o.load.seed, "seed of arrivals and reading times")
       ->capture_default_str();
-  command_->add_option("--days", o.load.days, "how many")
+  command_->add_option("--days", o.load.days, "number of days")
       ->check(CLI::Range(1, 366))
       ->capture_default_str();
   command_->add_option(
@@ -90,26 +90,28 @@ NightCommand::NightCommand(CLI::App& app)
       "CSV: readers at each centre, hour by hour; without it they follow the load");
   command_
       ->add_option("--utilisation", o.rule.utilisation,
-                   "without --staffing: share of their time that readers are to be busy")
+                   "without --staffing: target share of time that readers are busy")
       ->check(CLI::Range(0.1, 1.0))
       ->capture_default_str();
-  command_->add_option("--floor", o.rule.floor, "without --staffing: never fewer readers")
+  command_->add_option("--floor", o.rule.floor, "without --staffing: minimum number of readers")
       ->check(CLI::Range(1, 47))
       ->capture_default_str();
-  command_->add_option("--cap", o.rule.cap, "without --staffing: never more readers")
+  command_->add_option("--cap", o.rule.cap, "without --staffing: maximum number of readers")
       ->check(CLI::Range(1, 1000));
   command_
       ->add_option("--order", o.discipline,
-                   "of exams: guard (the product's), fifo, strict, deadline, vital")
+                   "queue order: guard (the product's), fifo, strict, deadline, vital")
       ->capture_default_str();
   command_->add_flag("--isolated", o.isolated, "each centre reads its own hospitals only");
-  command_->add_flag("--weekend", o.weekend, "a week-end's hours instead of a weekday's");
-  command_->add_flag("--no-bursts", o.no_bursts, "no crash in the night");
-  command_->add_option("--csv", o.csv, "writes the figures to this file");
-  command_->add_option("--exams", o.exams, "writes a line for each exam to this file");
+  command_->add_flag("--weekend", o.weekend, "use a weekend's load instead of a weekday's");
+  command_->add_flag("--no-bursts", o.no_bursts, "no bursts of arrivals from road accidents");
+  command_->add_option("--csv", o.csv, "write the results to this file");
+  command_->add_option("--exams", o.exams, "write a line for each exam to this file");
   command_->add_option("--staffing-out", o.staffing_out,
-                       "writes who was staffed to this file, to be changed and given back");
-  command_->add_option("--seeds", o.reference.seeds, "of the study's table")
+                       "write the staffing to this file, in the format of --staffing");
+  command_
+      ->add_option("--seeds", o.reference.seeds,
+                   "number of seeds for the comparison with the study")
       ->check(CLI::Range(1, 1000))
       ->capture_default_str();
 }
