@@ -1,8 +1,8 @@
-// Actors that act on the thread that feeds them. A message that wakes an actor normally wakes a
-// worker thread too; on the way from a socket to the room, to the desks and back to a socket that
-// costs more than the work itself. A Loop makes its thread the worker: what it posts, and whoever
-// that wakes, runs there, in turn, when run() is called. Mailboxes and supervision stay CAF's, and
-// other threads go on sending to the same actors as ever.
+// Runs actors on the thread that sends them work. Normally a message that wakes an actor also wakes
+// a CAF worker, and between a socket, the room and the role actors that costs more than the work.
+// A Loop is a CAF execution unit for its own thread: the actors that this thread wakes, and those
+// that they wake, run in turn when run() is called. Other threads can still send to the same
+// actors. Supervision is in actors/supervisor.
 #pragma once
 
 #include <caf/actor.hpp>
@@ -10,8 +10,11 @@
 #include <caf/execution_unit.hpp>
 #include <caf/mailbox_element.hpp>
 #include <caf/no_stages.hpp>
+#include <caf/replies_to.hpp>
 #include <caf/resumable.hpp>
 #include <functional>
+#include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -49,5 +52,23 @@ void send(const caf::actor& to, Parts&&... parts) {
                                            std::forward<Parts>(parts)...);
   caf::actor_cast<caf::abstract_actor*>(to)->enqueue(std::move(message), Loop::of_this_thread());
 }
+
+/// The same for a typed actor, whose interface must list the message.
+template <class... Signatures, class Message>
+void send(const caf::typed_actor<Signatures...>& to, Message message) {
+  static_assert((std::is_same_v<Signatures, caf::reacts_to<Message>> || ...),
+                "the actor does not accept this message");
+  if (!to) return;
+  to->enqueue(caf::make_mailbox_element(nullptr, caf::make_message_id(), caf::no_stages,
+                                        std::move(message)),
+              Loop::of_this_thread());
+}
+
+/// An exception ends an actor in any case. This puts the exception's text into the down message,
+/// whereas CAF would print it on standard output.
+void report_exceptions_to_monitors(caf::scheduled_actor& actor);
+
+/// Why an actor has ended, for the log.
+std::string describe_exit(const caf::actor_system& system, const caf::error& reason);
 
 }  // namespace vigie::actors

@@ -96,13 +96,13 @@ void Front::on_peers(const std::vector<link::PeerFrame>& frames) {
 
 void Front::on_client_gone(link::ConnectionId connection) {
   greeted_.erase(connection.value);
-  // Behind what it sent before; and the desks are told behind what the room passes on to them.
+  // Behind what it sent before; and the role actors are told behind what the room passes on to
+  // them.
   if (!clients_.empty()) add(actors::ClientInputs{std::move(clients_)});
   clients_.clear();
   add(actors::ClientGone{connection.value});
-  add(actors::Ask{[&desks = desks_, connection](actors::Host&, actors::Now) {
-    desks.forget(connection.value);
-  }});
+  add(actors::Ask{
+      [this, connection](actors::Host&, actors::Now) { supervised_.forget(connection.value); }});
 }
 
 /// On the room's thread, which knows whose key it is.
@@ -125,11 +125,11 @@ void Front::on_refused(const link::Refusal& refusal) {
 }
 
 void Front::on_peer_refuses(SiteId site) {
-  telemetry::log_warning("peer_refuses",
-                         {{"peer", site},
-                          {"advice",
-                           "its log says why (key_refused); else its key is another than this "
-                           "directory has: ops/docs/runbook-keys.md"}});
+  telemetry::log_warning(
+      "peer_refuses", {{"peer", site},
+                       {"advice",
+                        "see key_refused in that centre's log. If there is none, its key differs "
+                        "from the one in this node's directory: see ops/docs/runbook-keys.md"}});
 }
 
 void Front::after_batch() {

@@ -8,9 +8,9 @@
 #include <unordered_set>
 #include <vector>
 
-#include "actors/desk/desk_actor.hpp"
 #include "actors/host/room_actor.hpp"
 #include "actors/loop/loop.hpp"
+#include "actors/supervisor/supervised_actors.hpp"
 #include "nodes/link/link.hpp"
 #include "ops/telemetry/log_limit.hpp"
 #include "ops/telemetry/node_metrics.hpp"
@@ -19,10 +19,10 @@ namespace vigie::site {
 
 class Front : public link::Handler {
  public:
-  /// @param desks Told when a connection is gone.
-  Front(caf::actor_system& system, actors::RoomHandle& room, actors::DeskHandle& desks,
+  /// @param supervised Notified when a connection is gone.
+  Front(caf::actor_system& system, actors::RoomHandle& room, actors::SupervisedActors& supervised,
         telemetry::NodeMetrics& metrics)
-      : system_(system), room_(room), desks_(desks), metrics_(metrics) {}
+      : system_(system), room_(room), supervised_(supervised), metrics_(metrics) {}
 
   /// What the disk did, for the room. Any thread.
   /// @param awaits_write Else word of a write may wait until the room is woken for something else.
@@ -53,7 +53,7 @@ class Front : public link::Handler {
 
   caf::actor_system& system_;
   actors::RoomHandle& room_;
-  actors::DeskHandle& desks_;
+  actors::SupervisedActors& supervised_;
   telemetry::NodeMetrics& metrics_;
   std::mutex link_mutex_;  ///< of link_, where other threads use it
   link::Link* link_ = nullptr;

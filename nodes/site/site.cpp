@@ -1,22 +1,20 @@
 #include "nodes/site/site.hpp"
 
+#include <algorithm>
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
-#include <cstdlib>
 #include <fstream>
 #include <future>
 #include <random>
 
-#include "actors/delivery/delivery_actor.hpp"
-#include "actors/desk/desk_actor.hpp"
 #include "actors/host/disk.hpp"
 #include "actors/host/room_actor.hpp"
-#include "config/settings/directory_check.hpp"
-#include "config/settings/directory_file.hpp"
+#include "actors/supervisor/supervised_actors.hpp"
 #include "config/zones/zones.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/build_number.hpp"
+#include "nodes/site/founding.hpp"
 #include "nodes/site/front.hpp"
 #include "nodes/site/gauges.hpp"
 #include "nodes/site/guard_figures.hpp"
@@ -24,9 +22,9 @@
 #include "nodes/site/link_counts.hpp"
 #include "nodes/site/link_times.hpp"
 #include "nodes/site/neighbours.hpp"
+#include "nodes/site/preflight.hpp"
 #include "nodes/site/readiness.hpp"
 #include "nodes/site/recovery.hpp"
-#include "nodes/site/restarts.hpp"
 #include "nodes/site/room_lookup.hpp"
 #include "nodes/site/site_ports.hpp"
 #include "ops/exporter/http_server.hpp"
@@ -37,7 +35,6 @@
 namespace vigie::site {
 namespace {
 
-using actors::DeskHandle;
 using actors::Disk;
 using actors::Host;
 using actors::Now;
@@ -87,10 +84,9 @@ struct Site::Parts {
   telemetry::NodeMetrics metrics;
   ActorConfig config;
   caf::actor_system system;
-  DeskHandle desks;
+  actors::SupervisedActors supervised;
   RoomHandle room;
   RoomLookup lookup{room};
-  actors::DeliveryHandle delivery;
   SitePorts ports;
   Front front;
   door::MllpDoor hospitals;
@@ -101,13 +97,12 @@ struct Site::Parts {
   std::unique_ptr<exporter::HttpServer> http;
   LinkCounts link_counts;
   GuardFigures guard_figures;  ///< on the room's thread
-  Restarts restarts;
   bool stopped = false;
   bool is_quarantined = false;  ///< design D16; known before anything is served
 
   static telemetry::NodeLabels labels(const settings::SiteSettings& s, const std::string& version) {
     telemetry::NodeLabels labels;
-    labels.version = version;
+    labels.version = version.substr(0, version.find('+'));  // the commit has its own label
     for (const settings::Peer& p : s.peers) labels.peers.push_back(p.site);
     labels.centres = labels.peers;
     labels.centres.push_back(s.site);
@@ -123,11 +118,12 @@ struct Site::Parts {
         metrics(registry, labels(s, v)),
         config(s.limits.actor_threads),
         system(config),
-        ports(settings, desks, metrics),
-        front(system, room, desks, metrics),
+        ports(settings, supervised, metrics),
+        front(system, room, supervised, metrics),
         hospitals(door::door_settings(s), room, lookup, metrics.door) {}
 
   Result<void> start();
+  void start_supervised();
   Result<void> start_room();
   Result<void> start_link();
   Result<void> start_http();
@@ -135,22 +131,7 @@ struct Site::Parts {
   bool ask_room(std::function<void(Host&, Now)> ask);
   /// Nothing: the room did not answer in time.
   std::optional<Readiness> ask_readiness();
-  /// `part` failed, and has forgotten all: it is told anew, or the process ends.
-  template <class Handle>
-  void begin_anew(Part part, Handle& handle, const std::string& why);
 };
-
-template <class Handle>
-void Site::Parts::begin_anew(Part part, Handle& handle, const std::string& why) {
-  const auto name = part_names.at(static_cast<std::size_t>(part));
-  telemetry::log_error("part_failed", {{"part", name}, {"what", why}});
-  if (!restarts.may_begin_anew(part, actors::read_clocks().boot)) {
-    telemetry::log_error("part_fails_again_and_again", {{"part", name}});
-    std::_Exit(70);  // EX_SOFTWARE
-  }
-  // On the room's thread, so that no batch comes between the view and what follows it.
-  room.post_one(actors::Ask{[&handle](Host& host, Now) { handle.publish(host.fresh_batch()); }});
-}
 
 bool Site::Parts::ask_room(std::function<void(Host&, Now)> ask) {
   auto done = std::make_shared<std::promise<void>>();
@@ -161,30 +142,6 @@ bool Site::Parts::ask_room(std::function<void(Host&, Now)> ask) {
   }});
   return waiting.wait_for(std::chrono::seconds(1)) == std::future_status::ready;
 }
-
-namespace {
-
-/// A federation in which nobody is an administrator could never be changed again.
-Result<void> may_found(const settings::SiteSettings& settings, const Directory& founding) {
-  if (founding.keys.empty() || settings::has_administrator(founding, {})) return {};
-  return Error{Errc::bad_configuration,
-               settings.directory_file.string() +
-                   ": no administrator has a key in it, and a federation that begins so can never "
-                   "be changed. On his machine: vigie key new; here: a [[person]] with the role "
-                   "administrator, and a [[key]] with what that printed."};
-}
-
-/// A node speaks by a key of the directory. Where a file says only which one its centre has, that
-/// is it.
-void give_node_keys(Directory& founding) {
-  if (founding.keys.empty()) return;  // nobody's: it waits for them
-  for (const ::vigie::Site& site : founding.sites) {
-    if (site.node_key == PublicKey{} || founding.key_with(site.node_key)) continue;
-    founding.keys.push_back({next(founding.keys.back().id), site.node_key, {}, site.id});
-  }
-}
-
-}  // namespace
 
 std::optional<Readiness> Site::Parts::ask_readiness() {
   auto seen = std::make_shared<Readiness>();  // outlives an answer that comes late
@@ -232,7 +189,8 @@ Result<void> Site::Parts::start_room() {
   std::string quarantine = judge(guard, {found.identity.instance, found.identity.boot,
                                          found.last_index, promised, recovered->begins_anew});
   if (quarantine.empty() && !recovered->superseded_mark.empty()) {
-    quarantine = "the federation was recovered without this centre: its folder is of before";
+    quarantine =
+        "the federation was recovered without this centre, so its data directory is outdated";
   }
   if (quarantine.empty()) {
     GuardMark mark{found.identity.instance, found.identity.boot, {}};
@@ -337,27 +295,31 @@ Result<void> Site::Parts::start_http() {
   return {};
 }
 
+void Site::Parts::start_supervised() {
+  actors::SupervisedActors::Setup setup;
+  setup.send_clients = [this](auto messages) { ports.send_clients(std::move(messages)); };
+  setup.post_to_room = [this](actors::SupervisedActors::RoomTask task) {
+    room.post_one(actors::Ask{[task](Host& host, Now) { task(host.fresh_batch()); }});
+  };
+  setup.clock = [] { return actors::read_clocks().boot; };
+  setup.exit_process = [this](int code) { ports.leave(code); };
+  const auto wants_notices = [](const settings::FeedSettings& feed) {
+    return feed.preliminary || feed.protocol_ack == settings::FeedProtocolAck::client;
+  };
+  setup.delivery = {settings.id, &room, &hospitals, !settings.feeds.empty(),
+                    std::ranges::any_of(settings.feeds, wants_notices)};
+  supervised.start(system, std::move(setup));
+}
+
 Result<void> Site::Parts::start() {
   telemetry::log_info("time_zones", {{"release", zones::version()}});
-  if (!settings.directory_file.empty()) {
-    auto directory = settings::load_directory(settings.directory_file);
-    if (!directory) return directory.error();
-    founding = *directory;
-    give_node_keys(founding);
-    // Said now, to whoever starts it; what is proposed is expanded when it is.
-    if (const auto zones = zones::expand_calendars(*directory, actors::read_clocks().utc); !zones) {
-      return Error{Errc::bad_configuration,
-                   settings.directory_file.string() + ": " + zones.error().what};
-    }
-  }
-  const auto send = [this](std::vector<std::pair<Connection, NodeMessage>> messages) {
-    ports.send_clients(std::move(messages));
-  };
-  desks.start(system, send,
-              [this](const std::string& why) { begin_anew(Part::desks, desks, why); });
-  delivery.start(system, settings.id, room, hospitals,
-                 [this](const std::string& why) { begin_anew(Part::delivery, delivery, why); });
-  ports.connect(hospitals, delivery);
+  telemetry::name_centre(settings.id, settings.site);
+  for (const settings::Peer& peer : settings.peers) telemetry::name_centre(peer.id, peer.site);
+  auto directory = load_founding(settings, actors::read_clocks().utc);
+  if (!directory) return directory.error();
+  founding = std::move(*directory);
+  start_supervised();
+  ports.connect(hospitals);
   if (auto r = start_room(); !r) return r;
   if (auto r = start_link(); !r) return r;
   if (!is_quarantined) {  // a hospital's engine then goes to the next door
@@ -370,6 +332,8 @@ Site::Site(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
 
 Result<std::unique_ptr<Site>> Site::start(const settings::SiteSettings& settings,
                                           const std::string& version) {
+  if (auto r = check_listen_addresses(settings); !r) return r.error();
+  if (auto r = check_open_files(settings, open_files_limit()); !r) return r.error();
   std::unique_ptr<Site> site(new Site(std::make_unique<Parts>(settings, version)));
   if (auto started = site->parts_->start(); !started) return started.error();
   return site;
@@ -386,6 +350,15 @@ void Site::look_after_certificates(bool is_asked) {
   parts_->hospitals.look_after_certificates(actors::read_clocks().utc, is_asked);
 }
 
+bool Site::kill_actor(std::string_view name) {
+  for (const actors::Child child : actors::all_children) {
+    if (name_of(child) != name) continue;
+    parts_->supervised.kill(child);
+    return true;
+  }
+  return false;
+}
+
 void Site::stop() {
   Parts& p = *parts_;
   if (p.stopped) return;
@@ -393,10 +366,9 @@ void Site::stop() {
   if (p.http) p.http->stop();
   p.hospitals.stop();
   p.room.stop();  // answers who waits, through the link; until then it publishes to those below
-  p.delivery.stop();
+  p.supervised.stop();
   p.ports.disconnect_link();
   if (p.link) p.link->stop();
-  p.desks.stop();
   if (p.disk) p.disk->stop();
 }
 

@@ -12,23 +12,13 @@
 
 namespace vigie::site {
 
-SitePorts::SitePorts(const settings::SiteSettings& settings, actors::DeskHandle& desks,
+SitePorts::SitePorts(const settings::SiteSettings& settings, actors::SupervisedActors& supervised,
                      telemetry::NodeMetrics& metrics)
     : settings_(settings),
-      desks_(desks),
+      supervised_(supervised),
       metrics_(metrics),
       commit_times_(metrics.raft.commit_seconds),
-      reserve_(settings.data_dir, settings.limits.intake_reserve_bytes) {
-  for (const settings::FeedSettings& feed : settings.feeds) {
-    notices_ =
-        notices_ || feed.preliminary || feed.protocol_ack == settings::FeedProtocolAck::client;
-  }
-}
-
-void SitePorts::connect(door::MllpDoor& door, actors::DeliveryHandle& delivery) {
-  door_ = &door;
-  delivery_ = &delivery;
-}
+      reserve_(settings.data_dir, settings.limits.intake_reserve_bytes) {}
 
 void SitePorts::connect(link::Link& link, const PublicKey& own, const actors::Host& host) {
   link_.store(&link);
@@ -46,8 +36,8 @@ void SitePorts::send_peers(std::vector<std::pair<SiteId, std::string>> frames) {
   link->send_peers(std::move(out));
 }
 
-/// What the room and the desks say in one round goes in one frame: each is encrypted, and wakes
-/// whoever it is for.
+/// What the room and the role actors say in one round goes in one frame: each is encrypted, and
+/// wakes whoever it is for.
 void SitePorts::send_clients(std::vector<std::pair<Connection, NodeMessage>> messages) {
   actors::Loop* const loop = actors::Loop::of_this_thread();
   if (!loop) return say(std::move(messages));
@@ -94,15 +84,16 @@ void SitePorts::await_write(bool is_awaited) {
 void SitePorts::publish(AppliedBatchPtr batch) {
   commit_times_.committed(batch->to, CommitTimes::Clock::now());
   if (door_) door_->clock_is(batch->utc_offset);
-  desks_.publish(batch);
-  if (delivery_ && concerns_delivery(*batch)) delivery_->publish(std::move(batch));
+  supervised_.publish(batch);
 }
 
 void SitePorts::subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) {
-  desks_.subscribe(connection, std::move(wish), hospital);
+  supervised_.subscribe(connection, wish, hospital);
 }
 
 void SitePorts::directory_changed(std::shared_ptr<const Directory> directory) {
+  for (const ::vigie::Site& centre : directory->sites)
+    telemetry::name_centre(centre.id, centre.name);
   keys_turned();
   if (door_) door_->directory_changed(std::move(directory));
 }
@@ -126,11 +117,12 @@ void SitePorts::watch_own_key() {
   const auto keys = host_->directory().node_keys(host_->settings().self);
   const bool is_good = keys.empty() || std::ranges::find(keys, own_key_) != keys.end();
   if (std::exchange(is_own_key_good_, is_good) == is_good || is_good) return;
-  telemetry::log_error("own_key_refused",
-                       {{"file", settings_.key_file.string()},
-                        {"advice",
-                         "the directory has another key of this node: start it with that one, or "
-                         "have this one let in (vigie key rotate): ops/docs/runbook-keys.md"}});
+  telemetry::log_error(
+      "own_key_refused",
+      {{"file", settings_.key_file.string()},
+       {"advice",
+        "the directory does not list this key for this centre; start the node with "
+        "the listed key, or see ops/docs/runbook-keys.md#a-centres-key-is-refused"}});
 }
 
 void SitePorts::second_passed() {
@@ -142,30 +134,8 @@ void SitePorts::second_passed() {
     const replica::Replica& replica = host_->replica();
     keeper_->keep(std::min(replica.stable(), replica.commit()));
   }
-  desks_.heartbeat();
+  supervised_.heartbeat();
   if (door_) door_->second_passed();
-}
-
-/// Spares the delivery actor, and a thread its waking, where nothing is for hospitals.
-bool SitePorts::concerns_delivery(const AppliedBatch& batch) const {
-  if (batch.fresh || batch.directory || !batch.owed.empty()) return true;
-  return std::any_of(batch.events.begin(), batch.events.end(), [this](const Event& event) {
-    switch (event.kind) {
-      case EventKind::protocol_assigned:
-      case EventKind::report_preliminary:
-        return notices_;
-      case EventKind::delivery_owed:
-      case EventKind::delivery_acked:
-      case EventKind::delivery_failed:
-      case EventKind::exam_closed:
-        return true;
-      case EventKind::exam_delivered:
-      case EventKind::exam_cancelled:
-        return !settings_.feeds.empty();
-      default:
-        return false;
-    }
-  });
 }
 
 }  // namespace vigie::site

@@ -1,17 +1,17 @@
-// What the room's shell asks for, carried to those who do it: link, disk, desks, delivery, door,
-// guard file.
+// What the room's shell asks for, carried to those who do it: link, disk, supervised actors,
+// door, guard file.
 #pragma once
 
 #include <atomic>
+#include <cstdlib>
 #include <memory>
 #include <string>
 #include <utility>
 #include <vector>
 
-#include "actors/delivery/delivery_actor.hpp"
-#include "actors/desk/desk_actor.hpp"
 #include "actors/host/disk.hpp"
 #include "actors/host/host.hpp"
+#include "actors/supervisor/supervised_actors.hpp"
 #include "config/settings/settings.hpp"
 #include "nodes/link/link.hpp"
 #include "nodes/mllp/mllp_door.hpp"
@@ -24,14 +24,14 @@ namespace vigie::site {
 
 class SitePorts final : public actors::Ports {
  public:
-  SitePorts(const settings::SiteSettings& settings, actors::DeskHandle& desks,
+  SitePorts(const settings::SiteSettings& settings, actors::SupervisedActors& supervised,
             telemetry::NodeMetrics& metrics);
 
   // Before the room starts.
   void connect(actors::Disk& disk) { disk_ = &disk; }
   /// A quarantined node's guard file stays as it is.
   void connect(GuardKeeper& keeper) { keeper_ = &keeper; }
-  void connect(door::MllpDoor& door, actors::DeliveryHandle& delivery);
+  void connect(door::MllpDoor& door) { door_ = &door; }
   /// Before the room starts; then the room's thread alone looks.
   DiskReserve& reserve() { return reserve_; }
 
@@ -58,17 +58,14 @@ class SitePorts final : public actors::Ports {
 
  private:
   void say(std::vector<std::pair<Connection, NodeMessage>> messages);
-  bool concerns_delivery(const AppliedBatch& batch) const;
   void watch_own_key();
 
   const settings::SiteSettings& settings_;
-  actors::DeskHandle& desks_;
+  actors::SupervisedActors& supervised_;
   telemetry::NodeMetrics& metrics_;
   CommitTimes commit_times_;
   DiskReserve reserve_;
-  bool notices_ = false;  ///< some feed wants to hear of protocols or preliminary reports
   door::MllpDoor* door_ = nullptr;
-  actors::DeliveryHandle* delivery_ = nullptr;
   actors::Disk* disk_ = nullptr;
   GuardKeeper* keeper_ = nullptr;
   const actors::Host* host_ = nullptr;  ///< once the link is there; its thread only

@@ -82,7 +82,6 @@ void EventBatches::publish(LogIndex from, room::Effects& effects) {
       add_owed(event, batch->owed);
     }
   }
-  if (effects.directory_changed) batch->directory = std::make_shared<const Directory>(directory());
   batch->events = std::move(effects.events);
   ports_.publish(std::move(batch));
 }
@@ -136,7 +135,6 @@ AppliedBatchPtr EventBatches::fresh() const {
   auto batch = begun(room_.applied());
   batch->fresh = true;
   batch->view = view();
-  batch->directory = std::make_shared<const Directory>(directory());
   if (halting_.is_halted()) return batch;  // no answer of a hospital's could be noted
   const auto& owed = room_.state().owed();
   for (auto at = owed.lower_bound({settings_.self, ExamId{}});

@@ -1,6 +1,7 @@
 #include "actors/host/clients/subscriptions.hpp"
 
 #include "actors/core/room/visibility.hpp"
+#include "messages/types/limits.hpp"
 
 namespace vigie::actors {
 
@@ -25,9 +26,19 @@ void Subscriptions::subscribe(Connection connection, const PublicKey& bytes,
       session->role != Role::assistant) {
     return refuse(Errc::unauthorised);
   }
+  if (is_full({connection, wish.subscription}, wish.desk)) return refuse(Errc::limit_reached);
   const EstablishmentId hospital = room::hospital_of(directory(), bytes);
   all_[{connection, wish.subscription}] = {bytes, wish.desk, hospital, wish.session};
   ports_.subscribe(connection, wish, hospital);
+}
+
+bool Subscriptions::is_full(const Address& address, Desk desk) const {
+  std::size_t others = 0;
+  for (auto at = all_.lower_bound({address.first, 0});
+       at != all_.end() && at->first.first == address.first; ++at) {
+    if (at->second.desk == desk && at->first != address) ++others;
+  }
+  return others >= limits::subscriptions_per_connection;
 }
 
 void Subscriptions::end(const Address& address) {

@@ -30,6 +30,8 @@ class Subscriptions : Part {
     SessionId session;
   };
   using Address = std::pair<Connection, std::uint32_t>;  ///< and number of the subscription
+  /// Whether the connection already has as many other subscriptions of this kind as it may.
+  bool is_full(const Address& address, Desk desk) const;
   void end(const Address& address);
 
   std::map<Address, Follower> all_;

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "messages/types/limits.hpp"
 #include "tests/actors/host/part_rig.hpp"
 
 namespace vigie::actors::test {
@@ -43,6 +44,24 @@ TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyHasEnded) {
   (void)rig.told();
   followers.subscribe(4, key_of(p_regulator), all_events);
   EXPECT_EQ(std::get<Complaint>(rig.told().at(0).second).code, Errc::unauthorised);
+}
+
+TEST(Subscriptions, AreLimitedPerConnection) {
+  PartRig rig;
+  Subscriptions subscriptions(rig.shell);
+  const auto is_accepted = [&](Connection connection, std::uint32_t number, Desk desk) {
+    subscriptions.subscribe(connection, key_of(p_regulator), {number, desk, {}, {}});
+    return rig.told().empty();
+  };
+  for (std::uint32_t n = 1; n <= limits::subscriptions_per_connection; ++n) {
+    ASSERT_TRUE(is_accepted(4, n, Desk::all));
+  }
+  EXPECT_FALSE(is_accepted(4, 5000, Desk::all));
+  EXPECT_EQ(rig.subscribed.size(), limits::subscriptions_per_connection);
+  EXPECT_TRUE(is_accepted(4, 1, Desk::all)) << "it replaces its own";
+  EXPECT_TRUE(is_accepted(5, 1, Desk::all)) << "another connection";
+  EXPECT_TRUE(is_accepted(4, 1, Desk::none));
+  EXPECT_TRUE(is_accepted(4, 5000, Desk::all)) << "there is room again";
 }
 
 TEST(Subscriptions, OfADeskNeedItsSession) {

@@ -1,0 +1,60 @@
+// The subscribers of one role, with their cursors (rule D7). Applied batches and subscriptions go
+// in; a Cover (events) or a Gap (a fresh view) for each affected subscriber comes out. Whatever
+// depends on the role is in the RoleView.
+#pragma once
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "actors/core/subscription/event_history.hpp"
+#include "actors/core/subscription/role_view.hpp"
+
+namespace vigie::subscription {
+
+using ClientMessages = std::vector<std::pair<Connection, NodeMessage>>;
+
+class Publisher {
+ public:
+  explicit Publisher(std::unique_ptr<RoleView> view) : view_(std::move(view)) {}
+
+  /// An ordinary batch must begin at index(). A fresh batch replaces the view and the history, and
+  /// every subscriber gets a Gap.
+  void apply(const AppliedBatchPtr& batch, ClientMessages& out);
+  /// Replies with the events after the subscriber's cursor, or with a Gap if the cursor is 0 or
+  /// older than the history. Replaces a subscription with the same address.
+  void subscribe(const Subscriber& subscriber, ClientMessages& out);
+  /// Takes over the subscribers of a publisher that has failed. Each gets a Gap with the view of
+  /// `fresh`. A cursor may be older than the client's own.
+  void restore(const std::vector<Subscriber>& subscribers, const AppliedBatch& fresh,
+               ClientMessages& out);
+  void unsubscribe(Address address);
+  /// Sends an empty Cover to each subscriber whose cursor is behind, or whose role asks for one.
+  void heartbeat(ClientMessages& out);
+
+  LogIndex index() const { return index_; }
+  std::size_t subscriber_count() const { return subscribers_.size(); }
+  const EventHistory& history() const { return history_; }
+
+ private:
+  using Covers = std::map<Address, std::vector<Event>>;
+
+  Subscriber& add(const Subscriber& subscriber);
+  void reset(const AppliedBatch& fresh, ClientMessages& out);
+  void collect(std::optional<Topic> topic, const Event& event, Covers& covers) const;
+  std::vector<Event> missed_by(const Subscriber& subscriber) const;
+  void send_cover(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out) const;
+  void send_gap(Subscriber& subscriber, ClientMessages& out) const;
+
+  std::unique_ptr<RoleView> view_;
+  EventHistory history_;  ///< only batches with an event of this role
+  LogIndex index_;
+  FedTime at_;  ///< of index_
+  std::map<Address, Subscriber> subscribers_;
+  std::set<std::pair<std::optional<Topic>, Address>> by_topic_;
+};
+
+}  // namespace vigie::subscription

@@ -1,0 +1,54 @@
+// The part of a subscription that depends on the subscriber's role: which events the role is sent,
+// and the view that a new subscriber starts from. actors/{regulator,reader,queue} implement it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "messages/types/wire.hpp"
+
+namespace vigie::subscription {
+
+/// Identifies a subscription at this node.
+struct Address {
+  Connection connection = 0;
+  std::uint32_t number = 0;  ///< chosen by the client
+  auto operator<=>(const Address&) const = default;
+};
+
+struct Subscriber {
+  Address address;
+  SessionId session;
+  EstablishmentId hospital;  ///< the only hospital that the subscriber may see; 0: all
+  LogIndex cursor;           ///< the subscriber has every event up to this index
+};
+
+/// An event goes to the subscribers of its topic, and to the subscribers that have no topic.
+using Topic = std::uint64_t;
+
+class RoleView {
+ public:
+  virtual ~RoleView() = default;
+
+  /// Whether the role is sent this event. The other methods get only such events.
+  virtual bool carries(const Event& event) const = 0;
+  virtual Topic topic_of(const Event& event) const { return event.hospital.value; }
+  virtual std::optional<Topic> topic_of(const Subscriber& subscriber) const {
+    if (!subscriber.hospital) return std::nullopt;
+    return subscriber.hospital.value;
+  }
+
+  virtual void update(const Event& event) = 0;
+  virtual void clear() = 0;
+  /// Fills in the view of `gap`, as of the index `gap.to` and its timestamp `at`.
+  virtual void show(const Subscriber& subscriber, FedTime at, Gap& gap) const = 0;
+  /// Whether the subscriber gets a heartbeat even if its cursor is up to date.
+  virtual bool needs_heartbeat(const Subscriber&) const { return false; }
+
+  bool is_for(const Subscriber& subscriber, const Event& event) const {
+    const auto topic = topic_of(subscriber);
+    return !topic || *topic == topic_of(event);
+  }
+};
+
+}  // namespace vigie::subscription
