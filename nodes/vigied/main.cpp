@@ -8,7 +8,7 @@
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
-#include <set>
+#include <memory>
 #include <string>
 
 #include "config/settings/expiries.hpp"
@@ -17,10 +17,9 @@
 #include "nodes/site/site.hpp"
 #include "nodes/vigied/free_memory.hpp"
 #include "ops/telemetry/log.hpp"
+#include "ops/telemetry/version.hpp"
 
 namespace {
-
-constexpr const char* version = VIGIE_VERSION;
 
 /// sysexits.h, as on-call engineers' tools expect.
 int exit_code(vigie::Errc code) {
@@ -32,6 +31,7 @@ int exit_code(vigie::Errc code) {
       return 78;
     case Errc::port_in_use:
     case Errc::locked:
+    case Errc::unreachable:
       return 75;
     case Errc::corrupt:
       return 65;
@@ -43,10 +43,23 @@ int exit_code(vigie::Errc code) {
   }
 }
 
-int refuse(const vigie::Error& error) {
-  std::fprintf(stderr, "vigied: %s\n  %s: %s\n", error.what.c_str(),
-               std::string(vigie::errc_info(error.code).text).c_str(),
-               std::string(vigie::errc_info(error.code).advice).c_str());
+std::string advice_for(vigie::Errc code) {
+  if (code == vigie::Errc::unreachable) {
+    return "the listen address is not up: start its interface or VPN, or correct the setting";
+  }
+  const auto& info = vigie::errc_info(code);
+  return std::string(info.text) + ": " + std::string(info.advice);
+}
+
+int refuse(const vigie::Error& error,
+           vigie::telemetry::LogFormat format = vigie::telemetry::LogFormat::text) {
+  const std::string advice = advice_for(error.code);
+  if (format == vigie::telemetry::LogFormat::json) {
+    vigie::telemetry::log_error("start_failed",
+                                {{"code", error.code}, {"what", error.what}, {"advice", advice}});
+  } else {
+    std::fprintf(stderr, "vigied: %s\n  %s\n", error.what.c_str(), advice.c_str());
+  }
   return exit_code(error.code);
 }
 
@@ -93,6 +106,29 @@ int wait_for(const sigset_t& signals, std::uint64_t pause_us) {
   return signal;
 }
 
+/// Retries every second while a listen address is missing: a VPN may come up after the node.
+/// @return Null if SIGTERM or SIGINT arrived during the wait.
+vigie::Result<std::unique_ptr<vigie::site::Site>> start_site(
+    const vigie::settings::SiteSettings& settings, std::chrono::seconds address_wait,
+    const sigset_t& signals) {
+  const auto give_up = std::chrono::steady_clock::now() + address_wait;
+  std::string logged;
+  while (true) {
+    ::sd_notify(0, "STATUS=Reading the journal");
+    auto site = vigie::site::Site::start(settings, vigie::telemetry::version());
+    if (site || site.error().code != vigie::Errc::unreachable) return site;
+    if (std::chrono::steady_clock::now() >= give_up) return site;
+    if (logged != site.error().what) {
+      logged = site.error().what;
+      vigie::telemetry::log_warning("listen_address_missing",
+                                    {{"what", logged}, {"wait_s", address_wait.count()}});
+    }
+    ::sd_notify(0, ("STATUS=Waiting for a listen address: " + logged).c_str());
+    const int signal = wait_for(signals, 1'000'000);
+    if (signal == SIGTERM || signal == SIGINT) return std::unique_ptr<vigie::site::Site>();
+  }
+}
+
 /// Looks after certificates, and tells systemd how the node does, until SIGTERM or SIGINT.
 /// Alive is a node whose room answers. @return The signal.
 int attend(vigie::site::Site& site, const sigset_t& signals) {
@@ -109,7 +145,8 @@ int attend(vigie::site::Site& site, const sigset_t& signals) {
     if (is_watched) {
       const auto state = site.state();
       const std::string sign = state && has_watchdog ? "WATCHDOG=1\n" : "";
-      ::sd_notify(0, (sign + "STATUS=" + state.value_or("The room does not answer")).c_str());
+      ::sd_notify(0,
+                  (sign + "STATUS=" + state.value_or("The room actor is not responding")).c_str());
     }
     signal = wait_for(signals, std::max<std::uint64_t>(pause_us, 1));
   }
@@ -120,17 +157,29 @@ int attend(vigie::site::Site& site, const sigset_t& signals) {
 
 int main(int argc, char** argv) {
   CLI::App app{
-      "Runs the Vigie node of one guard centre until SIGTERM or SIGINT. SIGHUP has it read the\n"
-      "certificates of hospitals' feeds again.\n"
-      "Exit codes (sysexits.h): 0 stopped, 64 usage, 65 data that this version cannot serve\n"
-      "with (damaged, newer, or outvoted by the others), 74 disk, 75 address or folder in use, or\n"
-      "to be started again, 78 configuration.",
+      "Runs the Vigie node of one guard centre until SIGTERM or SIGINT. SIGHUP reloads the\n"
+      "certificates of hospital feeds.\n"
+      "Exit codes (sysexits.h): 0 stopped; 64 wrong usage; 65 the data is damaged, is from a "
+      "newer\n"
+      "release or differs from the other nodes'; 70 internal error; 74 disk error; 75 temporary\n"
+      "failure, start the node again (an address is missing or in use, or the data directory is\n"
+      "locked); 78 wrong configuration.",
       "vigied"};
+  const std::string version = vigie::telemetry::version();
   app.set_version_flag("--version", version);
   std::string path;
   bool check = false;
-  app.add_option("SITE.toml", path, "the centre's settings (config/samples/site.toml)")->required();
-  app.add_flag("--check", check, "only check the settings, and that feeds and recipients agree");
+  std::string log_format;
+  int address_wait_s = 30;  // well below systemd's default start timeout of 90 s
+  app.add_option("SITE.toml", path, "the centre's settings (see config/samples/site.toml)")
+      ->required();
+  app.add_flag("--check", check, "check the settings, feeds and report recipients, then exit");
+  app.add_option("--log-format", log_format, "override the setting log_format")
+      ->check(CLI::IsMember({"text", "json"}));
+  app.add_option("--address-wait", address_wait_s,
+                 "seconds to wait for a listen address that is not up yet, before exiting with 75")
+      ->check(CLI::Range(0, 86'400))
+      ->capture_default_str();
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
@@ -158,14 +207,16 @@ int main(int argc, char** argv) {
   }
   vigie::telemetry::LogLevel level = vigie::telemetry::LogLevel::info;
   vigie::telemetry::log_level_of(settings->log_level, level);
-  vigie::telemetry::start_log(level, settings->site);
+  auto format = vigie::telemetry::LogFormat::text;
+  vigie::telemetry::log_format_of(log_format.empty() ? settings->log_format : log_format, format);
+  vigie::telemetry::start_log(level, settings->site, format);
 
-  ::sd_notify(0, "STATUS=Reads its journal");
-  auto site = vigie::site::Site::start(*settings, version);
-  if (!site) return refuse(site.error());
+  auto site = start_site(*settings, std::chrono::seconds(address_wait_s), signals);
+  if (!site) return refuse(site.error(), format);
+  if (!*site) return 0;
   vigie::telemetry::log_info("node_started", {{"version", version}});
   const int signal = attend(**site, signals);
-  ::sd_notify(0, "STOPPING=1\nSTATUS=Stops");
+  ::sd_notify(0, "STOPPING=1\nSTATUS=Stopping");
   vigie::telemetry::log_info("node_stopping", {{"signal", signal}});
   (*site)->stop();
   vigie::telemetry::log_info("node_stopped");

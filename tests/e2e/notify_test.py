@@ -86,7 +86,7 @@ class Notify(demo.Case):
         pid = self.start("lyon", [self.nodes.program("vigied"), self.nodes.settings("lyon")])
         self.assertTrue(self.systemd.hears("STATUS=Serves"))
         with Frozen([int(name) for name in os.listdir(f"/proc/{pid}/task") if int(name) != pid]):
-            self.assertTrue(self.systemd.hears("STATUS=The room does not answer"))
+            self.assertTrue(self.systemd.hears("STATUS=The room actor is not responding"))
             self.assertFalse(self.systemd.hears("WATCHDOG=1", 1.5 * WATCHDOG))
         self.assertTrue(self.systemd.hears("WATCHDOG=1"))
         self.stop("lyon")
