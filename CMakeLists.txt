@@ -68,6 +68,7 @@ vigie_module(storage/rocks DEPS storage/journal storage/wal EXTERNAL RocksDB::ro
 
 # Logs and metrics.
 vigie_module(ops/telemetry DEPS messages/types EXTERNAL spdlog::spdlog)
+include(VigieVersion)
 vigie_module(ops/exporter DEPS ops/telemetry EXTERNAL prometheus-cpp::core PkgConfig::httplib)
 
 # Configuration.
@@ -75,7 +76,7 @@ vigie_module(config/settings DEPS messages/types PRIVATE_DEPS messages/calendar
              EXTERNAL tomlplusplus::tomlplusplus OpenSSL::Crypto)
 vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::date-tz)
 
-# CAF actors, which drive the cores. No actor module includes another; nodes/site connects them.
+# CAF actors, which drive the cores. nodes/site connects the room (host) to the supervisor and its children.
 vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
 vigie_module(actors/host FOLDERS base cluster storage clients
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
@@ -83,11 +84,14 @@ vigie_module(actors/host FOLDERS base cluster storage clients
              EXTERNAL PkgConfig::sodium Threads::Threads
              PUBLIC_EXTERNAL caf_core)
 
-vigie_module(actors/desk DEPS messages/types PRIVATE_DEPS actors/core/subscription actors/loop
+vigie_module(actors/role DEPS actors/core/subscription actors/loop)
+vigie_module(actors/reader DEPS actors/role)
+vigie_module(actors/regulator DEPS actors/role)
+vigie_module(actors/queue DEPS actors/role)
+vigie_module(actors/delivery DEPS messages/types actors/core/delivery PRIVATE_DEPS actors/loop ops/telemetry
              PUBLIC_EXTERNAL caf_core)
-vigie_module(actors/delivery DEPS messages/types
-             PRIVATE_DEPS actors/core/delivery actors/loop ops/telemetry
-             PUBLIC_EXTERNAL caf_core)
+vigie_module(actors/supervisor DEPS messages/types actors/delivery
+             PRIVATE_DEPS actors/reader actors/regulator actors/queue ops/telemetry)
 
 # Network adapters and programs.
 vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::sodium)
@@ -101,14 +105,13 @@ vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE
 
 vigie_module(nodes/site DEPS config/settings
              PRIVATE_DEPS messages/codec messages/hl7 actors/core/room actors/core/kpi
-                          actors/loop actors/host actors/desk actors/delivery
+                          actors/loop actors/host actors/supervisor nodes/hospital
                           storage/rocks nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 if(NOT VIGIE_SANITIZE)
   target_link_libraries(vigied PRIVATE PkgConfig::tcmalloc)  # a tenth less processor time under load
   target_compile_definitions(vigied PRIVATE VIGIE_TCMALLOC)
 endif()
-target_compile_definitions(vigied PRIVATE VIGIE_VERSION="${PROJECT_VERSION}")
 
 # The command line.
 vigie_module(nodes/vigie/common DEPS messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
@@ -144,14 +147,13 @@ vigie_test(actors/core/room DEPS actors/core/room)
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
 vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room)
 vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" DEPS messages/hl7)
-vigie_test(actors/core/subscription DEPS actors/core/subscription)
+vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
 vigie_test(actors/core/delivery DEPS actors/core/delivery)
 vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
            DEPS actors/host actors/core/room actors/core/replica messages/codec
            storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
 vigie_test(actors/loop DEPS actors/loop)
-vigie_test(actors/desk DEPS actors/desk)
-vigie_test(actors/delivery DEPS actors/delivery)
+vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
 vigie_test(contract DEPS storage/memory storage/rocks EXTERNAL RocksDB::rocksdb-shared)
 vigie_test(contract/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks
            EXTERNAL RocksDB::rocksdb-shared)
@@ -191,8 +193,8 @@ vigie_test(verify/test DEPS tests/verify messages/codec EXTERNAL nlohmann_json::
 
 # The deterministic simulator of the production code (tests/sim/README.md).
 vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actors/core/replica actors/host
-             actors/desk actors/delivery storage/memory nodes/client nodes/site ops/telemetry
-             tests/verify/linear EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
+             actors/supervisor storage/memory nodes/client nodes/site ops/telemetry
+             tests/verify/linear PRIVATE_DEPS nodes/link EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
 # The waiting room under the load of a night, without faults.
 vigie_module(tests/sim/night DEPS messages/types actors/core/room)
 vigie_test(sim/night_test DEPS tests/sim/night)
@@ -206,7 +208,8 @@ _vigie_run_test(scenarios scenario 120)
 # The path of every command and the simulator are compiled with -O2. The rest uses -Og, which takes a quarter
 # less time to compile.
 foreach(optimised messages_types messages_codec actors_core_routing actors_core_room actors_core_kpi actors_core_replica
-                actors_core_subscription messages_hl7 actors_loop actors_host actors_desk nodes_link nodes_client nodes_site
+                actors_core_subscription actors_reader actors_regulator actors_queue actors_supervisor
+                messages_hl7 actors_loop actors_host nodes_link nodes_client nodes_site
                 storage_journal storage_memory storage_wal storage_rocks tests_verify_linear tests_sim tests_sim_night)
   target_compile_options(vigie_${optimised} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
 endforeach()
@@ -250,6 +253,7 @@ set_tests_properties(e2e/verify PROPERTIES FIXTURES_REQUIRED evening)
 vigie_script_test(e2e/submit tests/e2e/submit_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/feed tests/e2e/feed_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/settings tests/e2e/settings_test.py LABEL e2e TIMEOUT 60 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/start tests/e2e/start_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/tls tests/e2e/tls_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/notify tests/e2e/notify_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/look tests/e2e/look_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
@@ -281,6 +285,7 @@ vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(e2e/attack tests/e2e/attack_test.py LABEL e2e TIMEOUT 180 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
+vigie_script_test(system/wide_area tests/system/wide_area_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
 vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/feed e2e/keys e2e/notify e2e/rejoin
                       e2e/roster e2e/tls e2e/typing)
