@@ -46,7 +46,7 @@ def planted() -> dict[str, str]:
         text = texts.get(change.file) or (ROOT / change.file).read_text()
         count = ("\n" + text).count("\n" + change.product)
         if not change.product or not change.bugs() or count != 1:
-            raise Unusable(f"lines.txt:{change.number}: stands {count} times in {change.file}, not once:\n"
+            raise Unusable(f"lines.txt:{change.number}: occurs {count} times in {change.file}, not once:\n"
                            + change.product)
         texts[change.file] = ("\n" + text).replace("\n" + change.product, "\n" + change.planted)[1:]
     return texts
