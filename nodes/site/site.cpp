@@ -145,14 +145,9 @@ bool Site::Parts::ask_room(std::function<void(Host&, Now)> ask) {
 
 std::optional<Readiness> Site::Parts::ask_readiness() {
   auto seen = std::make_shared<Readiness>();  // outlives an answer that comes late
-  const bool is_answered = ask_room([seen](Host& host, Now) {
-    seen->has_leader = static_cast<bool>(host.replica().leader());
-    seen->is_halted = host.is_halted();
-    seen->is_refused = host.is_refused();
-  });
+  const bool is_answered =
+      ask_room([this, seen](Host& host, Now) { *seen = readiness_of(host, ports.intake_open()); });
   if (!is_answered) return std::nullopt;
-  seen->is_quarantined = is_quarantined;
-  seen->intake_open = ports.intake_open();
   return *seen;
 }
 
@@ -269,8 +264,7 @@ Result<void> Site::Parts::start_link() {
 Result<void> Site::Parts::start_http() {
   const auto healthz = [] { return exporter::HttpAnswer{200, "{\"status\":\"alive\"}\n"}; };
   const auto readyz = [this] {
-    const ReadyAnswer answer = readiness(
-        ask_readiness().value_or(Readiness{false, false, is_quarantined, ports.intake_open()}));
+    const ReadyAnswer answer = readiness(ask_readiness().value_or(Readiness{}));
     return exporter::HttpAnswer{answer.status, answer.body};
   };
   const auto trial = [this] {
@@ -279,10 +273,11 @@ Result<void> Site::Parts::start_http() {
   const auto refresh = [this] {
     link_counts.update(link->stats(), metrics.door);
     metrics.storage.last_backup.set(last_backup(settings.data_dir));
-    (void)ask_room([this](Host& host, Now now) {
+    const bool is_answered = ask_room([this](Host& host, Now now) {
       set_gauges(host, now, metrics);
       guard_figures.show(host, metrics);
     });
+    if (!is_answered) metrics.service.in_service.set(0);  // as /readyz says
   };
   auto server = exporter::HttpServer::start(settings.http_listen.host, settings.http_listen.port,
                                             settings.limits.http_threads,

@@ -111,6 +111,15 @@ telemetry::Histogram& PrometheusMetrics::histogram(const std::string& name, cons
   return wrap(r.histograms, family.Add(Prom(labels.begin(), labels.end()), buckets));
 }
 
+void PrometheusMetrics::remove_gauge(const std::string& name, const telemetry::Labels& labels) {
+  Registry& r = *registry_;
+  const std::lock_guard lock(r.mutex);
+  auto& family = prometheus::BuildGauge().Name(name).Labels(r.site).Register(r.all);
+  prometheus::Gauge& series = family.Add(Prom(labels.begin(), labels.end()));
+  r.gauges.erase(&series);
+  family.Remove(&series);
+}
+
 std::string PrometheusMetrics::text() const {
   const std::lock_guard lock(registry_->mutex);
   registry_->sample_process();

@@ -22,6 +22,7 @@ class PrometheusMetrics final : public telemetry::Metrics {
   telemetry::Histogram& histogram(const std::string& name, const std::string& help,
                                   const telemetry::Buckets& buckets,
                                   const telemetry::Labels& labels = {}) override;
+  void remove_gauge(const std::string& name, const telemetry::Labels& labels) override;
 
   /// All series, text format 0.0.4, with this process' own: process_cpu_seconds_total,
   /// process_resident_memory_bytes, process_open_fds, process_threads, process_start_time_seconds.

@@ -57,6 +57,8 @@ class Metrics {
                        const Labels& labels = {}) = 0;
   virtual Histogram& histogram(const std::string& name, const std::string& help,
                                const Buckets& buckets, const Labels& labels = {}) = 0;
+  /// Stops exporting one series of a gauge; its handle must not be used again.
+  virtual void remove_gauge(const std::string& /*name*/, const Labels& /*labels*/) {}
 };
 
 /// Handles that do nothing; for tools and tests.

@@ -84,7 +84,7 @@ class Notify(demo.Case):
 
     def test_a_node_is_alive_while_its_room_answers(self) -> None:
         pid = self.start("lyon", [self.nodes.program("vigied"), self.nodes.settings("lyon")])
-        self.assertTrue(self.systemd.hears("STATUS=Serves"))
+        self.assertTrue(self.systemd.hears("STATUS=In service"))
         with Frozen([int(name) for name in os.listdir(f"/proc/{pid}/task") if int(name) != pid]):
             self.assertTrue(self.systemd.hears("STATUS=The room actor is not responding"))
             self.assertFalse(self.systemd.hears("WATCHDOG=1", 1.5 * WATCHDOG))

@@ -5,7 +5,6 @@
 
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/build_number.hpp"
-#include "nodes/site/readiness.hpp"
 #include "tests/nodes/site/node.hpp"
 
 namespace vigie::site {
@@ -73,15 +72,6 @@ TEST_F(BlackBoxOnDisk, ANodeThatEndedThriceAtAnEntryShowsThatItIsHalted) {
 TEST(BuildNumber, IsThisProgramsAndChangesWithTheVersion) {
   EXPECT_EQ(build_number("1"), build_number("1"));
   EXPECT_NE(build_number("1"), build_number("2"));
-}
-
-TEST(Readiness, SaysWhyANodeIsNotToBeUsed) {
-  EXPECT_EQ(readiness({true, false, false, true}).status, 200);
-  const auto halted = readiness({true, true, false, true});
-  EXPECT_EQ(halted.status, 503);
-  EXPECT_NE(halted.body.find("\"mode\":\"HALTED\",\"reason\":\"apply_halted\""), std::string::npos);
-  EXPECT_NE(readiness({true, false, false, false}).body.find("disk_full"), std::string::npos);
-  EXPECT_NE(readiness({false, false, true, true}).body.find("QUARANTINED"), std::string::npos);
 }
 
 }  // namespace

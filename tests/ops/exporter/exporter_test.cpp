@@ -12,6 +12,7 @@
 #include "ops/exporter/process_usage.hpp"
 #include "ops/exporter/prometheus_metrics.hpp"
 #include "ops/telemetry/node_metrics.hpp"
+#include "ops/telemetry/version.hpp"
 
 namespace vigie::exporter {
 namespace {
@@ -46,11 +47,26 @@ TEST(Exporter, AScrapeShowsEverySeriesAtZeroFromTheStart) {
         "vigie_messages_rejected_total{site=\"lyon\",door=\"client\",reason=\"malformed\"} 0",
         "vigie_raft_commit_duration_seconds_count{site=\"lyon\"} 0",
         "vigie_storage_sync_duration_seconds_bucket{site=\"lyon\",le=\"0.005\"} 0",
-        "vigie_feed_messages_total{site=\"lyon\",feed=\"ch-gap-ris\"} 0",
-        "vigie_build_info{site=\"lyon\",level_max=\"9\",version=\"0.1.0\"} 1"}) {
+        "vigie_feed_messages_total{site=\"lyon\",feed=\"ch-gap-ris\"} 0"}) {
     EXPECT_TRUE(has_line(got->body, line)) << line;
   }
+  EXPECT_TRUE(has_line(got->body, "vigie_build_info{site=\"lyon\",commit=\"" + telemetry::commit() +
+                                      "\",level_max=\"9\",version=\"0.1.0\"} 1"));
   EXPECT_NE(got->body.find("process_resident_memory_bytes{site=\"lyon\"} "), std::string::npos);
+}
+
+TEST(Exporter, ARemovedSeriesIsNoLongerScrapedAndCanComeBack) {
+  PrometheusMetrics metrics("lyon");
+  telemetry::GaugeSet waits(metrics, "vigie_wait_seconds", "A wait");
+  const telemetry::Labels gap = {{"establishment", "gap"}}, pau = {{"establishment", "pau"}};
+  waits.set({{gap, 40}, {pau, 50}});
+  waits.set({{pau, 65}});
+  EXPECT_EQ(metrics.text().find("\"gap\""), std::string::npos);
+  EXPECT_TRUE(
+      has_line(metrics.text(), "vigie_wait_seconds{site=\"lyon\",establishment=\"pau\"} 65"));
+  waits.set({{gap, 31}});
+  EXPECT_TRUE(
+      has_line(metrics.text(), "vigie_wait_seconds{site=\"lyon\",establishment=\"gap\"} 31"));
 }
 
 TEST(Exporter, WhatShellsTouchIsWhatIsScraped) {
