@@ -15,15 +15,6 @@ telemetry::NodeMetrics& metrics() {
   return all;
 }
 
-/// What the delivery actor is woken for, as in nodes/site.
-bool concerns_delivery(const AppliedBatch& batch) {
-  if (batch.fresh || batch.directory || !batch.owed.empty()) return true;
-  for (const Event& event : batch.events) {
-    if (event.kind >= EventKind::delivery_owed && event.kind <= EventKind::exam_closed) return true;
-  }
-  return false;
-}
-
 /// As nodes/site does: why this folder must not serve, or the guard file for this life.
 std::string guard(const storage::Journal& journal, Platter& platter, replica::Start& start) {
   const storage::Recovered& found = journal.recovered();
@@ -77,10 +68,19 @@ Process::Process(const Birth& birth, Ground& ground, World& world, Network& netw
   actors_.set_time(ground.clocks().boot);
 }
 
-template <class Handle>
-void Process::begin_anew(Handle& handle) {
-  room_.post_one(actors::Ask{
-      [&handle](actors::Host& host, actors::Now) { handle.publish(host.fresh_batch()); }});
+void Process::start_supervised() {
+  actors::SupervisedActors::Setup setup;
+  setup.send_clients = [this](auto messages) { send_clients(std::move(messages)); };
+  setup.post_to_room = [this](actors::SupervisedActors::RoomTask task) {
+    room_.post_one(
+        actors::Ask{[task](actors::Host& host, actors::Now) { task(host.fresh_batch()); }});
+  };
+  setup.clock = [this] { return ground_.clocks().boot; };
+  setup.exit_process = [this](int code) {
+    if (code_ == 0) code_ = code;
+  };
+  setup.delivery = {site_, &room_, &receivers_};
+  supervised_.start(actors_.system(), std::move(setup));
 }
 
 void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredNode recovered,
@@ -114,11 +114,7 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
     s.raft.members.push_back({{i}, i <= voters_of(birth.sites), overseas ? 0 : 1});
   }
   if (site_.value > birth.sites) s.raft.members.push_back({site_, false, 0});
-  desks_.start(
-      actors_.system(), [this](auto messages) { send_clients(std::move(messages)); },
-      [this](const std::string&) { begin_anew(desks_); });
-  delivery_.start(actors_.system(), site_, room_, receivers_,
-                  [this](const std::string&) { begin_anew(delivery_); });
+  start_supervised();
   auto node = std::make_shared<site::RecoveredNode>(std::move(recovered));
   actors::Surroundings around;
   around.clocks = [this] { return ground_.clocks(); };
@@ -140,8 +136,7 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
 Process::~Process() {
   if (code_ == 0) code_ = 137;
   host_ = nullptr;
-  desks_.kill();
-  delivery_.kill();
+  supervised_.request_stop();
   room_.kill();
   actors_.run_all(chance_);
 }
@@ -179,7 +174,7 @@ void Process::client_gone(Connection connection) {
   clients_.clear();
   add(actors::ClientGone{connection});
   add(actors::Ask{
-      [&desks = desks_, connection](actors::Host&, actors::Now) { desks.forget(connection); }});
+      [this, connection](actors::Host&, actors::Now) { supervised_.forget(connection); }});
 }
 
 void Process::propose(Command command, std::function<void(const Answer&)> done) {
@@ -245,13 +240,12 @@ void Process::send_clients(std::vector<std::pair<Connection, NodeMessage>> messa
 void Process::publish(AppliedBatchPtr batch) {
   if (host_) watch_.applied(site_, *host_, *batch);
   if (batch->fresh) receivers_.expect(*batch, ground_.clocks().boot);
-  desks_.publish(batch);
-  if (concerns_delivery(*batch)) delivery_.publish(std::move(batch));
+  supervised_.publish(batch);
 }
 
 /// As nodes/site keeps its guard file.
 void Process::second_passed() {
-  desks_.heartbeat();
+  supervised_.heartbeat();
   if (host_ && platter_.guard && !host_->is_quarantined()) {
     const replica::Replica& replica = host_->replica();
     platter_.guard->kept =
@@ -264,7 +258,7 @@ void Process::second_passed() {
 void Process::members_changed() { network_.tell_again(site_); }
 
 void Process::subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) {
-  desks_.subscribe(connection, std::move(wish), hospital);
+  supervised_.subscribe(connection, wish, hospital);
 }
 
 }  // namespace vigie::sim

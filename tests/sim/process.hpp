@@ -9,9 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/delivery/delivery_actor.hpp"
-#include "actors/desk/desk_actor.hpp"
 #include "actors/host/room_actor.hpp"
+#include "actors/supervisor/supervised_actors.hpp"
 #include "nodes/site/recovery.hpp"
 #include "tests/sim/actor_system.hpp"
 #include "tests/sim/disk.hpp"
@@ -94,8 +93,7 @@ class Process final : public actors::Ports {
              std::string quarantine);
   void add(actors::RoomInput input);
   void close_round();
-  template <class Handle>
-  void begin_anew(Handle& handle);
+  void start_supervised();
 
   const SiteId site_;
   Ground& ground_;
@@ -107,9 +105,8 @@ class Process final : public actors::Ports {
   ActorSystem actors_;
   Disk disk_;
   Receivers receivers_;
-  actors::DeskHandle desks_;
+  actors::SupervisedActors supervised_;
   actors::RoomHandle room_;
-  actors::DeliveryHandle delivery_;
   const actors::Host* host_ = nullptr;
   int code_ = 0;
   Promise promise_;
