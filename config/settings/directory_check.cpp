@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <bit>
+#include <bitset>
+#include <map>
+#include <set>
 #include <vector>
 
 #include "config/settings/directory_source.hpp"
@@ -38,11 +41,7 @@ bool meet(Set<Enum> a, Set<Enum> b) {
   return (a.bits & b.bits) != 0;
 }
 
-/// In a directory that is not sorted, too.
-const Person* owner_of(const Directory& directory, const vigie::Key& key) {
-  const auto at = std::ranges::find(directory.people, key.person, &Person::id);
-  return at == directory.people.end() ? nullptr : &*at;
-}
+using Predecessors = std::bitset<agreements_count>;
 
 class DirectoryChecker {
  public:
@@ -58,6 +57,7 @@ class DirectoryChecker {
     if (s_.people.is_sound && today_) check_dates();
     if (centres && s_.keys.is_sound) check_keys();
     if (s_.keys.is_sound && today_) check_keys_dates();
+    collect_modalities();
     if (centres && s_.groups.is_sound) check_groups();
     if (centres && s_.groups.is_sound && s_.agreements.is_sound) check_agreements_are_served();
     if (s_.groups.is_sound && s_.agreements.is_sound) check_pools();
@@ -83,7 +83,7 @@ class DirectoryChecker {
       if (!person.roles.contains(Role::reader) || site(person.site).posts > 0) continue;
       problems_.add(s_.people.line(i, "site"), key_of("person", i, "site"),
                     in_quotes(site(person.site).name) + ", a site with 0 posts",
-                    "a site where a reader can sit down");
+                    "a site with at least one post");
     }
   }
 
@@ -93,8 +93,8 @@ class DirectoryChecker {
                            std::string_view key, const std::string& number) {
       if (number.empty() || has_check_digit(number)) return;
       warnings_.add(tables.line(i, key), key_of(kind, i, key),
-                    in_quotes(number) + ", whose last digit does not fit the others",
-                    "the number as the register has it");
+                    in_quotes(number) + ", whose check digit is wrong",
+                    "the number as listed in the national register");
     };
     for (std::size_t i = 0; i < d_.establishments.size(); ++i) {
       check(s_.establishments, "establishment", i, "finess", d_.establishments[i].finess);
@@ -111,8 +111,8 @@ class DirectoryChecker {
       const bool regulates = person.roles.contains(Role::regulator);
       if (regulates && !person.is_qualified(Role::regulator, today_)) {
         warnings_.add(s_.people.line(i, "qualification"), key_of("person", i, "qualification"),
-                      in_quotes(person.name) + ", a regulator with none in force today",
-                      "one in force: without it he cannot claim a request");
+                      in_quotes(person.name) + ", a regulator with no qualification valid today",
+                      "a valid one: a regulator needs it to claim requests");
       }
       const bool is_over = !person.privileges.empty() &&
                            std::ranges::all_of(person.privileges, [&](const Privilege& p) {
@@ -120,8 +120,8 @@ class DirectoryChecker {
                            });
       if (!is_over) continue;
       warnings_.add(s_.people.line(i, "privilege"), key_of("person", i, "privilege"),
-                    in_quotes(person.name) + ", a reader all of whose privileges have ended",
-                    "one in force: without it he is offered nothing");
+                    in_quotes(person.name) + ", a reader whose privileges have all expired",
+                    "a valid one: a reader needs it to receive offers");
     }
   }
 
@@ -130,18 +130,19 @@ class DirectoryChecker {
     const bool has_keys =
         std::ranges::any_of(d_.keys, [](const auto& key) { return static_cast<bool>(key.person); });
     if (!has_keys) {
-      return warnings_.add(1, "key", "no key of a person", "one for each who is to log in");
+      return warnings_.add(1, "key", "no key for any person", "a key for each person who logs in");
     }
     if (!has_administrator(d_, today_)) {
-      problems_.add(1, "key", "no administrator's key that is neither revoked nor ends",
-                    "at least one: without him nobody changes the directory again");
+      problems_.add(1, "key", "no administrator key that stays valid",
+                    "at least one: otherwise the directory could never be changed again");
     }
+    const std::set<PersonId> have_access = people_with_access();
     for (std::size_t i = 0; i < d_.people.size(); ++i) {
       const Person& person = d_.people[i];
-      if (!person.roles.contains(Role::reader) || can_log_in(person)) continue;
+      if (!person.roles.contains(Role::reader) || have_access.contains(person.id)) continue;
       problems_.add(s_.people.line(i, "name"), key_of("person", i, "name"),
                     in_quotes(person.name) + ", a reader without a [[key]]",
-                    "one of his own, or a concentrator's at his site");
+                    "a personal key, or a concentrator key at the reader's site");
     }
   }
 
@@ -150,38 +151,48 @@ class DirectoryChecker {
       const vigie::Key& key = d_.keys[i];
       if (key.revoked || !key.has_ended(today_)) continue;
       warnings_.add(s_.keys.line(i, "until"), key_of("key", i, "until"),
-                    day_or_moment_text(key.until) + ", which is over",
-                    "a later end, or revoked = true: nobody connects with it");
+                    day_or_moment_text(key.until) + ", which is in the past",
+                    "a later date, or revoked = true: the key can no longer connect");
     }
   }
 
-  /// Or could once: who left keeps his revoked key.
-  bool can_log_in(const Person& reader) const {
-    return std::ranges::any_of(d_.keys, [&](const auto& key) {
-      if (key.person == reader.id) return true;
-      if (!key.concentrator || key.revoked || key.has_ended(today_)) return false;
-      const Person* owner = owner_of(d_, key);
-      return owner && owner->site == reader.site;
-    });
-  }
-
-  /// What the readers of a group read together.
-  Set<Modality> read_by(const ProviderGroup& group) const {
-    Set<Modality> read;
+  /// People with a key of their own, also a revoked one, or with a concentrator at their site.
+  std::set<PersonId> people_with_access() const {
+    std::set<PersonId> people, concentrators;
+    for (const vigie::Key& key : d_.keys) {
+      people.insert(key.person);
+      if (key.concentrator && !key.revoked && !key.has_ended(today_))
+        concentrators.insert(key.person);
+    }
+    std::set<SiteId> sites;
     for (const Person& person : d_.people) {
-      const auto& hospitals = group.establishments;
-      const bool is_of_it = std::ranges::find(group.sites, person.site) != group.sites.end() ||
-                            (person.institution &&
-                             std::ranges::find(hospitals, person.institution) != hospitals.end());
-      if (!person.roles.contains(Role::reader) || !is_of_it) continue;
-      read.bits = static_cast<std::uint16_t>(read.bits | person.modalities().bits);
+      if (concentrators.contains(person.id)) sites.insert(person.site);
     }
-    return read;
+    for (const Person& person : d_.people) {
+      if (sites.contains(person.site)) people.insert(person.id);
+    }
+    return people;
+  }
+
+  /// Fills read_by_.
+  void collect_modalities() {
+    std::map<SiteId, std::uint16_t> by_site;
+    std::map<EstablishmentId, std::uint16_t> by_institution;
+    for (const Person& person : d_.people) {
+      if (!person.roles.contains(Role::reader)) continue;
+      by_site[person.site] |= person.modalities().bits;
+      if (person.institution) by_institution[person.institution] |= person.modalities().bits;
+    }
+    for (const ProviderGroup& one : d_.groups) {
+      std::uint16_t& bits = read_by_[one.id].bits;
+      for (const SiteId id : one.sites) bits |= by_site[id];
+      for (const EstablishmentId id : one.establishments) bits |= by_institution[id];
+    }
   }
 
   void check_groups() const {
     for (std::size_t i = 0; i < d_.groups.size(); ++i) {
-      if (read_by(d_.groups[i]) != Set<Modality>{}) continue;
+      if (read_by_.at(d_.groups[i].id) != Set<Modality>{}) continue;
       problems_.add(s_.groups.line(i, "sites"), key_of("group", i, "sites"),
                     "no reader at any of its sites or establishments",
                     "at least one site or establishment with a reader");
@@ -198,19 +209,19 @@ class DirectoryChecker {
       if (a.kind == AgreementKind::none || !a.legal_basis.empty()) continue;
       warnings_.add(s_.agreements.line(i, "name"), key_of("agreement", i, "legal_basis"),
                     in_quotes(a.name) + ", which names none",
-                    "the text that it rests on, such as \"CSP L. 6146-2\"");
+                    "its legal basis, such as \"CSP L. 6146-2\"");
     }
   }
 
   void check_agreements_are_served() const {
     for (std::size_t i = 0; i < d_.agreements.size(); ++i) {
       const Agreement& agreement = d_.agreements[i];
-      Set<Modality> unread = without(agreement.modalities, read_by(group(agreement.group)));
-      if (agreement.overflow) unread = without(unread, read_by(group(agreement.overflow)));
+      Set<Modality> unread = without(agreement.modalities, read_by_.at(agreement.group));
+      if (agreement.overflow) unread = without(unread, read_by_.at(agreement.overflow));
       if (unread == Set<Modality>{}) continue;
       problems_.add(s_.agreements.line(i, "modalities"), key_of("agreement", i, "modalities"),
-                    joined_names(unread) + ", which nobody of its group reads",
-                    "what a reader at a site of its group or overflow reads");
+                    joined_names(unread) + ", which no reader of its group reads",
+                    "modalities that a reader of its group or overflow group reads");
     }
   }
 
@@ -264,29 +275,34 @@ class DirectoryChecker {
     return at == places_[number].end() ? EstablishmentId{} : *at;
   }
 
-  /// Does it say, itself or by those that it names, that it comes after the other?
-  bool follows(const Agreement& agreement, const std::string& other) const {
-    return std::ranges::any_of(agreement.after, [&](const std::string& name) {
-      if (name == other) return true;
-      const auto at = std::ranges::find(d_.agreements, name, &Agreement::name);
-      return at != d_.agreements.end() &&
-             at < d_.agreements.begin() + (&agreement - &d_.agreements[0]) && follows(*at, other);
-    });
+  /// For each agreement, the earlier ones that its `after` names, directly or through others.
+  std::vector<Predecessors> predecessors() const {
+    std::map<std::string_view, std::vector<std::size_t>> named;
+    std::vector<Predecessors> all(d_.agreements.size());
+    for (std::size_t i = 0; i < d_.agreements.size(); ++i) {
+      for (const std::string& name : d_.agreements[i].after) {
+        for (const std::size_t before : named[name]) (all[i] |= all[before]).set(before);
+      }
+      named[d_.agreements[i].name].push_back(i);
+    }
+    return all;
   }
 
   /// Where two apply, the file says in words which comes first (domain O11).
   void check_agreements_are_ordered() const {
+    const std::vector<Predecessors> follows = predecessors();
     for (std::size_t i = 0; i < d_.agreements.size(); ++i) {
       for (std::size_t before = 0; before < i; ++before) {
+        if (follows[i][before]) continue;
         const std::string& other = d_.agreements[before].name;
         const EstablishmentId where = meeting_place(before, i);
-        if (!where || covers(before, i) || follows(d_.agreements[i], other)) continue;
+        if (!where || covers(before, i)) continue;
         const auto place = std::ranges::find(d_.establishments, where, &Establishment::id);
         problems_.add(s_.agreements.line(i, "name"), key_of("agreement", i, "after"),
-                      "no word on " + in_quotes(other) + " in line " +
+                      "no order relative to " + in_quotes(other) + " in line " +
                           std::to_string(s_.agreements.line(before, "name")) +
                           ", which applies to " + in_quotes(place->name) + " as well",
-                      "after = [" + in_quotes(other) + "], or agreements that never meet");
+                      "after = [" + in_quotes(other) + "], or agreements that do not overlap");
       }
     }
   }
@@ -301,7 +317,7 @@ class DirectoryChecker {
       problems_.add(s_.agreements.line(i, "pool_min"), key_of("agreement", i, "pool_min"),
                     std::to_string(agreement.pool_min) + ", and " + in_quotes(pool.name) + " has " +
                         std::to_string(size),
-                    "a group of at least so many centres and establishments");
+                    "a group with at least that many centres and establishments");
     }
   }
 
@@ -312,13 +328,16 @@ class DirectoryChecker {
     sorted.establishments = d_.establishments;
     std::ranges::sort(sorted.areas, {}, &Area::id);
     std::ranges::sort(sorted.establishments, {}, &Establishment::id);
+    std::vector<Place> all;
+    for (const Establishment& e : sorted.establishments) all.push_back(sorted.place(e.id));
     for (Agreement agreement : d_.agreements) {
       std::ranges::sort(agreement.establishments);
       auto& places = places_.emplace_back();
-      for (const Establishment& e : sorted.establishments) {
+      for (std::size_t i = 0; i < all.size(); ++i) {
+        const Establishment& e = sorted.establishments[i];
         const bool has_hours = agreement.bands == Set<Band>{} || e.calendar;
         const Modality any = static_cast<Modality>(std::countr_zero(agreement.modalities.bits));
-        if (has_hours && agreement.covers(sorted.place(e.id), any)) places.push_back(e.id);
+        if (has_hours && agreement.covers(all[i], any)) places.push_back(e.id);
       }
     }
   }
@@ -340,6 +359,7 @@ class DirectoryChecker {
   UtcTime today_;
   Problems& problems_;
   Problems& warnings_;
+  std::map<GroupId, Set<Modality>> read_by_;  ///< what the readers of each group read together
   std::vector<std::vector<EstablishmentId>> places_;  ///< of each agreement; by sort_places()
 };
 

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 #include <sstream>
+#include <unordered_set>
 
 #include "config/settings/directory_file.hpp"
 #include "messages/types/node/site_change.hpp"
@@ -155,6 +156,37 @@ class Comparison {
   DirectoryDiff diff_;
 };
 
+/// The text before the first table, and then each table with those inside it.
+std::vector<std::string_view> blocks_of(std::string_view file) {
+  std::vector<std::string_view> blocks;
+  std::size_t begin = 0;
+  for (auto at = file.find("\n\n["); at != std::string_view::npos;
+       at = file.find("\n\n[", at + 1)) {
+    const std::string_view header = file.substr(at, file.find(']', at) - at);
+    if (header.find('.') != std::string_view::npos) continue;
+    blocks.push_back(file.substr(begin, at + 1 - begin));
+    begin = at + 1;
+  }
+  blocks.push_back(file.substr(begin));
+  return blocks;
+}
+
+/// `file` without the tables of its long lists that `other` has too. Parsing them would take most
+/// of the time, and find no difference.
+std::string without_common(std::string_view file, std::string_view other) {
+  constexpr std::string_view long_lists[] = {"\n[[entity]]", "\n[[establishment]]", "\n[[person]]",
+                                             "\n[[key]]", "\n[[shift]]"};
+  const std::vector<std::string_view> theirs = blocks_of(other);
+  const std::unordered_set<std::string_view> common(theirs.begin(), theirs.end());
+  std::string rest;
+  for (const std::string_view block : blocks_of(file)) {
+    const bool is_listed = std::ranges::any_of(
+        long_lists, [&](std::string_view header) { return block.starts_with(header); });
+    if (!is_listed || !common.contains(block)) rest += block;
+  }
+  return rest;
+}
+
 std::string with_name(const DirectoryItem& item) {
   return item.name.empty() ? item.kind : item.kind + ' ' + item.name;
 }
@@ -188,12 +220,13 @@ Result<DirectoryDiff> diff_directory(const Directory& now, const Directory& want
   if (!taken) return taken.error();
   if (const auto fine = taken->normalise(); !fine) return fine.error();
   try {
-    const toml::table was = toml::parse(write_directory(now));
-    const toml::table is = toml::parse(write_directory(*taken));
+    const std::string before = write_directory(now), after = write_directory(*taken);
+    const toml::table was = toml::parse(without_common(before, after));
+    const toml::table is = toml::parse(without_common(after, before));
     return Comparison(was, is).run();
   } catch (const toml::parse_error& error) {
     return Error{Errc::malformed,
-                 "a directory that no file can tell: " + std::string(error.description())};
+                 "the directory cannot be written as a file: " + std::string(error.description())};
   }
 }
 

@@ -8,6 +8,7 @@
 #include "config/settings/directory_tables.hpp"
 #include "config/settings/table_reader.hpp"
 #include "messages/calendar/holidays.hpp"
+#include "messages/codec/directory_codec.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::settings {
@@ -39,7 +40,7 @@ class Names {
     return reader.parsed(key, out, allowed(), [&](std::string_view name) { return find(name); });
   }
   bool references(TableReader& reader, Key key, std::vector<Id>& out, std::size_t least) const {
-    return reader.list<Id>(key, out, least, 4096, allowed(),
+    return reader.list<Id>(key, out, least, limits::establishments_count, allowed(),
                            [&](std::string_view name) { return find(name); });
   }
 
@@ -95,30 +96,48 @@ class DirectoryReader {
     using Reader = DirectoryReader;
     root.integer<std::uint32_t>(required("version"), d_.version, 1, 0x7fffffff);
     root.name(required("federation"), d_.federation);
-    read_all(root, "area", 1024, s_.areas, &Reader::read_area);
-    read_all(root, "entity", 4096, s_.entities, &Reader::read_entity);
-    read_all(root, required("site"), 64, s_.sites, &Reader::read_site);
-    read_all(root, "calendar", 64, s_.calendars, &Reader::read_calendar);
-    read_all(root, "establishment", 4096, s_.establishments, &Reader::read_establishment);
-    read_all(root, "group", 64, s_.groups, &Reader::read_group);
-    read_all(root, "agreement", 1024, s_.agreements, &Reader::read_agreement);
-    read_all(root, "person", 65536, s_.people, &Reader::read_person);
-    read_all(root, "key", 65536, s_.keys, &Reader::read_key);
-    read_all(root, "protocol", 1024, s_.protocols, &Reader::read_protocol);
-    read_all(root, "engine", limits::engines_count, s_.engines, &Reader::read_engine);
-    read_all(root, "shift", limits::roster_count, s_.shifts, &Reader::read_shift);
+    const Kind kinds[] = {
+        {"area", 1024, s_.areas, &Reader::read_area},
+        {"entity", limits::establishments_count, s_.entities, &Reader::read_entity},
+        {required("site"), limits::sites_count, s_.sites, &Reader::read_site},
+        {"calendar", 64, s_.calendars, &Reader::read_calendar},
+        {"establishment", limits::establishments_count, s_.establishments,
+         &Reader::read_establishment},
+        {"group", 64, s_.groups, &Reader::read_group},
+        {"agreement", agreements_count, s_.agreements, &Reader::read_agreement},
+        {"person", limits::people_count, s_.people, &Reader::read_person},
+        {"key", limits::keys_count, s_.keys, &Reader::read_key},
+        {"protocol", 1024, s_.protocols, &Reader::read_protocol},
+        {"engine", limits::engines_count, s_.engines, &Reader::read_engine},
+        {"shift", limits::roster_count, s_.shifts, &Reader::read_shift}};
+    const auto is_over = [&](const Kind& kind) {
+      return root.count(kind.key.name) > kind.count_max;
+    };
+    // Tables beyond a limit are not read, so every reference to them would be one more problem.
+    const bool is_too_large = std::ranges::any_of(kinds, is_over);
+    for (const Kind& kind : kinds) {
+      if (!is_too_large || is_over(kind)) read_all(root, kind);
+    }
+    if (is_too_large) return root.skip_rest();
     root.table("rules", [&](TableReader& r) { read_rules(r); });
   }
 
  private:
-  void read_all(TableReader& root, Key key, std::size_t count_max, SourceTables& tables,
-                void (DirectoryReader::*read_one)(TableReader&)) {
+  /// All tables of one name, such as [[person]].
+  struct Kind {
+    Key key;
+    std::size_t count_max;
+    SourceTables& tables;
+    void (DirectoryReader::*read_one)(TableReader&);
+  };
+
+  void read_all(TableReader& root, const Kind& kind) {
     const std::size_t before = problems_.count();
-    root.tables(key, count_max, [&](TableReader& r) {
-      (this->*read_one)(r);
-      tables.lines.push_back(r.lines());
+    root.tables(kind.key, kind.count_max, [&](TableReader& r) {
+      (this->*kind.read_one)(r);
+      kind.tables.lines.push_back(r.lines());
     });
-    tables.is_sound = problems_.count() == before;
+    kind.tables.is_sound = problems_.count() == before;
   }
 
   void read_area(TableReader& r) {
@@ -165,7 +184,7 @@ class DirectoryReader {
     r.tables("post", 1000, [&](TableReader& t) { read_post(t, site); });
     if (!site.enrolled.empty() && site.enrolled.size() != site.posts) {
       r.problem("posts", std::to_string(site.posts),
-                "as many as its list of posts has: " + std::to_string(site.enrolled.size()));
+                "the number of entries in `post`: " + std::to_string(site.enrolled.size()));
     }
     r.text("phone", site.phone, 0, limits::name_bytes);
     r.public_key("node_key", site.node_key);
@@ -202,7 +221,8 @@ class DirectoryReader {
     sites_.references(r, "sites", group.sites, 1);
     establishments_.references(r, "establishments", group.establishments, 1);
     if (!r.has("sites") && !r.has("establishments")) {
-      r.problem("sites", "nothing", "sites, establishments or both: who reads");
+      r.problem("sites", "nothing",
+                "the sites, establishments or both whose readers form the group");
     }
     groups_.add(r, group.name, group.id);
   }
@@ -230,7 +250,8 @@ class DirectoryReader {
                return is_fine ? std::optional<std::string>(text) : std::nullopt;
              });
     r.parsed("ae_title", place.ae_title,
-             "1 to 16 signs of ASCII, without \\ and without blanks around it", ae_title);
+             "1 to 16 ASCII characters, without \\ and without leading or trailing spaces",
+             ae_title);
     read_modalities(r, "authorised", place.authorised);
     r.tables("recourse", 16, [&](TableReader& t) {
       Recourse& recourse = place.recourses.emplace_back();
@@ -241,7 +262,7 @@ class DirectoryReader {
       t.boolean("paediatric", recourse.paediatric);
     });
     r.list<std::string>("recipients", place.recipients, 0, 8,
-                        "the name of a feed (1 to 32 of a-z, 0-9 and -)",
+                        "the name of a feed (1 to 32 characters of a-z, 0-9 and -)",
                         [](std::string_view text) -> std::optional<std::string> {
                           return is_name(text) ? std::optional<std::string>(text) : std::nullopt;
                         });
@@ -268,13 +289,14 @@ class DirectoryReader {
                           {"after", Regulation::after},
                           {"none", Regulation::none}});
     r.integer<std::uint16_t>("pool_min", agreement.pool_min, 1, 4096);
-    r.list<std::string>("after", agreement.after, 0, 1024, "the name of an [[agreement]] above",
+    r.list<std::string>("after", agreement.after, 0, agreements_count,
+                        "the name of an [[agreement]] above",
                         [&](std::string_view text) -> std::optional<std::string> {
-                          const auto at = std::ranges::find(d_.agreements, text, &Agreement::name);
-                          if (&*at == &agreement) return std::nullopt;
+                          if (!agreements_.contains(text)) return std::nullopt;
                           return std::string(text);
                         });
-    r.integer<std::uint16_t>("quota", agreement.quota, 1, 0xffff, "exams of one guard");
+    agreements_.insert(agreement.name);
+    r.integer<std::uint16_t>("quota", agreement.quota, 1, 0xffff, "exams per guard shift");
     r.integer<std::uint16_t>("readers_min", agreement.readers_min, 1, 1000, "readers");
     constexpr const char* targets[] = {"target_p0", "target_p1", "target_p2", "target_p3"};
     for (std::size_t u = 0; u < agreement.targets.size(); ++u) {
@@ -303,23 +325,24 @@ class DirectoryReader {
     read_skills(r, person.skills);
     people_.add(r, person.name, person.id);
     once_.add(r, "rpps", person.rpps);
+    if (person.roles.contains(Role::reader)) readers_.insert(person.id);
     check_reader(r, person);
   }
 
   static void check_reader(const TableReader& r, const Person& person) {
     if (person.roles == Set<Role>{}) return;  // already refused
     if (person.roles.contains(Role::agency) != r.has("area")) {
-      r.problem("area", r.shown("area"), "the name of an [[area]], for an agency and nobody else");
+      r.problem("area", r.shown("area"), "the name of an [[area]], for the role agency only");
     }
     const bool reads = person.roles.contains(Role::reader);
     if (person.roles.contains(Role::regulator) && !r.has("qualification")) {
-      r.problem("qualification", "nothing", "a regulator's, with its dates");
+      r.problem("qualification", "nothing", "a regulator qualification, with its dates");
     }
     if (!reads &&
         (r.has("privilege") || r.has("skills") || r.has("institution") || r.has("home_hours"))) {
       r.problem(
           "roles", r.shown("roles"),
-          "\"reader\" among them, for who has privileges, skills, an institution or hours there");
+          "\"reader\" among them: only readers have privilege, skills, institution and home_hours");
     }
     if (!reads) return;
     for (const char* key : {"rpps", "site", "privilege"}) {
@@ -342,8 +365,8 @@ class DirectoryReader {
                 "later than from, " + day_or_moment_text(key.from));
     }
     if (r.has("node") && (r.has("from") || r.has("until"))) {
-      r.problem(r.has("from") ? "from" : "until", "a date of a node's key",
-                "a person's: a node whose key ended could not go on");
+      r.problem(r.has("from") ? "from" : "until", "a date on a node's key",
+                "dates on people's keys only: a node could not run with an expired key");
     }
     if (r.has("person") == r.has("node")) {
       r.problem("person", r.has("person") ? "a person and a node" : "nothing",
@@ -390,16 +413,15 @@ class DirectoryReader {
       r.problem("until", moment_text(shift.until),
                 "after from, " + moment_text(shift.from) + ", and at most a day after it");
     }
-    const auto other = std::ranges::find_if(d_.roster, [&](const Shift& s) {
-      const bool meet = s.from < shift.until && shift.from < s.until;
-      return &s != &shift && s.person == shift.person && meet;
-    });
-    if (other != d_.roster.end()) {
+    std::vector<Shift>& earlier = shifts_[shift.person];
+    const auto other = std::ranges::find_if(
+        earlier, [&](const Shift& s) { return s.from < shift.until && shift.from < s.until; });
+    if (other != earlier.end()) {
       r.problem("from", moment_text(shift.from),
-                "when he is not on guard already, from " + moment_text(other->from));
+                "no overlap with this person's shift from " + moment_text(other->from));
     }
-    const auto reader = std::ranges::find(d_.people, shift.person, &Person::id);
-    if (reader != d_.people.end() && !reader->roles.contains(Role::reader)) {
+    earlier.push_back(shift);
+    if (shift.person && !readers_.contains(shift.person)) {
       r.problem("person", r.shown("person"), "a reader");
     }
   }
@@ -457,10 +479,14 @@ class DirectoryReader {
   Names<PersonId> people_{"[[person]]"};
   Names<KeyId> keys_{"[[key]]"};
   Once once_;
+  std::set<std::string, std::less<>> agreements_;
+  std::set<PersonId> readers_;
+  std::map<PersonId, std::vector<Shift>> shifts_;
 };
 
 // The agreement with which the waiting queues become too many (design D5).
 void check_queues(const DirectorySource& source, Problems& problems) {
+  if (source.directory.queue_keys() <= limits::queue_keys_count) return;
   const auto& agreements = source.directory.agreements;
   Directory so_far;
   so_far.rules = source.directory.rules;
@@ -475,6 +501,21 @@ void check_queues(const DirectorySource& source, Problems& problems) {
   }
 }
 
+/// Encodes and decodes the directory as a node does, so that no size limit is found only there.
+void check_size(const Directory& directory, Problems& problems) {
+  const std::string bytes = codec::encode_directory(directory);
+  if (bytes.size() > limits::directory_bytes) {
+    return problems.add(1, "directory",
+                        std::to_string((bytes.size() + 1023) / 1024) + " KiB when encoded",
+                        "up to " + std::to_string(limits::directory_bytes / 1024) +
+                            " KiB: remove former staff, old keys and past shifts");
+  }
+  if (const auto decoded = codec::decode_directory(bytes); !decoded) {
+    problems.add(1, "directory", "a value that is too long in " + decoded.error().what,
+                 "the limits that messages/schema/vigie.capnp states");
+  }
+}
+
 }  // namespace
 
 Result<void> read_source(Problems& problems, DirectorySource& source) {
@@ -484,8 +525,9 @@ Result<void> read_source(Problems& problems, DirectorySource& source) {
     if (problems.any()) return;
     Directory whole = source.directory;
     if (const auto consistent = whole.normalise(); !consistent) {
-      problems.add(1, "directory", consistent.error().what, "a consistent directory");
+      return problems.add(1, "directory", consistent.error().what, "a consistent directory");
     }
+    check_size(whole, problems);
   });
 }
 

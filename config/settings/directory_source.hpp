@@ -13,6 +13,8 @@
 
 namespace vigie::settings {
 
+inline constexpr std::size_t agreements_count = 1024;
+
 /// The tables of one kind, such as all [[person]].
 struct SourceTables {
   bool is_sound = false;  ///< each was read without a problem: what they say together can be judged

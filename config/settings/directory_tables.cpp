@@ -73,7 +73,7 @@ void read_post(TableReader& r, Site& site) {
 void read_signature(TableReader& r, const char* side, Signature& out) {
   const bool both = r.has("requester") && r.has("provider");
   if (!both && !r.has(side))
-    r.problem(side, "nothing", "who signed, and when: { by = \"...\", on = 2026-01-05 }");
+    r.problem(side, "nothing", "the signatory and the date: { by = \"...\", on = 2026-01-05 }");
   r.table(side, [&](TableReader& s) {
     s.text(required("by"), out.by, 1, limits::name_bytes);
     s.date(required("on"), out.on);
@@ -121,7 +121,7 @@ void read_qualification(TableReader& r, Person& person) {
   r.date(required("until"), qualification.until);
   r.text("by", qualification.by, 0, limits::name_bytes);
   if (qualification.until && qualification.until <= qualification.from) {
-    r.problem("until", r.shown("until"), "a day after `from`");
+    r.problem("until", r.shown("until"), "a date after `from`");
   }
 }
 

@@ -242,8 +242,8 @@ void write_rules(TomlWriter& out, const Rules& rules) {
 std::string write_directory(const Directory& directory) {
   TomlWriter out;
   out.comment(
-      "Who exists, who may do what, who reads for whom. A change is a new version, applied");
-  out.comment("with `vigie directory apply`; ids are never reused.");
+      "The directory: centres, hospitals, people, keys and agreements. Apply a changed file");
+  out.comment("with `vigie directory apply`. Never reuse an id.");
   out.number("version", directory.version).text("federation", directory.federation);
   write_areas(out, directory);
   write_sites(out, directory);

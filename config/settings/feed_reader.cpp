@@ -54,7 +54,8 @@ std::string_view finess_of(std::string_view text) {
 void read_connection(TableReader& reader, FeedSettings& feed) {
   reader.listen(required("listen"), feed.listen);
   reader.list<Network>("allow_from", feed.allow_from, 1, 64,
-                       "a network \"A.B.C.D/N\", N 1 to 32, or one address", parse_network);
+                       "a network such as \"10.8.4.0/24\" or \"2001:db8:4::/48\", or one address",
+                       parse_network);
   reader.choice<Transport>(
       "transport", feed.transport,
       {{"loopback", Transport::loopback}, {"tls", Transport::tls}, {"vpn", Transport::vpn}});
@@ -75,11 +76,11 @@ void check_transport(const TableReader& reader, const FeedSettings& feed) {
   const bool plain = feed.transport == Transport::loopback;
   if (is_any_address(feed.listen)) {
     reader.problem("listen", reader.shown("listen"),
-                   "one address of this machine: 0.0.0.0 is refused for MLLP");
+                   "one address of this machine: 0.0.0.0 and [::] are refused for MLLP");
   } else if (plain && !feed.listen.host.empty() && !is_loopback(feed.listen)) {
     reader.problem(
-        "listen", reader.shown("listen") + " in the clear",
-        "an address in 127.0.0.0/8, or transport = \"tls\", or transport = \"vpn\" where "
+        "listen", reader.shown("listen") + " without encryption",
+        "an address in 127.0.0.0/8 or [::1], or transport = \"tls\", or transport = \"vpn\" where "
         "the network encrypts");
   }
   if (feed.transport == Transport::tls) {
@@ -94,7 +95,7 @@ void check_transport(const TableReader& reader, const FeedSettings& feed) {
   if (feed.results && !feed.results->tls && feed.transport != Transport::vpn &&
       !is_loopback(feed.results->endpoint)) {
     reader.problem(
-        "results", reader.shown("results") + " in the clear",
+        "results", reader.shown("results") + " without encryption",
         "mllps://, a loopback address, or transport = \"vpn\" where the network encrypts");
   }
 }
@@ -189,7 +190,8 @@ void read_procedure(TableReader& reader, FeedProcedure& procedure) {
 void read_feed(TableReader& reader, const std::vector<std::string>& sites, FeedSettings& feed) {
   reader.name(required("name"), feed.name);
   reader.list<std::string>(required("establishments"), feed.establishments, 1, 64,
-                           "a name of the directory (1 to 32 of a-z, 0-9 and -)", as_name);
+                           "a name of the directory (1 to 32 characters of a-z, 0-9 and -)",
+                           as_name);
   reader.boolean("trial", feed.trial);
   read_connection(reader, feed);
   check_transport(reader, feed);

@@ -39,7 +39,7 @@ std::string file_fault(const std::filesystem::path& file, FileKind kind) {
   if (!S_ISREG(status.st_mode)) return "not a file";
   if (::access(file.c_str(), R_OK) != 0) return std::strerror(errno);
   const bool is_open = (status.st_mode & (S_IRWXG | S_IRWXO)) != 0;
-  return kind == FileKind::secret && is_open ? "open to group or others" : "";
+  return kind == FileKind::secret && is_open ? "accessible to group or others" : "";
 }
 
 std::string state_of(const std::vector<std::filesystem::path>& files) {

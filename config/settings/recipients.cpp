@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <map>
 #include <sstream>
 
 #include "config/settings/directory_file.hpp"
@@ -50,11 +51,13 @@ RecipientFault not_served(const std::string& recipient, const FeedSettings* feed
           has_no_address || route.doors.size() == 1};
 }
 
-void check_served(const std::vector<FeedSettings>& feeds, std::string_view site,
-                  const ReportRoute& route, std::vector<RecipientFault>& out) {
+using FeedsByName = std::map<std::string_view, const FeedSettings*>;
+
+void check_served(const FeedsByName& feeds, std::string_view site, const ReportRoute& route,
+                  std::vector<RecipientFault>& out) {
   for (const std::string& recipient : route.recipients) {
-    const auto at = std::ranges::find(feeds, recipient, &FeedSettings::name);
-    const FeedSettings* feed = at == feeds.end() ? nullptr : &*at;
+    const auto at = feeds.find(recipient);
+    const FeedSettings* feed = at == feeds.end() ? nullptr : at->second;
     const bool is_served =
         feed && feed->results && (feed->doors.empty() || lists_name(feed->doors, site));
     if (!is_served) out.push_back(not_served(recipient, feed, route));
@@ -99,16 +102,19 @@ std::optional<ReportRoutes> load_routes(const SiteSettings& site) {
 
 std::vector<RecipientFault> recipient_faults(const std::vector<FeedSettings>& feeds,
                                              std::string_view site, const ReportRoutes& routes) {
+  FeedsByName by_name;
+  std::map<std::string_view, std::vector<const FeedSettings*>> expect_reports;  // by establishment
+  for (const FeedSettings& feed : feeds) {
+    by_name.emplace(feed.name, &feed);
+    if (!feed.results || feed.trial) continue;
+    for (const std::string& name : feed.establishments) expect_reports[name].push_back(&feed);
+  }
   std::vector<RecipientFault> out;
   for (const ReportRoute& route : routes) {
-    for (const FeedSettings& feed : feeds) {
-      const bool expects_reports =
-          feed.results && !feed.trial && lists_name(feed.establishments, route.establishment);
-      if (expects_reports && !lists_name(route.recipients, feed.name)) {
-        out.push_back(not_a_recipient(feed, route));
-      }
+    for (const FeedSettings* feed : expect_reports[route.establishment]) {
+      if (!lists_name(route.recipients, feed->name)) out.push_back(not_a_recipient(*feed, route));
     }
-    if (lists_name(route.doors, site)) check_served(feeds, site, route, out);
+    if (lists_name(route.doors, site)) check_served(by_name, site, route, out);
   }
   return out;
 }

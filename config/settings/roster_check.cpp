@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
+#include <numeric>
+#include <set>
 
 #include "config/settings/values.hpp"
 
@@ -17,8 +20,10 @@ class RosterChecker {
       : s_(source), roster_(source.directory.roster), warnings_(warnings) {}
 
   void check() {
-    for (std::size_t i = 0; i < roster_.size(); ++i) check_post(i);
-    for (const Person& person : s_.directory.people) check_share(person);
+    check_posts();
+    std::map<PersonId, std::vector<std::size_t>> shifts;
+    for (std::size_t i = 0; i < roster_.size(); ++i) shifts[roster_[i].person].push_back(i);
+    for (const Person& person : s_.directory.people) check_share(person, shifts[person.id]);
   }
 
  private:
@@ -27,19 +32,25 @@ class RosterChecker {
     warnings_.add(s_.shifts.line(shift, key), "shift[" + std::to_string(shift + 1) + "]." + key,
                   was, wanted);
   }
-  /// Told once for each shift that comes when all posts are taken.
-  void check_post(std::size_t i) {
-    const Shift& shift = roster_[i];
-    const auto site = std::ranges::find(s_.directory.sites, shift.site, &Site::id);
-    const auto there = std::ranges::count_if(roster_, [&](const Shift& other) {
-      const bool earlier = other.from < shift.from || (other.from == shift.from && &other < &shift);
-      return other.site == shift.site && earlier && shift.from < other.until;
-    });
-    if (there < site->posts) return;
-    warn(i, "site",
-         in_quotes(site->name) + ", where " + std::to_string(there) + " are on guard at " +
-             moment_text(shift.from),
-         "a centre with a post left: it has " + std::to_string(site->posts));
+  /// Warns once for each shift that begins while all posts of its centre are taken.
+  void check_posts() const {
+    std::vector<std::size_t> order(roster_.size());
+    std::iota(order.begin(), order.end(), std::size_t{0});
+    std::ranges::stable_sort(order, {}, [&](std::size_t i) { return roster_[i].from; });
+    std::map<SiteId, std::multiset<UtcTime>> ends;
+    for (const std::size_t i : order) {
+      const Shift& shift = roster_[i];
+      std::multiset<UtcTime>& running = ends[shift.site];
+      running.erase(running.begin(), running.upper_bound(shift.from));
+      const auto site = std::ranges::find(s_.directory.sites, shift.site, &Site::id);
+      if (running.size() >= site->posts) {
+        warn(i, "site",
+             in_quotes(site->name) + ", where " + std::to_string(running.size()) +
+                 " are on guard at " + moment_text(shift.from),
+             "a centre with a post left: it has " + std::to_string(site->posts));
+      }
+      running.insert(shift.until);
+    }
   }
 
   struct Month {
@@ -48,10 +59,9 @@ class RosterChecker {
     std::size_t count = 0;
     Millis guarded;
   };
-  std::vector<Month> months_of(PersonId who) const {
+  std::vector<Month> months_of(const std::vector<std::size_t>& shifts) const {
     std::vector<Month> months;
-    for (std::size_t i = 0; i < roster_.size(); ++i) {
-      if (roster_[i].person != who) continue;
+    for (const std::size_t i : shifts) {
       const std::chrono::sys_days day{std::chrono::days{roster_[i].from.value / (24_h).value}};
       const std::chrono::year_month_day date{day};
       const std::chrono::year_month which = date.year() / date.month();
@@ -63,17 +73,17 @@ class RosterChecker {
     return months;
   }
 
-  void check_share(const Person& who) {
+  void check_share(const Person& who, const std::vector<std::size_t>& shifts) {
     if (who.home_hours == 0) return;
-    for (const Month& month : months_of(who.id)) {
+    for (const Month& month : months_of(shifts)) {
       const auto last = std::chrono::sys_days{month.which / std::chrono::last};
       const auto days = (last - std::chrono::sys_days{month.which / 1}).count() + 1;
       const std::int64_t home = (1_h * who.home_hours).value * days / 7;
       const std::int64_t percent = 100 * month.guarded.value / (home + month.guarded.value);
       if (percent <= share_max_percent) continue;
       warn(month.first, "person",
-           in_quotes(who.name) + ", who with " + std::to_string(month.count) +
-               " shifts guards for " + std::to_string(percent) + " % of his hours in " +
+           in_quotes(who.name) + ", whose " + std::to_string(month.count) + " shifts make up " +
+               std::to_string(percent) + " % of their working hours in " +
                date_text(roster_[month.first].from).substr(0, 7),
            "at most " + std::to_string(share_max_percent) + " %");
     }

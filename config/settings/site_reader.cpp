@@ -5,6 +5,7 @@
 #include "config/settings/feed_reader.hpp"
 #include "config/settings/settings.hpp"
 #include "config/settings/table_reader.hpp"
+#include "messages/types/limits.hpp"
 
 namespace vigie::settings {
 namespace {
@@ -142,7 +143,7 @@ void read_listeners(TableReader& reader, SiteSettings& site,
   add(reader, "peer_listen", site.peer_listen, "peer_listen");
   add(reader, "http_listen", site.http_listen, "http_listen");
   Uses names("each feed name once");
-  reader.tables("feed", 64, [&](TableReader& table) {
+  reader.tables("feed", limits::feeds_count, [&](TableReader& table) {
     FeedSettings& feed = site.feeds.emplace_back();
     read_feed(table, sites, feed);
     names.add(table, "name", feed.name, "another [[feed]]");

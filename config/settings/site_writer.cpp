@@ -19,7 +19,7 @@ void write_identity(TomlWriter& out, const SiteSettings& site) {
   out.text("federation", site.federation).text("mode", named(modes, site.mode));
   out.text("site", site.site).number("id", site.id.value);
   out.text("role", site.voter ? "voter" : "learner");
-  out.number("priority", site.priority, "leadership prefers the higher");
+  out.number("priority", site.priority, "the highest is preferred as leader");
   out.text("key_file", site.key_file.string(), "secret: mode 0600");
   out.text("data_dir", site.data_dir.string());
   const bool is_usual = site.guard_file == site.data_dir.string() + ".guard";

@@ -1,6 +1,7 @@
 #include "config/settings/table_reader.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstring>
 #include <fstream>
@@ -10,6 +11,18 @@ namespace vigie::settings {
 namespace {
 
 constexpr std::size_t shown_bytes_max = 80;
+/// Several times the text of the largest directory. Parsing more would only delay the refusal.
+constexpr std::size_t file_bytes_max = 32 * 1024 * 1024;
+
+std::string read_up_to(std::istream& in, std::size_t bytes) {
+  std::string text;
+  std::array<char, 16 * 1024> buffer;
+  while (in && text.size() < bytes) {
+    in.read(buffer.data(), static_cast<std::streamsize>(buffer.size()));
+    text.append(buffer.data(), static_cast<std::size_t>(in.gcount()));
+  }
+  return text;
+}
 
 unsigned line_number(const toml::node& node) {
   return std::max(1u, static_cast<unsigned>(node.source().begin.line));
@@ -78,13 +91,28 @@ std::string TableReader::shown(std::string_view key) const {
   return node ? shown_node(*node) : "nothing";
 }
 
+std::size_t TableReader::count(std::string_view key) const {
+  const toml::array* array = table_.get_as<toml::array>(key);
+  return array ? array->size() : 0;
+}
+
+void TableReader::skip_rest() {
+  for (const auto& [key, node] : table_) asked_.emplace_back(key.str());
+}
+
 void TableReader::finish() const {
+  const auto is_asked = [&](const toml::key& key) {
+    return std::find(asked_.begin(), asked_.end(), key.str()) != asked_.end();
+  };
+  bool has_unknown = false;
+  for (const auto& [key, node] : table_) has_unknown |= !is_asked(key);
+  if (!has_unknown) return;
   std::vector<std::string> allowed = asked_;
   std::sort(allowed.begin(), allowed.end());
   std::string list;
   for (const std::string& key : allowed) list += (list.empty() ? "" : ", ") + key;
   for (const auto& [key, node] : table_) {
-    if (std::binary_search(allowed.begin(), allowed.end(), std::string(key.str()))) continue;
+    if (is_asked(key)) continue;
     const auto line = std::max(1u, static_cast<unsigned>(key.source().begin.line));
     problems_.add(line, full(key.str()), "an unknown key", list);
   }
@@ -114,7 +142,7 @@ bool TableReader::boolean(Key key, bool& out) {
 
 bool TableReader::text(Key key, std::string& out, std::size_t min, std::size_t max) {
   const std::string allowed = "a text of " + std::to_string(min) + " to " + std::to_string(max) +
-                              " bytes without control signs";
+                              " bytes without control characters";
   return parsed(key, out, allowed, [=](std::string_view text) -> std::optional<std::string> {
     if (text.size() < min || text.size() > max || !is_text(text)) return std::nullopt;
     return std::string(text);
@@ -122,7 +150,7 @@ bool TableReader::text(Key key, std::string& out, std::size_t min, std::size_t m
 }
 
 bool TableReader::name(Key key, std::string& out) {
-  return parsed(key, out, "1 to 32 of a-z, 0-9 and -",
+  return parsed(key, out, "1 to 32 characters of a-z, 0-9 and -",
                 [](std::string_view text) -> std::optional<std::string> {
                   return is_name(text) ? std::optional<std::string>(text) : std::nullopt;
                 });
@@ -139,7 +167,7 @@ bool TableReader::duration(Key key, Millis& out, Millis min, Millis max) {
 }
 
 bool TableReader::date(Key key, UtcTime& out) {
-  constexpr std::string_view allowed = "a day of 1970 to 9999, without quotes: 2026-11-22";
+  constexpr std::string_view allowed = "a date from 1970 to 9999, without quotes: 2026-11-22";
   const toml::node* node = find(key, allowed);
   if (!node) return false;
   const auto day = node->value_exact<toml::date>();
@@ -151,7 +179,8 @@ bool TableReader::date(Key key, UtcTime& out) {
 
 bool TableReader::moment(Key key, UtcTime& out) {
   constexpr std::string_view allowed =
-      "a minute with its offset from UTC, without quotes: 2026-11-22T18:00:00+01:00";
+      "a date and time in whole minutes with its UTC offset, without quotes: "
+      "2026-11-22T18:00:00+01:00";
   const toml::node* node = find(key, allowed);
   if (!node) return false;
   const auto said = node->value_exact<toml::date_time>();
@@ -166,7 +195,7 @@ bool TableReader::moment(Key key, UtcTime& out) {
 
 bool TableReader::day_or_moment(Key key, UtcTime& out) {
   constexpr std::string_view allowed =
-      "a day or a minute, without quotes: 2026-11-22 or 2026-11-22T18:00:00+01:00";
+      "a date, or a date and time, without quotes: 2026-11-22 or 2026-11-22T18:00:00+01:00";
   const toml::node* node = find(key, allowed);
   if (!node) return false;
   if (node->is_date()) return date(key, out);
@@ -183,21 +212,22 @@ bool TableReader::size(Key key, std::uint64_t& out, std::uint64_t min, std::uint
 }
 
 bool TableReader::connect(Key key, Endpoint& out) {
-  return parsed(key, out, "\"HOST:PORT\", HOST a name or an IPv4 address, PORT 1 to 65535",
+  return parsed(key, out,
+                "\"HOST:PORT\", HOST a name, an IPv4 address or [an IPv6 address], PORT 1 to 65535",
                 [](std::string_view text) { return parse_connect(text); });
 }
 
 bool TableReader::listen(Key key, Endpoint& out, bool any_port) {
-  return parsed(
-      key, out,
-      any_port ? "\"IPV4:PORT\", PORT 0 (any free one) to 65535" : "\"IPV4:PORT\", PORT 1 to 65535",
-      [=](std::string_view text) { return parse_listen(text, any_port); });
+  return parsed(key, out,
+                any_port ? "\"IPV4:PORT\" or \"[IPV6]:PORT\", PORT 0 (any free one) to 65535"
+                         : "\"IPV4:PORT\" or \"[IPV6]:PORT\", PORT 1 to 65535",
+                [=](std::string_view text) { return parse_listen(text, any_port); });
 }
 
 bool TableReader::public_key(Key key, PublicKey& out) {
   return parsed(
       key, out,
-      "a public key as `vigie key new` prints it (40 signs Z85), or 64 hexadecimal digits",
+      "a public key as `vigie key new` prints it (40 characters of Z85), or 64 hexadecimal digits",
       [](std::string_view text) { return parse_public_key(text); });
 }
 
@@ -211,8 +241,8 @@ bool TableReader::path(Key key, std::filesystem::path& out) {
 
 bool TableReader::file(Key key, std::filesystem::path& out, FileKind kind) {
   const std::string allowed = kind == FileKind::secret
-                                  ? "a file that is there, open to its owner only (mode 0600)"
-                                  : "a file that is there and can be read";
+                                  ? "an existing file, accessible to its owner only (mode 0600)"
+                                  : "an existing, readable file";
   std::filesystem::path found;
   if (!path(key, found)) return false;
   const std::string wrong = file_fault(found, kind);
@@ -231,10 +261,12 @@ void TableReader::tables(Key key, std::size_t count_max,
   const toml::node* node = find(key, allowed);
   if (!node) return;
   const toml::array* array = node->as_array();
-  if (!array || (!array->empty() && !array->is_homogeneous(toml::node_type::table)) ||
-      array->size() > count_max) {
+  if (!array || (!array->empty() && !array->is_homogeneous(toml::node_type::table))) {
     refuse(key.name, *node, allowed);
     return;
+  }
+  if (array->size() > count_max) {
+    return problem(key.name, std::to_string(array->size()) + " tables", allowed);
   }
   std::size_t number = 0;
   for (const toml::node& item : *array) {
@@ -278,7 +310,12 @@ Result<void> read_toml(Problems& problems, const std::function<void(TableReader&
     return Error{Errc::not_found, problems.file() + ": cannot be read: " +
                                       (is_folder ? "it is a folder" : std::strerror(errno))};
   }
-  const std::string text((std::istreambuf_iterator<char>(file)), std::istreambuf_iterator<char>());
+  const std::string text = read_up_to(file, file_bytes_max + 1);
+  if (text.size() > file_bytes_max) {
+    problems.add(1, "file", "more than " + size_text(file_bytes_max),
+                 "up to " + size_text(file_bytes_max));
+    return problems.error();
+  }
   try {
     const toml::table root = toml::parse(text, problems.file());
     TableReader reader(root, "", std::filesystem::path(problems.file()).parent_path(), problems);

@@ -146,6 +146,11 @@ class TableReader {
   /// Accepts any key: for tables whose keys are names. All keys, in the file's order.
   std::vector<std::string> keys();
 
+  /// The length of the array at `key`; 0 if it is absent or not an array.
+  std::size_t count(std::string_view key) const;
+  /// Stops finish() from reporting the keys that were not read.
+  void skip_rest();
+
   bool has(std::string_view key) const { return table_.contains(key); }
   /// Where each key that was asked for stands, or the table for those that are absent.
   std::map<std::string, unsigned, std::less<>> lines() const;

@@ -104,7 +104,7 @@ class Directory(demo.Case):
         self.assertNotEqual(unread, before)
         said = self.nodes.vigie("directory", "apply", self.file("bad.toml", unread), code=78)
         self.assertIn("bad.toml:", said)
-        self.assertIn("got PT, which nobody of its group reads", said)
+        self.assertIn("got PT, which no reader of its group reads", said)
         other = self.file("other.toml", before.replace('"garde-sud"', '"garde-nord"'))
         self.nodes.vigie("directory", "apply", other, code=65)
         gone = before.replace('name = "marseille"', 'name = "nice"').replace(

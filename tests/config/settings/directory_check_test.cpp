@@ -139,7 +139,7 @@ TEST_F(DirectoryCheckFile, AReaderNeedsAKeyOrAConcentratorAtHisSite) {
 }
 
 TEST_F(DirectoryCheckFile, AnAdministratorMustBeLeft) {
-  const Said nobody = {"1: key: got no administrator's key that is neither revoked nor ends"};
+  const Said nobody = {"1: key: got no administrator key that stays valid"};
   EXPECT_EQ(problems(checked_base + its_key), Said{});
   EXPECT_EQ(problems(checked_base + replaced(its_key, "\"administrator\"", "\"duty_head\"")),
             nobody);
@@ -173,13 +173,13 @@ TEST_F(DirectoryCheckFile, AKeyThatHasEndedIsAWarning) {
     return said(found->warnings);
   };
   EXPECT_EQ(on(20'512), Said{}) << "2026-02-28";
-  EXPECT_EQ(on(20'513), Said{"56: key[2].until: got 2026-03-01, which is over"});
+  EXPECT_EQ(on(20'513), Said{"56: key[2].until: got 2026-03-01, which is in the past"});
 }
 
 TEST_F(DirectoryCheckFile, AFileWithoutKeysIsASampleAndSaysSo) {
   const auto found = check(checked_base);
   EXPECT_FALSE(found.problems.any());
-  EXPECT_EQ(said(found.warnings), Said{"1: key: got no key of a person"});
+  EXPECT_EQ(said(found.warnings), Said{"1: key: got no key for any person"});
 }
 
 TEST_F(DirectoryCheckFile, AGroupNeedsAReaderAtOneOfItsSites) {
@@ -191,7 +191,7 @@ TEST_F(DirectoryCheckFile, AGroupNeedsAReaderAtOneOfItsSites) {
 TEST_F(DirectoryCheckFile, AnAgreementNeedsAReaderOfEachModality) {
   EXPECT_EQ(problems(replaced(checked_base, "[\"CT\", \"MR\"]\ngroup",
                               "[\"CT\", \"PT\", \"MG\"]\ngroup")),
-            Said{"32: agreement[1].modalities: got PT, MG, which nobody of its group reads"});
+            Said{"32: agreement[1].modalities: got PT, MG, which no reader of its group reads"});
   const std::string overflow =
       replaced(replaced(checked_base, "sites = [\"lyon\", \"nantes\"]", "sites = [\"nantes\"]"),
                "group = \"tous\"", "group = \"tous\"\noverflow = \"est\"") +
@@ -260,8 +260,9 @@ TEST_F(DirectoryCheckFile, OfTwoAgreementsForOneHospitalTheSecondNamesTheFirst) 
   const auto found = problems(reads);
   ASSERT_EQ(found.size(), 1u);
   EXPECT_NE(
-      found[0].find("agreement[2].after: got no word on \"scanner\" in line 29, which applies "
-                    "to \"ch-dax\" as well"),
+      found[0].find(
+          "agreement[2].after: got no order relative to \"scanner\" in line 29, which applies "
+          "to \"ch-dax\" as well"),
       std::string::npos)
       << found[0];
   EXPECT_EQ(
@@ -367,8 +368,9 @@ TEST_F(DirectoryCheckFile, WhoGuardsForMoreThanAFifthOfHisHoursIsAWarning) {
   };
   EXPECT_EQ(warnings(2), Said{}) << "26 h beside 150";
   ASSERT_EQ(warnings(4).size(), 1u) << "52 h beside 150";
-  EXPECT_NE(warnings(4)[0].find("who with 4 shifts guards for 25 % of his hours in 2026-11"),
-            std::string::npos)
+  EXPECT_NE(
+      warnings(4)[0].find("who with 4 shifts guards for 25 % of their working hours in 2026-11"),
+      std::string::npos)
       << warnings(4)[0];
 }
 

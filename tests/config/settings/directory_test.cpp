@@ -133,14 +133,15 @@ TEST_F(DirectoryFile, AnAgreementHasHoursDatesAndTwoSignatures) {
 
 // domain O13
 TEST_F(DirectoryFile, AnAgreementThatOnlyOneSideSignedIsRefused) {
-  EXPECT_EQ(said_with("provider = { by = \"garde\", on = 2025-12-02 }\n", ""),
-            "agreement[1].provider: got nothing; allowed: who signed, and when: { by = \"...\", "
-            "on = 2026-01-05 }");
+  EXPECT_EQ(
+      said_with("provider = { by = \"garde\", on = 2025-12-02 }\n", ""),
+      "agreement[1].provider: got nothing; allowed: the signatory and the date: { by = \"...\", "
+      "on = 2026-01-05 }");
   EXPECT_EQ(said_with("{ by = \"garde\", on = 2025-12-02 }", "{ by = \"garde\" }"),
-            "agreement[1].provider.on: got nothing; allowed: a day of 1970 to 9999, without "
+            "agreement[1].provider.on: got nothing; allowed: a date from 1970 to 9999, without "
             "quotes: 2026-11-22");
   EXPECT_EQ(said_with("from = 2026-01-01", "from = \"2026-01-01\""),
-            "agreement[1].from: got \"2026-01-01\"; allowed: a day of 1970 to 9999, without "
+            "agreement[1].from: got \"2026-01-01\"; allowed: a date from 1970 to 9999, without "
             "quotes: 2026-11-22");
   EXPECT_EQ(said_with("[\"guard\"]", "[\"night\"]"),
             "agreement[1].bands: got \"night\"; allowed: guard, or day, evening, deep_night, "
@@ -279,10 +280,10 @@ TEST_F(DirectoryFile, AKeyMayBeginAndEndOnADayOrAtAMinute) {
   };
   refused(key + "from = 2026-11-22\nuntil = 2026-11-22\n",
           "key[1].until: got 2026-11-22; allowed: later than from, 2026-11-22");
-  refused(key + "until = \"2026-11-22\"\n", "allowed: a day or a minute, without quotes");
+  refused(key + "until = \"2026-11-22\"\n", "allowed: a date, or a date and time, without quotes");
   refused(key + "until = 2026-11-22T18:00:00\n", "allowed: a minute with its offset");
   refused(replaced(key, "person = \"lecteur neuro\"", "node = \"lyon\"") + "until = 2026-11-22\n",
-          "key[1].until: got a date of a node's key; allowed: a person's");
+          "key[1].until: got a date on a node's key; allowed: a person's");
 }
 
 TEST_F(DirectoryFile, AHospitalsViewerIsAUrlThatNamesTheExam) {

@@ -146,7 +146,7 @@ TEST_F(SiteFile, TheGuardFileIsBesideTheDataFolderAndNeverInIt) {
 
 TEST_F(SiteFile, AMissingKeyIsRefused) {
   EXPECT_EQ(said(replaced(site_base, "site = \"lyon\"\n", "")),
-            "site.toml:1: site: got nothing; allowed: 1 to 32 of a-z, 0-9 and -");
+            "site.toml:1: site: got nothing; allowed: 1 to 32 characters of a-z, 0-9 and -");
 }
 
 TEST_F(SiteFile, EachBadValueSaysWhatIsAllowed) {
@@ -234,10 +234,10 @@ TEST_F(SiteFile, AKeyThatIsMissingOrOpenToOthersIsRefused) {
             "site.toml:4: key_file: got \"no.key\" (no.key: No such file or directory); allowed: a "
             "file that is there, open to its owner only (mode 0600)");
   chmod((folder.path() / "lyon.key").c_str(), 0640);
-  EXPECT_EQ(
-      said(site_base),
-      "site.toml:4: key_file: got \"lyon.key\" (lyon.key: open to group or others); allowed: a "
-      "file that is there, open to its owner only (mode 0600)");
+  EXPECT_EQ(said(site_base),
+            "site.toml:4: key_file: got \"lyon.key\" (lyon.key: accessible to group or others); "
+            "allowed: a "
+            "file that is there, open to its owner only (mode 0600)");
 }
 
 TEST_F(SiteFile, SitesIdsAddressesAndKeysAreUsedOnce) {
@@ -261,7 +261,7 @@ TEST_F(SiteFile, SitesIdsAddressesAndKeysAreUsedOnce) {
 TEST_F(SiteFile, ABadPublicKeyIsRefused) {
   EXPECT_EQ(said_of(replaced(two_peers, key_b, "short")),
             "site.toml:16: peer[2].key: got \"short\"; allowed: a public key as `vigie key new` "
-            "prints it (40 signs Z85), or 64 hexadecimal digits");
+            "prints it (40 characters of Z85), or 64 hexadecimal digits");
 }
 
 TEST_F(SiteFile, VotersAreOddInNumber) {
@@ -276,11 +276,12 @@ TEST_F(SiteFile, VotersAreOddInNumber) {
 TEST_F(SiteFile, MllpIsNeverPlainByAccident) {
   EXPECT_EQ(said_of(replaced(feed, "127.0.0.1", "0.0.0.0")),
             "site.toml:10: feed[1].listen: got \"0.0.0.0:6661\"; allowed: one address of this "
-            "machine: 0.0.0.0 is refused for MLLP");
+            "machine: 0.0.0.0 and [::] are refused for MLLP");
   const std::string open = replaced(feed, "127.0.0.1", "10.8.0.2");
   EXPECT_EQ(
       said_of(open),
-      "site.toml:10: feed[1].listen: got \"10.8.0.2:6661\" in the clear; allowed: an address in "
+      "site.toml:10: feed[1].listen: got \"10.8.0.2:6661\" without encryption; allowed: an address "
+      "in "
       "127.0.0.0/8, or transport = \"tls\", or transport = \"vpn\" where the network encrypts");
   EXPECT_EQ(said_of(open + "transport = \"vpn\"\n"),
             "site.toml:7: feed[1].allow_from: got nothing; allowed: the hospital's networks: "
@@ -289,10 +290,11 @@ TEST_F(SiteFile, MllpIsNeverPlainByAccident) {
   EXPECT_EQ(said_of(replaced(feed, "127.0.0.1", "0.0.0.0") +
                     "transport = \"vpn\"\nallow_from = [\"10.8.4.0/24\"]\n"),
             "site.toml:10: feed[1].listen: got \"0.0.0.0:6661\"; allowed: one address of this "
-            "machine: 0.0.0.0 is refused for MLLP");
-  EXPECT_EQ(said_of(feed + "results = \"mllp://10.8.4.7:6663\"\n"),
-            "site.toml:11: feed[1].results: got \"mllp://10.8.4.7:6663\" in the clear; allowed: "
-            "mllps://, a loopback address, or transport = \"vpn\" where the network encrypts");
+            "machine: 0.0.0.0 and [::] are refused for MLLP");
+  EXPECT_EQ(
+      said_of(feed + "results = \"mllp://10.8.4.7:6663\"\n"),
+      "site.toml:11: feed[1].results: got \"mllp://10.8.4.7:6663\" without encryption; allowed: "
+      "mllps://, a loopback address, or transport = \"vpn\" where the network encrypts");
 }
 
 TEST_F(SiteFile, TlsNeedsItsFiles) {
@@ -320,7 +322,7 @@ TEST_F(SiteFile, ACertificateForReportsComesWithItsKey) {
             "site.toml:7: feed[1].client_cert: got nothing; allowed: a file: client_key is given, "
             "and needs it");
   chmod((folder.path() / "client.key").c_str(), 0640);
-  EXPECT_NE(said_of(feed + cert + key).find("open to group or others"), std::string::npos);
+  EXPECT_NE(said_of(feed + cert + key).find("accessible to group or others"), std::string::npos);
 }
 
 TEST_F(SiteFile, EachBadValueOfAFeedIsRefused) {
