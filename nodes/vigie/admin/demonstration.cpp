@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 #include <fstream>
-#include <map>
 #include <set>
 
 #include "config/settings/board_file.hpp"
@@ -11,6 +10,7 @@
 #include "config/settings/directory_file.hpp"
 #include "config/settings/settings.hpp"
 #include "nodes/link/curve.hpp"
+#include "nodes/vigie/admin/demo_directory.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
@@ -18,9 +18,7 @@ namespace vigie::cli {
 namespace fs = std::filesystem;
 namespace {
 
-constexpr std::uint32_t concentrator_person = 600;  // + site
-constexpr std::uint32_t person_key = 1000;          // + person; nodes: the site's id
-constexpr std::uint32_t extra_person = 10'000;      // + 1000 x site + number
+constexpr std::uint32_t person_key = 1000;  // + person; nodes: the site's id
 
 Result<void> write_file(const fs::path& path, const std::string& text) {
   std::ofstream out(path, std::ios::binary | std::ios::trunc);
@@ -37,9 +35,9 @@ class Demonstration {
 
   Result<DemoMade> make() {
     for (const auto step :
-         {&Demonstration::check, &Demonstration::read_sample, &Demonstration::adapt_sites,
-          &Demonstration::add_people, &Demonstration::draw_keys, &Demonstration::write_sites,
-          &Demonstration::write_clients, &Demonstration::write_boards}) {
+         {&Demonstration::check, &Demonstration::read_sample, &Demonstration::adapt_sample,
+          &Demonstration::draw_keys, &Demonstration::write_sites, &Demonstration::write_clients,
+          &Demonstration::write_boards}) {
       if (const auto done = (this->*step)(); !done) return done.error();
     }
     return made_;
@@ -48,24 +46,20 @@ class Demonstration {
  private:
   Result<void> check();
   Result<void> read_sample();
-  Result<void> adapt_sites();
-  Result<void> add_people();
+  Result<void> adapt_sample();
   Result<void> draw_keys();
   Result<void> write_sites();
   Result<void> write_clients();
   Result<void> write_boards();
 
-  std::string code_for(const std::string& name) const;
   settings::Endpoint door(std::size_t site, int plus) const;
   std::string host_to_bind(std::size_t site) const;
   settings::FeedSettings feed(std::size_t site, const Establishment& place, int number) const;
   settings::ClientSettings client(SiteId home) const;
   Result<PublicKey> draw(const fs::path& file);
-  SiteId moved(SiteId site) const { return {moved_.at(site.value)}; }
 
   const DemoWish& wish_;
   Directory directory_;
-  std::map<std::uint16_t, std::uint16_t> moved_;  ///< the sample's site to ours
   DemoMade made_;
 };
 
@@ -73,26 +67,31 @@ Result<void> Demonstration::check() {
   std::set<std::string> names;
   for (const DemoSite& site : wish_.sites) {
     if (!settings::is_name(site.name) || site.name == "people" || site.name == "keys") {
-      return Error{Errc::bad_value, "--site " + site.name + ": 1 to 32 of a-z, 0-9 and '-'"};
+      return Error{
+          Errc::bad_value,
+          "--site " + site.name +
+              ": expected 1 to 32 characters of a-z, 0-9 and '-', other than `people` and `keys`"};
     }
     if (!names.insert(site.name).second) {
       return Error{Errc::bad_value, "--site " + site.name + ": given twice"};
     }
   }
-  if (wish_.sites.size() % 2 == 0) {
-    return Error{Errc::bad_value, std::to_string(wish_.sites.size()) +
-                                      " sites: voters are odd in number; add a witness to two "
-                                      "centres, as --site temoin"};
+  const auto voters = std::ranges::count(wish_.sites, false, &DemoSite::is_learner);
+  if (voters % 2 == 0) {
+    return Error{Errc::bad_value, std::to_string(voters) +
+                                      " voters: the number must be odd. Make a centre a learner "
+                                      "(--learner NAME), or add a witness (--site temoin)"};
   }
-  if (wish_.sites.size() > 15) return Error{Errc::bad_value, "more than 15 sites"};
+  if (wish_.sites.size() > 15)
+    return Error{Errc::bad_value, "`vigie init` creates at most 15 sites"};
   const auto last = wish_.base_port + 100 * (wish_.sites.size() + 1);
   if (wish_.base_port < 1024 || last > 65'535) {
-    return Error{Errc::bad_value, "--base-port: 1024 or more, " + std::to_string(last) +
-                                      " (the last one used) 65535 or less"};
+    return Error{Errc::bad_value, "--base-port: must be at least 1024, and the last port used (" +
+                                      std::to_string(last) + ") at most 65535"};
   }
   if (fs::exists(wish_.folder / "client.toml")) {
     return Error{Errc::locked, wish_.folder.string() +
-                                   ": there is a federation already; choose another folder, or "
+                                   ": already contains a federation; choose another folder, or "
                                    "remove it"};
   }
   std::error_code failed;
@@ -113,92 +112,8 @@ Result<void> Demonstration::read_sample() {
   return {};
 }
 
-std::string Demonstration::code_for(const std::string& name) const {
-  static const std::map<std::string, std::string> known = {
-      {"lyon", "LYS"},   {"bordeaux", "BDX"}, {"marseille", "MRS"}, {"toulouse", "TLS"},
-      {"nantes", "NTE"}, {"lille", "LIL"},    {"paris", "PAR"},     {"reunion", "RUN"}};
-  const auto taken = [&](const std::string& code) {
-    return std::any_of(directory_.sites.begin(), directory_.sites.end(),
-                       [&](const Site& s) { return s.code == code; });
-  };
-  std::string code = name + "XXX";
-  if (const auto at = known.find(name); at != known.end()) code = at->second;
-  code.resize(3);
-  for (char& c : code)
-    c = std::isalpha(static_cast<unsigned char>(c))
-            ? static_cast<char>(std::toupper(static_cast<unsigned char>(c)))
-            : 'X';
-  while (taken(code)) code[2] = code[2] == 'Z' ? 'A' : static_cast<char>(code[2] + 1);
-  return code;
-}
-
-/// The sample's three centres become ours: by name where they are called the same, else in turn.
-Result<void> Demonstration::adapt_sites() {
-  const std::vector<Site> sample = std::move(directory_.sites);
-  directory_.sites.clear();
-  std::vector<const Site*> models;
-  for (std::size_t i = 0; i < wish_.sites.size(); ++i) {
-    const DemoSite& wanted = wish_.sites[i];
-    const auto same = std::find_if(sample.begin(), sample.end(),
-                                   [&](const Site& s) { return s.name == wanted.name; });
-    const Site& model = same != sample.end() ? *same : sample[i % sample.size()];
-    models.push_back(&model);
-    Site site = model;
-    site.id = SiteId{static_cast<std::uint16_t>(i + 1)};
-    site.name = wanted.name;
-    site.code = code_for(wanted.name);
-    directory_.sites.push_back(site);
-    if (!moved_.contains(model.id.value)) moved_[model.id.value] = site.id.value;
-  }
-  for (std::size_t i = 0; i < sample.size(); ++i) {
-    const auto instead = static_cast<std::uint16_t>(i % wish_.sites.size() + 1);
-    moved_.try_emplace(sample[i].id.value, instead);
-  }
-  for (ProviderGroup& group : directory_.groups) {
-    std::set<SiteId> sites;
-    for (std::size_t i = 0; i < models.size(); ++i) {
-      const auto& in = group.sites;
-      if (std::find(in.begin(), in.end(), models[i]->id) != in.end()) {
-        sites.insert(directory_.sites[i].id);
-      }
-    }
-    if (sites.empty()) sites.insert(directory_.sites.front().id);
-    group.sites.assign(sites.begin(), sites.end());
-  }
-  for (Establishment& place : directory_.establishments) {
-    std::vector<SiteId> doors{moved(place.doors.front())};
-    for (const Site& site : directory_.sites) {
-      if (site.id != doors.front()) doors.push_back(site.id);
-    }
-    place.doors = std::move(doors);
-  }
-  for (Person& person : directory_.people) {
-    if (person.site) person.site = moved(person.site);
-  }
-  return {};
-}
-
-Result<void> Demonstration::add_people() {
-  for (Site& site : directory_.sites) {
-    Person concentrator;
-    concentrator.id = PersonId{concentrator_person + site.id.value};
-    concentrator.name = "concentrateur " + site.name;
-    concentrator.roles.add(Role::gateway);
-    concentrator.site = site.id;
-    directory_.people.push_back(concentrator);
-    for (int n = 1; n <= wish_.extra_readers; ++n) {
-      Person reader;
-      reader.id = PersonId{extra_person + 1000u * site.id.value + static_cast<std::uint32_t>(n)};
-      reader.name = "lecteur charge " + site.name + " " + std::to_string(n);
-      reader.rpps = settings::with_check_digit(std::to_string(9'991'000'000ull + reader.id.value));
-      reader.roles.add(Role::reader);
-      reader.site = site.id;
-      reader.privileges.push_back(
-          {Set<Modality>::of(Modality::ct, Modality::mr, Modality::cr, Modality::dx)});
-      directory_.people.push_back(std::move(reader));
-    }
-    site.posts = static_cast<std::uint16_t>(site.posts + wish_.extra_readers);
-  }
+Result<void> Demonstration::adapt_sample() {
+  adapt_directory(directory_, wish_);
   return {};
 }
 
@@ -225,7 +140,7 @@ Result<void> Demonstration::draw_keys() {
     directory_.keys.push_back(entry);
   }
   for (const Person& person : directory_.people) {
-    if (person.id.value >= extra_person) continue;
+    if (person.id.value >= first_load_reader) continue;
     const auto file = std::to_string(person.id.value) + "-" + slug(person.name) + ".key";
     const auto key = draw(wish_.folder / "keys" / file);
     if (!key) return key.error();
@@ -242,7 +157,9 @@ Result<void> Demonstration::draw_keys() {
 
 settings::Endpoint Demonstration::door(std::size_t site, int plus) const {
   const DemoSite& wanted = wish_.sites[site];
-  const auto first = wanted.port != 0 ? wanted.port : static_cast<int>(wish_.base_port + 10 * site);
+  // Ten centres fill the hundred ports below those of the hospitals.
+  const std::size_t offset = site < 10 ? 10 * site : 100 * (site - 9) + 50;
+  const auto first = wanted.port != 0 ? wanted.port : static_cast<int>(wish_.base_port + offset);
   const std::string host = wanted.host.empty() ? "127.0.0.1" : wanted.host;
   return {host, static_cast<std::uint16_t>(first + plus)};
 }
@@ -288,6 +205,7 @@ Result<void> Demonstration::write_sites() {
     site.mode = wish_.training ? FederationMode::training : FederationMode::production;
     site.site = own.name;
     site.id = own.id;
+    site.voter = !wish_.sites[i].is_learner;
     site.key_file = "node.key";
     site.data_dir = "data";
     site.directory_file = "../directory.toml";
@@ -299,7 +217,8 @@ Result<void> Demonstration::write_sites() {
     for (std::size_t j = 0; j < directory_.sites.size(); ++j) {
       if (j == i) continue;
       const Site& other = directory_.sites[j];
-      site.peers.push_back({other.name, other.id, door(j, 1), other.node_key, true, 0});
+      site.peers.push_back(
+          {other.name, other.id, door(j, 1), other.node_key, !wish_.sites[j].is_learner, 0});
     }
     int number = 0;
     for (const Establishment& place : directory_.establishments) {
@@ -352,7 +271,7 @@ Result<void> Demonstration::write_clients() {
     return Role::observer;
   };
   for (const Person& person : directory_.people) {
-    if (person.id.value >= extra_person) continue;
+    if (person.id.value >= first_load_reader) continue;
     const std::string stem = std::to_string(person.id.value) + "-" + slug(person.name);
     settings::ClientSettings settings = client(person.site);
     settings.key_file = "../keys/" + stem + ".key";

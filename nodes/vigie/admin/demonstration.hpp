@@ -16,11 +16,13 @@ struct DemoSite {
   std::string name;
   std::string host;        ///< empty: loopback, ports by position
   std::uint16_t port = 0;  ///< its client port; peers + 1, HTTP + 2, board + 3
+  bool is_learner = false;
+  bool is_overseas = false;  ///< its hospitals keep the time and holidays of La Réunion
 };
 
 struct DemoWish {
   std::filesystem::path folder;
-  std::vector<DemoSite> sites;  ///< an odd number
+  std::vector<DemoSite> sites;  ///< an odd number of them vote
   std::uint16_t base_port = 7400;
   settings::Endpoint reports;  ///< where every hospital listens for reports
   int extra_readers = 0;       ///< of each centre, without keys of their own: for load
@@ -34,8 +36,9 @@ struct DemoMade {
   std::size_t people = 0, feeds = 0;
 };
 
-/// Ports of `base`: centre i has clients at base + 10 i, peers + 1, HTTP + 2, its board + 3;
-/// hospital number h of centre i's door speaks HL7 to base + 100 (i + 1) + h.
+/// Ports of `base`: centre i has clients at base + 10 i, peers + 1, HTTP + 2, its board + 3 (from
+/// the eleventh centre on, 50 ports into the block of hospital ports that belongs to centre i -
+/// 10); hospital number h of centre i's door speaks HL7 to base + 100 (i + 1) + h.
 /// @errors bad_value: the wish cannot be. locked: there is one in the folder. io_error.
 Result<DemoMade> make_demonstration(const DemoWish& wish);
 

@@ -1,5 +1,6 @@
 // vigie init DIR: a demonstration federation in one folder.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "nodes/vigie/admin/demonstration.hpp"
@@ -10,11 +11,11 @@ namespace {
 
 struct InitFlags {
   std::string folder;
-  std::vector<std::string> sites;
+  std::vector<std::string> sites, learners, overseas;
   std::uint16_t base_port = 7400;
   std::string reports;
   int extra_readers = 0;
-  std::string profile = "lan";
+  std::string profile;  ///< empty: lan, or wan if a centre is overseas
   bool training = false;
 };
 
@@ -25,11 +26,62 @@ Result<DemoSite> parse_site(const std::string& text) {
   if (equals == std::string::npos) return site;
   const auto address = settings::parse_connect(text.substr(equals + 1));
   if (!address || address->port > 65'500) {
-    return Error{Errc::bad_value, "--site " + text + ": NAME or NAME=HOST:PORT"};
+    return Error{Errc::bad_value, text + ": expected NAME, NAME=HOST:PORT or NAME=[IPV6]:PORT"};
   }
   site.host = address->host;
   site.port = address->port;
   return site;
+}
+
+/// Marks the site of that name as a learner, and adds it if --site did not name it.
+Result<void> add_learner(std::vector<DemoSite>& sites, const std::string& text, bool is_overseas) {
+  const auto named = parse_site(text);
+  if (!named) return named.error();
+  auto site = std::ranges::find(sites, named->name, &DemoSite::name);
+  if (site == sites.end()) site = sites.insert(site, *named);
+  if (named->port != 0) {
+    site->host = named->host;
+    site->port = named->port;
+  }
+  site->is_learner = true;
+  site->is_overseas |= is_overseas;
+  return {};
+}
+
+Result<std::vector<DemoSite>> sites_of(const InitFlags& flags) {
+  std::vector<DemoSite> sites;
+  auto names = flags.sites;
+  if (names.empty()) names = {"lyon", "bordeaux", "marseille"};
+  for (const std::string& name : names) {
+    const auto site = parse_site(name);
+    if (!site) return site.error();
+    sites.push_back(*site);
+  }
+  for (const std::string& name : flags.learners) {
+    if (const auto added = add_learner(sites, name, false); !added) return added.error();
+  }
+  for (const std::string& name : flags.overseas) {
+    if (const auto added = add_learner(sites, name, true); !added) return added.error();
+  }
+  return sites;
+}
+
+std::string next_steps(const DemoWish& wish, const DemoMade& made) {
+  const std::string vigie = "  vigie -C " + made.client_file.string();
+  std::string text =
+      "Created a demonstration federation in " + wish.folder.string() + ".\nStart its nodes:\n";
+  for (const auto& file : made.site_files) text += "  vigied " + file.string() + " &\n";
+  text += "Check that every centre is in service:\n" + vigie + " status --check\n";
+  text += "Send an order, regulate it, read it, and show its report:\n";
+  for (const char* step : {"submit -e ch-gap -o A1 --images-complete", "regulate --auto --count 1",
+                           "read --auto --count 1 --read-seconds 0", "exam A1"}) {
+    text += vigie + ' ' + step + '\n';
+  }
+  return text + "The exam stays VALIDATED until an MLLP listener at " +
+         settings::text_of(wish.reports) +
+         " accepts the report.\nOne command shows the whole path, from an HL7 order to the "
+         "delivered "
+         "report:\n  vigie demo";
 }
 
 int init(const Globals& globals, const InitFlags& flags) {
@@ -37,67 +89,74 @@ int init(const Globals& globals, const InitFlags& flags) {
   wish.folder = flags.folder;
   wish.base_port = flags.base_port;
   wish.extra_readers = flags.extra_readers;
-  wish.profile = flags.profile;
+  wish.profile = !flags.profile.empty() ? flags.profile : flags.overseas.empty() ? "lan" : "wan";
   wish.training = flags.training;
   wish.reports = {"127.0.0.1", static_cast<std::uint16_t>(flags.base_port + 99)};
   if (!flags.reports.empty()) {
     const auto address = settings::parse_connect(flags.reports);
-    if (!address) return complain({Errc::bad_value, "--listener " + flags.reports + ": HOST:PORT"});
+    if (!address)
+      return complain({Errc::bad_value, "--listener " + flags.reports + ": expected HOST:PORT"});
     wish.reports = *address;
   }
-  auto names = flags.sites;
-  if (names.empty()) names = {"lyon", "bordeaux", "marseille"};
-  for (const std::string& name : names) {
-    const auto site = parse_site(name);
-    if (!site) return complain(site.error());
-    wish.sites.push_back(*site);
-  }
+  const auto sites = sites_of(flags);
+  if (!sites) return complain(sites.error());
+  wish.sites = *sites;
   const auto made = make_demonstration(wish);
   if (!made) return complain(made.error());
-  Json files = Json::array();
-  std::string text = "A demonstration federation is in " + flags.folder + ". Start its nodes:\n";
-  for (const auto& file : made->site_files) {
-    files.push_back(file.string());
-    text += "  vigied " + file.string() + " &\n";
+  Json files = Json::array(), learners = Json::array();
+  for (const auto& file : made->site_files) files.push_back(file.string());
+  for (const DemoSite& site : wish.sites) {
+    if (site.is_learner) learners.push_back(site.name);
   }
-  text += "then look at it:\n  vigie -C " + made->client_file.string() + " status";
   tell(globals,
        {{"client", made->client_file.string()},
         {"directory", (wish.folder / "directory.toml").string()},
         {"sites", files},
+        {"learners", learners},
         {"people", made->people},
         {"feeds_per_site", made->feeds}},
-       text);
+       next_steps(wish, *made));
   return Exit::ok;
 }
 
 }  // namespace
 
 void add_init(CLI::App& app, Globals& globals, int& code) {
-  auto* verb =
-      app.add_subcommand("init",
-                         "make a demonstration federation in a folder\nWith a key for each person "
-                         "and hospital: DIR/SITE/site.toml, DIR/directory.toml, DIR/client.toml, "
-                         "DIR/people/*.toml. Prints how to start it.");
+  auto* verb = app.add_subcommand(
+      "init",
+      "create a demonstration federation in a folder\nWrites DIR/directory.toml, "
+      "DIR/SITE/site.toml, DIR/client.toml and DIR/people/*.toml with all keys, and prints the "
+      "next "
+      "steps. Nine centres, one of them overseas:\nvigie init DIR --site "
+      "lyon,bordeaux,marseille,rennes,dijon,clermont,saint-etienne --learner brest --overseas "
+      "reunion");
   auto flags = std::make_shared<InitFlags>();
-  verb->add_option("DIR", flags->folder, "folder to make")->required();
+  verb->add_option("DIR", flags->folder, "folder to create")->required();
   verb->add_option("--site", flags->sites,
-                   "NAME or NAME=HOST:PORT of a centre, once for each, an odd number (default: "
-                   "lyon, bordeaux, marseille)");
+                   "a centre, as NAME or NAME=HOST:PORT; repeat it or separate with commas. The "
+                   "number of voters must be odd (default: lyon, bordeaux, marseille)")
+      ->delimiter(',');
+  verb->add_option("--learner", flags->learners,
+                   "a centre that serves its users but does not vote; added unless --site names it")
+      ->delimiter(',');
+  verb->add_option("--overseas", flags->overseas,
+                   "a learner whose hospitals use the time zone Indian/Reunion")
+      ->delimiter(',');
   verb->add_option("--base-port", flags->base_port,
-                   "first port: centre i takes base + 10 i (clients), + 1 (nodes), + 2 (HTTP); its "
+                   "first port: centre i uses base + 10 i (clients), + 1 (nodes), + 2 (HTTP); its "
                    "hospital number h sends HL7 to base + 100 (i + 1) + h")
       ->capture_default_str();
   verb->add_option("--listener", flags->reports,
                    "HOST:PORT where hospitals listen for reports (default: loopback, base + 99)");
   verb->add_option("--extra-readers", flags->extra_readers,
-                   "readers more at each centre, for load through its concentrator's key")
+                   "additional readers at each centre, for load tests through its concentrator key")
       ->check(CLI::Range(0, 900));
-  verb->add_option("--profile", flags->profile, "timing between the centres")
-      ->check(CLI::IsMember({"lan", "wan", "overseas"}))
-      ->capture_default_str();
+  verb->add_option("--profile", flags->profile,
+                   "timing profile: lan in one building, wan if all voters are on the mainland, "
+                   "overseas if a voter is not (default: lan, or wan with --overseas)")
+      ->check(CLI::IsMember({"lan", "wan", "overseas"}));
   verb->add_flag("--training", flags->training,
-                 "a training federation: test messages (MSH-11 T, D) are taken");
+                 "create a training federation, which accepts test messages (MSH-11 T or D)");
   verb->callback([&, flags] { code = init(globals, *flags); });
 }
 
