@@ -66,8 +66,9 @@ struct SiteSettings {
   Profile profile = Profile::lan;
   Timing timing;  ///< the profile's, with [timing] over it
   bool voter = true;
-  int priority = 0;                ///< leadership prefers the higher (design D15)
-  std::string log_level = "info";  ///< debug, info, warning, error
+  int priority = 0;                 ///< leadership prefers the higher (design D15)
+  std::string log_level = "info";   ///< debug, info, warning, error
+  std::string log_format = "text";  ///< text, json
   SiteLimits limits;
   std::vector<Peer> peers;
   std::vector<FeedSettings> feeds;

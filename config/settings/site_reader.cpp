@@ -45,6 +45,11 @@ void read_identity(TableReader& reader, SiteSettings& site) {
         if (levels.count(text) == 0) return std::nullopt;
         return std::string(text);
       });
+  reader.parsed("log_format", site.log_format, R"("text", "json")",
+                [](std::string_view text) -> std::optional<std::string> {
+                  if (text != "text" && text != "json") return std::nullopt;
+                  return std::string(text);
+                });
 }
 
 void read_timing(TableReader& reader, Timing& timing) {

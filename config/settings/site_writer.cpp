@@ -31,6 +31,8 @@ void write_identity(TomlWriter& out, const SiteSettings& site) {
   out.text("peer_listen", text_of(site.peer_listen));
   out.text("http_listen", text_of(site.http_listen), "/metrics, /healthz, /readyz");
   out.text("log_level", site.log_level);
+  // Left out by default, because earlier releases refuse the key.
+  if (site.log_format != "text") out.text("log_format", site.log_format);
 }
 
 void write_timing(TomlWriter& out, const SiteSettings& site) {

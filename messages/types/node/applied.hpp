@@ -42,8 +42,6 @@ struct AppliedBatch {
   /// `view`, and `owed` is everything owed.
   bool fresh = false;
   std::vector<Event> view;
-  /// Set when the directory changed.
-  std::shared_ptr<const Directory> directory;
   /// Counts for gauges, as of `to`.
   ExamCounts counts{};
   /// False for what this node had in its log before it started: it may have been acted upon.

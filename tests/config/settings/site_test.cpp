@@ -116,7 +116,7 @@ TEST_F(SiteFile, AFeedIsReadInFull) {
 
 TEST_F(SiteFile, WhatIsWrittenIsReadBack) {
   SiteSettings site = good(
-      "mode = \"training\"\nprofile = \"overseas\"\nlog_level = \"debug\"\n"
+      "mode = \"training\"\nprofile = \"overseas\"\nlog_level = \"debug\"\nlog_format = \"json\"\n"
       "[timing]\nheartbeat = \"200 ms\"\n[limits]\nintake_reserve = \"64 MiB\"\nhttp_threads = "
       "2\n" +
       two_peers + feed +
@@ -132,8 +132,8 @@ TEST_F(SiteFile, AnUnknownKeyIsRefusedWithItsLineAndWhatIsAllowed) {
   EXPECT_EQ(
       said_of("lisen = 1\n"),
       "site.toml:7: lisen: got an unknown key; allowed: client_listen, data_dir, directory, "
-      "federation, feed, guard_file, http_listen, id, key_file, limits, log_level, mode, peer, "
-      "peer_listen, priority, profile, role, site, timing");
+      "federation, feed, guard_file, http_listen, id, key_file, limits, log_format, log_level, "
+      "mode, peer, peer_listen, priority, profile, role, site, timing");
   EXPECT_EQ(said_of("[timing]\nbeat = 1\n"),
             "site.toml:8: timing.beat: got an unknown key; allowed: election_max, election_min, "
             "heartbeat, site_unreachable_after");
