@@ -154,10 +154,9 @@ TEST_F(Supervision, ClientsResumeAfterEachRoleActorIsKilled) {
     SCOPED_TRACE(actor);
     const ExamId held = assign();
     ASSERT_TRUE(kill_and_await_view(actor));
-    if (actor != "regulator") {  // whose view has only exams that wait for regulation
-      ASSERT_EQ(received_[actor].view.size(), 1u);
-      EXPECT_EQ(received_[actor].view[0].exam, held);
-    }
+    const auto is_held = [&](const Event& event) { return event.exam == held; };
+    EXPECT_EQ(std::ranges::any_of(received_[actor].view, is_held), actor != "regulator")
+        << "a regulator's view has only the exams that wait for regulation";
     sign();
     ASSERT_TRUE(await_delivery(held));
   }
