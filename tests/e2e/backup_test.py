@@ -2,7 +2,9 @@
 """What ops/docs/runbook-backup.md promises, on real nodes: after the loss of all centres a backup goes on,
 after the loss of a majority its survivor, and who is lost comes back only with an empty folder."""
 import os
+import re
 import shutil
+import socket
 import subprocess
 import sys
 import time
@@ -12,23 +14,12 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
+RELEASED = Path(__file__).resolve().parents[1] / "released/backup-cd5ae5e"
 
-class Backup(demo.Case):
-    def setUp(self):
-        self.nodes = self.federation("lyon", "bordeaux", "marseille")
-        self.nodes.start()
-        for number in range(5):
-            self.nodes.vigie("submit", "-e", "mesa-xyz", "-o", f"B{number}")
-        self.nodes.catch_up()
 
+class Case(demo.Case):
     def data(self, site):
         return self.nodes.path(site, "data")
-
-    def exams(self):
-        return sorted(exam["exam"] for exam in self.nodes.ask("exams")["exams"])
-
-    def row(self, site):
-        return next(row for row in self.nodes.status()["sites"] if row["site"] == site)
 
     def lose(self, site):
         """Its machine burns."""
@@ -37,10 +28,33 @@ class Backup(demo.Case):
         os.remove(self.data(site) + ".guard")
 
     def refuse(self, code, *words):
+        """@return What the command prints on standard error; `code` may be 0."""
         ran = subprocess.run([self.nodes.program("vigie"), *words], capture_output=True, text=True,
                              stdin=subprocess.DEVNULL, timeout=60, check=False)
         self.assertEqual(ran.returncode, code, ran.stdout + ran.stderr)
         return ran.stderr
+
+
+class Backup(Case):
+    def setUp(self):
+        self.nodes = self.federation("lyon", "bordeaux", "marseille")
+        self.nodes.start()
+        for number in range(5):
+            self.nodes.vigie("submit", "-e", "mesa-xyz", "-o", f"B{number}")
+        self.nodes.catch_up()
+
+    def exams(self):
+        return sorted(exam["exam"] for exam in self.nodes.ask("exams")["exams"])
+
+    def row(self, site):
+        return next(row for row in self.nodes.status()["sites"] if row["site"] == site)
+
+    def public(self, key_file):
+        return self.nodes.ask("key", "show", key_file, config=None)["public"]
+
+    def submit(self, order):
+        """@return The exam's number."""
+        return self.nodes.ask("submit", "-e", "mesa-xyz", "-o", order)["exam"]
 
     def comes_back(self, site):
         """As runbook-rejoin.md has it, but for the order, which `recover` gave."""
@@ -79,7 +93,8 @@ class Backup(demo.Case):
         self.assertEqual([name for name in os.listdir(nodes.path("lyon")) if name.startswith("data")],
                          ["data.backup"])
         restored = nodes.ask(*restore, key, config=None)
-        self.assertEqual(restored["index"], made["index"])
+        self.assertEqual((restored["index"], restored["signer"], restored["signer_verified"]),
+                         (made["index"], self.public(nodes.path("lyon", "node.key")), True))
         self.refuse(73, *restore, key)
         nodes.spawn("lyon")  # a copy is no node
         demo.wait_until("its own word", lambda: "may be a copy or a backup" in nodes.log("lyon"))
@@ -88,6 +103,53 @@ class Backup(demo.Case):
         nodes.start("lyon")
         demo.wait_until(f"the exams {exams}", lambda: self.exams() == exams)
         nodes.vigie("submit", "-e", "mesa-xyz", "-o", "AFTER")
+        self.comes_back("bordeaux")
+
+    def rotate_lyons_key(self):
+        """As runbook-keys.md. @return The file of the old key."""
+        nodes = self.nodes
+        key, old, new = (nodes.path("lyon", name + ".key") for name in ("node", "old", "new"))
+        nodes.vigie("key", "new", new, config=None)
+        nodes.vigie("key", "rotate", new, "--of", "lyon")
+        nodes.catch_up()
+        nodes.stop("lyon")
+        os.rename(key, old)
+        shutil.copy(new, key)
+        was, now = self.public(old), self.public(new)
+        for path in Path(nodes.folder).rglob("*.toml"):
+            path.write_text(path.read_text("utf-8").replace(was, now), "utf-8")
+        nodes.start("lyon")
+        nodes.vigie("key", "revoke", old, "--now")
+        nodes.catch_up()
+        return old
+
+    def test_a_restore_works_across_a_key_rotation_and_repeats_no_exam_number(self):
+        nodes, data, key = self.nodes, self.data("lyon"), self.nodes.path("lyon", "node.key")
+        safe, before, after = nodes.path("safe.key"), nodes.path("before.backup"), nodes.path("after.backup")
+        nodes.vigie("key", "new", safe, config=None)
+        nodes.vigie("backup", data, before, "--to", safe, config=None)
+        old, new = self.rotate_lyons_key(), nodes.path("lyon", "new.key")
+        nodes.vigie("backup", data, after, "--to", safe, config=None)
+        issued = {*self.exams(), self.submit("LOST")}
+        for site in nodes.sites:
+            self.lose(site)
+        into_lyon = (data, "--key", safe, "--for", nodes.settings("lyon"))
+        recover = ("recover", data, "--lost", "bordeaux", "--lost", "marseille")
+        # Settings from before the rotation, and a backup from after it.
+        shutil.copy(old, key)
+        self.assertIn("unknown key", self.refuse(77, "restore", after, *into_lyon))
+        self.refuse(0, "restore", after, *into_lyon, "--signer", new)
+        self.assertIn("revoked", self.refuse(78, *recover))
+        shutil.copy(new, key)
+        self.refuse(0, *recover)
+        nodes.start("lyon")
+        self.assertNotIn(first := self.submit("FIRST"), issued)
+        self.lose("lyon")
+        # Settings from after the rotation, and a backup from before it.
+        self.refuse(0, "restore", before, *into_lyon, "--signer", old)
+        self.assertIn("does not know the key", self.refuse(0, *recover))
+        nodes.start("lyon")
+        self.assertNotIn(self.submit("SECOND"), {*issued, first})
         self.comes_back("bordeaux")
 
     def test_a_lone_survivor_goes_on_and_is_joined_by_the_others(self):
@@ -127,6 +189,43 @@ class Backup(demo.Case):
         nodes.vigie("submit", "-e", "mesa-xyz", "-o", "LAST")
         nodes.catch_up()
         self.assertEqual(len(self.exams()), len(exams) + 1)
+
+
+class ReleasedBackup(Case):
+    def order(self, number):
+        """Over MLLP, since the sample's client keys are not kept. @return The exam's number."""
+        message = (f"\x0bMSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||ORM^O01|M{number}|P|2.5.1\r"
+                   f"PID|||{number}^^^IPP^PI||ESSAI^Anne||19580315|F\rORC|NW|{number}^RIS\r"
+                   f"OBR|1|{number}^RIS||ACQK001^TDM CRANE^CCAM\r\x1c\r").encode()
+        address = ("127.0.0.1", self.nodes.port("lyon", "ch-gap-ris"))
+
+        def acknowledged():
+            try:
+                with socket.create_connection(address, 20) as link:
+                    link.sendall(message)
+                    return re.search(rb"exam=(LYS-\w+) ", link.recv(4096))
+            except OSError:
+                return None
+        return demo.wait_until(f"order {number} to be acknowledged", acknowledged)[1].decode()
+
+    def test_it_restores_with_a_warning_and_twice_without_repeating_an_exam_number(self):
+        nodes = self.nodes = self.federation("lyon")
+        key = shutil.copy(RELEASED / "backup.key", nodes.folder)
+        os.chmod(key, 0o600)
+        restore = ("restore", RELEASED / "lyon.vigie-backup", self.data("lyon"), "--key", key,
+                   "--for", nodes.settings("lyon"))
+        self.assertIn("not signed", self.refuse(77, *restore, "--require-signature"))
+        numbers = set()
+        for order in ("7001", "7002"):
+            self.assertIn("warning: the backup is not signed", self.refuse(0, *restore))
+            self.assertEqual(nodes.ask("journal", "replay", self.data("lyon"), config=None)["digest"],
+                             "0e8a88b542994b8b2c15c584f701dae3")
+            self.refuse(0, "recover", self.data("lyon"))
+            nodes.spawn("lyon")
+            numbers.add(self.order(order))
+            self.lose("lyon")
+        self.assertEqual(len(numbers), 2)
+        self.assertGreater(min(map(len, numbers)), len("LYS-0000"), "past the release's own numbers")
 
 
 if __name__ == "__main__":

@@ -26,6 +26,7 @@ constexpr char archive_kind = 'a';
 constexpr char snapshot_kind = 's';
 constexpr char log_kind = 'l';
 constexpr char kept_kind = 'k';
+constexpr char signature_kind = 'g';
 
 Result<void> put(const Bytes& out, char kind, std::string_view content) {
   std::string prefix(1, kind);
@@ -77,11 +78,9 @@ Result<void> put_log(const storage::Journal& journal, const BackupHead& head, co
   return chain ? Result<void>{} : Result<void>{chain.error()};
 }
 
-Error damaged(const char* what) { return {Errc::corrupt, std::string("in it: ") + what}; }
+Error damaged(const char* what) { return {Errc::corrupt, std::string("damaged: ") + what}; }
 
-}  // namespace
-
-Result<BackupHead> write_backup(const storage::Journal& journal, UtcTime now, const Bytes& out) {
+Result<BackupHead> put_journal(const storage::Journal& journal, UtcTime now, const Bytes& out) {
   BackupHead head{journal.recovered().identity, now, journal.last_index(), {}, journal.snapshot()};
   head.of.instance = {};
   head.of.boot = {};
@@ -103,6 +102,21 @@ Result<BackupHead> write_backup(const storage::Journal& journal, UtcTime now, co
   return head;
 }
 
+}  // namespace
+
+Result<BackupHead> write_backup(const storage::Journal& journal, UtcTime now, const Bytes& out,
+                                const std::optional<link::KeyPair>& node_key) {
+  BackupDigest digest;
+  auto head = put_journal(journal, now, [&](std::string_view bytes) {
+    digest.add(bytes);
+    return out(bytes);
+  });
+  if (!head || !node_key) return head;
+  if (auto done = put(out, signature_kind, digest.sign(*node_key)); !done) return done.error();
+  head->signer = node_key->public_key;
+  return head;
+}
+
 Result<void> BackupReader::take(std::string_view bytes) {
   waiting_ += bytes;
   std::size_t at = 0;
@@ -112,6 +126,7 @@ Result<void> BackupReader::take(std::string_view bytes) {
     const auto content = reader.take(reader.little<std::uint32_t>());
     if (!reader.ok()) break;
     if (auto taken = take_record(kind, content); !taken) return taken;
+    digest_.add(std::string_view{waiting_}.substr(at, prefix_bytes + content.size()));
     at += prefix_bytes + content.size();
   }
   waiting_.erase(0, at);
@@ -120,7 +135,8 @@ Result<void> BackupReader::take(std::string_view bytes) {
 
 Result<void> BackupReader::take_record(char kind, std::string_view content) {
   if (!head_)
-    return kind == head_kind ? take_head(content) : damaged("it does not say whose it is");
+    return kind == head_kind ? take_head(content) : damaged("the header record is missing");
+  if (head_->signer) return damaged("a record follows the signature");
   if (kind != archive_kind && kind != snapshot_kind) {
     if (auto done = end_snapshot(); !done) return done;
   }
@@ -129,7 +145,7 @@ Result<void> BackupReader::take_record(char kind, std::string_view content) {
       ByteReader reader{content};
       const LogIndex index{reader.little<std::uint64_t>()};
       const ExamId exam{reader.little<std::uint64_t>()};
-      if (!reader.ok() || !index) return damaged("a closed exam is none");
+      if (!reader.ok() || !index) return damaged("invalid archive record");
       if (journal_) archive_.archive.push_back({index, exam, std::string{reader.rest()}});
       return archive_.archive.size() < records_at_once ? Result<void>{} : write_archive();
     }
@@ -145,6 +161,9 @@ Result<void> BackupReader::take_record(char kind, std::string_view content) {
       batch.values = {{codec::kept_value, std::string{content}}};
       return journal_ && !content.empty() ? journal_->write(batch) : Result<void>{};
     }
+    case signature_kind:
+      head_->signer = digest_.signer_of(content);
+      return head_->signer ? Result<void>{} : damaged("the signature does not match the content");
     default:
       return Error{Errc::wrong_version, "made by a later release"};
   }
@@ -167,7 +186,7 @@ Result<void> BackupReader::take_head(std::string_view content) {
     if (!snapshot) return snapshot.error();
     head.snapshot = snapshot->meta;
   }
-  if (!reader.ok() || !reader.at_end()) return damaged("its head has another length");
+  if (!reader.ok() || !reader.at_end()) return damaged("the header record has the wrong length");
   auto opened = open_(head);
   if (!opened) return opened.error();
   journal_ = *opened;
@@ -196,7 +215,7 @@ Result<void> BackupReader::take_entries(std::string_view content) {
     if (!record) return record.error();
     chain_ = storage::chain_step(chain_, *record);
     if (record->index != next(last_) || record->chain != chain_) {
-      return damaged("an entry does not follow the one before");
+      return damaged("the log's hash chain is broken");
     }
     last_ = record->index;
     if (journal_) batch.entries.push_back(record->entry());
@@ -206,9 +225,10 @@ Result<void> BackupReader::take_entries(std::string_view content) {
 }
 
 Result<BackupHead> BackupReader::finish() {
-  if (!head_ || !waiting_.empty()) return damaged("its end is missing");
+  if (!head_ || !waiting_.empty()) return damaged("the last records are missing");
   if (auto done = end_snapshot(); !done) return done.error();
-  if (last_ != head_->last || chain_ != head_->chain) return damaged("the log ends elsewhere");
+  if (last_ != head_->last || chain_ != head_->chain)
+    return damaged("the log does not end where the header says");
   return *head_;
 }
 

@@ -10,6 +10,7 @@
 
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
+#include "nodes/vigie/journal/backup_signature.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::cli {
@@ -21,13 +22,18 @@ struct BackupHead {
   LogIndex last;
   Bits128 chain;  ///< at `last`
   std::optional<SnapshotMeta> snapshot;
+  /// The key whose signature is valid for the whole backup. Known only at its end, and not yet
+  /// compared with any trusted key (signer_check.hpp).
+  std::optional<PublicKey> signer = {};
 };
 
 using Bytes = std::function<Result<void>(std::string_view)>;
 
 /// Gives the records of `journal` to `out`, piece by piece.
+/// @param node_key Signs them, in a last record; nothing: the backup is unsigned.
 /// @errors as the journal's and as `out`.
-Result<BackupHead> write_backup(const storage::Journal& journal, UtcTime now, const Bytes& out);
+Result<BackupHead> write_backup(const storage::Journal& journal, UtcTime now, const Bytes& out,
+                                const std::optional<link::KeyPair>& node_key = std::nullopt);
 
 /// Takes such bytes, in pieces of any size, and puts what they say into a journal.
 class BackupReader {
@@ -49,6 +55,7 @@ class BackupReader {
   Result<void> write_archive();
   Result<void> end_snapshot();
 
+  BackupDigest digest_;  ///< of the records before the one being taken
   Open open_;
   std::string waiting_;
   std::optional<BackupHead> head_;

@@ -65,7 +65,7 @@ void StreamEncryptor::put(std::size_t size, unsigned char tag) {
 Result<void> open_sealed(std::istream& in, const link::KeyPair& keys,
                          const std::function<Result<void>(std::string_view)>& take) {
   VIGIE_ASSERT(::sodium_init() >= 0);
-  if (take_from(in, title.size()) != title) return Error{Errc::corrupt, "it is no backup"};
+  if (take_from(in, title.size()) != title) return Error{Errc::corrupt, "not a Vigie backup"};
   const std::string sealed = take_from(in, sealed_key_bytes), header = take_from(in, header_bytes);
   if (header.size() < header_bytes) return Error{Errc::corrupt, "cut short"};
   std::array<unsigned char, key_bytes> key{};
@@ -73,13 +73,14 @@ Result<void> open_sealed(std::istream& in, const link::KeyPair& keys,
       ::crypto_box_seal_open(key.data(), bytes_of(std::string_view{sealed}), sealed.size(),
                              keys.public_key.data(), keys.secret_key.data()) == 0;
   if (!is_ours) {
-    return Error{Errc::unauthorised, "made for another key than " + link::to_z85(keys.public_key)};
+    return Error{Errc::unauthorised,
+                 "made for another key; the given key is " + link::to_z85(keys.public_key)};
   }
   crypto_secretstream_xchacha20poly1305_state state{};
   const int begun = ::crypto_secretstream_xchacha20poly1305_init_pull(
       &state, bytes_of(std::string_view{header}), key.data());
   ::sodium_memzero(key.data(), key.size());
-  if (begun != 0) return Error{Errc::corrupt, "damaged at its beginning"};
+  if (begun != 0) return Error{Errc::corrupt, "damaged: invalid stream header"};
   std::string opened(piece_bytes, '\0');
   for (std::uint64_t pieces = 0; true; ++pieces) {
     const std::string piece = take_from(in, sealed_piece_bytes);
@@ -97,7 +98,7 @@ Result<void> open_sealed(std::istream& in, const link::KeyPair& keys,
     if (auto taken = take(std::string_view{opened}.substr(0, size)); !taken) return taken;
     if (tag != crypto_secretstream_xchacha20poly1305_TAG_FINAL) continue;
     if (in.peek() == std::istream::traits_type::eof()) return {};
-    return Error{Errc::corrupt, "something follows its end"};
+    return Error{Errc::corrupt, "damaged: extra bytes after the end"};
   }
 }
 

@@ -36,7 +36,7 @@ class StreamEncryptor {
   std::string waiting_;
 };
 
-/// Hands what a Sealer was given to `take`, in pieces, until that refuses.
+/// Hands what a StreamEncryptor was given to `take`, in pieces, until that refuses.
 /// @errors Errc::unauthorised: sealed to another key. Errc::corrupt: no such stream, changed, or
 /// cut short; what was handed over before may only be used if this succeeds. As `take`.
 Result<void> open_sealed(std::istream& in, const link::KeyPair& keys,

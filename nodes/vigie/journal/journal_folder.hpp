@@ -17,6 +17,9 @@ namespace vigie::cli {
 /// Of a log, at once.
 inline constexpr std::size_t bytes_per_read = 4 * 1024 * 1024;
 
+inline constexpr const char* data_dir_help =
+    "data directory, or the directory that contains `data`";
+
 /// @param dir The data folder, or the centre's folder that has one.
 /// @errors Errc::not_found.
 Result<std::filesystem::path> journal_folder(const std::string& dir);

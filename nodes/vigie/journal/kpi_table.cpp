@@ -74,7 +74,7 @@ Json bounds_json() {
 void print_title(const std::string& title) { std::cout << '\n' << title << '\n'; }
 
 void print_clocks(const kpi::Totals& totals) {
-  Rows rows = {{"FROM - TO", "CLASS", "EXAMS", "MEAN min", "P90 min"}};
+  Rows rows = {{"FROM - TO", "URGENCY", "EXAMS", "MEAN min", "P90 min"}};
   for (std::size_t s = 0; s < kpi::span_count; ++s) {
     for (std::size_t u = 0; u < urgency_count; ++u) {
       const kpi::Distribution& d = totals.spans[s][u];
@@ -87,13 +87,13 @@ void print_clocks(const kpi::Totals& totals) {
     rows.push_back({std::string(name_of(static_cast<kpi::Span>(s))), "all",
                     std::to_string(all.count), minutes(all.mean()), minutes(all.quantile(90))});
   }
-  print_title("How long it took");
+  print_title("Delays");
   print_table(rows);
   std::string late;
   for (std::size_t u = 0; u < urgency_count; ++u) {
     late += (u == 0 ? "" : ", ") + urgency_name(u) + ' ' + std::to_string(totals.late[u]);
   }
-  std::cout << "after the class's target: " << late << '\n';
+  std::cout << "over the target for their urgency: " << late << '\n';
 }
 
 void print_readers(const kpi::Totals& totals) {
@@ -105,12 +105,12 @@ void print_readers(const kpi::Totals& totals) {
     reasons += (i == 0 ? "" : ", ") + std::string(kpi::decline_reasons[i]) + ' ' +
                std::to_string(o.declined[i]);
   }
-  print_title("What readers were offered");
+  print_title("Offers to readers");
   print_table(
-      {{"MADE", "ACCEPTED", "DECLINED", "EXPIRED", "WITHDRAWN", "GIVEN AT ONCE"},
+      {{"MADE", "ACCEPTED", "DECLINED", "EXPIRED", "WITHDRAWN", "AUTOMATIC"},
        {std::to_string(o.made), std::to_string(o.accepted), std::to_string(declined),
         std::to_string(o.expired), std::to_string(o.withdrawn), std::to_string(o.automatic)}});
-  std::cout << "declined for: " << reasons << '\n';
+  std::cout << "reasons for declining: " << reasons << '\n';
   const double reads = static_cast<double>(totals.reads);
   const double interruptions = static_cast<double>(totals.interruptions);
   std::cout << "interruptions: " << totals.interruptions << " in " << totals.reads << " readings, "
@@ -123,13 +123,13 @@ void print_flows(const kpi::Figures& figures, const Directory& directory) {
     rows.push_back({site_name(directory, flow.origin), site_name(directory, flow.reading),
                     std::to_string(exams)});
   }
-  print_title("Where from, and where read");
+  print_title("Exams by entry centre and reading centre");
   print_table(rows);
   rows = {{"AGREEMENT", "EXAMS"}};
   for (const auto& [name, exams] : figures.agreements) {
     rows.push_back({agreement_name(name), std::to_string(exams)});
   }
-  print_title("Under which agreement");
+  print_title("Exams by agreement");
   print_table(rows);
 }
 
@@ -144,14 +144,14 @@ void print_presence(const kpi::Figures& figures, const Directory& directory,
                     hours(presence.logged), hours(presence.busy),
                     percent(presence.busy, presence.logged)});
   }
-  print_title("Occupation of the centres");
+  print_title("Staffing and load by centre");
   print_table(rows);
 }
 
 void print_establishments(const kpi::Figures& figures, const Directory& directory) {
   const auto slow = slow_establishments(figures);
-  Rows rows = {{"ESTABLISHMENT", "REQUESTS", "REPORTS", "LATE", "FOR US", "CLASS", "EXAMS",
-                "MEAN min", "P90 min", ""}};
+  Rows rows = {{"ESTABLISHMENT", "REQUESTS", "REPORTS", "LATE", "REPLACES ULTRASOUND", "URGENCY",
+                "EXAMS", "MEAN min", "P90 min", ""}};
   for (const auto& known : figures.establishments) {
     const EstablishmentId id = known.first;
     const auto& service = known.second;
@@ -174,11 +174,11 @@ void print_establishments(const kpi::Figures& figures, const Directory& director
         return s.establishment == id && static_cast<std::size_t>(s.urgency) == u;
       });
       row({urgency_name(u), std::to_string(d.count), minutes(d.mean()), minutes(d.quantile(90)),
-           is_slow ? "slower than the others for the same class" : ""});
+           is_slow ? "slower than other hospitals at this urgency" : ""});
     }
     if (first) row({"", "", "", "", ""});
   }
-  print_title("Each establishment: from request to report");
+  print_title("Time from request to report, by hospital");
   print_table(rows);
 }
 
@@ -232,8 +232,8 @@ Json kpi_json(const kpi::Figures& figures, const Directory& directory, const Kpi
 }
 
 void print_kpi(const kpi::Figures& figures, const Directory& directory, const KpiPeriod& period) {
-  std::cout << "figures of entries " << period.from.value << " to " << period.to.value << ", "
-            << hours(period.end - period.begin) << " h\n";
+  std::cout << "service metrics of entries " << period.from.value << " to " << period.to.value
+            << ", " << hours(period.end - period.begin) << " h\n";
   print_clocks(figures.totals);
   print_readers(figures.totals);
   print_flows(figures, directory);

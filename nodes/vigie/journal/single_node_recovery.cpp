@@ -6,6 +6,7 @@
 #include "actors/core/room/levels.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/node/site_change.hpp"
+#include "nodes/vigie/journal/exam_number_skip.hpp"
 
 namespace vigie::cli {
 
@@ -25,23 +26,27 @@ SingleNodeRecovery::SingleNodeRecovery(const storage::Recovered& found, room::Ro
 }
 
 Result<storage::WriteBatch> SingleNodeRecovery::go_on(Generation newest_known, std::uint32_t drawn,
+                                                      UtcTime now,
                                                       const std::optional<PublicKey>& key) {
   const std::string& name = found_.identity.site;
-  if (!self_) return Error{Errc::not_found, "its federation has no centre " + name};
+  if (!self_) return Error{Errc::not_found, "the journal's directory has no centre " + name};
   const std::uint32_t number = number_of(std::max(newest_known, found_.identity.generation)) + 1;
-  if (number > 0xff) return Error{Errc::limit_reached, "a federation has 255 generations"};
+  if (number > 0xff)
+    return Error{Errc::limit_reached, "a federation can be recovered at most 255 times"};
   storage::WriteBatch batch;
   batch.generation = Generation{number << 24 | (drawn & 0xffffffu)};
   batch.hard = HardState{term_, self_};
-  if (!room::levels::hears_survivors(room_.level())) {
-    if (auto said = say(SetLevel{room::levels::of_survivors}); !said) return said.error();
+  // The node would raise the level by itself as soon as it is the only member.
+  static_assert(room::levels::hears_survivors(room::levels::of_skipped_numbers));
+  if (room_.level() < room::levels::of_skipped_numbers) {
+    if (auto said = say(SetLevel{room::levels::of_skipped_numbers}); !said) return said.error();
+  }
+  if (auto skipped = skip_exam_numbers(now); !skipped) return skipped.error();
+  if (key) {
+    if (auto replaced = replace_own_key(*key); !replaced) return replaced.error();
   }
   Site self;
   self.name = name;
-  if (key) {  // while the others still count: the last voter cannot rejoin
-    self.node_key = *key;
-    if (auto said = order(SiteChange::rejoin, self); !said) return said.error();
-  }
   const Membership is = room_.directory().site(self_)->membership;
   if (is == Membership::learner) {
     if (auto said = order(SiteChange::promote, self); !said) return said.error();
@@ -60,6 +65,34 @@ Result<storage::WriteBatch> SingleNodeRecovery::go_on(Generation newest_known, s
   batch.values.emplace_back("recovered", std::to_string(found_.identity.boot.value));
   batch.values.emplace_back("superseded", "");
   return batch;
+}
+
+Result<void> SingleNodeRecovery::skip_exam_numbers(UtcTime now) {
+  std::uint64_t highest = 0;
+  for (const room::DoorCounter& counter : room_.state().scalars().doors) {
+    highest = std::max(highest, counter.last);
+  }
+  const std::uint64_t through = last_skipped_sequence(highest, room_.state().utc(), now);
+  if (through > skipped_sequence_max) {
+    return bad_value("no exam numbers are left for today's date; check this machine's clock");
+  }
+  return say(SkipExamNumbers{through});
+}
+
+/// A centre gets a new key by rejoining, which the last voter cannot do. If an earlier recovery
+/// left this one the last, a lost centre is a voter for the next few entries.
+Result<void> SingleNodeRecovery::replace_own_key(const PublicKey& key) {
+  Site self;
+  self.name = found_.identity.site;
+  self.node_key = key;
+  const std::vector<std::string> others = other_centres(room_.directory(), self.name);
+  const bool is_voter = room_.directory().site(self_)->membership != Membership::learner;
+  if (is_voter && wanted_voters(room_.directory()) == 1 && !others.empty()) {
+    Site other;
+    other.name = others.front();
+    if (auto said = order(SiteChange::promote, other); !said) return said;
+  }
+  return order(SiteChange::rejoin, self);
 }
 
 Result<void> SingleNodeRecovery::order(SiteChange what, Site site) {

@@ -1,6 +1,6 @@
-// How the last centre of a federation goes on alone: which entries its log gets, after which it is
-// the only member, in the federation's next generation, and the centres that are lost have no vote.
-// Deciding only: no file, no terminal.
+// Plans the log entries with which one centre continues alone. After them it is the only member of
+// the federation's next generation, the lost centres have no vote, and exam numbers continue past
+// any that the lost entries may have issued. No I/O.
 #pragma once
 
 #include <optional>
@@ -22,13 +22,18 @@ class SingleNodeRecovery {
   SingleNodeRecovery(const storage::Recovered& found, room::Room room, Term newest);
 
   /// @param drawn Tells this generation from another of the same number.
+  /// @param now This machine's clock (exam_number_skip.hpp).
   /// @param key The centre's new public key; nothing: it has its old one.
   /// @return What is to be written at once.
   /// @errors Errc::bad_value, Errc::not_found: in words; it cannot be done with this folder.
-  Result<storage::WriteBatch> go_on(Generation newest_known, std::uint32_t drawn,
+  Result<storage::WriteBatch> go_on(Generation newest_known, std::uint32_t drawn, UtcTime now,
                                     const std::optional<PublicKey>& key);
+  /// With the planned entries applied.
+  const Directory& directory() const { return room_.directory(); }
 
  private:
+  Result<void> skip_exam_numbers(UtcTime now);
+  Result<void> replace_own_key(const PublicKey& key);
   Result<void> order(SiteChange what, Site site);
   Result<void> say(Command command);
 

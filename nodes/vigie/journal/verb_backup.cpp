@@ -1,15 +1,15 @@
-// vigie backup DIR FILE --to PUBLIC: all that a centre knows, as it is at one moment, for one key
-// to read. Its node may go on.
+// vigie backup DIR FILE --to PUBLIC: a consistent copy of a node's journal, signed with the node's
+// key and encrypted to the backup key. The node may keep running.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <fstream>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "config/settings/values.hpp"
 #include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/journal/backup_records.hpp"
+#include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 
@@ -21,18 +21,22 @@ namespace fs = std::filesystem;
 constexpr std::string_view ending = ".vigie-backup";
 
 struct BackupFlags {
-  std::string dir, file, to;
+  std::string dir, file, to, sign_with;
   std::size_t keep = 0;  ///< 0: all
 };
 
-/// Of 40 signs, or of a file that has its line.
-Result<PublicKey> recipient(const std::string& typed) {
-  if (const auto key = settings::parse_public_key(typed)) return *key;
-  auto read = link::read_public_key_file(typed);
-  if (read || read.error().code != Errc::not_found) return read;
-  return Error{Errc::bad_value, "--to " + typed +
-                                    ": neither a public key, 40 signs in single quotes, nor a file "
-                                    "with one (vigie key new)"};
+/// The key of --sign-with, or else of the settings that name `data`. Without either the backup is
+/// unsigned, which is better than none.
+Result<std::optional<link::KeyPair>> signing_key(const BackupFlags& flags, const fs::path& data) {
+  std::string file = flags.sign_with;
+  if (file.empty()) {
+    const auto site = settings_of_data(data);
+    if (!site) return std::optional<link::KeyPair>();
+    file = site->key_file.string();
+  }
+  const auto keys = link::read_key_file(file);
+  if (!keys) return keys.error();
+  return std::optional(*keys);
 }
 
 /// "lyon-20261224T043000Z.vigie-backup": by name they are in the order of their time.
@@ -69,20 +73,22 @@ void leave_mark(const fs::path& data, UtcTime now) {
   if (!error) fs::rename(fresh, mark, error);
   if (!error) return;
   std::cerr << "vigie: " << mark << ": " << error.message()
-            << ". The backup is good; its node will not show it\n";
+            << ". The backup is valid, but the node's metrics will not show it\n";
 }
 
 Result<BackupHead> write_to(const fs::path& place, const PublicKey& to,
-                            const storage::Journal& journal, UtcTime now) {
+                            const storage::Journal& journal, UtcTime now,
+                            const std::optional<link::KeyPair>& node_key) {
   AtomicFile file;
   if (auto begun = file.begin(place); !begun) return begun.error();
   StreamEncryptor sealer(file.out(), to);
-  auto head = write_backup(journal, now, [&](std::string_view bytes) -> Result<void> {
-    if (is_stopped()) return Error{Errc::stopping, "stopped: no backup was made"};
+  const auto encrypt = [&](std::string_view bytes) -> Result<void> {
+    if (is_stopped()) return Error{Errc::stopping, "interrupted: no backup was made"};
     sealer.add(bytes);
     if (file.out()) return {};
     return Error{Errc::io_error, place.string() + ": cannot be written. Is the disk full?"};
-  });
+  };
+  auto head = write_backup(journal, now, encrypt, node_key);
   if (!head) return head;
   sealer.finish();
   if (auto kept = file.keep(); !kept) return kept.error();
@@ -91,33 +97,39 @@ Result<BackupHead> write_to(const fs::path& place, const PublicKey& to,
 
 int back_up(const Globals& globals, const BackupFlags& flags) {
   catch_signals();
-  const auto to = recipient(flags.to);
+  const auto to = public_key_argument("--to", flags.to);
   if (!to) return complain(to.error());
   const auto folder = journal_folder(flags.dir);
   if (!folder) return complain(folder.error());
+  const auto node_key = signing_key(flags, *folder);
+  if (!node_key) return complain(node_key.error());
   const auto journal = open_journal_folder(flags.dir);
   if (!journal) return complain(journal.error());
   if (const auto left = (*journal)->value("superseded"); left && !left->value_or("").empty()) {
     return complain({Errc::quarantined,
                      "no backup was made: the federation was recovered without "
-                     "this centre, and its folder is of before"});
+                     "this centre, so its data is out of date"});
   }
   const UtcTime now = utc_now();
   const std::string site = (*journal)->recovered().identity.site;
   std::error_code error;
   const bool is_folder = fs::is_directory(flags.file, error);
   if (flags.keep > 0 && !is_folder) {
-    return complain({Errc::bad_value, "--keep: " + flags.file + " is no folder"});
+    return complain({Errc::bad_value, "--keep: " + flags.file + " is not a directory"});
   }
   if (const auto fine = verify_journal(**journal); !fine) {
     return damaged(globals, {fine.error().code, "no backup was made: " + fine.error().what});
   }
   fs::path place = flags.file;
   if (is_folder) place /= file_name_of(site, now);
-  const auto head = write_to(place, *to, **journal, now);
+  const auto head = write_to(place, *to, **journal, now, *node_key);
   if (!head) return complain(head.error());
   leave_mark(*folder, now);
   if (flags.keep > 0) remove_old(flags.file, site, flags.keep);
+  if (!head->signer) {
+    std::cerr << "vigie: warning: the backup is not signed, because no valid site.toml names "
+              << folder->string() << " as its data_dir. Pass --sign-with and the node's key file\n";
+  }
   const std::uintmax_t bytes = fs::file_size(place);
   tell(globals,
        {{"file", place.string()},
@@ -125,9 +137,11 @@ int back_up(const Globals& globals, const BackupFlags& flags) {
         {"site", site},
         {"index", head->last.value},
         {"at", now.value},
-        {"bytes", bytes}},
+        {"bytes", bytes},
+        {"signer", head->signer ? link::to_z85(*head->signer) : ""}},
        place.string() + ": " + site + " up to index " + std::to_string(head->last.value) + ", " +
-           moment_text(now) + ", " + std::to_string(bytes) + " bytes, for " + link::to_z85(*to));
+           moment_text(now) + ", " + std::to_string(bytes) + " bytes, " +
+           (head->signer ? "signed" : "NOT SIGNED") + ", encrypted to " + link::to_z85(*to));
   return Exit::ok;
 }
 
@@ -135,21 +149,23 @@ int back_up(const Globals& globals, const BackupFlags& flags) {
 
 void add_backup(CLI::App& app, Globals& globals, int& code) {
   auto flags = std::make_shared<BackupFlags>();
-  auto* verb = app.add_subcommand("backup",
-                                  "write all that a centre knows to a file that one key opens\nThe "
-                                  "node may run. What is in its "
-                                  "folder is verified first. ops/docs/runbook-backup.md");
-  verb->add_option("DIR", flags->dir, "data folder, or the centre's folder")->required();
+  auto* verb = app.add_subcommand(
+      "backup",
+      "write a signed, encrypted backup of a node's data\nThe node may be running. Its data is "
+      "verified first. See ops/docs/runbook-backup.md.");
+  verb->add_option("DIR", flags->dir, data_dir_help)->required();
   verb->add_option(
           "FILE", flags->file,
-          "file to make, never overwritten (exit 73); or a folder, for one named by centre "
-          "and time")
+          "file to create (exit 73 if it exists), or a directory in which to create a file "
+          "named after the centre and the time")
       ->required();
-  verb->add_option(
-          "--to", flags->to,
-          "public key of who may restore it: 40 signs, or a file with them (vigie key new)")
+  verb->add_option("--to", flags->to,
+                   "public key to encrypt to: 40 characters, or a file that contains them")
       ->required();
-  verb->add_option("--keep", flags->keep, "leave so many in the folder, the newest")
+  verb->add_option("--sign-with", flags->sign_with,
+                   "the node's key file (default: key_file of the site.toml beside the data "
+                   "directory, or of /etc/vigie/site.toml)");
+  verb->add_option("--keep", flags->keep, "keep only this many of the centre's backups in FILE")
       ->check(CLI::Range(1, 10000));
   verb->callback([&globals, &code, flags] { code = back_up(globals, *flags); });
 }

@@ -18,7 +18,7 @@ namespace fs = std::filesystem;
 Result<fs::path> journal_folder(const std::string& dir) {
   fs::path folder = fs::path(dir + "/").lexically_normal().parent_path();
   if (fs::is_directory(folder / "data")) folder /= "data";
-  if (!fs::is_directory(folder)) return Error{Errc::not_found, dir + ": no such folder"};
+  if (!fs::is_directory(folder)) return Error{Errc::not_found, dir + ": no such directory"};
   return folder;
 }
 
@@ -155,17 +155,17 @@ int dump(const std::string& dir, bool raw, std::uint64_t from) {
 }  // namespace
 
 void add_journal(CLI::App& app, Globals& globals, int& code) {
-  auto* verb = app.add_subcommand("journal",
-                                  "read a node's data folder, also while it runs; changes nothing");
+  auto* verb = app.add_subcommand(
+      "journal", "inspect a node's data directory (read-only; the node may be running)");
   verb->require_subcommand(1)->fallthrough();
   auto dir = std::make_shared<std::string>();
   add_verify(*verb, globals, code);
-  auto* print = verb->add_subcommand("dump", "print the log, one JSON object a line");
+  auto* print = verb->add_subcommand("dump", "print the log, one JSON object per line");
   auto raw = std::make_shared<bool>(false);
   auto from = std::make_shared<std::uint64_t>(0);
-  print->fallthrough()->add_option("DIR", *dir, "data folder, or the centre's folder")->required();
-  print->add_flag("--raw", *raw, "the records as they lie in the log (format-journal.md)");
-  print->add_option("--from", *from, "first index");
+  print->fallthrough()->add_option("DIR", *dir, data_dir_help)->required();
+  print->add_flag("--raw", *raw, "print the binary log records (ops/docs/format-journal.md)");
+  print->add_option("--from", *from, "first index to print");
   print->callback([&, dir, raw, from] { code = dump(*dir, *raw, *from); });
   add_replay(*verb, globals, code);
   add_kept(*verb, globals, code);

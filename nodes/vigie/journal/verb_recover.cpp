@@ -1,5 +1,5 @@
-// vigie recover DIR: the majority is lost for good, and this centre goes on alone. Says first what
-// may be missing, and has the lost centres named by whoever decides it.
+// vigie recover DIR: makes this centre the only voter after the majority is lost for good. It first
+// checks the node's key, prints what may be missing, and has the operator name the lost centres.
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -11,11 +11,12 @@
 #include <random>
 #include <sstream>
 
-#include "config/settings/values.hpp"
 #include "messages/codec/stored_reports_codec.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/journal/exam_number_skip.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
+#include "nodes/vigie/journal/recovery_keys.hpp"
 #include "nodes/vigie/journal/single_node_recovery.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 
@@ -23,7 +24,7 @@ namespace vigie::cli {
 namespace {
 
 struct RecoverFlags {
-  std::string dir, key;
+  std::string dir, key, settings;
   std::vector<std::string> lost;
 };
 
@@ -33,42 +34,48 @@ std::string joined(const std::vector<std::string>& names) {
   return text.empty() ? "none" : text;
 }
 
-/// What is known here, and what nothing proves. To standard error: it is for who decides.
+/// On standard error, like the question that follows it.
 void tell_what_may_be_lost(const storage::Journal& journal, const room::Room& room) {
   const storage::Recovered& found = journal.recovered();
   const std::string& site = found.identity.site;
   std::map<std::string, std::string> open;
   std::size_t count = 0;
   for (const auto& [id, slot] : room.state().exams().slots()) {
-    open[std::string(name_of(slot.record.state))] += " " + exam_number(room.directory(), id);
+    const ExamState state = slot.record.state;
+    if (state == ExamState::delivered || state == ExamState::closed || is_ended_unread(state)) {
+      continue;
+    }
+    open[std::string(name_of(state))] += " " + exam_number(room.directory(), id);
     ++count;
   }
   const auto kept = journal.value(codec::kept_value);
   const std::size_t reports =
       kept && *kept ? codec::decode_kept(**kept).reports.size() : std::size_t{0};
   std::ostream& out = std::cerr;
-  out << site << " of " << found.identity.federation << " has all up to index "
+  out << site << " of " << found.identity.federation << " has the log up to index "
       << found.last_index.value << ", " << moment_text(room.state().utc())
-      << ".\nNothing proves that the others had not taken more after it: requests and reports of "
-         "after that moment may be lost.\nOpen here: "
+      << ".\nOrders and reports acknowledged after that time may be lost.\nNot yet delivered: "
       << count << " exams\n";
   for (const auto& [state, numbers] : open) out << "  " << state << ":" << numbers << '\n';
-  out << "Signed and on this disk only: " << reports
-      << " reports, which the node hands in once it runs (vigie journal kept)\n"
-      << "Lost for good, if this centre goes on alone: "
-      << joined(other_centres(room.directory(), site))
-      << ". Their folders will be refused for ever.\n";
+  out << "Signed reports stored only on this disk: " << reports
+      << " (the node forwards them when it starts)\n"
+      << "Centres to give up: " << joined(other_centres(room.directory(), site))
+      << ". Their data directories will be refused permanently.\n";
+  if (is_clock_behind(room.state().utc(), utc_now())) {
+    out << "WARNING: this machine's clock (" << moment_text(utc_now())
+        << ") is earlier than the log. Set it first, or exam numbers may be issued twice.\n";
+  }
 }
 
-/// A centre a word, from flags or from whoever sits there.
+/// The operator must name exactly the `lost` centres, with --lost or at the terminal.
 Result<void> confirm(const RecoverFlags& flags, std::vector<std::string> lost) {
   std::vector<std::string> named = flags.lost;
   if (named.empty() && !lost.empty()) {
     if (!::isatty(STDIN_FILENO)) {
-      return bad_value("nothing was changed. Name each centre that is lost: --lost NAME");
+      return bad_value("nothing was changed. Pass --lost NAME for each lost centre");
     }
-    std::cerr << "Is one of them only cut off, or switched off? Then stop here (Ctrl-C).\n"
-                 "Type the names of the lost centres: "
+    std::cerr << "If one of them is only unreachable or switched off, stop now (Ctrl-C).\n"
+                 "To continue, type all their names on one line: "
               << std::flush;
     std::string line;
     std::getline(std::cin, line);
@@ -79,17 +86,67 @@ Result<void> confirm(const RecoverFlags& flags, std::vector<std::string> lost) {
   std::ranges::sort(named);
   std::ranges::sort(lost);
   if (named == lost) return {};
-  return bad_value("nothing was changed: lost are " + joined(lost) + ", named were " +
-                   joined(named));
+  return bad_value("nothing was changed: the centres to give up are " + joined(lost) +
+                   ", but you named " + joined(named));
 }
 
-/// Says how things stand, and has it confirmed. Changes nothing.
-Result<void> decide(const storage::Journal& journal, const RecoverFlags& flags) {
+/// The keys in this machine's files and on the command line.
+Result<LocalKeys> local_keys(const RecoverFlags& flags, const std::filesystem::path& data,
+                             const std::string& site_name) {
+  LocalKeys local;
+  if (!flags.key.empty()) {
+    const auto key = public_key_argument("--node-key", flags.key);
+    if (!key) return key.error();
+    local.wanted = *key;
+  }
+  std::optional<settings::SiteSettings> site;
+  if (flags.settings.empty()) {
+    site = settings_of_data(data);
+  } else {
+    auto named = settings::load_site(flags.settings);
+    if (!named) return named.error();
+    site = std::move(*named);
+  }
+  if (!site) return local;
+  if (site->site != site_name) {
+    return Error{Errc::foreign_folder, "nothing was changed: " + data.string() + " belongs to " +
+                                           site_name + ", but the settings are for " + site->site +
+                                           ". Restore it again with --for"};
+  }
+  auto listed = keys_in(*site);
+  if (!listed) return listed.error();
+  local.listed = std::move(*listed);
+  local.key_file = site->key_file.string();
+  return local;
+}
+
+/// Checks the keys, prints what is at stake and has it confirmed. Changes nothing.
+Result<RecoveryKeys> decide(const storage::Journal& journal, const RecoverFlags& flags,
+                            const std::filesystem::path& data) {
+  const std::string& site = journal.recovered().identity.site;
+  const auto local = local_keys(flags, data, site);
+  if (!local) return local.error();
   const auto replayed = replay_silently(journal);
   if (!replayed) return replayed.error();
+  const Directory& directory = replayed->room.directory();
+  auto keys = check_recovery_keys(directory, site, *local);
+  if (!keys) return keys;
   tell_what_may_be_lost(journal, replayed->room);
-  return confirm(flags,
-                 other_centres(replayed->room.directory(), journal.recovered().identity.site));
+  for (const std::string& warning : keys->warnings) std::cerr << "Warning: " << warning << '\n';
+  if (auto sure = confirm(flags, other_centres(directory, site)); !sure) return sure.error();
+  return keys;
+}
+
+/// One line for each key with which a centre is accepted from now on.
+std::string accepted_keys(const Directory& directory) {
+  std::string text;
+  for (const Site& site : directory.sites) {
+    if (site.membership == Membership::removed) continue;
+    for (const PublicKey& key : directory.node_keys(site.id)) {
+      text += "\n  " + site.name + " = \"" + link::to_z85(key) + '"';
+    }
+  }
+  return text;
 }
 
 Result<Generation> newest_known(const storage::Journal& journal) {
@@ -102,22 +159,17 @@ Result<Generation> newest_known(const storage::Journal& journal) {
 }
 
 int recover(const Globals& globals, const RecoverFlags& flags) {
-  std::optional<PublicKey> key;
-  if (!flags.key.empty()) {
-    const auto read = settings::parse_public_key(flags.key);
-    if (!read) return complain(bad_value("--node-key: a public key is 40 signs"));
-    key = *read;
-  }
   const auto folder = journal_folder(flags.dir);
   if (!folder) return complain(folder.error());
   const auto seen = open_journal_folder(flags.dir);
   if (!seen) return complain(seen.error());
-  if (const auto sure = decide(**seen, flags); !sure) return complain(sure.error());
+  const auto keys = decide(**seen, flags, *folder);
+  if (!keys) return complain(keys.error());
   // From here on no node can begin with it. Opened before, it would count as used.
   const auto journal = storage::open_rocks(folder->string(), storage::OpenMode::write,
                                            (*seen)->recovered().identity);
   if (!journal && journal.error().code == Errc::locked) {
-    return complain({Errc::locked, folder->string() + ": its node runs. Stop it first"});
+    return complain({Errc::locked, folder->string() + ": in use by a running node. Stop it first"});
   }
   if (!journal) return complain(journal.error());
   auto replayed = replay_silently(**journal);
@@ -128,7 +180,7 @@ int recover(const Globals& globals, const RecoverFlags& flags) {
   const std::vector<std::string> lost =
       other_centres(replayed->room.directory(), found.identity.site);
   SingleNodeRecovery survivor(found, std::move(replayed->room), last_term(**journal));
-  auto batch = survivor.go_on(*known, std::random_device{}(), key);
+  auto batch = survivor.go_on(*known, std::random_device{}(), utc_now(), keys->new_key);
   if (!batch) return complain(batch.error());
   if (const auto written = (*journal)->write(*batch); !written) return complain(written.error());
   const std::string generation = to_text(*batch->generation);
@@ -138,10 +190,12 @@ int recover(const Globals& globals, const RecoverFlags& flags) {
         {"generation", generation},
         {"index", (*journal)->last_index().value},
         {"lost", lost}},
-       found.identity.site + " is the only centre of " + found.identity.federation +
-           " now, generation " + generation +
-           ". Start its node.\nEach lost centre comes back with an empty folder, one after the "
-           "other: start it, then `vigie site promote NAME`.");
+       found.identity.site + " is now the only voter of " + found.identity.federation +
+           ", generation " + generation +
+           ". Start its node.\nThen, for one lost centre at a time: start it with an empty data "
+           "directory, and run `vigie site promote NAME`.\nKey files, site.toml and client files "
+           "must match these keys:" +
+           accepted_keys(survivor.directory()));
   return Exit::ok;
 }
 
@@ -151,15 +205,19 @@ void add_recover(CLI::App& app, Globals& globals, int& code) {
   auto flags = std::make_shared<RecoverFlags>();
   auto* verb = app.add_subcommand(
       "recover",
-      "go on with one centre when the majority is lost for good\nOn its machine, its node stopped. "
-      "Says what may be lost, and has the lost centres named before anything changes: what they "
-      "still hold is refused afterwards. ops/docs/runbook-backup.md");
-  verb->add_option("DIR", flags->dir, "data folder of the survivor, or what `vigie restore` made")
+      "continue with one centre after the majority is lost for good\nRun it on that centre's "
+      "machine, with the node stopped. It prints what may be lost, and changes nothing until you "
+      "name the lost centres. Their data is refused from then on. New exam numbers continue past "
+      "any that the lost centres may have issued. See ops/docs/runbook-backup.md.");
+  verb->add_option("DIR", flags->dir, "the survivor's data directory, or one from `vigie restore`")
       ->required();
-  verb->add_option("--lost", flags->lost, "a centre that is lost; once for each, instead of typing")
+  verb->add_option("--lost", flags->lost, "name of a lost centre, instead of the prompt; repeat it")
       ->allow_extra_args(false);
+  verb->add_option("--for", flags->settings,
+                   "the centre's site.toml, whose keys are checked (default: the one beside the "
+                   "data directory, or /etc/vigie/site.toml)");
   verb->add_option("--node-key", flags->key,
-                   "the centre's new public key, if its old one is lost as well");
+                   "the centre's new public key (default: the one in key_file of its site.toml)");
   verb->callback([&globals, &code, flags] { code = recover(globals, *flags); });
 }
 

@@ -66,7 +66,8 @@ class Replay {
     const std::size_t before = std::exchange(unchecked_, 0) - 1;
     const auto broken = room::violations(room_);
     if (broken.empty()) return {};
-    const std::string since = " (or since one of the " + std::to_string(before) + " before: --to)";
+    const std::string since = " (or one of the " + std::to_string(before) +
+                              " entries before it; narrow it down with --to)";
     return at_entry(entry.index, broken.front() + (before > 0 ? since : ""));
   }
   bool agrees() const { return differing_ == 0; }
@@ -149,8 +150,8 @@ class Replay {
           {"ours", to_hex(ours->second)},
           {"theirs", to_hex(said.digest)}},
          "index " + std::to_string(index.value) + ": the digest of index " +
-             std::to_string(said.index.value) + " is " + to_hex(said.digest) + " there, and " +
-             to_hex(ours->second) + " here");
+             std::to_string(said.index.value) + " is " + to_hex(said.digest) + " in the log, but " +
+             to_hex(ours->second) + " in this replay");
   }
 
   void show(const Event& event) const {
@@ -202,16 +203,15 @@ int replay(const Globals& globals, const Wish& wish) {
   const LogIndex last = wish.to == 0 ? (*journal)->last_index()
                                      : std::min((*journal)->last_index(), LogIndex{wish.to});
   if (wish.to != 0 && wish.to < room->applied().value) {
-    return damaged(globals,
-                   {Errc::not_found, "the snapshot is at " + std::to_string(room->applied().value) +
-                                         " already; what came before is not there"});
+    return damaged(globals, {Errc::not_found, "--to: the log starts after the snapshot at index " +
+                                                  std::to_string(room->applied().value)});
   }
   Replay replay(globals, wish, std::move(*room));
   if (const auto applied = apply_all(replay, **journal, index, last); !applied) {
     return damaged(globals, applied.error());
   }
   if (!wish.exam.empty() && !replay.named_exam()) {
-    return complain({Errc::bad_value, "--exam " + wish.exam + ": no exam's number"}), Exit::usage;
+    return complain({Errc::bad_value, "--exam " + wish.exam + ": not an exam number"}), Exit::usage;
   }
   replay.sum_up((*journal)->recovered().identity.site);
   return replay.agrees() ? static_cast<int>(Exit::ok) : differs;
@@ -236,20 +236,17 @@ Result<Replayed> replay_silently(const storage::Journal& journal) {
 void add_replay(CLI::App& journal_verb, Globals& globals, int& code) {
   auto* verb = journal_verb.add_subcommand(
       "replay",
-      "build the room again from snapshot and log, and compare digests\nChecks the room's "
-      "invariants on the way and after the last entry. Exit 1: a digest differs, and where; "
-      "65: damaged.");
+      "rebuild the state from snapshot and log, and compare digests\nAlso checks the state's "
+      "invariants. Exit code 1: a digest differs, and its index is printed. 65: the data is "
+      "damaged.");
   auto wish = std::make_shared<Wish>();
-  verb->fallthrough()
-      ->add_option("DIR", wish->dir, "data folder, or the centre's folder")
-      ->required();
+  verb->fallthrough()->add_option("DIR", wish->dir, data_dir_help)->required();
   verb->add_option("--to", wish->to, "last index to apply");
-  verb->add_option("--exam", wish->exam,
-                   "tells what happened to it: its number, or the id that events carry");
+  verb->add_option("--exam", wish->exam, "print the events of this exam, given by number or id");
   verb->add_flag("--kpi", wish->with_figures,
-                 "the figures of the guard, counted from these entries: clocks by class, offers, "
-                 "interruptions, where from and where read, by agreement, centre and establishment "
-                 "(ops/docs/measures.md); what the snapshot holds already is not counted");
+                 "print the service metrics (ops/docs/measures.md) of the entries after the "
+                 "snapshot: delays, offers, interruptions, and counts by agreement, centre and "
+                 "hospital");
   verb->callback([&, wish] { code = replay(globals, *wish); });
 }
 

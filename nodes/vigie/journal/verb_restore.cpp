@@ -1,7 +1,8 @@
-// vigie restore FILE DIR --key SECRET: a backup becomes a data folder again. No node serves with
-// it, since no guard file knows it (design D16), until `vigie recover` makes a federation of it.
+// vigie restore FILE DIR --key SECRET: turns a backup into a data directory. It has no rollback
+// marker (design D16), so no node serves from it until `vigie recover` has run.
 #include <CLI/CLI.hpp>
 #include <fstream>
+#include <iostream>
 #include <nlohmann/json.hpp>
 #include <random>
 
@@ -10,6 +11,7 @@
 #include "nodes/vigie/journal/backup_records.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
+#include "nodes/vigie/journal/signer_check.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 
 namespace vigie::cli {
@@ -19,6 +21,8 @@ namespace fs = std::filesystem;
 
 struct RestoreFlags {
   std::string file, dir, key, settings;
+  std::vector<std::string> signers;
+  bool requires_signature = false;
 };
 
 /// A folder beside `place`, gone with this unless it is moved there.
@@ -52,32 +56,86 @@ InstanceId draw_instance() {
   return {draw(), draw() | 1};
 }
 
-Result<BackupHead> read_backup(const std::string& file, const link::KeyPair& keys,
-                               BackupReader::Open open) {
-  std::ifstream in(file, std::ios::binary);
-  if (!in) return Error{Errc::not_found, file + ": cannot be opened"};
-  BackupReader reader(std::move(open));
-  const auto opened = open_sealed(in, keys, [&](std::string_view bytes) -> Result<void> {
-    if (is_stopped()) return Error{Errc::stopping, "stopped: nothing was restored"};
-    return reader.take(bytes);
-  });
-  auto head = opened ? reader.finish() : Result<BackupHead>{opened.error()};
-  if (!head) return Error{head.error().code, file + ": " + head.error().what};
-  return head;
+/// The keys of --signer, or else those that the files of --for and -C list.
+Result<SignerPolicy> signer_policy(const Globals& globals, const RestoreFlags& flags,
+                                   const std::optional<settings::SiteSettings>& site) {
+  SignerPolicy policy{{}, "--signer", flags.requires_signature || !flags.signers.empty()};
+  for (const std::string& typed : flags.signers) {
+    const auto key = public_key_argument("--signer", typed);
+    if (!key) return key.error();
+    policy.trusted.push_back({"", *key});
+  }
+  if (!policy.trusted.empty()) return policy;
+  policy.source = flags.settings;
+  if (site) {
+    auto keys = keys_in(*site);
+    if (!keys) return keys.error();
+    policy.trusted = std::move(*keys);
+  }
+  if (globals.config.empty()) return policy;
+  const auto client = settings::load_client(globals.config);
+  if (!client) return client.error();
+  for (const settings::Centre& centre : client->centres) {
+    policy.trusted.push_back({centre.site, centre.key});
+  }
+  policy.source += (site ? " or " : "") + globals.config;
+  return policy;
 }
 
-/// Whose folder it is to be: with settings theirs, since all centres have the same room.
-Result<storage::Identity> identity_for(const BackupHead& head, const RestoreFlags& flags) {
+/// What a restore needs besides the backup itself.
+struct RestorePlan {
+  std::string file;
+  link::KeyPair keys;
+  std::optional<settings::SiteSettings> site;  ///< of --for
+  SignerPolicy policy;
+};
+
+Result<RestorePlan> plan_restore(const Globals& globals, const RestoreFlags& flags) {
+  const auto keys = link::read_key_file(flags.key);
+  if (!keys) return keys.error();
+  RestorePlan plan{flags.file, *keys, {}, {}};
+  if (!flags.settings.empty()) {
+    auto site = settings::load_site(flags.settings);
+    if (!site) return site.error();
+    plan.site = std::move(*site);
+  }
+  auto policy = signer_policy(globals, flags, plan.site);
+  if (!policy) return policy.error();
+  plan.policy = std::move(*policy);
+  return plan;
+}
+
+struct CheckedBackup {
+  BackupHead head;
+  SignerVerdict verdict;
+};
+
+Result<CheckedBackup> read_backup(const RestorePlan& plan, BackupReader::Open open) {
+  std::ifstream in(plan.file, std::ios::binary);
+  if (!in) return Error{Errc::not_found, plan.file + ": cannot be opened"};
+  BackupReader reader(std::move(open));
+  const auto opened = open_sealed(in, plan.keys, [&](std::string_view bytes) -> Result<void> {
+    if (is_stopped()) return Error{Errc::stopping, "interrupted: nothing was restored"};
+    return reader.take(bytes);
+  });
+  const auto head = opened ? reader.finish() : Result<BackupHead>{opened.error()};
+  const auto verdict =
+      head ? check_signer(head->signer, plan.policy) : Result<SignerVerdict>{head.error()};
+  if (!verdict) return Error{verdict.error().code, plan.file + ": " + verdict.error().what};
+  return CheckedBackup{*head, *verdict};
+}
+
+/// The identity of the new directory. Any centre can take it, since all have the same state.
+Result<storage::Identity> identity_for(const BackupHead& head, const RestorePlan& plan) {
   storage::Identity identity = head.of;
   identity.instance = draw_instance();
-  if (flags.settings.empty()) return identity;
-  const auto settings = settings::load_site(flags.settings);
-  if (!settings) return settings.error();
-  if (settings->federation != identity.federation) {
-    return Error{Errc::foreign_folder, "it is of federation " + identity.federation + ", " +
-                                           flags.settings + " of " + settings->federation};
+  if (!plan.site) return identity;
+  if (plan.site->federation != identity.federation) {
+    return Error{Errc::foreign_folder, "it is a backup of federation " + identity.federation +
+                                           ", but --for names a centre of " +
+                                           plan.site->federation};
   }
-  identity.site = settings->site;
+  identity.site = plan.site->site;
   return identity;
 }
 
@@ -86,56 +144,59 @@ Result<void> check_free(const fs::path& place) {
   if (!fs::exists(place, error) || (fs::is_directory(place, error) && fs::is_empty(place, error))) {
     return {};
   }
-  return Error{Errc::locked, place.string() + ": is there already. Nothing was written"};
+  return Error{Errc::locked, place.string() + ": already exists. Nothing was written"};
 }
 
-Result<BackupHead> restore_to(const fs::path& place, const link::KeyPair& keys,
-                              const RestoreFlags& flags) {
+Result<CheckedBackup> restore_to(const fs::path& place, const RestorePlan& plan) {
   if (auto is_free = check_free(place); !is_free) return is_free.error();
-  // All of it is read before anything is written.
-  auto seen = read_backup(flags.file, keys, [&](const BackupHead& head) {
-    const auto identity = identity_for(head, flags);
+  // The first pass writes nothing. The second checks again, in case the file was replaced.
+  auto seen = read_backup(plan, [&](const BackupHead& head) {
+    const auto identity = identity_for(head, plan);
     return identity ? Result<storage::Journal*>{nullptr} : identity.error();
   });
   if (!seen) return seen;
   FreshFolder fresh(place);
-  if (fresh.name().empty()) return Error{Errc::io_error, place.string() + ": cannot be made"};
+  if (fresh.name().empty()) return Error{Errc::io_error, place.string() + ": cannot be created"};
   std::unique_ptr<storage::Journal> journal;
-  auto head = read_backup(flags.file, keys, [&](const BackupHead& of) -> Result<storage::Journal*> {
-    const auto identity = identity_for(of, flags);
+  auto backup = read_backup(plan, [&](const BackupHead& head) -> Result<storage::Journal*> {
+    const auto identity = identity_for(head, plan);
     if (!identity) return identity.error();
     auto made = storage::open_rocks(fresh.name(), storage::OpenMode::write, *identity);
     if (!made) return made.error();
     journal = std::move(*made);
     return journal.get();
   });
-  if (!head) return head;
+  if (!backup) return backup;
   if (auto fine = verify_journal(*journal); !fine) return fine.error();
   journal.reset();
   if (auto moved = fresh.move_to(place); !moved) return moved.error();
-  return head;
+  return backup;
 }
 
 int restore(const Globals& globals, const RestoreFlags& flags) {
   catch_signals();
-  const auto keys = link::read_key_file(flags.key);
-  if (!keys) return complain(keys.error());
+  const auto plan = plan_restore(globals, flags);
+  if (!plan) return complain(plan.error());
   const fs::path place = fs::path(flags.dir + "/").lexically_normal().parent_path();
-  const auto head = restore_to(place, *keys, flags);
-  if (!head) return complain(head.error());
+  const auto backup = restore_to(place, *plan);
+  if (!backup) return complain(backup.error());
+  const BackupHead& head = backup->head;
+  const SignerVerdict& verdict = backup->verdict;
+  if (!verdict.is_verified) std::cerr << "vigie: warning: " << verdict.text << '\n';
   tell(globals,
        {{"dir", place.string()},
-        {"federation", head->of.federation},
-        {"site", head->of.site},
-        {"index", head->last.value},
-        {"at", head->made.value}},
-       place.string() + ": what " + head->of.site + " knew on " + moment_text(head->made) +
-           ", up to index " + std::to_string(head->last.value) +
-           ", read again and sound.\nNo node serves with it yet. Have all centres lost their data? "
-           "`vigie recover " +
+        {"federation", head.of.federation},
+        {"site", head.of.site},
+        {"index", head.last.value},
+        {"at", head.made.value},
+        {"signer", head.signer ? link::to_z85(*head.signer) : ""},
+        {"signer_verified", verdict.is_verified}},
+       place.string() + ": restored and verified; backup of " + head.of.site + " from " +
+           moment_text(head.made) + ", up to index " + std::to_string(head.last.value) + ".\n" +
+           (verdict.is_verified ? verdict.text + '\n' : "") +
+           "No node can use it yet. If every centre has lost its data, run `vigie recover " +
            place.string() +
-           "` goes on from here.\nIs a majority of them up? They have all of this and more: "
-           "runbook-rejoin.md, with an empty folder.");
+           "`.\nIf a majority is still running, do not: see ops/docs/runbook-rejoin.md.");
   return Exit::ok;
 }
 
@@ -145,15 +206,25 @@ void add_restore(CLI::App& app, Globals& globals, int& code) {
   auto flags = std::make_shared<RestoreFlags>();
   auto* verb = app.add_subcommand(
       "restore",
-      "make a data folder of a backup\nAll of the file is checked before anything is written. The "
-      "folder is to look at, or for `vigie recover`. ops/docs/runbook-backup.md");
-  verb->add_option("FILE", flags->file, "what `vigie backup` made")->required();
-  verb->add_option("DIR", flags->dir, "data folder to make; an empty one may be there")->required();
-  verb->add_option("--key", flags->key, "secret key file that it was made for")->required();
+      "create a data directory from a backup\nThe whole file and its signature are checked before "
+      "anything is written. The signer must be a centre that the file of --for or -C lists. An "
+      "unsigned backup gives a warning. Inspect the result with `vigie journal`, or continue with "
+      "`vigie recover`. See ops/docs/runbook-backup.md.");
+  verb->add_option("FILE", flags->file, "file written by `vigie backup`")->required();
+  verb->add_option("DIR", flags->dir, "data directory to create; must be absent or empty")
+      ->required();
+  verb->add_option("--key", flags->key, "secret key file that the backup is encrypted to")
+      ->required();
+  verb->add_option("--for", flags->settings,
+                   "site.toml of the centre to restore; the backup may be from any centre of its "
+                   "federation");
   verb->add_option(
-      "--for", flags->settings,
-      "site.toml of the centre that is to have it: any centre's backup will do, but of "
-      "its federation");
+          "--signer", flags->signers,
+          "accept only a backup signed by this public key, or the key in this file; may be "
+          "repeated")
+      ->allow_extra_args(false);
+  verb->add_flag("--require-signature", flags->requires_signature,
+                 "refuse a backup whose signer cannot be verified (exit 77)");
   verb->callback([&globals, &code, flags] { code = restore(globals, *flags); });
 }
 

@@ -36,9 +36,11 @@ int print_kept(const Globals& globals, const std::string& dir) {
   }
   if (!kept.unreadable.empty()) {
     const std::string bytes = std::to_string(kept.unreadable.size());
-    return damaged(globals, {Errc::corrupt, "kept reports: " + bytes + " bytes are none"});
+    return damaged(globals,
+                   {Errc::corrupt, "stored reports: " + bytes + " bytes cannot be decoded"});
   }
-  if (kept.reports.empty() && !globals.json) tell(globals, {}, "nothing is kept");
+  if (kept.reports.empty() && !globals.json)
+    tell(globals, {}, "no reports are stored only on this disk");
   return Exit::ok;
 }
 
@@ -47,8 +49,8 @@ int print_kept(const Globals& globals, const std::string& dir) {
 void add_kept(CLI::App& journal_verb, Globals& globals, int& code) {
   auto dir = std::make_shared<std::string>();
   auto* verb = journal_verb.add_subcommand(
-      "kept", "print the reports that are on this disk only, signed while the centre was cut off");
-  verb->fallthrough()->add_option("DIR", *dir, "data folder, or the centre's folder")->required();
+      "kept", "print signed reports that this node has not yet forwarded");
+  verb->fallthrough()->add_option("DIR", *dir, data_dir_help)->required();
   verb->callback([&, dir] { code = print_kept(globals, *dir); });
 }
 

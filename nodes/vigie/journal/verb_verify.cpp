@@ -26,15 +26,15 @@ class Verification {
   explicit Verification(const storage::Journal& journal) : journal_(journal) {}
 
   void run() {
-    read_part(Part::log, "log", "entries: sums, hash chain, order");
-    read_part(Part::snapshot, "snapshot", "chunks: sums");
-    read_part(Part::node, "node", "records: sums");
+    read_part(Part::log, "log", "entries: checksums, hash chain, order");
+    read_part(Part::snapshot, "snapshot", "chunks: checksums");
+    read_part(Part::node, "node", "records: checksums");
     const bool has_room = is_sound();
-    read_part(Part::archive, "archive", "exams: sums, found by exam");
+    read_part(Part::archive, "archive", "exams: checksums, lookup by exam");
     const bool has_archive = is_sound();
     build_room(has_room, has_archive);
     Item& store = items_.emplace_back(
-        Item{"store", "pass over everything, by the store's own sums", 1, {}, !is_sound()});
+        Item{"store", "full scan: the storage engine's checksums", 1, {}, !is_sound()});
     if (store.is_skipped) return;
     if (const auto fine = journal_.verify(); !fine) store.wrong.push_back(fine.error().what);
   }
@@ -70,7 +70,7 @@ class Verification {
 
   void build_room(bool has_room, bool has_archive) {
     const std::size_t room = items_.size();
-    items_.push_back({"room", "entries applied: the room's invariants", 0, {}, !has_room});
+    items_.push_back({"room", "entries applied: the state's invariants", 0, {}, !has_room});
     items_.push_back(
         {"archive_end", "exams: the rolling hash of snapshot and log", 0, {}, !has_archive});
     if (!has_room) return;
@@ -98,7 +98,7 @@ class Verification {
     item.checked = end_.count;
     if (std::ranges::find(replayed.ends, end_) != replayed.ends.end()) return;
     item.wrong.push_back("archive: " + std::to_string(end_.count) +
-                         " exams are not those that snapshot and log say were closed (" +
+                         " exams do not match those closed according to snapshot and log (" +
                          std::to_string(replayed.ends.front().count) + " to " +
                          std::to_string(replayed.ends.back().count) + ")");
   }
@@ -124,7 +124,7 @@ std::string text_of(const std::vector<Item>& items) {
   std::string text;
   for (const Item& item : items) {
     text += "\n  " + item.name + ": ";
-    text += item.is_skipped ? "not checked, for what is wrong above"
+    text += item.is_skipped ? "not checked, because of the damage above"
                             : std::to_string(item.checked) + " " + item.of;
     if (!item.wrong.empty()) text += ": DAMAGED";
     for (const std::string& wrong : item.wrong) text += "\n    " + wrong;
@@ -161,7 +161,7 @@ int verify(const Globals& globals, const std::string& dir) {
     json["what"] = item.wrong.front();
   }
   tell(globals, json,
-       found.identity.site + (all.is_sound() ? ": sound" : ": DAMAGED") + "; entries " +
+       found.identity.site + (all.is_sound() ? ": intact" : ": DAMAGED") + "; entries " +
            std::to_string(found.first_index.value) + " to " +
            std::to_string(found.last_index.value) + ", snapshot at " + std::to_string(snapshot) +
            ", " + std::to_string(all.archived()) + " exams archived" + text_of(all.items()));
@@ -190,11 +190,11 @@ Result<void> verify_journal(const storage::Journal& journal) {
 void add_verify(CLI::App& journal_verb, Globals& globals, int& code) {
   auto* verb = journal_verb.add_subcommand(
       "verify",
-      "is everything in the folder what was written there?\nLog, snapshot, records, archive, the "
-      "room's invariants and the store's own sums, each for itself. Exit 65: damaged; every "
-      "damaged record is named. Exit 75: the node changes the folder too fast to read it now.");
+      "check a data directory for damage\nChecks the log, snapshot, node records, archive, the "
+      "state's invariants and the storage engine's checksums separately. Exit code 65: damaged; "
+      "each damaged record is listed. 75: the running node changed the data too fast; try again.");
   auto dir = std::make_shared<std::string>();
-  verb->fallthrough()->add_option("DIR", *dir, "data folder, or the centre's folder")->required();
+  verb->fallthrough()->add_option("DIR", *dir, data_dir_help)->required();
   verb->callback([&, dir] { code = verify(globals, *dir); });
 }
 

@@ -7,6 +7,7 @@
 
 #include "nodes/vigie/journal/backup_records.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
+#include "nodes/vigie/journal/signer_check.hpp"
 #include "storage/journal/node_record.hpp"
 #include "storage/memory/memory_disk.hpp"
 
@@ -89,13 +90,14 @@ void fill(storage::Journal& journal) {
   ASSERT_TRUE(journal.finish_snapshot({{10}, {3}, *journal.chain({10}), 11}));
 }
 
-std::string records_of(const storage::Journal& journal) {
+std::string records_of(const storage::Journal& journal,
+                       const std::optional<link::KeyPair>& node_key = std::nullopt) {
   std::string bytes;
-  const auto head = write_backup(journal, {5000}, [&](std::string_view piece) -> Result<void> {
+  const auto append = [&](std::string_view piece) -> Result<void> {
     bytes += piece;
     return {};
-  });
-  EXPECT_TRUE(head);
+  };
+  EXPECT_TRUE(write_backup(journal, {5000}, append, node_key));
   return bytes;
 }
 
@@ -156,6 +158,54 @@ TEST(BackupRecords, AreRefusedWithoutTheirEndOrABeginning) {
   // What is kept comes last: without it the log is whole. That the file is, its seal says.
   EXPECT_GE(refused, bytes.size() - 1);
   EXPECT_FALSE(read(bytes.substr(bytes.find("entry 11") - 46), nullptr));
+}
+
+TEST(BackupSignature, NamesTheCurveKeyThatMadeIt) {
+  for (int i = 0; i < 20; ++i) {  // both signs of the Edwards point occur
+    const link::KeyPair node = link::make_key_pair();
+    BackupDigest digest;
+    digest.add("records");
+    const std::string signature = digest.sign(node);
+    EXPECT_EQ(digest.signer_of(signature), node.public_key);
+    EXPECT_EQ(digest.signer_of(signature.substr(1)), std::nullopt);
+    digest.add("!");
+    EXPECT_EQ(digest.signer_of(signature), std::nullopt);
+  }
+}
+
+TEST(BackupSignature, NoChangedOrAddedByteKeepsTheSigner) {
+  storage::MemoryDisk disk;
+  const auto lyon = open(disk, OpenMode::write);
+  fill(*lyon);
+  const link::KeyPair node = link::make_key_pair();
+  const std::string bytes = records_of(*lyon, node);
+  const auto is_signed_by_node = [&](const std::string& file) {
+    const auto head = read(file, nullptr, 4096);
+    return head && head->signer == node.public_key;
+  };
+  EXPECT_EQ(read(bytes, nullptr)->signer, node.public_key);
+  EXPECT_EQ(read(records_of(*lyon), nullptr)->signer, std::nullopt);
+  for (std::size_t at = 0; at < bytes.size(); ++at) {
+    std::string changed = bytes;
+    changed[at] = static_cast<char>(changed[at] ^ 1);
+    EXPECT_FALSE(is_signed_by_node(changed)) << at;
+  }
+  EXPECT_FALSE(is_signed_by_node(bytes + std::string("k\1\0\0\0x", 6)));
+}
+
+TEST(SignerCheck, TrustsOnlyTheOperatorsKeys) {
+  const PublicKey lyon{1}, stranger{2};
+  for (const bool is_required : {false, true}) {
+    const SignerPolicy listed{{{"lyon", lyon}}, "site.toml", is_required};
+    const SignerPolicy no_keys{{}, "", is_required};
+    EXPECT_TRUE(check_signer(lyon, listed)->is_verified);
+    EXPECT_EQ(check_signer(stranger, listed).error().code, Errc::unauthorised);
+    for (const auto& verdict : {check_signer(std::nullopt, listed), check_signer(lyon, no_keys),
+                                check_signer(std::nullopt, no_keys)}) {
+      ASSERT_EQ(static_cast<bool>(verdict), !is_required);
+      EXPECT_TRUE(!verdict || !verdict->is_verified);
+    }
+  }
 }
 
 }  // namespace

@@ -3,15 +3,22 @@
 
 #include <gtest/gtest.h>
 
+#include <random>
+
 #include "actors/core/replica/members.hpp"
 #include "actors/core/room/room.hpp"
 #include "messages/codec/proposal_codec.hpp"
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/journal/exam_number_skip.hpp"
+#include "nodes/vigie/journal/recovery_keys.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::cli {
 namespace {
 
 using room::test::lyon, room::test::bordeaux, room::test::marseille;
+
+constexpr UtcTime recovery_time{1'800'000'000'000};
 
 /// Three centres, at `level`, after two entries.
 room::Room founded(Level level) {
@@ -59,7 +66,7 @@ Membership membership(const room::Room& room, SiteId site) {
 TEST(SingleNodeRecovery, IsTheOnlyMemberOfTheNextGenerationAndTheOthersHaveNoVote) {
   for (const Level level : {Level{2}, Level{5}, level_max}) {
     SingleNodeRecovery survivor(folder_of("lyon"), founded(level), {});
-    const auto batch = survivor.go_on({}, 0xffa1b2c3, std::nullopt);
+    const auto batch = survivor.go_on({}, 0xffa1b2c3, recovery_time, std::nullopt);
     ASSERT_TRUE(batch) << batch.error().what;
     EXPECT_EQ(to_text(*batch->generation), "1-a1b2c3");
     EXPECT_EQ(*batch->hard, (HardState{{8}, lyon}));
@@ -77,7 +84,7 @@ TEST(SingleNodeRecovery, MayHaveANewKeyAndMayHaveHadNoVote) {
   PublicKey key{};
   key[0] = 7;
   SingleNodeRecovery survivor(folder_of("marseille"), founded(level_max), {});
-  const auto batch = survivor.go_on(Generation{3u << 24}, 1, key);
+  const auto batch = survivor.go_on(Generation{3u << 24}, 1, recovery_time, key);
   ASSERT_TRUE(batch) << batch.error().what;
   EXPECT_EQ(to_text(*batch->generation), "4-000001") << "after the newest that it knows";
   room::Room room = founded(level_max);
@@ -92,8 +99,8 @@ TEST(SingleNodeRecovery, MayHaveANewKeyAndMayHaveHadNoVote) {
 TEST(SingleNodeRecovery, GoesOnAfterTheLastEntryWhereNothingElseTellsTheTerm) {
   storage::Recovered restored = folder_of("lyon");
   restored.hard = {};
-  const auto batch =
-      SingleNodeRecovery(restored, founded(level_max), {9}).go_on({}, 1, std::nullopt);
+  const auto batch = SingleNodeRecovery(restored, founded(level_max), {9})
+                         .go_on({}, 1, recovery_time, std::nullopt);
   ASSERT_TRUE(batch) << batch.error().what;
   EXPECT_EQ(*batch->hard, (HardState{{10}, lyon}));
   EXPECT_EQ(batch->entries.front().term, Term{10});
@@ -101,7 +108,109 @@ TEST(SingleNodeRecovery, GoesOnAfterTheLastEntryWhereNothingElseTellsTheTerm) {
 
 TEST(SingleNodeRecovery, OfNoCentreOfTheFederationIsRefused) {
   SingleNodeRecovery survivor(folder_of("nantes"), founded(level_max), {});
-  EXPECT_EQ(survivor.go_on({}, 1, std::nullopt).error().code, Errc::not_found);
+  EXPECT_EQ(survivor.go_on({}, 1, recovery_time, std::nullopt).error().code, Errc::not_found);
+}
+
+TEST(SingleNodeRecovery, ReplacesTheKeyOfACentreThatIsAlreadyTheLastVoter) {
+  const auto first = SingleNodeRecovery(folder_of("lyon"), founded(level_max), {})
+                         .go_on({}, 1, recovery_time, std::nullopt);
+  room::Room room = founded(level_max);
+  apply_all(room, first->entries);
+  SingleNodeRecovery again(folder_of("lyon"), std::move(room), {});
+  const PublicKey key{7, 7};
+  const auto batch = again.go_on({}, 2, recovery_time, key);
+  ASSERT_TRUE(batch) << batch.error().what;
+  EXPECT_EQ(again.directory().node_keys(lyon), std::vector{key});
+  EXPECT_EQ(again.directory().site(lyon)->membership, Membership::voter);
+  EXPECT_EQ(again.directory().site(bordeaux)->membership, Membership::learner);
+}
+
+/// The exam that Marseille creates first after the same backup is recovered at `now`.
+ExamId first_exam_after_recovery(Level level, UtcTime now) {
+  const auto batch =
+      SingleNodeRecovery(folder_of("lyon"), founded(level), {}).go_on({}, 1, now, std::nullopt);
+  room::test::Night night;
+  night.room = founded(level);
+  apply_all(night.room, batch->entries);
+  return night.submit("A1");
+}
+
+TEST(SingleNodeRecovery, ContinuesExamNumbersPastAnEarlierRestoreOfTheSameBackup) {
+  for (const Level level : {Level{2}, Level{8}, level_max}) {
+    const ExamId first = first_exam_after_recovery(level, recovery_time);
+    const ExamId second = first_exam_after_recovery(level, recovery_time + 60_s);
+    EXPECT_GT(sequence_of(first), 1'000'000'000u) << "past the original federation's numbers";
+    EXPECT_EQ(sequence_of(second) - sequence_of(first), 60 * exam_numbers_per_second);
+    const Directory directory = room::test::three_centres();
+    EXPECT_EQ(*parse_exam_number(directory, exam_number(directory, second)), second);
+  }
+}
+
+TEST(ExamNumberSkip, NoSequenceOfBackupsAndRecoveriesRepeatsANumber) {
+  struct Backup {
+    std::uint64_t highest;
+    UtcTime at;
+  };
+  std::minstd_rand random(1);
+  UtcTime now = recovery_time;
+  std::vector<Backup> backups{{0, now}};
+  std::uint64_t ever_issued = 0;
+  for (int recovery = 0; recovery < 2000; ++recovery) {
+    const Backup restored = backups[random() % backups.size()];
+    const std::uint64_t skipped = last_skipped_sequence(restored.highest, restored.at, now);
+    ASSERT_GE(skipped, ever_issued) << recovery;
+    backups.push_back({skipped, restored.at});  // made before the node has started
+    const std::uint64_t seconds = 1 + random() % 600;
+    ever_issued = skipped + random() % (seconds * exam_numbers_per_second);
+    now = now + 1_s * static_cast<std::int64_t>(seconds);
+    backups.push_back({ever_issued, now});
+  }
+}
+
+TEST(ExamNumberSkip, StillMovesForwardWhenAClockIsWrong) {
+  const std::uint64_t today = last_skipped_sequence(5, recovery_time, recovery_time);
+  EXPECT_TRUE(is_clock_behind(recovery_time, UtcTime{1000}));
+  EXPECT_FALSE(is_clock_behind(recovery_time + 1_s, recovery_time));
+  EXPECT_GT(last_skipped_sequence(5, recovery_time, UtcTime{1000}), today);
+  EXPECT_GE(last_skipped_sequence(2 * today, recovery_time, recovery_time + 1_h),
+            2 * today + 3600 * exam_numbers_per_second);
+}
+
+/// Lyon's key {1} was replaced by {2}; Bordeaux has {3}.
+Directory after_a_rotation() {
+  Directory directory = room::test::three_centres();
+  directory.keys = {{{1}, PublicKey{1}, {}, lyon, false, true},
+                    {{2}, PublicKey{2}, {}, lyon},
+                    {{3}, PublicKey{3}, {}, bordeaux}};
+  return directory;
+}
+
+Result<RecoveryKeys> keys_checked(std::uint8_t own, std::uint8_t peer,
+                                  std::optional<PublicKey> wanted = std::nullopt) {
+  const LocalKeys local{{{"lyon", {own}}, {"bordeaux", {peer}}}, "node.key", wanted};
+  return check_recovery_keys(after_a_rotation(), "lyon", local);
+}
+
+TEST(RecoveryKeys, ARevokedOrForeignNodeKeyIsRefused) {
+  for (const auto& checked :
+       {keys_checked(1, 3), keys_checked(3, 3), keys_checked(2, 3, PublicKey{1})}) {
+    ASSERT_FALSE(checked);
+    EXPECT_EQ(checked.error().code, Errc::bad_configuration);
+    EXPECT_NE(checked.error().what.find("vigie key new"), std::string::npos);
+  }
+}
+
+TEST(RecoveryKeys, AKeyThatIsNewerThanTheJournalIsRegistered) {
+  EXPECT_EQ(keys_checked(2, 3)->new_key, std::nullopt);
+  EXPECT_TRUE(keys_checked(2, 3)->warnings.empty());
+  EXPECT_EQ(keys_checked(9, 3)->new_key, PublicKey{9});
+  EXPECT_EQ(keys_checked(9, 3)->warnings.size(), 1u);
+}
+
+TEST(RecoveryKeys, APeerKeyThatDiffersAndMissingSettingsGiveAWarning) {
+  EXPECT_NE(keys_checked(2, 8)->warnings.at(0).find("for bordeaux"), std::string::npos);
+  const auto unchecked = check_recovery_keys(after_a_rotation(), "lyon", {});
+  EXPECT_NE(unchecked->warnings.at(0).find("--for"), std::string::npos);
 }
 
 }  // namespace
