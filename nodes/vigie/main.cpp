@@ -3,18 +3,26 @@
 #include <iostream>
 
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/completion.hpp"
 #include "nodes/vigie/common/help_page.hpp"
+#include "ops/telemetry/version.hpp"
 
 int main(int argc, char** argv) {
   using namespace vigie::cli;
-  CLI::App app{"the guard centres' virtual waiting room, from the command line", "vigie"};
+  CLI::App app{
+      "Command line for Vigie, the shared waiting room of teleradiology guard centres.\n"
+      "To see it work, run `vigie demo`.",
+      "vigie"};
   app.formatter(std::make_shared<HelpPage>());
+  // Subcommands inherit this footer; the program's own is set below.
   app.footer(
-      "-C, --json, --patience: `vigie --help`. Keys of --json: ops/docs/json-keys.md.");  // verbs
-  app.set_version_flag("--version", "vigie 0.1.0");
+      "Global options (-C, --json, --patience): see `vigie --help`.\n"
+      "JSON keys: ops/docs/json-keys.md.");
+  app.set_version_flag("--version", "vigie " + vigie::telemetry::version());
   app.require_subcommand(1);
   Globals globals;
   int code = Exit::ok;
+  add_demo(app, globals, code);
   add_init(app, globals, code);
   add_key(app, globals, code);
   add_look(app, globals, code);
@@ -41,25 +49,28 @@ int main(int argc, char** argv) {
   add_backup(app, globals, code);
   add_recover(app, globals, code);
   add_restore(app, globals, code);
+  add_completion(app);
   app.add_option("-C,--config", globals.config,
-                 "client file (default: VIGIE_CONFIG), such as DIR/client.toml of `vigie init`");
-  app.add_flag("--json", globals.json, "print JSON, with English keys, instead of text");
+                 "client file with your key and the centres' addresses (default: $VIGIE_CONFIG)");
+  app.add_flag("--json", globals.json, "print JSON instead of text");
   app.add_option("--history", globals.history,
-                 "append all that is sent and told to FILE, or to DIR/NAME.jsonl");
-  app.add_option("--patience", globals.patience_s, "seconds to wait for a connection or an answer")
+                 "append every request and reply to this file, or to NAME.jsonl in this directory");
+  app.add_option("--patience", globals.patience_s,
+                 "timeout for a connection or a reply, in seconds")
       ->check(CLI::Range(1, 3600));
   for (CLI::App* verb : app.get_subcommands({})) verb->fallthrough();
   app.footer(
-      "`vigie VERB --help` says more.\n"
-      "Exit codes: 0 done, 64 wrong words or flags, 65 refused or damaged, 66 no such file, 69 no "
-      "centre answers, 73 exists already, 75 not now or degraded, 77 not allowed, 78 wrong "
-      "configuration.");
+      "Run `vigie SUBCOMMAND --help` for a subcommand's options. Paths such as ops/docs/install.md "
+      "are in the source tree, or in /usr/share/doc/vigie.\n"
+      "Exit codes: 0 success, 64 usage error, 65 refused or damaged data, 66 no such file, 69 no "
+      "centre answers or no service, 73 already exists, 74 I/O error, 75 temporary failure or "
+      "degraded, 77 permission denied, 78 configuration error.");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
     const auto unknown = app.remaining();
     if (app.get_subcommands().empty() && !unknown.empty()) {
-      std::cerr << "vigie: no verb \"" << unknown.front() << "\": vigie --help lists them\n";
+      std::cerr << "vigie: unknown subcommand \"" << unknown.front() << "\"; see vigie --help\n";
       return Exit::usage;
     }
     return app.exit(error) == 0 ? Exit::ok : Exit::usage;

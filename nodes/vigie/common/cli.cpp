@@ -126,8 +126,7 @@ Result<Place> open_place(const Globals& globals) {
   std::string file = globals.config;
   if (const char* named = std::getenv("VIGIE_CONFIG"); file.empty() && named) file = named;
   if (file.empty()) {
-    return Error{Errc::bad_configuration,
-                 "no configuration: name one with -C DIR/client.toml or VIGIE_CONFIG"};
+    return Error{Errc::bad_configuration, "no client file: pass -C FILE or set VIGIE_CONFIG"};
   }
   return read_place(file);
 }
@@ -151,8 +150,9 @@ Result<Place> place_of(const Globals& globals, const std::string& who) {
   if (exact.size() == 1) return read_place(exact.front());
   if (exact.empty() && partly.size() == 1) return read_place(partly.front());
   const bool several = exact.size() + partly.size() > 1;
-  return Error{Errc::not_found, '"' + who + "\": " + (several ? "several people" : "nobody") +
-                                    " of that name has a key here; there are:" + all};
+  const std::string problem = several ? "matches several people" : "matches nobody";
+  return Error{Errc::not_found,
+               '"' + who + "\" " + problem + ". There are client files for:" + all};
 }
 
 bool is_personal(const Place& place) {
@@ -169,9 +169,9 @@ Result<std::optional<Place>> who_acts(const Globals& globals, const std::string&
     auto place = place_of(globals, named);
     if (!place) return place.error();
     if (is_own && place->client.person != here->client.person) {
-      return Error{Errc::bad_configuration, here->file.string() + " is of " + here->name +
-                                                ", --person of " + place->name +
-                                                ": name one of them"};
+      return Error{Errc::bad_configuration, here->file.string() + " belongs to " + here->name +
+                                                ", but --person names " + place->name +
+                                                ". Pass only one of them"};
     }
     return std::optional<Place>(std::move(*place));
   }
@@ -196,8 +196,8 @@ Result<std::vector<Place>> places_with(const Globals& globals, Role role) {
   }
   if (!places.empty()) return places;
   if (here->client.role == role) return std::vector<Place>{std::move(*here)};
-  return Error{Errc::not_found, "no key of a " + std::string(name_of(role)) + " beside " +
-                                    here->file.string() + "; name a file of one with -C"};
+  return Error{Errc::not_found, "no client file with the role " + std::string(name_of(role)) +
+                                    " beside " + here->file.string() + "; pass one with -C"};
 }
 
 Result<std::vector<Place>> concentrators(const Globals& globals) {
@@ -217,7 +217,7 @@ Result<std::unique_ptr<client::Client>> make_client(const Globals& globals, cons
 
 void tell_of_keys(const client::Client& client, const Place& place) {
   for (const client::Endpoint& centre : client.changed_keys()) {
-    std::cerr << "vigie: " << centre.site << " has another key by now; in " << place.file.string()
+    std::cerr << "vigie: " << centre.site << " has a new key. Update " << place.file.string()
               << ", [[centre]] " << centre.site << ":\n  key = \"" << link::to_z85(centre.key)
               << "\"\n";
   }
@@ -250,11 +250,11 @@ Result<Json> ask(const Globals& globals, client::Client& client, QueryKind kind,
                                 : '"' + argument + "\": " + std::string(errc_info(got->code).text)};
   }
   if (!client.news().has_leader) {
-    std::cerr << "vigie: " << client.welcome().site_name << " is cut off: this is of "
+    std::cerr << "vigie: " << client.welcome().site_name << " is cut off; this is its state as of "
               << clock_text(client.news().since) << '\n';
   }
   Json json = Json::parse(got->json, nullptr, false);
-  if (json.is_discarded()) return Error{Errc::malformed, "the reply is no JSON"};
+  if (json.is_discarded()) return Error{Errc::malformed, "the reply is not valid JSON"};
   return json;
 }
 
@@ -276,10 +276,10 @@ Result<client::Session*> attach(const Globals& globals, client::Client& client,
   const bool lost = session.state() == State::lost;
   client.forget(session);
   if (!lost)
-    return Error{
-        Errc::timeout,
-        "the federation does not answer (has it a leader?): nothing was taken. Send it again, "
-        "or phone"};
+    return Error{Errc::timeout,
+                 "the federation did not answer and may have no leader. Nothing was accepted: send "
+                 "it again, "
+                 "or phone"};
   return Error{why->code, std::string(errc_info(why->code).text) + (why->text.empty() ? "" : ": ") +
                               why->text};
 }
@@ -291,8 +291,9 @@ Result<void> check_no_desk(const Globals& globals, client::Client& client, const
   if (!rows) return {};  // a session will say what is wrong
   for (const Json& row : rows->value("readers", Json::array())) {
     if (row.value("role", "") != name_of(role)) continue;
-    return Error{Errc::busy, place.name + " sits at an open desk (door " + row.value("door", "") +
-                                 "): type it there, or add --take, which closes that desk"};
+    return Error{Errc::busy, place.name + " has a console or screen open at " +
+                                 row.value("door", "") +
+                                 ". Run the command there, or add --take to close it"};
   }
   return {};
 }
@@ -304,8 +305,9 @@ Result<Answer> send(const Globals& globals, client::Client& client, client::Sess
   if (client.poll_until([&] { return got.has_value(); }, Millis{1000} * globals.patience_s)) {
     return *got;
   }
-  return Error{Errc::timeout, "no answer in " + std::to_string(globals.patience_s) +
-                                  " s; the same again is done once"};
+  return Error{Errc::timeout,
+               "no reply in " + std::to_string(globals.patience_s) +
+                   " s. The command may have been applied; repeating an order or a report is safe"};
 }
 
 namespace {

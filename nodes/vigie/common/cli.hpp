@@ -127,6 +127,7 @@ void print_table(const std::vector<std::vector<std::string>>& rows);
 std::optional<std::string> typed_line(bool& ended);
 
 // The verbs: each adds its subcommand; `code` is the exit code when it has run.
+void add_demo(CLI::App& app, Globals& globals, int& code);
 void add_init(CLI::App& app, Globals& globals, int& code);
 void add_key(CLI::App& app, Globals& globals, int& code);
 void add_look(CLI::App& app, Globals& globals, int& code);

@@ -22,16 +22,17 @@ Result<Request> request_of(const RequestFlags& flags, const Establishment& estab
   }
   r.modality = hl7::modality_of_code(flags.modality);
   if (r.modality == Modality::unknown && !flags.modality.empty()) {
-    return Error{Errc::bad_value, "--modality " + flags.modality + ": no DICOM code that is read"};
+    return Error{Errc::bad_value, "--modality " + flags.modality +
+                                      ": expected a DICOM modality code such as CT, MR, CR or DX"};
   }
   r.region = region_of(flags.region);
   if (r.region == Region::unknown && !flags.region.empty() && flags.region != "unknown") {
     return Error{Errc::bad_value, "--region " + flags.region +
-                                      ": head, neck, chest, abdomen_pelvis, spine, limb, "
+                                      ": expected head, neck, chest, abdomen_pelvis, spine, limb, "
                                       "whole_body"};
   }
   if (!urgency_of(flags.urgency, r.asked)) {
-    return Error{Errc::bad_value, "--urgency " + flags.urgency + ": p0, p1, p2 or p3"};
+    return Error{Errc::bad_value, "--urgency " + flags.urgency + ": expected p0, p1, p2 or p3"};
   }
   r.age_class = flags.age == "child"    ? AgeClass::child
                 : flags.age == "infant" ? AgeClass::infant

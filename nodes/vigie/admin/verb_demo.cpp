@@ -1,0 +1,273 @@
+// vigie demo: Vigie's main job with real nodes, from the installed programs alone. A hospital sends
+// an HL7 order to Marseille, a radiologist reads it in Bordeaux, and the hospital gets the report.
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <csignal>
+#include <iostream>
+#include <nlohmann/json.hpp>
+#include <random>
+
+#include "config/settings/settings.hpp"
+#include "messages/hl7/syntax/ack.hpp"
+#include "nodes/vigie/admin/demo_hospital.hpp"
+#include "nodes/vigie/admin/demo_processes.hpp"
+#include "nodes/vigie/admin/demonstration.hpp"
+#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/look.hpp"
+
+namespace vigie::cli {
+namespace {
+
+/// The hospital and the people are those of config/samples/federation-3.
+constexpr const char* demo_order =
+    "MSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||ORM^O01|DEMO0001|P|2.5.1\r"
+    "PID|||0000001^^^IPP^PI||EXEMPLE^Camille||19580315|F\r"
+    "ORC|NW|DEMO-1^RIS\r"
+    "OBR|1|DEMO-1^RIS||ACQK001^TDM CRANE^CCAM|S||||||||Cephalee brutale|||||||||||CT\r";
+constexpr const char* demo_order_number = "DEMO-1";
+constexpr const char* demo_establishment = "ch-gap";
+constexpr const char* demo_entry_centre = "marseille";
+constexpr const char *demo_regulator = "201", *demo_technologist = "301", *demo_reader = "104";
+
+constexpr const char* demo_node_program = "vigied";
+constexpr std::chrono::seconds demo_timeout{120};
+constexpr int interrupted_exit = 130;
+
+/// The first of the ports that `vigie init` gives three centres. Linux uses none of this range for
+/// outgoing connections.
+Result<std::uint16_t> free_demo_ports() {
+  constexpr unsigned first = 10'000, span = 400, ranges = 50;
+  const auto is_free = [](unsigned port) {
+    const auto fd = door::listen_on({"127.0.0.1", static_cast<std::uint16_t>(port)});
+    if (fd) ::close(*fd);
+    return static_cast<bool>(fd);
+  };
+  const unsigned start = std::random_device{}() % ranges;
+  for (unsigned tried = 0; tried < ranges; ++tried) {
+    const unsigned base = first + (start + tried) % ranges * span;
+    unsigned port = base;
+    while (port < base + span && is_free(port)) ++port;
+    if (port == base + span) return static_cast<std::uint16_t>(base);
+  }
+  return Error{Errc::port_in_use, "no 400 consecutive free ports on 127.0.0.1: pass --base-port"};
+}
+
+class Demo {
+ public:
+  Demo(const Globals& globals, std::uint16_t base_port)
+      : globals_(globals), base_port_(base_port) {}
+
+  Result<void> play() {
+    for (const auto step : {&Demo::create, &Demo::start_nodes, &Demo::send_order, &Demo::work,
+                            &Demo::receive_report, &Demo::finish}) {
+      if (auto done = (this->*step)(); !done) return done;
+    }
+    return {};
+  }
+
+ private:
+  Result<void> create();
+  Result<void> start_nodes();
+  Result<void> send_order();
+  Result<void> work();
+  Result<void> receive_report();
+  Result<void> finish();
+
+  Result<std::string> run_client(const std::string& name, std::vector<std::string> words);
+  /// Repeats a query until `is_wanted` accepts the reply.
+  Result<Json> query_until(const std::string& what, const std::vector<std::string>& words,
+                           const std::function<bool(const Json&)>& is_wanted);
+  /// Runs an automatic console for one exam. @return Its line for the operation `op`.
+  Result<Json> automatic(std::vector<std::string> words, const std::string& op);
+  void print_step(const std::string& where, const std::string& text) const;
+  void print_message(const std::string& message) const;
+
+  const Globals& globals_;
+  std::uint16_t base_port_;
+  DemoHospital hospital_;
+  DemoProcesses processes_;
+  DemoMade made_;
+  std::uint16_t order_port_ = 0;
+  std::string report_;
+};
+
+Result<void> Demo::create() {
+  if (auto begun = processes_.begin(demo_timeout); !begun) return begun;
+  const auto base = base_port_ != 0 ? Result<std::uint16_t>(base_port_) : free_demo_ports();
+  if (!base) return base.error();
+  const auto report_port = hospital_.listen();
+  if (!report_port) return report_port.error();
+  DemoWish wish;
+  wish.folder = processes_.folder();
+  for (const char* name : {"lyon", "bordeaux", "marseille"}) wish.sites.emplace_back().name = name;
+  wish.base_port = *base;
+  wish.reports = {"127.0.0.1", *report_port};
+  auto made = make_demonstration(wish);
+  if (!made) return made.error();
+  made_ = std::move(*made);
+  const auto entry = settings::load_site(wish.folder / demo_entry_centre / "site.toml");
+  if (!entry) return entry.error();
+  for (const settings::FeedSettings& feed : entry->feeds) {
+    if (feed.establishments.front() == demo_establishment) order_port_ = feed.listen.port;
+  }
+  return {};
+}
+
+Result<void> Demo::start_nodes() {
+  for (const auto& file : made_.site_files) {
+    auto started =
+        processes_.start(file.parent_path().filename(), {demo_node_program, file.string()});
+    if (!started) return started;
+  }
+  std::string leader;
+  const auto status = query_until("the three centres", {"status"}, [&](const Json& reply) {
+    std::size_t in_service = 0;
+    for (const Json& row : reply.value("sites", Json::array())) {
+      if (row.value("in_service", false)) ++in_service;
+      if (field(row, "raft") == "leader") leader = field(row, "site");
+    }
+    return in_service == made_.site_files.size() && !leader.empty();
+  });
+  if (!status) return status.error();
+  print_step(leader, "is elected leader of three nodes on this machine: lyon, bordeaux, marseille");
+  return {};
+}
+
+Result<void> Demo::send_order() {
+  print_step("hospital", std::string(demo_establishment) + " sends an HL7 order to " +
+                             demo_entry_centre + " over MLLP:");
+  print_message(demo_order);
+  std::optional<std::string> reply;
+  const auto answered = processes_.wait_for("the order's acknowledgement", [&] {
+    reply = hospital_.send(order_port_, demo_order);
+    return reply.has_value();
+  });
+  if (!answered) return answered;
+  const hl7::AckReading ack = hl7::parse_ack(*reply, {}, {});
+  if (ack.meaning != hl7::AckClass::delivered) {
+    return bad_value("the order was refused: " + ack.code + ' ' + ack.text);
+  }
+  print_step(demo_entry_centre, "acknowledges once a majority has it on disk: AA " + ack.text);
+  return {};
+}
+
+Result<void> Demo::work() {
+  const auto accepted = automatic({"regulate", "--person", demo_regulator}, "accepted");
+  if (!accepted) return accepted.error();
+  const std::string exam = field(*accepted, "exam");
+  print_step("lyon", "a regulator accepts " + exam + ": protocol " + field(*accepted, "protocol") +
+                         ", urgency " + field(*accepted, "urgency"));
+  const auto imaged = automatic(
+      {"acquire", "--person", demo_technologist, "--acquire-seconds", "0"}, "images_complete");
+  if (!imaged) return imaged.error();
+  print_step("hospital", "a technologist reports that the images are complete");
+  const auto read = automatic({"read", "--person", demo_reader, "--read-seconds", "0"}, "signed");
+  if (!read) return read.error();
+  print_step(field(*read, "site"), "a radiologist is offered " + exam + ", reads it and signs");
+  return {};
+}
+
+Result<void> Demo::receive_report() {
+  const auto arrived = processes_.wait_for("the report", [&] {
+    report_ = hospital_.receive().value_or("");
+    return report_.find("\rORC|RE|") != std::string::npos;
+  });
+  if (!arrived) return arrived;
+  print_step("hospital", "receives the report as an ORU message, and acknowledges it:");
+  print_message(report_);
+  return {};
+}
+
+Result<void> Demo::finish() {
+  const auto exam = query_until("the delivery", {"exam", demo_order_number}, [&](const Json& row) {
+    (void)hospital_.receive();  // in case the node repeats the report
+    return field(row, "state") == "DELIVERED";
+  });
+  if (!exam) return exam.error();
+  processes_.clean_up();
+  Json result = {{"order", demo_order}, {"report", report_}};
+  for (const char* key : {"exam", "state", "origin_site", "reading_site"}) {
+    result[key] = field(*exam, key);
+  }
+  tell(globals_, result,
+       field(*exam, "exam") + " is DELIVERED: ordered at " + field(*exam, "origin_site") +
+           ", read at " + field(*exam, "reading_site") +
+           ".\nThe nodes are stopped and their data is deleted. To keep a federation, run `vigie "
+           "init DIR`.");
+  return {};
+}
+
+Result<std::string> Demo::run_client(const std::string& name, std::vector<std::string> words) {
+  words.insert(words.begin(), {"vigie", "--json", "-C", made_.client_file.string()});
+  return processes_.run(name, words);
+}
+
+Result<Json> Demo::query_until(const std::string& what, const std::vector<std::string>& words,
+                               const std::function<bool(const Json&)>& is_wanted) {
+  Json reply;
+  const auto done = processes_.wait_for(what, [&] {
+    const auto printed = run_client(words.front(), words);  // fails while the nodes start
+    reply = Json::parse(printed ? *printed : std::string(), nullptr, false);
+    return reply.is_object() && is_wanted(reply);
+  });
+  if (!done) return done.error();
+  return reply;
+}
+
+Result<Json> Demo::automatic(std::vector<std::string> words, const std::string& op) {
+  words.insert(words.end(),
+               {"--auto", "--count", "1", "--patience", std::to_string(demo_timeout.count())});
+  const auto printed = run_client(words.front(), words);
+  if (!printed) return printed.error();
+  for (const std::string_view line : hl7::split(*printed, '\n', printed->size() + 1)) {
+    Json row = Json::parse(std::string(line), nullptr, false);
+    if (row.is_object() && field(row, "op") == op) return row;
+  }
+  return Error{Errc::busy, words.front() + " did not finish its exam:\n" + *printed};
+}
+
+void Demo::print_step(const std::string& where, const std::string& text) const {
+  constexpr std::size_t column = 11;
+  if (globals_.json) return;
+  const std::size_t gap = where.size() < column ? column - where.size() : 1;
+  tell(globals_, {}, where + std::string(gap, ' ') + text);
+}
+
+/// One line for each segment, cut to the width of a terminal.
+void Demo::print_message(const std::string& message) const {
+  constexpr std::size_t bytes_max = 84;
+  for (const std::string_view segment : hl7::split(message, '\r', message.size() + 1)) {
+    if (segment.empty()) continue;
+    std::size_t size = std::min(segment.size(), bytes_max);
+    while (size < segment.size() && (segment[size] & 0xc0) == 0x80) --size;  // inside a character
+    print_step("",
+               "  " + std::string(segment.substr(0, size)) + (size < segment.size() ? "..." : ""));
+  }
+}
+
+int run_demo(const Globals& globals, std::uint16_t base_port) {
+  catch_signals();
+  std::signal(SIGHUP, [](int) { std::raise(SIGTERM); });  // the terminal was closed
+  const auto played = Demo(globals, base_port).play();
+  if (played) return Exit::ok;
+  if (!is_stopped()) return complain(played.error());
+  std::cerr << "vigie: interrupted. The nodes are stopped and their data is deleted.\n";
+  return interrupted_exit;
+}
+
+}  // namespace
+
+void add_demo(CLI::App& app, Globals& globals, int& code) {
+  auto base_port = std::make_shared<std::uint16_t>(0);
+  auto* verb = app.add_subcommand(
+      "demo",
+      "show one exam from HL7 order to report, on three temporary nodes\nIt takes a few seconds, "
+      "uses only 127.0.0.1 and $TMPDIR, and leaves nothing behind. It does not touch an installed "
+      "centre.");
+  verb->add_option("--base-port", *base_port,
+                   "the first of 400 ports to use (default: a free range)");
+  verb->callback([&globals, &code, base_port] { code = run_demo(globals, *base_port); });
+}
+
+}  // namespace vigie::cli
