@@ -1,8 +1,8 @@
-# cmake --install: component `vigie` is what a centre's machine gets, component `vigie-dev` what a program of
-# somebody else needs to speak to the nodes. Nothing of the proof is installed.
+# cmake --install. The component `vigie` is for a centre's machine, and `vigie-dev` for writing clients. No test is
+# installed.
 #
-# Below share/doc/vigie the paths are those of the tree, so that links, and what programs say
-# ("config/samples/site.toml"), lead somewhere.
+# share/doc/vigie mirrors the source tree, so that links and the paths that programs print
+# ("config/samples/site.toml") are valid there. tests/e2e/installed_test.py checks this.
 include(GNUInstallDirs)
 set(doc "${CMAKE_INSTALL_DATAROOTDIR}/doc/vigie")
 set(packaging "${CMAKE_SOURCE_DIR}/ops/packaging")
@@ -26,12 +26,35 @@ install(CODE [[
   endforeach()
 ]] COMPONENT vigie)
 
-# The manual.
+# The manual, with every page that it links to.
 install(DIRECTORY ops/docs DESTINATION "${doc}/ops" COMPONENT vigie)
-install(FILES messages/README.md DESTINATION "${doc}/messages" COMPONENT vigie)
-install(FILES nodes/board/README.md DESTINATION "${doc}/nodes/board" COMPONENT vigie)
-install(FILES README.md ARCHITECTURE.md CHANGELOG.md DESTINATION "${doc}" COMPONENT vigie)
+file(GLOB_RECURSE pages RELATIVE "${CMAKE_SOURCE_DIR}" actors/README.md messages/README.md nodes/README.md
+     tests/README.md)
+foreach(page IN LISTS pages ITEMS README.md ARCHITECTURE.md CHANGELOG.md)
+  get_filename_component(folder "${page}" DIRECTORY)
+  install(FILES "${page}" DESTINATION "${doc}/${folder}" COMPONENT vigie)
+endforeach()
 install(DIRECTORY config/samples DESTINATION "${doc}/config" COMPONENT vigie)
+
+# Alert rules, sample settings for Prometheus and Alertmanager, and dashboards.
+install(DIRECTORY ops/alerts/ DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/vigie/monitoring" COMPONENT vigie
+        PATTERN "cases*" EXCLUDE)
+
+# Shell completion. `vigie` prints its own; for the daemons, bash-completion reads --help.
+set(completions "${CMAKE_BINARY_DIR}/generated/completions")
+install(CODE "
+  execute_process(COMMAND \"$<TARGET_FILE:vigie>\" completion bash OUTPUT_FILE \"${completions}/vigie\"
+                  COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND \"$<TARGET_FILE:vigie>\" completion zsh OUTPUT_FILE \"${completions}/_vigie\"
+                  COMMAND_ERROR_IS_FATAL ANY)
+" COMPONENT vigie)
+foreach(program vigied vigie-board)
+  file(CONFIGURE OUTPUT "${completions}/${program}" CONTENT "complete -F _longopt ${program}\n")
+endforeach()
+install(FILES "${completions}/vigie" "${completions}/vigied" "${completions}/vigie-board"
+        DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/bash-completion/completions" COMPONENT vigie)
+install(FILES "${completions}/_vigie" DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/zsh/vendor-completions"
+        COMPONENT vigie)
 
 # The client SDK: one static library of nodes/client and all that it is made of, and the headers that its own
 # include. What it links to, pkg-config knows; find_package(Vigie) asks it.
@@ -93,3 +116,4 @@ install(DIRECTORY ops/packaging/example/ DESTINATION "${CMAKE_INSTALL_DATAROOTDI
 vigie_program(vigie-example ops/packaging/example DEPS nodes/client)
 set_target_properties(vigie-example PROPERTIES EXCLUDE_FROM_ALL ON)
 vigie_script_test(ops/package tests/ops/package_test.py LABEL unit TIMEOUT 60)
+vigie_script_test(e2e/installed tests/e2e/installed_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")

@@ -1,0 +1,130 @@
+#!/usr/bin/python3
+"""What `cmake --install` puts into the package `vigie` is complete, and works without the source tree."""
+import json
+import os
+import re
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+
+LINK = re.compile(r"\]\((?!\w+:)([^)\s#]+)")
+INSTALLED_PATH = re.compile(r"/usr/(share/(?!doc/vigie-dev)[\w./*-]*[\w*])")
+TREE_PATH = re.compile(r"(?<![\w/.-])((?:actors|config|messages|nodes|ops|storage|tests)/[\w./*-]*[\w*])")
+#: Commands of the source tree, which an operator's page may mention.
+DEVELOPER_COMMANDS = {"ops/check", "ops/package", "ops/run", "ops/verify"}
+
+
+class Installed(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        folder = tempfile.TemporaryDirectory(prefix="vigie-installed-")
+        cls.addClassCleanup(folder.cleanup)
+        cls.prefix = Path(folder.name)
+        subprocess.run(["cmake", "--install", os.path.dirname(demo.BIN), "--prefix", cls.prefix,
+                        "--component", "vigie"], stdout=subprocess.DEVNULL, check=True)
+        cls.doc, cls.vigie = cls.prefix / "share/doc/vigie", cls.prefix / "bin/vigie"
+        cls.pages = {page: page.read_text("utf-8") for page in cls.doc.rglob("*.md")}
+
+    def run_vigie(self, *words):
+        return subprocess.run([self.vigie, *words], capture_output=True, text=True, check=True).stdout
+
+    def test_every_link_leads_to_an_installed_file(self):
+        links = [(page, link) for page, text in self.pages.items() for link in LINK.findall(text)]
+        self.assertGreater(len(links), 100)
+        self.assertEqual([(page.name, link) for page, link in links if not (page.parent / link).exists()], [])
+
+    def test_every_path_that_an_operator_is_given_is_installed(self):
+        wanted = {(page.name, self.prefix, path) for page, text in self.pages.items()
+                  for path in INSTALLED_PATH.findall(text)}
+        for_operators = [*self.doc.glob("ops/docs/runbook-*.md"), self.doc / "ops/docs/install.md",
+                         *self.prefix.glob("share/vigie/monitoring/*.yml"),
+                         *self.prefix.glob("lib/systemd/system/*")]
+        for file in for_operators:
+            text = file.read_text("utf-8")
+            wanted |= {(file.name, self.prefix, path) for path in INSTALLED_PATH.findall(text)}
+            wanted |= {(file.name, self.doc, path) for path in TREE_PATH.findall(text)
+                       if path not in DEVELOPER_COMMANDS}
+        self.assertGreater(len(wanted), 10)
+        self.assertEqual(sorted((by, path) for by, root, path in wanted if not any(root.glob(path))), [])
+
+    def test_the_monitoring_files_are_installed_without_their_tests(self):
+        source, installed = Path(demo.OPS, "alerts"), self.prefix / "share/vigie/monitoring"
+        names = {str(file.relative_to(installed)) for file in installed.rglob("*")}
+        self.assertLessEqual({"rules.yml", "prometheus.yml", "alertmanager.yml"}, names)
+        self.assertEqual(names, {str(file.relative_to(source)) for file in source.rglob("*")
+                                 if not str(file.relative_to(source)).startswith("cases")})
+
+    def test_all_programs_print_one_version(self):
+        versions = {subprocess.run([program, "--version"], capture_output=True, text=True,
+                                   check=True).stdout.split()[-1] for program in self.prefix.glob("bin/*")}
+        self.assertEqual(len(versions), 1, versions)
+        if Path(demo.OPS, "../.git").exists():
+            self.assertRegex(versions.pop(), r"^\d+\.\d+\.\d+\+[0-9a-f]{7}$")
+
+    def completed(self, *words):
+        """What bash offers for the last of `words`."""
+        script = ('. "$0"; COMP_WORDS=(vigie "$@"); COMP_CWORD=$#; _vigie vigie "${!#}"; '
+                  'echo "${COMPREPLY[@]}"')
+        file = self.prefix / "share/bash-completion/completions/vigie"
+        return set(subprocess.run(["bash", "-c", script, file, *words], capture_output=True, text=True,
+                                  check=True).stdout.split())
+
+    def test_completion_offers_what_the_help_lists(self):
+        for path in ((), ("key",), ("journal",), ("journal", "replay"), ("restore",)):
+            with self.subTest(path):
+                page = self.run_vigie(*path, "--help")
+                subcommands = re.findall(r"(?m)^  ([a-z-]+) ", page.partition("Subcommands:")[2])
+                self.assertEqual(self.completed(*path, ""), set(subcommands))
+                options = set(re.findall(r"(?m)^  (?:-\w,)?(--[a-z-]+)", page))
+                self.assertLessEqual(options | {"--json"}, self.completed(*path, "--"))
+        self.assertEqual(self.completed("-C", "site", "key", "ro"), {"rotate"})
+        self.assertEqual(self.completed("init", "--profile", "o"), {"overseas"})
+        self.assertEqual(self.completed("-C", ""), set(), "file names")
+
+    def test_the_manual_names_every_subcommand(self):
+        page = self.pages[self.doc / "ops/docs/command-line.md"]
+        self.assertEqual([name for name in self.completed("")
+                          if not re.search(rf"(`|vigie ){name}\b", page)], [])
+
+    def start_demo(self, *words):
+        """@return The process, and the directory that it must leave empty."""
+        scratch = self.enterContext(tempfile.TemporaryDirectory(prefix="vigie-installed-"))
+        process = subprocess.Popen([self.vigie, "demo", "--base-port", str(demo.free_base(3)), *words],
+                                   env={"TMPDIR": scratch}, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                                   text=True)
+        self.enterContext(process)
+        self.addCleanup(process.kill)
+        return process, scratch
+
+    def assert_nothing_is_left(self, scratch):
+        self.assertEqual(os.listdir(scratch), [])
+        running = subprocess.run(["pgrep", "-af", scratch], capture_output=True, text=True, check=False)
+        self.assertEqual(running.stdout, "")
+
+    def test_the_demo_delivers_a_report_that_was_read_at_another_centre(self):
+        process, scratch = self.start_demo("--json")
+        result = json.loads(process.communicate()[0])
+        self.assertEqual((process.returncode, result["state"], result["origin_site"], result["reading_site"]),
+                         (0, "DELIVERED", "marseille", "bordeaux"))
+        self.assertIn("|ORM^O01|", result["order"])
+        self.assertRegex(result["report"], rf"(?s)\|ORU\^R01.*\rORC\|RE\|DEMO-1\^RIS\|{result['exam']}\|")
+        self.assert_nothing_is_left(scratch)
+
+    def test_the_demo_cleans_up_when_it_is_interrupted(self):
+        process, scratch = self.start_demo()
+        self.assertIn("elected leader", process.stdout.readline())
+        process.send_signal(signal.SIGINT)
+        rest = process.communicate()[0]
+        self.assertEqual(process.returncode, 0 if "is DELIVERED" in rest else 130)
+        self.assert_nothing_is_left(scratch)
+
+
+if __name__ == "__main__":
+    demo.main()
