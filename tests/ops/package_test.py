@@ -2,6 +2,7 @@
 """The units are what systemd takes without a word, and lock up what they start (ops/packaging)."""
 import pathlib
 import re
+import runpy
 import subprocess
 import tempfile
 import unittest
@@ -13,6 +14,10 @@ def analyse(*words: str | pathlib.Path) -> tuple[int, str]:
     ran = subprocess.run(['systemd-analyze', '--no-pager', *words], stdout=subprocess.PIPE,
                          stderr=subprocess.STDOUT, text=True, check=False)
     return ran.returncode, ran.stdout
+
+
+def settings_of(unit: str) -> dict[str, str]:
+    return dict(re.findall(r'(?m)^(\w+)=(.*)$', (PACKAGING / unit).read_text(encoding='utf-8')))
 
 
 class Units(unittest.TestCase):
@@ -33,11 +38,42 @@ class Units(unittest.TestCase):
                 copy.write_text(text, encoding='utf-8')
                 self.assertEqual(analyse('verify', '--man=no', copy), (0, ''))
 
+    def test_the_daemons_are_restarted_until_their_address_exists(self) -> None:
+        for name in ('vigied.service', 'vigie-board.service'):
+            with self.subTest(name):
+                unit = settings_of(name)
+                self.assertEqual((unit['Restart'], unit['StartLimitIntervalSec']), ('always', '0'))
+                self.assertNotIn('75', unit['RestartPreventExitStatus'].split())
+
+    def test_the_node_may_have_a_thousand_feeds(self) -> None:
+        unit = settings_of('vigied.service')
+        self.assertGreaterEqual(int(unit['LimitNOFILE']), 16 * 1024)
+        self.assertGreater(int(unit['TasksMax']), 1024 + 256)
+
     def test_each_is_locked_up(self) -> None:
         for unit in self.units:
             with self.subTest(unit.name):
                 code, said = analyse('security', '--offline=true', '--threshold=15', unit)
                 self.assertEqual(code, 0, said)
+
+
+class InstallCheck(unittest.TestCase):
+    """ops/check install needs root and minutes. That it still matches the manual is checked here."""
+    script = PACKAGING.parents[1] / 'tests/system/install'
+    #: ops/check drills follows the alerts' sections; the demonstration needs the source tree.
+    elsewhere = {'runbook-alerts.md', 'runbook-demo.md'}
+
+    def test_it_follows_every_chapter_that_has_commands(self) -> None:
+        check = runpy.run_path(str(self.script))
+        followed = set(re.findall(r'\("([\w-]+\.md)",\s+"([^"]+)"', self.script.read_text(encoding='utf-8')))
+        for page, heading in followed:
+            self.assertTrue(check['blocks_of'](page, heading))
+        for page in (*check['PAGES'].glob('runbook-*.md'), check['PAGES'] / 'install.md'):
+            text = re.sub(r'(?s)```(\w*)\n.*?```', r'<\1>', page.read_text(encoding='utf-8'))
+            parts = re.split(r'(?m)^#+ (.+)$', text)
+            wanted = {(page.name, heading) for heading, body in zip(parts[1::2], parts[2::2])
+                      if '<sh>' in body and page.name not in self.elsewhere}
+            self.assertEqual(wanted - followed, set())
 
 
 if __name__ == '__main__':
