@@ -24,7 +24,7 @@ STATE = os.path.join(os.environ.get("XDG_STATE_HOME") or os.path.expanduser("~/.
 def host_port(text: str) -> str:
     host, _, port = text.rpartition(":")
     if not host or not port.isdigit() or not 0 < int(port) < 65536:
-        raise argparse.ArgumentTypeError(f"{text!r}: HOST:PORT is wanted")
+        raise argparse.ArgumentTypeError(f"{text!r}: expected HOST:PORT")
     return text
 
 
@@ -55,7 +55,7 @@ def lock(folder: str):
     try:
         fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
     except OSError:
-        print(f"ops/run: another ops/run is playing in {folder}; name another folder with --keep",
+        print(f"ops/run: another ops/run is using {folder}; choose another directory with --keep",
               file=sys.stderr)
         sys.exit(75)
     return file
@@ -64,12 +64,12 @@ def lock(folder: str):
 def stop(folder: str) -> int:
     federation = Demonstration(folder, "")
     if not federation.load():
-        print(f"Nothing runs in {folder}.", file=sys.stderr)
+        print(f"No federation is running in {folder}.", file=sys.stderr)
         return 0
     names = ", ".join(federation.pids)
     federation.stop()
     seal(folder)
-    print(f"Stopped: {names}. Its data stay in {folder}.", file=sys.stderr)
+    print(f"Stopped: {names}. The data is kept in {folder}.", file=sys.stderr)
     return 0
 
 
@@ -91,7 +91,7 @@ def begin_night(federation: Demonstration) -> dict[str, str]:
 def say_how(teller: Teller, federation: Demonstration, links: dict[str, str]) -> None:
     vigie = os.path.relpath(os.path.join(federation.bin, "vigie"))
     config = federation.path("client.toml")
-    teller.act("The federation is up. Look at it")
+    teller.act("The federation is running. Inspect it")
     teller.raw(f"  {vigie} -C {config} status   # or: exams, watch")
     for site in SITES:
         teller.raw(f"  curl http://{federation.toml(site, 'site.toml')['http_listen']}/metrics   # {site}",
@@ -103,12 +103,12 @@ def say_how(teller: Teller, federation: Demonstration, links: dict[str, str]) ->
 
 
 def say_links(teller: Teller, links: dict[str, str]) -> None:
-    teller.act("Or take part: the night goes on, and each link has work waiting")
+    teller.act("Or take part in a browser: each link has work waiting")
     for role, link in links.items():
         teller.raw(f"  {role:10} {link}")
     ports = sorted(set(re.findall(r"127.0.0.1:(\d+)/", " ".join(links.values()))))
     forwards = " ".join(f"-L {port}:127.0.0.1:{port}" for port in ports)
-    teller.raw(f"From another machine, first: ssh {forwards} {os.uname().nodename}")
+    teller.raw(f"From another machine, first run: ssh {forwards} {os.uname().nodename}")
 
 
 def main() -> int:
@@ -143,13 +143,13 @@ def main() -> int:
     except Trouble as trouble:
         code = 1
         result = {**result, "ok": False, "error": str(trouble)}
-        teller.line("TROUBLE", str(trouble))
+        teller.line("ERROR", str(trouble))
         if trouble.log:
             teller.line("", f"read {trouble.log}")
     except Exception as error:  # whatever went wrong, no node may be left running
         code = 1
         result = {**result, "ok": False, "error": repr(error)}
-        teller.line("TROUBLE", traceback.format_exc())
+        teller.line("ERROR", traceback.format_exc())
     except KeyboardInterrupt:
         code = 130
         result = {**result, "ok": False, "error": "interrupted"}
@@ -159,8 +159,8 @@ def main() -> int:
     end(options, story, stop_all, code)
     if code == 0 and not options.once:
         say_how(teller, federation, links)
-    teller.raw(f"\n{'The story went well.' if code == 0 else 'The story FAILED.'}"
-               + ("" if code == 0 else f" Logs, histories, data: {folder}"))
+    teller.raw(f"\n{'The demonstration succeeded.' if code == 0 else 'The demonstration FAILED.'}"
+               + ("" if code == 0 else f" Logs and data: {folder}"))
     teller.result(result)
     held.close()
     return code

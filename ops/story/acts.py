@@ -71,7 +71,7 @@ class Story:
         tell("", f"keys, settings and a directory are generated in {fed.folder}")
         self.people = {person["id"]: person for person in fed.toml("directory.toml")["person"]}
         fed.start_hospital(self.options.listener)
-        where = f", handed on to {self.options.listener}" if self.options.listener else ""
+        where = f", and forward them to {self.options.listener}" if self.options.listener else ""
         self.detail("hospitals", f"listen for reports at {fed.listener}{where}")
         begun = time.monotonic()
         for site in SITES:
@@ -116,7 +116,7 @@ class Story:
         taken = {id(m) for m in self.warm_up} | {id(self.star)}
         self.evening = [m for m in found if id(m) not in taken]
         if self.star.hospital in alone:
-            self.tell("hospitals", "what the file has before Marseille's exam is sent after it")
+            self.tell("hospitals", "earlier messages of this hospital are sent after the Marseille exam")
         self.tell("hospitals", f"{len(found)} messages with {sum(len(m.orders) for m in found)} new "
                                f"orders from {path}")
 
@@ -181,7 +181,7 @@ class Story:
             self.early[person] = self.held_reader(person)
         for client in [*self.desks, *self.early.values()]:
             client.hears("attached")
-        self.tell("lyon", "the regulators log in, and the technologists of every hospital")
+        self.tell("lyon", "the regulators and every hospital's technologists log in")
         if not self.warm_up:
             return
         self.senders.start(self.warm_up)
@@ -237,7 +237,7 @@ class Story:
         sent = self.senders.send(star, "marseille")
         exams = sent.ack.exams()
         if not exams:
-            raise Trouble(f"Marseille's order was not taken: {sent.ack.code} {sent.ack.error}",
+            raise Trouble(f"Marseille's order was not accepted: {sent.ack.code} {sent.ack.error}",
                           fed.log_file("marseille"))
         self.star_exam = exams[0]
         self.tell(sent.door, f"{star.hospital} orders {star.what}: exam {self.star_exam}")
@@ -357,7 +357,7 @@ class Story:
         """With the evening of the demonstration, nobody killed on demand: people at their desks."""
         if self.options.kill or self.options.orders:
             return
-        self.teller.act("Other situations of a guard, typed at the consoles")
+        self.teller.act("Other situations, typed at the consoles")
         Scenes(self.federation, self.tell).play()
         self.wait_delivered()
 
@@ -405,14 +405,14 @@ class Story:
         why = fed.vigie("why", self.star_exam)
         teller.act(f"{self.star_exam}, order {star['placer_order']} of {star['establishment']}", True)
         teller.table(timeline_table(star), True)
-        teller.act(f"Why there: vigie why {self.star_exam}", True)
+        teller.act(f"Why this reader: vigie why {self.star_exam}", True)
         teller.raw("  " + why.strip().replace("\n", "\n  "), True)
         teller.act("Act 5: three nodes, one state")
         teller.table(centre_table(SITES, rows, by_site))
         teller.act("An independent checker compares clients, hospitals and the nodes' logs")
         stubborn = fed.stop(SITES)
         for site in stubborn:
-            self.problem(f"{site} did not stop at SIGTERM; read {fed.log_file(site)}")
+            self.problem(f"{site} did not stop on SIGTERM; read {fed.log_file(site)}")
         verdict = self.verify()
         result = self.result(star, verdict)
         self.judge(result, star)
@@ -474,5 +474,5 @@ class Story:
                              f"{self.federation.path('histories')}")
         failover = result["failover"]
         kept = "kept" if failover["session_kept"] and failover["exam_kept"] else "DID NOT KEEP"
-        self.tell(failover["killed_site"], f"killed: {failover['gap_ms']} ms without an answer; the reader "
+        self.tell(failover["killed_site"], f"killed: {failover['gap_ms']} ms without service; the reader "
                                            f"{kept} the session and the exam")

@@ -41,7 +41,7 @@ class Checker:
                 pass
         bar.end()
         if self.build.returncode != 0:
-            raise Trouble("the checker does not build", self.log)
+            raise Trouble("the checker failed to build", self.log)
 
     def progress(self) -> str:
         with open(self.log, encoding="utf-8", errors="replace") as file:
@@ -66,5 +66,5 @@ class Checker:
                 said = done.stderr.decode(errors="replace").strip()
                 verdict = json.loads(done.stdout) if word == "--json" else {}
             except (OSError, ValueError, subprocess.TimeoutExpired) as error:
-                return {"ok": False}, f"`{' '.join(command)}` said nothing that can be read: {error} {said}"
+                return {"ok": False}, f"`{' '.join(command)}` gave no valid result: {error} {said}"
         return verdict, ""

@@ -51,8 +51,8 @@ class Demonstration(Federation):
         """Makes the folder empty. Only one that is empty, or was made by this, is touched."""
         if os.path.isdir(self.folder) and os.listdir(self.folder):
             if not os.path.exists(self.path(MARKER)):
-                raise Trouble(f"{self.folder} is not empty, and not of an earlier run: "
-                              "name another folder")
+                raise Trouble(f"{self.folder} is not empty and is not from an earlier run: "
+                              "choose another directory")
             shutil.rmtree(self.folder)
         os.makedirs(self.path("histories"), exist_ok=True)
         os.makedirs(self.path("reports"), exist_ok=True)
@@ -148,7 +148,7 @@ class Demonstration(Federation):
         """@raise Trouble if a process ended that nobody stopped."""
         for name, process in self.running.items():
             if process.poll() is not None:
-                raise Trouble(f"{name} ended by itself (code {process.returncode})", self.log_file(name))
+                raise Trouble(f"{name} exited unexpectedly (code {process.returncode})", self.log_file(name))
 
     # --- looking ----------------------------------------------------------------------------------
 
@@ -177,7 +177,7 @@ class Demonstration(Federation):
             self.check_alive()
             views = [row for site in SITES for row in self.seen_by(site)]
             return len({(row["applied_index"], row["digest"]) for row in views}) == 1
-        wait_until("all nodes to know that they are at one index", same, TIMEOUT,
+        wait_until("all nodes to report the same log index", same, TIMEOUT,
                    self.log_file(SITES[0]), 0.2)
 
     def leader(self) -> str:

@@ -67,7 +67,7 @@ def tally(rows: list[dict]) -> str:
 
 def centre_table(sites, rows: list[dict], by_site: dict) -> list[list]:
     """A row per centre, from the exams' rows and each node's own status."""
-    head = ["centre", "orders taken", "exams read", "p0", "p1", "p2", "p3", "raft", "applied",
+    head = ["centre", "orders received", "exams read", "p0", "p1", "p2", "p3", "raft", "applied",
             "digest"]
     table = [head]
     for site in sites:

@@ -109,15 +109,15 @@ class Scenes:
             self.make(exam)
         row = self.submit("-e", HOSPITAL, "--phoned", "--procedure", "AVC", "--region", "head")
         exam = row["exam"]
-        self.tell("lyon", f"the assistant notes a call: {exam}, a stroke, before its order exists")
+        self.tell("lyon", f"the assistant records a phone call: {exam}, a stroke, before its order exists")
         self.accept(regulator, exam, "AVC-TDM v3")
         self.make(exam)
         reader = self.desk("read", "--person", "104", "--accept-at-once")
         offered = self.state(reader.hears("reading")["exam"])
         if offered["exam"] != exam:
             raise Trouble(f"{offered['exam']} was offered before the stroke {exam}")
-        self.tell("room", f"{exam} is {offered['urgency']} by its protocol and jumps {len(waiting)} "
-                          "exams that wait")
+        self.tell("room", f"{exam} is {offered['urgency']} by its protocol and overtakes {len(waiting)} "
+                          "waiting exams")
         self.join_the_order(regulator, exam)
         self.ask_a_colleague(reader, exam, waiting)
 
@@ -128,7 +128,7 @@ class Scenes:
         again = self.submit("-e", HOSPITAL, "-o", order, "--authority", f"{HOSPITAL}-ris")
         if again["exam"] != exam:
             raise Trouble(f"the order {order} became {again['exam']} beside {exam}")
-        self.tell("hospital", f"its order {order} comes later and is the same exam {exam}")
+        self.tell("hospital", f"its order {order} arrives later and is linked to {exam}")
 
     def ask_a_colleague(self, reader: Client, exam: str, waiting: list[str]) -> None:
         reader.type(f"avis {exam} thrombus du tronc basilaire ?")
