@@ -1,12 +1,13 @@
-# Sample: Alertmanager beside one centre's Prometheus (Debian: /etc/prometheus/alertmanager.yml).
+# Sample: the Alertmanager beside one centre's Prometheus, here Lyon's. Install it as /etc/prometheus/alertmanager.yml.
 #
-# The centres' Alertmanagers know each other, so that what all of them see is sent once. In
-# /etc/default/prometheus-alertmanager, with the addresses of the management network:
+# The centres' Alertmanagers form a cluster (prometheus-alertmanager.default), so an alert that all of them have is sent
+# once. A centre that is cut off from the cluster sends its own.
 #
-#   ARGS="--cluster.listen-address=10.8.1.1:9094 --cluster.peer=10.8.2.1:9094 --cluster.peer=10.8.3.1:9094"
-#
-# A centre that is cut off from the others sends by itself. So the loss of a centre makes two calls at most: one from
-# the others, one from the centre itself if it still runs.
+# The cluster remembers one notification for each group and receiver name. Two things follow:
+#  - Each centre needs its own name for the watchdog receiver. Replace "watchdog-lyon" everywhere in this file;
+#    otherwise only one centre's watchdog is called.
+#  - group_by must separate alerts that only some centres see. Otherwise the centres overwrite each other's
+#    notification and call again at every group_interval.
 global:
   smtp_smarthost: smtp.guard.example:587
   smtp_from: vigie@guard.example
@@ -15,53 +16,54 @@ global:
 
 route:
   receiver: oncall-mail
-  group_by: [alertname]
+  group_by: [alertname, site, establishment, urgency, role]
   group_wait: 30s
   group_interval: 5m
   repeat_interval: 24h
   routes:
     - matchers: [alertname="VigieWatchdog"]
-      receiver: watchdog
+      receiver: watchdog-lyon
       group_wait: 0s
       group_interval: 1m
-      repeat_interval: 50s  # a whole minute leaves out every other call
-    - matchers: [severity="page", team="clinical"]
+      repeat_interval: 50s  # a full minute would skip every other call
+    - matchers: [severity="page", team=~"clinical|both"]
       receiver: duty-head-phone
       group_wait: 10s
       group_interval: 1m
       repeat_interval: 30m
-    - matchers: [severity="page"]
+      continue: true
+    - matchers: [severity="page", team!="clinical"]
       receiver: oncall-phone
       group_wait: 10s
       group_interval: 1m
       repeat_interval: 1h
-    - matchers: [team="clinical"]
+    - matchers: [severity!="page", team="clinical"]
       receiver: clinical-mail
 
 inhibit_rules:
-  # Without a majority the rest follows from it.
+  # When the service has stopped, the engineer's other alerts are its consequences. Clinical alerts are never inhibited.
   - source_matchers: [alertname="VigieNoLeader"]
-    target_matchers: [team="oncall", alertname!="VigieNoLeader"]
-  # Of a centre that is away, quarantined or halted, one call is enough.
+    target_matchers: [team="oncall"]
+  # One call is enough for a centre that is down, cut off, quarantined or halted.
   - source_matchers: [alertname="VigieNodeDown"]
     target_matchers: [team="oncall", alertname!="VigieNodeDown"]
     equal: [site]
-  - source_matchers: [alertname=~"VigieQuarantined|VigieHalted"]
-    target_matchers: [alertname=~"VigieCutOff|VigieNodeRestarts|VigieNotReplicated"]
+  - source_matchers: [alertname=~"VigieCutOff|VigieQuarantined|VigieHalted"]
+    target_matchers: [alertname=~"VigieNodeRestarts|VigieNotReplicated|VigieCanaryFails"]
     equal: [site]
 
 receivers:
-  # Whatever rings phones takes a webhook. The summary says what it means for patients, the runbook what to do.
+  # Replace the webhooks with those of your paging service. An alert's summary gives its impact, and its runbook the steps.
   - name: oncall-phone
     webhook_configs:
       - {url: "http://127.0.0.1:9095/oncall"}
     email_configs: &oncall
       - to: oncall@guard.example
-        headers: {Subject: 'Vigie: {{ .GroupLabels.alertname }} {{ .Status }}'}
-        # Before the runbook: where your copy of the repository's pages is read.
+        headers: {Subject: 'Vigie: {{ .GroupLabels.alertname }} {{ .GroupLabels.site }} {{ .Status }}'}
+        # If you publish the manual on a web server, put its address in place of the directory.
         text: |
           {{ range .Alerts }}{{ .Status }}: {{ .Annotations.summary }}
-          https://pages.guard.example/vigie/{{ .Annotations.runbook }}
+          /usr/share/doc/vigie/{{ .Annotations.runbook }}
           {{ end }}
         html: ""
   - name: duty-head-phone
@@ -72,7 +74,7 @@ receivers:
   - name: clinical-mail
     email_configs:
       - {to: guard-office@guard.example}
-  # Somebody outside the centres who notices silence.
-  - name: watchdog
+  # A service outside the centres that raises an alarm when these calls stop.
+  - name: watchdog-lyon
     webhook_configs:
-      - {url: "https://watchdog.guard.example/vigie-lyon", send_resolved: false}
+      - {url: "https://watchdog.guard.example/watchdog-lyon", send_resolved: false}

@@ -1,7 +1,8 @@
-# promtool test rules cases.yml: each alert once silent, once firing; then what a lost centre sets off.
+# promtool test rules cases.yml: each alert once silent and once firing, then whole outages.
+# Cases with vigie_raft_has_leader and without vigie_in_service describe nodes of an older release.
 rule_files: [rules.yml]
 evaluation_interval: 1m
-group_eval_order: [vigie-recorded, vigie-centres, vigie-disks, vigie-doors, vigie-guard, vigie-watchdog]
+group_eval_order: [vigie-service, vigie-recorded, vigie-centres, vigie-disks, vigie-doors, vigie-guard, vigie-watchdog]
 tests:
   - name: VigieNodeDown
     interval: 30s
@@ -22,17 +23,120 @@ tests:
       - expr: 'count by (severity) (ALERTS{alertname="VigieNotWatched",alertstate="firing"})'
         eval_time: 8m
         exp_samples: [{labels: '{severity="page"}', value: 1}]
-  # One that still knows a leader is enough.
+  # One centre in service is enough.
   - name: VigieNoLeader
     interval: 30s
     input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x4 0x20'}
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x30'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x4 0x20'}
+      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x8 0x20'}
+    promql_expr_test:
+      - {expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})'
+        eval_time: 6m
+        exp_samples: [{labels: '{team="both"}', value: 1}]
+  # During an upgrade, that one centre may run the older release.
+  - name: VigieNoLeader
+    interval: 30s
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x30'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '0x30'}
       - {series: 'vigie_raft_has_leader{site="bordeaux"}', values: '1x8 0x20'}
     promql_expr_test:
-      - {expr: 'count by (severity) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})', eval_time: 4m, exp_samples: []}
-      - expr: 'count by (severity) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})'
+      - {expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})'
         eval_time: 6m
-        exp_samples: [{labels: '{severity="page"}', value: 1}]
+        exp_samples: [{labels: '{team="both"}', value: 1}]
+  # No node answers at all.
+  - name: VigieNoLeader
+    interval: 30s
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x4 0x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x4 stale'}
+    promql_expr_test:
+      - {expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - expr: 'count by (team) (ALERTS{alertname="VigieNoLeader",alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: [{labels: '{team="both"}', value: 1}]
+  # Lyon knows a leader, but nothing that it proposes commits.
+  - name: VigieCutOff
+    interval: 30s
+    input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x4 0x20'}
+      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x30'}
+      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x30'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})', eval_time: 3m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  # Lyon runs the older release and does not notice, but Bordeaux does.
+  - name: VigieCutOff
+    interval: 30s
+    input_series:
+      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x30'}
+      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x30'}
+      - {series: 'vigie_site_in_service{site="bordeaux",centre="lyon"}', values: '1x4 0x20'}
+      - {series: 'vigie_site_in_service{site="bordeaux",centre="pau"}', values: '1x30'}
+      - {series: 'vigie_in_service{site="pau"}', values: '1x30'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})', eval_time: 3m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: VigieLinkRelayed
+    interval: 30s
+    input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x30'}
+      - {series: 'vigie_peer_relayed{site="lyon",peer="pau",via="nice"}', values: '_x4 1x20'}
+    promql_expr_test:
+      - {expr: 'count by (severity, via) (ALERTS{alertname="VigieLinkRelayed",alertstate="firing"})', eval_time: 3m, exp_samples: []}
+      - expr: 'count by (severity, via) (ALERTS{alertname="VigieLinkRelayed",alertstate="firing"})'
+        eval_time: 5m
+        exp_samples: [{labels: '{severity="ticket",via="nice"}', value: 1}]
+      - {expr: 'count by (alertname, site) (ALERTS{alertstate="firing",severity="page",alertname!="VigieNotWatched"})', eval_time: 5m, exp_samples: []}
+  # Signed at 0 s. Pau is cut off and does not know that the report for ch-dax was delivered.
+  - name: VigieUrgentReportUndelivered
+    interval: 15s
+    input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x30'}
+      - {series: 'vigie_urgent_report_undelivered_seconds{site="lyon",establishment="ch-gap",phone="04 92",stage="sending",urgency="p0"}', values: '_x3 45+15x8 stale'}
+      - {series: 'vigie_in_service{site="pau"}', values: '0x30'}
+      - {series: 'vigie_urgent_report_undelivered_seconds{site="pau",establishment="ch-dax",phone="04 92",stage="sending",urgency="p0"}', values: '100+15x30'}
+    promql_expr_test:
+      - {expr: 'count by (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})', eval_time: 0m, exp_samples: []}
+      - expr: 'count by (establishment, team) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})'
+        eval_time: 1m
+        exp_samples: [{labels: '{establishment="ch-gap",team="both"}', value: 1}]
+      - {expr: 'count by (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})', eval_time: 3m, exp_samples: []}
+    alert_rule_test:
+      - alertname: VigieUrgentReportUndelivered
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {establishment: ch-gap, phone: 04 92, urgency: p0, severity: page, team: both}
+            exp_annotations:
+              summary: "ch-gap has not received a p0 report that was signed 1m 0s ago. Phone the result now: 04 92."
+              runbook: ops/docs/runbook-alerts.md#vigieurgentreportundelivered
+  # A report signed at a cut-off centre.
+  - name: VigieUrgentReportUndelivered
+    interval: 15s
+    input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x30'}
+      - {series: 'vigie_in_service{site="pau"}', values: '0x30'}
+      - {series: 'vigie_urgent_report_undelivered_seconds{site="pau",establishment="ch-gap",phone="04 92",stage="stored",urgency="p0"}', values: '_x3 45+15x20'}
+    promql_expr_test:
+      - expr: 'count by (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})'
+        eval_time: 1m
+        exp_samples: [{labels: '{establishment="ch-gap"}', value: 1}]
+  - name: VigieArchiveDamaged
+    interval: 30s
+    input_series:
+      - {series: 'vigie_archive_file_damaged{site="lyon"}', values: '0x4 1x10'}
+    promql_expr_test:
+      - {expr: 'count by (site, severity) (ALERTS{alertname="VigieArchiveDamaged",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - expr: 'count by (site, severity) (ALERTS{alertname="VigieArchiveDamaged",alertstate="firing"})'
+        eval_time: 3m
+        exp_samples: [{labels: '{site="lyon",severity="page"}', value: 1}]
   - name: VigieCutOff
     interval: 30s
     input_series:
@@ -43,7 +147,7 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieCutOff",alertstate="firing"})'
         eval_time: 4m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
-  # Of five centres one is away, then two.
+  # Of five centres one is down, then another is cut off.
   - name: VigieMajorityAtRisk
     interval: 30s
     input_series:
@@ -52,7 +156,12 @@ tests:
       - {series: 'vigie_raft_role{site="bordeaux",role="follower"}', values: '1x40'}
       - {series: 'vigie_raft_role{site="marseille",role="follower"}', values: '1x40'}
       - {series: 'vigie_raft_role{site="nice",role="follower"}', values: '1x8 stale'}
-      - {series: 'vigie_raft_role{site="pau",role="follower"}', values: '1x16 stale'}
+      - {series: 'vigie_raft_role{site="pau",role="follower"}', values: '1x40'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x40'}
+      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x40'}
+      - {series: 'vigie_in_service{site="marseille"}', values: '1x40'}
+      - {series: 'vigie_in_service{site="nice"}', values: '1x8 stale'}
+      - {series: 'vigie_in_service{site="pau"}', values: '1x16 0x24'}
     promql_expr_test:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieMajorityAtRisk",alertstate="firing"})', eval_time: 8m, exp_samples: []}
       - expr: 'count by (severity) (ALERTS{alertname="VigieMajorityAtRisk",alertstate="firing"})'
@@ -74,7 +183,7 @@ tests:
     promql_expr_test:
       - {expr: 'count by (site) (ALERTS{alertname="VigieQuarantined",alertstate="firing"})', eval_time: 2m, exp_samples: []}
       - expr: 'count by (site) (ALERTS{alertname="VigieQuarantined",alertstate="firing"})'
-        eval_time: 3m
+        eval_time: 4m
         exp_samples: [{labels: '{site="bordeaux"}', value: 1}]
   - name: VigieHalted
     interval: 30s
@@ -125,26 +234,27 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieCommitSlow",alertstate="firing"})'
         eval_time: 20m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  # Two builds of one release.
   - name: VigieVersionsDiffer
-    interval: 1m
+    interval: 5m
     input_series:
-      - {series: 'vigie_build_info{site="lyon",version="0.1.0"}', values: '1x1600'}
-      - {series: 'vigie_build_info{site="bordeaux",version="0.2.0"}', values: '1x1600'}
+      - {series: 'vigie_build_info{site="lyon",version="0.1.0",commit="1111111"}', values: '1x320'}
+      - {series: 'vigie_build_info{site="bordeaux",version="0.1.0",commit="2222222"}', values: '1x320'}
     promql_expr_test:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieVersionsDiffer",alertstate="firing"})', eval_time: 23h, exp_samples: []}
       - expr: 'count by (severity) (ALERTS{alertname="VigieVersionsDiffer",alertstate="firing"})'
         eval_time: 25h
         exp_samples: [{labels: '{severity="ticket"}', value: 1}]
   - name: VigieCertificateEnds
-    interval: 1h
+    interval: 1m
     input_series:
-      # There is none; one ends after 15 days.
+      # Feed a has no certificate; that of feed b expires in 14 days and five minutes.
       - {series: 'vigie_certificate_expiry_timestamp_seconds{site="lyon",feed="a",certificate="server_cert"}', values: '0x72'}
-      - {series: 'vigie_certificate_expiry_timestamp_seconds{site="lyon",feed="b",certificate="server_cert"}', values: '1296000x72'}
+      - {series: 'vigie_certificate_expiry_timestamp_seconds{site="lyon",feed="b",certificate="server_cert"}', values: '1209900x72'}
     promql_expr_test:
-      - {expr: 'count by (feed) (ALERTS{alertname="VigieCertificateEnds",alertstate="firing"})', eval_time: 12h, exp_samples: []}
+      - {expr: 'count by (feed) (ALERTS{alertname="VigieCertificateEnds",alertstate="firing"})', eval_time: 4m, exp_samples: []}
       - expr: 'count by (feed) (ALERTS{alertname="VigieCertificateEnds",alertstate="firing"})'
-        eval_time: 36h
+        eval_time: 6m
         exp_samples: [{labels: '{feed="b"}', value: 1}]
   - name: VigieIntakeStopped
     interval: 30s
@@ -167,9 +277,9 @@ tests:
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
   # It fills within the day.
   - name: VigieDiskFilling
-    interval: 1m
+    interval: 5m
     input_series:
-      - {series: 'vigie_storage_free_bytes{site="lyon"}', values: '900-1x300'}
+      - {series: 'vigie_storage_free_bytes{site="lyon"}', values: '900-5x60'}
       - {series: 'vigie_storage_size_bytes{site="lyon"}', values: '1000x300'}
     promql_expr_test:
       - {expr: 'count by (site) (ALERTS{alertname="VigieDiskFilling",alertstate="firing"})', eval_time: 3h, exp_samples: []}
@@ -253,11 +363,14 @@ tests:
       - expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
         eval_time: 46m
         exp_samples: [{labels: '{severity="ticket",urgency="p2"}', value: 1}]
-  # What a centre shows that is cut off is of the past.
+  # A cut-off centre's view is outdated, and does not count while another is in service.
   - name: VigieExamWaits
     interval: 30s
     input_series:
-      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '0x20 1x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '0x20 1x20'}
+      - {series: 'vigie_raft_applied_index{site="lyon"}', values: '90x40'}
+      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x40'}
+      - {series: 'vigie_exam_oldest_wait_seconds{site="bordeaux",urgency="p1"}', values: '0x40'}
       - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p1"}', values: '3000x40'}
     promql_expr_test:
       - {expr: 'count by (severity,urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 9m, exp_samples: []}
@@ -329,9 +442,9 @@ tests:
         eval_time: 9m
         exp_samples: [{labels: '{severity="ticket"}', value: 1}]
   - name: VigieGuardSlow
-    interval: 1m
+    interval: 5m
     input_series:
-      - {series: 'vigie_exam_first_image_to_report_seconds_sum{site="lyon",urgency="p1"}', values: '0+900x60 54000+1500x400'}
+      - {series: 'vigie_exam_first_image_to_report_seconds_sum{site="lyon",urgency="p1"}', values: '0+900x12 12300+1500x80'}
       - {series: 'vigie_exam_first_image_to_report_seconds_count{site="lyon",urgency="p1"}', values: '0+1x500'}
     promql_expr_test:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieGuardSlow",alertstate="firing"})', eval_time: 1h, exp_samples: []}
@@ -370,10 +483,10 @@ tests:
         eval_time: 9m
         exp_samples: [{labels: '{severity="ticket"}', value: 1}]
   - name: VigieCalendarsEnd
-    interval: 1m
+    interval: 5m
     input_series:
       - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x200'}
-      - {series: 'vigie_calendar_horizon_seconds{site="lyon"}', values: '6000000x60 5000000x100'}
+      - {series: 'vigie_calendar_horizon_seconds{site="lyon"}', values: '6000000x12 5000000x20'}
     promql_expr_test:
       - {expr: 'count by (severity) (ALERTS{alertname="VigieCalendarsEnd",alertstate="firing"})', eval_time: 1h50m, exp_samples: []}
       - expr: 'count by (severity) (ALERTS{alertname="VigieCalendarsEnd",alertstate="firing"})'
@@ -442,11 +555,12 @@ tests:
         eval_time: 1h5m
         exp_samples: [{labels: '{role="reader"}', value: 1}]
 
-  # It fires without any series; what is silent is that nothing else does.
+  # While all is well, nothing else fires.
   - name: VigieWatchdog
     interval: 1m
     input_series:
       - {series: 'up{job="vigie",site="lyon"}', values: '1x20'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x20'}
     promql_expr_test:
       - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
         eval_time: 10m
@@ -471,3 +585,95 @@ tests:
       - expr: 'count by (alertname, site) (ALERTS{alertstate="firing",severity="page"})'
         eval_time: 12m
         exp_samples: [{labels: '{alertname="VigieNodeDown",site="lyon"}', value: 1}]
+
+  # They elect each other. VigieNoLeader inhibits the other two (alertmanager.yml).
+  - name: two wiped centres
+    interval: 30s
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x30'}
+      - {series: 'up{job="vigie",site="bordeaux"}', values: '1x30'}
+      - {series: 'up{job="vigie",site="marseille"}', values: '1x30'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x4 0x26'}
+      - {series: 'vigie_in_service{site="bordeaux"}', values: '1x4 0x26'}
+      - {series: 'vigie_in_service{site="marseille"}', values: '1x4 0x26'}
+      - {series: 'vigie_raft_has_leader{site="lyon"}', values: '1x4 0x26'}
+      - {series: 'vigie_raft_has_leader{site="bordeaux"}', values: '1x30'}
+      - {series: 'vigie_raft_has_leader{site="marseille"}', values: '1x30'}
+      - {series: 'vigie_raft_peer_quarantined{site="lyon",peer="bordeaux",reason="duplicate"}', values: '0x4 1x26'}
+      - {series: 'vigie_raft_peer_quarantined{site="lyon",peer="marseille",reason="duplicate"}', values: '0x4 1x26'}
+    promql_expr_test:
+      - expr: 'count by (alertname, site) (ALERTS{alertstate="firing",severity="page"})'
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="VigieNoLeader"}', value: 1}
+          - {labels: '{alertname="VigieQuarantined",site="bordeaux"}', value: 1}
+          - {labels: '{alertname="VigieQuarantined",site="marseille"}', value: 1}
+  # The quorum is lost at 5m, the last node at 10m, and an empty one answers from 12m. All is well again at 30m.
+  - name: clinical alerts outlast the quorum
+    interval: 1m
+    input_series:
+      - {series: 'up{job="vigie",site="lyon"}', values: '1x9 0x19 1x10'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x4 0x4 stale _x19 1x10'}
+      - {series: 'vigie_raft_applied_index{site="lyon"}', values: '90x9 stale _x19 95x10'}
+      - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p0"}', values: '600+60x9 stale _x19 0x10'}
+      - {series: 'vigie_exam_oldest_request_seconds{site="lyon",urgency="p0"}', values: '600+60x9 stale _x19 0x10'}
+      - {series: 'vigie_duty_lost_seconds{site="lyon"}', values: '600+60x9 stale _x19 0x10'}
+      - {series: 'vigie_readers{site="lyon",state="free"}', values: '0x9 stale _x19 1x10'}
+      - {series: 'vigie_urgent_report_undelivered_seconds{site="lyon",establishment="ch-gap",phone="04 92",stage="sending",urgency="p0"}', values: '600+60x9 stale'}
+      - {series: 'vigie_in_service{site="pau"}', values: '_x12 0x28'}
+      - {series: 'vigie_raft_applied_index{site="pau"}', values: '_x12 1x28'}
+      - {series: 'vigie_exam_oldest_wait_seconds{site="pau",urgency="p0"}', values: '_x12 0x28'}
+      - {series: 'vigie_exam_oldest_request_seconds{site="pau",urgency="p0"}', values: '_x12 0x28'}
+      - {series: 'vigie_duty_lost_seconds{site="pau"}', values: '_x12 0x28'}
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})'
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="VigieExamWaits"}', value: 1}
+          - {labels: '{alertname="VigieRequestWaits"}', value: 1}
+          - {labels: '{alertname="VigieNobodyReads"}', value: 1}
+          - {labels: '{alertname="VigieDutyLost"}', value: 1}
+          - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})'
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="VigieExamWaits"}', value: 1}
+          - {labels: '{alertname="VigieRequestWaits"}', value: 1}
+          - {labels: '{alertname="VigieNobodyReads"}', value: 1}
+          - {labels: '{alertname="VigieDutyLost"}', value: 1}
+          - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
+          - {labels: '{alertname="VigieNoLeader"}', value: 1}
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})'
+        eval_time: 11m
+        exp_samples:
+          - {labels: '{alertname="VigieExamWaits"}', value: 1}
+          - {labels: '{alertname="VigieRequestWaits"}', value: 1}
+          - {labels: '{alertname="VigieNobodyReads"}', value: 1}
+          - {labels: '{alertname="VigieDutyLost"}', value: 1}
+          - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
+          - {labels: '{alertname="VigieNoLeader"}', value: 1}
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})'
+        eval_time: 29m
+        exp_samples:
+          - {labels: '{alertname="VigieExamWaits"}', value: 1}
+          - {labels: '{alertname="VigieRequestWaits"}', value: 1}
+          - {labels: '{alertname="VigieNobodyReads"}', value: 1}
+          - {labels: '{alertname="VigieDutyLost"}', value: 1}
+          - {labels: '{alertname="VigieUrgentReportUndelivered"}', value: 1}
+          - {labels: '{alertname="VigieNoLeader"}', value: 1}
+      - {expr: 'count by (alertname) (ALERTS{alertstate="firing",team=~"clinical|both"})', eval_time: 31m, exp_samples: []}
+  # Pau was cut off long before, and its view does not count.
+  - name: a wait that passes its limit without a quorum
+    interval: 30s
+    input_series:
+      - {series: 'vigie_in_service{site="lyon"}', values: '0x30'}
+      - {series: 'vigie_raft_applied_index{site="lyon"}', values: '90x30'}
+      - {series: 'vigie_exam_oldest_wait_seconds{site="lyon",urgency="p0"}', values: '0+30x30'}
+      - {series: 'vigie_in_service{site="pau"}', values: '0x30'}
+      - {series: 'vigie_raft_applied_index{site="pau"}', values: '20x30'}
+      - {series: 'vigie_exam_oldest_wait_seconds{site="pau",urgency="p0"}', values: '9000x30'}
+    promql_expr_test:
+      - {expr: 'count by (urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 5m, exp_samples: []}
+      - expr: 'count by (urgency) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
+        eval_time: 6m
+        exp_samples: [{labels: '{urgency="p0"}', value: 1}]

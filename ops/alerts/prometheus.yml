@@ -1,33 +1,34 @@
-# Sample: Prometheus beside one centre's node, here lyon's (Debian: /etc/prometheus/prometheus.yml, rules.yml beside it).
+# Sample: the Prometheus of one centre. Install it as /etc/prometheus/prometheus.yml, with rules.yml beside it.
 #
-# Each centre runs its own, with its own Alertmanager, so that a centre that is cut off can still call somebody. All
-# centres have the same file; nothing in it says whose it is, so that the Alertmanagers know one alert from all of them.
+# Each centre runs its own Prometheus and Alertmanager, so that a centre that is cut off can still page. All centres use
+# the same file. Do not add a label that names this centre: the Alertmanagers could no longer recognise duplicates.
 global:
+  # Longer intervals delay VigieUrgentReportUndelivered beyond two minutes.
   scrape_interval: 15s
   evaluation_interval: 15s
 
 rule_files: [rules.yml]
 
 alerting:
-  # instance is how a node is reached from here, which differs between centres; site says who it is.
+  # A node's address may differ between centres; the label `site` identifies it.
   alert_relabel_configs:
     - {action: labeldrop, regex: instance|job}
   alertmanagers:
-    # This centre's own, and no other.
+    # Only this centre's. What a cut-off Prometheus sees must not inhibit the alerts of the other centres.
     - static_configs:
         - targets: ["127.0.0.1:9093"]
 
 scrape_configs:
-  # The rules look for this name.
+  # The rules depend on this job name.
   - job_name: vigie
-    # Nodes say their site themselves; the label below is for when they say nothing.
+    # Nodes export their own `site` label. The labels below apply to `up`, and so to a node that does not answer.
     honor_labels: true
     static_configs:
-      # One entry a centre: http_listen of its site.toml, as reached from here, and its name there. http_listen has
-      # neither encryption nor login: a management network, never the internet.
-      - targets: ["127.0.0.1:7402"]
+      # One entry for each centre: http_listen and site from its site.toml. That port has no encryption or login, so use
+      # a management network, never the internet.
+      - targets: ["10.8.0.1:7402"]
         labels: {site: lyon}
-      - targets: ["10.8.2.1:7402"]
+      - targets: ["10.8.0.2:7402"]
         labels: {site: bordeaux}
-      - targets: ["10.8.3.1:7402"]
+      - targets: ["10.8.0.3:7402"]
         labels: {site: marseille}

@@ -1,33 +1,117 @@
-# What wakes somebody, and what waits until morning. Prometheus loads this file; prometheus.yml beside it says how.
+# Vigie's alert rules. prometheus.yml, beside this file, loads them.
 #
-# severity: page (a phone rings, at night too) or ticket (on the next working day).
-# team: oncall (the machines) or clinical (the duty head: who reads, who regulates). Staffing never wakes an engineer.
-# runbook: the page and section that say what to do, from the repository's top.
+# severity: page (a phone call, also at night) or ticket (mail, for the next working day).
+# team:     oncall (the engineer), clinical (the duty head) or both.
+# runbook:  the section that says what to do, relative to /usr/share/doc/vigie.
 #
-# Each node shows the whole room, so what is about the room is taken once, from nodes that know its present. Counters
-# of the room begin anew when a node restarts and count its log again: min() leaves that jump out.
+# Every node exports the whole waiting room, so figures about the room are taken once, from nodes that are in service.
+# A node that restarts replays its log and counts it again; min() over the nodes hides that jump.
 groups:
+  # The rules of a group are evaluated in order, so these alerts do not wait a further interval for their records.
+  - name: vigie-service
+    rules:
+      # What each node says of itself: 1 while its own proposals commit. The other terms cover releases that lack
+      # vigie_in_service, during an upgrade.
+      - record: vigie:in_service
+        expr: >-
+          max by (site) (vigie_in_service)
+          or 0 * max by (site) (vigie_apply_halted == 1 or vigie_site_mode{mode="quarantined"} == 1)
+          or max by (site) (vigie_raft_has_leader)
+      - record: vigie:node_current
+        expr: vigie:in_service == 1
+      # The same for every centre, including what the nodes in service say of it.
+      - record: vigie:site_in_service
+        expr: >-
+          min by (site) (vigie:in_service
+          or label_replace(min by (centre) (vigie_site_in_service and on (site) vigie:node_current), "site", "$1", "centre", "(.+)"))
+      - record: vigie:quarantined
+        expr: >-
+          max by (site) (label_replace(max by (peer) (vigie_raft_peer_quarantined) == 1, "site", "$1", "peer", "(.+)")
+          or vigie_site_mode{mode="quarantined"} == 1)
+      # Voters that answer and are in service.
+      - record: vigie:voters_up
+        expr: sum(vigie_raft_role{role!="learner"} and on (site) vigie:site_in_service == 1)
+
+      # While no centre is in service, no wait can end. The records below then follow the nodes that have applied the
+      # most, and never fall below their own last value, so clinical alerts keep firing even if no node answers.
+      - record: vigie:node_freshest
+        expr: max by (site) (vigie_raft_applied_index) == scalar(max(vigie_raft_applied_index))
+      - record: vigie:exam_oldest_wait_seconds:max
+        expr: >-
+          max by (urgency) (vigie_exam_oldest_wait_seconds and on (site) vigie:node_current)
+          or max by (urgency) ((vigie_exam_oldest_wait_seconds and on (site) vigie:node_freshest)
+          or vigie:exam_oldest_wait_seconds:max)
+      - record: vigie:exam_oldest_request_seconds:max
+        expr: >-
+          max by (urgency) (vigie_exam_oldest_request_seconds and on (site) vigie:node_current)
+          or max by (urgency) ((vigie_exam_oldest_request_seconds and on (site) vigie:node_freshest)
+          or vigie:exam_oldest_request_seconds:max)
+      - record: vigie:duty_lost_seconds:max
+        expr: >-
+          max(vigie_duty_lost_seconds and on (site) vigie:node_current)
+          or max((vigie_duty_lost_seconds and on (site) vigie:node_freshest) or vigie:duty_lost_seconds:max)
+      - record: vigie:readers:max
+        expr: max(sum by (site) (vigie_readers and on (site) vigie:node_current)) or vigie:readers:max
+      - record: vigie:establishments_slow:max
+        expr: max by (urgency) (vigie_establishments_slow and on (site) vigie:node_current) or vigie:establishments_slow:max
+      # A stored report is known only at the centre where it was signed, which is out of service.
+      - record: vigie:urgent_report_undelivered_seconds:max
+        expr: >-
+          max by (establishment, phone, urgency) (
+          vigie_urgent_report_undelivered_seconds{stage="stored"}
+          or (vigie_urgent_report_undelivered_seconds and on (site) vigie:node_current)
+          or (((vigie_urgent_report_undelivered_seconds and on (site) vigie:node_freshest)
+          or vigie:urgent_report_undelivered_seconds:max) unless on () vigie:node_current))
+
+      # Also when the nodes have a leader but commit nothing, and when no node answers.
+      - alert: VigieNoLeader
+        expr: count(up{job="vigie"}) unless on () vigie:node_current
+        for: 30s
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            The service has stopped: no centre that this Prometheus can reach is in service. No request is accepted and no
+            exam is assigned. Hospitals must phone.
+          runbook: ops/docs/runbook-alerts.md#vigienoleader
+      # A centre that is down, quarantined or halted has its own alert.
+      - alert: VigieCutOff
+        expr: >-
+          (vigie:site_in_service == 0 and on () vigie:node_current)
+          unless on (site) (up{job="vigie"} == 0 or vigie:quarantined or vigie_apply_halted == 1)
+        for: 1m
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} is out of service: its requests are not being committed. Reports signed there do not reach the
+            hospitals, and its hospitals must use another centre or phone.
+          runbook: ops/docs/runbook-alerts.md#vigiecutoff
+      - alert: VigieLinkRelayed
+        expr: max by (site, peer, via) (vigie_peer_relayed and on (site) vigie:node_current)
+        for: 2m
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} reaches {{ $labels.peer }} only through {{ $labels.via }}. It is in service, but the direct link
+            is broken.
+          runbook: ops/docs/runbook-alerts.md#vigielinkrelayed
+      # From signature to call: 45 s, plus at most 15 s each for scrape and evaluation, 10 s of group_wait, and 3 s for
+      # each Alertmanager that is ahead in the cluster. The 45 s allow one attempt from a second centre.
+      - alert: VigieUrgentReportUndelivered
+        expr: vigie:urgent_report_undelivered_seconds:max > 45
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            {{ $labels.establishment }} has not received a {{ $labels.urgency }} report that was signed
+            {{ humanizeDuration $value }} ago. Phone the result now{{ with $labels.phone }}: {{ . }}{{ end }}.
+          runbook: ops/docs/runbook-alerts.md#vigieurgentreportundelivered
+
   - name: vigie-recorded
     rules:
-      # Nodes whose picture of the room is today's: neither cut off, halted nor quarantined.
-      - record: vigie:node_current
-        expr: >-
-          max by (site) (vigie_raft_has_leader == 1)
-          unless on (site) (vigie_apply_halted == 1 or on (site) vigie_site_mode{mode="quarantined"} == 1)
-      - record: vigie:exam_oldest_wait_seconds:max
-        expr: max by (urgency) (vigie_exam_oldest_wait_seconds and on (site) vigie:node_current)
-      - record: vigie:exam_oldest_request_seconds:max
-        expr: max by (urgency) (vigie_exam_oldest_request_seconds and on (site) vigie:node_current)
-      # Voters that answer, and whose votes count.
-      - record: vigie:voters_up
-        expr: >-
-          sum(vigie_raft_role{role!="learner"}
-          unless on (site) vigie_site_mode{mode="quarantined"} == 1)
       - record: vigie:storage_sync_seconds:p99
         expr: histogram_quantile(0.99, sum by (site, le) (rate(vigie_storage_sync_duration_seconds_bucket[5m])))
       - record: vigie:raft_commit_seconds:p99
         expr: histogram_quantile(0.99, sum by (site, le) (rate(vigie_raft_commit_duration_seconds_bucket[5m])))
-      # The share of test exams that failed, or were not answered within 30 seconds.
+      # The share of synthetic exams that failed or took over 30 seconds.
       - record: vigie:canary_late:ratio3d
         expr: >-
           (sum(increase(vigie_canary_total{result="bad"}[3d])) + sum(increase(vigie_canary_duration_seconds_count[3d]))
@@ -36,7 +120,7 @@ groups:
         expr: >-
           (sum(increase(vigie_canary_total{result="bad"}[6h])) + sum(increase(vigie_canary_duration_seconds_count[6h]))
           - sum(increase(vigie_canary_duration_seconds_bucket{le="30"}[6h]))) / sum(increase(vigie_canary_total[6h]))
-      # The headline: 16 minutes in the mean.
+      # The main service indicator; its target is 16 minutes.
       - record: vigie:first_image_to_report_seconds:mean24h
         expr: >-
           min(sum by (site) (increase(vigie_exam_first_image_to_report_seconds_sum[24h]))
@@ -50,77 +134,59 @@ groups:
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            The node of {{ $labels.site }} does not answer. Its hospitals and readers have to use another centre; with
-            three centres, the loss of one more stops the guard.
+            The node at {{ $labels.site }} does not answer. Its hospitals and users must use another centre. With three
+            voters, one more failure stops the service.
           runbook: ops/docs/runbook-alerts.md#vigienodedown
       - alert: VigieNotWatched
-        expr: absent(up{job="vigie"})  # five minutes after the last look, if Prometheus was restarted
+        expr: absent(up{job="vigie"})  # after a restart of Prometheus, five minutes after the last scrape
         for: 1m
         labels: {severity: page, team: oncall}
         annotations:
-          summary: This Prometheus looks at no node. Whatever happens to patients' exams, nobody will be called.
+          summary: >-
+            This Prometheus is not monitoring any node, so it cannot raise any other alert.
           runbook: ops/docs/runbook-alerts.md#vigienotwatched
-      - alert: VigieNoLeader
-        expr: max(vigie_raft_has_leader) == 0
-        for: 30s
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            No node that answers can reach a majority. Here no request is taken and no exam is given to a reader:
-            hospitals have to phone.
-          runbook: ops/docs/runbook-alerts.md#vigienoleader
-      - alert: VigieCutOff
-        expr: vigie_raft_has_leader == 0 and on () max(vigie_raft_has_leader) == 1
-        for: 1m
-        labels: {severity: page, team: oncall}
-        annotations:
-          summary: >-
-            {{ $labels.site }} is cut off from the other centres. What its readers sign stays there, and its hospitals
-            have to use another centre.
-          runbook: ops/docs/runbook-alerts.md#vigiecutoff
       - alert: VigieMajorityAtRisk
-        # One centre away is VigieNodeDown; this is for federations that can lose two.
+        # For federations that tolerate two failures; a single one is VigieNodeDown or VigieCutOff.
         expr: >-
           vigie:voters_up <= floor(max(vigie_raft_voters) / 2) + 1
           and max(vigie_raft_voters) - vigie:voters_up > 1
         for: 2m
         labels: {severity: page, team: oncall}
         annotations:
-          summary: Only {{ $value }} voting centres are left. If one more goes, the whole guard stops taking exams.
+          summary: >-
+            Only {{ $value }} voting centres are in service. One more failure stops the service.
           runbook: ops/docs/runbook-alerts.md#vigiemajorityatrisk
       - alert: VigieNodeRestarts
         expr: changes(process_start_time_seconds{job="vigie"}[15m]) >= 3
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            The node of {{ $labels.site }} started again {{ $value }} times in 15 minutes. Its hospitals and readers lose
-            their connection each time.
+            The node at {{ $labels.site }} restarted {{ $value }} times in 15 minutes. Its hospitals and users lose
+            their connections each time.
           runbook: ops/docs/runbook-alerts.md#vigienoderestarts
       - alert: VigieQuarantined
-        expr: >-
-          max by (site) (label_replace(vigie_raft_peer_quarantined == 1, "site", "$1", "peer", "(.+)")
-          or vigie_site_mode{mode="quarantined"} == 1)
+        expr: vigie:quarantined
+        for: 1m  # if the service has stopped, VigieNoLeader comes first and inhibits this
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            The data of {{ $labels.site }} is not what it promised to keep, so it serves nobody. Nothing is lost; one more
-            failure may stop the guard.
+            {{ $labels.site }} has lost data or was cloned, and is out of service until it rejoins. With three voters,
+            one more failure stops the service.
           runbook: ops/docs/runbook-alerts.md#vigiequarantined
       - alert: VigieHalted
         expr: vigie_apply_halted == 1
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.site }} has stopped at a log entry that ended it three times. If all centres have, the guard stands
-            still: hospitals have to phone.
+            {{ $labels.site }} has halted at a log entry that crashed it three times, and is out of service.
           runbook: ops/docs/runbook-alerts.md#vigiehalted
       - alert: VigieRoomsDiffer
         expr: increase(vigie_state_digest_mismatches_total[15m]) > 0
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.site }} and another centre have different waiting rooms. What the screens of one of them show of
-            patients' exams may be wrong.
+            {{ $labels.site }} and another centre computed different waiting rooms. One of them may be showing wrong
+            exam data.
           runbook: ops/docs/runbook-alerts.md#vigieroomsdiffer
       - alert: VigieNotReplicated
         expr: vigie_intake_unreplicated > 0
@@ -128,15 +194,16 @@ groups:
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.site }} has taken commands for two minutes that no majority has yet. Hospitals and readers there
-            wait for their answer.
+            {{ $labels.site }} has had uncommitted requests for two minutes. Its hospitals and users are waiting for
+            replies.
           runbook: ops/docs/runbook-alerts.md#vigienotreplicated
       - alert: VigieLeaderChanges
         expr: sum(increase(vigie_raft_leader_changes_total[15m])) > 3
         for: 1m
         labels: {severity: ticket, team: oncall}
         annotations:
-          summary: The leader changed {{ printf "%.0f" $value }} times in 15 minutes. Each time everybody waits for a moment.
+          summary: >-
+            The leader changed {{ printf "%.0f" $value }} times in 15 minutes. Each change pauses the service briefly.
           runbook: ops/docs/runbook-alerts.md#vigieleaderchanges
       - alert: VigieCommitSlow
         expr: vigie:raft_commit_seconds:p99 > 1
@@ -144,20 +211,20 @@ groups:
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            What is typed takes over a second to be safe at a majority of the centres ({{ $labels.site }} leads). Readers
-            and regulators wait that long at each step.
+            Commits take over a second (the leader is {{ $labels.site }}). Readers and regulators wait that long at each
+            step.
           runbook: ops/docs/runbook-alerts.md#vigiecommitslow
-      # Whoever is seen wrong by all others: one wrong clock sees all others wrong, too.
+      # A centre with a wrong clock measures an offset for every peer, so all its peers must agree.
       - alert: VigieClockWrong
         expr: label_replace(min by (peer) (abs(vigie_clock_offset_seconds)) > 0.5, "site", "$1", "peer", "(.+)")
         for: 2m
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The clock of {{ $labels.site }} is {{ humanizeDuration $value }} off. Exams and reports carry the federation's time; its
-            log, certificates and keys go by its own.
+            The clock at {{ $labels.site }} is off by {{ humanizeDuration $value }}. Exam timestamps are not affected,
+            but its log and its checks of keys and certificates are.
           runbook: ops/docs/runbook-alerts.md#vigieclockwrong
-      # An exam that is none goes through each centre every five minutes. Two in a row were not right, or never came.
+      # Each centre submits a synthetic exam every five minutes. Two in a row have failed or are missing.
       - alert: VigieCanaryFails
         expr: >-
           sum by (site) (increase(vigie_canary_total{result="ok"}[11m])) == 0
@@ -165,24 +232,25 @@ groups:
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            Test exams through {{ $labels.site }} have failed for ten minutes. Requests of its hospitals probably do, too: they
-            have to use another centre, or phone.
+            Synthetic exams at {{ $labels.site }} have failed for ten minutes. Real requests are probably failing too;
+            its hospitals must use another centre or phone.
           runbook: ops/docs/runbook-alerts.md#vigiecanaryfails
-      # 99.9 % in 30 s over 30 days: three days at a pace that uses it up, and still today.
+      # The objective is 99.9 % within 30 s. It has been missed over three days, and over the last six hours.
       - alert: VigieCanarySlow
         expr: vigie:canary_late:ratio3d > 0.001 and vigie:canary_late:ratio6h > 0.001
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            {{ humanizePercentage $value }} of the test exams of three days failed or took over 30 seconds; one in a thousand is
-            allowed. Hospitals notice such moments, too.
+            Over three days, {{ humanizePercentage $value }} of the synthetic exams failed or took over 30 seconds. The
+            limit is 0.1 %.
           runbook: ops/docs/runbook-alerts.md#vigiecanaryslow
       - alert: VigieVersionsDiffer
-        expr: count(count by (version) (vigie_build_info)) > 1
+        expr: count(count by (version, commit) (vigie_build_info)) > 1
         for: 24h
         labels: {severity: ticket, team: oncall}
         annotations:
-          summary: The centres have run different releases for a day. Patients notice nothing; an upgrade was not finished.
+          summary: >-
+            The centres have run different builds for a day. An upgrade was not finished; patients are not affected.
           runbook: ops/docs/runbook-alerts.md#vigieversionsdiffer
 
   - name: vigie-disks
@@ -191,17 +259,19 @@ groups:
         expr: vigie_storage_intake_stopped == 1
         labels: {severity: page, team: oncall}
         annotations:
-          summary: The disk of {{ $labels.site }} is full. It takes no requests from hospitals until there is room.
+          summary: >-
+            The disk at {{ $labels.site }} is full. The centre refuses new requests until space is freed.
           runbook: ops/docs/runbook-alerts.md#vigieintakestopped
       - alert: VigieDiskFilling
-        # A few minutes of a new Prometheus foretell nothing.
+        # The prediction needs at least three hours of history.
         expr: >-
           vigie_storage_free_bytes / vigie_storage_size_bytes < 0.15
           or predict_linear(vigie_storage_free_bytes[6h], 86400) < 0 and vigie_storage_free_bytes offset 3h
         for: 10m
         labels: {severity: ticket, team: oncall}
         annotations:
-          summary: The disk of {{ $labels.site }} fills. Once it is full, the centre takes no requests from hospitals.
+          summary: >-
+            The disk at {{ $labels.site }} is filling up. Once it is full, the centre refuses new requests.
           runbook: ops/docs/runbook-alerts.md#vigiediskfilling
       - alert: VigieDiskSlow
         expr: vigie:storage_sync_seconds:p99 > 0.5 or on (site) vigie_storage_slow == 1
@@ -209,7 +279,8 @@ groups:
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The disk of {{ $labels.site }} is slow. While this centre leads, readers and regulators wait at each step.
+            The disk at {{ $labels.site }} is slow. While this centre is the leader, readers and regulators wait at each
+            step.
           runbook: ops/docs/runbook-alerts.md#vigiediskslow
       - alert: VigieBackupOld
         # 0: never.
@@ -218,8 +289,8 @@ groups:
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.site }} has made no backup for over a day. Patients notice nothing; if all centres were lost, so would be
-            what came since.
+            {{ $labels.site }} has had no backup for over a day. If all centres were lost, everything since the last
+            backup would be lost too.
           runbook: ops/docs/runbook-alerts.md#vigiebackupold
       - alert: VigieDiskDamaged
         expr: >-
@@ -228,9 +299,16 @@ groups:
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.site }} found damaged records on its disk. Reports were delivered, and the other centres have the
-            records too.
+            {{ $labels.site }} found damaged records on its disk. The other centres have copies of them.
           runbook: ops/docs/runbook-alerts.md#vigiediskdamaged
+      - alert: VigieArchiveDamaged
+        expr: vigie_archive_file_damaged == 1
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            An archive file at {{ $labels.site }} is damaged. The node can fail at its next compaction or restart, and
+            must rejoin now.
+          runbook: ops/docs/runbook-alerts.md#vigiearchivedamaged
 
   - name: vigie-doors
     rules:
@@ -240,11 +318,11 @@ groups:
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            A hospital has waited {{ humanizeDuration $value }} for a report that is signed. Its patient may wait for a
-            treatment: phone the result.
+            A hospital has waited {{ humanizeDuration $value }} for a signed report. A patient's treatment may depend on
+            it.
           runbook: ops/docs/runbook-alerts.md#vigiereportundelivered
       - alert: VigieFeedSilent
-        # A hospital that speaks to another of its centres is well.
+        # Not while the hospital is sending to another centre.
         expr: >-
           vigie_feed_silent_alert == 1
           unless on (feed) (vigie_feed_silent_seconds < 1800 unless on (site, feed) vigie_feed_silent_alert == 1)
@@ -252,8 +330,8 @@ groups:
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.feed }} has sent nothing to {{ $labels.site }} for longer than it should. Requests for its patients
-            may be lost on the way.
+            {{ $labels.feed }} has sent nothing to {{ $labels.site }} for longer than expected. Its orders may not be
+            arriving.
           runbook: ops/docs/runbook-alerts.md#vigiefeedsilent
       - alert: VigieKeysRefused
         expr: >-
@@ -262,34 +340,34 @@ groups:
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.site }} keeps refusing somebody ({{ $labels.reason }}): a person or hospital who cannot work, or who
-            should not be there.
+            {{ $labels.site }} keeps refusing connections or messages ({{ $labels.reason }}). A user or hospital cannot
+            work, or is not authorised.
           runbook: ops/docs/runbook-alerts.md#vigiekeysrefused
       - alert: VigieCertificateEnds
         expr: vigie_certificate_expiry_timestamp_seconds > 0 and vigie_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.certificate }} of {{ $labels.feed }} at {{ $labels.site }} ends within two weeks. After that no request
-            and no report passes there.
+            The {{ $labels.certificate }} of feed {{ $labels.feed }} at {{ $labels.site }} expires within two weeks.
+            After that the feed carries no orders or reports.
           runbook: ops/docs/runbook-alerts.md#vigiecertificateends
       - alert: VigieKeyEnds
-        # 0: no key of that role ends.
+        # 0: no key of that role expires.
         expr: >-
           min by (role) ((vigie_key_expiry_timestamp_seconds > 0) - time() and on (site) vigie:node_current) < 14 * 86400
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The last key of somebody ({{ $labels.role }}) ends in {{ humanizeDuration $value }}. After that they cannot work until
-            an administrator has let them in anew.
+            The last key of a person with the role {{ $labels.role }} expires in {{ humanizeDuration $value }}. After
+            that they cannot work until an administrator confirms a key.
           runbook: ops/docs/runbook-alerts.md#vigiekeyends
       - alert: VigieEventsMissed
         expr: increase(vigie_notify_gaps_total[10m]) > 0
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            A screen at {{ $labels.site }} was away for so long that it missed events. It has shown the room anew; its
-            network may be bad.
+            A client at {{ $labels.site }} was disconnected for so long that it missed events and reloaded its view. Its
+            network may be unreliable.
           runbook: ops/docs/runbook-alerts.md#vigieeventsmissed
 
   - name: vigie-guard
@@ -317,7 +395,7 @@ groups:
         labels: {severity: page, team: clinical}
         annotations:
           summary: >-
-            No regulator has looked at an urgent request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}. The
+            No regulator has claimed an urgent request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}. The
             patient is not being imaged.
           runbook: ops/docs/runbook-alerts.md#vigierequestwaits
       - alert: VigieRequestWaits
@@ -326,37 +404,41 @@ groups:
           or vigie:exam_oldest_request_seconds:max{urgency="p3"} > 3600
         labels: {severity: ticket, team: clinical}
         annotations:
-          summary: No regulator has looked at a request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}.
+          summary: No regulator has claimed a request ({{ $labels.urgency }}) for {{ humanizeDuration $value }}.
           runbook: ops/docs/runbook-alerts.md#vigierequestwaits
       - alert: VigieNobodyReads
         expr: >-
           max(vigie:exam_oldest_wait_seconds:max) > 60
-          and on () max(sum by (site) (vigie_readers and on (site) vigie:node_current)) == 0
+          and on () vigie:readers:max == 0
         for: 1m
         labels: {severity: page, team: clinical}
         annotations:
-          summary: Exams wait, and no reader is at any desk of any centre.
+          summary: >-
+            Exams are waiting, and no reader is logged in at any centre.
           runbook: ops/docs/runbook-alerts.md#vigienobodyreads
       - alert: VigieDutyLost
         # After five minutes a deputy has taken over, if there is one.
-        expr: max(vigie_duty_lost_seconds and on (site) vigie:node_current) > 420
+        expr: vigie:duty_lost_seconds:max > 420
         labels: {severity: page, team: clinical}
         annotations:
           summary: >-
-            The duty head has been out of reach for {{ humanizeDuration $value }} and nobody has taken over. Exams are read;
-            what only the duty head may decide waits.
+            The duty head has been unreachable for {{ humanizeDuration $value }}, and no deputy has taken over. Exams
+            are still read, but the duty head's decisions are waiting.
           runbook: ops/docs/runbook-alerts.md#vigiedutylost
       - alert: VigieLateReport
         expr: min(increase(vigie_reports_total{kind="late"}[1h])) > 0
         labels: {severity: ticket, team: clinical}
         annotations:
-          summary: A report came in after somebody else had the exam. Somebody has to decide which one the hospital keeps.
+          summary: >-
+            A reader signed a report after the exam had gone to another reader. The duty head must decide which report
+            stands.
           runbook: ops/docs/runbook-alerts.md#vigielatereport
       - alert: VigieExamsLate
         expr: min(sum by (site) (increase(vigie_exams_late_total{urgency=~"p0|p1"}[1h]))) > 0
         labels: {severity: ticket, team: clinical}
         annotations:
-          summary: In the last hour urgent exams were reported later than their class allows.
+          summary: >-
+            In the last hour, at least one urgent exam was reported later than its target.
           runbook: ops/docs/runbook-alerts.md#vigieexamslate
       - alert: VigieGuardSlow
         expr: vigie:first_image_to_report_seconds:mean24h > 960
@@ -364,15 +446,16 @@ groups:
         labels: {severity: ticket, team: clinical}
         annotations:
           summary: >-
-            Over the last day a report took {{ humanizeDuration $value }} from the first image in the mean; 16 minutes are
-            promised.
+            Over the last day, the mean time from first image to report was {{ humanizeDuration $value }}. The target is
+            16 minutes.
           runbook: ops/docs/runbook-alerts.md#vigieguardslow
       - alert: VigieHospitalWaits
-        expr: max by (urgency) (vigie_establishments_slow and on (site) vigie:node_current) > 0
+        expr: vigie:establishments_slow:max > 0
         for: 1h
         labels: {severity: ticket, team: clinical}
         annotations:
-          summary: Patients of {{ $value }} hospitals wait over 1.5 times as long as others of their class ({{ $labels.urgency }}).
+          summary: >-
+            {{ $value }} hospital(s) wait over 1.5 times as long as the others for {{ $labels.urgency }} reports.
           runbook: ops/docs/runbook-alerts.md#vigiehospitalwaits
       - alert: VigieOffersExpire
         expr: >-
@@ -381,13 +464,15 @@ groups:
         for: 15m
         labels: {severity: ticket, team: clinical}
         annotations:
-          summary: More than a tenth of the exams offered to readers are not answered in time, and wait for the next reader.
+          summary: >-
+            More than a tenth of the offers to readers time out. Each such exam then waits for the next reader.
           runbook: ops/docs/runbook-alerts.md#vigieoffersexpire
       - alert: VigieReaderInterrupted
         expr: min(increase(vigie_read_interruptions_total[1h])) > 0
         labels: {severity: ticket, team: oncall}
         annotations:
-          summary: A reader was disturbed about another exam while reading one. That must never happen.
+          summary: >-
+            A reader was notified about another exam while reading. This is a bug.
           runbook: ops/docs/runbook-alerts.md#vigiereaderinterrupted
       - alert: VigieCalendarsEnd
         expr: min(vigie_calendar_horizon_seconds and on (site) vigie:node_current) < 60 * 86400
@@ -395,16 +480,17 @@ groups:
         labels: {severity: ticket, team: oncall}
         annotations:
           summary: >-
-            The guard calendars end in {{ humanizeDuration $value }}. After that nobody knows which hospital's requests are
-            the guard's.
+            The guard calendars end in {{ humanizeDuration $value }}. After that Vigie cannot tell which requests fall
+            within guard hours.
           runbook: ops/docs/runbook-alerts.md#vigiecalendarsend
 
   - name: vigie-watchdog
     rules:
-      # Always on. Whoever receives it has to notice when it stops: then this centre's alerts do not arrive.
+      # Always firing. An outside service must raise an alarm when it stops arriving.
       - alert: VigieWatchdog
         expr: vector(1)
         labels: {severity: none}
         annotations:
-          summary: Alerts of this centre arrive. If this one stops, they do not.
+          summary: >-
+            This alert always fires. If it stops arriving, this centre cannot send alerts.
           runbook: ops/docs/runbook-alerts.md#vigiewatchdog

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from drill import At, Drill
 from federation import wait_until
-from scene import CHECK, Scene, exam, leader, stand_still
+from scene import BOTH_PHONES, CHECK, Scene, exam, leader, stand_still
 from stage import OFFICE, Stage
 
 # --- centres that are away ------------------------------------------------------------------------
@@ -35,6 +35,12 @@ def line_is_cut(stage: Stage) -> None:
         stage.net.cut("marseille", other)
 
 
+def one_link_is_cut(stage: Stage) -> None:
+    """The link between the leader and one follower is cut."""
+    leads = leader(stage)
+    stage.net.cut(leads, next(site for site in stage.sites if site != leads))
+
+
 def line_is_repaired(stage: Stage) -> None:
     """The line is repaired."""
     stage.net.heal()
@@ -47,11 +53,16 @@ LOST = Scene("lost", ("lyon", "bordeaux", "marseille"), (
         {"site": "marseille"}, ends=CHECK),),
     (Drill("VigieCutOff", line_is_cut, (
         At(OFFICE, "vigie status"), At(OFFICE, "vigie incidents"),
-        At("marseille", "journalctl -u vigied | grep majority_lost"), line_is_repaired),
-        {"site": "marseille"}, ends=CHECK),),
+        At(OFFICE, "vigie status --centre marseille"),
+        At("marseille", "journalctl -u vigied | grep -E 'out_of_service|site_lost'"), line_is_repaired),
+        {"site": "marseille"}, grows=15, ends=CHECK),),
+    (Drill("VigieLinkRelayed", one_link_is_cut, (
+        At(OFFICE, "vigie status"), At("lyon", "journalctl -u vigied | grep peer_relayed"), line_is_repaired),
+        grows=15, ends=CHECK),),
     (Drill("VigieNoLeader", two_are_gone, (
         At(OFFICE, "vigie status"), At(OFFICE, "vigie exams open"),
-        At("bordeaux", "systemctl start vigied"), At("marseille", "systemctl start vigied")), ends=CHECK),)))
+        At("bordeaux", "systemctl start vigied"), At("marseille", "systemctl start vigied")),
+        grows=15, ends=CHECK, calls=BOTH_PHONES),)))
 
 
 # --- five centres: what an engineer sees coming ---------------------------------------------------
@@ -76,11 +87,12 @@ def release(stage: Stage, site: str, program: str) -> None:
 
 
 def one_is_another_release(stage: Stage) -> None:
-    """A node reports a different version."""
+    """A node runs another build of the same release."""
     program = stage.path("vigied-other")
     code = Path(stage.program("vigied")).read_bytes()
-    version = stage.type("lyon", "vigied --version")[1].strip().encode()
-    Path(program).write_bytes(code.replace(version + b"\0", version[:-1] + bytes([version[-1] ^ 1]) + b"\0"))
+    version = stage.type("lyon", "vigied --version")[1].strip().encode().rpartition(b"+")[2]
+    other = version[:-1] + (b"1" if version.endswith(b"0") else b"0")
+    Path(program).write_bytes(code.replace(version + b"\0", other + b"\0"))
     os.chmod(program, 0o755)
     release(stage, "nice", program)
 

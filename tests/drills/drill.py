@@ -8,13 +8,14 @@ from functools import cache
 from typing import Any, cast
 
 import yaml  # type: ignore[import]
+from alertmanagers import ALERTS
 from federation import Trouble, wait_until
-from stage import ALERTS, OFFICE, Stage
+from stage import OFFICE, Stage
 
 DOCS = ALERTS.parent / "docs"
 HOME = "runbook-alerts.md"
 EVERY = 15  # seconds between two looks of Prometheus, and between two judgements (samples)
-GROUPS = 30  # seconds that Alertmanager gathers at most
+GROUPS = 45  # seconds that an Alertmanager gathers alerts and then waits for its peers, at most
 SLACK = 45  # of a machine that does other things, too
 UNITS = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 
@@ -72,6 +73,8 @@ class Drill:
     @param grows Seconds until what is broken passes the rule's bound.
     @param lasts Seconds that the rule looks back: so long it goes on after the mending.
     @param shorter Of the rule: what stands there, and what is waited for instead.
+    @param within Seconds after the fault in which the call is promised; 0: no promise.
+    @param calls The receivers that must all be called; none: any.
     @param ends The page's command that exits 0 once all is well.
     """
     alert: str
@@ -82,6 +85,8 @@ class Drill:
     lasts: int = 0
     shorter: dict[str, str] = field(default_factory=dict)
     ends: str = ""
+    within: int = 0
+    calls: tuple[str, ...] = ()
 
     @property
     def name(self) -> str:
@@ -96,9 +101,12 @@ class Drill:
 
     def call(self, stage: Stage, since: float) -> float:
         """When the phone rang for it. @raise Trouble It did not, in time."""
-        late = self.waits() + self.grows + 2 * EVERY + GROUPS + SLACK
-        return float(wait_until(f"the call of {self.name}", lambda: stage.calls(
-            self.alert, since, status="firing", **self.labels), late, every=1)[0]["at"])
+        def first_calls() -> list[float]:
+            rows = stage.calls(self.alert, since, status="firing", **self.labels)
+            first = {row["who"]: float(row["at"]) for row in reversed(rows)}
+            return list(first.values()) if set(self.calls) <= set(first) else []
+        late = self.within or self.waits() + self.grows + 2 * EVERY + GROUPS + SLACK
+        return max(wait_until(f"the call of {self.name}", first_calls, late, every=1))
 
     def is_over(self, stage: Stage) -> bool:
         return not stage.is_active(self.alert, **self.labels)
@@ -183,7 +191,7 @@ def with_links(text: str, depth: int) -> str:
 @cache
 def page_of(alert: str) -> str:
     """What somebody reads whom it called: the page's beginning, its section, and what that leads to."""
-    begin = (DOCS / HOME).read_text("utf-8").partition("\n## ")[0]
+    begin = (DOCS / HOME).read_text("utf-8").partition("\n## Centres")[0]
     return re.sub(r"\s+", " ", begin + with_links(section(HOME, alert), 2))
 
 

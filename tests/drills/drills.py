@@ -1,9 +1,10 @@
 """All drills, by the federation in which they are played. Federations are played side by side."""
 from centres import FIVE, LOST, WATCHED
 from machines import CANARY, DATA, DISKS
-from people import DOORS, FIGURES, HOSPITALS, OFFERS, REQUESTS, WAITS
+from people import DOORS, FIGURES, HOSPITALS, OFFERS, REQUESTS, URGENT, WAITS
 
-SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, DOORS, REQUESTS, WAITS, FIGURES, OFFERS, HOSPITALS)
+SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, DOORS, URGENT, REQUESTS, WAITS, FIGURES, OFFERS,
+          HOSPITALS)
 #: Alerts that nobody can set off on one machine, and why.
 NOT_HERE = {
     "VigieReaderInterrupted": "only a bug can interrupt a reader, and none is known",

@@ -96,14 +96,16 @@ DISKS = Scene("disks", ("lyon", "bordeaux", "marseille"), (
         {"site": "marseille"}, grows=60, shorter={"10m": "1m"}, lasts=120),
      Drill("VigieCommitSlow", most_disks_are_slow, (At(OFFICE, "vigie status"), disks_are_changed),
            grows=60, shorter={"5m": "1m"}, lasts=120),
-     Drill("VigieNotReplicated", most_disks_are_slow, (At(OFFICE, "vigie status"), disks_are_changed),
+     Drill("VigieNotReplicated", most_disks_are_slow, (At(OFFICE, "vigie status --wide"), disks_are_changed),
            grows=60)),
     (Drill("VigieIntakeStopped", disk_is_filled, (At("marseille", "df"), disk_is_freed),
            {"site": "marseille"}),
      Drill("VigieDiskFilling", disk_is_filled, (At("marseille", "df"), disk_is_freed), {"site": "marseille"},
            shorter={"10m": "1m"}),
      Drill("VigieDiskDamaged", archive_is_damaged, REJOIN, {"site": "lyon"}, grows=90,
-           shorter={"[1h]": "[3m]"}, lasts=180))),
+           shorter={"[1h]": "[3m]"}, lasts=180),
+     Drill("VigieArchiveDamaged", archive_is_damaged, (
+         At("lyon", "journalctl -u vigied | grep archive_"),), {"site": "lyon"}, grows=90, lasts=120))),
     exams_close_early, people_work,
     {"vigie:storage_sync_seconds:p99": {"[5m]": "[1m]"}, "vigie:raft_commit_seconds:p99": {"[5m]": "[1m]"}})
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from drill import At, Drill, Types
 from federation import Trouble
-from scene import Scene, accept, exam, hospital_listens, ready, work
+from scene import BOTH_PHONES, Scene, accept, exam, hospital_listens, ready, work
 from stage import OFFICE, Stage
 
 # --- hospitals, keys, certificates ----------------------------------------------------------------
@@ -48,6 +48,18 @@ def hospital_takes_no_reports(stage: Stage) -> None:
     """A hospital's system does not answer, and a report for it is signed."""
     exam(stage, "U1", "-e", "ch-gap")
     work(stage, 1)
+
+
+def urgent_report_is_signed(stage: Stage) -> None:
+    """A hospital's system does not answer, and a p0 report for it is signed."""
+    ready(stage, "U2", "p0")
+    stage.vigie("read", "--auto", "--count", "1", "--read-seconds", "0")
+
+
+URGENT = Scene("urgent", ("lyon", "bordeaux", "marseille"), ((
+    Drill("VigieUrgentReportUndelivered", urgent_report_is_signed, (
+        At(OFFICE, "vigie incidents"), hospital_listens),
+        {"establishment": "ch-gap"}, lasts=300, within=120, calls=BOTH_PHONES),),))
 
 
 def hospital_is_silent(_stage: Stage) -> None:

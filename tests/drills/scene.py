@@ -15,6 +15,7 @@ from processes import Node
 from stage import OPS, Stage
 
 CHECK = "vigie status --check"
+BOTH_PHONES = ("oncall-phone", "duty-head-phone")
 CLAIMING = threading.Lock()  # a regulator judges one at a time
 
 

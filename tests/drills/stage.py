@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Any
 
 import yaml  # type: ignore[import]
+from alertmanagers import ALERTS, alertmanager_command, alertmanager_config, read_calls
 from federation import Trouble, fetch, kill, launch, stop, wait_until
 from federation.desk import Desk
 from network import CLIENTS, PREFIX, Namespaces, run
@@ -21,9 +22,8 @@ from target import Target
 
 HERE = Path(__file__).resolve().parent
 OPS = HERE.parents[1] / "ops"
-ALERTS = OPS / "alerts"
 OFFICE = CLIENTS  # the place that reaches all centres: who is on call sits there, and Prometheus runs
-PROMETHEUS, ALERTMANAGER, PHONE = 9090, 9093, 9095  # the samples' ports
+PROMETHEUS, ALERTMANAGER, CLUSTER, PHONE = 9090, 9093, 9094, 9095  # the samples' ports
 
 
 class Places(Namespaces):  # type: ignore[misc]
@@ -87,8 +87,8 @@ class Stage(Target):  # type: ignore[misc]
     # --- who watches ------------------------------------------------------------------------------
 
     def watch(self) -> None:
-        """The repository's rules and samples, with the addresses of this place."""
-        os.mkdir(self.path("prometheus"))
+        """The repository's rules and samples, with the addresses of this place. Each centre has its own
+        Prometheus and Alertmanager, and the Alertmanagers are clustered; all of them run in the office."""
         rules = yaml.safe_load((ALERTS / "rules.yml").read_text("utf-8"))
         for rule in (rule for group in rules["groups"] for rule in group["rules"]):
             for old, new in self.shorter.get(rule.get("alert") or rule["record"], {}).items():
@@ -96,45 +96,54 @@ class Stage(Target):  # type: ignore[misc]
                     rule["expr"] = rule["expr"].replace(old, new)
                 elif rule.get("for") == old:
                     rule["for"] = new
-        self.write("rules.yml", rules)
         prometheus = yaml.safe_load((ALERTS / "prometheus.yml").read_text("utf-8"))
         prometheus["scrape_configs"][0]["static_configs"] = [
             {"targets": [f"{self.net.addresses[site]}:{self.port(site, 'http_listen')}"],
              "labels": {"site": site}} for site in self.sites]
-        self.write("prometheus.yml", prometheus)
-        alertmanager = yaml.safe_load((ALERTS / "alertmanager.yml").read_text("utf-8"))
-        del alertmanager["global"]
-        for receiver in alertmanager["receivers"]:
-            receiver.pop("email_configs", None)  # letters come to the phone, too
-            receiver["webhook_configs"] = [{"url": f"http://127.0.0.1:{PHONE}/{receiver['name']}"}]
-        self.write("alertmanager.yml", alertmanager)
+        for site in self.sites:
+            os.mkdir(self.watch_folder(site))
+            prometheus["alerting"]["alertmanagers"][0]["static_configs"] = [
+                {"targets": [f"127.0.0.1:{self.watch_port(site, ALERTMANAGER)}"]}]
+            for name, content in {"rules.yml": rules, "prometheus.yml": prometheus,
+                                  "alertmanager.yml": alertmanager_config(site, PHONE)}.items():
+                Path(self.watch_folder(site), name).write_text(yaml.safe_dump(content), "utf-8")
         self.beside("phone", sys.executable, str(HERE / "phone.py"), str(PHONE), self.path("calls"))
         self.start_watch()
         # A counter tells of what happened since it was first seen.
-        wait_until("Prometheus to have seen all", lambda: all(
-            f'"site":"{site}"' in self.asked(PROMETHEUS, "/api/v1/query?query=vigie_build_info")
-            for site in self.sites), 60, every=1)
+        wait_until("every Prometheus to have seen all", lambda: all(
+            f'"site":"{site}"' in answer for site in self.sites
+            for answer in self.ask_all(PROMETHEUS, "/api/v1/query?query=vigie_build_info")), 90, every=2)
 
-    def write(self, name: str, content: Any) -> None:
-        Path(self.path("prometheus", name)).write_text(yaml.safe_dump(content), "utf-8")
+    def watch_folder(self, site: str) -> str:
+        """The first centre's stands for /etc/prometheus in the runbook's commands."""
+        return str(self.path("prometheus" if site == self.sites[0] else f"prometheus-{site}"))
+
+    def watch_port(self, site: str, port: int) -> int:
+        return port + 100 * int(self.sites.index(site))
 
     def beside(self, name: str, *command: str) -> None:
         """A program in the office."""
         self.running[name] = launch([*self.net.inside(OFFICE), *command], self.log_file(name))
 
     def start_watch(self) -> None:
-        folder = self.path("prometheus")
-        self.beside("prometheus", "prometheus", f"--config.file={folder}/prometheus.yml",
-                    f"--storage.tsdb.path={folder}/data", f"--web.listen-address=127.0.0.1:{PROMETHEUS}")
-        self.beside("prometheus-alertmanager", "prometheus-alertmanager",
-                    f"--config.file={folder}/alertmanager.yml", f"--storage.path={folder}/calls",
-                    f"--web.listen-address=127.0.0.1:{ALERTMANAGER}", "--cluster.listen-address=")
+        cluster = [self.watch_port(site, CLUSTER) for site in self.sites]
+        for site, own in zip(self.sites, cluster):
+            folder = self.watch_folder(site)
+            self.beside(f"prometheus-{site}", "prometheus", f"--config.file={folder}/prometheus.yml",
+                        f"--storage.tsdb.path={folder}/data",
+                        f"--web.listen-address=127.0.0.1:{self.watch_port(site, PROMETHEUS)}")
+            self.beside(f"prometheus-alertmanager-{site}",
+                        *alertmanager_command(folder, self.watch_port(site, ALERTMANAGER), own, cluster))
         wait_until("Prometheus and Alertmanager", lambda: all(
-            " 200 " in self.asked(port, "/-/ready") for port in (PROMETHEUS, ALERTMANAGER)), 40, every=0.5)
+            " 200 " in answer for port in (PROMETHEUS, ALERTMANAGER)
+            for answer in self.ask_all(port, "/-/ready")), 90, every=0.5)
 
     def stop_watch(self) -> None:
-        stop(*(self.running.pop(name) for name in ("prometheus", "prometheus-alertmanager")
-               if name in self.running))
+        stop(*(self.running.pop(name) for name in list(self.running) if name.startswith("prometheus-")))
+
+    def ask_all(self, port: int, path: str) -> list[str]:
+        """The answer of each centre's Prometheus or Alertmanager."""
+        return [self.asked(self.watch_port(site, port), path) for site in self.sites]
 
     def asked(self, port: int, path: str) -> str:
         try:
@@ -144,20 +153,16 @@ class Stage(Target):  # type: ignore[misc]
 
     def calls(self, alert: str, since: float, **labels: str) -> list[dict[str, Any]]:
         """What the phone was told of it."""
-        try:
-            lines = Path(self.path("calls")).read_text("utf-8").splitlines()
-        except FileNotFoundError:
-            return []
-        rows = [json.loads(line) for line in lines]
-        return [row for row in rows if row["alertname"] == alert and row["at"] >= since
-                and all(row.get(key) == value for key, value in labels.items())]
+        return [row for row in read_calls(self.path("calls")) if row["alertname"] == alert
+                and row["at"] >= since and all(row.get(key) == value for key, value in labels.items())]
 
     def is_active(self, alert: str, **labels: str) -> bool:
-        """For Alertmanager; True, too, while it does not answer."""
-        _, _, body = self.asked(ALERTMANAGER, "/api/v2/alerts?active=true").partition("\r\n\r\n")
-        return not body or any(
+        """For any Alertmanager; True, too, while one does not answer."""
+        bodies = [answer.partition("\r\n\r\n")[2]
+                  for answer in self.ask_all(ALERTMANAGER, "/api/v2/alerts?active=true")]
+        return not all(bodies) or any(
             row["labels"]["alertname"] == alert and all(row["labels"].get(k) == v for k, v in labels.items())
-            for row in json.loads(body))
+            for body in bodies for row in json.loads(body))
 
     # --- who is on call ---------------------------------------------------------------------------
 

@@ -1,14 +1,13 @@
 #!/usr/bin/python3
-"""What wakes people (ops/alerts) is sound: rules and samples load, each alert fires and keeps silent in
-cases.yml, looks at what nodes export, and leads to a section of the pages; a lost centre makes no more calls
-than it must."""
+"""The files in ops/alerts: rules and samples load; each alert fires and stays silent in cases.yml, uses
+metrics that nodes export and has a runbook section; clustered Alertmanagers make one call for each fault."""
+import collections
 import json
 import pathlib
 import re
 import subprocess
 import sys
 import tempfile
-import time
 import unittest
 import urllib.request
 from typing import Any
@@ -18,8 +17,11 @@ import yaml  # type: ignore[import]
 sys.dont_write_bytecode = True
 from pages_test import ROOT, anchors  # noqa: E402
 sys.path[:0] = [str(ROOT / folder) for folder in ('tests/drills', 'tests/chaos', 'ops')]
-from drill import missing  # noqa: E402
+from alertmanagers import PEER_TIMEOUT, alertmanager_command, alertmanager_config, read_calls  # noqa: E402
+from drill import missing, seconds  # noqa: E402
 from drills import NOT_HERE, SCENES  # noqa: E402
+from federation import kill, launch, wait_until  # noqa: E402
+from federation.ports import free_base  # noqa: E402
 
 ALERTS = ROOT / 'ops/alerts'
 EXPORTED = re.compile(r'"((?:vigie|process)_\w+)"')
@@ -67,7 +69,30 @@ class Alerts(unittest.TestCase):
             run('promtool', 'check', 'rules', file.name)
 
     def test_the_cases_pass(self) -> None:
-        run('promtool', 'test', 'rules', 'cases.yml')
+        """Cases that last for hours have samples five minutes apart, and are evaluated as rarely."""
+        cases = load('cases.yml') | {'rule_files': [str(ALERTS / 'rules.yml')]}
+        for is_long, every in ((False, cases['evaluation_interval']), (True, '5m')):
+            tests = [case for case in cases['tests'] if (case['interval'] == '5m') == is_long]
+            with tempfile.NamedTemporaryFile('w', suffix='.yml') as file:
+                yaml.safe_dump(cases | {'evaluation_interval': every, 'tests': tests}, file)
+                file.flush()
+                run('promtool', 'test', 'rules', file.name)
+
+    def test_an_urgent_report_pages_within_two_minutes_with_nine_centres(self) -> None:
+        group, = [group for group in load('rules.yml')['groups']
+                  if any(rule.get('alert') == 'VigieUrgentReportUndelivered' for rule in group['rules'])]
+        *earlier, alert = group['rules']
+        record, _, limit = alert['expr'].partition(' > ')
+        self.assertEqual(alert['alert'], 'VigieUrgentReportUndelivered')
+        self.assertIn(record, [rule.get('record') for rule in earlier], 'it would wait for another group')
+        route = load('alertmanager.yml')['route']
+        self.assertIn('establishment', route['group_by'], 'a second hospital would wait for group_interval')
+        waits = [*load('prometheus.yml')['global'].values(), alert.get('for', '0s'), *[PEER_TIMEOUT] * 8]
+        for phone in (one for one in route['routes'] if one['receiver'].endswith('-phone')):
+            self.assertLess(int(limit) + sum(map(seconds, [*waits, phone['group_wait']])), 120)
+        listed_after, = re.findall(r'urgent_report_wait_max = (\d+)_s',
+                                   (ROOT / 'actors/core/views/undelivered.hpp').read_text(encoding='utf-8'))
+        self.assertLess(int(listed_after), int(limit))
 
     def test_each_fires_in_one_case_and_is_silent_in_another(self) -> None:
         seen = {True: set(), False: set()}  # type: dict[bool, set[str]]
@@ -98,7 +123,7 @@ class Alerts(unittest.TestCase):
                 self.assertTrue(alert['annotations']['summary'])
                 if alert['alert'] != 'VigieWatchdog':
                     self.assertIn(alert['labels']['severity'], ('page', 'ticket'))
-                    self.assertIn(alert['labels']['team'], ('oncall', 'clinical'))
+                    self.assertIn(alert['labels']['team'], ('oncall', 'clinical', 'both'))
 
     def test_each_is_drilled_as_its_page_says(self) -> None:
         drilled = [drill for scene in SCENES for drill in scene.drills()]
@@ -117,72 +142,101 @@ class Alerts(unittest.TestCase):
             told = run('amtool', 'config', 'routes', 'test', '--config.file=alertmanager.yml', *labels)
             return told.split()[-1]  # after a warning
         self.assertEqual(goes_to('severity=page', 'team=clinical'), 'duty-head-phone')
+        self.assertEqual(goes_to('severity=page', 'team=both'), 'duty-head-phone,oncall-phone')
         self.assertEqual(goes_to('severity=page', 'team=oncall'), 'oncall-phone')
         self.assertEqual(goes_to('severity=ticket', 'team=clinical'), 'clinical-mail')
         self.assertEqual(goes_to('severity=ticket', 'team=oncall'), 'oncall-mail')
 
 
-class LostCentre(unittest.TestCase):
-    """A real Alertmanager with the sample's inhibitions; its receivers send nothing."""
+class Cluster(unittest.TestCase):
+    """Three real Alertmanagers, clustered on loopback, with the sample's routes at 120 times its speed."""
+    SITES = ('lyon', 'bordeaux', 'marseille')
 
     def setUp(self) -> None:
         folder = tempfile.TemporaryDirectory(prefix='vigie-alerts-')
         self.addCleanup(folder.cleanup)
-        config = load('alertmanager.yml')
-        del config['global']
-        config['receivers'] = [{'name': receiver['name']} for receiver in config['receivers']]
-        config['inhibit_rules'].append({'source_matchers': ['alertname = Heard'],
-                                        'target_matchers': ['alertname = Last']})
-        path = pathlib.Path(folder.name)
-        (path / 'alertmanager.yml').write_text(yaml.safe_dump(config), encoding='utf-8')
-        with open(path / 'log', 'wb') as log:
-            ran = subprocess.Popen(
-                ['prometheus-alertmanager', f'--config.file={path}/alertmanager.yml',
-                 f'--storage.path={path}/data', '--web.listen-address=127.0.0.1:0',
-                 '--cluster.listen-address='], stdout=log, stderr=log)
-        self.addCleanup(ran.wait)
-        self.addCleanup(ran.kill)
-        listens = self.until(lambda: re.search(r'address=(127\.0\.0\.1:[1-9]\d*)',
-                                               (path / 'log').read_text(encoding='utf-8')))
-        self.url = f'http://{listens[1]}/api/v2/alerts'
+        self.folder = pathlib.Path(folder.name)
+        base = free_base(1)
+        self.ports = {site: base + 1 + number for number, site in enumerate(self.SITES)}
+        cluster = [base + 5 + number for number in range(len(self.SITES))]
+        self.start('phone', [sys.executable, str(ROOT / 'tests/drills/phone.py'), str(base),
+                             str(self.folder / 'calls')])
+        for site, own in zip(self.SITES, cluster):
+            config = alertmanager_config(site, base)
+            for route in (config['route'], *config['route']['routes']):
+                for key in set(route) & {'group_wait', 'group_interval', 'repeat_interval'}:
+                    route[key] = f'{seconds(route[key]) * 1000 // 120}ms'
+            (self.folder / site).mkdir()
+            (self.folder / site / 'alertmanager.yml').write_text(yaml.safe_dump(config), encoding='utf-8')
+            self.start(site, [*alertmanager_command(str(self.folder / site), self.ports[site], own, cluster,
+                                                    peer_timeout='100ms'), '--cluster.gossip-interval=20ms'])
+        for site in self.SITES:
+            wait_until(f'{site} to join the cluster', lambda: self.members(site) == len(self.SITES), 30)
+            self.fire(site, {'alertname': 'VigieWatchdog', 'severity': 'none', 'team': 'none'})
 
-    def until(self, check: Any) -> Any:
-        end = time.monotonic() + 20
-        while not (value := check()):
-            self.assertLess(time.monotonic(), end)
-            time.sleep(0.05)
-        return value
+    def start(self, name: str, command: list[str]) -> None:
+        self.addCleanup(kill, launch(command, str(self.folder / f'{name}.log')))
 
-    def called(self) -> list[str]:
-        with urllib.request.urlopen(self.url, timeout=5) as answer:
-            return sorted(alert['labels']['alertname'] + ' ' + alert['labels'].get('site', '')
-                          for alert in json.load(answer) if not alert['status']['inhibitedBy'])
+    def members(self, site: str) -> int:
+        url = f'http://127.0.0.1:{self.ports[site]}/api/v2/status'
+        try:
+            with urllib.request.urlopen(url, timeout=5) as got:
+                cluster = json.load(got)['cluster']
+        except OSError:
+            return 0
+        return len(cluster['peers']) if cluster['status'] == 'ready' else 0
 
-    def calls(self, *alerts: dict[str, str]) -> list[str]:
-        """Whoever is still called about when all of these fire."""
-        # What inhibits is worked out behind the answer, one alert after the other: once the last is
-        # inhibited, so is all that was before it.
-        markers = [{'alertname': name, 'team': 'test'} for name in ('Last', 'Heard')]
-        body = json.dumps([{'labels': {'severity': 'page', 'team': 'oncall', **alert}}
-                           for alert in (*alerts, *markers)])
+    def fire(self, site: str, *alerts: dict[str, str]) -> None:
+        """As that centre's Prometheus would."""
+        body = json.dumps([{'labels': {'severity': 'page', 'team': 'oncall', **alert}} for alert in alerts])
         urllib.request.urlopen(urllib.request.Request(
-            self.url, body.encode(), {'Content-Type': 'application/json'}), timeout=5).close()
-        self.until(lambda: 'Heard ' in (there := self.called()) and 'Last ' not in there)
-        return [name for name in self.called() if name != 'Heard ']
+            f'http://127.0.0.1:{self.ports[site]}/api/v2/alerts', body.encode(),
+            {'Content-Type': 'application/json'}), timeout=5).close()
 
-    def test_is_one_call_from_the_others(self) -> None:
-        self.assertEqual(self.calls({'alertname': 'VigieNodeDown', 'site': 'lyon'},
-                                    {'alertname': 'VigieNodeRestarts', 'site': 'lyon'},
-                                    {'alertname': 'VigieIntakeStopped', 'site': 'bordeaux'}),
-                         ['VigieIntakeStopped bordeaux', 'VigieNodeDown lyon'])
+    def calls(self) -> collections.Counter[str]:
+        return collections.Counter(
+            ' '.join(filter(None, map(row.get, ('who', 'alertname', 'site', 'establishment'))))
+            for row in read_calls(str(self.folder / 'calls')))
 
-    def test_is_one_call_from_itself(self) -> None:
-        self.assertEqual(self.calls({'alertname': 'VigieNoLeader'},
-                                    {'alertname': 'VigieNodeDown', 'site': 'bordeaux'},
-                                    {'alertname': 'VigieNodeDown', 'site': 'marseille'},
-                                    {'alertname': 'VigieReportUndelivered'},
-                                    {'alertname': 'VigieExamWaits', 'team': 'clinical'}),
-                         ['VigieExamWaits ', 'VigieNoLeader '])
+    def pages(self, *expected: str) -> dict[str, int]:
+        """The calls to phones, once the expected ones have come and every centre's watchdog has then been
+        called three more times. Each of those is a group_interval, in which a page could be repeated."""
+        wait_until(f'the calls {expected}', lambda: set(expected) <= set(self.calls()), 30)
+        before = self.calls()
+        watchdogs = [f'watchdog-{site} VigieWatchdog' for site in self.SITES]
+        wait_until("every centre's watchdog", lambda: all(
+            (self.calls() - before)[one] >= 3 for one in watchdogs), 30)
+        return {call: count for call, count in self.calls().items() if call not in watchdogs}
+
+    def test_each_fault_is_one_call_and_each_watchdog_is_called(self) -> None:
+        def down(site: str) -> dict[str, str]:
+            return {'alertname': 'VigieNodeDown', 'site': site}
+
+        def report(hospital: str) -> dict[str, str]:
+            return {'alertname': 'VigieUrgentReportUndelivered', 'team': 'both', 'establishment': hospital}
+
+        def both(call: str) -> list[str]:
+            return [f'oncall-phone {call}', f'duty-head-phone {call}']
+
+        # The link between two centres is cut, while the cluster holds through the third.
+        self.fire('lyon', down('bordeaux'), report('ch-gap'))
+        self.fire('bordeaux', down('lyon'), report('ch-dax'))
+        expected = ['oncall-phone VigieNodeDown bordeaux', 'oncall-phone VigieNodeDown lyon',
+                    *both('VigieUrgentReportUndelivered ch-gap'),
+                    *both('VigieUrgentReportUndelivered ch-dax')]
+        self.assertEqual(self.pages(*expected), dict.fromkeys(expected, 1))
+
+        # What another centre has already sent, and what follows from a known fault, is not sent.
+        self.fire('marseille', report('ch-gap'))
+        self.fire('lyon', {'alertname': 'VigieNodeRestarts', 'site': 'bordeaux'})
+        # A stopped service also reaches the duty head, and hides no clinical alert.
+        self.fire('marseille', {'alertname': 'VigieNoLeader', 'team': 'both'})
+        expected += both('VigieNoLeader')
+        self.pages(*expected)
+        self.fire('marseille', {'alertname': 'VigieQuarantined', 'site': 'lyon'}, report('ch-pau'),
+                  {'alertname': 'VigieExamWaits', 'team': 'clinical'})
+        expected += ['duty-head-phone VigieExamWaits', *both('VigieUrgentReportUndelivered ch-pau')]
+        self.assertEqual(self.pages(*expected), dict.fromkeys(expected, 1))
 
 
 if __name__ == '__main__':
