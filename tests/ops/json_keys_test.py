@@ -21,6 +21,8 @@ SECTIONS = {
     'actors/core/views/why_view.cpp': ('why',),
     'nodes/vigie/common/live_directory.cpp': ('directory',),
     'nodes/vigie/admin/verb_directory.cpp': ('directory',),
+    'nodes/site/readiness.cpp': ('/readyz',),
+    'nodes/vigie/query/incident_text.cpp': ('incidents',),
     'nodes/vigie/query/verb_incidents.cpp': ('incidents',),
 }
 SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for folder, verbs in {
@@ -29,7 +31,7 @@ SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for
     'query': ('doctor', 'watch')}.items() for verb in verbs}
 #: Words of people, not of programs; names; and figures that have their own page.
 LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
-            'words.cpp'}
+            'words.cpp', 'demo_directory.cpp', 'status_problems.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.
 WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\})'
 PAIR = re.compile(r'\{"([a-z][a-z0-9_]*)",(?!' + WORDS + ')')
