@@ -46,7 +46,9 @@ class Look(demo.Case):
             said = self.nodes.ask("doctor", self.nodes.settings("marseille"), code=75)
             return {trouble["page"].removeprefix("ops/docs/"): trouble["what"]
                     for trouble in said["troubles"]}
-        self.assertFalse({"runbook-keys.md", "runbook-disk-full.md#read-only-data-directory"} & set(pages()))
+        disk_page = "runbook-disk-full.md#read-only-data-directory"
+        key_page = "runbook-keys.md#a-centres-key-is-refused"
+        self.assertFalse({disk_page, key_page} & set(pages()))
         data = self.nodes.path("marseille", "data")
         self.addCleanup(os.chmod, data, 0o700)
         os.chmod(data, 0o500)
@@ -55,8 +57,8 @@ class Look(demo.Case):
         os.remove(key)
         self.nodes.vigie("key", "new", key, config=None)
         found = pages()
-        self.assertIn("read-only", found["runbook-disk-full.md#read-only-data-directory"])
-        self.assertIn(valid, found["runbook-keys.md"])
+        self.assertIn("read-only", found[disk_page])
+        self.assertIn(valid, found[key_page])
 
     def test_the_directory_may_be_shown_into_the_file_that_it_is_kept_in(self) -> None:
         kept = pathlib.Path(self.nodes.path("directory.toml"))

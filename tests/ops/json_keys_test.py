@@ -11,10 +11,12 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = ROOT / 'ops/docs/json-keys.md'
 #: Which sections have the keys of a source. Other sources of nodes/vigie are of the consoles.
 SECTIONS = {
-    'actors/host/lookups.cpp': ('directory',),
+    'actors/host/clients/directory_query.cpp': ('directory',),
+    'actors/host/lookups.cpp': ('directory', 'status'),
     'actors/host/node_status.cpp': ('status',),
     'actors/core/views/exam_view.cpp': ('exams', 'exam'),
     'actors/core/views/area_statistics.cpp': ('figures',),
+    'actors/core/views/hospitals_view.cpp': ('status',),
     'actors/core/views/incidents.cpp': ('incidents',),
     'actors/core/views/queries.cpp': ('exams', 'kept'),
     'actors/core/views/roster_view.cpp': ('roster', 'readers'),
@@ -26,12 +28,12 @@ SECTIONS = {
     'nodes/vigie/query/verb_incidents.cpp': ('incidents',),
 }
 SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for folder, verbs in {
-    'admin': ('feed', 'finding', 'init', 'key', 'level', 'resend', 'site', 'submit'),
+    'admin': ('demo', 'feed', 'finding', 'init', 'key', 'level', 'resend', 'site', 'submit'),
     'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
     'query': ('doctor', 'watch')}.items() for verb in verbs}
 #: Words of people, not of programs; names; and figures that have their own page.
 LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
-            'words.cpp', 'demo_directory.cpp', 'status_problems.cpp'}
+            'words.cpp', 'completion.cpp', 'french_terms.cpp', 'demo_directory.cpp', 'status_problems.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.
 WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\})'
 PAIR = re.compile(r'\{"([a-z][a-z0-9_]*)",(?!' + WORDS + ')')

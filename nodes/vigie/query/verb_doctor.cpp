@@ -133,7 +133,7 @@ void look_at_pinned_key(Findings& out, const settings::SiteSettings& site, const
     if (!own || centre.site != site.site || centre.key == *own) continue;
     out.troubles.push_back({site.key_file.string() + " is not the key that " + place.file.string() +
                                 " has for " + site.site + "; one of them is outdated",
-                            "ops/docs/runbook-keys.md"});
+                            "ops/docs/runbook-keys.md#a-centres-key-is-refused"});
   }
 }
 
@@ -144,8 +144,9 @@ void look_at_node_key(Findings& out, const settings::SiteSettings& site, const P
   const auto own = link::read_public_key_file(site.key_file.string());
   if (!own) return;  // look_at_machine() has reported it
   const std::string fault = node_key_fault(site.site, *own, welcome.centres);
-  out.judge(fault.empty(), "key: valid in the directory of " + welcome.site_name,
-            {site.key_file.string() + ": " + fault, "ops/docs/runbook-keys.md"});
+  out.judge(
+      fault.empty(), "key: valid in the directory of " + welcome.site_name,
+      {site.key_file.string() + ": " + fault, "ops/docs/runbook-keys.md#a-centres-key-is-refused"});
 }
 
 /// @param site This machine's centre, if it is one. @return 0, or the exit code without service.
