@@ -71,6 +71,11 @@ void Host::on_local(Now now, Command command, std::function<void(const Answer&)>
   proposals_.propose(now, std::move(proposal), std::move(pending));
 }
 
+void Host::on_barrier(Now now, Reads::Passed passed) {
+  if (const Errc code = refused_now(now, Tick{}); code != Errc::ok) return passed(code);
+  reads_.await_commit(now, std::move(passed));
+}
+
 void Host::on_peer(Now now, SiteId from, codec::PeerFrame frame) {
   PeerView* peer = peers_.find(from);
   if (!peer || frame.header.site != from) return;

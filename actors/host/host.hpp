@@ -57,6 +57,8 @@ class Host {
   void on_client(Now now, ClientInput input);
   void on_client_gone(Connection connection);
   void on_local(Now now, Command command, std::function<void(const Answer&)> done);
+  /// Calls `passed` once this node has applied everything that is committed now.
+  void on_barrier(Now now, Reads::Passed passed);
   void on_peer(Now now, SiteId from, codec::PeerFrame frame);
   void on_peer_up(Now now, SiteId site);
   void on_peer_lost(Now now, SiteId site);
@@ -88,6 +90,7 @@ class Host {
   const std::map<SiteId, PeerView>& peers() const { return peers_.all(); }
   /// What readers wrote while nothing was decided here, on this node's disk, not in the room yet.
   std::vector<FileReport> kept_reports() const { return store_and_forward_.reports(); }
+  std::vector<HospitalTrying> hospitals_trying() const { return shell_.ports.hospitals_trying(); }
   /// Proposed here, not yet applied here.
   std::size_t unreplicated() const { return proposals_.count(); }
   const std::string& members_wait() const { return orders_.waits(); }

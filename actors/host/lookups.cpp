@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "actors/core/views/hospitals_view.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/host/node_status.hpp"
 #include "messages/codec/directory_codec.hpp"
@@ -63,7 +64,10 @@ std::vector<QueryReply> answer_query(const Host& host, const Query& query, Now n
     }
   }
   Result<Json> told = views::look(view, query, by);
-  if (told && query.kind == QueryKind::status) told = node_status(host, now);
+  if (told && query.kind == QueryKind::status) {
+    told = node_status(host, now);
+    (*told)["hospitals_trying"] = views::hospitals_trying(view, host.hospitals_trying(), by);
+  }
   if (told && query.kind == QueryKind::directory) {
     told = directory_part(host.room().directory(), query.argument);
   }

@@ -15,6 +15,7 @@
 #include "actors/host/base/disk_job.hpp"
 #include "messages/codec/peer_codec.hpp"
 #include "messages/types/node/applied.hpp"
+#include "messages/types/node/hospital_trying.hpp"
 #include "messages/types/wire.hpp"
 #include "storage/journal/journal.hpp"
 
@@ -93,6 +94,8 @@ class Ports {
   virtual void keys_turned() {}
   /// False when the disk has only its reserve left: no new requests then (design D17).
   virtual bool intake_open() = 0;
+  /// Hospitals whose messages this node's MLLP listener could not accept lately.
+  virtual std::vector<HospitalTrying> hospitals_trying() const { return {}; }
   /// Once a second.
   virtual void second_passed() = 0;
   /// Ends the process at once: no destructor may touch anything any more. @param code sysexits.h.

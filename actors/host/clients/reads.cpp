@@ -37,6 +37,7 @@ void Reads::defer(Now now, Wish wish, LogIndex seen) {
 }
 
 void Reads::applied(Now now) {
+  pass_barriers();
   std::vector<Deferred> waiting = std::move(deferred_);
   deferred_.clear();
   for (Deferred& d : waiting) {
@@ -55,6 +56,38 @@ void Reads::read_fresh(Now now, Wish wish) {
     return outbox_.tell(wish.connection, Complaint{Errc::busy, "this node is catching up"});
   }
   fresh_.emplace(++last_number_, Fresh{std::move(wish), now.boot, {}, {}});
+}
+
+void Reads::await_commit(Now now, Passed passed) {
+  if (room_.level() < Level{3}) {  // as in read_fresh()
+    Proposal proposal;
+    proposal.key = shell_.own_key;
+    proposal.command = Tick{};
+    Pending pending;
+    pending.done = [passed](const Answer& tick) { passed(tick.index ? Errc::ok : tick.code); };
+    return proposals_.propose(now, std::move(proposal), std::move(pending));
+  }
+  if (barriers_.size() >= deferred_max) return passed(Errc::busy);
+  fresh_.emplace(++last_number_, Fresh{{}, now.boot, {}, {}});
+  barriers_.emplace(last_number_, Barrier{std::move(passed), now.boot, {}});
+}
+
+void Reads::end_barriers(Errc code, const std::function<bool(const Barrier&)>& is_over) {
+  for (auto at = barriers_.begin(); at != barriers_.end();) {
+    if (!is_over(at->second)) {
+      ++at;
+      continue;
+    }
+    const Passed passed = std::move(at->second.passed);
+    fresh_.erase(at->first);
+    at = barriers_.erase(at);
+    passed(code);
+  }
+}
+
+void Reads::pass_barriers() {
+  if (barriers_.empty()) return;
+  end_barriers(Errc::ok, [&](const Barrier& b) { return b.index && b.index <= room_.applied(); });
 }
 
 void Reads::ask_leader(Now now) {
@@ -95,6 +128,10 @@ void Reads::serve(Now now, const replica::ReadState& state) {
   if (!state.index) return;  // it leads no more: somebody is asked again, not at once
   Wish wish = std::move(at->second.wish);
   fresh_.erase(at);
+  if (const auto barrier = barriers_.find(state.context); barrier != barriers_.end()) {
+    barrier->second.index = state.index;
+    return pass_barriers();
+  }
   if (auto* query = std::get_if<Query>(&wish.what)) {
     query->linearizable = false;
     query->seen = state.index;  // what is beyond it is of another federation's log
@@ -135,6 +172,8 @@ void Reads::passed(const Pending& barrier, const Answer& answer) {
 }
 
 void Reads::expire(Now now) {
+  end_barriers(replica_.leader() ? Errc::timeout : Errc::no_leader,
+               [&](const Barrier& b) { return now.boot - b.since >= settings_.pending_max; });
   std::vector<Deferred> waiting = std::move(deferred_);
   deferred_.clear();
   for (Deferred& d : waiting) {
@@ -167,6 +206,7 @@ void Reads::lose(Connection connection) {
 }
 
 void Reads::end() {
+  end_barriers(Errc::stopping, [](const Barrier&) { return true; });
   for (const auto& [number, read] : fresh_) {
     const auto* query = std::get_if<Query>(&read.wish.what);
     if (query) {

@@ -28,6 +28,9 @@ class Reads : Part {
  public:
   /// Answers it, by what this node has applied.
   using Serve = std::function<void(Now now, Wish wish)>;
+  /// The end of a read barrier: Errc::ok, or timeout, no_leader, busy or stopping as for a
+  /// proposal.
+  using Passed = std::function<void(Errc)>;
 
   Reads(Shell& shell, const Peers& peers, Proposals& proposals, Serve serve);
 
@@ -37,6 +40,8 @@ class Reads : Part {
   void applied(Now now);
   /// Waits until what is committed now is applied here.
   void read_fresh(Now now, Wish wish);
+  /// The same for a part of this node. `passed` is called once.
+  void await_commit(Now now, Passed passed);
   /// Through the log, which is how an older release knows it.
   void passed(const Pending& barrier, const Answer& answer);
 
@@ -65,7 +70,15 @@ class Reads : Part {
     BootTime since, asked;
     Term asked_in;
   };
+  /// Has an entry of the same number in `fresh_` until the leader has answered.
+  struct Barrier {
+    Passed passed;
+    BootTime since;
+    LogIndex index;  ///< the leader's answer; 0: none yet
+  };
   void propose_barrier(Now now, Wish wish);
+  void end_barriers(Errc code, const std::function<bool(const Barrier&)>& is_over);
+  void pass_barriers();
 
   const Peers& peers_;
   Proposals& proposals_;
@@ -73,6 +86,7 @@ class Reads : Part {
   std::vector<Deferred> deferred_;
   std::map<std::uint64_t, Fresh> fresh_;                                  ///< by number
   std::map<std::uint64_t, std::pair<SiteId, std::uint64_t>> asked_here_;  ///< who leads: by whom
+  std::map<std::uint64_t, Barrier> barriers_;                             ///< by number
   std::uint64_t last_number_, last_asked_here_ = 0;
 };
 

@@ -159,6 +159,32 @@ TEST(Cluster, ALinearizableQuerySeesAllThatWasAcknowledged) {
   EXPECT_NE(c.heard<QueryReply>(4).back().second.code, Errc::ok);
 }
 
+TEST(Cluster, AReadBarrierWaitsForWhatIsCommittedAndTimesOutLikeAProposal) {
+  Cluster c;
+  c.elect();
+  const SiteId behind = c.follower();
+  c.require([&] { return c.host(behind).room().level() == level_max; });
+  std::vector<std::pair<Errc, std::size_t>> passed;  // with the exams that the node had by then
+  const auto barrier = [&] {
+    c.host(behind).on_barrier(c.now(), [&](Errc code) {
+      passed.emplace_back(code, c.host(behind).room().state().exams().size());
+    });
+    c.at(behind).dirty = true;
+  };
+  c.cut(behind);
+  const auto answers = c.local(c.leader(), Submit{{order("A1")}, "M1"});
+  c.require([&] { return !answers->empty(); });
+  barrier();
+  c.heal(behind);
+  c.require([&] { return !passed.empty(); });
+  EXPECT_EQ(passed[0], std::pair(Errc::ok, std::size_t{1}));
+  c.cut(behind);
+  barrier();
+  c.run(12_s);
+  ASSERT_EQ(passed.size(), 2u);
+  EXPECT_TRUE(passed[1].first == Errc::timeout || passed[1].first == Errc::no_leader);
+}
+
 TEST(Cluster, ABadHelloIsServedNothing) {
   Cluster c;
   c.elect();
