@@ -143,8 +143,10 @@ RoomHandle::~RoomHandle() = default;
 void RoomHandle::start(caf::actor_system& system, std::function<std::unique_ptr<Host>()> make,
                        Arm arm, Surroundings around) {
   implementation_->system = &system;
-  implementation_->actor =
-      system.spawn(room_behavior, std::move(make), std::move(arm), std::move(around));
+  implementation_->actor = system.spawn<caf::lazy_init>(room_behavior, std::move(make),
+                                                        std::move(arm), std::move(around));
+  // Only now may it run: the actors that it wakes reply through this handle.
+  caf::anon_send(implementation_->actor, pump_atom::value);
 }
 
 void RoomHandle::post(RoomInputs inputs) {
