@@ -349,6 +349,7 @@ void Host::housekeep(Now now) {
   store_and_forward_.file(now);
   proposals_.expire(now, why_idle());
   reads_.expire(now);
+  uploads_.expire(now.boot);
   presence_.watch_majority(now, peers_.refuse_us(now));
   peers_.watch_leader(now);
   if (peers_.is_superseded(now)) halting_.leave(exit_begin_anew);

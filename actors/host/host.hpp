@@ -20,11 +20,13 @@
 #include "actors/host/base/proposals.hpp"
 #include "actors/host/base/shell.hpp"
 #include "actors/host/clients/client_presence.hpp"
+#include "actors/host/clients/directory_query.hpp"
 #include "actors/host/clients/event_batches.hpp"
 #include "actors/host/clients/reads.hpp"
 #include "actors/host/clients/reopening.hpp"
 #include "actors/host/clients/store_and_forward.hpp"
 #include "actors/host/clients/subscriptions.hpp"
+#include "actors/host/clients/uploads.hpp"
 #include "actors/host/cluster/canary.hpp"
 #include "actors/host/cluster/leadership.hpp"
 #include "actors/host/cluster/leadership_transfer.hpp"
@@ -83,6 +85,8 @@ class Host {
   const kpi::Measures& measures() const { return measures_; }
   /// The replicated one, or before there is any the founding one.
   const Directory& directory() const { return shell_.directory(); }
+  /// Caches the encoded directory between queries.
+  DirectoryQuery& directory_query() const { return directory_query_; }
   /// All that a desk must know to begin anew, as of now.
   AppliedBatchPtr fresh_batch() const { return batches_.fresh(); }
   const replica::Replica& replica() const { return shell_.replica; }
@@ -146,6 +150,7 @@ class Host {
   void handle(Now now, ClientInput& in, Renew& renew);
   void handle(Now now, ClientInput& in, Subscribe& wish);
   void handle(Now now, ClientInput& in, Query& query);
+  void handle(Now now, ClientInput& in, UploadPart& part);
   bool refuse_quarantined(const ClientInput& in);
   Errc refused_now(Now now, const Command& command) const;
   void join_texts(LinkOrder& link) const;
@@ -179,6 +184,8 @@ class Host {
   Leadership leadership_;
   EventBatches batches_;
   Canary canary_;
+  Uploads uploads_;
+  mutable DirectoryQuery directory_query_;
 
   struct AfterWrite {
     std::uint64_t write_no = 0;

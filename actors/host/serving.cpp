@@ -134,6 +134,13 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
   }
 }
 
+void Host::handle(Now now, ClientInput& in, UploadPart& part) {
+  const auto key = shell_.good_key(in.key);
+  auto taken = uploads_.take(now.boot, directory(), room().level(), key ? *key : nullptr, part);
+  shell_.outbox.tell(in.connection, taken.ack);
+  if (taken.request) handle(now, in, *taken.request);
+}
+
 /// New requests stop before the disk is full; votes, reports and everything else go on (D17). The
 /// level rises only to what everyone can apply (D12). A report is taken where nothing is applied,
 /// too: it is kept.

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "actors/core/room/levels.hpp"
+#include "messages/codec/directory_codec.hpp"
+#include "messages/types/limits.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -93,6 +95,16 @@ void Leadership::found(Now now) {
   founding.version = 1;
   if (const auto done = expand(founding, now.utc); !done) {
     telemetry::log_error("calendars_not_expanded", {{"why", done.error().what}});
+    return;
+  }
+  const bool is_large = codec::encode_directory(founding).size() > limits::directory_frame_bytes;
+  if (is_large && peers_.common_level(now) < large_directory_level) {
+    found_at_ = now.boot + 10_s;
+    telemetry::log_error("directory_refused",
+                         {{"code", errc_name(Errc::level_too_low)},
+                          {"why",
+                           "a directory above 256 KiB needs level 9, because older nodes cannot "
+                           "decode it: upgrade every founding node"}});
     return;
   }
   proposals_.propose_own(now, ApplyDirectory{std::move(founding)});
