@@ -20,9 +20,9 @@ LEVEL = 1  # that start() waits for; main() raises it: the programs of an old re
 
 
 class Nodes(Federation):
-    def __init__(self, *sites):
+    def __init__(self, *sites, more=()):
         super().__init__(tempfile.mkdtemp(prefix="vigie-e2e-"), BIN, sites)
-        self.make(free_base(len(sites)))
+        self.make(free_base(len(sites)), *more)
 
     def text(self, site):
         return Path(self.settings(site)).read_text("utf-8")

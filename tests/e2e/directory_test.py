@@ -3,13 +3,23 @@
 import datetime
 import os
 import re
+import shutil
+import socket
+import subprocess
 import sys
 import threading
+from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
+SAMPLES = Path(__file__).resolve().parents[2] / "config" / "samples"
+ORDER = "\r".join([
+    r"MSH|^~\&|RIS|CH|VIGIE|GARDE|20261122180000||ORM^O01|M1|P|2.5",
+    "PID|1||4711^^^CH^PI||MARTIN^ANNE||19510423|F",
+    "ORC|NW|N1^CH",
+    "OBR|1|N1^CH||ACQK001^Scanner du crane^CCAM" + "|" * 20 + "CT", ""])
 AGREEMENT = """
 [[agreement]]
 name = "irm de nuit"
@@ -137,7 +147,7 @@ class Directory(demo.Case):
         for minutes, found in done.items():
             if not found:
                 self.assertIn("ended with 75: ", said[minutes])
-                self.assertIn("somebody else applied version", said[minutes])
+                self.assertIn("the directory changed to version", said[minutes])
         self.nodes.vigie("directory", "apply", self.file("before.toml", before))
 
     def test_only_an_administrator_applies(self):
@@ -229,63 +239,93 @@ class Keys(demo.Case):
             self.assertIn(line.removeprefix("public = "), shown)
 
 
-class LongDirectory(demo.Case):
-    CENTRES = ("lyon", "bordeaux", "marseille", "rennes", "dijon", "brest", "clermont", "etienne")
-    VOTERS = (*CENTRES, "temoin")  # odd in number
+class NationalDirectory(demo.Case):
+    def national(self):
+        """1,000 hospitals, and 10,000 people with keys."""
+        rows = []
+        for i in range(1000):
+            rows.append(f'[[establishment]]\nid = {500 + i}\nname = "ch-{i}"\nlegal_entity = "ch-gap"\n'
+                        'doors = ["lyon"]\n')
+        for i in range(10000):
+            rows.append(f'[[person]]\nid = {9000 + i}\nname = "urgentiste {i:04}"\nroles = ["requester"]\n'
+                        f'establishment = "ch-{i % 1000}"\n'
+                        f'[[key]]\nid = {9000 + i}\nkey = "{os.urandom(32).hex()}"\n'
+                        f'person = "urgentiste {i:04}"\n')
+        return "\n" + "".join(rows)
 
-    def national(self, text):
-        """What `vigie init` wrote, with 120 hospitals of 60 entities and 400 people."""
-        rows = [text]
-        for i in range(60):
-            rows.append(f'[[entity]]\nid = {500 + i}\nname = "gh {i}"\nkind = "public"\n')
-        for i in range(120):
-            rows.append(f'[[establishment]]\nid = {500 + i}\nname = "centre-hospitalier-{i:03}"\n'
-                        f'legal_entity = "gh {i // 2}"\nfiness = "99100{i:04}"\nphone = "+3300000{i:04}"\n'
-                        f'doors = ["{self.CENTRES[i % 8]}", "lyon"]\n')
-        for i in range(400):
-            rows.append(f'[[person]]\nid = {9000 + i}\nname = "radiologue {i:03}"\n'
-                        f'rpps = "9{i:010}"\nroles = ["reader"]\nsite = "{self.CENTRES[i % 8]}"\n'
-                        'privilege = [{ modalities = ["CT", "MR"] }]\nskills = ["neuro"]\n')
-        for i in range(400):
-            rows.append(f'[[key]]\nid = {9000 + i}\nkey = "{os.urandom(32).hex()}"\n'
-                        f'person = "radiologue {i:03}"\n')
-        return "\n".join(rows)
+    def feeds(self, count, port):
+        """One port for all, each on a loopback address of its own."""
+        return "".join(f'\n[[feed]]\nname = "ch-{i}-ris"\nestablishments = ["ch-{i}"]\n'
+                       f'listen = "127.1.{i // 250}.{1 + i % 250}:{port}"\n' for i in range(count))
 
     # domain N2
-    def test_the_directory_of_eight_centres_is_applied_and_shown_equal(self):
-        nodes = self.federation(*self.VOTERS)
-        path = nodes.path("directory.toml")
-        with open(path, encoding="utf-8") as file:
-            text = file.read()
+    def test_the_promised_sizes_work_on_real_nodes(self):
+        nodes = self.federation("lyon", "bordeaux", "marseille")
+        port = nodes.port("lyon", "ch-gap-ris")
+        nodes.write("lyon", nodes.text("lyon") + self.feeds(1000, port))
         nodes.start()
-        with open(path, "w", encoding="utf-8") as file:
-            file.write(self.national(text))
-        demo.wait_until("its first directory", lambda: nodes.vigie("directory", "show", code=None))
-        (done,) = nodes.rows("directory", "apply", path)
-        self.assertEqual((done["applied"], len(done["added"])), (True, 980))
-        (row,) = nodes.rows("directory", "show")
-        self.assertGreater(row["bytes"], 64 * 1024)
-        shown = nodes.vigie("directory", "show")
-        self.assertEqual(nodes.vigie("directory", "diff", path), "no difference\n")
-        again = nodes.path("shown.toml")
-        with open(again, "w", encoding="utf-8") as file:
-            file.write(shown)
-        self.assertEqual(nodes.vigie("directory", "diff", again), "no difference\n")
-        (done,) = nodes.rows("directory", "apply", path)
-        self.assertEqual(done["applied"], False)  # a retry changes nothing
+        path = Path(nodes.path("national.toml"))
+        path.write_text(Path(nodes.path("directory.toml")).read_text("utf-8") + self.national(), "utf-8")
+        (done,) = nodes.rows("directory", "apply", str(path))
+        self.assertEqual((done["applied"], len(done["added"])), (True, 21000))
+        nodes.catch_up()
+        with socket.create_connection(("127.1.3.250", port), 30) as hospital:
+            hospital.sendall(b"\x0b" + ORDER.encode() + b"\x1c\r")
+            self.assertIn(b"MSA|AA|", hospital.recv(65536))
 
-    def test_one_that_is_too_long_is_told_and_changes_nothing(self):
-        nodes = self.federation("lyon")
-        path = nodes.path("directory.toml")
+        line = nodes.vigie("key", "new", nodes.path("new.key"), config=None).splitlines()[0]
+        (key,) = nodes.rows("key", "confirm", "18999", line)
+        self.assertEqual((key["id"], key["person"]), (19000, "urgentiste 9999"))
+        nodes.catch_up()
+        self.assertIn("command=change_key", nodes.log("marseille"))
+
+        nodes.stop("marseille")
+        nodes.start("marseille")
+        nodes.catch_up()
+        shown = nodes.ask("directory", "show", config=nodes.only("marseille"))
+        self.assertEqual(shown["version"], key["version"])
+        self.assertGreater(shown["keys"], 10000)
+        backup = nodes.ask("backup", nodes.path("marseille"), nodes.path("backup"),
+                           "--to", nodes.path("new.key"), config=None)
+        self.assertGreater(backup["bytes"], shown["bytes"])
+
+
+class Centres(demo.Case):
+    def test_a_centre_moves_to_an_ipv6_address_and_a_founding_learner_is_promoted(self):
+        try:
+            socket.create_server(("::1", 0), family=socket.AF_INET6).close()
+        except OSError:
+            self.skipTest("this machine has no IPv6 loopback")
+        nodes = demo.Nodes("lyon", "brest", more=("--learner", "brest"))
+        self.addCleanup(nodes.end)
         nodes.start()
-        with open(path, "a", encoding="utf-8") as file:
-            for i in range(2000):
-                file.write(f'\n[[person]]\nid = {9000 + i}\nname = "soutien {i:0100}"\n'
-                           'roles = ["support"]\n')
-        with self.assertRaisesRegex(RuntimeError,
-                                    r"with 65: .* bytes as a command; an administrator's frame"):
-            nodes.vigie("directory", "apply", path)
-        self.assertEqual(nodes.rows("directory", "show")[0]["version"], 1)
+        peers, clients = (nodes.port("brest", key) for key in ("peer_listen", "client_listen"))
+        nodes.vigie("site", "move", f"brest=[::1]:{peers}")
+        nodes.stop("brest")
+        nodes.edit("brest/site.toml", (r'(peer|client)_listen = "127.0.0.1', r'\1_listen = "[::1]'))
+        nodes.edit("client.toml", (f"127.0.0.1:{clients}", f"[::1]:{clients}"))
+        nodes.start("brest")
+        (promoted,) = nodes.rows("site", "promote", "brest", "--wait", "40")
+        self.assertEqual(promoted["member"], "voter")
+        nodes.vigie("submit", "-e", "ch-gap", "-o", "V6", config=nodes.only("brest"))
+
+    def test_the_site_files_of_nine_centres_pass_the_check(self):
+        sites = "lyon bordeaux marseille rennes dijon clermont etienne brest reunion".split()
+        nodes = demo.Nodes(*sites, more=("--learner", "brest", "--overseas", "reunion"))
+        self.addCleanup(nodes.end)
+        roles = [nodes.toml(site, "site.toml")["role"] for site in sites]
+        self.assertEqual(roles, ["voter"] * 7 + ["learner"] * 2)
+        self.assertEqual(nodes.toml("reunion", "site.toml")["profile"], "wan")
+        overseas = [one["name"] for one in nodes.toml("directory.toml")["establishment"]
+                    if one["calendar"] == "reunion"]
+        self.assertEqual(overseas, ["hopital-run"])
+        self.assertNotIn("warning", nodes.vigie("directory", "check", nodes.path("directory.toml")))
+        sample = Path(shutil.copytree(SAMPLES / "federation-9", nodes.path("sample")))
+        nodes.vigie("key", "new", str(sample / "reunion.key"), config=None)
+        for settings in (nodes.settings("reunion"), str(sample / "reunion.toml")):
+            checked = subprocess.run([nodes.program("vigied"), "--check", settings], capture_output=True,
+                                     text=True, timeout=30, check=False)
+            self.assertEqual((checked.returncode, checked.stderr), (0, ""))
 
 
 if __name__ == "__main__":

@@ -43,10 +43,9 @@ TEST_F(ClientFile, BadValuesAreRefused) {
             "client.toml:8: centre[2].site: got \"lyon\" again; allowed: each centre once");
   EXPECT_EQ(said(client_base.substr(0, client_base.find("[["))),
             "client.toml:1: centre: got nothing; allowed: up to 64 tables [[centre]]");
-  EXPECT_EQ(
-      said(replaced(client_base, "h1:7400", "h1")),
-      "client.toml:5: centre[1].address: got \"h1\"; allowed: \"HOST:PORT\", HOST a name or an "
-      "IPv4 address, PORT 1 to 65535");
+  EXPECT_EQ(said(replaced(client_base, "h1:7400", "h1")),
+            "client.toml:5: centre[1].address: got \"h1\"; allowed: \"HOST:PORT\", HOST a name, an "
+            "IPv4 address or [an IPv6 address], PORT 1 to 65535");
 }
 
 }  // namespace

@@ -97,10 +97,8 @@ TEST_F(DirectoryCheckFile, WarnsOfNumbersThatWereMistyped) {
   const auto found = check(replaced(text, "99900000011", "899900000012") + its_key);
   EXPECT_FALSE(found.problems.any()) << "warned of, not refused";
   EXPECT_EQ(said(found.warnings),
-            (Said{"25: establishment[2].finess: got \"990000037\", whose last digit does not fit "
-                  "the others",
-                  "38: person[1].rpps: got \"99900000012\", whose last digit does not fit the "
-                  "others"}));
+            (Said{"25: establishment[2].finess: got \"990000037\", whose check digit is wrong",
+                  "38: person[1].rpps: got \"99900000012\", whose check digit is wrong"}));
 }
 
 TEST_F(DirectoryCheckFile, ThatIsNotThereIsAnError) {
@@ -368,9 +366,8 @@ TEST_F(DirectoryCheckFile, WhoGuardsForMoreThanAFifthOfHisHoursIsAWarning) {
   };
   EXPECT_EQ(warnings(2), Said{}) << "26 h beside 150";
   ASSERT_EQ(warnings(4).size(), 1u) << "52 h beside 150";
-  EXPECT_NE(
-      warnings(4)[0].find("who with 4 shifts guards for 25 % of their working hours in 2026-11"),
-      std::string::npos)
+  EXPECT_NE(warnings(4)[0].find("whose 4 shifts make up 25 % of their working hours in 2026-11"),
+            std::string::npos)
       << warnings(4)[0];
 }
 
@@ -383,7 +380,7 @@ TEST_F(DirectoryCheckFile, AnEstablishmentThatNoAgreementCoversIsAWarning) {
 }
 
 TEST_F(DirectoryCheckFile, TheSamplesHaveNoProblem) {
-  for (const char* name : {"federation-3", "federation-8"}) {
+  for (const char* name : {"federation-3", "federation-8", "federation-9"}) {
     const auto found = check_directory(std::string("config/samples/") + name + "/directory.toml");
     ASSERT_TRUE(found);
     EXPECT_EQ(said(found->problems), Said{}) << name;

@@ -227,10 +227,9 @@ TEST_F(DirectoryFile, IdsNamesAndNumbersAreUsedOnce) {
 TEST_F(DirectoryFile, AReaderHasPrivilegesAndNobodyElse) {
   EXPECT_EQ(said_with("rpps = \"99900000001\"\n", ""),
             "person[1].rpps: got nothing; allowed: a value: a reader needs it");
-  EXPECT_EQ(
-      said_with("[\"reader\", \"regulator\"]", "[\"regulator\"]"),
-      "person[1].roles: got a list of 1; allowed: \"reader\" among them, for who has privileges, "
-      "skills, an institution or hours there");
+  EXPECT_EQ(said_with("[\"reader\", \"regulator\"]", "[\"regulator\"]"),
+            "person[1].roles: got a list of 1; allowed: \"reader\" among them: only readers have "
+            "privilege, skills, institution and home_hours");
 }
 
 // domain N11

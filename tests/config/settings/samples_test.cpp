@@ -10,6 +10,7 @@
 #include "config/settings/board_file.hpp"
 #include "config/settings/client_file.hpp"
 #include "config/settings/directory_file.hpp"
+#include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
 #include "messages/types/limits.hpp"
 #include "tests/config/settings/folder.hpp"
@@ -163,6 +164,29 @@ TEST_F(Samples, AMarseilleHospitalMayBeReadInBordeaux) {
     if (place.doors.front() != marseille) continue;
     const auto& sites = d.group(d.agreement(place.id, Modality::ct, today)->group)->sites;
     EXPECT_NE(std::find(sites.begin(), sites.end(), bordeaux), sites.end()) << place.name;
+  }
+}
+
+TEST_F(Samples, TheNineSiteFilesAgreeWithEachOtherAndWithTheirDirectory) {
+  const auto d = good(load_directory(
+      folder.write("directory.toml", text_of_file(samples / "federation-9/directory.toml"))));
+  ASSERT_EQ(d.sites.size(), 9u);
+  std::map<std::string, SiteSettings> all;
+  for (const Site& centre : d.sites) {
+    folder.write(centre.name + ".key", "x");
+    all[centre.name] = site(text_of_file(samples / "federation-9" / (centre.name + ".toml")));
+  }
+  for (const auto& [name, own] : all) {
+    EXPECT_EQ(own.id, d.site_named(name)->id) << name;
+    EXPECT_EQ(own.voter, name != "brest" && name != "reunion") << name;
+    EXPECT_EQ(own.profile, Profile::wan) << name;
+    EXPECT_TRUE(recipient_faults(own.feeds, name, routes_of(d)).empty()) << name;
+    EXPECT_EQ(own.peers.size(), 8u) << name;
+    for (const Peer& peer : own.peers) {
+      const SiteSettings& other = all.at(peer.site);
+      EXPECT_EQ(peer, (Peer{other.site, other.id, other.peer_listen, peer.key, other.voter,
+                            other.priority}));
+    }
   }
 }
 

@@ -161,9 +161,11 @@ TEST_F(SiteFile, EachBadValueSaysWhatIsAllowed) {
        "site.toml:7: log_level: got \"loud\"; allowed: \"debug\", \"info\", \"warning\", "
        "\"error\""},
       {"client_listen = \"localhost:1\"\n",
-       "site.toml:7: client_listen: got \"localhost:1\"; allowed: \"IPV4:PORT\", PORT 1 to 65535"},
+       "site.toml:7: client_listen: got \"localhost:1\"; allowed: \"IPV4:PORT\" or "
+       "\"[IPV6]:PORT\", PORT 1 to 65535"},
       {"http_listen = \"127.0.0.1:99999\"\n",
-       "site.toml:7: http_listen: got \"127.0.0.1:99999\"; allowed: \"IPV4:PORT\", PORT 0 (any "
+       "site.toml:7: http_listen: got \"127.0.0.1:99999\"; allowed: \"IPV4:PORT\" or "
+       "\"[IPV6]:PORT\", PORT 0 (any "
        "free "
        "one) to 65535"},
       {"[timing]\nheartbeat = \"3 s\"\n",
@@ -195,8 +197,7 @@ TEST_F(SiteFile, EachBadValueSaysWhatIsAllowed) {
       {"[peer]\nid = 2\n", "site.toml:7: peer: got a table; allowed: up to 63 tables [[peer]]"},
       {"directory = \"none.toml\"\n",
        "site.toml:7: directory: got \"none.toml\" (none.toml: No such file or directory); allowed: "
-       "a "
-       "file that is there and can be read"},
+       "an existing, readable file"},
   };
   for (const auto& [text, expected] : cases) EXPECT_EQ(said_of(text), expected);
 }
@@ -231,13 +232,12 @@ TEST_F(SiteFile, AMissingFileIsNotFound) {
 
 TEST_F(SiteFile, AKeyThatIsMissingOrOpenToOthersIsRefused) {
   EXPECT_EQ(said(replaced(site_base, "lyon.key", "no.key")),
-            "site.toml:4: key_file: got \"no.key\" (no.key: No such file or directory); allowed: a "
-            "file that is there, open to its owner only (mode 0600)");
+            "site.toml:4: key_file: got \"no.key\" (no.key: No such file or directory); allowed: "
+            "an existing file, accessible to its owner only (mode 0600)");
   chmod((folder.path() / "lyon.key").c_str(), 0640);
   EXPECT_EQ(said(site_base),
             "site.toml:4: key_file: got \"lyon.key\" (lyon.key: accessible to group or others); "
-            "allowed: a "
-            "file that is there, open to its owner only (mode 0600)");
+            "allowed: an existing file, accessible to its owner only (mode 0600)");
 }
 
 TEST_F(SiteFile, SitesIdsAddressesAndKeysAreUsedOnce) {
@@ -278,11 +278,10 @@ TEST_F(SiteFile, MllpIsNeverPlainByAccident) {
             "site.toml:10: feed[1].listen: got \"0.0.0.0:6661\"; allowed: one address of this "
             "machine: 0.0.0.0 and [::] are refused for MLLP");
   const std::string open = replaced(feed, "127.0.0.1", "10.8.0.2");
-  EXPECT_EQ(
-      said_of(open),
-      "site.toml:10: feed[1].listen: got \"10.8.0.2:6661\" without encryption; allowed: an address "
-      "in "
-      "127.0.0.0/8, or transport = \"tls\", or transport = \"vpn\" where the network encrypts");
+  EXPECT_EQ(said_of(open),
+            "site.toml:10: feed[1].listen: got \"10.8.0.2:6661\" without encryption; allowed: an "
+            "address in 127.0.0.0/8 or [::1], or transport = \"tls\", or transport = \"vpn\" where "
+            "the network encrypts");
   EXPECT_EQ(said_of(open + "transport = \"vpn\"\n"),
             "site.toml:7: feed[1].allow_from: got nothing; allowed: the hospital's networks: "
             "transport \"tls\" and \"vpn\" need them");
@@ -330,13 +329,11 @@ TEST_F(SiteFile, EachBadValueOfAFeedIsRefused) {
       {"doors = [\"paris\"]\n",
        "site.toml:11: feed[1].doors: got \"paris\"; allowed: this site or one of its peers"},
       {"allow_from = [\"0.0.0.0/0\"]\n",
-       "site.toml:11: feed[1].allow_from: got \"0.0.0.0/0\"; allowed: a network \"A.B.C.D/N\", N 1 "
-       "to "
-       "32, or one address"},
+       "site.toml:11: feed[1].allow_from: got \"0.0.0.0/0\"; allowed: a network such as "
+       "\"10.8.4.0/24\" or \"2001:db8:4::/48\", or one address"},
       {"allow_from = []\n",
        "site.toml:11: feed[1].allow_from: got a list of 0; allowed: a list of 1 to 64, each a "
-       "network "
-       "\"A.B.C.D/N\", N 1 to 32, or one address"},
+       "network such as \"10.8.4.0/24\" or \"2001:db8:4::/48\", or one address"},
       {"profile = \"hl7\"\n",
        "site.toml:11: feed[1].profile: got \"hl7\"; allowed: \"swf\", \"tlr\", \"custom\""},
       {"results = \"http://a:1\"\n",

@@ -47,6 +47,54 @@ TEST(Values, WhatIsConnectedToMayHaveAName) {
   }
 }
 
+TEST(Values, Ipv6AddressesStandInBracketsAndHaveOneSpelling) {
+  EXPECT_EQ(parse_listen("[::1]:7100"), (Endpoint{"::1", 7100}));
+  EXPECT_EQ(text_of(*parse_connect("[2001:DB8:0::0:1]:7401")), "[2001:db8::1]:7401");
+  EXPECT_EQ(parse_connect("[::ffff:10.0.0.1]:1"), (Endpoint{"10.0.0.1", 1}));
+  for (const char* bad : {"::1:7100", "[::1]", "[::1]:", "[::1:7100", "[]:1", "[10.0.0.1]:1",
+                          "[lyon]:1", "[fe80::1%eth0]:1", "[:1"}) {
+    EXPECT_FALSE(parse_connect(bad)) << bad;
+  }
+}
+
+TEST(Values, LoopbackAndWildcardAddressesAreRecognisedInEverySpelling) {
+  for (const char* text : {"127.9.9.9:1", "[0:0::1]:1", "[::ffff:127.0.0.1]:1", "localhost:1"}) {
+    EXPECT_TRUE(is_loopback(*parse_connect(text))) << text;
+  }
+  for (const char* text : {"127.example.org:1", "[::2]:1", "[::]:1", "10.0.0.1:1"}) {
+    EXPECT_FALSE(is_loopback(*parse_connect(text))) << text;
+  }
+  for (const char* text : {"0.0.0.0:1", "[0::0]:1", "[::ffff:0.0.0.0]:1"}) {
+    EXPECT_TRUE(is_any_address(*parse_listen(text))) << text;
+  }
+}
+
+TEST(Values, AnIpv6NetworkHoldsExactlyTheAddressesWithItsPrefix) {
+  for (unsigned prefix = 1; prefix <= 128; ++prefix) {
+    const auto network = parse_network("8000::/" + std::to_string(prefix));
+    ASSERT_TRUE(network) << prefix;
+    EXPECT_EQ(parse_network(text_of(*network)), network);
+    for (unsigned bit = 0; bit < 128; ++bit) {
+      Ipv6Address other = *network->ipv6;
+      other[bit / 8] = static_cast<std::uint8_t>(other[bit / 8] ^ (0x80u >> bit % 8));
+      EXPECT_EQ(network->contains(other), bit >= prefix) << prefix << ' ' << bit;
+    }
+    EXPECT_FALSE(network->contains(std::uint32_t{0}));
+  }
+  for (const char* bad :
+       {"::/0", "2001:db8::1/64", "::1/129", "[::1]/128", "::ffff:10.0.0.0/120"}) {
+    EXPECT_FALSE(parse_network(bad)) << bad;
+  }
+}
+
+TEST(Values, AnIpv4NetworkHoldsItsMappedAddressesAndNoOtherIpv6Address) {
+  const Network network = *parse_network("10.8.4.0/24");
+  Ipv6Address address{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, 10, 8, 4, 7};
+  EXPECT_TRUE(network.contains(address));
+  address[0] = 0x20;
+  EXPECT_FALSE(network.contains(address));
+}
+
 TEST(Values, NetworksHoldTheirAddresses) {
   const auto network = parse_network("10.8.4.0/24");
   ASSERT_TRUE(network);

@@ -63,6 +63,8 @@ class FakeNode : public link::Handler {
 
   std::atomic<bool> answers_hello{true}, answers_requests{true}, has_leader{true};
   std::atomic<bool> times_out{false};
+  std::atomic<bool> knows_uploads{true};
+  std::atomic<std::size_t> uploaded_bytes{0};
   std::vector<CentreKeys> centres;  ///< told to whoever comes
   /// To whom it heard last.
   void say(const std::vector<NodeMessage>& messages) {
@@ -101,6 +103,12 @@ class FakeNode : public link::Handler {
       const auto half = reply_json.size() / 2;
       send(to, {QueryReply{q->query, Errc::ok, LogIndex{9}, false, reply_json.substr(0, half)},
                 QueryReply{q->query, Errc::ok, LogIndex{9}, true, reply_json.substr(half)}});
+    } else if (const auto* part = std::get_if<UploadPart>(&message)) {
+      if (!knows_uploads) return send(to, {Complaint{Errc::unknown_command, "message"}});
+      upload_ += part->bytes;
+      uploaded_bytes = upload_.size();
+      send(to, {UploadAck{part->upload, Errc::ok, static_cast<std::uint32_t>(upload_.size())}});
+      if (upload_.size() == part->size) handle(to, *codec::decode_uploaded(upload_));
     } else if (const auto* r = std::get_if<ClientRequest>(&message)) {
       if (on_request && r->request) on_request();
       if (r->request && !answers_requests) return;
@@ -123,7 +131,7 @@ class FakeNode : public link::Handler {
     raw_->send_clients(std::move(out));
   }
 
-  std::string name_;
+  std::string name_, upload_;
   link::KeyPair keys_;
   link::Link* raw_ = nullptr;
   std::unique_ptr<link::Link> link_;
@@ -181,6 +189,41 @@ TEST_F(Clients, ShakesHandsAndAttaches) {
   EXPECT_TRUE(connected_to(*client, "lyon"));
   EXPECT_EQ(client->seen(), LogIndex{100});
   EXPECT_TRUE(std::holds_alternative<Hello>(lyon.got().front()));
+}
+
+ApplyDirectory too_large_for_a_frame() {
+  ApplyDirectory large;
+  large.directory.people.resize(10'000);
+  return large;
+}
+
+TEST_F(Clients, UploadALargeDirectoryAgainAtTheNextCentre) {
+  FakeNode bordeaux("bordeaux", {keys_.public_key});
+  FakeNode lyon("lyon", {keys_.public_key});
+  bordeaux.answers_requests = false;
+  auto client = make(options({&bordeaux, &lyon}));
+  std::optional<Errc> told;
+  client->open({.role = Role::administrator}, {})
+      .send(too_large_for_a_frame(), [&](const Answer& answer) { told = answer.code; });
+  ASSERT_TRUE(pump(*client, [&] { return bordeaux.uploaded_bytes > 0; }));
+  bordeaux.stop();
+  ASSERT_TRUE(pump(*client, [&] { return told.has_value(); })) << client->trouble();
+  EXPECT_EQ(told, Errc::ok);
+  EXPECT_GT(lyon.uploaded_bytes, limits::directory_frame_bytes);
+}
+
+TEST_F(Clients, SayThatALargeDirectoryNeedsLevelNineAtAnOlderNode) {
+  FakeNode lyon("lyon", {keys_.public_key});
+  lyon.knows_uploads = false;
+  auto client = make(options({&lyon}));
+  Session& session = client->open({.role = Role::administrator}, {});
+  Answer refused;
+  std::optional<Errc> following;
+  session.send(too_large_for_a_frame(), [&](const Answer& answer) { refused = answer; });
+  session.send(Claim{ExamId{7}}, [&](const Answer& answer) { following = answer.code; });
+  ASSERT_TRUE(pump(*client, [&] { return following.has_value(); }));
+  EXPECT_EQ(refused.code, Errc::level_too_low);
+  EXPECT_NE(refused.text.find("needs level 9"), std::string::npos) << refused.text;
 }
 
 TEST_F(Clients, GoOnAtTheNextCentreWhenTheirNodeDies) {

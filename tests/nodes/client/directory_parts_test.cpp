@@ -19,6 +19,22 @@ TEST(DirectoryParts, AreJoinedUntilAllIsThere) {
   EXPECT_EQ(parts.bytes(), "abcdef");
 }
 
+TEST(DirectoryParts, AreNotFetchedWhileTheKnownContentIsCurrent) {
+  DirectoryParts same("c1");
+  EXPECT_EQ(same.argument(), "unless=c1");
+  ASSERT_TRUE(same.take({8, 6, 0, "", "c1"}));
+  EXPECT_TRUE(same.is_unchanged());
+  EXPECT_EQ(same.version(), 8u);
+  DirectoryParts other("c1");
+  ASSERT_TRUE(other.take({8, 6, 0, "YWJj", "c2"}));
+  ASSERT_TRUE(other.take({8, 6, 3, "ZGVm", "c2"}));
+  EXPECT_TRUE(other.is_whole() && !other.is_unchanged());
+  EXPECT_EQ(other.content(), "c2");
+  DirectoryParts at_an_older_node("c1");
+  ASSERT_TRUE(at_an_older_node.begin_anew());
+  EXPECT_EQ(at_an_older_node.argument(), "");
+}
+
 TEST(DirectoryParts, BeginAnewWhenTheVersionChanges) {
   DirectoryParts parts;
   ASSERT_TRUE(parts.take(first));

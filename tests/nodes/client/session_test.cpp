@@ -452,6 +452,25 @@ TEST_F(SessionRules, RefusesAtOnceWhatFitsNoFrame) {
   EXPECT_TRUE(numbers().empty());
 }
 
+TEST_F(SessionRules, ALargeRequestTravelsAloneAndIsNotRepeatedWhileItMakesProgress) {
+  Session& session = live();
+  ApplyDirectory large;
+  large.directory.people.resize(2000);
+  session.send(Claim{ExamId{7}});
+  session.send(large);
+  session.send(Claim{ExamId{8}});
+  EXPECT_EQ(numbers(), (std::vector<std::uint64_t>{1}));
+  answer(1);
+  for (int i = 0; i < 3; ++i) {
+    pass(40_s);
+    session.on_upload_progress();
+  }
+  EXPECT_EQ(numbers(), (std::vector<std::uint64_t>{1, 2}));
+  pass(60_s);
+  answer(2);
+  EXPECT_EQ(numbers(), (std::vector<std::uint64_t>{1, 2, 2, 3}));
+}
+
 TEST_F(SessionRules, WhatNoNodeCanDecodeIsRefusedAndHoldsBackNothing) {
   Session& session = live();
   Answer told;
