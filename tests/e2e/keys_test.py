@@ -70,7 +70,7 @@ class Keys(demo.Case):
         self.assertIsNone(desk.process.poll(), "who watches goes on")
         # Who comes with the file of before learns it from another centre, and is told the line.
         said = self.said("-C", client, "status")
-        self.assertIn(f'marseille has another key by now; in {client}, [[centre]] marseille:\n'
+        self.assertIn(f'marseille has a new key. Update {client}, [[centre]] marseille:\n'
                       f'  key = "{public}"', said)
 
     def test_1_who_is_revoked_hears_it_at_every_centre(self):
