@@ -1,22 +1,21 @@
-# The bytes of Vigie: what clients and nodes say to each other, what nodes say among themselves, and
-# what the replicated log holds. This file is the reference; messages/README.md is the guide to it.
+# Vigie's wire format: messages between clients and nodes, messages between nodes, and log entries.
+# This file is the reference; messages/README.md is the guide.
 #
-# How to read it
-#   - One ZeroMQ message body is one Cap'n Proto message in the standard stream framing: ClientFrame
-#     from a client, NodeFrame to a client, PeerFrame between nodes. A log entry holds a Proposal.
-#   - 0 means "none" for every id. `ms` are milliseconds. Moments are federation time: milliseconds
-#     that start near UTC 1970 and never go back; 0 is never.
-#   - Text is UTF-8. Data is bytes of others, carried as they are: a hospital's text may be in any
-#     character set, and identity may be sealed.
-#   - Sizes are in bytes; a field beyond is a `bad_value`, a frame `too_large`: `name` 128, `details` 1,024, `sealed`
-#     16,384, `report` 32,768. A field's comment names its bound where it is not `name`.
-#   - Numbers of enumerants and union members are stable and never used again. A reader takes an
-#     enumerant that it does not know for the first one where that is `none` or `unknown`, and
-#     refuses the message with bad_value where it is not.
-#   - Evolution: fields and members are only ever added, at the end. A node that does not know a
-#     command answers unknown_command with the request's number; it never drops one.
-#   - No patient in clear: only what routing needs (age class, modality, region, urgency, a keyed
-#     hash of the patient's number) is outside `sealed`.
+# Conventions
+#   - Each ZeroMQ message is one Cap'n Proto message in the standard stream framing: a ClientFrame from
+#     a client, a NodeFrame to a client, or a PeerFrame between nodes. A log entry holds a Proposal.
+#   - For every id, 0 means "none". `ms` means milliseconds. Unless marked as UTC, timestamps are in
+#     federation time: milliseconds since about 1970, which never go backwards; 0 means "never".
+#   - Text is UTF-8. Data is carried unchanged, because a hospital's text may be in any character set.
+#   - Size limits, in bytes: `name` 128, `details` 1,024, `sealed` 16,384, `report` 32,768. A field's
+#     limit is `name` unless its comment gives another. A field over its limit gets `bad_value`, and a
+#     frame over its limit `too_large`.
+#   - The numbers of enumerants and union members are stable and never reused. An unknown enumerant is
+#     read as the first one if that is `none` or `unknown`; otherwise the message gets `bad_value`.
+#   - Fields and members are only ever added, at the end. A node that does not know a command replies
+#     unknown_command with the request's number; it never drops a request silently.
+#   - The patient's identity is only in `sealed`, which routing never reads. Routing uses the age class,
+#     modality, region, urgency and a keyed hash of the patient's number.
 
 @0xbd1f6a2c4e9053d7;
 
@@ -24,58 +23,58 @@ using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("vigie::schema");
 
 enum Meaning {
-  # What a number or bytes are to people, and so in JSON (nodes/board).
+  # How a number or bytes are shown to people, and so in JSON (nodes/board).
   none @0;
   exam @1;
-  # Its speakable number: "LYS-7K2Q".
+  # As its exam number: "LYS-7K2Q".
   moment @2;
   # ISO-8601, UTC.
   words @3;
-  # UTF-8, as far as its sender wrote that.
+  # As text; the sender is expected to write UTF-8.
   person @4;
   site @5;
   establishment @6;
-  # Their names in the directory.
+  # As their names in the directory.
   file @7;
-  # What `sealed` holds, opened.
+  # As the decoded patient payload (`sealed`).
 }
 annotation means @0xe2b7c41d09f5a863 (field) :Meaning;
 
 # ==================================================================================================
-# Between a client and a node. Frames of at most 65,536 bytes, 10 levels of nesting; one of an
-# administrator's key that holds an applyDirectory request and nothing else: 262,144 bytes.
+# Between a client and a node. Frames have at most 65,536 bytes and 10 levels of nesting. An
+# administrator's frame that holds only an applyDirectory request may have 262,144 bytes; see also
+# UploadPart.
 
 struct ClientFrame {
-  # One body frame from a client to a node: a batch, handled in order.
+  # A batch of messages from a client to a node, handled in order.
 
   messages @0 :List(ClientMessage);
-  # 1 to 4,096. One that cannot be decoded spoils the frame: the node answers with a Complaint and
-  # does nothing of it.
+  # 1 to 4,096 messages. If one cannot be decoded, the node handles none and sends a Complaint.
 }
 
 struct ClientMessage {
   body :union {
     none @0 :Void;
-    # So that a zeroed message is not a request. Refused as malformed.
+    # Keeps a zeroed message from being a request. Refused as malformed.
 
     hello @1 :Hello;
-    # First on every connection.
+    # The first message on every connection.
 
     request :group {
-      # A numbered command. Answered by exactly one NodeMessage.answer (again, if sent again).
+      # A numbered command. Each time it is sent, the node replies with one NodeMessage.answer.
 
       session @2 :UInt64;
-      # A random number that the client drew once, before its first Attach.
+      # A random number that the client chooses once, before its first Attach.
 
       incarnation @3 :UInt32;
-      # The one that the last Attach was answered with.
+      # From the reply to the last Attach.
 
       request @4 :UInt64;
-      # 1, 2, ... in each incarnation, without holes. Attach itself is 0.
+      # 1, 2, ... within each incarnation, without gaps. Attach itself is 0.
 
       seen @5 :UInt64;
-      # Highest log index the client has seen, in an answer or as a cursor: the node answers only
-      # once it has applied that much.
+      # The highest log index that the client has seen, in a reply or as a cursor. The node replies
+      # only after it has applied that index.
 
       command @6 :Command;
     }
@@ -106,75 +105,78 @@ struct UploadPart {
 }
 
 struct Hello {
-  # Who is there is known from the CURVE key. Nothing else is served before the Welcome.
+  # The CURVE key identifies the client. The node serves nothing else before its Welcome.
 
   federation @0 :Text;
-  # The federation that the client means; empty: any. Another one: wrong_federation.
+  # The federation that the client expects; empty: any. A mismatch gets wrong_federation.
 
   versionMin @1 :UInt16;
   versionMax @2 :UInt16;
-  # Versions of this protocol that the client speaks. This file is version 1. The node takes the
-  # highest that both speak, or complains with wrong_version.
+  # The protocol versions that the client supports. This file is version 1. The node picks the highest
+  # common version, or complains with wrong_version.
 
   program @3 :Text;
   # Name and version, for the node's log.
 }
 
 struct Renew {
-  # "I am alive": renews the lease of everything that the session holds. Send one each 5 s, or
-  # each sixth of the last lease, whichever is less.
+  # Renews the lease on the session and everything that it holds. Send one every 5 s, or every sixth
+  # of the last lease if that is shorter.
 
   session @0 :UInt64;
   incarnation @1 :UInt32;
 
   mark @2 :UInt64;
-  # The client's own clock when it sent this, in a unit of its own; echoed in RenewAck. The lease
-  # counts from that moment, never from the ack's arrival.
+  # The client's clock at the time of sending, in any unit; echoed in RenewAck. Count the lease from
+  # this time, never from the arrival of the acknowledgement.
 }
 
 struct Subscribe {
-  # Starts a stream of covers, or restarts it from another cursor.
+  # Starts a stream of event batches (Cover), or restarts it from another cursor.
 
   subscription @0 :UInt32;
-  # The client's name for it, echoed in each Cover and Gap. One already in use is replaced.
+  # Chosen by the client, and echoed in each Cover and Gap. Reusing a number replaces that
+  # subscription.
 
   desk @1 :Desk;
 
   session @2 :UInt64;
-  # For desks reader and regulator: whose desk. For the desk `all` any but 0, to be shown a view.
+  # For `reader` and `regulator`: the session whose events are wanted. For `all`: any non-zero value,
+  # to receive an initial view.
 
   from @3 :UInt64;
-  # The cursor: events of log indexes > from. 0: from now on, beginning with a fresh view (a Gap).
+  # The cursor: events with a log index above this are sent. 0: start now, with a full view (a Gap).
 }
 
 enum Desk {
   none @0;
-  # Ends the subscription of that number.
+  # Ends the subscription with that number.
   all @1;
-  # Every event; to a hospital's people (requester, technologist, gateway) those of its exams. Not for support
-  # nor for an agency.
+  # Every event. Hospital staff (requester, technologist, gateway) get only those of their own exams.
+  # Not allowed for support or an agency.
   reader @2;
-  # What concerns the session's reader: his offers, what he holds.
+  # The offers and exams of the session's reader.
   regulator @3;
-  # What waits for regulation, for information, for images.
+  # Exams that wait for regulation, information or images.
 }
 
 struct Query {
-  # A question about the room as this node has applied it. Answered in JSON, in pieces.
+  # Reads the state that this node has applied. The reply is JSON, in one or more pieces.
 
   query @0 :UInt64;
-  # The client's number for it, echoed.
+  # Chosen by the client, and echoed.
 
   kind @1 :QueryKind;
 
   argument @2 :Text;
-  # An exam number for `exam` and `why`, a filter for lists, a byte offset for `directory`.
+  # An exam number for `exam` and `why`, a filter for lists, or as described in QueryKind.
 
   seen @3 :UInt64;
   # As in a request.
 
   linearizable @4 :Bool;
-  # Ask the leader first, so that everything acknowledged before is in the answer.
+  # Confirm the commit index with the leader first, so that the reply includes everything acknowledged
+  # before.
 }
 
 enum QueryKind {
@@ -185,25 +187,26 @@ enum QueryKind {
   why @4;
   readers @5;
   directory @6;
-  # The directory that this node has applied, a part of at most 32 KiB of a `Directory` message's
-  # bytes from the argument on (decimal; empty: 0). Reply: version, bytes (of the whole), offset,
-  # part (Base64). Parts of different versions do not belong together: begin anew. It has public
-  # keys only. No directory yet: not_found; an offset beyond its end: bad_value.
+  # Up to 32 KiB of the encoded `Directory` that this node has applied, from the byte offset in the
+  # argument (decimal; empty: 0). The reply has version, bytes (total), content, offset and part
+  # (Base64). If the version changes between parts, start again. not_found: there is no directory yet.
+  # bad_value: the offset is beyond the end. messages/README.md describes the arguments
+  # `unless=CONTENT` and `key=HEX`.
   roster @7;
-  # Who is on guard now and within the next day, and who of them is there.
+  # The shifts that run now or within the next day, and which of their readers are logged in.
   incidents @8;
-  # What does not work: deliveries, images that do not come, centres. No clinical text.
+  # Current problems with deliveries, missing images and centres. Contains no clinical text.
   aggregates @9;
-  # Figures of an area, of the exams that the room holds; the argument is an area's id, or empty:
-  # all. Counts under 5 are not told. Who has no other role than agency is answered this only, and
-  # for its own area.
+  # Statistics on the exams in the waiting room. The argument is an area's id, or empty for all.
+  # Counts below 5 are hidden. A person whose only role is agency can use only this query, for their
+  # own area.
   kept @10;
-  # What the asker (with a concentrator's key: the person whose id is the argument) has written and
-  # this node keeps on its disk, until there is a majority to file it with.
+  # The caller's reports that this node has stored until it has a quorum. With a concentrator key, the
+  # argument is the person's id.
 }
 
 struct NodeFrame {
-  # One body frame from a node to a client: a batch, in order.
+  # A batch of messages from a node to a client, in order.
 
   messages @0 :List(NodeMessage);
 }
@@ -225,105 +228,107 @@ struct NodeMessage {
 }
 
 struct Welcome {
-  # Answer to Hello: who this node is and as whom it sees the client.
+  # The reply to Hello: the identity of the node, and that of the client.
 
   federation @0 :Text;
   version @1 :UInt16;
-  # Spoken from now on.
+  # The protocol version for this connection.
   level @2 :UInt16;
-  # The room's level: commands of a higher one are answered level_too_low.
+  # The feature level. A command that needs a higher one is refused.
   site @3 :UInt16 $means(site);
   siteName @4 :Text;
   instance @5 :Bits128;
-  # The node's data folder, and its starts: both differ after a reinstallation.
+  # Identifies the node's data directory; `boot` counts its starts. Both change after a
+  # reinstallation.
   boot @6 :UInt32;
   mode @7 :NodeMode;
   applied @8 :UInt64;
-  # Log index that this node has applied.
+  # The highest log index that this node has applied.
   key @9 :UInt32;
   person @10 :UInt32 $means(person);
-  # Whom the client's key stands for in the directory.
+  # The person to whom the client's key belongs.
   concentrator @11 :Bool;
   # This key may attach sessions of any person of its centre.
   centres @12 :List(CentreKeys);
-  # Those of the directory. Sent again, unasked, when a centre's keys have changed.
+  # The centres in the directory. The node sends another Welcome when their keys change.
 }
 
 struct CentreKeys {
-  # The public keys with which a centre's node may answer: two while it changes from one to the other.
+  # The public keys that a centre's node may use: two during a rotation.
   site @0 :Text;
   keys @1 :List(Data);
-  # The newest last.
+  # The newest is last.
 }
 
 enum NodeMode {
   starting @0;
   connected @1;
   island @2;
-  # Cut off from the majority: takes requests and reports, answers on its own disk.
+  # Reserved for a centre that works on its own without a quorum. No node reports it.
   quarantined @3;
-  # Its data are not to be trusted: use another centre.
+  # The node may have lost acknowledged data. Use another centre.
   stopping @4;
   halted @5;
-  # Applies nothing more (apply_halted): shows what it knows, takes no commands; use another centre.
+  # The node applies no more entries (apply_halted). It serves queries but no commands. Use another
+  # centre.
 }
 
 struct ClientAnswer {
   session @0 :UInt64;
   incarnation @1 :UInt32;
-  # Those of the request.
+  # As in the request.
   answer @2 :Answer;
 }
 
 struct Answer {
   code @0 :UInt16;
-  # 0: done. Else a number of the catalogue in messages/README.md: what was wrong, what to do.
+  # 0: success. Otherwise one of the error codes in messages/README.md.
   request @1 :UInt64;
   # Echoed.
   index @2 :UInt64;
-  # Log index where it was applied; a duplicate names the first.
+  # The log index at which it was applied. For a duplicate, that of the first attempt.
   exam @3 :UInt64 $means(exam);
-  # Submit: the first exam. Others: the exam it was about.
+  # For Submit, the first exam. Otherwise the exam that the command concerned.
   epoch :group {
-    # Current epoch of that exam, where it matters.
+    # That exam's current epoch, where relevant.
     origin @4 :UInt64;
     index @5 :UInt64;
   }
   session @6 :UInt64;
-  # Attach: the session to use, which may be an older one of the same person and role.
+  # For Attach: the session to use, which may be an older one of the same person and role.
   incarnation @7 :UInt32;
-  # Attach: the incarnation of every later request.
+  # For Attach: the incarnation to use in all later requests.
   next @8 :UInt64;
-  # Attach and retry_from: the next request number expected.
+  # For Attach and retry_from: the next expected request number.
   duplicate @9 :Bool;
-  # This request had been applied before; the answer is the first one's.
+  # The request was applied before; this is the first attempt's reply.
   text @10 :Text;
-  # For people, such as the recourse centre and its phone; at most `details`.
+  # English text for the user, such as the referral centre and its phone number. At most `details`.
   exams @11 :List(UInt64) $means(exam);
-  # Submit of several requests: all exams, in the order of the requests. At most 16.
+  # For a Submit with several requests: all exams, in the order of the requests. At most 16.
   why @12 :UInt16;
-  # `text` in code, for who words it otherwise: a number of the list of reasons in messages/README.md.
-  # 0: an older node, or nothing to add to `code`.
+  # The reason as a number, for translation (messages/README.md, Reasons). 0: none, or an older node.
   about @13 :List(Text);
-  # What the words of `why` are filled with. At most 4.
+  # The values for the placeholders in the reason's text. At most 4.
 }
 
 struct RenewAck {
-  # The leader's own answer, relayed.
+  # The leader's reply to Renew, relayed by the client's node.
   session @0 :UInt64;
   incarnation @1 :UInt32;
   mark @2 :UInt64;
   # Echoed.
   leaseMs @3 :Int64;
-  # Everything held may be offered to others this long after the mark. The holder stops at 9/10.
+  # This long after the mark, the session's exams may be offered to others. The client should stop
+  # relying on the lease at 9/10 of it.
   code @4 :UInt16;
-  # 0, or superseded, no_session, no_leader: then nothing was renewed.
+  # 0, or superseded, no_session or no_leader, in which case nothing was renewed.
 }
 
 struct Cover {
-  # Every event for this subscription of log indexes in (from, to]; the client takes it only if
-  # `from` is its cursor, and `to` is its new cursor. Without events it is a heartbeat.
-  # to == from with events: a first part of what the next Cover of this subscription completes.
+  # An event batch: all of the subscription's events with a log index in (from, to]. Accept it only if
+  # `from` equals the cursor, then set the cursor to `to`. A batch without events is a heartbeat. If
+  # to == from and it has events, it is a first part, which the subscription's next Cover continues.
   subscription @0 :UInt32;
   from @1 :UInt64;
   to @2 :UInt64;
@@ -332,35 +337,36 @@ struct Cover {
 }
 
 struct Gap {
-  # Events of (from, to] are no longer retained, or were not asked for. `view` is what the desk
-  # shows at `to`, and replaces what it showed.
-  # to == from with a view: a first part; the parts up to the Gap with to > from are one view.
+  # The events in (from, to] are no longer retained, or were not requested. `view` is the
+  # subscription's full state at `to`, and replaces the client's. If to == from, this is a first part:
+  # join the parts up to the Gap with to > from.
   subscription @0 :UInt32;
   from @1 :UInt64;
   to @2 :UInt64;
   view @3 :List(Event);
   # At most 4,096.
   mode @4 :ReaderMode;
-  # Desk reader: what the session's reader is, `away` since his offer ran out for example.
+  # For a `reader` subscription: the reader's mode, such as `away` after an offer expired.
 }
 
 struct QueryReply {
   query @0 :UInt64;
   code @1 :UInt16;
   asOf @2 :UInt64;
-  # Log index of the state that was looked at.
+  # The log index of the state that was read.
   last @3 :Bool;
   # False: more pieces of the same reply follow; join their `json` in order.
   json @4 :Data;
-  # UTF-8. Keys are English and stable, times ISO-8601 UTC. A piece may end within a character.
+  # UTF-8. Keys are English and stable; times are ISO-8601 UTC. A piece may end inside a character.
 }
 
 struct CentreNews {
-  # Told when this centre loses the majority or is back, within 5 s, and after the Welcome of who comes
-  # in between. Without a majority nothing is decided: what is shown gets old, reports are kept here.
+  # Sent when this centre goes out of service or comes back, and after the Welcome while it is out of
+  # service. Meanwhile no command commits, the data that it shows ages, and it stores signed reports
+  # locally.
   hasLeader @0 :Bool;
   since @1 :Int64 $means(moment);
-  # UTC, in milliseconds: of when what this node shows is. 0 with a majority.
+  # UTC, in milliseconds: the time as of which this node's data is current. 0 while it is in service.
 }
 
 struct UploadAck {
@@ -372,21 +378,22 @@ struct UploadAck {
 }
 
 struct Complaint {
-  # About a frame that cannot be decoded, of which nothing was done; or about one of its messages, which
-  # `what` names: the others were handled.
+  # Either a frame could not be decoded and none of it was handled, or the message that `what` names
+  # was refused and the others were handled.
   code @0 :UInt16;
   what @1 :Text;
   # At most `details`.
 }
 
 # ==================================================================================================
-# Commands: everything that can change the room.
+# Commands: everything that can change the replicated state.
 
 struct Command {
-  # The numbers of the union are the commands' numbers: stable in logs and on the wire.
+  # The union's numbers are the commands' numbers. They are stable in logs and on the wire.
   union {
     none @0 :UInt16;
-    # No command. Where a node relays a command that it does not know: that command's number.
+    # No command. When a node relays a command that it does not know, this holds that command's
+    # number.
     attach @1 :Attach;
     detach @2 :Detach;
     submit @3 :Submit;
@@ -406,9 +413,9 @@ struct Command {
     declineOffer @17 :DeclineOffer;
     release @18 :Release;
     preliminary @19 :ReportText;
-    # A preliminary text: shown to the requester, may be replaced.
+    # A preliminary report, which is shown to the requester and may be replaced.
     sign @20 :ReportText;
-    # A validated report. Kept whatever its epoch: one of another epoch is filed as late.
+    # The final report. It is always stored; with a stale epoch, as a late report.
     settleLate @21 :SettleLate;
     deliveryResult @22 :DeliveryResult;
     expireSession @23 :ExpireSession;
@@ -424,20 +431,21 @@ struct Command {
     ackProtocol @32 :AckProtocol;
     setUrgency @33 :SetUrgency;
     hold @34 :ExamReason;
-    # Paused. What is being read only the duty head may pause: it leaves its reader's hand.
+    # Pauses an exam. Only the duty head can pause one that is being read, and its reader then loses
+    # it.
     resume @35 :UInt64 $means(exam);
-    # The exam: ends hold, or by its reader suspend.
+    # The exam to resume. Ends a hold or, if sent by its reader, a suspend.
     suspend @36 :Suspend;
     wantImages @37 :WantImages;
     takeOver @38 :ExamReason;
-    # By the duty head: out of its reader's hand, or out of an offer.
+    # From the duty head: takes the exam from its reader, or withdraws its offer.
     direct @39 :Direct;
     pin @40 :Pin;
     answerCancel @41 :AnswerCancel;
     tellResult @42 :TellResult;
     reviseReport @43 :ReviseReport;
     ackCritical @44 :ExamRef;
-    # By the hospital, or by who told it on the phone.
+    # From the hospital, or from the person who phoned it.
     closeTask @45 :CloseTask;
     linkOrder @46 :LinkOrder;
     askRead @47 :AskRead;
@@ -449,7 +457,7 @@ struct Command {
     setAway @53 :SetAway;
     setShift @54 :SetShift;
     bypass @55 :ExamReason;
-    # By the duty head: to the readers at once, without a protocol.
+    # From the duty head: sends the exam to the readers without a protocol.
     reopen @56 :Reopen;
     fileReport @57 :FileReport;
     readerContact @58 :ReaderContact;
@@ -468,36 +476,38 @@ struct Attach {
   incarnation @1 :UInt32;
   # 1, or the current one + 1.
   person @2 :UInt32 $means(person);
-  # 0: the key's own person. Another one only with a concentrator's key.
+  # 0: the key's owner. Only a concentrator key can name another person.
   role @3 :Role;
-  # Deny by default: this role's rights, not the person's.
+  # The session has the rights of this role only, not of the person's other roles.
   site @4 :UInt16 $means(site);
-  # The guard centre at whose post the person sits; 0: none.
+  # The centre where the person works; 0: none.
   post @5 :Text;
-  # Its name; a reader's is one of Site.enrolled, where there are any.
+  # The post's name. If the centre lists its posts (Site.enrolled), a reader must name one of them.
   accept @6 :AcceptMode;
 }
 
 enum AcceptMode {
   manual @0;
-  # Each offer is accepted by hand (AcceptOffer).
+  # The reader accepts each offer with AcceptOffer.
   automatic @1;
-  # The reader has asked for the next exam, whatever it is.
+  # Every offer is accepted automatically.
 }
 
 struct Detach {
-  # Ends the session. What it held goes back.
+  # Ends the session, and releases the exams that it holds.
 }
 
 struct Submit {
-  # n requests of one message: one commit, all or none. A repeated order key is the same exam.
+  # The orders of one message, committed together or not at all. A repeated order key refers to the
+  # same exam.
   requests @0 :List(ExamRequest);
   # 1 to 16.
   messageId @1 :Text;
   # MSH-10, or the client's own reference. Echoed, never compared.
   seen @2 :List(UInt64) $means(exam);
-  # Who asks has looked which exam each request's number is of; 0: of none. If it is another's by
-  # now, perhaps another patient's, the answer is `stale`: look again. Empty: has not looked.
+  # For each request, the exam that its order number referred to when the sender looked it up; 0:
+  # none. If that has changed, possibly to another patient's exam, the reply is `stale`: look it up
+  # again. Empty: the sender did no lookup.
 }
 
 struct Amend {
@@ -505,11 +515,11 @@ struct Amend {
   request @0 :ExamRequest;
   messageId @1 :Text;
   identity @2 :Bool;
-  # The patient's own record says who he is (HL7 ADT). Without it the exam stays its patient's:
-  # another's is answered `other_patient`.
+  # True if the identity comes from the patient's record (HL7 ADT). Otherwise the exam cannot move to
+  # another patient, and an attempt gets `other_patient`.
   seen @3 :UInt64;
-  # Low half of the hash of the exam's `sealed` that this was merged into; 0: of none. When it has
-  # changed since, the answer is `stale`: look again.
+  # The low half of the hash of the exam's `sealed` into which this change was merged; 0: none. If
+  # `sealed` has changed since, the reply is `stale`: look it up again.
 }
 
 struct Cancel {
@@ -518,7 +528,7 @@ struct Cancel {
 }
 
 struct Claim {
-  # A regulator takes the exam for regulation, for a lease of minutes.
+  # A regulator claims the exam for regulation, for a few minutes.
   exam @0 :UInt64 $means(exam);
 }
 
@@ -530,25 +540,25 @@ struct AskInfo {
   # The exam waits until the requester has answered.
   exam @0 :UInt64 $means(exam);
   question @1 :Data $means(words);
-  # 1 to 128 bytes. After 8 answers no more: limit_reached.
+  # 1 to 128 bytes. After 8 answers, further questions get limit_reached.
 }
 
 struct ProvideInfo {
   exam @0 :ExamRef;
   text @1 :Data $means(words);
-  # Clinical text, opaque to nodes; 1 to 1,024 bytes. Kept beside `sealed`, shown with ExamCard.
+  # Clinical text, opaque to nodes: 1 to 1,024 bytes. Stored with the exam, and included in ExamCard.
 }
 
 struct Accept {
-  # The exam is relevant and made with this protocol.
+  # The exam is justified, and is to be acquired with this protocol.
   exam @0 :UInt64 $means(exam);
   relevance @1 :Text;
-  # Coded.
+  # A code.
   protocol @2 :Text;
-  # A code of the directory's catalogue.
+  # The code of a protocol in the directory.
   urgency @3 :Urgency;
   modality @4 :Modality;
-  # For a request that named none; else unknown.
+  # Sets the modality if the request has none; otherwise `unknown`.
   region @5 :Region;
 }
 
@@ -556,7 +566,7 @@ struct Refuse {
   exam @0 :UInt64 $means(exam);
   reason @1 :Text;
   calledBack @2 :Bool;
-  # The requester was told on the phone.
+  # The requester has been informed by phone.
 }
 
 struct AcquisitionStarted {
@@ -567,11 +577,11 @@ struct ImagesProgress {
   exam @0 :ExamRef;
   received @1 :UInt32;
   expected @2 :UInt32;
-  # 0: not known.
+  # 0: unknown.
 }
 
 struct AcquisitionComplete {
-  # All images are where readers can open them.
+  # All images are available to readers.
   exam @0 :ExamRef;
   accessions @1 :List(Text);
   # At most 16.
@@ -579,7 +589,7 @@ struct AcquisitionComplete {
   # StudyInstanceUIDs, at most 16.
   images @3 :UInt32;
   partial @4 :Bool;
-  # Forced by a regulator before all were there.
+  # A regulator released the exam before all images arrived.
 }
 
 struct SetReader {
@@ -590,17 +600,17 @@ struct SetReader {
 enum ReaderMode {
   off @0;
   free @1;
-  # May be offered the next exam.
+  # Can be offered the next exam.
   away @2;
-  # Back in a moment.
+  # Briefly absent.
   rest @3;
-  # Asleep, may be called.
+  # Resting; can be called.
 }
 
 struct AcceptOffer {
   exam @0 :UInt64 $means(exam);
   epoch :group {
-    # As the offer's event gave it. Another one is answered `stale`.
+    # From the offer's event. Any other epoch gets `stale`.
     origin @1 :UInt64;
     index @2 :UInt64;
   }
@@ -624,7 +634,7 @@ enum DeclineReason {
 }
 
 struct Release {
-  # The reader gives the exam back.
+  # The reader returns the exam to the waiting room.
   exam @0 :UInt64 $means(exam);
   epoch :group {
     origin @1 :UInt64;
@@ -636,29 +646,31 @@ struct Release {
 struct ReportText {
   exam @0 :UInt64 $means(exam);
   epoch :group {
-    # Of the assignment that its author holds or held.
+    # The epoch of the assignment that the author holds or held.
     origin @1 :UInt64;
     index @2 :UInt64;
   }
   report @3 :UInt64;
-  # Drawn at random by the reader's client, once for each text: signing twice is one report.
+  # A random id that the client chooses once for each text, so that a repeated request stores one
+  # report.
   text @4 :Data $means(words);
   # At most `report`.
   critical @5 :Text;
-  # Coded finding that the hospital must acknowledge. A preliminary report has it from level 9 on.
+  # The code of a critical finding that the hospital must acknowledge. For a preliminary report, from
+  # level 9 on.
 }
 
 struct ExamReason {
   exam @0 :UInt64 $means(exam);
   reason @1 :Text;
-  # Not empty; kept with the exam.
+  # Required; stored with the exam.
 }
 
 struct ReviseProtocol {
-  # By a regulator, before acquisition: a new version, to be acknowledged anew.
+  # From a regulator, before acquisition. Creates a new protocol version, which must be acknowledged.
   exam @0 :UInt64 $means(exam);
   protocol @1 :Text;
-  # A code of the directory's catalogue.
+  # The code of a protocol in the directory.
   reason @2 :Text;
 }
 
@@ -670,14 +682,15 @@ struct AckProtocol {
 }
 
 struct SetUrgency {
-  # By a hospital upwards only, to p1 at most; by a regulator or the duty head to any class.
+  # A hospital can only raise the urgency, to p1 at most. A regulator or the duty head can set any.
   exam @0 :ExamRef;
   urgency @1 :Urgency;
   reason @2 :Text;
 }
 
 struct Suspend {
-  # The reader sets a p2 or p3 aside for a p0. One at a time; it returns when the p0 is signed.
+  # The reader sets a p2 or p3 aside for a p0. Only one exam can be set aside; it returns when the p0
+  # is signed.
   exam @0 :UInt64 $means(exam);
   epoch :group {
     origin @1 :UInt64;
@@ -686,7 +699,7 @@ struct Suspend {
 }
 
 struct WantImages {
-  # More images are needed. Back to acquisition; then the exam is kept for its reader.
+  # More images are needed. The exam returns to acquisition, and is then reserved for its reader.
   exam @0 :UInt64 $means(exam);
   epoch :group {
     origin @1 :UInt64;
@@ -696,47 +709,49 @@ struct WantImages {
 }
 
 struct Direct {
-  # By the duty head: to this reader, whatever the routing prefers. A resting one is called.
+  # From the duty head: assigns the exam to this reader, overriding the routing. A resting reader is
+  # called.
   exam @0 :UInt64 $means(exam);
   reader @1 :UInt32 $means(person);
   reason @2 :Text;
 }
 
 struct Pin {
-  # By the duty head: before all but the p0s, or no longer.
+  # From the duty head: puts the exam ahead of all others except p0 exams, or undoes this.
   exam @0 :UInt64 $means(exam);
   on @1 :Bool;
   reason @2 :Text;
 }
 
 struct AnswerCancel {
-  # To a hospital that asks to cancel what has begun: by its reader, or a regulator where nobody
-  # reads it, or the duty head.
+  # Answers a hospital's request to cancel an exam whose acquisition has begun. From its reader, the
+  # duty head, or a regulator if it has no reader.
   exam @0 :UInt64 $means(exam);
   granted @1 :Bool;
   reason @2 :Text;
 }
 
 struct TellResult {
-  # A result was told by word of mouth.
+  # Records that a result was communicated orally.
   exam @0 :UInt64 $means(exam);
   to @1 :Text;
-  # Function of who was told.
+  # The function of the person who was informed.
   text @2 :Text;
-  # In short; never a patient's data.
+  # A short summary, without patient data.
 }
 
 struct ReviseReport {
-  # An addendum or a correction by the report's author, a withdrawal also by the duty head: the next
-  # version, delivered as the first was.
+  # An addendum, correction or withdrawal by the report's author; the duty head can also withdraw. It
+  # becomes the report's next version, and is delivered like the first.
   exam @0 :UInt64 $means(exam);
   report @1 :UInt64;
-  # Drawn at random by the client: sent twice it is one version.
+  # A random id that the client chooses once, so that a repeated request creates one version.
   kind @2 :ReportKind;
   text @3 :Data $means(words);
   # At most `report`.
   critical @4 :Text;
-  # Coded finding that the hospital must acknowledge. From level 9 on; ignored for a withdrawal.
+  # The code of a critical finding that the hospital must acknowledge. From level 9 on; ignored for a
+  # withdrawal.
 }
 
 struct ResendReport {
@@ -772,28 +787,29 @@ enum ReportKind {
 }
 
 enum TaskKind {
-  # What somebody has to do about an exam.
+  # Something that a person must do about an exam.
   none @0;
   callTechnologist @1;
   # The protocol was not acknowledged.
   findPatient @2;
-  # No image came.
+  # No images have arrived.
   callReader @3;
-  # His lease ended on a p0 or p1.
+  # The reader's lease expired on a p0 or p1.
   criticalResult @4;
-  # To be acknowledged by the hospital.
+  # The hospital must acknowledge a critical result.
   undelivered @5;
-  # A report does not arrive.
+  # A report has not been delivered.
   callHospital @6;
-  # Tell the result on the phone: it does not arrive.
+  # Give the result by phone, because the report has not been delivered.
   imagesAfterReport @7;
-  # The author looks at what came late.
+  # The author must review images that arrived after the report.
   newReport @8;
   # The only report was withdrawn.
   handOver @9;
-  # Its guard is over and it is unread.
+  # The hospital's on-call period has ended, and the exam is unread.
   identity @10;
-  # Another patient's exam has its order number: the same patient (LinkOrder.same), or another?
+  # Another patient's exam has the same order number. Decide whether it is the same patient
+  # (LinkOrder.same).
   reviewChange @11;
   # Side, procedure or modality changed after the protocol.
   ackChange @12;
@@ -814,135 +830,139 @@ struct CloseTask {
 }
 
 struct LinkOrder {
-  # The order of an exam that began on the phone. Later news of that order are this exam's; an exam
-  # that the order has become meanwhile is joined to it, unless its protocol was given.
+  # Links an order to an exam that was requested by phone. Later messages about the order then apply
+  # to this exam. If the order has become an exam of its own, that exam is merged into this one unless
+  # it already has a protocol.
   exam @0 :UInt64 $means(exam);
   key @1 :OrderKey;
   same @2 :UInt64 $means(exam);
-  # Instead of a key: the exam `same` is the same request, of the same patient. What it says that
-  # `exam` does not know goes there, whose patient it is too, and `same` is cancelled.
+  # Instead of `key`: the exam `same` is the same request for the same patient. Its patient and any
+  # details that `exam` lacks are copied to `exam`, and `same` is cancelled.
   sealed @3 :Data $means(file);
-  # What both say, merged by the node that proposes it.
+  # The patient payloads of both exams, merged by the entry node.
 }
 
 enum Purpose {
-  # Why an exam is read once more.
+  # The reason for an additional reading.
   none @0;
   opinion @1;
-  # A colleague's, while it is being read.
+  # A colleague's opinion, while the exam is being read.
   recourse @2;
-  # A subspecialty's.
+  # A subspecialist's opinion.
   secondOpinion @3;
-  # On a finished exam.
+  # A second opinion on a reported exam.
   supervision @4;
-  # Of a reader who is not autonomous.
+  # Supervision of a reader who is not autonomous.
   region @5;
-  # A part, of which the first reader composes the report.
+  # One body region; the first reader composes the report.
   replacement @6;
   # After a withdrawal: its report becomes the parent's next version. AskRead cannot ask for it.
 }
 
 struct AskRead {
-  # One more reading of an exam, by another reader: an exam of its own, child of this one.
+  # Requests an additional reading by another reader. It becomes a child exam of this one.
   exam @0 :UInt64 $means(exam);
   purpose @1 :Purpose;
   skill @2 :Skill;
   region @3 :Region;
   reader @4 :UInt32 $means(person);
-  # Asked by name; 0: whoever is best.
+  # The requested reader; 0: chosen by the routing.
   mandatory @5 :Bool;
-  # The first is not signed before it.
+  # The parent exam cannot be signed until this reading is done.
   question @6 :Text;
-  # Short; never a patient's data.
+  # Short, without patient data.
 }
 
 struct TakeDuty {
-  # The duty head's duty, of which the federation has one: by whoever finds it free, by whom it was
-  # offered to, by its deputy once its head is out of reach, or by its head to name another deputy.
+  # Takes the federation's single duty. A duty head can take it if it is vacant or was offered to
+  # them, and the deputy can if its holder is unreachable. The holder sends this to name another
+  # deputy.
   number @0 :UInt32;
-  # Of the duty as the sender knows it: another one is `stale`.
+  # The duty's number as the sender knows it. Any other number gets `stale`.
   deputy @1 :UInt32 $means(person);
   # 0: none.
   seen @2 :List(UInt64) $means(exam);
-  # Open exams, at most 1,000: what was offered is taken with all that were there then.
+  # The open exams that the sender has reviewed; at most 1,000. To take an offered duty, this must
+  # include the exams that were open at the time of the offer.
 }
 
 struct OfferDuty {
   number @0 :UInt32;
   to @1 :UInt32 $means(person);
-  # 0: no longer.
+  # 0: withdraws the offer.
 }
 
 struct HandOver {
-  # Its hospital's guard is over and it is unread.
+  # Decides on an exam that is unread at the end of its hospital's on-call period.
   exam @0 :ExamRef;
   kept @1 :Bool;
-  # To be read all the same; else the day service takes it, and it is CANCELLED here.
+  # True: it is still read here. False: the hospital's day service takes it, and it is CANCELLED here.
   reason @2 :Text;
 }
 
 struct AddFinding {
-  # The result of an engine of the directory. May raise the urgency, never lower it.
+  # The result of an AI engine that the directory lists. It can raise the urgency, but never lowers
+  # it.
   exam @0 :ExamRef;
   engine @1 :Text;
   version @2 :Text;
   finding @3 :Text;
-  # Coded; empty: it found nothing.
+  # A code; empty: no finding.
 }
 
 struct SetSite {
-  # How a centre works, by its site lead or the duty head.
+  # From the centre's site lead or the duty head: sets its capacity.
   site @0 :UInt16 $means(site);
   closedPosts @1 :UInt16;
   degraded @2 :Bool;
-  # Its readers are preferred last.
+  # The routing chooses its readers last.
   reason @3 :Text;
 }
 
 struct SetShift {
-  # Changes the published roster: `before` as it stands becomes `after`. Without `before` somebody
-  # comes in addition, without `after` nobody comes.
+  # Replaces the shift `before`, which must match the roster, with `after`. Without `before` a shift
+  # is added; without `after` one is removed.
   before @0 :Shift;
   after @1 :Shift;
-  # Person 0: none. Not both.
+  # A shift with person 0 is absent. At least one must be present.
   reason @2 :Text;
 }
 
 struct Reopen {
-  # By the duty head: what was closed is validated once more, so that its report may be amended.
+  # From the duty head: returns a closed exam to VALIDATED, so that its report can be amended.
   exam @0 :UInt64 $means(exam);
   reason @1 :Text;
-  # Not empty; kept with the exam.
+  # Required; stored with the exam.
   record @2 :Data;
-  # Left empty by clients: the node adds the exam as its archive has it. At most 229,376.
+  # Clients leave this empty; the node adds the exam's archived record. At most 229,376 bytes.
 }
 
 struct FileReport {
-  # A door hands in what its reader wrote while nobody led. In the room afterwards, whatever became of
-  # the exam: at the least as a late report.
+  # From an entry node: forwards a report that it stored while there was no leader. The report is
+  # always kept, at least as a late report, whatever has happened to the exam.
   author @0 :UInt32 $means(person);
   written @1 :Int64 $means(moment);
-  # Federation time, as the door counted.
+  # Federation time, as the entry node counted it.
   report @2 :Command;
   # `sign`, `preliminary` or `reviseReport`, as it was sent.
 }
 
 struct SetAway {
-  # He is offered nothing until he says that he is free.
+  # The reader gets no offers until they set themselves free.
   reader @0 :UInt32 $means(person);
   reason @1 :Text;
 }
 
 struct SettleLate {
-  # The reader's choice about a late report of another.
+  # The reader's decision on another reader's late report.
   exam @0 :UInt64 $means(exam);
   report @1 :UInt64;
   adopt @2 :Bool;
-  # It becomes the report; else it stays beside.
+  # True: it becomes the exam's report. False: it is only stored.
 }
 
 struct DeliveryResult {
-  # By a node: what became of a report's delivery.
+  # From a node: the outcome of a report's delivery.
   exam @0 :UInt64 $means(exam);
   version @1 :UInt16;
   # 1 is the first signed text.
@@ -960,34 +980,35 @@ enum DeliveryOutcome {
 }
 
 struct ExpireSession {
-  # By the leader. Nothing happens when the session has a newer incarnation.
+  # From the leader. Has no effect if the session has a newer incarnation.
   session @0 :UInt64;
   incarnation @1 :UInt32;
 }
 
 struct SiteContact {
-  # By the leader: it lost, or has again, a centre.
+  # From the leader: a centre has become unreachable, or reachable again.
   site @0 :UInt16 $means(site);
   boot @1 :UInt32;
   reachable @2 :Bool;
 }
 
 struct ReaderContact {
-  # A door lost the connection of a reader, or hears from him again. An offer goes to another.
+  # From an entry node: a reader's connection was lost or restored. On a loss, a pending offer goes to
+  # another reader.
   session @0 :UInt64;
   incarnation @1 :UInt32;
   reachable @2 :Bool;
 }
 
 struct RotateKey {
-  # A new key takes the place of one: it is let in beside it, for the same person or centre, with the same
-  # end. From level 7 on.
+  # From level 7 on: adds a new key beside an old one, for the same person or centre and with the same
+  # expiry date.
   key @0 :UInt32;
-  # The old one, as Welcome.key and the directory number it; 0: the one that this connection has.
+  # The old key's id, as in Welcome.key and the directory; 0: this connection's key.
   next @1 :Data;
-  # 32 bytes. None: a centre's old key is over, since it has another.
+  # The new public key, 32 bytes. Absent: revokes a centre's old key, provided that it has another.
   until @2 :Int64 $means(moment);
-  # When a person's old key ends: UTC, milliseconds since 1970, whole minutes.
+  # When a person's old key expires: UTC, milliseconds since 1970, in whole minutes.
 }
 
 struct ChangeKey {
@@ -1016,19 +1037,19 @@ struct MoveSite {
 }
 
 struct Tick {
-  # By the leader: fires what is due.
+  # From the leader: fires the deadlines that are due.
   newLeader @0 :Bool;
-  # First of its term: deadlines of offers begin anew.
+  # The first of the leader's term. The deadlines of pending offers restart.
 }
 
 struct Checkpoint {
-  # By the leader: the room's digest at an earlier index. A node that differs stops serving.
+  # From the leader: the state digest at an earlier index. A node whose digest differs stops serving.
   index @0 :UInt64;
   digest @1 :Bits128;
 }
 
 struct ClockCorrection {
-  # By the leader: offset of UTC to federation time. At most a second at a time.
+  # From the leader: changes the offset between UTC and federation time, by at most one second.
   offsetChangeMs @0 :Int64;
 }
 
@@ -1039,7 +1060,7 @@ struct SkipExamNumbers {
 }
 
 struct SetLevel {
-  # By an administrator, once every voter can apply it.
+  # From an administrator or the leader: raises the feature level, once every voter supports it.
   level @0 :UInt16;
 }
 
@@ -1047,37 +1068,37 @@ enum SiteChange {
   none @0;
   add @1;
   rejoin @2;
-  # It lost its data: it is taken in anew, as a learner.
+  # The centre lost its data, and is readmitted as a learner.
   promote @3;
-  # It is to vote, as soon as it has caught up and its archive is complete and checked.
+  # The centre becomes a voter once its log has caught up and its archive is complete and verified.
   remove @4;
 }
 
 struct ChangeSite {
-  # By an administrator. The directory's version grows by one.
+  # From an administrator. The directory's version grows by one.
   what @0 :SiteChange;
   site @1 :Site;
-  # Its name says which. add: the whole site but its id, membership and generation. rejoin: key and
-  # address if they are new.
+  # Identified by its name. For add: all fields except membership and generation; id 0 picks the next
+  # free id. For rejoin: the key and address, if they have changed.
 }
 
 struct Proposal {
-  # A command with everything that apply() must know about where it came from: the payload of a
-  # command's log entry, after 16 bytes {federation time ms :Int64, reserved 0 :UInt64}, both
-  # little-endian. Written once by the door, never changed on its way.
+  # A command and its origin. A command's log entry is 16 bytes {federation time ms :Int64, reserved 0
+  # :UInt64}, both little-endian, followed by one Proposal. The entry node encodes it once, and it is
+  # never changed.
   key @0 :UInt32;
-  # The sender's key in the directory, as the door saw it; checked again in apply().
+  # The id of the sender's key, as resolved by the entry node. apply() checks it again.
   door @1 :UInt16;
-  # The node whose client or feed it is: it answers.
+  # The entry node: the one that received the command, and replies to it.
   correlation @2 :UInt64;
-  # The door's own number.
+  # The entry node's number for this proposal.
   session @3 :UInt64;
-  # 0: from a node or a feed; then the command is idempotent by its own key.
+  # 0: from a node or a feed. Such a command is idempotent through its own key.
   incarnation @4 :UInt32;
   request @5 :UInt64;
   contentHash @6 :UInt64;
-  # XXH3 (64 bits, seed 0) of the command's canonical Cap'n Proto form: the same number with
-  # another hash is `request_reused`.
+  # XXH3 (64 bits, seed 0) of the command's canonical Cap'n Proto form. The same request number with
+  # another hash gets `request_reused`.
   command @7 :Command;
 }
 
@@ -1164,20 +1185,21 @@ enum ExamState {
 }
 
 struct ExamRef {
-  # An exam by its id, or by its hospital's order number where the id is 0.
+  # Names an exam by its id or, if the id is 0, by its hospital's order number.
   id @0 :UInt64 $means(exam);
-  # The door's site in bits 44 and up, the exam's number at that door below. `LYS-7K2Q` is its
-  # speakable form.
+  # Bits 44 and up: the entry node's site id. Lower bits: that node's sequence number. It is displayed
+  # as an exam number such as `LYS-7K2Q`.
   key @1 :OrderKey;
   patient :group {
-    # Whose it must be, where it is named by its number; as ExamRequest.patientKey. 0: anybody's.
+    # When the exam is named by its order number: the patient to whom it must belong, as in
+    # ExamRequest.patientKey. 0: any patient.
     high @2 :UInt64;
     low @3 :UInt64;
   }
 }
 
 struct OrderKey {
-  # How a hospital names an order. Equal keys are the same exam.
+  # A hospital's identifier for an order. Equal keys refer to the same exam.
   legalEntity @0 :UInt32;
   authority @1 :Text;
   # Assigning authority of the placer number (ORC-2.2 to .4).
@@ -1186,7 +1208,7 @@ struct OrderKey {
 }
 
 struct ExamRequest {
-  # A request for a reading, as a door hands it in.
+  # An order for a reading.
   key @0 :OrderKey;
   establishment @1 :UInt32 $means(establishment);
   modality @2 :Modality;
@@ -1194,7 +1216,7 @@ struct ExamRequest {
   side @4 :Side;
   ageClass @5 :AgeClass;
   asked @6 :Urgency;
-  # What the hospital asked. Never p0: that is the regulator's, or a pathway rule's.
+  # The urgency that the hospital requested. Only a regulator or a pathway rule can set p0.
   flags @7 :UInt32;
   # Bits, as in ExamCard.
   procedure @8 :Text;
@@ -1204,8 +1226,8 @@ struct ExamRequest {
   studies @10 :List(Text);
   # StudyInstanceUIDs, at most 16.
   patientKey :group {
-    # Keyed hash of legal entity and patient number (messages/README.md), for bundling and priors. 0: not
-    # known.
+    # A keyed hash of the legal entity and patient number (messages/README.md), to relate one
+    # patient's exams. 0: unknown.
     high @11 :UInt64;
     low @12 :UInt64;
   }
@@ -1213,18 +1235,18 @@ struct ExamRequest {
   sealed @14 :Data $means(file);
   # Identity and clinical text, opaque to nodes; at most `sealed`.
   protocol @15 :Text;
-  # Where the agreement needs no regulation: the exam arrives already made.
+  # For an agreement without regulation: the protocol with which the exam was acquired.
   imagesComplete @16 :Bool;
   images @17 :UInt32;
   priors @18 :List(Text);
-  # StudyInstanceUIDs of earlier examinations, to compare; at most 16.
+  # StudyInstanceUIDs of prior exams, for comparison; at most 16.
 }
 
 struct ExamCard {
-  # What a reader or regulator needs to see of an exam, at the moment of an event.
+  # The details of an exam that a reader or regulator needs, as of an event.
   exam @0 :UInt64 $means(exam);
   epoch :group {
-    # To be sent back with whatever is done about this assignment.
+    # Send this with every command about this assignment.
     origin @1 :UInt64;
     index @2 :UInt64;
   }
@@ -1234,16 +1256,17 @@ struct ExamCard {
   region @6 :Region;
   ageClass @7 :AgeClass;
   flags @8 :UInt32;
-  # 1 modality unknown, 2 identity provisional, 4 bad character set, 8 no agreement, 16 exceptional,
-  # 32 partial images, 64 order number used again, 128 amended, 256 a late report waits,
-  # 512 undelivered, 1024 asked STAT: ring as for p0, 2048 the urgency asked was no code of HL7 table 0485,
-  # 4096 began on the phone, 8192 pinned, 16384 a critical result that nobody has acknowledged,
-  # 32768 the hospital asks to cancel it, 65536 its hospital is not authorised for this modality,
-  # 131072 its agreement's guard is full, 262144 its group is overloaded, 524288 an ultrasound would
-  # have been the first choice, 1048576 without a protocol by the duty head's word, 2097152 its hospital
-  # told of it and asked for nothing, 4194304 another patient's exam has its order number, 8388608 its
-  # hospital asked for more than it may: p1 until a regulator says otherwise, 33554432 the order changed
-  # after the protocol and the change is not acknowledged (AckChange).
+  # 1 modality unknown, 2 provisional identity, 4 bad character set, 8 no agreement, 16 exceptional,
+  # 32 partial images, 64 order number reused, 128 amended, 256 a late report is waiting, 512
+  # undelivered, 1024 ordered STAT (alert as for p0), 2048 the requested urgency was not in HL7 table
+  # 0485, 4096 requested by phone, 8192 pinned, 16384 unacknowledged critical result, 32768 the
+  # hospital asks to cancel, 65536 the hospital is not authorised for this modality, 131072 the
+  # agreement's quota is used up, 262144 the reader group is overloaded, 524288 ultrasound would have
+  # been the first choice, 1048576 the duty head bypassed regulation, 2097152 announced by the
+  # hospital without a request for a reading, 4194304 another patient's exam has the same order
+  # number, 8388608 the hospital requested a higher urgency than it may set (p1 until a regulator
+  # decides), 33554432 the order changed after the protocol and the change is not acknowledged
+  # (AckChange).
   establishment @9 :UInt32 $means(establishment);
   placerOrder @10 :Text;
   procedure @11 :Text;
@@ -1255,24 +1278,25 @@ struct ExamCard {
   receivedAt @15 :Int64 $means(moment);
   readyAt @16 :Int64 $means(moment);
   deadline @17 :Int64 $means(moment);
-  # When it should be read.
+  # When the report is due.
   offeredUntil @18 :Int64 $means(moment);
-  # The offer goes to another after that.
+  # After this time, the offer goes to another reader.
   callbackPhone @19 :Text;
   sealed @20 :Data $means(file);
   # At most `sealed`.
   parent @21 :UInt64 $means(exam);
-  # The exam of which this one is a reading once more; 0: none.
+  # For an additional reading, the original exam; otherwise 0.
   purpose @22 :Purpose;
   priors @23 :List(Text);
   # As in ExamRequest.
   answers @24 :List(Data) $means(words);
-  # To questions about the request, oldest first: clinical text, as opaque as `sealed`. At most 8.
+  # The answers to regulators' questions, oldest first. Clinical text, opaque to nodes. At most 8.
   side @25 :Side;
 }
 
 enum EventKind {
-  # Gaps are kept for later. An unknown one reads as none: skip the event, keep the cursor.
+  # Unused numbers are reserved. An unknown kind reads as `none`: skip the event, but advance the
+  # cursor.
   none @0;
   requestSubmitted @1;
   requestRepeated @2;
@@ -1356,7 +1380,8 @@ enum EventKind {
   examBypassed @80;
   examReopened @81;
   setAsideAsked @82;
-  # To a reader who reads: a P0 is for him (card), will he set his exam aside? `suspend` says yes.
+  # To a busy reader: asks them to set their exam aside for the p0 in the card. They agree with
+  # `suspend`.
   procedureChanged @83;
   # The order changed after the protocol. The text lists what changed: side, procedure, modality, region.
   changeAcked @84;
@@ -1364,19 +1389,19 @@ enum EventKind {
 }
 
 struct Event {
-  # What applying a log entry made true. Every node derives the same events from the same entry.
+  # A result of applying a log entry. Every node derives the same events from the same entry.
   kind @0 :EventKind;
   urgency @1 :Urgency;
   state @2 :ExamState;
-  # Of the exam, afterwards.
+  # The exam's state after the event.
   index @3 :UInt64;
-  # Of the log entry.
+  # The log entry's index.
   at @4 :Int64 $means(moment);
   exam @5 :UInt64 $means(exam);
   session @6 :UInt64;
-  # Whose screen it concerns; 0: no particular one.
+  # The session that the event concerns; 0: none in particular.
   by @7 :UInt32 $means(person);
-  # Person who did it, or to whom the exam was given.
+  # The person who acted, or to whom the exam was assigned.
   site @8 :UInt16 $means(site);
   epoch :group {
     origin @9 :UInt64;
@@ -1385,9 +1410,9 @@ struct Event {
   text @11 :Text;
   # A code or a number, never a patient's data; at most `details`.
   card @12 :ExamCard;
-  # With offers, and where a regulator's desk shows it.
+  # Present with offers, and with events that regulators display.
   mode @13 :ReaderMode;
-  # With readerChanged and sessionAttached: as the session's reader is then.
+  # For readerChanged and sessionAttached: the reader's mode after the event.
 }
 
 struct Bits128 {
@@ -1396,7 +1421,7 @@ struct Bits128 {
 }
 
 # ==================================================================================================
-# The directory: who exists, who may do what, who reads for whom. Sorted by id in each list.
+# The directory: centres, hospitals, people, keys and agreements. Lists with ids are sorted by id.
 
 enum Role {
   none @0;
@@ -1413,7 +1438,7 @@ enum Role {
   administrator @11;
   node @12;
   agency @13;
-  # A regional health agency: sees figures of its area, never an exam.
+  # A regional health agency, which sees statistics for its area but no exams.
 }
 
 struct Directory {
@@ -1429,7 +1454,8 @@ struct Directory {
   people @6 :List(Person);
   keys @7 :List(Key);
   protocols @8 :List(Protocol);
-  # Each at most 8,192.
+  # At most 8,192 establishments and protocols, and 65,536 people and keys. A directory file has lower
+  # limits (config/samples/federation-3/directory.toml).
   rules @9 :Rules;
   calendars @10 :List(Calendar);
   # At most 64.
@@ -1444,25 +1470,25 @@ struct Directory {
 }
 
 struct Shift {
-  # A reader's turn of guard.
+  # A reader's on-call shift.
   person @0 :UInt32 $means(person);
   site @1 :UInt16 $means(site);
-  # Where he is expected.
+  # The centre where the reader is expected.
   from @2 :Int64 $means(moment);
   until @3 :Int64 $means(moment);
-  # UTC, ms; until is excluded, and at most a day after from.
+  # UTC, ms. `until` is exclusive, and at most 24 hours after `from`.
 }
 
 enum EntityKind {
   none @0;
-  # Not said.
+  # Not specified.
   public @1;
   private @2;
   mutualist @3;
 }
 
 struct LegalEntity {
-  # Who answers before the law for one or several establishments.
+  # The body that is legally responsible for one or more establishments.
   id @0 :UInt32;
   name @1 :Text;
   kind @2 :EntityKind;
@@ -1472,7 +1498,7 @@ enum AreaKind {
   # From the smallest to the largest.
   none @0;
   ght @1;
-  # Hospitals that are grouped by law.
+  # A statutory hospital group (groupement hospitalier de territoire).
   territory @2;
   region @3;
 }
@@ -1483,16 +1509,16 @@ struct Area {
   name @1 :Text;
   kind @2 :AreaKind;
   within @3 :UInt16;
-  # An area of a larger kind; 0: none.
+  # The larger area that contains it; 0: none.
 }
 
 struct Calendar {
-  # When an establishment's guard is. The rule, and what it came to: bands in UTC, made by whoever
-  # applied the directory.
+  # An establishment's on-call hours: the rule, and its expansion into UTC time bands by the node that
+  # proposed the directory.
   id @0 :UInt16;
   name @1 :Text;
   zone @2 :Text;
-  # Of the time zone database: "Europe/Paris".
+  # A name from the time zone database, such as "Europe/Paris".
   holidays @3 :List(Text);
   # "france", "MM-DD", "good-friday", "easter+N". At most 64.
   guardBegin @4 :Int64;
@@ -1503,14 +1529,14 @@ struct Calendar {
   turns @7 :List(UInt32);
   # When each band begins, in minutes after firstTurn; the first is 0. At most 8,192.
   bands @8 :List(UInt8);
-  # As many. 1 day, 2 evening, 3 deep night, 4 week-end by day, 5 holiday by day.
+  # One for each turn: 1 day, 2 evening, 3 deep night, 4 weekend daytime, 5 holiday daytime.
   until @9 :Int64 $means(moment);
-  # UTC, ms: what comes later is not known.
+  # UTC, ms: the end of the expansion.
 }
 
 struct Signature {
   by @0 :Text;
-  # Empty: nobody.
+  # The signatory; empty: not signed.
   on @1 :Int64 $means(moment);
   # UTC, ms.
   document @2 :Text;
@@ -1524,24 +1550,24 @@ struct Site {
   code @2 :Text;
   # Three letters that start its exam numbers.
   area @3 :UInt16;
-  # The smallest that it is in; 0: none.
+  # The smallest area that contains it; 0: none.
   posts @4 :UInt16;
-  # Readers who can sit there at once.
+  # The number of reading workstations.
   phone @5 :Text;
   nodeKey @6 :Data;
   # CURVE public key, 32 bytes.
   draining @7 :Bool;
-  # Gives no new offers.
+  # Its readers get no new offers.
   address @8 :Text;
-  # "host:port" where its peers reach it; empty: as their site files say.
+  # "host:port" or "[address]:port", at which the other nodes reach it. Empty: as in their site files.
   membership @9 :Membership;
   generation @10 :UInt16;
-  # Grows each time the site is added or rejoins: another data folder.
+  # Incremented each time the site is added or rejoins with a new data directory.
   priority @11 :Int16;
-  # For leadership, once added.
+  # The leadership priority of a site that was added.
   enrolled @12 :List(Post);
-  # By name, as many as `posts`: a reader's attach names one that nobody uses. Empty: counted only.
-  # At most 1,024.
+  # The named posts, as many as `posts`; a reader must attach at a free one. Empty: posts are only
+  # counted. At most 1,024.
 }
 
 enum PostKind {
@@ -1552,35 +1578,36 @@ enum PostKind {
 }
 
 struct Post {
-  # Where a reader sits.
+  # A reading workstation.
   name @0 :Text;
   kind @1 :PostKind;
 }
 
 enum Membership {
-  # What a site is to be for replication; the leader makes the members follow, one at a time.
+  # A site's intended role in replication. The leader changes the Raft membership to match, one step
+  # at a time.
   founding @0;
-  # As the site files said when the federation began.
+  # As the site files specified when the federation was founded.
   learner @1;
-  # Receives the log, has no vote.
+  # Receives the log, but does not vote.
   voter @2;
   removed @3;
-  # Stays listed: ids are never used again.
+  # Stays listed, because ids are never reused.
 }
 
 struct ProviderGroup {
-  # Who reads together under an agreement.
+  # The readers who serve an agreement.
   id @0 :UInt16;
   name @1 :Text;
   sites @2 :List(UInt16);
-  # Centres: whoever sits there. At most 64.
+  # All readers working at these centres. At most 64.
   establishments @3 :List(UInt32);
-  # Hospitals: their radiologists (Person.institution), wherever they sit. At most 8,192.
+  # The radiologists of these hospitals (Person.institution), wherever they work. At most 8,192.
 }
 
 enum AgreementKind {
   none @0;
-  # Not said.
+  # Not specified.
   host @1;
   # Another establishment reads.
   provider @2;
@@ -1595,53 +1622,53 @@ enum Regulation {
   after @1;
   # Offered at once, reviewed later.
   none @2;
-  # The exam arrives already made.
+  # No regulation: the exam arrives already acquired.
 }
 
 struct Agreement {
   name @0 :Text;
   establishments @1 :List(UInt32);
-  # With entities and areas empty: all. At most 8,192.
+  # The hospitals covered; all if `entities` and `areas` are empty too. At most 8,192.
   modalities @2 :UInt16;
   # Bit n: modality number n.
   group @3 :UInt16;
   overflow @4 :UInt16;
-  # Group that helps when waits grow; 0: none.
+  # The group that helps when waits grow; 0: none.
   regulation @5 :Regulation;
   bands @6 :UInt16;
   # Bit n: band number n of the establishment's calendar; 0: at any hour.
   from @7 :Int64 $means(moment);
   until @8 :Int64 $means(moment);
-  # UTC, ms; until is excluded; 0: open.
+  # UTC, ms. `until` is exclusive; 0: no limit.
   requester @9 :Signature;
   provider @10 :Signature;
-  # Both, or there is no route.
+  # The agreement applies only with both signatures.
   entities @11 :List(UInt32);
-  # Each of their establishments. At most 8,192.
+  # Covers all establishments of these legal entities. At most 8,192.
   areas @12 :List(UInt16);
-  # Each establishment in them. At most 1,024.
+  # Covers all establishments in these areas. At most 1,024.
   kind @13 :AgreementKind;
   legalBasis @14 :Text;
   poolMin @15 :UInt16;
-  # The centres and hospitals of its group are at least so many.
+  # The minimum number of centres and hospitals in its group.
   after @16 :List(Text);
-  # Names of agreements that come first where both apply. At most 1,024.
+  # The names of overlapping agreements that take precedence. At most 1,024.
   quota @17 :UInt16;
-  # Exams of one guard under it; 0: any number.
+  # The maximum number of exams per on-call period; 0: no limit.
   targets @18 :List(Int64);
-  # By urgency, p0 first, from first image to report, in ms; 0, or absent: as the rules say.
+  # The time from first image to report in ms, by urgency from p0. 0 or absent: as in Rules.
   readersMin @19 :UInt16;
-  # On the roster while it holds; 0: not said.
+  # The number of readers needed on the roster while it applies; 0: not specified.
 }
 
 struct Recourse {
-  # Where an ultrasound is done instead.
+  # A referral centre for ultrasound.
   name @0 :Text;
   phone @1 :Text;
   minutes @2 :UInt16;
-  # Of travel, 1 to 45.
+  # Travel time, 1 to 45.
   paediatric @3 :Bool;
-  # A pole for children.
+  # A paediatric centre.
 }
 
 struct Establishment {
@@ -1651,26 +1678,26 @@ struct Establishment {
   legalEntity @2 :UInt32;
   finess @3 :Text;
   area @4 :UInt16;
-  # The smallest that it is in; 0: none.
+  # The smallest area that contains it; 0: none.
   doors @5 :List(UInt16);
-  # Sites, the home door first. At most 64.
+  # The centres that deliver its reports, home centre first. At most 64.
   phone @6 :Text;
   recourses @7 :List(Recourse);
   # The nearest first. At most 16.
   authorised @8 :UInt16;
-  # Bit n: modality number n; 0: not said.
+  # The modalities that it is authorised for. Bit n: modality number n; 0: not specified.
   recipients @9 :List(Text);
   # Names of feeds to which each report goes. At most 16.
   calendar @10 :UInt16;
   # 0: none.
   protocolAck @11 :Bool;
-  # Its technologists acknowledge protocols: one that does not is called.
+  # Its technologists must acknowledge protocols, or a task to phone them opens.
   viewer @12 :Text;
-  # URL at which its images are looked at: {accession} and {study} are filled in. At most `details`.
+  # The URL of its image viewer; {accession} and {study} are filled in. At most `details`.
   wadoRoot @13 :Text;
-  # Of its DICOMweb server, for viewers that are told where to fetch. At most `details`.
+  # The URL of its DICOMweb server. At most `details`.
   aeTitle @14 :Text;
-  # Of its archive, for consoles that retrieve by C-MOVE.
+  # The AE title of its archive, for retrieval by C-MOVE.
 }
 
 struct Person {
@@ -1683,64 +1710,65 @@ struct Person {
   site @4 :UInt16 $means(site);
   # Home centre.
   establishment @5 :UInt32 $means(establishment);
-  # Of requesters and technologists.
+  # For requesters and technologists: their hospital.
   privileges @6 :List(Privilege);
-  # Of readers. At most 16.
+  # For readers. At most 16.
   skills @7 :UInt16;
-  # Of readers; bits by number.
+  # For readers. Bit n: skill number n.
   institution @8 :UInt32;
   # A reader's home hospital.
   qualifications @9 :List(Qualification);
-  # A regulator claims only while one for his role is in force. At most 16.
+  # A regulator can claim requests only with a valid one. At most 16.
   area @10 :UInt16;
-  # An agency's.
+  # For an agency: its area.
   homeHours @11 :UInt16;
-  # Of a reader, a week, at his institution; 0: not said.
+  # A reader's weekly hours at their institution; 0: not specified.
 }
 
 enum PrivilegeStatus {
   autonomous @0;
   supervised @1;
-  # Is offered exams; another reads them again.
+  # Gets offers; another reader reads each exam again.
   trainee @2;
-  # Is offered none.
+  # Gets no offers.
 }
 
 struct Privilege {
-  # What a reader may read; bits by number. An exam is his if one privilege covers all of it.
+  # What a reader may read; bit n stands for enumerant n. A single privilege must cover the whole
+  # exam.
   modalities @0 :UInt16;
   regions @1 :UInt16;
   ages @2 :UInt16;
-  # 0: all, also an unknown one.
+  # For regions and ages, 0 means all, including unknown.
   status @3 :PrivilegeStatus;
   until @4 :Int64 $means(moment);
-  # UTC, ms, excluded; 0: open.
+  # UTC, ms; exclusive; 0: no limit.
 }
 
 struct Qualification {
-  # That somebody was trained for a role.
+  # Certifies that a person is trained for a role.
   role @0 :Role;
   from @1 :Int64 $means(moment);
   until @2 :Int64 $means(moment);
-  # UTC, ms; until is excluded; 0: open.
+  # UTC, ms. `until` is exclusive; 0: no limit.
   by @3 :Text;
-  # Who attests it.
+  # The person or body that certifies it.
 }
 
 struct Key {
-  # The public half of a CURVE key pair. Ids are never used again; a revoked key stays listed.
+  # A CURVE public key. Ids are never reused, and a revoked key stays listed.
   id @0 :UInt32;
   key @1 :Data;
   # 32 bytes.
   person @2 :UInt32 $means(person);
-  # 0: a node's.
+  # 0 for a node's key.
   node @3 :UInt16;
-  # Site; 0: a person's.
+  # The node's site id; 0 for a person's key.
   concentrator @4 :Bool;
   revoked @5 :Bool;
   from @6 :Int64 $means(moment);
   until @7 :Int64 $means(moment);
-  # UTC, ms: nobody connects with it before or after; until is excluded; 0: open.
+  # The validity period: UTC, ms. `until` is exclusive; 0: no limit.
 }
 
 struct Protocol {
@@ -1754,13 +1782,14 @@ struct Protocol {
   vital @6 :Bool;
   # Pathway rule: its exams are p0.
   quiet @7 :Int64;
-  # ms without an image after which they are complete, where nobody says so; 0: by modality.
+  # If no message reports completion, the images count as complete after this many ms without a new
+  # one. 0: the modality's default.
   collegial @8 :Bool;
-  # A colleague reads it too, from when somebody begins.
+  # A second reader is invited when the reading starts.
 }
 
 struct Rules {
-  # Times that organise the guard, in ms.
+  # The service's timeouts and targets, in ms.
   offerTimeout @0 :Int64;
   offerTimeoutP0 @1 :Int64;
   claimLease @2 :Int64;
@@ -1793,30 +1822,30 @@ struct Rules {
 }
 
 struct Ceiling {
-  # How far a finding of an engine raises an exam.
+  # The highest urgency to which an engine's finding raises an exam.
   finding @0 :Text;
   urgency @1 :Urgency;
   # p1 or p2.
 }
 
 struct Engine {
-  # An AI engine whose results count.
+  # An AI engine whose results are accepted.
   name @0 :Text;
   raisesPerHour @1 :UInt16;
-  # Then its findings are kept and raise nothing.
+  # Beyond this number, its findings are recorded but raise nothing.
   ceilings @2 :List(Ceiling);
-  # At most 64. What is not listed raises nothing.
+  # At most 64. A finding that is not listed raises nothing.
 }
 
 # ==================================================================================================
 # Between nodes. Frames of at most 1,048,576 bytes, 16 levels of nesting.
 
 struct PeerFrame {
-  # A batch from one node to another. The header is in each frame, so that a stranger, a clone or a
-  # reinstalled node is noticed at its first word.
+  # A batch from one node to another. Every frame has the header, so that a foreign, cloned or
+  # reinstalled node is detected at once.
   federation @0 :UInt64;
-  # XXH3 (64 bits, seed 0) of the federation's id, its lower half xor the federation's generation
-  # (0 as founded). Another one: the frame is dropped and counted.
+  # XXH3 (64 bits, seed 0) of the federation's name, with its lower half xor the federation's
+  # generation (0 when founded). A frame with another value is dropped and counted.
   instance :group {
     high @1 :UInt64;
     low @2 :UInt64;
@@ -1824,37 +1853,38 @@ struct PeerFrame {
   boot @3 :UInt32;
   mode @4 :NodeMode;
   version @5 :UInt16;
-  # Of the peer protocol. This file is version 1.
+  # The peer protocol's version. This file is version 1.
   level @6 :UInt16;
   # Highest level that the sender can apply.
   site @7 :UInt16;
   # Must be the site of the sender's CURVE key.
   run @15 :UInt64;
-  # Drawn at each start of the process: two that say another one are two processes.
+  # Chosen at random at each start, to tell two processes of one site apart.
   held @16 :UInt64;
-  # Index of the last log entry that its journal held when it started.
+  # The index of the last entry in the sender's journal when it started.
   generation @17 :UInt16;
-  # Of its membership, by its own log: grows each time the site is taken in anew. 0: its first life,
-  # or it does not know. A receiver that has applied less hears only its log.
+  # The sender's membership generation according to its own log, incremented at each rejoin. 0: the
+  # first, or unknown. A recipient that knows only an earlier one accepts only log replication from
+  # it.
   heldTerm @18 :UInt64;
-  # Term of that last entry: a log can be as long as it was, and hold others' entries.
+  # The term of the entry at `held`. A log of the same length may hold different entries.
 
   raft @8 :List(RaftMessage);
   proposals @9 :List(Data);
-  # To the leader: Proposal messages, each at most 262,128 bytes.
+  # To the leader: Proposal messages, each 16 bytes shorter than the limit of LogEntry.payload.
   renewals @10 :List(Renewal);
   # To the leader.
   renewalAcks @11 :List(RenewalAck);
   # From the leader.
   status @12 :SiteStatus;
-  # Once a second. Absent: no news.
+  # Sent once a second; otherwise absent.
   archiveWish @13 :ArchiveWish;
-  # Absent: nothing is asked.
+  # Absent: no request.
   archiveChunk @14 :ArchiveChunk;
-  # The answer to an ArchiveWish. Absent: none. Either may be lost: the asker asks again.
+  # The reply to an ArchiveWish; absent: none. Either may be lost, and the requester then asks again.
   reads @19 :List(UInt64);
-  # To the leader: how far is the log? Numbers of the asker's own. A linearizable query is answered by
-  # who has applied that much.
+  # To the leader: requests for its commit index (ReadIndex), numbered by the sender. A linearizable
+  # query is answered once that index is applied.
   readStates @20 :List(ReadState);
   # From the leader.
 
@@ -1923,24 +1953,24 @@ struct ReadState {
   number @0 :UInt64;
   # Echoed.
   index @1 :UInt64;
-  # 0: it leads no more; ask again.
+  # 0: the sender is no longer the leader; ask again.
 }
 
 struct ArchiveWish {
-  # Asks for closed exams, which a snapshot does not hold: those that left the room at log indexes
-  # up to `through`, from position (index, exam) on, in the order of (index, exam).
+  # Requests closed exams, which snapshots do not contain: those closed at log indexes up to
+  # `through`, from position (index, exam) on, ordered by (index, exam).
   through @0 :UInt64;
   index @1 :UInt64;
   exam @2 :UInt64;
   offset @3 :UInt32;
-  # Not 0: bytes of the exam at exactly that position which the asker has already.
+  # How many bytes of the exam at exactly that position the requester already has.
 }
 
 struct ArchiveChunk {
   wish @0 :ArchiveWish;
-  # Echoed: an answer to another wish is left alone.
+  # Echoed. A reply to another request is ignored.
   known @1 :Bool;
-  # The sender has applied `through`. False: ask another.
+  # The sender has applied `through`. False: ask another node.
   complete @2 :Bool;
   # Nothing up to `through` follows these pieces.
   pieces @3 :List(ArchivePiece);
@@ -1948,22 +1978,22 @@ struct ArchiveChunk {
 }
 
 struct ArchivePiece {
-  # An exam as it was when it left the room, or a part of it.
+  # The archived record of a closed exam, or a part of it.
   index @0 :UInt64;
   exam @1 :UInt64;
   size @2 :UInt32;
-  # Of the whole; at most 2,097,152.
+  # The size of the whole record; at most 2,097,152.
   bytes @3 :Data;
-  # From the wish's offset on in the first piece, from 0 on in the others.
+  # Starts at the request's offset in the first piece, and at 0 in the others.
 }
 
 struct Renewal {
-  # A client's Renew, forwarded by its door.
+  # A client's Renew, forwarded by its entry node.
   session @0 :UInt64;
   incarnation @1 :UInt32;
   mark @2 :UInt64;
   site @3 :UInt16;
-  # Where the acknowledgement goes.
+  # The node to which the acknowledgement is sent.
 }
 
 struct RenewalAck {
@@ -1975,9 +2005,9 @@ struct RenewalAck {
 }
 
 struct SiteStatus {
-  # What a node says of itself once a second: for `vigie status`, never for apply().
+  # A node's own status, sent once a second. It never affects apply().
   sessions @0 :UInt32;
-  # Live sessions that it carries, and the readers among them.
+  # The live sessions at this node, and how many of them are readers.
   readers @1 :UInt32;
   applied @2 :UInt64;
   commit @3 :UInt64;
@@ -1987,32 +2017,33 @@ struct SiteStatus {
     high @5 :UInt64;
     low @6 :UInt64;
   }
-  # Of its room at `applied`.
+  # The state digest at `applied`.
   leader @7 :Bool;
   unreplicated @8 :UInt32;
-  # Commands taken at its door and not yet applied there.
+  # Commands that it has received from clients and not yet applied.
   undelivered @9 :UInt32;
-  # Reports that it owes to hospitals.
+  # Its pending deliveries.
   version @10 :Text;
-  # Of its program.
+  # Its program's version.
   archiveComplete @11 :Bool = true;
   # False while it fetches closed exams that it missed.
   intakeStopped @12 :Bool;
-  # Its disk has only its reserve left: it takes no new requests (answer disk_full).
+  # Its free disk space is below the reserve, so it refuses new orders with disk_full.
   kept @13 :UInt64;
-  # Committed entries that are on its disk reach up to here: it will never say less again.
+  # The highest committed index on its disk. This never decreases.
   archiveChecked @14 :Bool;
-  # Its archive was read since it started and is what the room's rolling hash says.
+  # Since it started, it has verified its archive against the state's rolling checksum.
   haltedAt @15 :UInt64;
-  # Not 0: it applies nothing from this index on, because applying that ended it three times.
+  # If not 0: it applies nothing from this index on, because that entry crashed it three times.
   diskSlow @16 :Bool;
-  # Its disk takes more than a second to sync: it should not lead.
+  # Its disk takes more than a second to sync, so it should not lead.
   keptTerm @17 :UInt64;
   # Term of the entry at `kept`.
   utcMs @18 :Int64;
-  # What its machine's clock says; 0: it does not tell.
+  # Its machine's clock; 0: not provided.
   refusesYou @19 :Bool;
-  # It does not listen to whom it says this: another node spoke for that centre, or it forgot what it had kept.
+  # It ignores the recipient, because another node has claimed that site or the recipient has lost
+  # acknowledged data.
   serviceProblem @20 :UInt8;
   # Only if the frame's `transport` is not 0. 0 in service, 1 no leader, 2 not committing, 3 unreachable,
   # 4 not founded, 5 quarantined, 6 halted.
@@ -2027,14 +2058,14 @@ struct SiteStatus {
 }
 
 struct RaftMessage {
-  # May be lost, repeated or overtaken. The sender is the frame's site.
+  # May be lost, repeated or reordered. The sender is the frame's site.
   to @0 :UInt16;
   term @1 :UInt64;
   body :union {
     none @2 :Void;
     voteRequest :group {
       pre @3 :Bool;
-      # Would you? Changes nothing at the receiver.
+      # A pre-vote, which changes no state at the recipient.
       transfer @4 :Bool;
       # The leader asked for this election.
       lastIndex @5 :UInt64;
@@ -2054,14 +2085,14 @@ struct RaftMessage {
       # The sender's own disk holds its log up to here.
     }
     appendAnswer :group {
-      # ok: everything up to `index` is synced at the sender. Else `index` was refused, and the
+      # If ok, the sender has synced everything up to `index`. Otherwise `index` was refused, and the
       # logs may still agree at (hintIndex, hintTerm).
       ok @13 :Bool;
       index @14 :UInt64;
       hintIndex @15 :UInt64;
       hintTerm @16 :UInt64;
       commit @31 :UInt64;
-      # Known to the sender; 0: it learns commits from `commit` alone, not from `synced`.
+      # The sender's commit index. 0: it learns of commits only from `commit`, not from `synced`.
       damaged @33 :Bool;
       # Not ok: the entry at `index` did not match its checksum.
     }
@@ -2079,9 +2110,9 @@ struct RaftMessage {
     }
     snapshotChunk :group {
       index @20 :UInt64;
-      # The state that replaces the log up to here.
+      # The snapshot replaces the log up to this index.
       lastTerm @21 :UInt64;
-      # Of the entry at `index`.
+      # The term of the entry at `index`.
       chain :group {
         high @22 :UInt64;
         low @23 :UInt64;
@@ -2099,7 +2130,7 @@ struct RaftMessage {
       next @28 :UInt32;
     }
     timeoutNow @29 :Void;
-    # The leader hands over: campaign at once.
+    # Leadership transfer: start an election at once.
   }
 }
 

@@ -10,180 +10,180 @@ COMMAND(Attach, attach, nothing, (everyone),
         "opens or takes over a session",
         "")
 COMMAND(Detach, detach, nothing, (everyone),
-        "ends it",
+        "ends the session",
         "")
 COMMAND(Submit, submit, nothing, (requester, technologist, gateway, assistant, regulator, node),
-        "1 to 16 requests, all or none; `exams` lists their numbers",
+        "submits 1 to 16 orders, all or none; `exams` lists the exams",
         "demande")
 COMMAND(Amend, amend, nothing, (requester, technologist, gateway, assistant, regulator, node),
-        "the hospital changed its order; urgency may rise, never fall",
+        "changes an order; its urgency can rise but never fall",
         "")
 COMMAND(Cancel, cancel, nothing, (requester, regulator, duty_head, gateway, node),
-        "before acquisition begins",
+        "cancels an exam before acquisition begins",
         "annulation")
 COMMAND(Claim, claim, exam, (regulator, assistant),
-        "takes an exam for regulation, for a few minutes",
+        "claims an exam for regulation, for a few minutes",
         "prise")
 COMMAND(ReleaseClaim, release_claim, nothing, (regulator, assistant),
-        "gives it back",
+        "releases a claim",
         "remise à la file")
 COMMAND(AskInfo, ask_info, nothing, (regulator, assistant),
-        "waits for the requester",
+        "asks the requester a question; the exam waits for the answer",
         "question posée")
 COMMAND(ProvideInfo, provide_info, nothing, (requester, technologist, assistant, gateway, node),
-        "the answer",
+        "answers a regulator's question",
         "réponse donnée")
 COMMAND(Accept, accept, nothing, (regulator),
-        "relevant: protocol and urgency",
+        "accepts a request, and sets its protocol and urgency",
         "acceptation")
 COMMAND(Refuse, refuse, nothing, (regulator),
-        "not relevant, or not here",
+        "refuses a request",
         "refus de la demande")
 COMMAND(AcquisitionStarted, acquisition_started, nothing, (technologist, gateway, assistant, node),
-        "the examination has begun",
+        "reports that acquisition has begun",
         "début de l'examen")
 COMMAND(ImagesProgress, images_progress, nothing, (technologist, gateway, node),
-        "images received so far",
+        "reports the number of images received so far",
         "images reçues")
 COMMAND(AcquisitionComplete, acquisition_complete, nothing, (technologist, gateway, regulator, node),
-        "all images are there: it may be read",
+        "reports that all images have arrived, so the exam can be read",
         "images complètes")
 COMMAND(SetReader, set_reader, nothing, (reader),
-        "off, free, away, rest; accept by hand or at once",
+        "sets the reader's mode (off, free, away, rest), and whether offers are accepted automatically",
         "changement d'état")
 COMMAND(AcceptOffer, accept_offer, nothing, (reader),
-        "takes the exam offered",
+        "accepts an offered exam",
         "acceptation")
 COMMAND(DeclineOffer, decline_offer, nothing, (reader),
-        "another reader, please",
+        "declines an offered exam",
         "offre déclinée")
 COMMAND(Release, release, nothing, (reader),
-        "gives an exam back that he holds",
+        "returns the reader's exam to the waiting room",
         "examen remis à la file")
 COMMAND(Preliminary, preliminary, exam, (reader),
-        "a preliminary text",
+        "issues a preliminary report",
         "compte rendu préliminaire")
 COMMAND(Sign, sign, nothing, (reader),
-        "the validated report. Never lost, whatever the epoch",
+        "signs the final report, which is stored even if the epoch is stale",
         "signature")
 COMMAND(SettleLate, settle_late, exam, (reader, duty_head),
-        "adopts a late report of another, or leaves it beside",
+        "adopts another reader's late report, or keeps the current one",
         "compte rendu tardif réglé")
 COMMAND(DeliveryResult, delivery_result, exam, (node),
-        "what became of a delivery",
+        "records the outcome of a delivery",
         "")
 COMMAND(ExpireSession, expire_session, nothing, (node),
-        "a session's lease ended",
+        "ends a session whose lease has expired",
         "")
 COMMAND(SiteContact, site_contact, nothing, (node),
-        "a centre was lost or is back",
+        "records that a centre became unreachable or reachable",
         "")
 COMMAND(Tick, tick, nothing, (node),
-        "time has passed",
+        "advances time, so that due deadlines fire",
         "")
 COMMAND(Checkpoint, checkpoint, nothing, (node),
-        "all nodes agree up to here",
+        "carries the leader's state digest for the other nodes to compare",
         "")
 COMMAND(ClockCorrection, clock_correction, nothing, (node),
-        "UTC against federation time",
+        "adjusts the offset between federation time and UTC",
         "")
 COMMAND(SetLevel, set_level, nothing, (administrator, node),
-        "allows what a newer version brings",
+        "raises the feature level",
         "")
 COMMAND(ApplyDirectory, apply_directory, nothing, (administrator, node),
-        "replaces the directory; its version is the current one + 1",
+        "replaces the directory; the new version must be the current one + 1",
         "")
 COMMAND(ChangeSite, change_site, nothing, (administrator, node),
-        "a site comes, rejoins, is to vote, or goes; the leader makes the members follow, one at a time",
+        "adds, readmits, promotes or removes a centre; the leader then changes the membership one step at a time",
         "")
 COMMAND(ReviseProtocol, revise_protocol, exam_reason, (regulator),
-        "another protocol before acquisition: a new version, to be acknowledged anew",
+        "changes the protocol before acquisition; the new version must be acknowledged",
         "protocole révisé")
 COMMAND(AckProtocol, ack_protocol, own_exam, (technologist, assistant, gateway, node),
-        "the protocol was seen in that version",
+        "acknowledges a version of the protocol",
         "protocole vu")
 COMMAND(SetUrgency, set_urgency, own_exam_reason, (requester, technologist, gateway, node, regulator, duty_head),
-        "another class, at once; a hospital only raises it, to p1 at most",
+        "changes the urgency; a hospital can only raise it, to p1 at most",
         "urgence changée")
 COMMAND(Hold, hold, exam_reason, (regulator, duty_head, node),
-        "pauses an exam; only the duty head once it is being read; a node, for the hospital, until acquisition",
+        "pauses an exam; once reading has begun only the duty head can, and a node can for the hospital until acquisition",
         "mise en attente")
 COMMAND(Resume, resume, exam, (regulator, duty_head, reader, node),
-        "ends a pause; a reader resumes the exam they set aside, a node the one that the hospital paused",
+        "ends a pause; a reader resumes the exam that they set aside, and a node one that the hospital paused",
         "reprise")
 COMMAND(Suspend, suspend, nothing, (reader),
-        "sets a p2 or p3 aside for a p0; it returns when that is signed",
+        "sets a p2 or p3 aside for a p0; it returns when the p0 is signed",
         "mise de côté")
 COMMAND(WantImages, want_images, nothing, (reader),
-        "back to acquisition, then kept for him",
+        "asks for more images; the exam returns to acquisition and is reserved for this reader",
         "images demandées")
 COMMAND(TakeOver, take_over, exam_reason, (duty_head),
-        "out of its reader's hand, or out of an offer",
+        "takes an exam from its reader, or withdraws its offer",
         "retrait au lecteur")
 COMMAND(Direct, direct, exam_reason, (duty_head),
-        "to this reader, whatever the routing prefers",
+        "assigns an exam to a named reader, overriding the routing",
         "examen confié")
 COMMAND(Pin, pin, exam_reason, (duty_head),
-        "before all but the p0s",
+        "puts an exam ahead of all others except p0 exams, or undoes this",
         "")
 COMMAND(AnswerCancel, answer_cancel, exam_reason, (regulator, reader, duty_head),
-        "grants or refuses a cancel of what has begun: its reader, a regulator where nobody reads it, the duty head",
+        "grants or refuses a cancellation after acquisition began; a regulator can only while the exam has no reader",
         "")
 COMMAND(TellResult, tell_result, exam, (reader, regulator, duty_head),
-        "a result was told by word of mouth; a reader of what he read",
+        "records that a result was communicated orally; a reader can only for their own exam",
         "résultat dit de vive voix, noté")
 COMMAND(ReviseReport, revise_report, exam, (reader, duty_head),
-        "addendum, correction, withdrawal: the next version, by its author; the duty head only withdraws",
+        "adds an addendum, correction or withdrawal as the report's next version; the duty head can only withdraw",
         "")
 COMMAND(AckCritical, ack_critical, own_exam, (requester, technologist, gateway, node, assistant, regulator),
-        "the hospital knows the critical result",
+        "records that the hospital has acknowledged a critical result",
         "résultat critique accusé")
 COMMAND(CloseTask, close_task, exam_reason, (assistant, regulator, support, reader, duty_head),
-        "done, with a word on how, by whose task it is",
+        "closes a task that belongs to the sender's role, with a note",
         "tâche faite")
 COMMAND(LinkOrder, link_order, exam, (assistant, regulator),
-        "the order of an exam that began on the phone",
+        "links an order to an exam that was requested by phone",
         "ordre relié")
 COMMAND(AskRead, ask_read, exam, (reader, regulator, duty_head, requester),
-        "one more reading, as a child exam; for a requester a second opinion",
+        "requests an additional reading as a child exam; a requester can ask for a second opinion",
         "lecture demandée")
 COMMAND(TakeDuty, take_duty, nothing, (duty_head),
-        "the duty of the federation: free, offered to him, or lost for long; or its deputy named",
+        "takes the duty if it is vacant, offered to the sender or its holder is unreachable; or names a deputy",
         "garde prise")
 COMMAND(OfferDuty, offer_duty, nothing, (duty_head),
-        "to another duty head, who takes it with every open exam seen",
+        "offers the duty to another duty head, who must review every open exam",
         "garde proposée")
 COMMAND(HandOver, hand_over, own_exam_reason, (requester, regulator, duty_head),
-        "unread at the end of its hospital's guard: kept, or given; a requester gives it to his day service",
+        "keeps an exam that is unread at the end of the on-call period, or passes it to the day service; a requester can only pass it on",
         "")
 COMMAND(AddFinding, add_finding, nothing, (gateway, node),
-        "the result of an AI engine of the directory",
+        "records the result of an AI engine that the directory lists",
         "")
 COMMAND(SetSite, set_site, nothing, (site_lead, duty_head),
-        "posts closed, centre degraded; a site lead his own centre",
+        "closes posts or marks a centre as degraded; a site lead can only for their own centre",
         "centre")
 COMMAND(SetAway, set_away, nothing, (site_lead, duty_head),
-        "a reader is offered nothing until he says that he is free; a site lead at his own centre",
+        "marks a reader as away until they set themselves free; a site lead can only at their own centre",
         "lecteur noté absent")
 COMMAND(SetShift, set_shift, nothing, (site_lead, duty_head),
-        "the roster as it stands becomes another: somebody called in, struck, replaced; a site lead for his own centre",
+        "adds, removes or replaces a shift in the roster; a site lead can only for their own centre",
         "tableau changé")
 COMMAND(Bypass, bypass, exam_reason, (duty_head),
-        "to the readers at once, without a protocol",
+        "sends an exam to the readers without a protocol",
         "passage sans protocole")
 COMMAND(Reopen, reopen, nothing, (duty_head),
-        "what was closed is validated once more, so that its report may be amended",
+        "reopens a closed exam, so that its report can be amended",
         "réouverture")
 COMMAND(FileReport, file_report, nothing, (node),
-        "a report that was `kept` at its reader's centre",
+        "forwards a report that its reader's centre stored (`kept`)",
         "")
 COMMAND(ReaderContact, reader_contact, nothing, (node),
-        "a reader's connection was lost, or they are heard again",
+        "records that a reader's connection was lost or restored",
         "")
 COMMAND(RotateKey, rotate_key, nothing,
         (requester, technologist, regulator, assistant, reader, duty_head, site_lead, support, observer, gateway,
          administrator, agency),
-        "another key beside the sender's own, or beside anybody's and a centre's for an administrator",
+        "adds a new key beside the sender's own; an administrator can for any person or centre",
         "clé changée")
 COMMAND(AckChange, ack_change, own_exam, (technologist, assistant, gateway, reader),
         "acknowledges a change of side, procedure or modality that came after the protocol",

@@ -138,5 +138,7 @@ struct Reason {
 std::string_view name_of(Why why);
 /// Empty: there is nothing to add to what its code says, or it is of a newer version.
 std::string text_of(const Reason& reason, Language language);
+/// The English text for Answer::text, which the room stores. It never changes between releases.
+std::string stored_text_of(const Reason& reason);
 
 }  // namespace vigie

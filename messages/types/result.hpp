@@ -94,7 +94,7 @@ struct Error {
 /// In words: what exactly was wrong; else what its code says, and `what` as it is.
 std::string text_of(const Error& error, Language language);
 
-/// An Error whose `what` is in the catalogue of reasons.
+/// An Error whose `what` is stored_text_of() the reason.
 Error error_of(Errc code, Why why, std::vector<std::string> about = {});
 
 /// @param what The value, and what is allowed.

@@ -380,6 +380,10 @@ void Client::handle(ClientAnswer& answer) {
     leaving_ = lost(Why::node_stopping);
   }
   end_upload(answer);
+  Answer& result = answer.answer;
+  if (!result.text.empty() && result.text == stored_text_of(result.reason)) {
+    result.text = text_of(result.reason, Language::english);
+  }
   if (Session* s = session(answer.session)) s->on_answer(answer);
 }
 

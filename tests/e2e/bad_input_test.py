@@ -59,7 +59,7 @@ class StartedWrongly(demo.Case):
     def test_a_folder_in_use_is_refused(self):
         code, said = self.nodes.refused(self.changed(*self.elsewhere()))
         self.assertEqual(code, 75, said)
-        self.assertIn("another process uses it", said)
+        self.assertIn("another process is using it", said)
         self.still_serves()
 
     def test_a_busy_port_is_named(self):

@@ -205,7 +205,7 @@ class Keys(demo.Case):
         said = self.nodes.vigie(*confirm, self.day(-1))
         changed = f"~ key {row['id']} {self.READER}: until {self.day(9)} -> {self.day(-1)}\n"
         self.assertIn(changed, said)
-        with self.assertRaisesRegex(RuntimeError, "with 69: (.|\n)*this key was revoked, or has ended"):
+        with self.assertRaisesRegex(RuntimeError, "with 69: (.|\n)*this key was revoked or has expired"):
             asks(0)
         self.nodes.vigie("key", "confirm", "101", line)
         asks(0)

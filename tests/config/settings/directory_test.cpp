@@ -280,9 +280,9 @@ TEST_F(DirectoryFile, AKeyMayBeginAndEndOnADayOrAtAMinute) {
   refused(key + "from = 2026-11-22\nuntil = 2026-11-22\n",
           "key[1].until: got 2026-11-22; allowed: later than from, 2026-11-22");
   refused(key + "until = \"2026-11-22\"\n", "allowed: a date, or a date and time, without quotes");
-  refused(key + "until = 2026-11-22T18:00:00\n", "allowed: a minute with its offset");
+  refused(key + "until = 2026-11-22T18:00:00\n", "allowed: a date and time in whole minutes");
   refused(replaced(key, "person = \"lecteur neuro\"", "node = \"lyon\"") + "until = 2026-11-22\n",
-          "key[1].until: got a date on a node's key; allowed: a person's");
+          "key[1].until: got a date on a node's key; allowed: dates on people's keys only");
 }
 
 TEST_F(DirectoryFile, AHospitalsViewerIsAUrlThatNamesTheExam) {

@@ -32,7 +32,15 @@ TEST(Reasons, AreFilledWithWhatTheyAreAbout) {
   const Error error = error_of(Errc::stale, Why::duty_is_of, {"7", "Dora"});
   EXPECT_EQ(error.what, "it is duty 7, of Dora");
   EXPECT_EQ(text_of(error, Language::french), "la garde est maintenant à Dora");
-  EXPECT_EQ(text_of(Reason{Why::duty_is_of, {"7"}}, Language::english), "it is duty 7, of ");
+  EXPECT_EQ(text_of(Reason{Why::duty_is_of, {"7"}}, Language::english),
+            " now holds the duty (number 7)");
+}
+
+TEST(Reasons, AreStoredInTheWordsOfTheFirstReleaseAndShownInPlainerOnes) {
+  const Error error = error_of(Errc::busy_reader, Why::he_reads);
+  EXPECT_EQ(error.what, "he reads");
+  EXPECT_EQ(text_of(error, Language::english), "the reader is reading an exam");
+  EXPECT_EQ(stored_text_of({Why::rich_text}), text_of(Reason{Why::rich_text}, Language::english));
 }
 
 TEST(Reasons, OfANewerVersionLeaveTheWordsOfTheirCode) {
