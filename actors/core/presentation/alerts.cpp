@@ -1,0 +1,374 @@
+#include "actors/core/presentation/alerts.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+namespace vigie::presentation {
+namespace {
+
+enum class Audience : std::uint8_t {
+  none,
+  duty,
+  onlooker,  ///< sees the duty screen, without sound
+  regulation,
+  reader,
+  requester,
+  technologist
+};
+
+Audience audience_of(Role role) {
+  switch (role) {
+    case Role::duty_head:
+    case Role::site_lead:
+      return Audience::duty;
+    case Role::support:
+    case Role::observer:
+    case Role::administrator:
+      return Audience::onlooker;
+    case Role::regulator:
+    case Role::assistant:
+      return Audience::regulation;
+    case Role::reader:
+      return Audience::reader;
+    case Role::requester:
+      return Audience::requester;
+    case Role::technologist:
+      return Audience::technologist;
+    default:
+      return Audience::none;
+  }
+}
+
+Alert silenced(Alert alert) { return std::min(alert, Alert::notice); }
+Alert alarm_if_p0(Urgency urgency, Alert otherwise) {
+  return urgency == Urgency::p0 ? Alert::alarm : otherwise;
+}
+bool is_second_reading(const Event& event) {
+  return event.text == name_of(Purpose::second_opinion);
+}
+
+// Tasks.
+
+Alert duty_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
+  const bool is_pressing = task == TaskKind::phone_hospital || task == TaskKind::settle_late;
+  if (is_pressing) return alarm_if_p0(urgency, Alert::chime);
+  if (is_overdue || owner_of(task) == Role::duty_head) return Alert::chime;
+  return task == TaskKind::undelivered ? Alert::notice : Alert::none;
+}
+
+Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
+  if (!may_close(Role::regulator, name_of(owner_of(task)))) return Alert::none;
+  switch (task) {
+    case TaskKind::urgency_asked:
+      return Alert::alarm;
+    case TaskKind::phone_hospital:
+    case TaskKind::review_change:
+      return alarm_if_p0(urgency, Alert::ring);
+    case TaskKind::critical_result:
+    case TaskKind::call_reader:
+    case TaskKind::call_hospital:
+      return Alert::chime;
+    default:
+      return is_overdue ? Alert::chime : Alert::notice;
+  }
+}
+
+Alert task_event_alert(const Event& event, Role role) {
+  const bool is_overdue = event.kind == EventKind::task_overdue;
+  TaskKind task = TaskKind::none;
+  if (!task_kind_of(event.text, task)) return Alert::notice;  // of a newer release
+  const Alert alert = task_alert(task, event.urgency, is_overdue, role);
+  return event.kind == EventKind::task_closed ? silenced(alert) : alert;
+}
+
+// Events.
+
+Alert duty_event_alert(const Event& event) {
+  switch (event.kind) {
+    case EventKind::regulation_overdue:
+    case EventKind::info_overdue:  // the first reminder is for the regulators
+      return event.text == "1" ? Alert::none : Alert::chime;
+    case EventKind::exam_without_reader:
+      return alarm_if_p0(event.urgency, Alert::chime);
+    case EventKind::urgency_set:
+      return asks_vital(event) ? Alert::alarm : Alert::none;
+    case EventKind::exam_held:
+      if (is_only_announced(event)) return Alert::none;
+      return !event.by || event.urgency <= Urgency::p1 ? Alert::chime : Alert::notice;
+    case EventKind::child_read:
+      return is_second_reading(event) ? Alert::chime : Alert::none;
+    case EventKind::report_late:
+    case EventKind::cancel_asked:
+    case EventKind::exam_bypassed:
+    case EventKind::exam_reopened:
+    case EventKind::site_unreachable:
+    case EventKind::site_set:
+    case EventKind::shift_set:
+    case EventKind::shift_missed:
+    case EventKind::duty_taken:
+    case EventKind::duty_offered:
+    case EventKind::duty_lost:
+    case EventKind::overflow_opened:
+    case EventKind::overflow_closed:
+      return Alert::chime;
+    default:
+      return Alert::none;
+  }
+}
+
+Alert regulation_event_alert(const Event& event) {
+  switch (event.kind) {
+    case EventKind::urgency_set:
+      if (asks_vital(event)) return Alert::alarm;
+      return event.state <= ExamState::needs_info ? alarm_if_p0(event.urgency, Alert::none)
+                                                  : Alert::none;
+    case EventKind::cancel_asked:  // once it is being read, its reader answers
+      return is_in_hand(event.state) || event.state == ExamState::suspended ? Alert::notice
+                                                                            : Alert::chime;
+    case EventKind::info_provided:
+    case EventKind::info_overdue:
+    case EventKind::images_stalled:
+      return Alert::chime;
+    case EventKind::request_amended:
+      return Alert::notice;
+    default:
+      return Alert::none;
+  }
+}
+
+/// A reader's subscription carries only the reader's own exams.
+Alert reader_event_alert(const Event& event) {
+  switch (event.kind) {
+    case EventKind::read_offered:
+    case EventKind::read_accepted:  // it matters when the exam is assigned without an offer
+      return alarm_if_p0(event.urgency, Alert::ring);
+    case EventKind::set_aside_asked:
+      return Alert::alarm;
+    case EventKind::urgency_set:
+      return alarm_if_p0(event.urgency, Alert::notice);
+    case EventKind::procedure_changed:
+    case EventKind::critical_acked:
+    case EventKind::child_read:
+    case EventKind::report_late:
+      return Alert::chime;
+    default:
+      return event.exam ? Alert::notice : Alert::none;
+  }
+}
+
+/// Chime means that the exam needs attention; exam_alert() may then be stronger.
+Alert requester_event_alert(const Event& event) {
+  switch (event.kind) {
+    case EventKind::info_requested:
+    case EventKind::exam_refused:
+    case EventKind::request_refused_by_rule:
+    case EventKind::report_preliminary:
+    case EventKind::report_validated:
+    case EventKind::report_revised:
+      return Alert::chime;
+    case EventKind::exam_cancelled:
+      return is_only_announced(event) ? Alert::none : Alert::chime;
+    case EventKind::child_read:
+      return is_second_reading(event) ? Alert::chime : Alert::none;
+    case EventKind::exam_held:  // reminders are for the person who put it on hold
+      return !is_only_announced(event) && event.by ? Alert::notice : Alert::none;
+    case EventKind::protocol_assigned:
+    case EventKind::protocol_revised:
+    case EventKind::exam_handed_over:
+    case EventKind::urgency_set:
+    case EventKind::cancel_refused:
+    case EventKind::exam_resumed:
+    case EventKind::images_wanted:
+    case EventKind::images_missing:
+    case EventKind::images_stalled:
+    case EventKind::result_told:
+      return Alert::notice;
+    default:
+      return Alert::none;
+  }
+}
+
+Alert event_alert(const Event& event, Role role) {
+  const bool is_of_task = event.kind == EventKind::task_opened ||
+                          event.kind == EventKind::task_closed ||
+                          event.kind == EventKind::task_overdue;
+  switch (audience_of(role)) {
+    case Audience::duty:
+      return is_of_task ? task_event_alert(event, role) : duty_event_alert(event);
+    case Audience::onlooker:
+      return is_of_task ? task_event_alert(event, role) : silenced(duty_event_alert(event));
+    case Audience::regulation:
+      return is_of_task ? task_event_alert(event, role) : regulation_event_alert(event);
+    case Audience::reader:
+      return reader_event_alert(event);
+    case Audience::requester:
+      return requester_event_alert(event);
+    default:
+      return Alert::none;
+  }
+}
+
+// Exams, as the queries return them.
+
+const Json& list_in(const Json& exam, const char* key) {
+  static const Json empty = Json::array();
+  const auto at = exam.find(key);
+  return at == exam.end() ? empty : *at;
+}
+
+std::size_t count_with(const Json& items, const char* key, std::string_view value) {
+  return static_cast<std::size_t>(std::count_if(
+      items.begin(), items.end(), [&](const Json& item) { return item.value(key, "") == value; }));
+}
+
+ExamState state_in(const Json& exam) {
+  const std::string name = exam.value("state", "");
+  for (int number = 1; number < exam_state_count; ++number) {
+    if (name_of(static_cast<ExamState>(number)) == name) return static_cast<ExamState>(number);
+  }
+  return ExamState::none;
+}
+
+Urgency urgency_in(const Json& exam) {
+  Urgency urgency = Urgency::p2;
+  urgency_of(exam.value("urgency", ""), urgency);
+  return urgency;
+}
+
+Alert overdue_exam_alert(const Json& exam) {
+  const ExamState state = state_in(exam);
+  const bool is_attended = is_in_hand(state) || state == ExamState::in_regulation ||
+                           state == ExamState::held || state == ExamState::suspended;
+  return urgency_in(exam) <= Urgency::p1 && !is_attended ? Alert::chime : Alert::notice;
+}
+
+std::string newest_version_kind(const Json& exam) {
+  std::string kind;
+  for (const Json& report : list_in(exam, "reports")) {
+    if (report.value("version", 0) > 0) kind = report.value("kind", "");
+  }
+  return kind;
+}
+
+Alert requester_exam_alert(const Json& exam) {
+  const Json& flags = list_in(exam, "flags");
+  const std::string newest = newest_version_kind(exam);
+  const bool is_withdrawn =
+      newest == name_of(ReportKind::withdrawal) ||
+      count_with(list_in(exam, "tasks"), "task", name_of(TaskKind::new_report)) > 0;
+  if (is_withdrawn || std::find(flags.begin(), flags.end(), "critical") != flags.end()) {
+    return Alert::alarm;
+  }
+  const ExamState state = state_in(exam);
+  const std::size_t questions =
+      count_with(list_in(exam, "notes"), "event", name_of(EventKind::info_requested));
+  const bool owes_answer = state == ExamState::needs_info ||
+                           (!is_final(state) && questions > list_in(exam, "answers").size());
+  const bool is_replaced = newest == name_of(ReportKind::correction);
+  return owes_answer || is_replaced || is_ended_unread(state) ? Alert::ring : Alert::chime;
+}
+
+}  // namespace
+
+std::string_view name_of(Alert alert) {
+  constexpr std::string_view names[] = {"none", "notice", "chime", "ring", "alarm"};
+  return names[static_cast<std::size_t>(alert)];
+}
+
+Alert EventAlerts::take(const Event& event) {
+  const Audience audience = audience_of(role_);
+  if (audience == Audience::reader) return event_alert(event, role_);
+  if (is_repeated(event)) return Alert::none;
+  // Without an exam, `by` is the person whom the event is about.
+  const bool is_own = event.exam && self_ && event.by == self_;
+  const Alert alert = event_alert(event, role_);
+  const bool hears_cancels = audience == Audience::duty || audience == Audience::regulation;
+  if (hears_cancels && answers_cancel_request(event) && !is_own) {
+    return std::max(alert, Alert::notice);
+  }
+  return is_own ? silenced(alert) : alert;
+}
+
+bool EventAlerts::answers_cancel_request(const Event& event) {
+  if (event.kind == EventKind::cancel_asked) cancel_requests_.insert(event.exam);
+  const bool is_given = event.kind == EventKind::exam_handed_over && event.text != "kept";
+  const bool is_over = is_given || event.kind == EventKind::exam_cancelled ||
+                       event.kind == EventKind::cancel_refused;
+  const bool was_requested = is_over && cancel_requests_.erase(event.exam) > 0;
+  return event.kind == EventKind::cancel_refused || (was_requested && !is_given);
+}
+
+/// One entry can report both that an offer was missed and that no other reader is free.
+bool EventAlerts::is_repeated(const Event& event) {
+  if (event.kind != EventKind::exam_without_reader) return false;
+  const std::pair now(event.exam, event.index);
+  return std::exchange(last_unread_, now) == now;
+}
+
+Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role) {
+  switch (audience_of(role)) {
+    case Audience::duty:
+      return duty_task_alert(task, urgency, is_overdue);
+    case Audience::onlooker:
+      if (role == Role::support && !is_overdue && owner_of(task) != role) return Alert::none;
+      return silenced(duty_task_alert(task, urgency, is_overdue));
+    case Audience::regulation:
+      return regulation_task_alert(task, urgency, is_overdue);
+    default:
+      return owner_of(task) == role ? Alert::notice : Alert::none;
+  }
+}
+
+Alert request_alert(const ExamCard& request) {
+  const bool is_asked_vital = has(request.flags, ExamFlag::asked_stat | ExamFlag::urgency_lowered);
+  return is_asked_vital ? Alert::alarm : alarm_if_p0(request.urgency, Alert::ring);
+}
+
+Alert exam_alert(const Json& exam, Role role) {
+  switch (audience_of(role)) {
+    case Audience::duty:
+      return overdue_exam_alert(exam);
+    case Audience::onlooker:
+      return Alert::notice;
+    case Audience::requester:
+      return requester_exam_alert(exam);
+    case Audience::technologist:
+      return alarm_if_p0(urgency_in(exam), Alert::ring);
+    default:
+      return Alert::none;
+  }
+}
+
+void add_alerts(Json& exam, Role role) {
+  if (const Alert alert = exam_alert(exam, role); alert != Alert::none) {
+    exam["alert"] = name_of(alert);
+  }
+  const auto tasks = exam.find("tasks");
+  if (tasks == exam.end()) return;
+  for (Json& task : *tasks) {
+    TaskKind kind = TaskKind::none;
+    const Alert alert = task_kind_of(task.value("task", ""), kind)
+                            ? task_alert(kind, urgency_in(exam), task.value("overdue", false), role)
+                            : Alert::notice;  // of a newer release
+    if (alert != Alert::none) task["alert"] = name_of(alert);
+    task["may_close"] = may_close(role, task.value("owner", ""));
+  }
+}
+
+bool may_close(Role role, std::string_view owner) {
+  return role == Role::duty_head || owner == name_of(role) ||
+         (role == Role::regulator && owner == name_of(Role::assistant));
+}
+
+bool asks_vital(const Event& event) {
+  return event.kind == EventKind::urgency_set && event.card && event.card->urgency == Urgency::p1 &&
+         has(event.card->flags, ExamFlag::urgency_lowered);
+}
+
+bool is_only_announced(const Event& event) {
+  const bool is_either =
+      event.kind == EventKind::exam_held || event.kind == EventKind::exam_cancelled;
+  return is_either && event.text == "announced";
+}
+
+}  // namespace vigie::presentation

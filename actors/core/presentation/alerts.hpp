@@ -1,0 +1,64 @@
+// What alerts each role, and how strongly. The consoles turn the result into a line and a bell; the
+// board sends it to browsers under the key `alert`.
+#pragma once
+
+#include <cstdint>
+#include <set>
+#include <string_view>
+#include <utility>
+
+#include "actors/core/presentation/labels.hpp"
+#include "messages/types/event.hpp"
+#include "messages/types/person.hpp"
+
+namespace vigie::presentation {
+
+/// In ascending order of strength.
+enum class Alert : std::uint8_t {
+  none,
+  notice,  ///< shown, silently
+  chime,   ///< one sound
+  ring,    ///< repeats until the user reacts
+  alarm,   ///< repeats, with the sound that is reserved for a life at risk
+};
+std::string_view name_of(Alert alert);
+
+/// The alerts of one subscription. Technologists' screens follow exam_alert() instead.
+class EventAlerts {
+ public:
+  /// @param self The user, whose own actions on an exam make no sound.
+  EventAlerts(Role role, PersonId self) : role_(role), self_(self) {}
+  /// Call for every event, in order.
+  Alert take(const Event& event);
+
+ private:
+  bool answers_cancel_request(const Event& event);
+  bool is_repeated(const Event& event);
+
+  Role role_;
+  PersonId self_;
+  std::set<ExamId> cancel_requests_;
+  std::pair<ExamId, LogIndex> last_unread_;
+};
+
+/// For an open task of an exam of that urgency.
+Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role);
+/// For a request that waits for a regulator.
+Alert request_alert(const ExamCard& request);
+/// For an exam that needs the role's attention: an overdue one for the duty screens, one with news
+/// for its requester, one to perform for the technologist.
+/// @param exam A reply to QueryKind::exam, or a row of QueryKind::exams.
+Alert exam_alert(const Json& exam, Role role);
+/// Adds `alert` to the exam, and `alert` and `may_close` to each of its tasks. Alert::none is left
+/// out.
+void add_alerts(Json& exam, Role role);
+
+/// A regulator may also close an assistant's tasks, and the duty head any.
+/// @param owner A role's name.
+bool may_close(Role role, std::string_view owner);
+/// A hospital asked for P0, which only a regulator may grant. The exam is a P1 meanwhile.
+bool asks_vital(const Event& event);
+/// Some hospitals announce all their exams. Such an exam starts on hold and ends by itself.
+bool is_only_announced(const Event& event);
+
+}  // namespace vigie::presentation

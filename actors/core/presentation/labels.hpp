@@ -1,0 +1,68 @@
+// The French and English label of every protocol name that a person reads. The consoles call
+// label(); the board serves labels_json() to browsers, which have no copy of their own.
+#pragma once
+
+#include <cstdint>
+#include <nlohmann/json_fwd.hpp>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "messages/types/reason.hpp"
+
+namespace vigie::presentation {
+
+using Json = nlohmann::ordered_json;
+
+/// A name is unique within its group only: "chest" is a region and a skill.
+enum class Group : std::uint8_t {
+  state,
+  progress,  ///< an exam's state, as its hospital reads it
+  urgency,
+  modality,
+  region,
+  side,
+  age,
+  flag,
+  context,  ///< the code of an item of clinical information
+  task,
+  purpose,
+  report,
+  delivery,
+  role,
+  skill,
+  filter,
+  mode,  ///< a reader's availability
+  shift,
+  service,  ///< why a centre is out of service
+  code,     ///< what the waiting room writes into an event's text
+  event,
+};
+inline constexpr int group_count = 21;
+std::string_view name_of(Group group);
+
+enum class Emphasis : std::uint8_t {
+  none,
+  warning,  ///< shown first, or beside the exam's number
+  safety,   ///< to be checked before contrast or a scan: allergy, pregnancy, implant...
+};
+
+struct Label {
+  Group group;
+  std::string_view name, french, english;
+  Emphasis emphasis = Emphasis::none;
+};
+
+/// The catalogue, without the events (whose French is in messages/types/events.inc).
+std::span<const Label> catalogue();
+
+/// A name without a label, such as one from a newer node, is returned unchanged.
+std::string label(Group group, std::string_view name, Language language = Language::french);
+bool has_label(Group group, std::string_view name);
+Emphasis emphasis_of(Group group, std::string_view name);
+
+/// {GROUP: {NAME: {"fr": ..., "en": ..., "emphasis": ...}}}, events included. "emphasis" is left
+/// out where there is none.
+Json labels_json();
+
+}  // namespace vigie::presentation

@@ -1,0 +1,159 @@
+#include "actors/core/presentation/protocols.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/terms/codes.hpp"
+
+namespace vigie::presentation {
+namespace {
+
+constexpr std::size_t suggestions_max = 7;
+/// Words are compared by their first letters, so that "crânien" matches "crâne". A vital protocol
+/// needs more of them: "polype" is not "POLYTRAUMA".
+constexpr std::size_t stem_letters = 4, vital_stem_letters = 8;
+
+using Stems = std::set<std::string>;
+
+Stems stems_of(std::string_view text, std::size_t letters) {
+  Stems stems;
+  const std::string words = hl7::capitals(text);
+  for (std::size_t at = 0; at < words.size();) {
+    const std::size_t end = std::min(words.find(' ', at), words.size());
+    stems.insert(words.substr(at, std::min(end - at, letters)));
+    at = end + 1;
+  }
+  return stems;
+}
+
+/// "AVC" of "AVC-TDM v3".
+std::string keyword_of(const Protocol& protocol, std::size_t letters) {
+  const std::string words = hl7::capitals(protocol.code);
+  return words.substr(0, std::min(words.find(' '), letters));
+}
+
+bool is_one_part(Region region) {
+  return region != Region::unknown && region != Region::whole_body;
+}
+
+bool is_same_modality(const Protocol& protocol, const ExamCard& request) {
+  const auto family = [](Modality one) { return one == Modality::dx ? Modality::cr : one; };
+  return request.modality == Modality::unknown ||
+         family(protocol.modality) == family(request.modality);
+}
+
+bool is_same_region(const Protocol& protocol, const ExamCard& request) {
+  return request.region == Region::unknown || protocol.region == Region::unknown ||
+         protocol.region == request.region;
+}
+
+struct RequestWords {
+  Stems procedure, context;
+  Stems indication;  ///< of the procedure and the question, not of the history: "AVC en 2019"
+};
+
+RequestWords words_of_request(const ExamCard& request) {
+  std::string context, indication = request.procedure;
+  for (const hl7::ContextItem& item : hl7::unsealed(request.sealed).context) {
+    context += ' ' + item.text;
+    if (item.code == "question") indication += ' ' + item.text;
+  }
+  RequestWords words{stems_of(request.procedure, stem_letters), stems_of(context, stem_letters),
+                     stems_of(indication, vital_stem_letters)};
+  if (words.indication.contains("STROKE")) words.indication.insert("AVC");
+  // A head injury is not a polytrauma.
+  if (!is_one_part(request.region) && words.procedure.contains("TRAU")) {
+    words.indication.insert("POLYTRAU");
+  }
+  return words;
+}
+
+struct Ranked {
+  const Protocol* protocol = nullptr;
+  bool is_suggested = false;
+  int score = 0;
+};
+
+Ranked scored(const Protocol& protocol, const ExamCard& request, const RequestWords& words) {
+  const bool is_called_for = protocol.vital && fits(protocol, request) &&
+                             words.indication.contains(keyword_of(protocol, vital_stem_letters));
+  int score = 0;
+  if (protocol.vital) {
+    score += is_called_for ? 16 : -4;
+  } else {
+    const std::string keyword = keyword_of(protocol, stem_letters);
+    if (words.procedure.contains(keyword)) score += 3;
+    if (words.context.contains(keyword)) score += 3;
+  }
+  for (const std::string& stem : stems_of(protocol.name, stem_letters)) {
+    if (stem.size() > 2 && words.procedure.contains(stem)) score += 2;
+  }
+  const bool is_child =
+      request.age_class == AgeClass::child || request.age_class == AgeClass::infant;
+  if (protocol.skill == Skill::paediatric) score += is_child ? 6 : -12;
+  return {&protocol, is_called_for || is_same_region(protocol, request), score};
+}
+
+/// The protocols of the request's modality, best first; equal ones in the directory's order.
+std::vector<Ranked> ranking(const Directory& directory, const ExamCard& request) {
+  const RequestWords words = words_of_request(request);
+  std::vector<Ranked> all;
+  for (const Protocol& protocol : directory.protocols) {
+    if (is_same_modality(protocol, request)) all.push_back(scored(protocol, request, words));
+  }
+  std::stable_sort(all.begin(), all.end(), [](const Ranked& a, const Ranked& b) {
+    return std::pair(a.is_suggested, a.score) > std::pair(b.is_suggested, b.score);
+  });
+  return all;
+}
+
+}  // namespace
+
+bool fits(const Protocol& protocol, const ExamCard& request) {
+  const bool is_elsewhere = is_one_part(protocol.region) && is_one_part(request.region) &&
+                            protocol.region != request.region;
+  return is_same_modality(protocol, request) && !is_elsewhere;
+}
+
+std::vector<const Protocol*> suggested_protocols(const Directory& directory,
+                                                 const ExamCard& request) {
+  std::vector<const Protocol*> suggested;
+  for (const Ranked& one : ranking(directory, request)) {
+    if (one.is_suggested && suggested.size() < suggestions_max) suggested.push_back(one.protocol);
+  }
+  return suggested;
+}
+
+const Protocol* best_protocol(const Directory& directory, const ExamCard& request) {
+  for (const Ranked& one : ranking(directory, request)) {
+    if (one.is_suggested || !one.protocol->vital) return one.protocol;
+  }
+  return nullptr;
+}
+
+Json protocols_json(const Directory& directory, const ExamCard& request) {
+  Json suggested = Json::array(), fitting = Json::array();
+  for (const Protocol* one : suggested_protocols(directory, request)) {
+    suggested.push_back(one->code);
+  }
+  for (const Protocol& one : directory.protocols) {
+    if (fits(one, request)) fitting.push_back(one.code);
+  }
+  return {{"suggested", std::move(suggested)}, {"fitting", std::move(fitting)}};
+}
+
+ExamCard request_of_exam(const Json& exam) {
+  ExamCard request;
+  request.modality = modality_of(exam.value("modality", ""));
+  request.region = region_of(exam.value("region", ""));
+  for (const AgeClass age : {AgeClass::adult, AgeClass::child, AgeClass::infant}) {
+    if (exam.value("age_class", "") == name_of(age)) request.age_class = age;
+  }
+  request.procedure = exam.value("procedure", "");
+  request.sealed = exam.value("sealed", "");
+  return request;
+}
+
+}  // namespace vigie::presentation

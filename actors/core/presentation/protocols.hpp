@@ -1,0 +1,34 @@
+// Which protocols of the directory suit a request. The regulator's console, `regulate --auto` and
+// the board all use this ranking and this test.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "actors/core/presentation/labels.hpp"
+#include "messages/types/directory.hpp"
+#include "messages/types/event.hpp"
+
+namespace vigie::presentation {
+
+/// False if the protocol is for another modality or body region, so that the regulator must
+/// confirm it. CR and DX are one modality; an unknown value or the whole body matches anything.
+bool fits(const Protocol& protocol, const ExamCard& request);
+
+/// The protocols to offer first, best first, at most seven. All of them fit. A vital protocol,
+/// which makes the exam a P0, leads if the procedure or the clinical question names it ("AVC").
+std::vector<const Protocol*> suggested_protocols(const Directory& directory,
+                                                 const ExamCard& request);
+
+/// The first suggestion or, without one, the closest protocol of the modality that is not vital.
+/// @return nullptr if there is neither.
+const Protocol* best_protocol(const Directory& directory, const ExamCard& request);
+
+/// {"suggested": [CODE...], "fitting": [CODE...]}
+Json protocols_json(const Directory& directory, const ExamCard& request);
+
+/// The fields that the functions above read.
+/// @param exam A reply to QueryKind::exam.
+ExamCard request_of_exam(const Json& exam);
+
+}  // namespace vigie::presentation

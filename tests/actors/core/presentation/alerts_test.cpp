@@ -1,0 +1,136 @@
+#include "actors/core/presentation/alerts.hpp"
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <nlohmann/json.hpp>
+
+namespace vigie::presentation {
+namespace {
+
+constexpr PersonId user{401}, colleague{402};
+
+Event event_about_exam(EventKind kind, std::string text = {}, Urgency urgency = Urgency::p2) {
+  Event event;
+  event.kind = kind;
+  event.exam = {7};
+  event.urgency = urgency;
+  event.text = std::move(text);
+  return event;
+}
+
+Alert alert_of(const Event& event, Role role) { return EventAlerts(role, user).take(event); }
+
+TEST(Alerts, TheDutyHeadSeesEveryHoldButAnAnnouncement) {
+  Event held = event_about_exam(EventKind::exam_held, "3");
+  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::chime) << "a reminder";
+  held.by = colleague;
+  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::notice);
+  held.urgency = Urgency::p1;
+  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::chime);
+  held.by = user;
+  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::notice) << "the user's own action";
+  held.text = "announced";
+  EXPECT_EQ(alert_of(held, Role::duty_head), Alert::none);
+}
+
+TEST(Alerts, ARequestForP0IsAnAlarmForAllWhoCanAct) {
+  Event wish = event_about_exam(EventKind::urgency_set, "p1", Urgency::p1);
+  EXPECT_EQ(alert_of(wish, Role::duty_head), Alert::none);
+  auto card = std::make_shared<ExamCard>();
+  card->urgency = Urgency::p1;
+  EXPECT_EQ(request_alert(*card), Alert::ring);
+  card->flags = ExamFlag::urgency_lowered;
+  EXPECT_EQ(request_alert(*card), Alert::alarm);
+  wish.card = card;
+  for (const Role role : {Role::duty_head, Role::site_lead, Role::regulator, Role::assistant}) {
+    EXPECT_EQ(alert_of(wish, role), Alert::alarm) << name_of(role);
+  }
+}
+
+TEST(Alerts, AP0WithoutAReaderIsOneAlarmPerEntry) {
+  EventAlerts alerts(Role::duty_head, user);
+  Event unread = event_about_exam(EventKind::exam_without_reader, "missed", Urgency::p0);
+  EXPECT_EQ(alerts.take(unread), Alert::alarm);
+  EXPECT_EQ(alerts.take(unread), Alert::none);
+  unread.index = {2};
+  EXPECT_EQ(alerts.take(unread), Alert::alarm);
+}
+
+TEST(Alerts, ThePhoneTaskAndTheLateReportTaskSound) {
+  const auto opened = [](const char* task, Urgency urgency, Role role) {
+    return alert_of(event_about_exam(EventKind::task_opened, task, urgency), role);
+  };
+  EXPECT_EQ(opened("phone_hospital", Urgency::p1, Role::regulator), Alert::ring);
+  EXPECT_EQ(opened("phone_hospital", Urgency::p0, Role::regulator), Alert::alarm);
+  EXPECT_EQ(opened("phone_hospital", Urgency::p0, Role::duty_head), Alert::alarm);
+  EXPECT_EQ(opened("settle_late", Urgency::p2, Role::duty_head), Alert::chime);
+  EXPECT_EQ(opened("settle_late", Urgency::p2, Role::regulator), Alert::none);
+}
+
+TEST(Alerts, EveryTaskReachesItsOwnerAndWhenOverdueTheDutyHead) {
+  for (int number = 1; number < task_kind_count; ++number) {
+    const auto task = static_cast<TaskKind>(number);
+    const std::string name(name_of(task));
+    EXPECT_GE(task_alert(task, Urgency::p3, false, owner_of(task)), Alert::notice) << name;
+    EXPECT_GE(task_alert(task, Urgency::p3, true, Role::duty_head), Alert::chime) << name;
+    for (const Role role : {Role::duty_head, Role::regulator, Role::support}) {
+      const Alert open = alert_of(event_about_exam(EventKind::task_opened, name), role);
+      EXPECT_EQ(alert_of(event_about_exam(EventKind::task_closed, name), role),
+                std::min(open, Alert::notice))
+          << name;
+      Json exam = {{"urgency", "p2"}, {"tasks", Json::array({Json{{"task", name}}})}};
+      add_alerts(exam, role);
+      EXPECT_EQ(exam["tasks"][0].value("alert", "none"), name_of(open))
+          << "after a reload: " << name;
+    }
+  }
+}
+
+TEST(Alerts, ObserversSeeWhatTheDutyHeadSeesWithoutSound) {
+  for (std::size_t kind = 1; kind < event_kind_count; ++kind) {
+    const Event event = event_about_exam(static_cast<EventKind>(kind), "new_report", Urgency::p0);
+    if (event.kind == EventKind::cancel_refused) continue;
+    EXPECT_EQ(alert_of(event, Role::observer),
+              std::min(alert_of(event, Role::duty_head), Alert::notice))
+        << name_of(event.kind);
+  }
+}
+
+TEST(Alerts, TheAnswerToACancellationRequestIsShown) {
+  EventAlerts alerts(Role::regulator, user);
+  const Event cancelled = event_about_exam(EventKind::exam_cancelled, "transféré");
+  EXPECT_EQ(alerts.take(cancelled), Alert::none) << "it was not requested";
+  EXPECT_EQ(alerts.take(event_about_exam(EventKind::cancel_asked)), Alert::chime);
+  EXPECT_EQ(alerts.take(event_about_exam(EventKind::exam_handed_over, "kept")), Alert::none);
+  EXPECT_EQ(alerts.take(cancelled), Alert::notice);
+  EXPECT_EQ(alerts.take(cancelled), Alert::none);
+  EXPECT_EQ(alerts.take(event_about_exam(EventKind::cancel_refused)), Alert::notice);
+}
+
+TEST(Alerts, AHospitalIsNotToldWhatIsInternal) {
+  const auto alert = [](EventKind kind, const char* text) {
+    return alert_of(event_about_exam(kind, text), Role::requester);
+  };
+  EXPECT_EQ(alert(EventKind::child_read, "second_opinion"), Alert::chime);
+  EXPECT_EQ(alert(EventKind::child_read, "opinion"), Alert::none);
+  EXPECT_EQ(alert(EventKind::exam_cancelled, "transféré"), Alert::chime);
+  EXPECT_EQ(alert(EventKind::exam_cancelled, "announced"), Alert::none);
+  EXPECT_EQ(alert(EventKind::exam_held, "2"), Alert::none);
+  EXPECT_EQ(alert(EventKind::images_stalled, "declined"), Alert::notice);
+}
+
+TEST(Alerts, ACriticalOrWithdrawnReportIsAnAlarmAtTheHospital) {
+  Json exam = {{"state", "DELIVERED"},
+               {"reports", Json::array({Json{{"version", 1}, {"kind", "final"}}})}};
+  EXPECT_EQ(exam_alert(exam, Role::requester), Alert::chime);
+  exam["reports"].push_back({{"version", 2}, {"kind", "withdrawal"}});
+  EXPECT_EQ(exam_alert(exam, Role::requester), Alert::alarm);
+  exam["reports"].push_back({{"version", 3}, {"kind", "correction"}});
+  EXPECT_EQ(exam_alert(exam, Role::requester), Alert::ring);
+  exam["flags"] = Json::array({"critical"});
+  EXPECT_EQ(exam_alert(exam, Role::requester), Alert::alarm);
+}
+
+}  // namespace
+}  // namespace vigie::presentation

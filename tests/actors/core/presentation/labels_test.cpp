@@ -1,0 +1,83 @@
+#include "actors/core/presentation/labels.hpp"
+
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+#include <set>
+
+#include "actors/core/views/exam_view.hpp"
+#include "messages/types/event.hpp"
+#include "messages/types/person.hpp"
+
+namespace vigie::presentation {
+namespace {
+
+/// Tries every number, so that a new enumerator is covered without a change here.
+template <class Enum>
+void expect_labelled(Group group) {
+  int named = 0;
+  for (int number = 0; number < 256; ++number) {
+    const std::string_view name = name_of(static_cast<Enum>(number));
+    const bool is_placeholder = name.empty() || name == "?" || name == "none" || name == "NONE" ||
+                                name == "None" || name == "unknown" || name == "Unknown";
+    if (is_placeholder) continue;
+    ++named;
+    EXPECT_TRUE(has_label(group, name)) << name_of(group) << ' ' << name;
+  }
+  EXPECT_GE(named, 3) << name_of(group);
+}
+
+TEST(Labels, EveryEnumeratorHasOne) {
+  expect_labelled<ExamState>(Group::state);
+  expect_labelled<ExamState>(Group::progress);
+  expect_labelled<Urgency>(Group::urgency);
+  expect_labelled<Modality>(Group::modality);
+  expect_labelled<Region>(Group::region);
+  expect_labelled<Side>(Group::side);
+  expect_labelled<AgeClass>(Group::age);
+  expect_labelled<TaskKind>(Group::task);
+  expect_labelled<Purpose>(Group::purpose);
+  expect_labelled<ReportKind>(Group::report);
+  expect_labelled<Role>(Group::role);
+  expect_labelled<Skill>(Group::skill);
+  expect_labelled<Filter>(Group::filter);
+  expect_labelled<EventKind>(Group::event);
+  for (const Json& flag : views::flags_of(static_cast<ExamFlag>(~0u))) {
+    EXPECT_TRUE(has_label(Group::flag, flag.get<std::string>())) << flag;
+  }
+}
+
+TEST(Labels, AreUniqueAndInBothLanguages) {
+  std::set<std::pair<Group, std::string_view>> seen;
+  for (const Label& one : catalogue()) {
+    EXPECT_TRUE(seen.emplace(one.group, one.name).second) << one.name;
+    EXPECT_FALSE(one.french.empty() || one.english.empty()) << one.name;
+    EXPECT_EQ(one.french.find('_'), std::string_view::npos) << one.name;
+  }
+}
+
+TEST(Labels, BrowsersGetWhatTheConsolesPrint) {
+  const Json all = labels_json();
+  ASSERT_EQ(all.size(), std::size_t{group_count});
+  for (int number = 0; number < group_count; ++number) {
+    const auto group = static_cast<Group>(number);
+    for (const auto& [name, entry] : all.at(std::string(name_of(group))).items()) {
+      EXPECT_EQ(entry.value("fr", ""), label(group, name));
+      EXPECT_EQ(entry.value("en", ""), label(group, name, Language::english));
+      EXPECT_EQ(entry.contains("emphasis"), emphasis_of(group, name) != Emphasis::none);
+    }
+  }
+}
+
+TEST(Labels, AnEventHasNoConsolePunctuation) {
+  EXPECT_EQ(label(Group::event, "CancelAsked"), "annulation demandée");
+  EXPECT_EQ(label(Group::event, "TaskOpened", Language::english), "task opened");
+}
+
+TEST(Labels, ANameFromANewerNodeIsShownAsItIs) {
+  EXPECT_EQ(label(Group::task, "future_task"), "future_task");
+  EXPECT_EQ(label(Group::event, "FutureEvent"), "FutureEvent");
+}
+
+}  // namespace
+}  // namespace vigie::presentation

@@ -1,0 +1,114 @@
+#include "actors/core/presentation/protocols.hpp"
+
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "messages/hl7/payload/sealed.hpp"
+
+namespace vigie::presentation {
+namespace {
+
+struct Protocols : ::testing::Test {
+  Protocols() {
+    add("AVC-TDM v3", "TDM crâne, angio-TDM TSA et perfusion", Modality::ct, Region::head).vital =
+        true;
+    add("AVC-IRM v2", "IRM AVC", Modality::mr, Region::head).vital = true;
+    add("POLYTRAUMA v4", "TDM corps entier", Modality::ct, Region::whole_body).vital = true;
+    add("CRANE-TDM v2", "TDM crâne sans injection", Modality::ct, Region::head);
+    add("ENFANT-TDM v1", "TDM crâne de l'enfant", Modality::ct, Region::head).skill =
+        Skill::paediatric;
+    add("EP-TDM v2", "Angio-TDM thoracique, embolie pulmonaire", Modality::ct, Region::chest);
+    add("THORAX-TDM v1", "TDM thorax", Modality::ct, Region::chest);
+    add("RACHIS-IRM v2", "IRM rachis", Modality::mr, Region::spine);
+    add("THORAX-RX v1", "Radiographie du thorax", Modality::cr, Region::chest);
+  }
+  Protocol& add(const char* code, const char* name, Modality modality, Region region) {
+    Protocol& protocol = directory.protocols.emplace_back();
+    protocol.code = code;
+    protocol.name = name;
+    protocol.modality = modality;
+    protocol.region = region;
+    return protocol;
+  }
+  static ExamCard request(Modality modality, Region region, const char* procedure = "",
+                          std::vector<hl7::ContextItem> context = {}) {
+    ExamCard card;
+    card.modality = modality;
+    card.region = region;
+    card.procedure = procedure;
+    hl7::Sealed payload;
+    payload.context = std::move(context);
+    card.sealed = *hl7::seal(payload);
+    return card;
+  }
+  std::string best(const ExamCard& card) const {
+    const Protocol* found = best_protocol(directory, card);
+    return found ? found->code : "";
+  }
+  Directory directory;
+};
+
+TEST_F(Protocols, TheWordsOfTheRequestDecideWithinItsRegion) {
+  EXPECT_EQ(best(request(Modality::ct, Region::head, "Scanner crânien")), "CRANE-TDM v2");
+  EXPECT_EQ(best(request(Modality::ct, Region::chest, "TDM thorax")), "THORAX-TDM v1");
+  EXPECT_EQ(best(request(Modality::ct, Region::chest, "Embolie pulmonaire")), "EP-TDM v2");
+  ExamCard child = request(Modality::ct, Region::head, "TDM crâne");
+  child.age_class = AgeClass::infant;
+  EXPECT_EQ(best(child), "ENFANT-TDM v1");
+}
+
+TEST_F(Protocols, AStrokeLeadsIfTheProcedureOrTheQuestionNamesIt) {
+  const auto head = [](std::vector<hl7::ContextItem> context) {
+    return request(Modality::ct, Region::head, "TDM crâne", std::move(context));
+  };
+  EXPECT_EQ(best(request(Modality::ct, Region::head, "CT stroke")), "AVC-TDM v3");
+  EXPECT_EQ(best(head({{"question", "Suspicion d'AVC"}})), "AVC-TDM v3");
+  EXPECT_EQ(best(head({{"history", "AVC en 2019"}})), "CRANE-TDM v2");
+  EXPECT_EQ(best(request(Modality::ct, Region::chest, "TDM thorax après AVC")), "THORAX-TDM v1");
+}
+
+TEST_F(Protocols, AHeadInjuryIsNoPolytrauma) {
+  EXPECT_EQ(best(request(Modality::ct, Region::head, "Traumatisme crânien")), "CRANE-TDM v2");
+  EXPECT_EQ(best(request(Modality::ct, Region::head, "Polype, crâne")), "CRANE-TDM v2");
+  EXPECT_EQ(best(request(Modality::ct, Region::head, "Polytraumatisé")), "POLYTRAUMA v4");
+  EXPECT_EQ(best(request(Modality::ct, Region::unknown, "Trauma")), "POLYTRAUMA v4");
+}
+
+TEST_F(Protocols, TheRightRegionComesBeforeAnOrdinaryProtocolOfAnother) {
+  EXPECT_EQ(best(request(Modality::mr, Region::head, "IRM cérébrale")), "AVC-IRM v2");
+  EXPECT_EQ(best(request(Modality::mr, Region::limb)), "RACHIS-IRM v2") << "the closest";
+  EXPECT_EQ(best(request(Modality::us, Region::chest)), "");
+}
+
+TEST_F(Protocols, CrAndDxAreBothRadiography) {
+  const Protocol& x_ray = *directory.protocol("THORAX-RX v1");
+  EXPECT_TRUE(fits(x_ray, request(Modality::dx, Region::chest)));
+  EXPECT_FALSE(fits(x_ray, request(Modality::ct, Region::chest)));
+  EXPECT_FALSE(fits(x_ray, request(Modality::dx, Region::limb)));
+}
+
+TEST_F(Protocols, EverySuggestionFitsAndTheFirstIsTheBest) {
+  for (int modality = 0; modality <= static_cast<int>(Modality::other); ++modality) {
+    for (int region = 0; region <= static_cast<int>(Region::whole_body); ++region) {
+      for (const char* procedure : {"", "AVC", "polytrauma", "TDM thorax"}) {
+        const ExamCard card =
+            request(static_cast<Modality>(modality), static_cast<Region>(region), procedure);
+        const auto suggested = suggested_protocols(directory, card);
+        for (const Protocol* one : suggested) EXPECT_TRUE(fits(*one, card)) << one->code;
+        if (!suggested.empty()) {
+          EXPECT_EQ(suggested.front()->code, best(card));
+        }
+        const Json exam = {{"modality", name_of(card.modality)},
+                           {"region", name_of(card.region)},
+                           {"procedure", card.procedure},
+                           {"sealed", card.sealed}};
+        EXPECT_EQ(protocols_json(directory, request_of_exam(exam)),
+                  protocols_json(directory, card));
+      }
+    }
+  }
+}
+
+}  // namespace
+}  // namespace vigie::presentation
