@@ -285,7 +285,7 @@ class Desks(demo.Case):
         self.assertIn("phoned", row["flags"])
         self.assertEqual((row["urgency"], row["callback_phone"]), ("p1", "0492001122"))
         assistant.type("xyzzy")
-        self.usage(assistant, "mot inconnu : xyzzy")
+        self.usage(assistant, "commande inconnue : xyzzy")
 
     def screen(self, person, verb):
         """Somebody's desk in a terminal."""
@@ -310,7 +310,7 @@ class Desks(demo.Case):
     def test_9_a_request_is_told_as_people_speak_and_one_line_is_done_at_a_time(self):
         exam = self.submit("D9", "--age", "child", "--region", "head", "--procedure", "TDMC^Scanner crâne^L")
         regulator = self.screen("201", "regulate")
-        regulator.sees(f"demande : {exam} p2 ENFANT CT tête Scanner crâne, ch-gap")
+        regulator.sees(f"demande : {exam} p2 ENFANT TDM tête Scanner crâne, ch-gap")
         self.submit("D9B")
         regulator.type("prendre\r")
         regulator.sees("plusieurs demandes, prendre laquelle ?")
@@ -347,7 +347,7 @@ class Desks(demo.Case):
         write(f"retracter {exam} un autre patient", f"rectifier {exam} TEXTE")
         write(f"completer {exam} flux normal", f"rectifier {exam} le reprend")
         reader.type(f"rectifier {exam}\r")
-        shown = reader.sees("ce texte était : complément")
+        shown = reader.sees("ce texte était : addendum")
         reader.type("oui\r")
         reader.sees("rectification du compte rendu", shown)
         self.assertEqual([report["kind"] for report in self.exam(exam)["reports"]],

@@ -54,7 +54,7 @@ class Duty(demo.Case):
     def test_a_site_lead_steers_his_own_centre(self):
         self.nodes.vigie("lead", "--say", "centre bordeaux 1 degrade inondation")
         demo.wait_until("it to be known", lambda: "posts closed: 1" in self.nodes.vigie("status"))
-        self.assertIn("bordeaux: works degraded", self.nodes.vigie("status"))
+        self.assertIn("bordeaux: in degraded mode", self.nodes.vigie("status"))
         self.nodes.vigie("lead", "--say", "centre lyon 1 normal motif", code=65)
         self.nodes.vigie("lead", "--say", "centre bordeaux 0 normal séché")
         demo.wait_until("it to be known", lambda: "degraded" not in self.nodes.vigie("status"))

@@ -92,7 +92,7 @@ class Roster(demo.Case):
         table = self.nodes.vigie("roster")
         self.assertRegex(table, rf"lecteur thorax Lyon +lyon +\S+ {clock(self.since)} .*absent")
         self.assertRegex(table, r"lecteur neuro Lyon .*present")
-        self.assertIn("who is not on it is offered nothing", table)
+        self.assertIn("only readers on it are offered exams", table)
 
     # domain O21
     def test_2_who_is_not_on_the_roster_gets_nothing_until_he_is_called_in(self):
@@ -214,7 +214,7 @@ class Roster(demo.Case):
     def test_7_support_sees_incidents_and_steers_nothing(self):
         support = ("incidents", "--person", "402")
         self.nodes.vigie("lead", "--say", "centre bordeaux 1 degrade inondation")
-        demo.wait_until("it to be an incident", lambda: "centre bordeaux: works degraded, posts "
+        demo.wait_until("it to be an incident", lambda: "centre bordeaux: in degraded mode, posts "
                         "closed: 1" in self.nodes.vigie(*support))
         self.nodes.vigie("lead", "--say", "centre bordeaux 0 normal séché")
         demo.wait_until("none", lambda: self.nodes.vigie(*support) == "no incident\n")

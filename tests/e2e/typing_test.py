@@ -245,7 +245,7 @@ class Ending(demo.Case):
         submits = [self.reads[0], "-C", self.nodes.path("client.toml"), "--patience", "2", "submit"]
         refused = subprocess.run([*submits, "-e", "ch-gap", "-o", "E2"], capture_output=True, text=True,
                                  check=False)
-        self.assertIn("nothing was taken", refused.stderr)
+        self.assertIn("Nothing was accepted", refused.stderr)
 
     def test_what_no_centre_keeps_is_given_back(self) -> None:
         reader = subprocess.Popen(self.reads, stdin=subprocess.PIPE, stdout=subprocess.PIPE,

@@ -5,9 +5,9 @@
 #include <optional>
 #include <utility>
 
+#include "actors/core/presentation/protocols.hpp"
 #include "messages/types/assignment_events.hpp"
 #include "nodes/vigie/text/offer.hpp"
-#include "nodes/vigie/text/protocol_choice.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
@@ -74,7 +74,8 @@ class Reading final : public Robot {
     auto wished = wish(Role::reader, Desk::reader);
     wished.accept = accept_mode();
     if (!wished.site) {
-      return Error{Errc::bad_configuration, place_.file.string() + ": a reader needs a site"};
+      return Error{Errc::bad_configuration,
+                   place_.file.string() + ": a reader's client file must set `site`"};
     }
     session_ = &client_->open(wished, std::move(mine));
     return {};
@@ -113,7 +114,8 @@ class Reading final : public Robot {
     if (event.kind == EventKind::read_accepted) return started();
     const Event offer = with_phone(place_, event);
     if (is_new)
-      emit("offered", offer_json(place_, offer), offer_line(place_, offer, "examen proposé"));
+      emit("offered", offer_json(place_, offer),
+           offer_line(place_, offer, presentation::Alert::none, "examen proposé"));
     if (hand_->sign_at) return;
     const AcceptOffer accept{event.exam, event.epoch};
     session_->send(accept, [this, accept](const Answer& answer) {
@@ -238,7 +240,7 @@ class Regulating final : public Robot {
   }
 
   void judge(const ExamCard& card) {
-    const Protocol* protocol = protocol_for(*place_.directory, card);
+    const Protocol* protocol = presentation::best_protocol(*place_.directory, card);
     if (!protocol) {
       session_->send(Refuse{card.exam, "aucun protocole pour cette modalité", true});
       return emit("refused_by_rule", request_json(place_, card),

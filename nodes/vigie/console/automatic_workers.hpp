@@ -1,5 +1,5 @@
-// Who works by himself (--auto): for demonstrations, tests and load. He takes what comes and says
-// what became of it, in the lines of a desk.
+// Simulated readers, regulators and technologists (--auto), for demonstrations, tests and load.
+// They print the same lines as the interactive consoles.
 #pragma once
 
 #include <memory>

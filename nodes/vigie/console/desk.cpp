@@ -10,6 +10,7 @@
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/why_text.hpp"
@@ -53,6 +54,7 @@ int Console::run() {
     polled = client_->poll(20_ms);
     if (kept_.any() && client_->now() >= look_at_kept_) look_at_kept();
     tell_of_waiting();
+    if (is_typed_) report_outage();
     work(client_->now());
     if (typing_) typing_->poll();
     leaves_when_safe_ |= typing_ && typing_->has_ended();
@@ -82,15 +84,39 @@ int Console::give_back_texts(int code) const {
 
 void Console::at_connection(const client::ConnectionNews& news) {
   if (news.up) look_at_kept();
-  if (is_interactive() && !cut_since_.empty()) return;  // it goes round until somebody leads
+
   Worker::at_connection(news);
 }
 
-void Console::at_news(const CentreNews& news) {
-  const std::string since = news.has_leader ? std::string() : clock_text(news.since);
-  const std::string before = std::exchange(cut_since_, since);
-  if (is_interactive() && !since.empty() && before == since) return;
-  Worker::at_news(news);
+void Console::report_outage() {
+  const BootTime now = client_->now();
+  if (const std::string text = service_.on_tick(now); !text.empty()) emit("no_centre", {}, text);
+  if (!is_cut_off() || service_.is_at_hospital() || is_asking_status_ || now < ask_status_at_)
+    return;
+  is_asking_status_ = true;
+  client_->query(QueryKind::status, {}, [this](const QueryReply& reply) {
+    is_asking_status_ = false;
+    ask_status_at_ = client_->now() + 2_s;
+    const Json status = json_in(reply);
+    if (!status.is_object()) return;
+    for (const auto& [row, text] : service_.on_status(status)) emit("hospital_trying", row, text);
+  });
+}
+
+void Console::emit_number_to_call(const Event& event, Role role) const {
+  if (event.kind != EventKind::task_opened || event.text != name_of(TaskKind::phone_hospital))
+    return;
+  query_quietly(QueryKind::exam, place_.exam(event.exam), [this, role](Json exam) {
+    name_phone(exam, place_);
+    for (Json task : exam.value("tasks", Json::array())) {
+      if (task.value("task", "") != name_of(TaskKind::phone_hospital)) continue;
+      const std::string number = exam.value("exam", "");
+      task["exam"] = number;
+      emit("task", task,
+           "  " + exam_line(exam) + " : " +
+               task_text(task, number, exam.value("callback_phone", ""), role));
+    }
+  });
 }
 
 void Console::tell_of_waiting() {
@@ -231,7 +257,7 @@ void Console::execute_line(const std::string& line) {
   const bool goes_alone =
       std::any_of(all.begin(), all.end(), [&](const Help& h) { return h.word == word; });
   if (!is_interactive() || word == line || !goes_alone) return typed(line);
-  emit_usage(word + " : ce mot va seul, rien n'est fait");
+  emit_usage(word + " : cette commande se tape seule, rien n'est fait");
 }
 
 void Console::write(Errand errand, const std::string& begun) {
@@ -303,16 +329,17 @@ void Console::emit_help() const {
   }
   all.push_back({"voir N", "tout ce qui est su d'un examen, ses comptes rendus"});
   all.push_back({"pourquoi N", "qui le lit et pourquoi, ou ce qu'il attend"});
-  all.push_back({"quitter", "fermer le bureau ; deux fois, si un examen est en main"});
+  all.push_back({"quitter", "fermer la console ; deux fois, si un examen est en cours"});
   for (const Help& h : all) emit("help", {{"word", h.word}}, h.word + " : " + h.meaning);
 }
 
 void Console::emit_commands(const std::string& line) const {
   std::string names;
   for (const Help& h : help()) names += (names.empty() ? "" : " ") + bare_word(h.word);
-  const std::string known = "mots : " + names + " voir pourquoi quitter (aide : ce qu'ils font)";
+  const std::string known =
+      "commandes : " + names + " voir pourquoi quitter (aide : leur description)";
   const std::string word = line.substr(0, line.find(' '));
-  const std::string text = word.empty() ? known : "mot inconnu : " + word + ". " + known;
+  const std::string text = word.empty() ? known : "commande inconnue : " + word + ". " + known;
   emit_usage(text);
 }
 
@@ -337,7 +364,7 @@ void Console::settle_late(client::Session& session, const std::string& number, b
 
 void Console::emit_staleness() const {
   if (!is_cut_off() || !is_typed_) return;
-  emit("old", {{"since", cut_since_}}, "ceci date de " + cut_since_);
+  emit("old", {{"since", service_.cut_off_since()}}, "ceci date de " + service_.cut_off_since());
 }
 
 void Console::tell_questions(const Json& exam) const {
@@ -439,8 +466,8 @@ void Console::tell_done(const Command& command, const Answer& answer, Role role)
 void Console::remind_of_critical(const std::string& exam, Role role) const {
   query_quietly(QueryKind::exam, exam, [this, exam, role](const Json& row) {
     if (!has_task(row, TaskKind::critical_result)) return;
-    const bool may = may_close(role, name_of(owner_of(TaskKind::critical_result)));
-    emit_usage(exam + " : la tâche « " + task_said("critical_result") + " » reste ; " +
+    const bool may = presentation::may_close(role, name_of(owner_of(TaskKind::critical_result)));
+    emit_usage(exam + " : la tâche « " + in_french(Group::task, "critical_result") + " » reste ; " +
                (may ? task_typed("critical_result", exam) + " : c'est fait"
                     : "la régulation la clôt, ou l'hôpital qui l'accuse"));
   });
@@ -494,7 +521,7 @@ void Console::add_to_report(client::Session& session, const ReviseReport& addend
 client::SessionHandler Console::handler() {
   client::SessionHandler handler = Worker::handler();
   handler.attached = [this](client::Session& session, const Answer& answer) {
-    const bool was_cut = !std::exchange(cut_since_, {}).empty();
+    const bool was_cut = service_.on_attached();
     const std::string exam = answer.exam ? place_.exam(answer.exam) : std::string();
     tell_attached(session, answer,
                   (was_cut ? "la liaison est revenue, " : "") +

@@ -59,13 +59,17 @@ class Console : public Worker {
   void query(QueryKind kind, const std::string& argument,
              std::function<void(const Json& reply)> then,
              std::function<void(const std::string& wrong)> otherwise = {});
+  /// If `event` opens a task to phone a hospital, prints the exam and the number.
+  void emit_number_to_call(const Event& event, Role role) const;
   /// What was asked of its hospital. @param exam As QueryKind::exam has it.
   void tell_questions(const Json& exam) const;
   /// A centre keeps a signed report of theirs about it, which is on its way.
   bool is_kept(const std::string& exam) const { return kept_.has_signed(exam); }
   bool has_kept() const { return kept_.any(); }
   /// Nobody leads: what this centre shows is of before.
-  bool is_cut_off() const { return !cut_since_.empty() && !client_->news().has_leader; }
+  bool is_cut_off() const {
+    return !service_.cut_off_since().empty() && !client_->news().has_leader;
+  }
   /// Prints a note if `reply`, a list of exams, leaves some out.
   void emit_if_truncated(const Json& reply) const;
   /// What is shown next is of before, in a cut.
@@ -129,7 +133,8 @@ class Console : public Worker {
   void tell_done(const Command& command, const Answer& answer, Role role) const;
   void remind_of_critical(const std::string& exam, Role role) const;
   void at_connection(const client::ConnectionNews& news) override;
-  void at_news(const CentreNews& news) override;
+  /// Reports that no centre answers or, at a cut-off centre, the hospitals that try to send.
+  void report_outage();
   std::string unsafe_texts() const;
 
   mutable std::map<ReportId, Waiting> unsafe_;   ///< texts that are kept nowhere yet
@@ -139,7 +144,8 @@ class Console : public Worker {
   mutable std::map<std::uint64_t, Waiting> waiting_;
   mutable std::uint64_t last_command_ = 0;
   void tell_of_waiting();
-  std::string cut_since_;  ///< since when the centre has been cut off; empty: it is not
+  BootTime ask_status_at_;
+  bool is_asking_status_ = false;
   StoredReports kept_;
   BootTime look_at_kept_;                 ///< again
   std::unique_ptr<ConsoleInput> typing_;  ///< null: nobody types

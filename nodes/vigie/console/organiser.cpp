@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include "actors/core/presentation/service.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -20,15 +21,17 @@ namespace {
 
 /// A word that only looks: it needs no session.
 bool looks(const std::string& line) {
-  static constexpr std::string_view words[] = {"taches", "attendent", "feuille", "tableau",
-                                               "garde"};
+  static constexpr std::string_view words[] = {"taches",  "attendent", "feuille",
+                                               "tableau", "garde",     "centres"};
   return std::find(std::begin(words), std::end(words), line) != std::end(words);
 }
 
 class Organiser : public Console {
  public:
   Organiser(const Globals& globals, const ConsoleFlags& flags, Place place, Plan plan)
-      : Console(globals, flags, std::move(place)), plan_(std::move(plan)) {
+      : Console(globals, flags, std::move(place)),
+        plan_(std::move(plan)),
+        alerts_(plan_.role, place_.client.person) {
     is_typed_ = !is_short();
   }
 
@@ -37,8 +40,8 @@ class Organiser : public Console {
  private:
   Result<void> begin() override {
     if (!place_.directory) {
-      return Error{Errc::not_found,
-                   "no directory.toml beside " + place_.file.string() + ": it has the names"};
+      return Error{Errc::not_found, "no directory.toml beside " + place_.file.string() +
+                                        "; this console needs it for names"};
     }
     const auto& orders = plan_.orders;
     const bool only_looks =
@@ -54,8 +57,7 @@ class Organiser : public Console {
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
       if (gap) return look_at_late();  // also at first
       for (const Event& event : events) {
-        const bool is_answer = cancels_.answered(event) && event.by != place_.client.person;
-        if (is_answer || rings(event)) ring(event);
+        if (const Alert alert = alerts_.take(event); alert != Alert::none) ring(event, alert);
       }
     });
     emit_commands();
@@ -67,7 +69,8 @@ class Organiser : public Console {
                              {"attendent", "ce qui attend un lecteur"},
                              {"feuille", "tout ce qui n'a pas de compte rendu"},
                              {"tableau", "qui est de garde"},
-                             {"garde", "qui est chef de garde"}};
+                             {"garde", "qui est chef de garde"},
+                             {"centres", "quels centres sont en service"}};
     if (heads()) {
       all.push_back({"adopter N", "le compte rendu tardif devient le bon"});
       all.push_back({"ecarter N", "le compte rendu tardif est gardé à côté"});
@@ -82,21 +85,17 @@ class Organiser : public Console {
   bool is_short() const { return plan_.hands_over || !plan_.orders.empty(); }
   bool heads() const { return plan_.role == Role::duty_head; }
 
-  void ring(const Event& event) {
-    // Missed, and nobody else is free: the room says both of one exam at once.
-    const bool is_told = event.kind == EventKind::exam_without_reader &&
-                         event.exam == unread_.first && event.index == unread_.second;
-    if (is_told) return;
-    if (event.kind == EventKind::exam_without_reader) unread_ = {event.exam, event.index};
+  void ring(const Event& event, Alert alert) {
     const bool has_duty = event.by == place_.client.person;
     if (event.kind == EventKind::duty_taken && std::exchange(has_duty_, has_duty) && !has_duty) {
       emit_usage("\aLA GARDE N'EST PLUS À VOUS");
     }
     if (event.kind != EventKind::shift_missed) {
-      return emit_alert(ring_of(event, place_, plan_.role));
+      emit_alert(ring_of(event, alert, place_, plan_.role));
+      return emit_number_to_call(event, plan_.role);
     }
-    ask_roster(1, [this, event](const Json& shifts) {
-      emit_alert(ring_of(event, place_, plan_.role, shifts));
+    ask_roster(1, [this, event, alert](const Json& shifts) {
+      emit_alert(ring_of(event, alert, place_, plan_.role, shifts));
     });
   }
 
@@ -105,7 +104,7 @@ class Organiser : public Console {
     look_at_late_ = client_->now() + 60_s;
     if (is_cut_off() || !client_->is_connected()) return;
     query_quietly(QueryKind::exams, "late", [this](const Json& reply) {
-      for (const Ring& one : late_.take(reply.value("exams", Json::array()))) {
+      for (const Ring& one : late_.take(reply.value("exams", Json::array()), plan_.role)) {
         emit("late", one.row, one.text);
       }
     });
@@ -136,6 +135,9 @@ class Organiser : public Console {
       list(line == "taches" ? "tasks" : line == "attendent" ? "READY" : "open");
     } else if (line == "garde") {
       ask_duty([this](const Json& duty) { show_duty(duty), end_step(true); });
+    } else if (line == "centres") {
+      ask(QueryKind::status, {}, nullptr,
+          [this](const Json& status) { show_centres(status), end_step(true); });
     } else if (line == "tableau") {
       ask_roster(1, [this](const Json& shifts) { show_roster(shifts), end_step(true); });
     } else if (heads() && (word == "adopter" || word == "ecarter")) {
@@ -196,6 +198,13 @@ class Organiser : public Console {
       };
       query(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
     });
+  }
+
+  void show_centres(Json status) {
+    presentation::add_missing_service_keys(status);
+    for (const Json& site : status.value("sites", Json::array())) {
+      emit("centre", site, centre_text(site, place_));
+    }
   }
 
   // The duty.
@@ -270,7 +279,8 @@ class Organiser : public Console {
   void show_roster(const Json& shifts) {
     for (const Json& row : shifts) {
       emit("shift", row,
-           shift_text(place_, shift_in(row)) + ", " + in_french(row.value("state", "")));
+           shift_text(place_, shift_in(row)) + ", " +
+               in_french(Group::shift, row.value("state", "")));
     }
     if (shifts.empty()) emit("empty", {}, "rien au tableau : lit qui vient");
   }
@@ -358,9 +368,7 @@ class Organiser : public Console {
   bool refused_ = false;
   std::string shown_;      ///< a line whose effect was shown, done when it comes again
   bool has_duty_ = false;  ///< as was last heard
-  std::pair<ExamId, LogIndex>
-      unread_;  ///< of which it was last rung that nobody reads it, and when
-  AskedCancels cancels_;
+  presentation::EventAlerts alerts_;
   LateExams late_;
   BootTime look_at_late_;  ///< again; 0: nobody sits there
   client::Session* session_ = nullptr;
@@ -378,13 +386,13 @@ int organise(const Globals& globals, const ConsoleFlags& flags, Plan plan) {
     const std::string encoding(encoding_of(order));
     if (encoding == "UTF-8") continue;
     return complain(
-        {Errc::bad_value, "--say: this is " + encoding + ", not UTF-8: nothing is done"});
+        {Errc::bad_value, "--say: the text is " + encoding + ", not UTF-8; nothing was done"});
   }
   auto people = choose_people(globals, flags, plan.role);
   if (!people) return complain(people.error());
   if (people->empty()) {
-    return complain(
-        {Errc::not_found, "nobody in DIR/people is a " + std::string(name_of(plan.role))});
+    return complain({Errc::not_found,
+                     "no person in DIR/people has the role " + std::string(name_of(plan.role))});
   }
   Place place = std::move(people->front());
   plan.role = role_of(place, plan);
@@ -409,17 +417,17 @@ void add_organiser(CLI::App& app, const Globals& globals, int& code, const std::
   auto options = std::make_shared<OrganiserWish>();
   options->plan = plan;
   verb->add_option("--person", options->flags.people,
-                   "as whom: id or name (default: whom the file of -C is of, else the first)");
+                   "Id or name of the user. Default: the owner of the -C file, or else the first "
+                   "suitable person");
   verb->add_option("--say", options->plan.orders,
-                   "do this and end, once for each; exit 65 when one was refused. The words are "
-                   "those of the desk (aide), but voir and pourquoi: vigie exam, vigie why");
-  verb->add_flag(
-      "--take", options->plan.takes_desk,
-      "with --say or --auto: even when this person sits at an open desk, which is closed by it");
+                   "Run this console command and exit; repeatable. Exits 65 if one is refused. "
+                   "Instead of voir and pourquoi, use vigie exam and vigie why");
+  verb->add_flag("--take", options->plan.takes_desk,
+                 "With --say or --auto: close this user's open console, if there is one");
   if (plan.shows_sheet) {
-    verb->add_flag(
-        "--auto", options->plan.hands_over,
-        "take the duty if it was offered, keep what a hospital's guard left unread, end");
+    verb->add_flag("--auto", options->plan.hands_over,
+                   "Accept the duty if it was offered, keep all unread exams for the on-call "
+                   "service, and exit");
   }
   verb->callback([&, options] { code = organise(globals, options->flags, options->plan); });
 }

@@ -1,4 +1,4 @@
-// What a reader types at his desk.
+// The commands of the radiologist's console.
 #include <map>
 #include <set>
 #include <utility>
@@ -19,7 +19,7 @@ std::vector<Help> ReaderConsole::help() const {
       {"critique [CODE] TEXTE",
        "le compte rendu final, que l'hôpital doit accuser ; CODE : AVC, EP, HSA, I60.9...", true},
       {"preliminaire-critique [CODE] TEXTE", "un préliminaire que l'hôpital doit accuser", true},
-      {"completer-critique N [CODE] TEXTE", "un complément que l'hôpital doit accuser", true},
+      {"completer-critique N [CODE] TEXTE", "un addendum que l'hôpital doit accuser", true},
       {"rectifier-critique N [CODE] TEXTE", "une rectification que l'hôpital doit accuser", true},
       {"vu [N]", "vous avez pris connaissance de la modification de la demande"},
       {"tardif N TEXTE", "d'un examen qui était à vous et ne l'est plus", true},
@@ -249,7 +249,8 @@ void ReaderConsole::leave(const Command& command) {
 }
 
 void ReaderConsole::set_mode(ReaderMode mode) {
-  static constexpr const char* names[] = {"fermé", "libre", "absent", "en pause"};
+  static constexpr const char* codes[] = {"off", "free", "away", "rest"};
+  static constexpr const char* names[] = {"fermé", "libre", "absent", "en pause"};  // for --json
   mode_ = mode;
   send(*session_, SetReader{mode_, accept_mode()}, [this, mode](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(SetReader{mode, accept_mode()}, answer);
@@ -261,7 +262,7 @@ void ReaderConsole::set_mode(ReaderMode mode) {
         is_busy ? ", mais " + place_.exam(hand_->exam) + " est encore en main (signer ou renoncer)"
                 : std::string();
     emit("mode", {{"mode", name}, {"text", answer.text}},
-         std::string("vous êtes ") + name + then + off);
+         "vous êtes " + in_french(Group::mode, codes[static_cast<std::size_t>(mode)]) + then + off);
   });
 }
 

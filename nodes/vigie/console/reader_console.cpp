@@ -48,7 +48,8 @@ Result<void> ReaderConsole::begin() {
   auto wished = wish(Role::reader, Desk::reader);
   wished.accept = accept_mode();
   if (!wished.site) {
-    return Error{Errc::bad_configuration, place_.file.string() + ": a reader needs a site"};
+    return Error{Errc::bad_configuration,
+                 place_.file.string() + ": a reader's client file must set `site`"};
   }
   session_ = &client_->open(wished, std::move(mine));
   look_around_at_ = client_->now() + 2_s;  // by then a centre that can has logged them in
@@ -104,8 +105,8 @@ void ReaderConsole::lease_is_over() {
   const std::string exam = place_.exam(hand_->exam);
   emit("lease_over", {{"exam", exam}},
        exam +
-           " : votre bail est échu, un autre peut le recevoir ; ce que vous en écrivez se signe "
-           "quand même");
+           " : votre réservation a expiré, un autre lecteur peut le recevoir ; vous pouvez encore "
+           "signer");
 }
 
 void ReaderConsole::taken_away(const Event& event) {
@@ -158,17 +159,24 @@ void ReaderConsole::heard(const Event& event) {
   }
   const bool is_new = hand_ && hand_->exam == event.exam && event.card;
   if (is_new) hand_->card = event.card;
-  const bool is_vital = event.kind == EventKind::urgency_set && event.urgency == Urgency::p0;
+
   emit("heard",
        {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
-       (is_vital ? "\a!! " : "") + said(event) + ' ' + place_.exam(event.exam) + ' ' +
+       bell_for(alerts_.take(event)) + said(event) + ' ' + place_.exam(event.exam) + ' ' +
            noted(event) + (is_new ? " : " + offer_text(place_, *event.card) : ""));
   if (event.kind == EventKind::procedure_changed && event.card) tell_order(place_.exam(event.exam));
 }
 
+std::string ReaderConsole::bell_of(EventKind kind) {
+  Event event;
+  event.kind = kind;
+  return bell_for(alerts_.take(event));
+}
+
 void ReaderConsole::tell_news(const std::string& op, const Json& row, const std::string& text) {
-  emit(op, row, text);
-  if (op != "heard" || row.value("event", "") != name_of(EventKind::child_read)) return;
+  const bool is_opinion = op == "heard" && row.value("event", "") == name_of(EventKind::child_read);
+  emit(op, row, (is_opinion ? bell_of(EventKind::child_read) : "") + text);
+  if (!is_opinion) return;
   query_quietly(QueryKind::exam, row.value("exam", ""),
                 [this](const Json& exam) { tell_opinions(exam); });
 }
@@ -179,15 +187,16 @@ void ReaderConsole::tell_beside(const Json& exam) {
     const bool waits = report.value("kind", "") == "late" && !report.value("settled", false);
     if (!waits || author == place_.name) continue;
     emit("beside", {{"exam", number}},
-         number + " : un compte rendu signé de " + author + " est gardé à côté (voir " + number +
-             ") ; adopter " + number + " : c'est le bon, ecarter " + number + " : le vôtre compte");
+         bell_of(EventKind::report_late) + number + " : un compte rendu signé de " + author +
+             " est gardé à côté (voir " + number + ") ; adopter " + number +
+             " : c'est le bon, ecarter " + number + " : le vôtre compte");
   }
 }
 
 void ReaderConsole::asked_aside(const Event& event) {
   wanted_ = event.exam;
   emit("asked_aside", offer_json(place_, event),
-       "\a!! UN P0 VOUS EST DEMANDÉ : " + place_.exam(event.exam) +
+       bell_for(alerts_.take(event)) + "UN P0 VOUS EST DEMANDÉ : " + place_.exam(event.exam) +
            (event.card ? ", " + offer_text(place_, *event.card) : std::string()) +
            " ; aparte : le vôtre attend, et celui-là vous est proposé s'il n'est pas déjà pris");
 }
@@ -203,7 +212,8 @@ void ReaderConsole::offered(const Event& event) {
   const bool again = hand_ && hand_->exam == event.exam && hand_->epoch == event.epoch;
   take(event);
   if (!again)
-    emit("offered", offer_json(place_, event), offer_line(place_, event, "examen proposé"));
+    emit("offered", offer_json(place_, event),
+         offer_line(place_, event, alerts_.take(event), "examen proposé"));
   if (!again) tell_question();
 }
 
@@ -241,7 +251,8 @@ void ReaderConsole::reading(const Event& event) {
   const std::string number = place_.exam(event.exam);
   if (news_.awaits(number)) news_.look_at_readings(number);  // told to nobody while it was aside
   if (is_shown || !event.card) return;
-  emit_usage(offer_line(place_, event, event.text == "resumed" ? "repris" : "à lire"));
+  emit_usage(offer_line(place_, event, alerts_.take(event),
+                        event.text == "resumed" ? "repris" : "à lire"));
   tell_question();
 }
 

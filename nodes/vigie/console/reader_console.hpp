@@ -1,5 +1,5 @@
-// The desk of a reader. He is offered one exam at a time, accepts, reads, signs; his session goes
-// on at another centre when his own is lost.
+// The radiologist's console. It is offered one exam at a time, to accept, read and sign. If its
+// centre fails, the session continues at another.
 #pragma once
 
 #include <functional>
@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "actors/core/presentation/alerts.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/text/deferred_notices.hpp"
 #include "nodes/vigie/text/report_review.hpp"
@@ -123,6 +124,8 @@ class ReaderConsole : public Console {
   void end() override;
   /// ", RÉSULTAT CRITIQUE EP" and `end`; empty if there is no finding.
   static std::string critical_mark(const std::string& critical, const std::string& end = ",");
+  /// For news that is printed from a query's reply, after its event.
+  std::string bell_of(EventKind kind);
   void tell_news(const std::string& op, const Json& row, const std::string& text);
 
   // In reader_review.cpp. Exams are named by their numbers.
@@ -158,6 +161,7 @@ class ReaderConsole : public Console {
   BootTime remind_at_;
   std::map<std::string, Watched> orders_;
   std::set<std::string> told_opinions_;
+  presentation::EventAlerts alerts_{Role::reader, place_.client.person};
   DeferredNotices news_;
   BootTime look_around_at_;
 };

@@ -92,7 +92,7 @@ void ReaderConsole::tell_opinions(const Json& exam) {
     Json row = opinion;
     row["parent"] = exam.value("exam", "");
     emit("opinion", row,
-         exam.value("exam", "") + " : " + in_french(opinion.value("purpose", "")) +
+         exam.value("exam", "") + " : " + in_french(Group::purpose, opinion.value("purpose", "")) +
              "\n  question de " + opinion.value("asked_by", "") + " : " +
              opinion.value("question", "") + "\n  réponse de " + opinion.value("reader", "") +
              " : " + answer);

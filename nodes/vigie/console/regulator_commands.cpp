@@ -1,8 +1,9 @@
-// What a regulator types at his desk.
+// The commands of the regulator's console.
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
+#include "actors/core/presentation/protocols.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
@@ -217,7 +218,12 @@ void RegulatorConsole::claim(const std::string& number) {
     if (answer.code != Errc::ok) return refused(Claim{card->exam}, answer);
     const auto changed = card_of(card->exam);  // since it was typed
     claimed_ = changed ? *changed : *card;
-    emit("claimed", request_json(place_, *claimed_), "prise : " + place_.exam(card->exam));
+    Json row = request_json(place_, *claimed_);
+    row["protocols"] = presentation::protocols_json(*place_.directory, *claimed_);
+    const Json& suggested = row["protocols"]["suggested"];
+    const std::string advice =
+        suggested.empty() ? "" : " ; protocole suggéré : " + suggested.front().get<std::string>();
+    emit("claimed", row, "prise : " + place_.exam(card->exam) + advice);
     query_quietly(QueryKind::exam, place_.exam(card->exam),
                   [this](const Json& exam) { tell_questions(exam); });
   });

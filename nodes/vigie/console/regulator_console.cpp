@@ -12,8 +12,8 @@ namespace vigie::cli {
 
 Result<void> RegulatorConsole::begin() {
   if (!place_.directory) {
-    return Error{Errc::not_found,
-                 "no directory.toml beside " + place_.file.string() + ": it has the protocols"};
+    return Error{Errc::not_found, "no directory.toml beside " + place_.file.string() +
+                                      "; this console needs it for the protocols"};
   }
   auto mine = handler();
   mine.event = [this](client::Session&, const Event& event) {
@@ -50,34 +50,37 @@ void RegulatorConsole::happened(const Event& event) {
   if (!request_heading(event).empty()) news_.emplace(event.exam, event);
 }
 
-void RegulatorConsole::tell_request(const ExamCard& card, const std::string& heading,
-                                    bool is_left) {
-  const bool rings = is_left || has(card.flags, ExamFlag::asked_stat);
+void RegulatorConsole::tell_request(const ExamCard& card, const std::string& heading) {
   emit("request", request_json(place_, card),
-       (rings ? "\a!! " : "") + (heading.empty() ? "demande :" : heading) + ' ' + text_of(card));
+       bell_for(presentation::request_alert(card)) + (heading.empty() ? "demande :" : heading) +
+           ' ' + text_of(card));
 }
 
 void RegulatorConsole::tell_news() {
   for (const auto& [exam, event] : std::exchange(news_, {})) {
     const auto at = waiting_.find(exam);
     if (at == waiting_.end() || !is_interactive()) continue;
-    tell_request(*at->second, request_heading(event), event.kind == EventKind::regulation_overdue);
+    tell_request(*at->second, request_heading(event));
   }
 }
 
 void RegulatorConsole::tell_pair(const Event& event, bool is_given) {
-  const bool is_answer = cancels_.answered(event) && event.by != place_.client.person;
-  if (tell_gone(event, is_given)) return;
-  if (is_answer || concerns_pair(event)) ring(event);
+  const Alert alert = alerts_.take(event);
+  if (tell_gone(event, is_given) || alert == Alert::none) return;
+  // A change to a waiting request prints the request itself again, in happened().
+  const bool is_change = event.kind == EventKind::request_amended ||
+                         (event.kind == EventKind::urgency_set && !presentation::asks_vital(event));
+  if (!is_change || event.state != ExamState::requested) ring(event, alert);
 }
 
-void RegulatorConsole::ring(const Event& event) {
-  const Ring told = pair_ring_of(event, place_, role_);
+void RegulatorConsole::ring(const Event& event, Alert alert) {
+  const Ring told = pair_ring_of(event, alert, place_, role_);
   emit("rings", told.row, told.text);
+  emit_number_to_call(event, role_);
   if (event.kind == EventKind::request_amended && event.card) {
     emit("amended", request_json(place_, *event.card), "  " + text_of(*event.card));
   }
-  if (asks_vital(event)) {
+  if (presentation::asks_vital(event)) {
     query_quietly(QueryKind::exam, place_.exam(event.exam), [this](const Json& exam) {
       const std::string number = exam.value("exam", "");
       const std::string reason = newest_note(exam, EventKind::urgency_set);

@@ -1,5 +1,5 @@
-// The desk of a regulator, or of his assistant. Requests are claimed, judged, given a protocol and
-// an urgency.
+// The console of a regulator or an assistant, who claims requests and gives them a protocol and an
+// urgency.
 #pragma once
 
 #include <map>
@@ -19,20 +19,18 @@ namespace vigie::cli {
 class RegulatorConsole : public Console {
  public:
   RegulatorConsole(const Globals& globals, const ConsoleFlags& flags, Place place)
-      : Console(globals, flags, std::move(place)) {
-    if (place_.client.role == Role::assistant) role_ = Role::assistant;
-  }
+      : Console(globals, flags, std::move(place)) {}
 
  private:
   Result<void> begin() override;
   std::vector<Help> help() const override;
   void happened(const Event& event);
-  void tell_request(const ExamCard& card, const std::string& heading, bool is_left = false);
+  void tell_request(const ExamCard& card, const std::string& heading);
   /// Once all that came at once is in: a request whose protocol came with it waits for nobody.
   void tell_news();
   /// What somebody of the pair has to do or waits for, and what they need not do any more.
   void tell_pair(const Event& event, bool is_given);
-  void ring(const Event& event);
+  void ring(const Event& event, Alert alert);
   /// Its hospital may ask for more meanwhile: what is accepted is as urgent as it is by then.
   void refresh_claimed(const Event& event);
   /// A request that others, or time, took off the list or out of these hands. @return is it one?
@@ -79,14 +77,14 @@ class RegulatorConsole : public Console {
   void end() override;
   std::string left_behind() const override;
 
-  Role role_ = Role::regulator;
+  Role role_ = place_.client.role == Role::assistant ? Role::assistant : Role::regulator;
   client::Session* session_ = nullptr;
   std::map<ExamId, std::shared_ptr<const ExamCard>> waiting_;
   std::map<ExamId, std::shared_ptr<const ExamCard>> at_work_;  ///< claimed by somebody
   std::map<ExamId, std::shared_ptr<const ExamCard>> announced_;
   std::optional<ExamCard> claimed_;
   std::map<ExamId, Event> news_;  ///< what is to be told of requests, if they wait still
-  AskedCancels cancels_;
+  presentation::EventAlerts alerts_{role_, place_.client.person};
   DayService day_service_;
   bool has_view_ = false;           ///< it is known what waits
   std::vector<std::string> early_;  ///< lines from a pipe, before that

@@ -27,8 +27,8 @@ class Technologists : public Console {
  private:
   Result<void> begin() override {
     if (!place_.directory) {
-      return Error{Errc::not_found,
-                   "no directory.toml beside " + place_.file.string() + ": it has the hospitals"};
+      return Error{Errc::not_found, "no directory.toml beside " + place_.file.string() +
+                                        "; this console needs it for the hospitals"};
     }
     sessions_ = open_technologists();
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
@@ -83,7 +83,8 @@ class Technologists : public Console {
     // The event follows ProcedureChanged, and also brings a new allergy or identity.
     const bool is_amended =
         event.kind == EventKind::request_amended || event.kind == EventKind::order_linked;
-    if (is_amended && waiting_.contains(event.exam)) tell_of(event.exam, "\aDEMANDE MODIFIÉE, ");
+    if (is_amended && waiting_.contains(event.exam))
+      tell_of(event.exam, true, "DEMANDE MODIFIÉE, ");
     const bool asks = event.kind == EventKind::info_requested || wants_images(event.kind) ||
                       event.kind == EventKind::protocol_revised;
     if (asks && event.exam) heard(event);
@@ -122,6 +123,10 @@ class Technologists : public Console {
     query(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
   }
 
+  static std::string bell_of(const Json& exam) {
+    return bell_for(presentation::exam_alert(exam, Role::technologist));
+  }
+
   static bool wants_images(EventKind kind) {
     return kind == EventKind::images_wanted || kind == EventKind::images_stalled;
   }
@@ -142,7 +147,7 @@ class Technologists : public Console {
                       row.value("protocol_version", Json(0)).dump();
       }
       emit("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
-           said(event) + ' ' + number + ' ' + what + next);
+           bell_of(row) + said(event) + ' ' + number + ' ' + what + next);
     };
     query_quietly(QueryKind::exam, place_.exam(event.exam), tell);
   }
@@ -155,12 +160,12 @@ class Technologists : public Console {
   }
 
   void schedule(ExamId exam, EstablishmentId establishment) {
-    if (session_for(establishment) && waiting_.try_emplace(exam).second) tell_of(exam);
+    if (session_for(establishment) && waiting_.try_emplace(exam).second) tell_of(exam, true);
   }
 
   /// With the protocol as it stands; where all images are there already nothing is to be done.
-  void tell_of(ExamId exam, const std::string& heading = {}) {
-    query(QueryKind::exam, place_.exam(exam), [this, exam, heading](const Json& row) {
+  void tell_of(ExamId exam, bool is_news, const std::string& heading = {}) {
+    query(QueryKind::exam, place_.exam(exam), [this, exam, is_news, heading](const Json& row) {
       const std::string state = row.value("state", "");
       if (state != "PROTOCOLLED" && state != "ACQUIRING") return;
       if (const auto at = waiting_.find(exam); at != waiting_.end()) {
@@ -173,7 +178,8 @@ class Technologists : public Console {
             {"procedure", row.value("procedure", "")},
             {"side", row.value("side", "")},
             {"context", context_json(context)}},
-           heading + to_acquire_text(row) + side_text(row.value("side", "")) + text_of(context));
+           (is_news ? bell_of(row) : "") + heading + to_acquire_text(row) +
+               side_text(row.value("side", "")) + text_of(context));
       note_change(exam, row);
     });
   }
@@ -222,7 +228,7 @@ class Technologists : public Console {
     std::string verb, number;
     words >> verb >> number;
     if (verb == "liste") {
-      for (const auto& [exam, urgency] : waiting_) tell_of(exam);
+      for (const auto& [exam, urgency] : waiting_) tell_of(exam, false);
       if (!waiting_.empty()) return;
       emit_staleness();
       emit("empty", {}, "rien à réaliser");
@@ -305,15 +311,15 @@ int acquire(const Globals& globals, const ConsoleFlags& flags) {
 }  // namespace
 
 void add_acquire(CLI::App& app, Globals& globals, int& code) {
-  auto* verb =
-      app.add_subcommand("acquire",
-                         "be a technologist: begin examinations, say when their images are "
-                         "complete\nWhat regulator or reader ask of the hospital comes up. With "
-                         "--auto: the technologists of all hospitals. `aide` explains the words.");
+  auto* verb = app.add_subcommand(
+      "acquire",
+      "Open a technologist's console: start exams and report their images complete\nIt shows the "
+      "protocols, and questions from regulators and readers. With --auto it acts for all "
+      "hospitals. Type `aide` for the commands.");
   auto flags = std::make_shared<ConsoleFlags>();
   add_desk_flags(*verb, *flags);
   verb->add_option("--acquire-seconds", flags->seconds,
-                   "with --auto: from the protocol to the last image")
+                   "With --auto: seconds from the protocol to the last image")
       ->check(CLI::Range(0.0, 36000.0))
       ->capture_default_str();
   verb->callback([&, flags] { code = acquire(globals, *flags); });

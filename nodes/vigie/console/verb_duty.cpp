@@ -8,10 +8,10 @@ void add_duty(CLI::App& app, Globals& globals, int& code) {
   plan.role = Role::duty_head;
   plan.takes_free_duty = true;
   add_organiser(app, globals, code, "duty",
-                "be the duty head: what nobody solved in time, the duty, the roster\nA duty that "
-                "nobody has is taken. What rings is told, and who did not come; exams are held, "
-                "taken over, directed, pinned, read without a protocol, opened once more, the "
-                "roster is changed: always with a reason. `aide` explains the words.",
+                "Open the duty head's console: alerts, overdue exams, the duty and the roster\nIt "
+                "takes the duty if that is vacant. The duty head can hold, reassign, pin or reopen "
+                "an exam, send it to the readers without a protocol, and change the roster; each "
+                "action needs a reason. Type `aide` for the commands.",
                 plan);
 }
 

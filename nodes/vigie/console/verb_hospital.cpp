@@ -8,6 +8,7 @@
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
@@ -25,8 +26,9 @@ class Hospital : public Console {
     const Establishment* own =
         person ? place_.directory->establishment(person->establishment) : nullptr;
     if (!own) {
-      return Error{Errc::bad_configuration,
-                   place_.file.string() + ": nobody of a hospital, by the directory beside it"};
+      return Error{
+          Errc::bad_configuration,
+          place_.file.string() + ": the directory beside this file gives the user no hospital"};
     }
     name_ = own->name;
     session_ = &client_->open(wish(Role::requester, Desk::none), handler());
@@ -34,7 +36,8 @@ class Hospital : public Console {
       if (gap) return list();  // what was told meanwhile is not told again
       for (const Event& event : events) {
         if (day_service_.took(event)) continue;
-        if (event.exam && concerns_hospital(event)) heard(event);
+        const Alert alert = alerts_.take(event);
+        if (event.exam && alert != Alert::none) heard(event, alert);
       }
     });
     emit_commands();
@@ -51,18 +54,21 @@ class Hospital : public Console {
   void work(BootTime) override {}
 
   /// Told if it is of an exam of this hospital.
-  void heard(const Event& event) {
-    const auto tell = [this, event](const Json& row) {
+  void heard(const Event& event, Alert alert) {
+    const auto tell = [this, event, alert](const Json& row) {
       const bool is_own = row.value("establishment", "") == name_;
       if (!is_own || !row.value("parent", "").empty()) return;
       const std::string number = row.value("exam", "");
+      const Alert strength =
+          alert < Alert::chime ? alert : presentation::exam_alert(row, Role::requester);
       emit("heard",
            {{"exam", number},
             {"event", name_of(event.kind)},
             {"placer_order", row.value("placer_order", "")},
             {"critical", row.value("critical", "")},
-            {"reason", reason_told(event, row)}},
-           hospital_text(event, row));
+            {"reason", reason_told(event, row)},
+            {"alert", name_of(strength)}},
+           bell_for(strength) + hospital_text(event, row));
     };
     query_quietly(QueryKind::exam, place_.exam(event.exam), tell);
   }
@@ -88,13 +94,13 @@ class Hospital : public Console {
         if (has_report && !is_to_be_acked) continue;
         any = true;
         emit("exam", row,
-             number + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
-                 order_text(row) + (is_to_be_acked ? " (accuser " + number + ')' : ""));
+             number + ' ' + row.value("urgency", "") + ' ' + state_text(row, Group::progress) +
+                 ", " + order_text(row) + (is_to_be_acked ? " (accuser " + number + ')' : ""));
         if (state != "NEEDS_INFO") continue;
         Event asked;
         asked.kind = EventKind::info_requested;
         asked.exam = exam_in(row);
-        heard(asked);
+        heard(asked, Alert::notice);
       }
       if (!any) emit("empty", {}, "rien en cours");
       emit_if_truncated(reply);
@@ -111,6 +117,7 @@ class Hospital : public Console {
   client::Session* session_ = nullptr;
   std::string name_;  ///< of the hospital
   DayService day_service_;
+  presentation::EventAlerts alerts_{Role::requester, place_.client.person};
 };
 
 int follow(const Globals& globals, const ConsoleFlags& flags) {
@@ -125,14 +132,15 @@ int follow(const Globals& globals, const ConsoleFlags& flags) {
 void add_hospital(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "hospital",
-      "be a hospital's requester: hear of its exams, answer, cancel, acknowledge\nQuestions, "
-      "refusals with their recourse, protocols and reports come up. Requests are handed in with "
-      "`vigie submit`, or on the phone. `aide` explains the words.");
+      "Open a hospital requester's console: follow exams, answer questions, cancel\nIt shows "
+      "questions, refusals, protocols and reports, and lets you acknowledge critical results. "
+      "Orders are sent with `vigie submit` or by phone. Type `aide` for the commands.");
   auto flags = std::make_shared<ConsoleFlags>();
   verb->add_option("--person", flags->people,
-                   "as whom: id or name (default: whom the file of -C is of, else the first)")
+                   "Id or name of the user. Default: the owner of the -C file, or else the first "
+                   "suitable person")
       ->expected(1);
-  verb->add_option("--seconds", flags->run_seconds, "stop after so many seconds");
+  verb->add_option("--seconds", flags->run_seconds, "Exit after this many seconds");
   verb->callback([&, flags] { code = follow(globals, *flags); });
 }
 

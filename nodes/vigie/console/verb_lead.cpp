@@ -7,9 +7,9 @@ void add_lead(CLI::App& app, Globals& globals, int& code) {
   Plan plan;
   plan.role = Role::site_lead;
   add_organiser(app, globals, code, "lead",
-                "be a site lead: posts, readers and roster of one centre\nPosts are closed and "
-                "opened, the centre is declared degraded, readers are marked away, its part of the "
-                "roster is changed. `aide` explains the words.",
+                "Open a site lead's console: workstations, readers and roster of one centre\nThe "
+                "site lead can close and open workstations, declare the centre degraded, mark "
+                "readers as away and change the centre's shifts. Type `aide` for the commands.",
                 plan);
 }
 

@@ -19,20 +19,19 @@ int read_exams(const Globals& globals, const ConsoleFlags& flags) {
 void add_read(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "read",
-      "be a reader: exams are offered, accepted, read and signed\nAt a terminal a report is typed, "
-      "pasted or edited, shown back and confirmed; from a pipe, and with --json, `signer TEXT` "
-      "signs "
-      "at once, `signer` alone what follows up to a line `.`. `aide` explains the words.");
+      "Open a radiologist's console: accept offered exams and sign reports\nAt a terminal a report "
+      "is typed, pasted or edited, then read back and confirmed. From a pipe, or with --json, "
+      "`signer TEXT` signs immediately, and `signer` alone signs the following lines up to a line "
+      "with only `.`. Type `aide` for the commands.");
   auto flags = std::make_shared<ConsoleFlags>();
   flags->seconds = 5;
   add_desk_flags(*verb, *flags);
-  verb->add_option("--read-seconds", flags->seconds, "with --auto: how long a reading takes")
+  verb->add_option("--read-seconds", flags->seconds, "With --auto: seconds per reading")
       ->check(CLI::Range(0.0, 36000.0))
       ->capture_default_str();
-  verb->add_flag("--accept-at-once", flags->accept_at_once,
-                 "an offer is at once the reading, nothing to accept");
+  verb->add_flag("--accept-at-once", flags->accept_at_once, "Accept every offer automatically");
   verb->add_option("--report", flags->report,
-                   "the text of `signer`, typed alone, is this file's as it is then (UTF-8)");
+                   "UTF-8 file whose current content is signed by `signer` without a text");
   verb->callback([&, flags] { code = read_exams(globals, *flags); });
 }
 

@@ -19,13 +19,13 @@ int regulate(const Globals& globals, const ConsoleFlags& flags) {
 void add_regulate(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "regulate",
-      "be a regulator, or an assistant: judge requests, give them a protocol\nA regulator and an "
-      "assistant with the same --post at the same centre are a pair: what one has claimed the "
-      "other goes on with, and has when the one is gone. Accepting and refusing is the "
-      "regulator's. `aide` explains the words.");
+      "Open a regulator's or assistant's console: review requests and assign protocols\nA "
+      "regulator and an assistant with the same --post at one centre form a pair: either can "
+      "continue a request that the other has claimed. Only the regulator can accept or refuse. "
+      "Type `aide` for the commands.");
   auto flags = std::make_shared<ConsoleFlags>();
   add_desk_flags(*verb, *flags);
-  verb->add_option("--think-seconds", flags->seconds, "with --auto: how long a judgement takes")
+  verb->add_option("--think-seconds", flags->seconds, "With --auto: seconds per request")
       ->check(CLI::Range(0.0, 3600.0))
       ->capture_default_str();
   verb->callback([&, flags] { code = regulate(globals, *flags); });

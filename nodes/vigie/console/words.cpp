@@ -87,6 +87,13 @@ Command phoned(Rest& rest) {
   return request ? Submit{{*request}, "appel-" + request->key.number} : Submit{};
 }
 
+Command complete_images(Rest& rest) {
+  AcquisitionComplete c;
+  c.exam.id = rest.exam();
+  c.images = rest.number();
+  return c;
+}
+
 Command answer_cancel(Rest& rest, bool granted) {
   AnswerCancel c;
   c.exam = rest.exam();
@@ -251,6 +258,8 @@ constexpr std::array words = {
     Word{"urgence", "N p0..p3 MOTIF", "rhqt", set_urgency,
          "la changer (un hôpital : la relever, p1 au plus)"},
     Word{"reviser", "N PROTOCOLE : MOTIF", "r", revise_protocol, "un autre protocole"},
+    Word{"complet", "N IMAGES", "r", complete_images,
+         "l'hôpital dit au téléphone que toutes les images sont là : aux lecteurs"},
     Word{"relier", "N ETABLISSEMENT AUTORITE NUMERO", "ra", link_order,
          "l'ordre d'un examen demandé par téléphone"},
     Word{"meme-patient", "N L_AUTRE", "r", join_exams,
@@ -299,7 +308,7 @@ constexpr std::array words = {
          "une seconde lecture d'un examen rendu"},
     Word{"completer", "N TEXTE", "R",
          [](Rest& r) { return revise_report(r, ReportKind::addendum); },
-         "ajouter à votre compte rendu signé", false, true},
+         "un addendum à votre compte rendu signé", false, true},
     Word{"rectifier", "N TEXTE", "R",
          [](Rest& r) { return revise_report(r, ReportKind::correction); },
          "remplacer votre compte rendu signé", false, true},

@@ -39,9 +39,10 @@ Result<void> Worker::connect() {
 }
 
 void Worker::at_connection(const client::ConnectionNews& news) {
-  emit(news.up ? "connected" : "disconnected", {{"site", news.site}, {"why", news.why}},
-       news.up ? "connecté à " + news.site
-               : news.site + " : " + text_of(news.reason, Language::french));
+  const std::string text = service_.on_connection(news, client_->now());
+  if (globals_.json || !text.empty()) {
+    emit(news.up ? "connected" : "disconnected", {{"site", news.site}, {"why", news.why}}, text);
+  }
   if (news.reason.reason.why != Why::key_revoked) return;
   lost_ = true;  // no centre lets this key in again
   lost_code_ = no_permission;
@@ -49,12 +50,11 @@ void Worker::at_connection(const client::ConnectionNews& news) {
 
 void Worker::at_news(const CentreNews& news) {
   const std::string site = client_->welcome().site_name;
-  if (news.has_leader) return emit("majority", {{"site", site}}, site + " est de nouveau relié");
-  const std::string since = clock_text(news.since);
-  emit("cut_off", {{"site", site}, {"since", since}},
-       site + " EST COUPÉ des autres centres depuis " + since +
-           " : ce qui s'affiche est d'alors, rien d'autre n'est décidé ; un compte rendu signé est "
-           "gardé ici");
+  const std::string text = service_.on_centre_news(site, news);
+  if (news.has_leader) return emit("majority", {{"site", site}}, text);
+  if (globals_.json || !text.empty()) {
+    emit("cut_off", {{"site", site}, {"since", clock_text(news.since)}}, text);
+  }
 }
 
 void Worker::emit(const std::string& op, Json more, const std::string& text) const {
@@ -93,6 +93,7 @@ void Worker::refused(const Command& command, const Answer& answer) const {
 client::SessionHandler Worker::handler() {
   client::SessionHandler handler;
   handler.attached = [this](client::Session& session, const Answer& answer) {
+    service_.on_attached();
     tell_attached(session, answer, "session ouverte par " + client_->welcome().site_name);
   };
   handler.lost = [this](client::Session&, const Answer& answer) {
@@ -222,9 +223,9 @@ Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFl
     auto place = place_of(globals, who);
     if (!place) return place.error();
     if (is_of_somebody && place->client.person != here->client.person) {
-      return Error{Errc::bad_configuration, here->file.string() + " is of " + here->name +
-                                                ", --person of " + place->name +
-                                                ": name one of them"};
+      return Error{Errc::bad_configuration, here->file.string() + " belongs to " + here->name +
+                                                ", but --person names " + place->name +
+                                                "; give only one of them"};
     }
     chosen.push_back(std::move(*place));
   }
@@ -241,13 +242,14 @@ Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFl
 }
 
 void add_desk_flags(CLI::App& verb, ConsoleFlags& flags) {
-  verb.add_option("--person", flags.people,
-                  "as whom: id or name, once for each (default: whom the file of -C is of; with "
-                  "DIR/client.toml the first of DIR/people, with --auto all)");
-  verb.add_flag("--auto", flags.automatic, "do it all by itself: for demonstrations and load");
-  verb.add_option("--count", flags.count, "with --auto: stop after so many");
-  verb.add_option("--seconds", flags.run_seconds, "stop after so many seconds");
-  verb.add_option("--post", flags.post, "name of the post");
+  verb.add_option(
+      "--person", flags.people,
+      "Id or name of the user; repeatable. Default: the owner of the -C file or, with "
+      "DIR/client.toml, the first suitable person in DIR/people (all of them with --auto)");
+  verb.add_flag("--auto", flags.automatic, "Work automatically, for demonstrations and load tests");
+  verb.add_option("--count", flags.count, "With --auto: exit after this many exams");
+  verb.add_option("--seconds", flags.run_seconds, "Exit after this many seconds");
+  verb.add_option("--post", flags.post, "Name of the workstation");
 }
 
 }  // namespace vigie::cli

@@ -1,5 +1,5 @@
-// Who works at a client, in a thread of his own: a person at a desk (desk.hpp), or a program in his
-// place (automatic_workers.hpp).
+// One user of a client, running on its own thread: the base of the interactive consoles (desk.hpp)
+// and of their --auto counterparts (automatic_workers.hpp).
 #pragma once
 
 #include <functional>
@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/text/service_notices.hpp"
 
 namespace vigie::cli {
 
@@ -42,8 +43,8 @@ class Worker {
   /// @errors unreachable: why each centre was not.
   Result<void> connect();
   virtual void at_connection(const client::ConnectionNews& news);
-  /// A centre is cut off, or no longer.
-  virtual void at_news(const CentreNews& news);
+  /// A centre is cut off, or back in service.
+  void at_news(const CentreNews& news);
   /// A line: {"op": op, "who": name, ...more}.
   virtual void emit(const std::string& op, Json more, const std::string& text) const;
   virtual void refused(const Command& command, const Answer& answer) const;
@@ -74,6 +75,7 @@ class Worker {
   const Globals& globals_;
   const ConsoleFlags& flags_;
   Place place_;
+  ServiceNotices service_{place_};
   std::unique_ptr<client::Client> client_;
   bool lost_ = false;
   int lost_code_ = try_again;
@@ -99,7 +101,7 @@ int run_all(const ConsoleFlags& flags, std::vector<std::unique_ptr<Worker>> work
 Result<std::vector<Place>> choose_people(const Globals& globals, const ConsoleFlags& flags,
                                          Role role);
 
-/// The flags that the three have in common.
+/// The flags that `read`, `regulate` and `acquire` have in common.
 void add_desk_flags(CLI::App& verb, ConsoleFlags& flags);
 
 }  // namespace vigie::cli

@@ -1,5 +1,5 @@
-// What somebody types at a desk: words, a line each, and texts of many lines. At a terminal through
-// a line editor, shown back and confirmed; from a pipe as it comes.
+// A console's input: one-line commands and multi-line reports. At a terminal it uses a line editor
+// and reads reports back for confirmation; from a pipe it takes the input as it comes.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
-// Texts that somebody began at a desk and no centre is known to have, on the disk of the machine
-// they sit at, for them alone to read: a terminal that dies loses none.
+// Stores a console's unsent reports on the local disk, readable by their author only, so that they
+// survive the loss of the terminal.
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-// Somebody's own editor at work on a text, while the desk goes on.
+// Runs the user's editor on a text while the console keeps running.
 #pragma once
 
 #include <sys/types.h>

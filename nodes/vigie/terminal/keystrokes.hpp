@@ -1,9 +1,8 @@
-// What a terminal sends, as what somebody did: a key, the end of a line, something pasted. It knows
-// no terminal.
+// Parses a terminal's bytes into keys, line ends and pastes. It does no I/O.
 //
-// A paste comes between two marks. Where a terminal sends none, a line's end that more text follows
-// at once was not typed either: nobody is that fast. So a line's end is only one after a moment of
-// silence.
+// A paste normally arrives between bracketed-paste markers. Without them, a line end that is
+// immediately followed by more text counts as pasted, so a typed one is recognised only after a
+// short pause.
 #pragma once
 
 #include <string>

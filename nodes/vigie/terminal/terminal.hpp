@@ -1,5 +1,5 @@
-// The terminal at which somebody types: libedit edits the line, what happens meanwhile is printed
-// above it. It waits for nothing; the desk's loop asks it what was typed.
+// The interactive terminal: libedit edits the line, and output is printed above it. No call blocks;
+// the console's loop polls for input.
 #pragma once
 
 #include <chrono>

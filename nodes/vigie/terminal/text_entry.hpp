@@ -1,7 +1,6 @@
-// A text of many lines as somebody writes it at a desk: it begins behind a word, goes on until a
-// line of its own ends it, is shown back, and is sent when they say yes. What is not sent, or
-// refused, is kept for the same exam. Pure: it is told what was typed, and says what is to be
-// shown and kept.
+// The state machine for entering a report: the text starts after a command, ends with a line ".",
+// is read back, and is sent on confirmation. An unsent or refused text stays as the exam's draft.
+// It does no I/O: it takes input, and prints and saves through callbacks.
 #pragma once
 
 #include <cstdint>

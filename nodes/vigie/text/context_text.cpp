@@ -1,49 +1,13 @@
 #include "nodes/vigie/text/context_text.hpp"
 
-#include <algorithm>
+#include <cctype>
 #include <nlohmann/json.hpp>
 #include <string_view>
 
+#include "nodes/vigie/text/french_terms.hpp"
+
 namespace vigie::cli {
 namespace {
-
-struct ContextLabel {
-  std::string_view code, french;
-  bool is_warning = false;
-};
-
-constexpr ContextLabel context_labels[] = {{"identity", "IDENTITÉ", true},
-                                           {"begun", "ATTENTION", true},
-                                           {"cancelled", "ATTENTION", true},
-                                           {"cut", "ATTENTION", true},
-                                           {"document", "DOCUMENT JOINT", true},
-                                           {"changed", "MODIFIÉ", true},
-                                           {"hold", "MISE EN ATTENTE", true},
-                                           {"outdated", "MESSAGE ANTÉRIEUR, NON APPLIQUÉ", true},
-                                           {"allergy", "!! allergie", true},
-                                           {"pregnancy", "!! grossesse", true},
-                                           {"implant", "!! implant", true},
-                                           {"precaution", "!! précaution", true},
-                                           {"creatinine", "!! créatinine", true},
-                                           {"answer", "réponse"},
-                                           {"procedure", "examen"},
-                                           {"history", "antécédents"},
-                                           {"diagnosis", "diagnostic"},
-                                           {"instruction", "consigne"},
-                                           {"weight", "poids"},
-                                           {"height", "taille"},
-                                           {"product", "produit"},
-                                           {"device", "appareil"},
-                                           {"viewer", "visionneuse"},
-                                           {"region", "région"},
-                                           {"side", "côté"},
-                                           {"performed", "réalisé"},
-                                           {"urgency", "urgence demandée"}};
-
-ContextLabel context_label(std::string_view code) {
-  const auto* known = std::ranges::find(context_labels, code, &ContextLabel::code);
-  return known == std::end(context_labels) ? ContextLabel{code, code} : *known;
-}
 
 std::vector<hl7::ContextItem> items_in(std::string_view sealed) {
   std::vector<hl7::ContextItem> context = hl7::unsealed(sealed).context;
@@ -78,11 +42,17 @@ std::vector<std::string> context_lines(const std::vector<hl7::ContextItem>& cont
       other.push_back(on_one_line(item.text));
       continue;
     }
-    const ContextLabel label = context_label(item.code);
-    (label.is_warning ? lines : ordinary)
-        .push_back(on_one_line(std::string(label.french) + " : " + item.text));
+    using presentation::Emphasis;
+    const Emphasis emphasis = presentation::emphasis_of(Group::context, item.code);
+    const std::string mark = emphasis == Emphasis::safety ? "!! " : "";
+    (emphasis == Emphasis::none ? ordinary : lines)
+        .push_back(on_one_line(mark + in_french(Group::context, item.code) + " : " + item.text));
   }
-  if (!other.empty()) other.front().insert(0, "Autres informations de la demande : ");
+  if (!other.empty()) {
+    std::string heading = in_french(Group::context, "other");
+    heading.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(heading.front())));
+    other.front().insert(0, heading + " : ");
+  }
   lines.insert(lines.end(), ordinary.begin(), ordinary.end());
   lines.insert(lines.end(), other.begin(), other.end());
   return lines;

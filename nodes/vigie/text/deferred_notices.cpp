@@ -35,7 +35,7 @@ void DeferredNotices::tell_reading(const std::string& exam, const Json& all, con
   if (is_all) awaited_.erase(exam);
   desk_.emit("heard",
              {{"exam", exam}, {"event", "ChildRead"}, {"text", child.value("purpose", "")}},
-             in_french(child.value("purpose", "")) + " sur " + exam + ", de " +
+             in_french(Group::purpose, child.value("purpose", "")) + " sur " + exam + ", de " +
                  child.value("reader", "") + " : voir " + number);
 }
 
@@ -142,10 +142,11 @@ int DeferredNotices::tell_tasks(const Json& reply, bool is_asked) {
       Json told = task;
       told["exam"] = exam;
       const bool is_new = task.value("task", "") == "new_report";  // `fait` is not for them
-      desk_.emit("task", told,
-                 exam + " : " +
-                     (is_new ? task_said("new_report") + " : rectifier " + exam + " TEXTE"
-                             : task_text(task, exam, {}, Role::reader)));
+      desk_.emit(
+          "task", told,
+          exam + " : " +
+              (is_new ? in_french(Group::task, "new_report") + " : rectifier " + exam + " TEXTE"
+                      : task_text(task, exam, {}, Role::reader)));
     }
   }
   return count;

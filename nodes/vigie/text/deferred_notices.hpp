@@ -1,7 +1,6 @@
-// What a reader is told between two exams, since whoever reads is not interrupted: that a reading
-// which they asked for is done, what came after a report of theirs, that the roster keeps them out,
-// what they had in hand when a console of theirs died or a connection was lost.
-// Without a connection of its own: it says what to ask, and is told what the node replied.
+// Notices that wait until a reader is between two exams: an opinion has arrived, a signed report
+// has news, the roster excludes the reader, or an exam was lost with a console or a connection. The
+// class does no I/O: it queries and prints through callbacks.
 #pragma once
 
 #include <functional>

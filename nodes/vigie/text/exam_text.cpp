@@ -39,6 +39,9 @@ class Page {
   std::string named(const Json& row, const char* key, French french) const {
     return is_french_ ? french(field(row, key)) : field(row, key);
   }
+  std::string named(const Json& row, const char* key, Group group) const {
+    return is_french_ ? in_french(group, field(row, key)) : field(row, key);
+  }
   /// "asked for: "
   std::string label(const char* english, const char* french) const {
     return std::string(say(english, french)) + say(": ", " : ");
@@ -74,20 +77,21 @@ class Page {
 
   void write_head() {
     out_ << field(exam_, "exam") << "  " << state() << "  " << field(exam_, "urgency") << " ("
-         << say("asked ", "demandé ") << field(exam_, "asked_urgency") << ')' << child() << "  "
-         << field(exam_, "modality") << ' ' << named(exam_, "region", in_french) << side() << "  "
-         << field(exam_, "protocol") << '\n'
-         << field(exam_, "establishment") << order() << say(", taken at ", ", reçu à ")
+         << say("requested ", "demandé ") << field(exam_, "asked_urgency") << ')' << child() << "  "
+         << named(exam_, "modality", Group::modality) << ' '
+         << named(exam_, "region", Group::region) << side() << "  " << field(exam_, "protocol")
+         << '\n'
+         << field(exam_, "establishment") << order() << say(", received at ", ", reçu à ")
          << field(exam_, "origin_site");
     if (!field(exam_, "reader").empty()) write_reader();
     out_ << '\n';
     const bool is_asked = field(exam_, "state") == "NEEDS_INFO";
     const std::tuple<const char*, const char*, const char*> more[] = {
-        {"procedure", "asked for", "demandé"},
+        {"procedure", "procedure", "demandé"},
         {"callback_phone", "call back", "rappel"},
         {"agreement", "agreement", "accord"},
         {"reason", is_asked ? "question" : "reason", is_asked ? "question" : "motif"},
-        {"reserved_for", "kept for", "gardé pour"}};
+        {"reserved_for", "reserved for", "gardé pour"}};
     for (const auto& [key, english, french] : more) {
       const std::string text = is_french_ ? in_words(key) : field(exam_, key);
       if (!text.empty()) out_ << label(english, french) << text << '\n';
@@ -115,27 +119,28 @@ class Page {
 
   void write_tasks() {
     for (const Json& t : exam_.value("tasks", Json::array())) {
-      out_ << label("to do", "à faire") << named(t, "task", task_said) << say(", by ", ", par ")
-           << named(t, "owner", in_french) << say(" until ", " avant ") << clock(t, "due_at")
+      out_ << label("to do", "à faire") << named(t, "task", Group::task) << say(", by ", ", par ")
+           << named(t, "owner", Group::role) << say(", due ", " avant ") << clock(t, "due_at")
            << (t.value("overdue", false) ? say(", OVERDUE", ", EN RETARD") : "") << '\n';
     }
     for (const Json& n : notes_of(exam_)) {
-      out_ << clock(n, "at") << ' ' << field(n, "by") << ", " << named(n, "event", event_said)
+      out_ << clock(n, "at") << ' ' << field(n, "by") << ", " << named(n, "event", Group::event)
            << say(": ", " : ") << field(n, "text") << '\n';
     }
     for (const Json& f : exam_.value("findings", Json::array())) {
       const std::string found = field(f, "finding");
       out_ << clock(f, "at") << ' ' << field(f, "engine") << ' ' << field(f, "version")
            << say(": ", " : ") << (found.empty() ? say("nothing found", "rien trouvé") : found)
-           << (f.value("raised", false) ? say(", raised it", ", urgence relevée") : "") << '\n';
+           << (f.value("raised", false) ? say(", urgency raised", ", urgence relevée") : "")
+           << '\n';
     }
     for (const Json& child : exam_.value("children", Json::array())) {
       out_ << say("another reading: ", "autre lecture : ") << text_of(child) << '\n';
       write_opinion(text_of(child));
     }
     if (field(exam_, "parent").empty()) return;
-    out_ << named(exam_, "purpose", in_french) << say(" on ", " sur ") << field(exam_, "parent")
-         << '\n';
+    out_ << named(exam_, "purpose", Group::purpose) << say(" on ", " sur ")
+         << field(exam_, "parent") << '\n';
   }
 
   void write_opinion(const std::string& child) {
@@ -157,7 +162,7 @@ class Page {
     std::vector<std::vector<std::string>> rows = {{"INDEX", "AT", "EVENT", "BY", "SITE"}};
     if (is_french_) rows = {{"HEURE", "", "PAR", "VIA"}};
     for (const Json& t : exam_.value("timeline", Json::array())) {
-      std::vector<std::string> row = {named(t, "event", event_said), field(t, "by"),
+      std::vector<std::string> row = {named(t, "event", Group::event), field(t, "by"),
                                       field(t, "site")};
       row.insert(row.begin(), is_french_ ? clock(t, "at") : with_local_times(field(t, "at")));
       if (!is_french_) row.insert(row.begin(), field(t, "index"));
@@ -180,10 +185,10 @@ class Page {
     }
     for (const Json& d : exam_.value("deliveries", Json::array())) {
       const bool is_notice = d.value("version", 0) == 0;
-      out_ << (is_notice ? say("ending notice", "avis de refus ou d'annulation")
+      out_ << (is_notice ? say("refusal or cancellation notice", "avis de refus ou d'annulation")
                          : say("report version ", "compte rendu, version ") + field(d, "version"))
            << say(" to ", ", à ") << field(d, "recipient") << say(": ", " : ")
-           << named(d, "state", in_french) << ' ' << field(d, "detail") << '\n';
+           << named(d, "state", Group::delivery) << ' ' << field(d, "detail") << '\n';
     }
   }
 

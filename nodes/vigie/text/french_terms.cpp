@@ -1,7 +1,6 @@
 #include "nodes/vigie/text/french_terms.hpp"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "messages/hl7/syntax/message.hpp"
@@ -10,89 +9,60 @@
 namespace vigie::cli {
 namespace {
 
-struct Entry {
-  std::string_view name;
-  std::string_view word;  ///< as typed; empty: nobody types it
-  std::string_view reads;
+/// What may be typed at a console for a protocol name.
+struct TypedWord {
+  std::string_view name, word;
 };
 
-constexpr std::array tasks = {
-    Entry{"call_technologist", "manipulateur", "appeler le manipulateur"},
-    Entry{"find_patient", "patient", "trouver le patient"},
-    Entry{"call_reader", "lecteur", "appeler un lecteur"},
-    Entry{"critical_result", "critique", "résultat critique à dire"},
-    Entry{"undelivered", "remise", "compte rendu non remis"},
-    Entry{"call_hospital", "hopital", "appeler l'hôpital"},
-    Entry{"images_after_report", "images", "regarder les images venues après le compte rendu"},
-    Entry{"new_report", "compte-rendu", "un nouveau compte rendu, l'autre est retiré"},
-    Entry{"hand_over", "garde", "garde finie à l'hôpital"},
-    Entry{"identity", "identite", "identité à vérifier"},
-    Entry{"review_change", "modification", "examen modifié après le protocole : à revoir"},
-    Entry{"ack_change", "relecture", "examen modifié : vérifier le compte rendu signé"},
-    Entry{"urgency_asked", "urgence", "l'hôpital demande une URGENCE VITALE"},
-    // No task of the room, but somebody waits for an answer.
-    Entry{"cancel_asked", "", "annulation demandée"}};
-
-constexpr std::array others = {
+constexpr TypedWord typed_words[] = {
+    // Tasks.
+    {"call_technologist", "manipulateur"},
+    {"find_patient", "patient"},
+    {"call_reader", "lecteur"},
+    {"critical_result", "critique"},
+    {"undelivered", "remise"},
+    {"call_hospital", "hopital"},
+    {"images_after_report", "images"},
+    {"new_report", "compte-rendu"},
+    {"hand_over", "garde"},
+    {"identity", "identite"},
+    {"review_change", "modification"},
+    {"ack_change", "relecture"},
+    {"urgency_asked", "urgence"},
+    {"phone_hospital", "telephone"},
+    {"settle_late", "tardif"},
     // Regions and skills: `chest` is both.
-    Entry{"head", "tete", "tête"}, Entry{"neck", "cou", "cou"}, Entry{"chest", "thorax", "thorax"},
-    Entry{"abdomen_pelvis", "abdomen", "abdomen et pelvis"}, Entry{"spine", "rachis", "rachis"},
-    Entry{"limb", "membre", "membre"}, Entry{"whole_body", "corps-entier", "corps entier"},
-    Entry{"general", "generale", "générale"}, Entry{"neuro", "neuro", "neuroradiologie"},
-    Entry{"body", "viscerale", "viscérale"}, Entry{"msk", "osteo", "ostéo-articulaire"},
-    Entry{"paediatric", "pediatrie", "pédiatrie"},
-    // Roles that own tasks.
-    Entry{"assistant", "", "assistant"}, Entry{"regulator", "", "régulateur"},
-    Entry{"reader", "", "lecteur"}, Entry{"duty_head", "", "chef de garde"},
-    Entry{"support", "", "support"},
-    // What keeps one reader, or several, from an exam.
-    Entry{"eligible", "", "peuvent le lire"}, Entry{"modality", "", "pas cette modalité"},
-    Entry{"skill", "", "pas cette compétence"}, Entry{"age", "", "pas cet âge"},
-    Entry{"group", "", "pas dans cet accord"}, Entry{"site_unreachable", "", "centre injoignable"},
-    Entry{"not_free", "", "pas libres"}, Entry{"excluded", "", "déjà décliné ou rendu"},
-    Entry{"privileges", "", "pas d'habilitation"}, Entry{"reserved", "", "gardé pour un autre"},
-    Entry{"roster", "", "hors du tableau de garde"},
-    Entry{"shift_end", "", "fin de garde trop proche"},
-    // Readings once more.
-    Entry{"opinion", "", "avis"}, Entry{"recourse", "", "recours"},
-    Entry{"second_opinion", "", "seconde lecture"}, Entry{"supervision", "", "relecture"},
-    Entry{"region", "", "une région"},
-    Entry{"replacement", "", "nouvelle lecture après rétractation"},
+    {"head", "tete"},
+    {"neck", "cou"},
+    {"chest", "thorax"},
+    {"abdomen_pelvis", "abdomen"},
+    {"spine", "rachis"},
+    {"limb", "membre"},
+    {"whole_body", "corps-entier"},
+    {"general", "generale"},
+    {"neuro", "neuro"},
+    {"body", "viscerale"},
+    {"msk", "osteo"},
+    {"paediatric", "pediatrie"},
     // Sides.
-    Entry{"left", "gauche", "GAUCHE"}, Entry{"right", "droit", "DROIT"},
-    Entry{"both", "bilateral", "BILATÉRAL"},
-    // Reports, and what became of them.
-    Entry{"preliminary", "", "préliminaire"}, Entry{"final", "", "final"},
-    Entry{"late", "", "tardif, à côté de l'examen"}, Entry{"addendum", "", "complément"},
-    Entry{"correction", "", "rectification"}, Entry{"withdrawal", "", "rétractation"},
-    Entry{"pending", "", "PAS ENCORE REMIS"}, Entry{"acked", "", "remis"},
-    Entry{"failed", "", "non remis"},
-    // Who is on the roster.
-    Entry{"present", "", "présent"}, Entry{"absent", "", "ABSENT"},
-    Entry{"to come", "", "à venir"}};
-
-template <std::size_t count>
-const Entry* entry_of(const std::array<Entry, count>& all, std::string_view name) {
-  const auto at =
-      std::find_if(all.begin(), all.end(), [&](const Entry& e) { return e.name == name; });
-  return at == all.end() ? nullptr : &*at;
-}
+    {"left", "gauche"},
+    {"right", "droit"},
+    {"both", "bilateral"}};
 
 }  // namespace
 
-std::string task_said(std::string_view name) {
-  const Entry* known = entry_of(tasks, name);
-  return std::string(known ? known->reads : name);
+std::string in_french(Group group, std::string_view name) {
+  return presentation::label(group, name, Language::french);
 }
 
 std::string side_text(std::string_view side) {
   if (side.empty()) return {};
-  return (side == name_of(Side::both) ? ", " : ", CÔTÉ ") + in_french(side);
+  return (side == name_of(Side::both) ? ", " : ", CÔTÉ ") + in_french(Group::side, side);
 }
 
 std::string task_word(std::string_view name) {
-  const Entry* known = entry_of(tasks, name);
-  return std::string(known ? known->word : name);
+  const auto* known = std::ranges::find(typed_words, name, &TypedWord::name);
+  return std::string(known == std::end(typed_words) ? name : known->word);
 }
 
 std::string task_decided_by(std::string_view name, const std::string& exam) {
@@ -107,44 +77,38 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
 
 std::string task_typed(std::string_view name, const std::string& exam) {
   const std::string decided = task_decided_by(name, exam);
-  return decided.empty() ? "fait " + exam + ' ' + task_word(name) + " COMMENTAIRE" : decided;
+  if (!decided.empty()) return decided;
+  const std::string first =
+      name == name_of(TaskKind::settle_late) ? "voir " + exam + ", puis " : "";
+  return first + "fait " + exam + ' ' + task_word(name) + " COMMENTAIRE";
 }
 
 std::string task_text(const nlohmann::ordered_json& task, const std::string& exam,
                       const std::string& phone, Role hearer) {
   static const std::set<std::string> calls = {"call_hospital", "call_technologist",
-                                              "critical_result"};
+                                              "critical_result", "phone_hospital"};
   const std::string name = task.value("task", "");
   const std::string number = calls.contains(name) && !phone.empty() ? " au " + phone : "";
   const std::string owner = task.value("owner", "");
-  return task_said(name) + number + " (" + in_french(owner) +
+  return in_french(Group::task, name) + number + " (" + in_french(Group::role, owner) +
          (task.value("overdue", false) ? ", EN RETARD" : "") +
-         (may_close(hearer, owner) ? " ; " + task_typed(name, exam) : "") + ')';
-}
-
-bool may_close(Role hearer, std::string_view owner) {
-  return hearer == Role::duty_head || owner == name_of(hearer) ||
-         (hearer == Role::regulator && owner == name_of(Role::assistant));
-}
-
-std::string in_french(std::string_view name) {
-  const Entry* known = entry_of(others, name);
-  return std::string(known ? known->reads : name);
+         (presentation::may_close(hearer, owner) ? " ; " + task_typed(name, exam) : "") + ')';
 }
 
 std::string report_said(std::string_view kind) {
-  const bool is_whole = kind == "preliminary" || kind == "final" || kind == "late";
-  return (is_whole ? "compte rendu " : "") + in_french(kind);
+  const bool is_noun = kind == "addendum" || kind == "correction";
+  return (is_noun ? "" : "compte rendu ") + in_french(Group::report, kind);
 }
 
 std::string critical_said(std::string_view code) {
   const bool is_named = !code.empty() && code != "CRITIQUE";
-  return "RÉSULTAT CRITIQUE" + (is_named ? ' ' + std::string(code) : std::string());
+  return in_french(Group::flag, "critical") + (is_named ? ' ' + std::string(code) : std::string());
 }
 
 std::string child_said(std::string_view age_class) {
-  if (age_class == "infant") return "NOURRISSON";
-  return age_class == "child" ? "ENFANT" : "";
+  const bool is_child =
+      presentation::emphasis_of(Group::age, age_class) != presentation::Emphasis::none;
+  return is_child ? in_french(Group::age, age_class) : std::string();
 }
 
 std::string procedure_said(std::string_view procedure) {
@@ -154,14 +118,15 @@ std::string procedure_said(std::string_view procedure) {
 
 std::string name_typed(const std::string& typed) {
   const std::string wanted = slug(typed);
-  const auto is = [&](const Entry& e) {
-    return !e.word.empty() && slug(std::string(e.word)) == wanted;
-  };
-  if (const auto at = std::find_if(tasks.begin(), tasks.end(), is); at != tasks.end()) {
-    return std::string(at->name);
+  for (const TypedWord& one : typed_words) {
+    if (slug(std::string(one.word)) == wanted) return std::string(one.name);
   }
-  const auto at = std::find_if(others.begin(), others.end(), is);
-  return at == others.end() ? typed : std::string(at->name);
+  return typed;
+}
+
+std::string bell_for(Alert alert) {
+  if (alert == Alert::alarm) return "\a!! ";
+  return alert >= Alert::chime ? "\a" : "";
 }
 
 }  // namespace vigie::cli

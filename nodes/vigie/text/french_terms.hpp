@@ -1,20 +1,28 @@
-// The protocol's names at a French desk: how each reads, and what may be typed for it. Names that
-// are none of these stay as they are, so that a newer node's are seen all the same.
+// The consoles' French wording, built on the shared catalogue of labels, and the French words that
+// may be typed for protocol names.
 #pragma once
 
 #include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
 
+#include "actors/core/presentation/alerts.hpp"
+#include "actors/core/presentation/labels.hpp"
 #include "messages/types/person.hpp"
 
 namespace vigie::cli {
 
+using presentation::Alert;
+using presentation::Group;
+
+/// "tête", of Group::region and "head". A name without a label is returned unchanged.
+std::string in_french(Group group, std::string_view name);
+/// What starts a line: a bell for every audible alert, and "!! " for an alarm.
+std::string bell_for(Alert alert);
+
 /// ", CÔTÉ GAUCHE", to append to a line about an exam; empty if `side` is.
 std::string side_text(std::string_view side);
 
-/// "appeler le manipulateur", of "call_technologist".
-std::string task_said(std::string_view name);
 /// What `fait` takes for it: "manipulateur".
 std::string task_word(std::string_view name);
 /// What is typed to decide a task that is not over by being called done: "garder GAP-7K2Q MOTIF ou
@@ -28,11 +36,7 @@ std::string task_typed(std::string_view name, const std::string& exam);
 /// @param hearer What is typed is told to who may type it.
 std::string task_text(const nlohmann::ordered_json& task, const std::string& exam,
                       const std::string& phone = {}, Role hearer = Role::duty_head);
-/// May `hearer` close a task of `owner` (a role's name)? The pair is one unit.
-bool may_close(Role hearer, std::string_view owner);
-/// Of a region, a skill, a role, a filter, a purpose of a reading, a kind of report, the state of a
-/// delivery or of a shift: "tête", of "head".
-std::string in_french(std::string_view name);
+
 /// Of a kind of report, on its own: "compte rendu final", but "rectification".
 std::string report_said(std::string_view kind);
 /// "RÉSULTAT CRITIQUE HSA", of its code.

@@ -21,7 +21,7 @@ std::string last_kind(const Json& exam) {
 
 std::string what_happened(const Event& event, const Json& exam) {
   if (event.kind == EventKind::child_read) return "SECONDE LECTURE RENDUE :";
-  if (asks_vital(event)) return "P0 DEMANDÉ :";
+  if (presentation::asks_vital(event)) return "P0 DEMANDÉ :";
   if (event.kind != EventKind::report_revised) return said(event);
   const std::string last = last_kind(exam);
   if (last == "withdrawal") return "COMPTE RENDU RETIRÉ :";
@@ -44,9 +44,9 @@ std::string urgency_text(const Json& exam) {
 }
 
 /// Where its texts are, and what is to be done about them.
-std::string where_to_read(const Event& event, const Json& exam) {
+std::string where_to_read(const Json& exam) {
   const std::string number = exam.value("exam", ""), see = " (voir " + number + ')';
-  const bool is_to_be_told = event.kind != EventKind::report_revised && is_critical(exam);
+  const bool is_to_be_told = is_critical(exam) && last_kind(exam) != "withdrawal";
   if (!is_to_be_told) return see;
   return see + ' ' + critical_said(exam.value("critical", "")) + " (accuser " + number + ')';
 }
@@ -56,42 +56,6 @@ std::string where_to_read(const Event& event, const Json& exam) {
 bool DayService::took(const Event& event) {
   if (event.kind == EventKind::exam_handed_over) given_ = event.index;
   return event.kind == EventKind::exam_cancelled && event.index == given_;
-}
-
-bool is_only_announced(const Event& event) {
-  const bool is_either =
-      event.kind == EventKind::exam_held || event.kind == EventKind::exam_cancelled;
-  return is_either && event.text == "announced";
-}
-
-bool concerns_hospital(const Event& event) {
-  switch (event.kind) {
-    case EventKind::info_requested:
-    case EventKind::protocol_assigned:
-    case EventKind::protocol_revised:
-    case EventKind::exam_refused:
-    case EventKind::request_refused_by_rule:
-    case EventKind::exam_handed_over:
-    case EventKind::urgency_set:
-    case EventKind::cancel_refused:
-    case EventKind::exam_resumed:
-    case EventKind::images_wanted:
-    case EventKind::images_missing:
-    case EventKind::images_stalled:
-    case EventKind::report_preliminary:
-    case EventKind::report_validated:
-    case EventKind::report_revised:
-    case EventKind::result_told:
-      return true;
-    case EventKind::exam_cancelled:
-      return !is_only_announced(event);
-    case EventKind::exam_held:  // time's reminders are for who put it there
-      return !is_only_announced(event) && event.by;
-    case EventKind::child_read:
-      return event.text == name_of(Purpose::second_opinion);
-    default:
-      return false;
-  }
 }
 
 bool is_critical(const Json& exam) { return has_flag(exam, "critical"); }
@@ -115,8 +79,8 @@ std::string hospital_text(const Event& event, const Json& exam) {
     case EventKind::exam_held:
     case EventKind::cancel_refused:
       if (reason_told(event, exam) == joined_reason) {
-        return exam.value("exam", "") + ", " + order_text(exam) +
-               " : réuni à une autre demande du même examen, RIEN N'EST ANNULÉ";
+        return exam.value("exam", "") + ", " + order_text(exam) + " : " +
+               in_french(Group::code, joined_reason);
       }
       return text + " : " + noted(reason_told(event, exam));
     case EventKind::images_wanted:
@@ -130,12 +94,13 @@ std::string hospital_text(const Event& event, const Json& exam) {
     case EventKind::protocol_revised:
       return text + " : " + exam.value("protocol", "") + ", " + urgency_text(exam);
     case EventKind::urgency_set:
-      if (asks_vital(event)) return text + " : les régulateurs décident, p1 en attendant";
+      if (presentation::asks_vital(event))
+        return text + " : les régulateurs décident, p1 en attendant";
       return text + " : " + urgency_text(exam);
     case EventKind::report_preliminary:
     case EventKind::report_validated:
     case EventKind::report_revised:
-      return text + where_to_read(event, exam);
+      return text + where_to_read(exam);
     case EventKind::child_read: {
       std::string all;
       for (const Json& child : exam.value("children", Json::array())) {
@@ -156,7 +121,7 @@ std::string given_text(const std::string& number, const Json& exam) {
 
 std::string to_acquire_text(const Json& exam) {
   const std::string procedure = procedure_said(exam.value("procedure", ""));
-  return state_said(exam.value("state", "")) + " : " +
+  return in_french(Group::state, exam.value("state", "")) + " : " +
          spaced({exam.value("exam", ""), exam.value("urgency", ""),
                  child_said(exam.value("age_class", "")), exam.value("protocol", "")}) +
          (procedure.empty() ? "" : ", " + procedure);
@@ -166,11 +131,9 @@ std::string request_text(const std::string& exam, const ExamCard& card,
                          const std::string& hospital) {
   std::string text =
       spaced({exam, std::string(name_of(card.urgency)), child_said(name_of(card.age_class)),
-              std::string(name_of(card.modality)), in_french(name_of(card.region)),
-              procedure_said(card.procedure)}) +
-      ", " + hospital;
-  if (has(card.flags, ExamFlag::phoned)) text += ", PAR TÉLÉPHONE";
-  if (has(card.flags, ExamFlag::urgency_lowered)) text += ", DEMANDÉ P0";
+              in_french(Group::modality, name_of(card.modality)),
+              in_french(Group::region, name_of(card.region)), procedure_said(card.procedure)}) +
+      ", " + hospital + warnings_text(card.flags);
   return card.callback_phone.empty() ? text : text + ", rappel " + card.callback_phone;
 }
 
@@ -182,7 +145,7 @@ std::string request_heading(const Event& event) {
     case EventKind::info_provided:
       return "demande :";
     case EventKind::urgency_set:
-      return asks_vital(event) ? std::string() : said(event);  // that rings by itself
+      return presentation::asks_vital(event) ? std::string() : said(event);  // that rings by itself
     case EventKind::regulation_overdue:
     case EventKind::order_linked:
     case EventKind::exam_resumed:
@@ -243,7 +206,7 @@ std::string order_text(const Json& exam) {
 }
 
 std::string exam_line(const Json& exam) {
-  return spaced({exam.value("exam", ""), exam.value("modality", ""),
+  return spaced({exam.value("exam", ""), in_french(Group::modality, exam.value("modality", "")),
                  procedure_said(exam.value("procedure", ""))}) +
          ", " + exam.value("establishment", "") + ", " + state_text(exam);
 }

@@ -1,4 +1,4 @@
-// Exams in a line each, as a hospital, its technologists and the regulators are told of them.
+// One-line French descriptions of exams and events, for requesters, technologists and regulators.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -23,11 +23,6 @@ class DayService {
   LogIndex given_;
 };
 
-/// Some hospitals tell of every examination of the house: such an exam is on hold at first, and
-/// ends by itself. It rings nobody, and nothing was cancelled.
-bool is_only_announced(const Event& event);
-/// Does a hospital want to hear of it?
-bool concerns_hospital(const Event& event);
 /// It has a critical result that nobody has acknowledged yet.
 /// @param exam Also a row of QueryKind::exams.
 bool is_critical(const Json& exam);
@@ -38,7 +33,7 @@ std::string reason_told(const Event& event, const Json& exam);
 std::string hospital_text(const Event& event, const Json& exam);
 /// To who makes its images: "à réaliser : GAP-7K2Q p2 ENFANT CRANE-TDM v2, Scanner crâne".
 std::string to_acquire_text(const Json& exam);
-/// To a regulator: "GAP-7K2Q p2 ENFANT CT tête Scanner crâne, ch-gap, rappel 0492001122".
+/// To a regulator: "GAP-7K2Q p2 ENFANT TDM tête Scanner crâne, ch-gap, rappel 0492001122".
 /// @param exam Its number. @param hospital Its name.
 std::string request_text(const std::string& exam, const ExamCard& card,
                          const std::string& hospital);
@@ -63,7 +58,7 @@ bool is_withdrawn(const Json& exam, const Json& report);
 /// none, as a reading once more.
 /// @param exam Also a row of QueryKind::exams.
 std::string order_text(const Json& exam);
-/// "GAP-7K2Q CT TDM crâne, ch-gap, à réguler": enough to tell it from another.
+/// "GAP-7K2Q TDM Scanner crâne, ch-gap, à réguler": enough to tell it from another.
 std::string exam_line(const Json& exam);
 /// Hospitals number their orders each for itself: the one of `hospitals` (their names) that is
 /// neither cancelled nor refused; null: none is.

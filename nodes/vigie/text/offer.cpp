@@ -46,7 +46,7 @@ Json request_json(const Place& place, const ExamCard& card) {
           {"placer_order", card.placer_order},
           {"procedure", card.procedure},
           {"context", context_json(context_of(card))},
-          {"rings", has(card.flags, ExamFlag::asked_stat)}};
+          {"rings", presentation::request_alert(card) == Alert::alarm}};
 }
 
 Event with_phone(const Place& place, Event event) {
@@ -62,31 +62,30 @@ Event with_phone(const Place& place, Event event) {
 
 void name_phone(Json& row, const Place& place) {
   if (!place.directory || !row.value("callback_phone", "").empty()) return;
+  const std::string name = row.value("establishment", "");
   for (const Establishment& one : place.directory->establishments) {
-    if (one.name == row.value("establishment", "")) row["callback_phone"] = one.phone;
+    if (one.name == name) row["callback_phone"] = one.phone;
   }
 }
 
 std::string offer_text(const Place& place, const ExamCard& card) {
   const Establishment* from =
       place.directory ? place.directory->establishment(card.establishment) : nullptr;
-  std::string text =
-      std::string(name_of(card.modality)) + ' ' + card.protocol + side_text(name_of(card.side));
+  std::string text = in_french(Group::modality, name_of(card.modality)) + ' ' + card.protocol +
+                     side_text(name_of(card.side));
   const std::string child = child_said(name_of(card.age_class));
   if (!child.empty()) text += ", " + child;
   if (!card.procedure.empty()) text += ", " + procedure_said(card.procedure);
   text += (from ? ", " + from->name : std::string()) + ", rappel " + card.callback_phone;
-  if (has(card.flags, ExamFlag::cancel_asked)) text += ", ANNULATION DEMANDÉE";
-  if (has(card.flags, ExamFlag::unacked_change)) text += ", MODIFIÉ APRÈS LE PROTOCOLE";
-  if (has(card.flags, ExamFlag::bypassed)) text += ", SANS PROTOCOLE";
-  if (has(card.flags, ExamFlag::partial)) text += ", IMAGES INCOMPLÈTES";
+  text += warnings_text(card.flags);
   for (const std::string& prior : card.priors) text += ", antérieur " + prior;
   return on_one_line(text + text_of(context_of(card)));
 }
 
-std::string offer_line(const Place& place, const Event& event, const std::string& what) {
-  return (event.urgency == Urgency::p0 ? "\a!! " : "") + what + " : " + place.exam(event.exam) +
-         ' ' + std::string(name_of(event.urgency)) +
+std::string offer_line(const Place& place, const Event& event, Alert alert,
+                       const std::string& what) {
+  return bell_for(alert) + what + " : " + place.exam(event.exam) + ' ' +
+         std::string(name_of(event.urgency)) +
          (event.card ? ", " + offer_text(place, *event.card) : std::string());
 }
 
@@ -102,8 +101,8 @@ Json question_json(const Json& exam) {
 
 std::string question_text(const Json& question) {
   const std::string parent = field(question, "parent");
-  return field(question, "exam") + " : " + in_french(field(question, "purpose")) + " sur " +
-         parent + ", " + field(question, "text") + " (voir " + parent + ')';
+  return field(question, "exam") + " : " + in_french(Group::purpose, field(question, "purpose")) +
+         " sur " + parent + ", " + field(question, "text") + " (voir " + parent + ')';
 }
 
 }  // namespace vigie::cli

@@ -1,6 +1,7 @@
-// An offered exam as its reader is told of it.
+// The text and JSON of an offered exam or a request, as the consoles print them.
 #pragma once
 
+#include "actors/core/presentation/alerts.hpp"
 #include "messages/types/event.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
@@ -18,8 +19,9 @@ void name_phone(Json& row, const Place& place);
 /// know before they read.
 std::string offer_text(const Place& place, const ExamCard& card);
 
-/// offer_text() in a line of its own, which begins with `what`; a P0 rings.
-std::string offer_line(const Place& place, const Event& event, const std::string& what);
+/// offer_text() in a line of its own, which begins with `what`.
+std::string offer_line(const Place& place, const Event& event, presentation::Alert alert,
+                       const std::string& what);
 
 /// What is asked of a second reader, and about which exam; null: it is a first reading.
 /// @param exam What a node replies to QueryKind::exam.

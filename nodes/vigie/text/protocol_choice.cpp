@@ -3,17 +3,12 @@
 #include <algorithm>
 #include <cctype>
 
+#include "actors/core/presentation/protocols.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
 namespace {
-
-/// Upper case, for words in a procedure's text.
-bool names(const std::string& text, std::string_view word) {
-  const auto same = [](char a, char b) { return std::toupper(static_cast<unsigned char>(a)) == b; };
-  return std::search(text.begin(), text.end(), word.begin(), word.end(), same) != text.end();
-}
 
 struct People {
   std::vector<const Person*> found;
@@ -72,32 +67,6 @@ Name name_and_moment_in(const Directory& directory, std::vector<std::string> wor
   return name_in(directory, words);
 }
 
-const Protocol* protocol_for(const Directory& directory, const ExamCard& card) {
-  const auto fits = [&](const Protocol& p) {
-    return card.modality == Modality::unknown || p.modality == card.modality ||
-           (p.modality == Modality::cr && card.modality == Modality::dx);
-  };
-  const Protocol* best = nullptr;
-  int best_score = -1;
-  for (const Protocol& p : directory.protocols) {
-    if (!fits(p)) continue;
-    const bool stroke = names(card.procedure, "AVC") || names(card.procedure, "STROKE");
-    const bool trauma = names(card.procedure, "TRAUMA");
-    const bool named =
-        (stroke && p.code.starts_with("AVC")) || (trauma && p.code.starts_with("POLYTRAUMA"));
-    if (p.vital && !named && p.region != Region::whole_body) continue;
-    const bool child = card.age_class == AgeClass::child || card.age_class == AgeClass::infant;
-    int score = (p.region == card.region ? 8 : 0) + (named ? 16 : 0);
-    if (p.skill == Skill::paediatric) score += child ? 4 : -8;
-    if (p.vital && !named) score -= 4;
-    if (score > best_score) {
-      best = &p;
-      best_score = score;
-    }
-  }
-  return best;
-}
-
 const Protocol* protocol_named(const Directory& directory, std::string_view typed) {
   if (const Protocol* exact = directory.protocol(typed)) return exact;
   const auto same = [](char a, char b) {
@@ -118,15 +87,10 @@ const Protocol* protocol_named(const Directory& directory, std::string_view type
 }
 
 std::string doubt_about(const Protocol& protocol, const ExamCard& card) {
-  const bool is_other_kind = protocol.modality != Modality::unknown &&
-                             card.modality != Modality::unknown &&
-                             protocol.modality != card.modality;
-  const auto is_part = [](Region r) { return r != Region::unknown && r != Region::whole_body; };
-  const bool is_elsewhere =
-      is_part(protocol.region) && is_part(card.region) && protocol.region != card.region;
-  if (!is_other_kind && !is_elsewhere) return {};
+  if (presentation::fits(protocol, card)) return {};
   const auto what = [](Modality modality, Region region) {
-    return std::string(name_of(modality)) + ' ' + in_french(name_of(region));
+    return in_french(Group::modality, name_of(modality)) + ' ' +
+           in_french(Group::region, name_of(region));
   };
   return protocol.code + " est pour " + what(protocol.modality, protocol.region) +
          ", la demande est " + what(card.modality, card.region);

@@ -1,5 +1,4 @@
-// Whom and what of the directory is meant: a person by their name, a protocol by its own, or by
-// what is asked for.
+// Finds the person or protocol in the directory that a typed name refers to.
 #pragma once
 
 #include <string>
@@ -27,16 +26,11 @@ Name name_in(const Directory& directory, const std::vector<std::string>& words);
 /// Of "LECTEUR" or "LECTEUR@QUAND".
 Name name_and_moment_in(const Directory& directory, std::vector<std::string> words);
 
-/// The catalogue's protocol for an exam, as a regulator in a hurry would choose it; nullptr: none
-/// fits.
-const Protocol* protocol_for(const Directory& directory, const ExamCard& card);
-
 /// As people type it: "avc-tdm" is "AVC-TDM v3", where no other version is in the catalogue.
 /// @return nullptr: there is none, or more than one.
 const Protocol* protocol_named(const Directory& directory, std::string_view typed);
 
-/// What is odd about giving it to this request: it is for another modality or region; empty:
-/// nothing.
+/// The warning for a protocol of another modality or region; empty if it fits.
 std::string doubt_about(const Protocol& protocol, const ExamCard& card);
 
 }  // namespace vigie::cli

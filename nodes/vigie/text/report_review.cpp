@@ -28,7 +28,7 @@ bool is_same_procedure(const KnownOrder& a, const KnownOrder& b) {
 
 std::string side_banner(Side side) {
   if (side == Side::none) return {};
-  return (side == Side::both ? "" : "CÔTÉ ") + in_french(name_of(side));
+  return (side == Side::both ? "" : "CÔTÉ ") + in_french(Group::side, name_of(side));
 }
 
 std::string change_text(const KnownOrder& order) {
@@ -36,7 +36,7 @@ std::string change_text(const KnownOrder& order) {
   for (const hl7::ContextItem& item : hl7::unsealed(order.sealed).context) {
     if (item.code == "changed") text += "\n  " + item.text;
   }
-  text += "\n  demande actuelle : " + std::string(name_of(order.modality));
+  text += "\n  demande actuelle : " + in_french(Group::modality, name_of(order.modality));
   if (!order.procedure.empty()) text += ", " + procedure_said(order.procedure);
   return text + ", " + (order.side == Side::none ? "côté non précisé" : side_banner(order.side));
 }

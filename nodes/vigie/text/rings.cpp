@@ -3,7 +3,6 @@
 #include <charconv>
 
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/shifts.hpp"
 
@@ -41,13 +40,6 @@ std::string offered_to(const Event& event, const Place& place) {
   return number == 0 ? "personne" : place.person(PersonId{number});
 }
 
-/// Somebody reads or regulates it, or has put it on hold.
-bool is_in_hand(const std::string& state) {
-  static const std::set<std::string> states = {"IN_REGULATION", "READING", "PRELIMINARY", "HELD",
-                                               "SUSPENDED"};
-  return states.contains(state);
-}
-
 std::string late_text(const Json& row) {
   const std::string exam = row.value("exam", ""), deadline = row.value("deadline_at", "");
   const std::string since = deadline.empty()
@@ -59,54 +51,16 @@ std::string late_text(const Json& row) {
 
 }  // namespace
 
-bool rings(const Event& event) {
-  switch (event.kind) {
-    case EventKind::regulation_overdue:
-    case EventKind::info_overdue:
-      return event.text != "1";
-    case EventKind::exam_without_reader:
-    case EventKind::task_overdue:
-    case EventKind::report_late:
-    case EventKind::cancel_asked:
-    case EventKind::exam_bypassed:
-    case EventKind::exam_reopened:
-    case EventKind::site_unreachable:
-    case EventKind::site_set:
-    case EventKind::shift_set:
-    case EventKind::shift_missed:
-    case EventKind::duty_taken:
-    case EventKind::duty_offered:
-    case EventKind::duty_lost:
-    case EventKind::overflow_opened:
-    case EventKind::overflow_closed:
-      return true;
-    case EventKind::exam_held:
-      return !is_only_announced(event);
-    case EventKind::urgency_set:
-      return asks_vital(event);
-    case EventKind::child_read:
-      return event.text == name_of(Purpose::second_opinion);
-    case EventKind::task_opened:
-    case EventKind::task_closed: {
-      TaskKind task = TaskKind::none;
-      return task_kind_of(event.text, task) && owner_of(task) == Role::duty_head;
-    }
-    default:
-      return false;
-  }
-}
-
-Ring ring_of(const Event& event, const Place& place, Role hearer, const Json& shifts) {
+Ring ring_of(const Event& event, Alert alert, const Place& place, Role hearer, const Json& shifts) {
   Ring ring;
   ring.row = {{"event", name_of(event.kind)},
               {"exam", event.exam ? place.exam(event.exam) : std::string()},
               {"urgency", name_of(event.urgency)},
               {"by", place.person(event.by)},
               {"site", place.site(event.site)},
-              {"text", event.text}};
-  const bool is_vital = asks_vital(event) || (event.kind == EventKind::exam_without_reader &&
-                                              event.urgency == Urgency::p0);
-  ring.text = (is_vital ? "\a" : "") + said(event, hearer) + ' ';
+              {"text", event.text},
+              {"alert", name_of(alert)}};
+  ring.text = bell_for(alert) + said(event, hearer) + ' ';
   if (event.kind == EventKind::shift_missed) {
     ring.text += place.person(event.by) + missed(event, place, shifts, ring.row);
     return ring;
@@ -140,59 +94,27 @@ Ring ring_of(const Event& event, const Place& place, Role hearer, const Json& sh
   return ring;
 }
 
-bool concerns_pair(const Event& event) {
-  switch (event.kind) {
-    case EventKind::info_provided:
-    case EventKind::info_overdue:
-    case EventKind::cancel_asked:
-    case EventKind::images_stalled:
-      return true;
-    case EventKind::urgency_set:
-      return asks_vital(event);
-    case EventKind::request_amended:
-      return event.state != ExamState::requested;
-    case EventKind::task_opened:
-    case EventKind::task_closed: {
-      TaskKind task = TaskKind::none;
-      if (!task_kind_of(event.text, task)) return false;
-      const Role owner = owner_of(task);
-      return owner == Role::assistant || owner == Role::regulator;
-    }
-    default:
-      return false;
-  }
-}
-
-Ring pair_ring_of(const Event& event, const Place& place, Role hearer) {
+Ring pair_ring_of(const Event& event, Alert alert, const Place& place, Role hearer) {
   const std::string exam = place.exam(event.exam), next = typed_next(event, hearer, exam);
   const bool is_overdue = event.kind == EventKind::info_overdue && event.card;
   const std::string phone = is_overdue ? event.card->callback_phone : "";
   Ring ring;
-  ring.row = {{"event", name_of(event.kind)}, {"exam", exam}};
-  ring.text = (asks_vital(event) ? "\a" : "") + said(event, hearer) + ' ' + exam + ' ' +
-              noted(event) + (phone.empty() ? "" : " ; téléphonez au " + phone) +
+  ring.row = {{"event", name_of(event.kind)}, {"exam", exam}, {"alert", name_of(alert)}};
+  ring.text = bell_for(alert) + said(event, hearer) + ' ' + exam + ' ' + noted(event) +
+              (phone.empty() ? "" : " ; téléphonez au " + phone) +
               (next.empty() ? "" : " ; " + next);
   return ring;
 }
 
-bool AskedCancels::answered(const Event& event) {
-  if (event.kind == EventKind::cancel_asked) asked_.insert(event.exam);
-  const bool is_given = event.kind == EventKind::exam_handed_over && event.text != "kept";
-  const bool is_over = is_given || event.kind == EventKind::exam_cancelled ||
-                       event.kind == EventKind::cancel_refused;
-  const bool was_asked = is_over && asked_.erase(event.exam) > 0;
-  return event.kind == EventKind::cancel_refused || (was_asked && !is_given);
-}
-
-std::vector<Ring> LateExams::take(const Json& rows) {
+std::vector<Ring> LateExams::take(const Json& rows, Role hearer) {
   std::vector<Ring> late;
   std::set<std::string> numbers;
   for (const Json& row : rows) {
-    const std::string exam = row.value("exam", ""), urgency = row.value("urgency", "");
-    const bool is_urgent = urgency == "p0" || urgency == "p1";
-    const bool rings = is_urgent && !is_in_hand(row.value("state", ""));
+    const std::string exam = row.value("exam", "");
+    const Alert alert = presentation::exam_alert(row, hearer);
     numbers.insert(exam);
-    if (rings || !told_.contains(exam)) late.push_back({row, (rings ? "\a" : "") + late_text(row)});
+    if (alert >= Alert::chime || !told_.contains(exam))
+      late.push_back({row, bell_for(alert) + late_text(row)});
   }
   told_ = std::move(numbers);
   return late;

@@ -1,5 +1,5 @@
-// What is told at once to whoever organises the guard: what nobody else solved in time, the duty,
-// the centres, and who did not come. To regulators also how what they were asked about ended.
+// The text of the alerts at the duty and regulation consoles. actors/core/presentation/alerts.hpp
+// decides which events alert, and how strongly.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -9,10 +9,9 @@
 
 #include "messages/types/event.hpp"
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
-
-bool rings(const Event& event);
 
 struct Ring {
   Json row;
@@ -20,29 +19,18 @@ struct Ring {
 };
 /// @param hearer Who sits at the desk.
 /// @param shifts Of the query `roster`, after a shift_missed: since when he is expected.
-Ring ring_of(const Event& event, const Place& place, Role hearer,
+Ring ring_of(const Event& event, Alert alert, const Place& place, Role hearer,
              const Json& shifts = Json::array());
 
-/// Has somebody of a regulator and their assistant something to do by it, or waited for it?
-bool concerns_pair(const Event& event);
-Ring pair_ring_of(const Event& event, const Place& place, Role hearer);
-
-/// Who was asked whether an exam is to be cancelled hears how it ended, whoever answered.
-class AskedCancels {
- public:
-  /// To be asked of each event, in order: is it the answer?
-  bool answered(const Event& event);
-
- private:
-  std::set<ExamId> asked_;
-};
+/// The same for a regulator or an assistant.
+Ring pair_ring_of(const Event& event, Alert alert, const Place& place, Role hearer);
 
 /// What is past its deadline, or untouched for as long. Each is told once; a P0 or P1 that nobody
 /// has in hand rings, with each look.
 class LateExams {
  public:
   /// @param rows What a node replies to QueryKind::exams, "late".
-  std::vector<Ring> take(const Json& rows);
+  std::vector<Ring> take(const Json& rows, Role hearer);
 
  private:
   std::set<std::string> told_;  ///< by their numbers

@@ -1,9 +1,9 @@
 #include "nodes/vigie/text/sayings.hpp"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
+#include "actors/core/views/exam_view.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
@@ -35,9 +35,9 @@ std::string said(const Command& command) {
     return "adjoint nommé";
   }
   if (const auto* revised = std::get_if<ReviseReport>(&command)) {
-    if (revised->kind == ReportKind::withdrawal) return "rétractation du compte rendu";
+    if (revised->kind == ReportKind::withdrawal) return "retrait du compte rendu";
     return revised->kind == ReportKind::correction ? "rectification du compte rendu"
-                                                   : "complément du compte rendu";
+                                                   : "addendum au compte rendu";
   }
   if (const auto* given = std::get_if<HandOver>(&command)) {
     return given->kept ? "gardé par la garde" : "donné au service de jour";
@@ -57,7 +57,7 @@ std::string said(const Event& event) {
   if (event.kind == EventKind::task_opened) return "à faire :";
   if (event.kind == EventKind::duty_taken && event.text == "deputy")
     return "la garde a un adjoint :";
-  if (asks_vital(event)) return "l'hôpital demande P0 :";
+  if (presentation::asks_vital(event)) return "l'hôpital demande P0 :";
   if (event.kind != EventKind::images_stalled) return said(event.kind);
   return reminds ? "les images n'arrivent plus :" : "images illisibles :";
 }
@@ -70,13 +70,8 @@ std::string said(const Event& event, Role hearer) {
          (is_read ? "son lecteur répond :" : "un régulateur répond :");
 }
 
-bool asks_vital(const Event& event) {
-  return event.kind == EventKind::urgency_set && event.card && event.card->urgency == Urgency::p1 &&
-         has(event.card->flags, ExamFlag::urgency_lowered);
-}
-
 std::string typed_next(const Event& event, Role hearer, const std::string& exam) {
-  if (asks_vital(event)) {
+  if (presentation::asks_vital(event)) {
     const bool may_set = hearer == Role::regulator || hearer == Role::duty_head;
     return may_set ? "urgence " + exam + " p0 MOTIF" : std::string();
   }
@@ -91,48 +86,28 @@ std::string typed_next(const Event& event, Role hearer, const std::string& exam)
   }
   TaskKind task = TaskKind::none;
   if (event.kind != EventKind::task_opened || !task_kind_of(event.text, task)) return {};
-  return may_close(hearer, name_of(owner_of(task))) ? task_typed(event.text, exam) : std::string();
+  return presentation::may_close(hearer, name_of(owner_of(task))) ? task_typed(event.text, exam)
+                                                                  : std::string();
 }
 
-std::string event_said(const std::string& name) {
-  for (std::size_t kind = 1; kind < event_kind_count; ++kind) {
-    if (name_of(static_cast<EventKind>(kind)) != name) continue;
-    const std::string text = said(static_cast<EventKind>(kind));
-    return text.substr(0, std::min(text.find(" ("), text.find(" :")));  // what is typed then
+std::string warnings_text(ExamFlag flags) {
+  std::string text;
+  for (const auto& flag : views::flags_of(flags)) {
+    const auto name = flag.get<std::string>();
+    if (presentation::emphasis_of(Group::flag, name) == presentation::Emphasis::none) continue;
+    text += ", " + in_french(Group::flag, name);
   }
-  return name;
+  return text;
 }
 
-std::string state_said(const std::string& name) {
-  static const std::map<std::string_view, const char*> states = {
-      {"REQUESTED", "à réguler"},
-      {"IN_REGULATION", "en régulation"},
-      {"NEEDS_INFO", "en attente d'une réponse de l'hôpital"},
-      {"PROTOCOLLED", "à réaliser"},
-      {"ACQUIRING", "en cours de réalisation"},
-      {"READY", "en attente d'un lecteur"},
-      {"OFFERED", "proposé à un lecteur"},
-      {"READING", "en lecture"},
-      {"PRELIMINARY", "en lecture, avec un compte rendu préliminaire"},
-      {"VALIDATED", "signé"},
-      {"DELIVERED", "signé et remis"},
-      {"CLOSED", "clos"},
-      {"REFUSED", "refusé"},
-      {"CANCELLED", "annulé"},
-      {"HELD", "en attente"},
-      {"SUSPENDED", "mis de côté"}};
-  const auto at = states.find(name);
-  return at == states.end() ? name : at->second;
-}
-
-std::string state_text(const nlohmann::ordered_json& exam) {
+std::string state_text(const nlohmann::ordered_json& exam, Group wording) {
   const std::string given = exam.value("given_to", "");
   if (!given.empty()) return "DONNÉ AU SERVICE DE JOUR (" + given + ')';
   const bool is_second = !exam.value("parent", "").empty();  // it is sent to nobody
   if (is_second && exam.value("state", "") == "DELIVERED") return "signé, pour l'examen d'origine";
   const bool is_withdrawn = has_task(exam, TaskKind::new_report);
-  return is_withdrawn ? "COMPTE RENDU RETIRÉ, un autre est à faire"
-                      : state_said(exam.value("state", ""));
+  return is_withdrawn ? in_french(Group::task, name_of(TaskKind::new_report))
+                      : in_french(wording, exam.value("state", ""));
 }
 
 bool has_flag(const nlohmann::ordered_json& exam, std::string_view name) {
@@ -156,35 +131,16 @@ nlohmann::ordered_json tasks_of(const nlohmann::ordered_json& exam) {
 }
 
 std::string noted(const std::string& text) {
-  static const std::map<std::string_view, const char*> codes = {
-      {"missed", "proposé à deux, sans réponse"},
-      {"nobody free", "personne de libre"},
-      {"declined", "décliné"},
-      {"free", "elle était libre"},
-      {"handed over", "passée"},
-      {"deputy", "adjoint nommé"},
-      {"succession", "l'adjoint la reprend"},
-      {"timeout", "délai passé"},
-      {"connection", "liaison perdue"},
-      {"session", "session finie"},
-      {"site", "centre injoignable"},
-      {"directed", "confié à un autre"},
-      {"signed", "signé par un autre"},
-      {"away", "absent"},
-      {"joined", "joint à un autre, c'est le même examen"},
-      {"announced", "annoncé"},
-      {"resumed", "repris"},
-      {"parent", "avec l'examen d'origine"},
-      {"unanswered", "personne n'a répondu à temps"},
-      {"read", "il est lu"}};
-  const auto at = codes.find(text);
-  return at == codes.end() ? task_said(text) : at->second;
+  for (const Group group : {Group::code, Group::task, Group::purpose}) {
+    if (presentation::has_label(group, text)) return in_french(group, text);
+  }
+  return text;
 }
 
 std::string noted(const Event& event) {
   const bool is_of_images = event.kind == EventKind::images_stalled;
   if (is_of_images && event.text == "declined") return "un lecteur les a déclinées";
-  if (asks_vital(event)) return event.text + " en attendant";
+  if (presentation::asks_vital(event)) return event.text + " en attendant";
   const bool is_answered =
       event.kind == EventKind::info_provided && event.card && !event.card->answers.empty();
   if (is_answered) return ": " + event.card->answers.back();
@@ -196,9 +152,9 @@ std::string noted(const Event& event) {
 std::string why_not(const Answer& refusal) {
   Reason reason = refusal.reason;
   const bool is_of_state = reason.why == Why::state && !reason.about.empty();
-  if (is_of_state) reason.about.front() = state_said(reason.about.front());
+  if (is_of_state) reason.about.front() = in_french(Group::state, reason.about.front());
   const bool is_of_reader = reason.why == Why::filter && !reason.about.empty();
-  if (is_of_reader) reason.about.front() = in_french(reason.about.front());
+  if (is_of_reader) reason.about.front() = in_french(Group::filter, reason.about.front());
   std::string more = text_of(reason, Language::french);
   if (is_of_state && refusal.code == Errc::wrong_state) return "impossible, " + more;
   // An older node's own words, or a newer one's.

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
+#include "actors/core/presentation/labels.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/result.hpp"
@@ -19,8 +20,7 @@ std::string said(EventKind kind);
 std::string said(const Event& event);
 /// To `hearer`: only who may answer is invited to.
 std::string said(const Event& event, Role hearer);
-/// A hospital asked for a P0, which the guard alone gives: the exam is a P1 meanwhile.
-bool asks_vital(const Event& event);
+
 /// What `hearer` may type about it; empty: nothing, or said() names it.
 /// @param exam Its number.
 std::string typed_next(const Event& event, Role hearer, const std::string& exam);
@@ -28,14 +28,14 @@ std::string typed_next(const Event& event, Role hearer, const std::string& exam)
 std::string noted(const std::string& text);
 /// What its text is depends on what happened: "rappel 2", of a reminder's number.
 std::string noted(const Event& event);
-/// "proposé", of "ReadOffered".
-std::string event_said(const std::string& name);
-/// "en lecture", of "READING".
-std::string state_said(const std::string& name);
+/// ", SANS PROTOCOLE, IMAGES INCOMPLÈTES": the flags that the catalogue marks as warnings.
+std::string warnings_text(ExamFlag flags);
 /// How an exam stands, also where its state does not say all: its report was withdrawn, its day
 /// service has it.
 /// @param exam As QueryKind::exam or exams has it; so below.
-std::string state_text(const nlohmann::ordered_json& exam);
+/// @param wording Group::state, or Group::progress for the hospital.
+std::string state_text(const nlohmann::ordered_json& exam,
+                       presentation::Group wording = presentation::Group::state);
 /// One of the names in its `flags`.
 bool has_flag(const nlohmann::ordered_json& exam, std::string_view name);
 bool has_task(const nlohmann::ordered_json& exam, TaskKind task);

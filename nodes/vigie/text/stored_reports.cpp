@@ -51,7 +51,7 @@ std::string filed_text(const Json& row, const Json& exam) {
            "chef de garde : rouvrir " +
            number;
   }
-  const std::string there = number + " : arrivé dans la salle (voir " + number + ")";
+  const std::string there = number + " : enregistré (voir " + number + ")";
   for (const Json& report : exam.value("reports", Json::array())) {
     if (report.value("report", "") != row.value("report", "")) continue;
     if (report.value("kind", "") != "late") {
@@ -61,7 +61,7 @@ std::string filed_text(const Json& row, const Json& exam) {
         return one.value("state", "") == "acked";
       });
       return number +
-             (is_there ? " : transmis à l'hôpital" : " : dans la salle, en route vers l'hôpital");
+             (is_there ? " : transmis à l'hôpital" : " : enregistré, en cours d'envoi à l'hôpital");
     }
     return number + beside_it + " (voir " + number + ')' + what_to_do(exam);
   }

@@ -1,6 +1,6 @@
-// What a centre keeps of somebody's reports while nobody leads, as their screen tells it: once when
-// it is kept, once when it has gone on. Also to who has closed their console meanwhile. Without a
-// connection of its own: it is told what the node replied.
+// Notices about a reader's reports that a centre without a leader has stored locally: one when a
+// report is stored, one when it is forwarded. The class does no I/O: it is given the node's
+// replies.
 #pragma once
 
 #include <map>

@@ -13,7 +13,7 @@ std::string kept_from(const Json& readers) {
   for (const auto& [filter, names] : readers.items()) {
     std::string all;
     for (const Json& name : names) all += (all.empty() ? "" : ", ") + name.get<std::string>();
-    text += (text.empty() ? "" : " ; ") + in_french(filter) + " : " + all;
+    text += (text.empty() ? "" : " ; ") + in_french(Group::filter, filter) + " : " + all;
   }
   return text;
 }
@@ -51,7 +51,8 @@ std::string assigned(const Json& decision, const std::string& now) {
 
 std::string why_text(const Json& why, const Json& row) {
   const std::string exam = why.value("exam", "");
-  const std::string now = row.is_null() ? state_said(why.value("state", "")) : state_text(row);
+  const std::string now =
+      row.is_null() ? in_french(Group::state, why.value("state", "")) : state_text(row);
   if (why.contains("waits")) return exam + waiting(why["waits"]);
   const Json decisions = why.value("decisions", Json::array());
   const std::string since = why.value("since", ""), reason = why.value("reason", "");

@@ -1,4 +1,4 @@
-// Who reads an exam and why, or what it waits for, as a French desk says it.
+// The French explanation of which reader got an exam and why, or of what the exam is waiting for.
 #pragma once
 
 #include <nlohmann/json.hpp>

@@ -59,7 +59,7 @@ TEST_F(BetweenExamsTest, WhatCameAfterOnesOwnReportIsToBeLookedAt) {
                          {"tasks", {{{"task", "critical_result"}, {"owner", "assistant"}}}}}}}};
   news.look();
   EXPECT_EQ(heard(),
-            std::vector<std::string>{"task: A : regarder les images venues après le compte rendu "
+            std::vector<std::string>{"task: A : regarder les images reçues après le compte rendu "
                                      "(lecteur ; fait A images COMMENTAIRE)"});
   news.look();
   EXPECT_TRUE(heard().empty());
@@ -126,8 +126,8 @@ TEST_F(BetweenExamsTest, OfAWithdrawnReportItsAuthorIsToldWhatWritesTheNext) {
   const Json task = {{"task", "new_report"}, {"owner", "duty_head"}};
   replies["tasks"] = {{"exams", {{{"exam", "A"}, {"reader", "anne"}, {"tasks", {task}}}}}};
   news.list_tasks();
-  EXPECT_EQ(heard(), std::vector<std::string>{"task: A : un nouveau compte rendu, l'autre est "
-                                              "retiré : rectifier A TEXTE"});
+  EXPECT_EQ(heard(), std::vector<std::string>{
+                         "task: A : COMPTE RENDU RETIRÉ, à refaire : rectifier A TEXTE"});
 }
 
 TEST_F(BetweenExamsTest, WhatIsSignedAndKeptIsNotAskedForAgain) {

@@ -22,14 +22,12 @@ TEST(HospitalText, ARefusedCancelIsToldWithItsOwnReason) {
             "annulation refusée : GAP-7K2Q, ordre A100 : personne n'a répondu à temps");
 }
 
-TEST(HospitalText, ASecondReadingIsNamedAndAnOpinionOfTheReadersIsTheirs) {
+TEST(HospitalText, ASecondReadingIsNamed) {
   Json read = scan;
   read["children"] = {"GAP-9K2Q"};
   const Event second = event(EventKind::child_read, "second_opinion");
-  EXPECT_TRUE(concerns_hospital(second));
   EXPECT_EQ(hospital_text(second, read),
             "SECONDE LECTURE RENDUE : GAP-7K2Q, ordre A100 (voir GAP-9K2Q)");
-  EXPECT_FALSE(concerns_hospital(event(EventKind::child_read, "opinion")));
 }
 
 TEST(HospitalText, WhatBeganOnThePhoneHasNoOrderNumber) {
@@ -56,12 +54,16 @@ TEST(HospitalText, ACorrectionIsToldAsOne) {
             "COMPTE RENDU RECTIFIÉ : GAP-7K2Q, ordre A100 (voir GAP-7K2Q)");
 }
 
-TEST(HospitalText, ACriticalResultIsToldUntilItIsAcknowledgedAndNotWithARevision) {
+TEST(HospitalText, ACriticalResultIsToldUntilItIsAcknowledgedOrWithdrawn) {
   Json read = scan;
   read.update({{"critical", "HSA"}, {"flags", {"asked_stat", "critical"}}});
   const std::string told = "(voir GAP-7K2Q) RÉSULTAT CRITIQUE HSA (accuser GAP-7K2Q)";
   EXPECT_TRUE(hospital_text(event(EventKind::report_validated), read).ends_with(told));
-  EXPECT_TRUE(hospital_text(event(EventKind::report_revised), read).ends_with("(voir GAP-7K2Q)"));
+  EXPECT_TRUE(hospital_text(event(EventKind::report_revised), read).ends_with(told));
+  Json withdrawn = read;
+  withdrawn["reports"] = {{{"version", 2}, {"kind", "withdrawal"}}};
+  EXPECT_TRUE(
+      hospital_text(event(EventKind::report_revised), withdrawn).ends_with("(voir GAP-7K2Q)"));
   read["critical"] = "CRITIQUE";
   EXPECT_TRUE(hospital_text(event(EventKind::report_validated), read)
                   .ends_with("(voir GAP-7K2Q) RÉSULTAT CRITIQUE (accuser GAP-7K2Q)"));
@@ -84,7 +86,6 @@ TEST(HospitalText, AProtocolIsNamedWithTheUrgencyThatTheExamHasByIt) {
 
 TEST(HospitalText, ImagesThatNobodyCanReadOrThatStopAreToldAsSuch) {
   const Event declined = event(EventKind::images_stalled, "declined");
-  EXPECT_TRUE(concerns_hospital(declined));
   EXPECT_EQ(hospital_text(declined, scan),
             "images illisibles : GAP-7K2Q, ordre A100 : un lecteur les a déclinées");
   Event stopped = event(EventKind::images_stalled, "1");
@@ -107,15 +108,10 @@ TEST(HospitalText, AWishForAP0IsWithTheRegulators) {
             "P0 DEMANDÉ : GAP-7K2Q, ordre A100 : les régulateurs décident, p1 en attendant");
 }
 
-TEST(HospitalText, AHoldAndItsEndAreToldAndNoReminder) {
+TEST(HospitalText, AHoldIsToldWithItsReason) {
   Event held = event(EventKind::exam_held, "bloc occupé");
-  EXPECT_FALSE(concerns_hospital(held)) << "by time";
   held.by = {201};
-  EXPECT_TRUE(concerns_hospital(held));
   EXPECT_EQ(hospital_text(held, scan), "mis en attente : GAP-7K2Q, ordre A100 : bloc occupé");
-  held.text = "announced";
-  EXPECT_FALSE(concerns_hospital(held));
-  EXPECT_TRUE(concerns_hospital(event(EventKind::exam_resumed)));
 }
 
 TEST(HospitalText, WhoMakesTheImagesAndWhoRegulatesSeeAChild) {
@@ -136,7 +132,7 @@ TEST(HospitalText, WhoMakesTheImagesAndWhoRegulatesSeeAChild) {
   card.procedure = "TDMC^Scanner crâne^L";
   card.callback_phone = "0492001122";
   EXPECT_EQ(request_text("A", card, "ch-gap"),
-            "A p1 NOURRISSON CT tête Scanner crâne, ch-gap, rappel 0492001122");
+            "A p1 NOURRISSON TDM tête Scanner crâne, ch-gap, rappel 0492001122");
 }
 
 TEST(HospitalText, OnlyWhatWaitsAnewIsToldAsARequest) {
@@ -149,7 +145,7 @@ TEST(HospitalText, OnlyWhatWaitsAnewIsToldAsARequest) {
 
 TEST(HospitalText, ARequestThatIsGoneSaysWhy) {
   EXPECT_EQ(ending_text(event(EventKind::exam_cancelled, "joined"), false),
-            "annulé : joint à un autre, c'est le même examen");
+            "annulé : réuni à une autre demande du même examen, RIEN N'EST ANNULÉ");
   EXPECT_EQ(ending_text(event(EventKind::exam_cancelled, "Dr Blanc"), true),
             "donné au service de jour : Dr Blanc");
   EXPECT_EQ(ending_text(event(EventKind::request_refused_by_rule, "CHU Nord, 25 min"), false),
@@ -183,11 +179,6 @@ TEST(HospitalText, VersionsBeforeAWithdrawalAreWithdrawn) {
   EXPECT_TRUE(is_withdrawn(exam, exam["reports"][1]));
   EXPECT_FALSE(is_withdrawn(exam, exam["reports"][2]));
   EXPECT_FALSE(is_withdrawn(exam, exam["reports"][3]));
-}
-
-TEST(HospitalText, TheEndOfAnAnnouncementIsNoCancellation) {
-  EXPECT_FALSE(concerns_hospital(event(EventKind::exam_cancelled, "announced")));
-  EXPECT_TRUE(concerns_hospital(event(EventKind::exam_cancelled, "transféré")));
 }
 
 TEST(HospitalText, WhatTheDayServiceTakesIsNotCancelledAndIsToBeDone) {

@@ -71,7 +71,6 @@ TEST(Sayings, OnlyWhoMayAnswerACancelIsInvitedTo) {
   asked.state = ExamState::reading;
   EXPECT_EQ(said(asked, Role::regulator), "annulation demandée, son lecteur répond :");
   EXPECT_EQ(said(asked, Role::duty_head), invited);
-  EXPECT_EQ(event_said("CancelAsked"), "annulation demandée");
 }
 
 TEST(Sayings, AnAnswerToACancelSaysWhichItWas) {
@@ -81,7 +80,7 @@ TEST(Sayings, AnAnswerToACancelSaysWhichItWas) {
 
 TEST(Sayings, AnExamWhoseReportWasWithdrawnIsNotSigned) {
   nlohmann::ordered_json exam = {{"state", "DELIVERED"}, {"tasks", {{{"task", "new_report"}}}}};
-  EXPECT_EQ(state_text(exam), "COMPTE RENDU RETIRÉ, un autre est à faire");
+  EXPECT_EQ(state_text(exam), "COMPTE RENDU RETIRÉ, à refaire");
   exam["tasks"] = nlohmann::ordered_json::array();
   EXPECT_EQ(state_text(exam), "signé et remis");
   exam.update({{"state", "CANCELLED"}, {"given_to", "Dr Blanc"}});
@@ -100,8 +99,9 @@ TEST(Sayings, ACancelThatWaitsForItsAnswerIsATaskOfWhoGivesIt) {
 }
 
 TEST(Sayings, WhatIsToBeDecidedIsNotCalledDone) {
-  EXPECT_EQ(task_text({{"task", "hand_over"}, {"owner", "duty_head"}}, "A"),
-            "garde finie à l'hôpital (chef de garde ; garder A MOTIF ou donner A A_QUI)");
+  EXPECT_EQ(
+      task_text({{"task", "hand_over"}, {"owner", "duty_head"}}, "A"),
+      "garde finie à l'hôpital, examen non lu (chef de garde ; garder A MOTIF ou donner A A_QUI)");
   EXPECT_EQ(task_decided_by("identity", "A"), "meme-patient A L_AUTRE ou autre-patient A");
   EXPECT_EQ(task_decided_by("call_reader", "A"), "");
 }
@@ -109,27 +109,24 @@ TEST(Sayings, WhatIsToBeDecidedIsNotCalledDone) {
 TEST(Sayings, WhoMayNotCloseATaskIsNotToldWhatClosesIt) {
   const nlohmann::ordered_json task = {{"task", "critical_result"}, {"owner", "assistant"}};
   EXPECT_EQ(task_text(task, "A", "", Role::regulator),
-            "résultat critique à dire (assistant ; fait A critique COMMENTAIRE)");
-  EXPECT_EQ(task_text(task, "A", "", Role::site_lead), "résultat critique à dire (assistant)");
-  EXPECT_FALSE(may_close(Role::reader, "assistant"));
-  EXPECT_FALSE(may_close(Role::assistant, "regulator"));
+            "RÉSULTAT CRITIQUE à transmettre (assistant ; fait A critique COMMENTAIRE)");
+  EXPECT_EQ(task_text(task, "A", "", Role::site_lead),
+            "RÉSULTAT CRITIQUE à transmettre (assistant)");
+  EXPECT_FALSE(presentation::may_close(Role::reader, "assistant"));
+  EXPECT_FALSE(presentation::may_close(Role::assistant, "regulator"));
 }
 
 TEST(Sayings, TheWordsForATaskAreToldToWhoMayTypeThem) {
   const Event opened = event_of(EventKind::task_opened, "call_reader");
   EXPECT_EQ(said(opened), "à faire :");
-  EXPECT_EQ(event_said("TaskOpened"), "tâche ouverte");
   EXPECT_EQ(typed_next(opened, Role::regulator, "A"), "fait A lecteur COMMENTAIRE");
   EXPECT_EQ(typed_next(opened, Role::site_lead, "A"), "");
 }
 
-TEST(Sayings, EveryEventHasItsFrenchWords) {
-  for (std::size_t kind = 1; kind < event_kind_count; ++kind) {
-    const std::string name(name_of(static_cast<EventKind>(kind)));
-    if (name == "Unknown") continue;  // a number that is free
-    EXPECT_NE(event_said(name), name);
-  }
-  EXPECT_EQ(event_said("ReadOffered"), "proposé");
+TEST(Sayings, ThePhoneTaskHasTheNumberAndWhatClosesIt) {
+  EXPECT_TRUE(
+      task_text({{"task", "phone_hospital"}, {"owner", "regulator"}}, "A", "0492", Role::regulator)
+          .ends_with("appeler l'hôpital au 0492 (régulateur ; fait A telephone COMMENTAIRE)"));
 }
 
 TEST(Sayings, ProceduresReportsAndChildrenAreNamedAsPeopleDo) {
@@ -151,7 +148,7 @@ TEST(Sayings, TasksRegionsAndSkillsMayBeTypedInEitherLanguage) {
   }
   for (const char* region :
        {"head", "neck", "chest", "abdomen_pelvis", "spine", "limb", "whole_body"}) {
-    EXPECT_NE(in_french(region), region);
+    EXPECT_NE(in_french(Group::region, region), region);
   }
   EXPECT_EQ(name_typed("Tête"), "head");
   EXPECT_EQ(name_typed("CORPS-ENTIER"), "whole_body");

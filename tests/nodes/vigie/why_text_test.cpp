@@ -50,7 +50,7 @@ TEST(WhyText, OfAnExamWhoseReportIsWithdrawnDoesNotSayThatItIsSigned) {
                     {"state", "VALIDATED"},
                     {"decisions", {{{"reader", "lea"}, {"by_reader", true}, {"waiting", 1}}}}};
   const Json row = {{"state", "VALIDATED"}, {"tasks", {{{"task", "new_report"}}}}};
-  EXPECT_TRUE(why_text(why, row).ends_with("À présent : COMPTE RENDU RETIRÉ, un autre est à faire"))
+  EXPECT_TRUE(why_text(why, row).ends_with("À présent : COMPTE RENDU RETIRÉ, à refaire"))
       << why_text(why, row);
 }
 

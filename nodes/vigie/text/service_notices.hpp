@@ -1,0 +1,53 @@
+// What a console prints about its connection and about centres that are out of service. During an
+// outage the client tries each centre in turn; the outage is reported once, not at every attempt.
+// A function that returns an empty text has nothing new to print.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "nodes/vigie/common/cli.hpp"
+
+namespace vigie::cli {
+
+class ServiceNotices {
+ public:
+  struct Line {
+    Json row;
+    std::string text;
+  };
+
+  /// @param place Must outlive this object.
+  explicit ServiceNotices(const Place& place) : place_(place) {}
+
+  std::string on_connection(const client::ConnectionNews& news, BootTime now);
+  std::string on_centre_news(const std::string& site, const CentreNews& news);
+  /// A session was attached, so its centre is in service. @return Whether that ends an outage.
+  bool on_attached();
+  /// Call regularly. Reports once that no centre has answered for five seconds.
+  std::string on_tick(BootTime now);
+  /// The hospitals that are trying to send, each at most every five minutes.
+  /// @param status A reply to QueryKind::status.
+  std::vector<Line> on_status(const Json& status);
+
+  /// Local time; empty while the centre is in service.
+  const std::string& cut_off_since() const { return cut_off_since_; }
+  bool is_at_hospital() const;
+
+ private:
+  std::string phone_advice() const;
+
+  const Place& place_;
+  std::string centre_;  ///< the last one that accepted the connection
+  std::string cut_off_since_;
+  BootTime disconnected_at_;  ///< 0: connected, or reported already
+  std::set<std::string> failed_centres_, reported_hospitals_;
+};
+
+/// "lyon : HORS SERVICE, injoignable, téléphone 04 72 00 00 00"
+/// @param site A row of a status, after presentation::add_missing_service_keys().
+std::string centre_text(const Json& site, const Place& place);
+
+}  // namespace vigie::cli
