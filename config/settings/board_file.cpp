@@ -1,9 +1,40 @@
 #include "config/settings/board_file.hpp"
 
+#include <cctype>
+
 #include "config/settings/centres.hpp"
 
 namespace vigie::settings {
 namespace {
+
+/// "https://HOST[:PORT][/]", returned as browsers send it in Origin.
+std::optional<std::string> parse_public_url(std::string_view url) {
+  constexpr std::string_view scheme = "https://", default_port = ":443";
+  std::string text(url);
+  for (char& c : text) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  if (!text.starts_with(scheme)) return std::nullopt;
+  text.erase(0, scheme.size());
+  if (text.ends_with('/')) text.pop_back();
+  auto endpoint = parse_connect(text);
+  if (!endpoint) endpoint = parse_connect(text + std::string(default_port));
+  if (!endpoint) return std::nullopt;
+  std::string origin = std::string(scheme) + text_of(*endpoint);
+  if (origin.ends_with(default_port)) origin.resize(origin.size() - default_port.size());
+  return origin;
+}
+
+void read_proxy(TableReader& reader, BoardSettings& board) {
+  reader.parsed("public_url", board.public_url,
+                R"("https://HOST" or "https://HOST:PORT", without a path)", parse_public_url);
+  reader.list<Network>("trusted_proxies", board.trusted_proxies, 1, 64,
+                       R"(an address or a network, such as "127.0.0.1" or "10.8.4.0/24")",
+                       parse_network);
+  if (reader.has("public_url") && !reader.has("trusted_proxies")) {
+    reader.problem(
+        "trusted_proxies", "nothing",
+        "the proxy's address: public_url is set, and all users would share one login limit");
+  }
+}
 
 void read_board(TableReader& reader, BoardSettings& board) {
   reader.name(required("federation"), board.federation);
@@ -18,7 +49,11 @@ void read_board(TableReader& reader, BoardSettings& board) {
     reader.problem("certificate", "nothing",
                    "a certificate: without one a board listens on loopback only");
   }
+  read_proxy(reader, board);
   reader.path(required("data"), board.data);
+  reader.parsed("log_format", board.log_format, R"("text", "json")", [](std::string_view name) {
+    return name == "text" || name == "json" ? std::optional(std::string(name)) : std::nullopt;
+  });
   reader.duration("lock_after", board.lock_after, Millis{60'000}, Millis{12 * 3'600'000});
   reader.duration("login_lasts", board.login_lasts, Millis{600'000}, Millis{24 * 3'600'000});
   read_centres(reader, board.centres);
@@ -37,12 +72,17 @@ Result<BoardSettings> load_board(const std::filesystem::path& path) {
 
 std::string write_board(const BoardSettings& board) {
   TomlWriter out;
-  out.comment("The web board of " + board.site + ": `vigie-board` is given this file.");
+  out.comment("The web board of " + board.site + ". Pass this file to `vigie-board`.");
   out.text("federation", board.federation).text("site", board.site);
   out.text("listen", text_of(board.listen));
   out.text_if("certificate", board.certificate.string());
   out.text_if("private_key", board.private_key.string());
-  out.text("data", board.data.string(), "people's sealed keys and drafts: mode 0700");
+  out.text_if("public_url", board.public_url);
+  std::vector<std::string> proxies;
+  for (const Network& proxy : board.trusted_proxies) proxies.push_back(text_of(proxy));
+  out.list_if("trusted_proxies", proxies);
+  out.text("data", board.data.string(), "users' encrypted keys and drafts; mode 0700");
+  if (board.log_format != "text") out.text("log_format", board.log_format);
   write_centres(out, board.centres);
   return out.str();
 }

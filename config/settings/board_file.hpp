@@ -1,4 +1,5 @@
-// A centre's web board: where it listens, who may be told about, and the centres that it speaks to.
+// board.toml: where a centre's web board listens, how browsers reach it, and the nodes that it
+// uses.
 #pragma once
 
 #include <filesystem>
@@ -21,7 +22,12 @@ struct BoardSettings {
   std::filesystem::path data;      ///< folder of people's sealed keys and drafts
   Millis lock_after{30 * 60'000};  ///< without a key or a click
   Millis login_lasts{14 * 3'600'000};
-  std::vector<Centre> centres;  ///< in failover order, its own first
+  /// The origin under which a TLS-terminating proxy serves the board, as browsers write it:
+  /// "https://garde.example.org". Empty: browsers connect directly.
+  std::string public_url;
+  std::vector<Network> trusted_proxies;  ///< whose X-Forwarded-For header is believed
+  std::string log_format = "text";       ///< text, json
+  std::vector<Centre> centres;           ///< in failover order, its own first
   bool operator==(const BoardSettings&) const = default;
 };
 

@@ -3,10 +3,13 @@
 #include <optional>
 #include <utility>
 
+#include "actors/core/presentation/service.hpp"
 #include "actors/core/views/view.hpp"
 #include "nodes/board/api_call.hpp"
 #include "nodes/board/exams/allowed_actions.hpp"
+#include "nodes/board/exams/annotations.hpp"
 #include "nodes/board/exams/exam_list.hpp"
+#include "nodes/board/http/proxy.hpp"
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
@@ -18,7 +21,7 @@ namespace vigie::board {
 namespace {
 
 constexpr std::string_view api = "/api/v1/";
-constexpr Millis directory_lasts{300'000};  ///< then somebody's connection is asked again
+constexpr Millis directory_lasts{60'000};  ///< between two checks for a new directory
 constexpr std::size_t packed_from = 16 * 1024;
 
 /// What stands for {name} if `path` fits `pattern`; empty for a pattern without one.
@@ -33,6 +36,16 @@ std::optional<std::string> match(std::string_view pattern, std::string_view path
                     path.ends_with(tail);
   if (!fits) return std::nullopt;
   return std::string(path.substr(at, path.size() - at - tail.size()));
+}
+
+bool accepts_gzip(const WebRequest& request) {
+  return request.header("accept-encoding").find("gzip") != std::string::npos;
+}
+
+WebAnswer gzip_answer(std::string json) {
+  WebAnswer answer{200, "application/json", std::move(json), {}};
+  answer.headers.emplace_back("Content-Encoding", "gzip");
+  return answer;
 }
 
 /// Browsers write cacheable responses to disk, where patient data would outlive the login.
@@ -56,27 +69,33 @@ struct Board::Route {
 
 const std::vector<Board::Route>& Board::routes() {
   static const std::vector<Route> all = {
-      {"GET", "me", &Board::get_me, "who is logged in, and in which roles"},
-      {"GET", "directory", &Board::get_directory, "centres, hospitals, people, protocols"},
+      {"GET", "me", &Board::get_me, "the logged-in user and their roles"},
+      {"GET",
+       "directory",
+       &Board::get_directory,
+       "centres, hospitals, people and protocols; of=screens: only what the pages use",
+       {"of"}},
+      {"GET", "labels", &Board::get_labels, "the French and English label of each protocol name"},
       {"GET", "openapi.json", &Board::get_openapi, "this document"},
-      {"GET", "status", &Board::ask, "the centres, the waiting room by urgency, who has the duty"},
+      {"GET", "status", &Board::ask, "the centres, the waiting room by urgency, and the duty head"},
       {"GET",
        "exams",
        &Board::ask,
        "a list, most urgent first: of=open, late, left, mine, tasks, a state, an urgency, a "
        "hospital or a number",
        {"of", "sort", "page", "size", "role"}},
-      {"GET", "exams/{name}", &Board::ask, "one exam with all that is known of it", {"role"}},
+      {"GET", "exams/{name}", &Board::ask, "the full record of one exam", {"role"}},
       {"POST", "exams/{name}/read-back", &Board::read_back,
        "text: returns it as the hospital will read it, with warnings"},
-      {"GET", "why/{name}", &Board::ask, "why an exam went where it is"},
-      {"GET", "readers", &Board::ask, "the readers who are connected: of=PERSON's number", {"of"}},
-      {"GET", "roster", &Board::ask, "who is on guard: of=DAYS", {"of"}},
-      {"GET", "incidents", &Board::ask, "what does not work"},
-      {"GET", "figures", &Board::ask, "counts and times of an area: of=AREA", {"of"}},
-      {"GET", "kept", &Board::ask, "your reports that a centre keeps until somebody leads"},
+      {"GET", "why/{name}", &Board::ask, "why an exam was routed as it was"},
+      {"GET", "readers", &Board::ask, "the connected readers; of=a person's number", {"of"}},
+      {"GET", "roster", &Board::ask, "the shifts of the next days; of=DAYS", {"of"}},
+      {"GET", "incidents", &Board::ask, "current faults"},
+      {"GET", "figures", &Board::ask, "counts and delays of an area; of=AREA", {"of"}},
+      {"GET", "kept", &Board::ask,
+       "your reports that a centre stores locally while it has no leader"},
       {"POST", "commands/{name}", &Board::run_command, "a command"},
-      {"POST", "requests", &Board::request_exam, "asks for an exam, as a form", {"role"}},
+      {"POST", "requests", &Board::request_exam, "requests an exam from a form", {"role"}},
       {"GET", "drafts", &Board::list_drafts, "your drafts, newest first", {"kind"}},
       {"GET", "drafts/{name}", &Board::get_draft, "one draft and its revision", {"kind"}},
       {"PUT",
@@ -102,11 +121,12 @@ WebSettings Board::web_settings() {
   web.port = settings_.listen.port;
   web.certificate = settings_.certificate.string();
   web.private_key = settings_.private_key.string();
+  web.trusted_proxies = settings_.trusted_proxies;
   web.on_request = [this](const WebRequest& request, const Reply& reply) { take(request, reply); };
   web.may_open = [this](const WebRequest& request) {
     const bool is_ours = request.path == std::string(api) + "events";
     // A locked screen goes on hearing: an exam may be offered, and one in hand is held.
-    return is_ours && is_same_origin(request, !settings_.certificate.empty()) &&
+    return is_ours && is_same_origin(request, settings_) &&
            login_service_->login(request) != nullptr;
   };
   web.on_socket = [this](const WebRequest& request, const std::shared_ptr<WebSocket>& socket) {
@@ -146,13 +166,16 @@ void Board::take(const WebRequest& request, const Reply& reply) {
 
 void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
   const bool changes = request.method != "GET";
-  if (changes && !is_same_origin(request, !settings_.certificate.empty())) {
-    return reply(refusal(request, 403, "foreign_origin", "a page of another address may not ask",
-                         "une page d'une autre adresse ne peut rien demander"));
+  if (changes && !is_same_origin(request, settings_)) {
+    return reply(refusal(
+        request, 403, "foreign_origin",
+        "the request comes from another origin; behind a proxy, check public_url in board.toml",
+        "la requête vient d'une autre adresse ; derrière un proxy, vérifiez public_url dans "
+        "board.toml"));
   }
   Json body = request.body.empty() ? Json::object() : json_in(request.body);
   if (changes && !body.is_object()) {
-    return reply(refusal(request, bad_value("the body is no JSON object")));
+    return reply(refusal(request, bad_value("the body is not a JSON object")));
   }
   const std::string path = request.path.substr(api.size());
   if (path != "login" && path != "enrol" && login_service_->is_for_other_person(request)) {
@@ -173,10 +196,10 @@ void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
     kept->body.clear();
     return (this->*route.handler)({kept, *kept, reply, *user, std::move(body), std::move(*name)});
   }
-  reply(is_path ? refusal(request, 405, "bad_method", "another method is wanted here",
-                          "une autre méthode est attendue ici")
+  reply(is_path ? refusal(request, 405, "bad_method", "this path does not accept this method",
+                          "ce chemin n'accepte pas cette méthode")
                 : refusal(request, 404, "not_found", "no such path: see /api/v1/openapi.json",
-                          "pas de tel chemin : voir /api/v1/openapi.json"));
+                          "chemin inconnu : voir /api/v1/openapi.json"));
 }
 
 bool Board::handle_login_route(const WebRequest& request, const Json& body, const Reply& reply) {
@@ -200,7 +223,7 @@ bool Board::handle_login_route(const WebRequest& request, const Json& body, cons
 
 void Board::serve_page(const WebRequest& request, const Reply& reply) const {
   if (request.method != "GET") {
-    return reply({405, "text/plain", "only GET here\n", {{"Allow", "GET, HEAD"}}});
+    return reply({405, "text/plain", "only GET and HEAD are allowed\n", {{"Allow", "GET, HEAD"}}});
   }
   if (login_service_->enter(request, reply)) return;
   const Page* shown = page(request.path);
@@ -219,7 +242,7 @@ void Board::serve_page(const WebRequest& request, const Reply& reply) const {
     answer.status = 304;
     return reply(std::move(answer));
   }
-  const bool is_packed = request.header("accept-encoding").find("gzip") != std::string::npos;
+  const bool is_packed = accepts_gzip(request);
   if (is_packed) answer.headers.emplace_back("Content-Encoding", "gzip");
   answer.body = is_packed ? shown->packed : std::string(shown->body);
   reply(std::move(answer));
@@ -258,13 +281,28 @@ void Board::get_me(const Call& call) {
                {"now", views::iso_utc(utc_now())}});
 }
 
-void Board::get_directory(const Call& call) { call.answer(schema_.directory(*names_.directory())); }
+void Board::get_directory(const Call& call) {
+  const std::string of = call.request.value("of");
+  if (!of.empty() && of != "screens")
+    return call.refuse(bad_value("of: " + of + ": must be screens, or omitted"));
+  DirectoryJson::Text& text = directory_json_.text(
+      names_.directory(), of.empty() ? DirectoryForm::whole : DirectoryForm::screens);
+  if (!accepts_gzip(call.request)) return call.reply({200, "application/json", text.plain, {}});
+  if (text.gzip.empty()) text.gzip = packed(text.plain);
+  call.reply(gzip_answer(text.gzip));
+}
+
+void Board::get_labels(const Call& call) {
+  static const std::string plain = dumped(presentation::labels_json()), gzip = packed(plain);
+  call.reply(accepts_gzip(call.request) ? gzip_answer(gzip)
+                                        : WebAnswer{200, "application/json", plain, {}});
+}
 
 void Board::get_openapi(const Call& call) {
   std::vector<DescribedRoute> all = {
-      {"POST", "login", "name, password: answered with a cookie"},
-      {"POST", "enrol", "name, password: draws a key, which an administrator confirms"},
-      {"POST", "lock", "until the password is typed again"},
+      {"POST", "login", "name, password: returns a session cookie"},
+      {"POST", "enrol", "name, password: generates a key, which an administrator must confirm"},
+      {"POST", "lock", "locks this login until the password is entered again"},
       {"POST", "unlock", "password"},
       {"POST", "logout", "ends this login"},
       {"GET", "events", "a WebSocket (nodes/board/README.md)", {"role", "from"}}};
@@ -304,34 +342,36 @@ void Board::ask(const Call& call) {
         const auto completed = complete(json, {request, *request, reply, *user, {}, {}}, kind);
         if (!completed) return reply(refusal(*request, completed.error()));
         WebAnswer answer = good(json);
-        const bool is_packed = answer.body.size() >= packed_from &&
-                               request->header("accept-encoding").find("gzip") != std::string::npos;
-        if (is_packed) {
-          answer.body = packed(answer.body);
-          answer.headers.emplace_back("Content-Encoding", "gzip");
-        }
-        reply(std::move(answer));
+        const bool is_packed = answer.body.size() >= packed_from && accepts_gzip(*request);
+        reply(is_packed ? gzip_answer(packed(answer.body)) : std::move(answer));
       });
 }
 
-/// What the board adds: the time, what this person may do, what was sealed.
+/// Adds the time, the user's allowed commands and alerts, and decodes the patient payload.
 Result<void> Board::complete(Json& reply, const Call& call, QueryKind kind) const {
   reply["now"] = views::iso_utc(utc_now());
   const std::string wanted = call.request.value("role"), name = name_of(call.user);
   Set<Role> roles = names_.roles_of(call.user.person);
-  if (Role role{}; !wanted.empty() && role_of(wanted, role)) {
+  Role role = Role::none;
+  if (!wanted.empty() && role_of(wanted, role)) {
     roles = roles.contains(role) ? Set<Role>::of(role) : Set<Role>{};
   }
+  const bool has_role = role != Role::none && roles.contains(role);
+  if (kind == QueryKind::status) presentation::add_missing_service_keys(reply);
   if (kind == QueryKind::exams) {
     const WebRequest& request = call.request;
     const auto arranged =
         arrange_exams(reply, {request.value("sort"), request.value("page"), request.value("size")});
     if (!arranged) return arranged;
-    for (Json& row : reply["exams"]) row["allows"] = allowed(row, roles, name);
+    for (Json& row : reply["exams"]) {
+      row["allows"] = allowed(row, roles, name);
+      if (has_role) presentation::add_alerts(row, role);
+    }
   }
   if (kind != QueryKind::exam) return {};
   call.user.recent.remember(reply);
   add_french_labels(reply);
+  if (has_role) annotate_exam(reply, role, *names_.directory());
   reply["allows"] = allowed(reply, roles, name);
   if (const auto sealed = reply.find("sealed"); sealed != reply.end() && sealed->is_string()) {
     *sealed = sealed_json(sealed->get_ref<const std::string&>());

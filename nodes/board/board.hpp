@@ -1,8 +1,8 @@
-// What browsers and programs may ask of a board: pages, questions, commands, drafts, events.
-// nodes/board/README.md is the guide; reference() the reference.
+// The board's routes: pages, queries, commands, drafts and events. nodes/board/README.md describes
+// the API.
 //
-// Everything happens on the web's thread; passwords and disk writes on a worker's, whose results
-// come back to it.
+// All handlers run on the HTTP thread. Password hashing and disk writes run on worker threads,
+// which post their results back to it.
 #pragma once
 
 #include <map>
@@ -16,6 +16,7 @@
 #include "nodes/board/directory_cache.hpp"
 #include "nodes/board/http/web.hpp"
 #include "nodes/board/http/worker.hpp"
+#include "nodes/board/json/directory_json.hpp"
 #include "nodes/board/login_service.hpp"
 #include "nodes/board/screens.hpp"
 #include "nodes/board/store/accounts.hpp"
@@ -49,6 +50,7 @@ class Board {
 
   void get_me(const Call& call);
   void get_directory(const Call& call);
+  void get_labels(const Call& call);
   void get_openapi(const Call& call);
   void ask(const Call& call);
   void run_command(const Call& call);
@@ -72,6 +74,7 @@ class Board {
   Drafts drafts_;  ///< used on the thread of disk_ only
   SchemaJson schema_;
   DirectoryCache names_{schema_};
+  DirectoryJson directory_json_{schema_};
   std::unique_ptr<LoginService> login_service_;
   std::unique_ptr<Worker> disk_;
   std::unique_ptr<Screens> screens_;

@@ -136,8 +136,10 @@ void Board::send(const Call& call, Role role, Command command) {
   const auto late = [request, told, reply = call.reply] {
     if (std::exchange(*told, true)) return;
     reply(refusal(*request, 503, "on_its_way",
-                  "no answer yet: it is on its way, and done once a centre decides",
-                  "pas encore de réponse : c'est en route, et fait dès qu'un centre décide"));
+                  "no answer yet: the command may still be executed when a centre is back in "
+                  "service. If it is urgent, phone",
+                  "pas encore de réponse : ce sera peut-être enregistré au retour du service. Si "
+                  "c'est urgent, téléphonez"));
   };
   const std::uint64_t number = next_answer_++;
   answers_[number] = web_->after(command_timeout, [this, number, late] {

@@ -9,7 +9,7 @@ namespace vigie::board {
 void DirectoryCache::fetch(UserConnection& connection, std::function<void()> then) {
   waiting_.push_back(std::move(then));
   if (parts_) return;
-  parts_ = std::make_shared<client::DirectoryParts>();
+  parts_ = std::make_shared<client::DirectoryParts>(content_);
   ask(connection);
 }
 
@@ -22,17 +22,29 @@ void DirectoryCache::ask(UserConnection& connection) {
         const auto taken =
             reply.code == Errc::ok && part.is_object()
                 ? parts_->take({part.value("version", 0u), part.value("bytes", std::size_t{0}),
-                                part.value("offset", std::size_t{0}), part.value("part", "")})
+                                part.value("offset", std::size_t{0}), part.value("part", ""),
+                                part.value("content", "")})
                 : parts_->begin_anew();
         if (!taken) return end();
-        if (!parts_->is_whole()) return ask(connection);
-        if (auto read = codec::decode_directory(parts_->bytes())) {
-          directory_ = std::make_shared<const Directory>(std::move(*read));
-          schema_.know(directory_);
+        if (parts_->is_unchanged()) {
           fetched_ = client::boot_now();
+          // With the same content, a new version has changed only keys.
+          if (parts_->version() != directory_->version) keep(*directory_);
+          return end();
         }
+        if (!parts_->is_whole()) return ask(connection);
+        if (auto read = codec::decode_directory(parts_->bytes())) keep(std::move(*read));
         end();
       });
+}
+
+void DirectoryCache::keep(Directory directory) {
+  directory.version = parts_->version();
+  directory.keys.clear();  // the board does not use them, and does not refresh them
+  directory_ = std::make_shared<const Directory>(std::move(directory));
+  content_ = parts_->content();
+  schema_.know(directory_);
+  fetched_ = client::boot_now();
 }
 
 void DirectoryCache::end() {

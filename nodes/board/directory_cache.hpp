@@ -1,8 +1,9 @@
-// The federation's directory as this board knows it, for names and for what screens choose from.
+// The board's copy of the federation's directory. A refresh downloads it only if it has changed.
 #pragma once
 
 #include <functional>
 #include <memory>
+#include <string>
 #include <vector>
 
 #include "messages/types/directory.hpp"
@@ -30,10 +31,12 @@ class DirectoryCache {
 
  private:
   void ask(UserConnection& connection);
+  void keep(Directory directory);
   void end();
 
   SchemaJson& schema_;
   std::shared_ptr<const Directory> directory_ = std::make_shared<Directory>();
+  std::string content_;  ///< DirectoryParts::content() of directory_
   BootTime fetched_;
   std::shared_ptr<client::DirectoryParts> parts_;  ///< while it is being fetched
   std::vector<std::function<void()>> waiting_;

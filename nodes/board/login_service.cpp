@@ -1,4 +1,6 @@
 #include "nodes/board/login_service.hpp"
+#include "nodes/board/http/proxy.hpp"
+#include "ops/telemetry/log.hpp"
 
 #include <sodium.h>
 
@@ -71,11 +73,6 @@ WebAnswer refusal(const WebRequest& request, const Error& error) {
       status, "application/json", body.dump(-1, ' ', false, Json::error_handler_t::replace), {}};
 }
 
-bool is_same_origin(const WebRequest& request, bool is_secure) {
-  const std::string origin = request.header("origin");
-  return origin.empty() || origin == (is_secure ? "https://" : "http://") + request.header("host");
-}
-
 LoginService::LoginService(const settings::BoardSettings& settings, const Accounts& people,
                            Loop& loop, const SchemaJson& words, std::function<SiteId()> site,
                            Welcome welcome)
@@ -94,7 +91,7 @@ std::pair<std::string, std::string> LoginService::cookie(const std::string& toke
   const std::string lasts = std::to_string(token.empty() ? 0 : settings_.login_lasts.value / 1000);
   return {"Set-Cookie", "vigie-" + std::to_string(settings_.listen.port) + '=' + token +
                             "; Path=/; HttpOnly; SameSite=Strict; Max-Age=" + lasts +
-                            (settings_.certificate.empty() ? "" : "; Secure")};
+                            (is_https(settings_) ? "; Secure" : "")};
 }
 
 std::string LoginService::token_in(const WebRequest& request) const {
@@ -162,8 +159,8 @@ std::shared_ptr<void> LoginService::reserve_password_slot(const WebRequest& requ
   int all = 0;
   for (const auto& [from, count] : turns_) all += count;
   if (all >= waiting_max || turns_[request.from] >= waiting_from_one_max) {
-    reply(refusal(request, 503, "busy", "too many passwords at once: try again",
-                  "trop de mots de passe à la fois : réessayez"));
+    reply(refusal(request, 503, "busy", "too many logins at once: try again",
+                  "trop de connexions simultanées : réessayez"));
     return nullptr;
   }
   ++turns_[request.from];
@@ -197,8 +194,9 @@ void LoginService::check_password(const WebRequest& request, const Json& body, c
             return then(*account, *keys);
           }
           throttle_.failed(who, client::boot_now());
-          reply(refusal(request, 403, "wrong_password", "no such name, or another password",
-                        "nom inconnu, ou autre mot de passe"));
+          telemetry::log_warning("login_failed", {{"client", request.from}});
+          reply(refusal(request, 403, "wrong_password", "unknown name or wrong password",
+                        "nom inconnu ou mot de passe incorrect"));
         });
   };
   const Millis wait = throttle_.wait(who, client::boot_now());
@@ -253,7 +251,7 @@ void LoginService::open(const WebRequest& request, const Account& account,
       if (account.is_confirmed) return reply(refusal(request, person.error()));
       WebAnswer answer =
           refusal(request, 403, "unconfirmed",
-                  "no centre lets this key in yet: an administrator has to confirm it",
+                  "this key is not active yet: an administrator must confirm it",
                   "aucun centre n'accepte encore cette clé : un administrateur doit la confirmer");
       Json body = Json::parse(answer.body);
       body["command"] = confirm_command(account);
@@ -284,12 +282,12 @@ void LoginService::welcome(const WebRequest& request, User& user, WebAnswer answ
 void LoginService::enrol(const WebRequest& request, const Json& body, const Reply& reply) {
   const std::string name = text_in(body, "name"), password = text_in(body, "password");
   if (!is_name(name)) {
-    return reply(refusal(request, 400, "bad_value", "name: as the directory has it",
+    return reply(refusal(request, 400, "bad_value", "name: enter it as it is in the directory",
                          "nom : comme dans l'annuaire"));
   }
   if (password.size() < password_min || password.size() > password_max) {
-    return reply(refusal(request, 400, "bad_value", "password: 10 to 1,024 signs",
-                         "mot de passe : de 10 à 1024 signes"));
+    return reply(refusal(request, 400, "bad_value", "password: 10 to 1,024 characters",
+                         "mot de passe : de 10 à 1024 caractères"));
   }
   const auto turn = reserve_password_slot(request, reply);
   if (!turn) return;
@@ -304,8 +302,9 @@ void LoginService::enrol(const WebRequest& request, const Json& body, const Repl
   };
   passwords_.ask<Result<Account>>(draw, [request, reply, turn](Result<Account> account) {
     if (!account && account.error().code == Errc::locked) {
-      return reply(refusal(request, 409, "known", "this name has a key at this board: log in",
-                           "ce nom a déjà une clé sur ce tableau : connectez-vous"));
+      return reply(refusal(request, 409, "known",
+                           "this name already has an account on this board: log in",
+                           "ce nom a déjà un compte sur ce tableau : connectez-vous"));
     }
     if (!account) return reply(refusal(request, account.error()));
     const Json answer = {{"code", "ok"},

@@ -1,7 +1,7 @@
-// Who is there: accounts, passwords, cookies, and a seat for each person who is logged in.
+// Accounts, passwords and cookies, and one connection to the federation per logged-in user.
 //
-// Whoever breaks into a board has the keys of those who are logged in, and of nobody else: a key is
-// in memory from the password on until its last login is over.
+// A user's key is in memory only from login until their last login ends, so an intruder on the
+// board's machine gets the keys of logged-in users and no others.
 #pragma once
 
 #include <functional>
@@ -34,8 +34,6 @@ WebAnswer refusal(const WebRequest& request, const Error& error);
 WebAnswer refusal(const WebRequest& request, int status, const char* code, const char* english,
                   const char* french);
 Language language_of(const WebRequest& request);
-/// A page of this board asks, or a program that is no browser.
-bool is_same_origin(const WebRequest& request, bool is_secure);
 
 class LoginService {
  public:

@@ -18,6 +18,8 @@
 #include "nodes/board/board.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/pages.hpp"
+#include "ops/telemetry/log.hpp"
+#include "ops/telemetry/version.hpp"
 
 namespace {
 
@@ -25,12 +27,15 @@ using vigie::Errc;
 using vigie::Error;
 
 int complain(const Error& error) {
-  std::fprintf(stderr, "vigie-board: %s\n  %s\n", error.what.c_str(),
-               std::string(vigie::errc_info(error.code).text).c_str());
-  return error.code == Errc::port_in_use ? 75 : error.code == Errc::io_error ? 74 : 78;
+  const std::string remedy = error.code == Errc::unreachable
+                                 ? "this machine does not have the listen address"
+                                 : std::string(vigie::errc_info(error.code).text);
+  std::fprintf(stderr, "vigie-board: %s\n  %s\n", error.what.c_str(), remedy.c_str());
+  if (error.code == Errc::port_in_use || error.code == Errc::unreachable) return 75;
+  return error.code == Errc::io_error ? 74 : 78;
 }
 
-/// Lets whoever opens the printed link be the person of that client file.
+/// The path of a link that logs in as the owner of a client file.
 vigie::Result<std::string> login_link_for(vigie::board::Board& board, const std::string& file) {
   const auto client = vigie::settings::load_client(file);
   if (!client) return client.error();
@@ -39,13 +44,39 @@ vigie::Result<std::string> login_link_for(vigie::board::Board& board, const std:
   return board.login_service().make_login_link(file, *keys, client->post);
 }
 
-/// Names a certificate that ends soon, or has ended.
+/// Logs a certificate that expires soon, or has expired.
 void warn_of(const std::optional<vigie::settings::Certificate>& certificate) {
   const auto now = vigie::board::utc_now();
-  const std::string words = certificate ? expiry_warning(*certificate, now) : "";
-  if (words.empty()) return;
-  std::fprintf(stderr, "vigie-board: %s: %s\n", certificate->ends <= now ? "error" : "warning",
-               words.c_str());
+  const std::string warning = certificate ? expiry_warning(*certificate, now) : "";
+  if (warning.empty()) return;
+  if (certificate->ends <= now)
+    return vigie::telemetry::log_error("certificate_ended", {{"what", warning}});
+  vigie::telemetry::log_warning("certificate_ends_soon", {{"what", warning}});
+}
+
+/// Retries while the listen address does not exist, as when a VPN comes up after the board.
+/// @return nullptr if SIGTERM or SIGINT arrives meanwhile.
+vigie::Result<std::unique_ptr<vigie::board::Web>> listen_when_possible(
+    const vigie::board::WebSettings& settings, int wait_s) {
+  sigset_t stops, before;
+  sigemptyset(&stops);
+  sigaddset(&stops, SIGTERM);
+  sigaddset(&stops, SIGINT);
+  pthread_sigmask(SIG_BLOCK, &stops, &before);
+  for (int waited_s = 0;; ++waited_s) {
+    auto web = vigie::board::Web::make(settings);
+    if (web || web.error().code != Errc::unreachable || waited_s >= wait_s) {
+      if (web) pthread_sigmask(SIG_SETMASK, &before, nullptr);
+      return web;
+    }
+    if (waited_s == 0) {
+      vigie::telemetry::log_warning("listen_address_missing",
+                                    {{"what", web.error().what}, {"wait_s", wait_s}});
+      ::sd_notify(0, "STATUS=Waiting for the listen address");
+    }
+    const timespec second{1, 0};
+    if (::sigtimedwait(&stops, nullptr, &second) > 0) return std::unique_ptr<vigie::board::Web>();
+  }
 }
 
 sigset_t hang_up() {
@@ -55,8 +86,8 @@ sigset_t hang_up() {
   return out;
 }
 
-/// What the board's machine wants of it: signs of life for systemd, a certificate that is renewed.
-/// All on the board's own loop, so that the signs end when that stands still.
+/// Feeds systemd's watchdog and reloads a renewed certificate. It runs on the board's event loop,
+/// so the watchdog fires if that loop hangs.
 class Upkeep {
  public:
   /// @param certificate, key Empty: plain HTTP. @param state Of both, before `web` read them.
@@ -77,7 +108,7 @@ class Upkeep {
       look(true);
     });
     web_.post([this] {
-      ::sd_notify(0, "READY=1\nSTATUS=Serves");
+      ::sd_notify(0, "READY=1\nSTATUS=Serving");
       pass();
     });
   }
@@ -117,11 +148,10 @@ class Upkeep {
             ? web_.renew_certificate()
             : vigie::Result<void>(Error{Errc::bad_configuration, key_.string() + ": " + fault});
     if (!renewed) {
-      std::fprintf(stderr, "vigie-board: error: the old certificate stays: %s\n",
-                   renewed.error().what.c_str());
+      vigie::telemetry::log_error("certificates_not_renewed", {{"why", renewed.error().what}});
       return;
     }
-    std::fprintf(stderr, "vigie-board: certificate renewed: %s\n", certificate_.c_str());
+    vigie::telemetry::log_info("certificates_renewed", {{"file", certificate_.string()}});
     in_use_ = vigie::settings::certificate_in(certificate_);
     warned_ = {};
   }
@@ -141,25 +171,30 @@ class Upkeep {
 
 int main(int argc, char** argv) {
   CLI::App app{
-      "Serves the web board of one guard centre until SIGTERM or SIGINT: screens for its people, "
-      "and\n"
-      "an API for other programs (/api/v1/openapi.json, once logged in). SIGHUP has it read its\n"
-      "certificate again.\n"
-      "Exit codes (sysexits.h): 0 stopped, 64 usage, 74 disk, 75 address in use, 78 configuration.",
+      "Serves the web screens and the JSON API of one guard centre, until SIGTERM or SIGINT.\n"
+      "SIGHUP reloads the certificate. The API is described at /api/v1/openapi.json (after "
+      "login).\n"
+      "Exit codes (sysexits.h): 0 stopped, 64 usage, 74 disk error, 75 listen address in use or\n"
+      "missing, 78 configuration error.",
       "vigie-board"};
-  app.set_version_flag("--version", VIGIE_VERSION);
-  std::string path;
+  app.set_version_flag("--version", vigie::telemetry::version());
+  std::string path, pages, log_format;
   std::vector<std::string> link_files;
-  std::string pages;
   bool is_check = false;
-  app.add_option("BOARD.toml", path, "the board's settings (config/samples/board.toml)")
+  int address_wait_s = 30;
+  app.add_option("BOARD.toml", path, "The settings file (see config/samples/board.toml)")
       ->required();
-  app.add_flag("--check", is_check, "only check the settings");
+  app.add_flag("--check", is_check, "Check the settings and exit");
   app.add_option("--enter", link_files,
-                 "client file of a person, once for each: prints a link that logs in as them "
-                 "without a password. For demonstrations, on loopback only");
-  app.add_option("--pages", pages,
-                 "folder to read the pages from, instead of those that are built in");
+                 "Print a link that logs in as the owner of this client file, without a password; "
+                 "repeatable. For demonstrations, on loopback only");
+  app.add_option("--pages", pages, "Serve the pages from this folder instead of the built-in ones");
+  app.add_option("--log-format", log_format, "Override the setting log_format")
+      ->check(CLI::IsMember({"text", "json"}));
+  app.add_option("--address-wait", address_wait_s,
+                 "Seconds to wait for a missing listen address before exiting with 75")
+      ->check(CLI::Range(0, 3600))
+      ->capture_default_str();
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
@@ -171,12 +206,18 @@ int main(int argc, char** argv) {
   pthread_sigmask(SIG_BLOCK, &signals, nullptr);
   auto settings = vigie::settings::load_board(path);
   if (!settings) return complain(settings.error());
+  auto format = vigie::telemetry::LogFormat::text;
+  vigie::telemetry::log_format_of(log_format.empty() ? settings->log_format : log_format, format);
+  vigie::telemetry::start_log(vigie::telemetry::LogLevel::info, settings->site, format);
   if (is_check) {
     warn_of(vigie::settings::certificate_in(settings->certificate));
     return 0;
   }
-  if (!link_files.empty() && !vigie::settings::is_loopback(settings->listen)) {
-    return complain({Errc::bad_configuration, "--enter: only where the board listens on loopback"});
+  const bool is_local = vigie::settings::is_loopback(settings->listen) &&
+                        settings->public_url.empty() && settings->trusted_proxies.empty();
+  if (!link_files.empty() && !is_local) {
+    return complain(
+        {Errc::bad_configuration, "--enter: only for a board on loopback, without a proxy"});
   }
   auto people = vigie::board::Accounts::open(settings->data);
   if (!people) return complain(people.error());
@@ -186,8 +227,9 @@ int main(int argc, char** argv) {
   const std::string state = vigie::settings::state_of({certificate, key});
   std::unique_ptr<vigie::board::Web> web;  // it ends last: what the board still does is done on it
   vigie::board::Board board(std::move(*settings), std::move(*people));
-  auto made = vigie::board::Web::make(board.web_settings());
+  auto made = listen_when_possible(board.web_settings(), address_wait_s);
   if (!made) return complain(made.error());
+  if (!*made) return 0;
   web = std::move(*made);
   board.begin(*web);
   std::printf("board %s/\n", address.c_str());
@@ -197,8 +239,10 @@ int main(int argc, char** argv) {
     std::printf("enter %s%s %s\n", address.c_str(), entry->c_str(), file.c_str());
   }
   std::fflush(stdout);
+  vigie::telemetry::log_info("board_started",
+                             {{"address", address}, {"version", vigie::telemetry::version()}});
   const Upkeep upkeep(*web, certificate, key, state);
   web->run();
-  ::sd_notify(0, "STOPPING=1\nSTATUS=Stops");
+  ::sd_notify(0, "STOPPING=1\nSTATUS=Stopping");
   return 0;
 }

@@ -10,6 +10,7 @@
 #include "messages/types/command.hpp"
 #include "nodes/board/json/schema_parts.hpp"
 #include "nodes/board/pages.hpp"
+#include "ops/telemetry/version.hpp"
 
 namespace vigie::board {
 namespace {
@@ -173,7 +174,7 @@ Json reference(const std::vector<DescribedRoute>& routes) {
         {"description", "By: " + roles_of(info)},
         {"parameters", parameters_of({"POST", "commands", {}, {"role"}})},
         {"requestBody", body_of(field)},
-        {"responses", answer_of("Done. What is refused is answered with `code` and `text`.")}};
+        {"responses", answer_of("Success. A refusal has `code` and `text`.")}};
   }
   Json schemas = Json::object();
   for (const auto& [id, one] : parts.structs) {
@@ -183,7 +184,7 @@ Json reference(const std::vector<DescribedRoute>& routes) {
     schemas[std::string(short_name(one))] = {{"type", "string"}, {"enum", words_of(one)}};
   }
   return {{"openapi", "3.0.3"},
-          {"info", {{"title", "Vigie"}, {"version", VIGIE_VERSION}}},
+          {"info", {{"title", "Vigie"}, {"version", telemetry::version()}}},
           {"paths", std::move(paths)},
           {"components", {{"schemas", std::move(schemas)}}}};
 }

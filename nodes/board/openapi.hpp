@@ -1,5 +1,4 @@
-// The API's own description, as an OpenAPI 3 document: made of the schema and its comments, the
-// list of commands and the board's routes, so that it says what there is.
+// Generates the OpenAPI 3 description from the protocol's schema, the command table and the routes.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,4 @@
-// The board's pages, as they were when this was built: nothing else is needed to show them, no file
-// and no Internet.
+// The pages, embedded in the program at build time. Serving them needs no files and no Internet.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
-// The screens that are open: a WebSocket each, on which somebody hears in one role what happens,
-// and by which their browser says that it is there.
+// The open WebSockets. Each sends one user the events of one role, and receives the browser's
+// heartbeats.
 #pragma once
 
 #include <cstdint>

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "nodes/board/exams/annotations.hpp"
+
 namespace vigie::board {
 namespace {
 
@@ -46,11 +48,17 @@ void UserConnection::open() {
     if (news.reason.reason.why == Why::key_revoked) finish_connect(news.reason);
   };
   client_->on_news = [this](const CentreNews& news) {
-    broadcast({{"op", "majority"},
-               {"has_leader", news.has_leader},
-               {"since", news.since ? Json(news.since.value) : Json()}});
+    cut_off_since_ = news.has_leader ? std::nullopt : std::optional(news.since);
+    broadcast(service_message());
   };
   soon();
+}
+
+Json UserConnection::service_message() const {
+  const bool has_since = cut_off_since_ && *cut_off_since_;
+  return {{"op", "majority"},
+          {"has_leader", !cut_off_since_},
+          {"since", has_since ? Json(cut_off_since_->value) : Json()}};
 }
 
 void UserConnection::connect(Millis timeout, std::function<void(Result<PersonId>)> then) {
@@ -144,6 +152,8 @@ client::Session& UserConnection::session(Role role) {
 client::SessionHandler UserConnection::handler(Role role) {
   client::SessionHandler handler;
   handler.attached = [this, role](client::Session& session, const Answer&) {
+    // A centre that is in service sends no notice when the client moves to it.
+    if (std::exchange(cut_off_since_, std::nullopt)) broadcast(service_message());
     tell(role, {{"op", "attached"}, {"site", client_->welcome().site_name}});
     for (auto& [number, watch] : listeners_) {
       if (watch.listener.role == role) follow(watch, session);
@@ -170,14 +180,18 @@ void UserConnection::follow(Watch& watch, const client::Session& session) {
   watch.session = session.id();
   const auto hear = watch.listener.hear;
   const client::Session* mine = &session;
+  const auto annotator =
+      std::make_shared<EventAnnotator>(watch.listener.role, client_->welcome().person);
   watch.subscription = client_->subscribe(
       desk_of(watch.listener.role), watch.cursor,
-      [this, hear, mine, role = watch.listener.role](bool is_view, LogIndex cursor,
-                                                     const std::vector<Event>& events) {
+      [this, hear, mine, annotator, role = watch.listener.role](bool is_view, LogIndex cursor,
+                                                                const std::vector<Event>& events) {
         Json told = {{"op", is_view ? "view" : "events"}, {"cursor", cursor.value}};
         const bool is_his = role == Role::reader && desks_[role].session == mine;
         if (is_his) told["mode"] = mode_names[static_cast<std::size_t>(mine->mode())];
-        told["events"] = schema_.events(events);
+        Json rows = schema_.events(events);
+        annotator->annotate(rows, events, is_view, schema_.known_directory());
+        told["events"] = std::move(rows);
         hear(told);
       },
       session.id());
@@ -188,6 +202,7 @@ std::uint64_t UserConnection::listen(Listener listener, LogIndex from) {
   const std::uint64_t number = next_listener_++;
   const Role role = listener.role;
   Watch& watch = listeners_[number] = {std::move(listener), 0, {}, from};
+  watch.listener.hear(service_message());
   const client::Session& mine = session(role);
   if (mine.state() == client::Session::State::live) {
     watch.listener.hear({{"op", "attached"}, {"site", client_->welcome().site_name}});
@@ -248,6 +263,7 @@ bool UserConnection::rest() {
   closing_.clear();
   desks_.clear();
   client_.reset();
+  cut_off_since_.reset();
   wires_ = 0;
   for (auto& [number, watch] : listeners_) watch.subscription = 0;
   return true;

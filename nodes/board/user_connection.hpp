@@ -1,14 +1,14 @@
-// One person at this board: their connection to the federation, as themselves, and their desks in
-// it. Whatever browser or program of theirs asks goes through here, and what happens goes to all
-// that listen. Sessions, incarnations and request numbers are the SDK's.
+// One user's connection to the federation, under their own key, with one session per role. All of
+// the user's browsers and programs share it.
 //
-// The node is to know when nobody is there any more: rest() ends the connection, and the leases run
-// out in their time. What is not answered yet is waited for all the same.
+// rest() closes the connection once nothing is pending, so that the node sees the user leave and
+// their leases expire.
 #pragma once
 
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "nodes/board/http/loop.hpp"
@@ -77,6 +77,8 @@ class UserConnection {
   void finish_connect(const Result<PersonId>& who);
   client::SessionHandler handler(Role role);
   void follow(Watch& watch, const client::Session& session);
+  /// The `majority` message.
+  Json service_message() const;
   void tell(Role role, const Json& what);
   void broadcast(const Json& what);
 
@@ -86,6 +88,8 @@ class UserConnection {
   std::function<SiteId()> site_;
   std::string post_;
   std::unique_ptr<client::Client> client_;
+  /// Set by a centre's notice, and kept while the client tries the other centres.
+  std::optional<UtcTime> cut_off_since_;
   std::map<Role, Desk> desks_;
   std::map<std::uint64_t, Watch> listeners_;
   std::uint64_t next_listener_ = 1;

@@ -1,4 +1,4 @@
-"""Somebody at a centre's web board, as a program: its API with a cookie, its events by WebSocket."""
+"""A client of a centre's web board: its API with a cookie, and its events over a WebSocket."""
 import http.cookiejar
 import json
 import threading
@@ -17,7 +17,7 @@ class Refused(RuntimeError):
 
 
 class Board:
-    """@param address "http://127.0.0.1:7403". @param language Of what is said."""
+    """@param address "http://127.0.0.1:7403". @param language Of the error texts."""
 
     def __init__(self, address: str, language: str = "en"):
         self.address, self.language = address, language
@@ -25,7 +25,7 @@ class Board:
         self.opener = urllib.request.build_opener(urllib.request.HTTPCookieProcessor(self.jar))
 
     def enter(self, link: str) -> "Board":
-        """Through a demonstration's door."""
+        """Logs in with a link that `vigie-board --enter` printed."""
         self.opener.open(link, timeout=20).read()
         return self
 
@@ -52,7 +52,7 @@ class Board:
 
 
 class Ear:
-    """What a desk hears, until close(). Beats as a page does."""
+    """Collects a WebSocket's messages until close(), and sends heartbeats as a page does."""
 
     def __init__(self, address: str, cookie: str, origin: str):
         import websocket  # python3-websocket

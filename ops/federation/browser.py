@@ -1,4 +1,4 @@
-"""A browser without a window (Chromium, by Selenium), as a person uses it: by what is written on things."""
+"""Drives headless Chromium through Selenium. Elements are found by their visible text."""
 import os
 import shutil
 from collections.abc import Callable
@@ -7,7 +7,7 @@ from typing import Any
 
 from . import Trouble, wait_until
 
-#: Without these it asks its makers' servers for things, at every start.
+#: These options stop Chromium from contacting Google's servers at each start.
 QUIET = ("--headless=new", "--disable-gpu", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync")
 

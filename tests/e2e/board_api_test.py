@@ -180,8 +180,9 @@ class Api(demo.Case):
                 self.check_pages(browser, f"of={of}&sort=-received_at", 20)
         self.assertEqual(self.check_pages(self.at(OTHER_HOSPITAL), "of=open", 2)["total"], 0)
         head = self.at(DUTY_HEAD)
-        for query in ("me", "directory", "status", "readers", "readers?of=101", "roster", "roster?of=3",
-                      "incidents", "figures", "figures?of=paca", "kept", "drafts"):
+        for query in ("me", "directory", "directory?of=screens", "labels", "status", "readers",
+                      "readers?of=101", "roster", "roster?of=3", "incidents", "figures", "figures?of=paca",
+                      "kept", "drafts"):
             self.ok(head, "GET " + query)
             self.send(self.at(AGENCY), "GET " + query)
 
@@ -257,7 +258,7 @@ class Api(demo.Case):
         environment = {**os.environ, "BOARD": self.address, "NAME": "urgences ch-gap", "PASSWORD": PASSWORD}
         interpreters = {"python": [sys.executable, "-"], "javascript": ["node", "--input-type=module", "-"]}
         blocks = dict(re.findall(r"(?ms)^```(\w*)\n(.*?)^```$", README))
-        self.assertEqual((set(blocks), README.count("```")), ({"", *interpreters}, 6))
+        self.assertEqual((set(blocks), README.count("```")), ({"", "toml", "haproxy", *interpreters}, 10))
         printed = {}
         for language, command in interpreters.items():
             ran = subprocess.run(command, input=blocks[language], capture_output=True, text=True,
@@ -425,6 +426,49 @@ class Api(demo.Case):
             self.assertIn("resend_report", self.ok(browser, f"GET exams/{exam}")["allows"])
             self.do(browser, "resend_report", exam=exam, reason="perdu par le RIS")
         self.assertNotIn("ROUSSEL", json.dumps(self.ok(self.at(SUPPORT), f"GET exams/{exam}")))
+
+    def test_14_the_console_and_the_api_give_the_same_answers(self):
+        hospital, regulator = self.at(HOSPITAL), self.at(REGULATOR)
+        consoles = {"regulator": self.desk(self.nodes, "regulate", "--person", "203"),
+                    "duty_head": self.desk(self.nodes, "duty", "--person", "405")}
+        ears = {"regulator": self.listen(regulator, "regulator"),
+                "duty_head": self.listen(self.at(DUTY_HEAD), "duty_head")}
+        for role, console in consoles.items():
+            console.hears("attached", PATIENCE)
+            self.first(ears[role], "view")
+        console, exams = consoles["regulator"], []
+        for form, best in (({"question": "Suspicion d'AVC"}, "AVC-TDM v3"),
+                           ({"modality": "DX", "region": "chest", "procedure": "Thorax"}, "THORAX-RX v1")):
+            exam = self.request(hospital, **form)
+            exams.append(exam)
+            console.hears("request", PATIENCE, exam=exam)
+            console.type("prendre " + exam)
+            advice = console.hears("claimed", PATIENCE, exam=exam)["protocols"]
+            self.assertEqual((advice["suggested"][0], best in advice["fitting"]), (best, True))
+            card = ears["regulator"].hears("RequestSubmitted", PATIENCE, exam=exam)["card"]
+            self.assertEqual(card["protocols"], advice)
+            self.assertEqual(self.ok(regulator, f"GET exams/{exam}?role=regulator")["protocols"], advice)
+
+        self.do(hospital, "set_urgency", exam=exam, urgency="p0", reason="détresse")
+        for role, console in consoles.items():
+            self.assertEqual((console.hears("rings", PATIENCE, exam=exam, event="UrgencySet")["alert"],
+                              ears[role].hears("UrgencySet", PATIENCE, exam=exam)["alert"]), ("alarm",) * 2)
+        labels = self.ok(regulator, "GET labels")
+        line = re.search(exam + ".*", self.nodes.vigie("duty", "--say", "taches", patience=PATIENCE))[0]
+        for group, name in (("state", "IN_REGULATION"), ("task", "urgency_asked"), ("role", "regulator")):
+            self.assertIn(labels[group][name]["fr"], line)
+        for exam in exams:
+            self.do(hospital, "cancel", exam=exam, reason="fin du test")
+
+    def test_14_the_pages_repeat_no_label_and_use_no_unknown_text(self):
+        labels = self.ok(self.at(READER), "GET labels")
+        shared = {f"{group}_{name}" for group, names in labels.items() for name in names}
+        source = "".join(page.read_text("utf-8") for page in (ROOT / "nodes/board/pages").rglob("*.js"))
+        own = set(re.findall(r"(?m)^  '?([\w ]+)'?:\s*\[\s*'", source))
+        self.assertEqual(own & shared, set())
+        self.assertEqual(set(re.findall(r"\btr(?:Count)?\(\s*'(\w+)'[,)]", source)) - own - shared, set())
+        for group in re.findall(r"\btr\(\s*'(\w+_)' \+", source):
+            self.assertTrue(any(key.startswith(group) for key in own | shared), group)
 
     def test_14_the_next_reader_sees_what_the_previous_one_said(self):
         exam, first, second = self.request(self.at(HOSPITAL)), self.at(READER), self.at(OTHER_READER)

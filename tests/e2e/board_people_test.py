@@ -1,9 +1,10 @@
 #!/usr/bin/python3
 """A whole exam through five people at five browsers: asked, regulated, imaged, read in another centre,
 delivered, acknowledged. The reader's node is killed meanwhile, then his board, then his browser with half a
-report typed."""
+report typed. In the end the last centre is cut off."""
 import os
 import shlex
+import socket
 import sys
 import unittest
 
@@ -13,6 +14,7 @@ import board_test  # noqa: E402
 import demo  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
+from submit_test import framed, order  # noqa: E402
 
 READER = {"name": "lecteur neuro Bordeaux", "password": board_test.PASSWORD}
 
@@ -85,6 +87,16 @@ class People(board_test.Web):
         reader.press("Déverrouiller")
         reader.reads("Cet examen vous est réservé")
 
+        # A P1 of another hospital came through his centre, and waits for its images.
+        other = self.at("bordeaux", "502")
+        form = {**board_test.FORM, "establishment": other.ask("me")["establishment"]}
+        stranded = other.ask("requests", form)
+        self.at("lyon", "202").do("claim", exam=stranded["exam"])
+        self.at("lyon", "202").do("accept", exam=stranded["exam"], relevance="yes", protocol="CRANE-TDM v2",
+                                  urgency="p1")
+        console = self.desk(self.nodes, "regulate", "--person", "203")
+        console.hears("attached")
+
         # His centre's node dies: he goes on through another.
         self.nodes.running.pop("bordeaux").kill()
         reader.type("Compte rendu", " Pas de fracture.")
@@ -124,8 +136,31 @@ class People(board_test.Web):
         demo.wait_until("the result to be acknowledged", lambda: "critical" not in self.at("lyon", "401").ask(
             "exams/" + exam["exam"])["flags"])
         head.reads("Chef de garde")
+        head.reads("HORS SERVICE · injoignable")
+        console.hears("task", 90, task="phone_hospital", exam=stranded["exam"])
+        head.reads("images attendues : appeler l’hôpital")
+        regulator.press("Hôpital appelé")
+        regulator.type("Comment", "protocole donné\n")
+        console.hears("rings", event="TaskClosed", exam=stranded["exam"])
+
+        self.check_cut_off(hospital, head, console)
         for browser in (hospital, regulator, technologist, again, head):
             self.assertEqual(browser.complaints(), [])
+
+    def check_cut_off(self, hospital, head, console):
+        """Only Marseille is left."""
+        demo.kill(self.nodes.running.pop("lyon"))
+        with socket.create_connection(("127.0.0.1", self.nodes.port("marseille", "ch-gap-ris")), 10) as mllp:
+            mllp.sendall(framed(order("CUT1", place="CH-GAP")))
+            sites = self.nodes.toml("directory.toml")["site"]
+            (phone,) = (site["phone"] for site in sites if site["name"] == "marseille")
+            hospital.reads("TÉLÉPHONEZ " + phone, 60)
+            head.reads("CH Gap ESSAIE D’ENVOYER", 60)
+            console.hears("hospital_trying", 60, establishment="ch-gap")
+        hospital.driver.refresh()
+        hospital.reads("CENTRE COUPÉ", 60)
+        for browser in (hospital, head):
+            self.assertNotIn("liaison ok", browser.shown())
 
 
 def load_tests(_loader, _tests, _pattern):

@@ -351,8 +351,8 @@ class Screens(demo.Case):
         self.reads("Images d’un autre patient", "[data-region=withdrawn]")
 
         self.become(HEAD)
-        self.reads("Nouvelle lecture", ".duty_task_new_report")
-        self.assertNotIn("C’est fait", self.text(".duty_task_new_report"))
+        self.reads("Nouvelle lecture", ".task_new_report")
+        self.assertNotIn("C’est fait", self.text(".task_new_report"))
         self.look("duty-withdrawal")
         self.sign(SECOND_READER, "Hématome sous-dural.")
         self.lacks("RETIRÉ", ".duty-decisions")
@@ -410,7 +410,7 @@ class Screens(demo.Case):
         self.reads("Déjà dit au téléphone", "dialog")
         self.reads("hématome extradural", "dialog")
         self.browser.type("Motif", "injoignable\n")
-        self.reads("attend un lecteur", "dialog")
+        self.reads("en attente d’un lecteur", "dialog")
         self.keys(ESCAPE)
         self.start_reading(SECOND_READER)
         with self.assertRaises(Refused):  # it is kept as a late report

@@ -1,5 +1,5 @@
-// What somebody may do about an exam, as far as its row tells: what a screen offers. The room
-// judges what is asked; it knows more, and has the last word.
+// The commands that a user may send for an exam, as far as its row shows. Screens offer these; the
+// waiting room still decides.
 #pragma once
 
 #include <string>

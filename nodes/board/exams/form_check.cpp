@@ -118,7 +118,7 @@ Error field_error(const std::string& field, const std::string& cause) {
 }
 
 Result<void> check_keys(const Json& form, Language language) {
-  if (!form.is_object()) return bad_value("an object is wanted");
+  if (!form.is_object()) return bad_value("the form must be a JSON object");
   if (const auto checked = check_object(form, form_keys, "", language); !checked) return checked;
   const auto patient = form.find("patient");
   if (patient == form.end() || patient->is_null()) return {};

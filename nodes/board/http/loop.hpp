@@ -1,5 +1,5 @@
-// What the board's one thread waits for: descriptors, moments, work from other threads. Everything
-// of the board happens on it, but what computes for long or waits for a disk (worker.hpp).
+// The board's event loop: descriptors, timers and work posted by other threads. Slow computations
+// and disk access run elsewhere (worker.hpp).
 #pragma once
 
 #include <functional>

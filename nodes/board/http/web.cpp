@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ip/v6_only.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/signal_set.hpp>
@@ -15,10 +16,12 @@
 #include <boost/beast/ssl.hpp>
 #include <boost/beast/websocket.hpp>
 #include <boost/beast/websocket/ssl.hpp>
+#include <cerrno>
 #include <chrono>
 #include <deque>
 #include <optional>
 
+#include "nodes/board/http/proxy.hpp"
 #include "nodes/board/http/web_stream.hpp"
 
 namespace vigie::board {
@@ -65,7 +68,7 @@ std::string decoded(std::string_view text, bool is_query) {
 
 std::string_view view(beast::string_view text) { return {text.data(), text.size()}; }
 
-WebRequest request_of(Incoming& message, const std::string& from) {
+WebRequest request_of(Incoming& message) {
   WebRequest out;
   out.method = std::string(view(message.method_string()));
   std::string_view target = view(message.target());
@@ -85,7 +88,7 @@ WebRequest request_of(Incoming& message, const std::string& from) {
     all += (all.empty() ? "" : "; ") + std::string(view(field.value()));
   }
   out.body = std::move(message.body());
-  out.from = from;
+
   return out;
 }
 
@@ -240,10 +243,12 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     auto message = std::make_shared<Incoming>(parser_->release());
     version_ = message->version();
     is_kept_ = message->keep_alive();
-    WebRequest request = request_of(*message, from_);
+    WebRequest request = request_of(*message);
+    Server& server = counted_->server();
+    request.from =
+        client_address(from_, request.header("x-forwarded-for"), server.settings.trusted_proxies);
     is_head_ = request.method == "HEAD";
     if (is_head_) request.method = "GET";
-    Server& server = counted_->server();
     if (ws::is_upgrade(*message) && server.settings.may_open(request)) {
       const auto socket = std::make_shared<Channel>(std::move(stream_), std::move(counted_));
       return socket->accept(std::move(message), std::move(request));
@@ -279,7 +284,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     const bool is_garbled =
         error.category() == http::make_error_code(http::error::bad_method).category() &&
         error != http::error::end_of_stream && error != http::error::partial_message;
-    if (is_garbled) return complain(400, "no HTTP request: " + error.message());
+    if (is_garbled) return complain(400, "not an HTTP request: " + error.message());
     end();
   }
   void complain(int status, const std::string& text) {
@@ -350,7 +355,7 @@ class BeastWeb : public Web {
     const WebSettings& wish = server_.settings;
     Code error;
     const auto address = asio::ip::make_address(wish.host, error);
-    if (error) return bad_value("listen: " + wish.host + ": no address");
+    if (error) return bad_value("listen: " + wish.host + ": not an IP address");
     if (!wish.certificate.empty()) {
       const auto secured = renew_certificate();
       if (!secured) return secured;
@@ -359,11 +364,15 @@ class BeastWeb : public Web {
     acceptor_.emplace(io_);
     acceptor_->open(where.protocol(), error);
     if (!error) acceptor_->set_option(asio::socket_base::reuse_address(true), error);
+    if (!error && address.is_v6()) acceptor_->set_option(asio::ip::v6_only(false), error);
     if (!error) acceptor_->bind(where, error);
     if (!error) acceptor_->listen(asio::socket_base::max_listen_connections, error);
     if (error) {
-      return Error{error == asio::error::address_in_use ? Errc::port_in_use : Errc::io_error,
-                   wish.host + ':' + std::to_string(wish.port) + ": " + error.message()};
+      const bool is_missing = error.value() == EADDRNOTAVAIL || error.value() == ENODEV;
+      const Errc other = is_missing ? Errc::unreachable : Errc::io_error;
+      return Error{
+          error == asio::error::address_in_use ? Errc::port_in_use : other,
+          settings::text_of(settings::Endpoint{wish.host, wish.port}) + ": " + error.message()};
     }
     return {};
   }
@@ -400,7 +409,7 @@ class BeastWeb : public Web {
     fresh.use_certificate_chain_file(wish.certificate, error);
     if (error) {
       return Error{Errc::bad_configuration,
-                   wish.certificate + ": no certificate: " + error.message()};
+                   wish.certificate + ": not a certificate: " + error.message()};
     }
     fresh.use_private_key_file(wish.private_key, asio::ssl::context::pem, error);
     if (error || SSL_CTX_check_private_key(fresh.native_handle()) != 1) {

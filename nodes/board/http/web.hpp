@@ -1,8 +1,7 @@
-// HTTP and WebSocket for browsers and programs, with TLS or on loopback: Boost.Beast on one thread.
+// The HTTP and WebSocket server (Boost.Beast, one thread), with or without TLS. It knows no routes.
 //
-// Knows nothing of what is asked. What a stranger sends is bounded: lines and bodies in size, each
-// request in time, connections in number; a browser that does not read loses its socket, and holds
-// up nobody.
+// Header size, body size, request time and the number of connections are limited. A client that
+// stops reading is disconnected and delays no other.
 #pragma once
 
 #include <cstddef>
@@ -15,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "config/settings/values.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/board/http/loop.hpp"
 
@@ -34,7 +34,7 @@ struct WebRequest {
   std::map<std::string, std::string> query;
   std::map<std::string, std::string> headers;  ///< names in small letters
   std::string body;
-  std::string from;  ///< address of who asks
+  std::string from;  ///< the client's address: see client_address()
 
   std::string header(const std::string& name) const {
     const auto at = headers.find(name);
@@ -69,6 +69,7 @@ struct WebSettings {
   std::string host;
   std::uint16_t port = 0;                ///< 0: any that is free
   std::string certificate, private_key;  ///< PEM files; empty: plain HTTP
+  std::vector<settings::Network> trusted_proxies;
   std::function<void(const WebRequest&, Reply)> on_request;
   /// Wants a socket. @return false: refused, as on_request answers the same path.
   std::function<bool(const WebRequest&)> may_open;
@@ -78,7 +79,8 @@ struct WebSettings {
 class Web : public Loop {
  public:
   /// Listens, and serves once run() is called.
-  /// @errors port_in_use; bad_configuration: certificate or key.
+  /// @errors port_in_use; unreachable: this machine does not have the address yet;
+  ///   bad_configuration: the certificate or its key.
   static Result<std::unique_ptr<Web>> make(WebSettings settings);
   virtual std::uint16_t port() const = 0;
   /// Reads certificate and key again, for connections to come. On the loop's thread.

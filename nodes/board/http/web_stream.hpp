@@ -1,4 +1,4 @@
-// A browser's connection below HTTP and WebSocket: for web.cpp alone, as Boost.Beast is.
+// A plain or TLS stream under HTTP and WebSocket. Only web.cpp includes this header.
 #pragma once
 
 #include <array>

@@ -1,5 +1,4 @@
-// A thread for what the loop may not wait for: passwords, which take long on purpose, and disks.
-// One thing after another.
+// A thread that runs slow jobs (password hashing, disk access) in order, off the event loop.
 #pragma once
 
 #include <condition_variable>

@@ -1,4 +1,4 @@
-// What a hospital said of patient and exam, as JSON for whoever may see it.
+// Decodes an order's patient payload into JSON.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// What browsers and programs say in a request, read with care.
+// Parsers for the untrusted values in a request.
 #pragma once
 
 #include <cstddef>

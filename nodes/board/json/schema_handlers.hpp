@@ -1,4 +1,4 @@
-// How single fields of the schema are written as JSON and read again: for schema_json.cpp alone.
+// Converts single fields of the schema to and from JSON. Only schema_json.cpp includes this header.
 #pragma once
 
 #include <capnp/compat/json.h>
@@ -33,7 +33,7 @@ inline void want(bool is_good, const char* what, const std::string& text) {
 inline std::string text_in(JsonText::Reader value) {
   if (value.isString()) return std::string(view(value.getString()));
   if (value.isNumber()) return std::to_string(static_cast<std::int64_t>(value.getNumber()));
-  KJ_REQUIRE(value.isNull(), "a text or a number is wanted");
+  KJ_REQUIRE(value.isNull(), "must be a string or a number");
   return {};
 }
 
@@ -68,7 +68,7 @@ class EnumWords : public JsonCodec::Handler<capnp::DynamicEnum> {
     }
     std::string all;
     for (const std::string& word : words_) all += (all.empty() || word.empty() ? "" : ", ") + word;
-    KJ_FAIL_REQUIRE("one of these is wanted", all.c_str());
+    KJ_FAIL_REQUIRE("must be one of", all.c_str());
   }
 
  private:
@@ -110,7 +110,7 @@ class NamedList : public JsonCodec::Handler<capnp::List<std::uint64_t>> {
   }
   capnp::Orphan<capnp::List<std::uint64_t>> decode(const JsonCodec&, JsonText::Reader input,
                                                    capnp::Orphanage orphanage) const override {
-    KJ_REQUIRE(input.isArray(), "a list is wanted");
+    KJ_REQUIRE(input.isArray(), "must be a list");
     const auto from = input.getArray();
     auto list = orphanage.newOrphan<capnp::List<std::uint64_t>>(from.size());
     for (unsigned i = 0; i < from.size(); ++i) list.get().set(i, one_.from_(text_in(from[i])));
@@ -147,7 +147,7 @@ class WordsList : public JsonCodec::Handler<capnp::List<capnp::Data>> {
   }
   capnp::Orphan<capnp::List<capnp::Data>> decode(const JsonCodec&, JsonText::Reader input,
                                                  capnp::Orphanage orphanage) const override {
-    KJ_REQUIRE(input.isArray(), "a list is wanted");
+    KJ_REQUIRE(input.isArray(), "must be a list");
     const auto from = input.getArray();
     auto list = orphanage.newOrphan<capnp::List<capnp::Data>>(from.size());
     for (unsigned i = 0; i < from.size(); ++i) list.get().set(i, bytes(text_in(from[i])));
@@ -164,7 +164,7 @@ class SealedWords : public JsonCodec::Handler<capnp::Data> {
   }
   capnp::Orphan<capnp::Data> decode(const JsonCodec&, JsonText::Reader,
                                     capnp::Orphanage) const override {
-    KJ_FAIL_REQUIRE("what is sealed is written by the board: POST /api/v1/requests");
+    KJ_FAIL_REQUIRE("the board builds the patient payload: use POST /api/v1/requests");
   }
 };
 
@@ -176,7 +176,7 @@ class Bare : public JsonCodec::Handler<capnp::Data> {
   }
   capnp::Orphan<capnp::Data> decode(const JsonCodec&, JsonText::Reader input,
                                     capnp::Orphanage orphanage) const override {
-    KJ_REQUIRE(text_in(input).empty(), "this field is left out here");
+    KJ_REQUIRE(text_in(input).empty(), "this field must be omitted");
     return orphanage.newOrphan<capnp::Data>(0);
   }
 };
@@ -194,11 +194,12 @@ class ExamWords : public JsonCodec::Handler<s::ExamRef> {
     for (const auto field : input.getObject()) {
       const std::string text = text_in(field.getValue());
       if (field.getName() == "legalEntity") {
-        key.setLegalEntity(number_in<std::uint32_t>(text, "no number"));
+        key.setLegalEntity(number_in<std::uint32_t>(text, "not a number"));
       } else if (field.getName() == "authority") {
         key.setAuthority(text.c_str());
       } else {
-        want(field.getName() == "number", "legal_entity, authority, number name an order", text);
+        want(field.getName() == "number",
+             "an order has the keys legal_entity, authority and number", text);
         key.setNumber(text.c_str());
       }
     }

@@ -11,6 +11,7 @@
 #include <iterator>
 #include <utility>
 
+#include "actors/core/presentation/labels.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "messages/codec/client_codec.hpp"
 #include "messages/schema/vigie.capnp.h"
@@ -88,10 +89,10 @@ void need_said(capnp::StructSchema schema, const Json& fields) {
     const auto at = fields.find(name);
     const bool is_meant = type.isEnum() && (type.asEnum() == capnp::Schema::from<s::Urgency>() ||
                                             type.asEnum() == capnp::Schema::from<s::ReaderMode>());
-    KJ_REQUIRE(!is_meant || at != fields.end(), "it is missing", name.c_str());
+    KJ_REQUIRE(!is_meant || at != fields.end(), "missing field", name.c_str());
     if (at == fields.end()) continue;
     KJ_REQUIRE(!at->is_number() || std::abs(at->get<double>()) <= 9007199254740992.0,
-               "a number as long as that is written as text", name.c_str());
+               "a number this large must be sent as a string", name.c_str());
     if (type.isStruct() && at->is_object()) need_said(type.asStruct(), *at);
     if (!type.isList() || !type.asList().getElementType().isStruct() || !at->is_array()) continue;
     for (const Json& item : *at) {
@@ -121,9 +122,8 @@ void tidy(Json& json) {
   }
 }
 
-std::string_view french_label(EventKind kind) {
-  const std::string_view french = french_of(kind);
-  return french.substr(0, french.find(" :"));
+std::string french_label(std::string_view event) {
+  return presentation::label(presentation::Group::event, event);
 }
 
 }  // namespace
@@ -133,11 +133,7 @@ void add_french_labels(Json& detail) {
     const auto items = detail.find(list);
     if (items == detail.end()) continue;
     for (Json& item : *items) {
-      const std::string event = item.value("event", "");
-      for (std::size_t number = 1; number < event_kind_count; ++number) {
-        const auto kind = static_cast<EventKind>(number);
-        if (name_of(kind) == event) item["said"] = french_label(kind);
-      }
+      item["said"] = french_label(item.value("event", ""));
     }
   }
 }
@@ -209,7 +205,7 @@ struct SchemaJson::Codec {
       [this](const std::string& typed) -> std::uint64_t {
         if (typed.empty()) return 0;
         const auto id = typed_exam_number(*known, typed);
-        want(static_cast<bool>(id), "no exam's number", typed);
+        want(static_cast<bool>(id), "not an exam number", typed);
         return id->value;
       }};
   NamedList exams{exam};
@@ -218,7 +214,7 @@ struct SchemaJson::Codec {
       [](std::int64_t at) { return at ? views::iso_utc(UtcTime{at}) : std::string(); },
       [](const std::string& typed) -> std::int64_t {
         const auto at = moment_in(typed);
-        want(at.has_value(), "no moment such as 2026-11-23T18:00:00Z", typed);
+        want(at.has_value(), "not a timestamp such as 2026-11-23T18:00:00Z", typed);
         return at->value;
       }};
   Named<std::uint32_t> person{[this](std::uint32_t id) {
@@ -227,15 +223,14 @@ struct SchemaJson::Codec {
                               },
                               [this](const std::string& name) {
                                 return number_of<std::uint32_t>(name, known->people,
-                                                                "nobody of that name");
+                                                                "unknown person");
                               }};
   Named<std::uint16_t> site{[this](std::uint16_t id) {
                               const Site* one = known->site(SiteId{id});
                               return one ? one->name : id ? std::to_string(id) : std::string();
                             },
                             [this](const std::string& name) {
-                              return number_of<std::uint16_t>(name, known->sites,
-                                                              "no centre of that name");
+                              return number_of<std::uint16_t>(name, known->sites, "unknown centre");
                             }};
   Named<std::uint32_t> establishment{
       [this](std::uint32_t id) {
@@ -243,7 +238,7 @@ struct SchemaJson::Codec {
         return one ? one->name : id ? std::to_string(id) : std::string();
       },
       [this](const std::string& name) {
-        return number_of<std::uint32_t>(name, known->establishments, "no hospital of that name");
+        return number_of<std::uint32_t>(name, known->establishments, "unknown hospital");
       }};
   Words text;
   WordsList texts;
@@ -260,6 +255,8 @@ void SchemaJson::know(std::shared_ptr<const Directory> directory) {
   codec_->known = directory ? std::move(directory) : std::make_shared<Directory>();
 }
 
+const Directory& SchemaJson::known_directory() const { return *codec_->known; }
+
 Result<Command> SchemaJson::command(std::string_view name, const Json& fields) const {
   const std::string member = camel(name);
   const auto schema = capnp::Schema::from<s::Command>();
@@ -274,7 +271,7 @@ Result<Command> SchemaJson::command(std::string_view name, const Json& fields) c
         field.getType().asStruct() != capnp::StructSchema(capnp::Schema::from<s::ExamRef>());
   }
   if (!is_known) return Error{Errc::unknown_command, std::string(name)};
-  if (!fields.is_object()) return bad_value("an object with the command's fields is wanted");
+  if (!fields.is_object()) return bad_value("the body must be an object with the command's fields");
   try {
     capnp::MallocMessageBuilder message;
     auto request = message.initRoot<s::ClientFrame>().initMessages(1)[0].getBody().initRequest();
@@ -311,7 +308,7 @@ Json SchemaJson::events(const std::vector<Event>& events) const {
     const kj::String text = codec_->json.encode(event);
     out.push_back(renamed(Json::parse(text.begin(), text.end()), with_underscores));
     tidy(out.back());
-    out.back()["said"] = french_label(events[out.size() - 1].kind);
+    out.back()["said"] = french_label(name_of(events[out.size() - 1].kind));
   }
   return out;
 }

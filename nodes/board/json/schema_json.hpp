@@ -1,9 +1,9 @@
-// Commands, events and the directory as JSON, by the schema alone: a new one is there at once.
+// Converts commands, events and the directory to and from JSON, driven by the protocol's schema, so
+// a new field needs no code here.
 //
-// Keys are those of the schema with underscores (`placer_order`), enumerators as `vigie --json`
-// prints them, 64-bit numbers texts. What a number means ($means in the schema) is written for
-// people: exams by their speakable number, people and places by name, moments as ISO-8601. Takes
-// the same back; a number does for a name, too.
+// Keys are in snake_case, enumerators are spelled as in `vigie --json`, and 64-bit numbers are
+// strings. Fields annotated with $means become exam numbers, names or ISO-8601 timestamps. On input
+// a number may replace a name.
 #pragma once
 
 #include <memory>
@@ -35,6 +35,8 @@ class SchemaJson {
 
   /// Names are of this one. Null: numbers alone.
   void know(std::shared_ptr<const Directory> directory);
+
+  const Directory& known_directory() const;
 
   /// @param name As in messages/README.md: "accept_offer". @param fields An object.
   /// @errors unknown_command; bad_value, too_large: which field.

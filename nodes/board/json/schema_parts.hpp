@@ -1,4 +1,4 @@
-// The schema as it describes itself: what JSON and the reference are made from. Internal.
+// Collects the schema's structs and enums by reflection, for the JSON codec and for OpenAPI.
 #pragma once
 
 #include <capnp/schema.h>

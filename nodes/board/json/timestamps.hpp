@@ -1,4 +1,4 @@
-// Moments as the federation's replies have them: ISO-8601 in UTC, with milliseconds.
+// Timestamps as the API writes them: ISO-8601 in UTC, with milliseconds.
 #pragma once
 
 #include <optional>

@@ -1,12 +1,13 @@
-// The frame around the screens: who is there, in which role, whether what is shown is of now.
+// The frame around the screens: login state, the choice of role, and the top bar.
 
 import {notificationPermission, setScreenTitle, useAlarm, useWakefulTab} from './common/alarms.js';
 import {flushDrafts, restoreDrafts} from './common/drafts.js';
 import {keySettings, knownKeys} from './common/keys.js';
-import {language, placeName, setLanguage, tr} from './common/labels.js';
+import {language, loadCatalogue, placeName, setLanguage, tr} from './common/labels.js';
 import {actAs, call, Link, onAccessDenied} from './common/link.js';
+import {ServiceBanner, ServiceIndicator} from './common/service_banner.js';
 import {useIsSoundBlocked} from './common/sound.js';
-import {age, Button, clock, Dialog, h, Trouble, useAction, useTicks} from './common/ui.js';
+import {Button, clock, Dialog, h, Trouble, useAction, useTicks} from './common/ui.js';
 import {Locked, LogIn} from './login.js';
 
 
@@ -51,7 +52,7 @@ class Guarded extends React.Component {
     return h(
         'div', {className: 'panel empty', role: 'alert'}, h('p', null, tr('broken')),
         h('p', {className: 'soft'}, this.state.text),
-        h(Button, {label: tr('begin_anew'), kind: 'main', onClick: () => location.reload()}));
+        h(Button, {label: tr('reload'), kind: 'main', onClick: () => location.reload()}));
   }
 }
 
@@ -71,7 +72,7 @@ function Desk({me}) {
   React.useEffect(() => {
     if (!role) return undefined;
     location.hash = role;
-    setScreenTitle(`${tr('role_' + role)} · Vigie`);
+    setScreenTitle(`${tr('screen_' + role)} · Vigie`);
     const fresh = new Link(role);
     setLink(fresh);
     return () => fresh.close();
@@ -79,7 +80,7 @@ function Desk({me}) {
   useWakefulTab();
   const isThere = !!screen && screen.role === role && !!link && link.role === role;
   return h(
-      React.Fragment, null, h('a', {className: 'skip', href: '#screen'}, tr('role_' + role)),
+      React.Fragment, null, h('a', {className: 'skip', href: '#screen'}, tr('screen_' + role)),
       h(Bar, {me, link, role, roles: mine.map(([one]) => one), onRole: setRole}),
       h('main', {id: 'screen', tabIndex: -1},
         isThere && screen ? h(Guarded, {key: role}, h(screen.part, {me, link})) :
@@ -96,21 +97,20 @@ function Bar({me, link, role, roles, onRole}) {
   return h(
       React.Fragment, null,
       h('header', {className: 'bar'},
-        h('h1', null, 'VIGIE ', roles.length < 2 && tr('role_' + role)),
+        h('h1', null, 'VIGIE ', roles.length < 2 && tr('screen_' + role)),
         roles.length > 1 && roles.map((one) => h(Button, {
                                         key: one,
-                                        label: tr('role_' + one),
+                                        label: tr('screen_' + one),
                                         isPressed: one === role,
                                         onClick: () => onRole(one)
                                       })),
         h('span', {className: 'who'},
           [me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')),
-        h('span', {className: 'end'},
-          link && link.state.up && link.state.centre &&
-              h('span', {className: 'ok'}, `${tr('link_ok')} (${link.state.centre})`),
-          h(NotificationSwitch), h('time', null, clock(link ? link.now() : Date.now())),
+        h('span', {className: 'end'}, link && h(ServiceIndicator, {link}), h(NotificationSwitch),
+          h('time', null, clock(link ? link.now() : Date.now())),
           h(Button, {label: tr('menu'), onClick: () => setIsOpen(true)}))),
-      link && h(Banner, {link}), isOpen && h(Menu, {onClose: () => setIsOpen(false)}));
+      link && h(ServiceBanner, {link, site: me.site}),
+      isOpen && h(Menu, {onClose: () => setIsOpen(false)}));
 }
 
 function NotificationSwitch() {
@@ -126,33 +126,6 @@ function SoundBanner() {
   return useIsSoundBlocked() &&
       h('div', {className: 'banner floating', role: 'alert', 'data-region': 'sound-blocked'},
         tr('sound_blocked'));
-}
-
-/**
- * What is wrong with the connection; nothing: all is well.
- * @param {{link: Link}} props
- */
-function Banner({link}) {
-  const [, draw] = React.useState(0);
-  React.useEffect(() => link.watch(() => draw((n) => n + 1)), [link]);
-  const {state} = link;
-  const old = age(performance.now() - state.heard);
-  const isNew = performance.now() - state.heard < 2500;  // it may just be opening
-  /** @type {any} */
-  let text = null;
-  if (!state.up && !isNew) {
-    text = tr('link_lost', old);
-  } else if (state.lost) {
-    text =
-        h(React.Fragment, null, tr('desk_lost', state.lost), ' ',
-          h(Button, {label: tr('take_back'), onClick: () => location.reload()}));
-  } else if (!state.majority) {
-    text = tr('cut_off', state.since ? age(link.now() - state.since) : '?');
-  }
-  if (text) return h('div', {className: 'banner', role: 'alert'}, text);
-  if (state.up && !state.centreUp)
-    return h('div', {className: 'banner calm', role: 'status'}, tr('centre_lost', state.centre));
-  return null;
 }
 
 /** @param {{onClose: () => void}} props */
@@ -211,6 +184,7 @@ async function identify() {
   }
   pagePerson = me.person;
   actAs(me.person);
+  loadCatalogue(await call('labels'));
   await restoreDrafts(me);
   flushDrafts();
   return me;

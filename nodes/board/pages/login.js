@@ -1,4 +1,4 @@
-// Logging in, a key of one's own, a locked screen.
+// The login page, account creation, and the lock screen.
 
 import {useAlarmTitles} from './common/alarms.js';
 import {tr} from './common/labels.js';

@@ -116,7 +116,7 @@ Result<Draft> Drafts::put(const link::KeyPair& author, const DraftKey& key, cons
                           std::optional<std::uint64_t> expected, UtcTime now) {
   Draft stored = get(author, key);
   if (expected && stored.revision != 0 && stored.content == content) return stored;
-  if (!may_replace(stored, content, expected)) return Error{Errc::stale, "a newer text is kept"};
+  if (!may_replace(stored, content, expected)) return Error{Errc::stale, "a newer draft is stored"};
   // A deleted draft leaves no counter behind. Starting from the clock keeps a tab that still holds
   // one of its revisions from matching the draft that is written next under the same key.
   last_revision_ =
@@ -136,7 +136,8 @@ Result<void> Drafts::remove(const link::KeyPair& author, const DraftKey& key,
                             std::optional<std::uint64_t> expected) {
   const Draft stored = get(author, key);
   if (stored.revision == 0) return {};
-  if (expected && *expected != stored.revision) return Error{Errc::stale, "a newer text is kept"};
+  if (expected && *expected != stored.revision)
+    return Error{Errc::stale, "a newer draft is stored"};
   return remove_file(path_of(author, key));
 }
 

@@ -1,5 +1,4 @@
-// Who is logged in at this board, and how long wrong passwords make somebody wait. Pure: it is told
-// what time it is.
+// The current logins, and the delay after wrong passwords. Pure: the time is an argument.
 #pragma once
 
 #include <map>

@@ -1,5 +1,5 @@
-// Secrets at rest (libsodium): a person's key that only their password opens, and what they write,
-// which only that key opens. Whoever has the board's disk has nothing of both.
+// Encryption at rest (libsodium): a user's key under their password, and their drafts under that
+// key. The board's disk alone reveals neither.
 #pragma once
 
 #include <cstdint>

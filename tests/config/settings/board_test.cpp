@@ -35,6 +35,30 @@ TEST_F(BoardFile, WhatIsWrittenIsReadBack) {
   EXPECT_EQ(*again, *first);
 }
 
+TEST_F(BoardFile, ThePublicUrlBecomesAnOriginAndNeedsItsProxy) {
+  const auto with_url = [](const std::string& url) {
+    return "public_url = \"" + url +
+           "\"\ntrusted_proxies = [\"::1\", \"10.8.4.0/24\"]\nlog_format = \"json\"\n" + board_base;
+  };
+  for (const auto& [url, origin] :
+       {std::pair("https://Garde.example.org:443/", "https://garde.example.org"),
+        std::pair("https://[2001:db8::1]", "https://[2001:db8::1]"),
+        std::pair("https://10.8.4.1:8443", "https://10.8.4.1:8443")}) {
+    const auto board = load_board(folder.write("board.toml", with_url(url)));
+    ASSERT_TRUE(board) << board.error().what;
+    EXPECT_EQ(board->public_url, origin);
+    const auto again = load_board(folder.write("board.toml", write_board(*board)));
+    ASSERT_TRUE(again) << again.error().what;
+    EXPECT_EQ(*again, *board);
+  }
+  for (const char* url : {"http://garde.example.org", "https://example.org/vigie", "https://"}) {
+    EXPECT_NE(said(with_url(url)).find("public_url: got"), std::string::npos) << url;
+  }
+  EXPECT_NE(said("public_url = \"https://example.org\"\n" + board_base)
+                .find("trusted_proxies: got nothing"),
+            std::string::npos);
+}
+
 TEST_F(BoardFile, PlainHttpIsForLoopbackAlone) {
   const std::string open = replaced(board_base, "127.0.0.1:7403", "10.8.0.2:7403");
   EXPECT_EQ(said(open),

@@ -72,16 +72,16 @@ TEST_F(InJson, AnExamIsNamedInEveryCommandAlike) {
 
 TEST_F(InJson, WhatIsWrongIsNamed) {
   EXPECT_EQ(said("sing", {{"exam", number}}), "unknown_command: sing");
-  EXPECT_EQ(said("claim", {{"exam", "LYS-AAAA"}}), "bad_value: no exam's number: LYS-AAAA");
+  EXPECT_EQ(said("claim", {{"exam", "LYS-AAAA"}}), "bad_value: not an exam number: LYS-AAAA");
   EXPECT_EQ(said("claim", {{"exam", number}, {"blue", 1}}), "bad_value: Unknown field: blue");
   EXPECT_EQ(said("decline_offer", {{"exam", number}, {"reason", "boredom"}}),
-            "bad_value: one of these is wanted: images, skill, conflict, other");
-  EXPECT_EQ(said("direct", {{"reader", "Dr Nobody"}}), "bad_value: nobody of that name: Dr Nobody");
+            "bad_value: must be one of: images, skill, conflict, other");
+  EXPECT_EQ(said("direct", {{"reader", "Dr Nobody"}}), "bad_value: unknown person: Dr Nobody");
   EXPECT_EQ(said("accept", {{"exam", number}, {"protocol", "AVC-TDM v3"}}),
-            "bad_value: it is missing: urgency")
+            "bad_value: missing field: urgency")
       << "what is not said is not vital";
   EXPECT_EQ(said("sign", Json::array()),
-            "bad_value: an object with the command's fields is wanted");
+            "bad_value: the body must be an object with the command's fields");
   EXPECT_EQ(said("sign", {{"text", std::string(40'000, 'x')}}).substr(0, 9), "too_large");
 }
 

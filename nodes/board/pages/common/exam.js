@@ -1,4 +1,4 @@
-// One exam as every screen shows it: who, what for, its images, what was read, what became of it.
+// The exam dialog that all screens share: patient, request, images, reports and history.
 // Support's view of an exam has no patient, notes, studies or texts.
 
 import {ExamFacts, ExamHead, highlightedNotes} from './exam_facts.js';

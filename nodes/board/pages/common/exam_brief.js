@@ -12,7 +12,7 @@ import {h, moment, patientAge, patientName, useExam} from './ui.js';
 /** @typedef {import('./link.js').Link} Link */
 
 addTexts({
-  brief_phoned: ['Déjà dit au téléphone', 'Already told on the phone'],
+  brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
   brief_quote: ['« {0} »', '“{0}”'],
 });
 
@@ -122,6 +122,7 @@ const reasons = {
       notesOf(exam, 'UrgencySet').slice(-1).map((note) => h(Quote, {key: 0, note})),
   review_change: ChangedValues,
   ack_change: ChangedValues,
+  phone_hospital: ({exam}) => h('p', null, exam.protocol),
   new_report: ({exam}) => h(ReportTexts, {reports: reportsInForce(exam)}),
   critical_result: ({exam}) =>
       exam.critical ? h('p', {className: 'bad'}, criticalText(exam.critical)) : null,

@@ -2,7 +2,7 @@
 
 import './exam_labels.js';
 
-import {hasText, modalityText, placeName, tr} from './labels.js';
+import {emphasised, hasText, modalityText, placeName, tr} from './labels.js';
 import {Context, h, Line, moment, patientAge, patientName, procedureText, Urgency, useDirectory} from './ui.js';
 
 /** @typedef {import('./types').Card} Card */
@@ -12,7 +12,7 @@ import {Context, h, Line, moment, patientAge, patientName, procedureText, Urgenc
 
 /** The code of a critical result that its reader did not name. */
 export const criticalCode = 'CRITIQUE';
-export const safetyCodes = ['allergy', 'pregnancy', 'implant', 'creatinine', 'precaution'];
+export const safetyCodes = () => emphasised('context', 'safety');
 /** The notes that ExamFacts shows, by their event. */
 export const highlightedNotes = ['UrgencySet', 'ResultTold'];
 
@@ -21,7 +21,7 @@ export const highlightedNotes = ['UrgencySet', 'ResultTold'];
  * @param {string} code
  */
 export function criticalText(code) {
-  return tr('critical') + (code && code !== criticalCode ? ' · ' + code : '');
+  return tr('flag_critical') + (code && code !== criticalCode ? ' · ' + code : '');
 }
 
 /**
@@ -82,7 +82,7 @@ export function Side({exam}) {
  * @param {{exam: Card | Exam, children?: any}} props
  */
 export function ExamHead({exam, children}) {
-  const flags = (exam.flags || []).filter((flag) => hasText('flag_' + flag));
+  const flags = (exam.flags || []).filter((flag) => emphasised('flag', 'warning').includes(flag));
   return h(
       'div', {className: 'exam-head'}, h(Urgency, {value: exam.urgency}),
       h('b', {className: 'number'}, exam.exam),
@@ -108,7 +108,7 @@ function itemsOf(sealed, codes) {
  */
 export function cautionsOf(sealed) {
   const isNo = /^(n|no|non|none|néant|aucune?|(aucune|pas d['’]) ?allergie( connue)?)\.?$/i;
-  return itemsOf(sealed, safetyCodes).filter((one) => !isNo.test(one.text.trim()));
+  return itemsOf(sealed, safetyCodes()).filter((one) => !isNo.test(one.text.trim()));
 }
 
 /**
@@ -116,7 +116,7 @@ export function cautionsOf(sealed) {
  * @param {{sealed?: Sealed, isContrast?: boolean}} props isContrast: also says what is missing
  */
 export function Safety({sealed, isContrast}) {
-  const items = itemsOf(sealed, safetyCodes);
+  const items = itemsOf(sealed, safetyCodes());
   const cautions = cautionsOf(sealed);
   const missing = (isContrast ? ['allergy', 'creatinine'] : [])
                       .filter((code) => !items.some((one) => one.code === code));
@@ -249,7 +249,7 @@ export function ExamFacts({exam, details}) {
       isCut && h('p', {className: 'warn'}, tr('exam_cut')),
       h('dl', null, h(NoteLines, {notes, event: 'UrgencySet', label: tr('exam_urgency_reason')}),
         h(NoteLines, {notes, event: 'ResultTold', label: tr('exam_phoned')}),
-        h(Context, {sealed, answers, without: [...safetyCodes, 'changed']}),
+        h(Context, {sealed, answers, without: [...safetyCodes(), 'changed']}),
         ...rowsOf(known, directory).map(([word, text]) => h(Line, {label: tr(word)}, text)),
         h(Requester, {exam: known})));
 }

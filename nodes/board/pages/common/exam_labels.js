@@ -1,10 +1,10 @@
-// The words of the exam panel.
+// The texts of the exam panel.
 
 import {addTexts} from './labels.js';
 
 addTexts({
   patient: ['Patient', 'Patient'],
-  exam: ['Examen', 'Examination'],
+  exam: ['Examen', 'Exam'],
   protocol: ['Protocole', 'Protocol'],
   images: ['Images', 'Images'],
   images_partial: ['INCOMPLÈTES', 'INCOMPLETE'],
@@ -15,24 +15,14 @@ addTexts({
   notes: ['Notes', 'Notes'],
   answers: ['Réponses', 'Answers'],
   open_images: ['Ouvrir dans la visionneuse', 'Open in the viewer'],
-  fetch_images: ['Dans votre console d’images : {0}', 'In your image console: {0}'],
+  fetch_images: ['Dans votre console d’images : {0}', 'In your PACS: {0}'],
   reports: ['Comptes rendus', 'Reports'],
-  report_preliminary: ['provisoire', 'preliminary'],
-  report_final: ['final', 'final'],
-  report_late: ['texte tardif, non envoyé', 'late text, not sent'],
-  report_addendum: ['addendum', 'addendum'],
-  report_correction: ['rectification', 'correction'],
-  report_withdrawal: ['RETIRÉ', 'WITHDRAWN'],
   report_version: ['version {0}', 'version {0}'],
-  critical: ['RÉSULTAT CRITIQUE', 'CRITICAL RESULT'],
   delivery: ['Remise', 'Delivery'],
-  delivery_pending: ['pas encore remis', 'not delivered yet'],
-  delivery_acked: ['remis', 'delivered'],
-  delivery_failed: ['NON REMIS', 'NOT DELIVERED'],
-  story: ['Déroulé', 'What happened'],
-  add_addendum: ['Compléter', 'Add to it'],
+  story: ['Déroulé', 'History'],
+  add_addendum: ['Compléter', 'Add an addendum'],
   add_correction: ['Rectifier', 'Correct'],
-  add_withdrawal: ['Retirer (autre patient)', 'Withdraw (other patient)'],
+  add_withdrawal: ['Retirer (autre patient)', 'Withdraw (wrong patient)'],
   revise_addendum: [
     'L’addendum s’ajoute au compte rendu, et l’hôpital reçoit la nouvelle version.',
     'The addendum is added to the report, and the hospital gets the new version.'
@@ -43,24 +33,11 @@ addTexts({
   ],
   revise_withdrawal: [
     'L’hôpital apprend que ce compte rendu n’était pas le sien. L’examen est proposé pour une nouvelle lecture.',
-    'The hospital is told that this report was not its patient’s. The exam is offered for a new reading.'
+    'The hospital is notified that this report was not for its patient. The exam is offered for a new reading.'
   ],
   text: ['Texte', 'Text'],
   adopt: ['Adopter ce texte', 'Adopt this text'],
   keep_mine: ['Garder le mien', 'Keep mine'],
-  flag_partial: ['IMAGES INCOMPLÈTES', 'IMAGES INCOMPLETE'],
-  flag_cancel_asked: ['ANNULATION DEMANDÉE', 'CANCEL ASKED'],
-  flag_bypassed: ['SANS PROTOCOLE', 'WITHOUT A PROTOCOL'],
-  flag_urgency_lowered: ['l’hôpital demande plus urgent', 'the hospital asks for more'],
-  flag_amended: ['demande modifiée', 'request changed'],
-  flag_asked_stat: ['DEMANDÉ EN URGENCE VITALE', 'ASKED AS VITAL'],
-  flag_exceptional: ['à titre exceptionnel', 'exceptional'],
-  flag_no_agreement: ['sans convention', 'no agreement'],
-  flag_modality_unknown: ['modalité inconnue', 'modality unknown'],
-  flag_phoned: ['par téléphone', 'by phone'],
-  flag_other_patient: ['NUMÉRO D’UN AUTRE PATIENT', 'ANOTHER PATIENT’S NUMBER'],
-  flag_instead_of_ultrasound: ['à la place d’une échographie', 'instead of an ultrasound'],
-  flag_unacked_change: ['EXAMEN MODIFIÉ, À CONFIRMER', 'EXAM CHANGED, TO BE ACKNOWLEDGED'],
   exam_side: ['côté {0}', 'side {0}'],
   exam_withheld: ['non visible pour votre rôle', 'not visible to your role'],
   exam_visit: ['séjour {0}', 'visit {0}'],
@@ -68,10 +45,10 @@ addTexts({
   exam_time: ['Prévu', 'Scheduled'],
   exam_cut: [
     'Une partie de la demande n’a pas pu être conservée : appelez l’hôpital.',
-    'Part of the request could not be kept: call the hospital.'
+    'Part of the request could not be stored: call the hospital.'
   ],
   exam_urgency_reason: ['Motif d’urgence', 'Reason for urgency'],
-  exam_phoned: ['Dit au téléphone', 'Told by phone'],
+  exam_phoned: ['Dit au téléphone', 'Given by phone'],
   exam_tasks: ['À faire', 'To do'],
   safety_no_unit: ['{0} (unité non précisée)', '{0} (no unit given)'],
   safety_not_given: ['non renseigné par l’hôpital', 'not given by the hospital'],
@@ -86,12 +63,6 @@ addTexts({
   change_modality: ['Modalité', 'Modality'],
   change_region: ['Région', 'Region'],
   change_none: ['non précisé', 'not given'],
-  purpose_opinion: ['Avis', 'Opinion'],
-  purpose_recourse: ['Avis spécialisé', 'Specialist opinion'],
-  purpose_second_opinion: ['Seconde lecture', 'Second reading'],
-  purpose_supervision: ['Supervision', 'Supervision'],
-  purpose_region: ['Lecture d’une région', 'Reading of one region'],
-  purpose_replacement: ['Nouvelle lecture après retrait', 'New reading after a withdrawal'],
   question_supervised: ['Lecture à superviser', 'A reading to supervise'],
   question_withdrawn: [
     'Le compte rendu a été retiré : un nouveau est attendu',
@@ -100,9 +71,9 @@ addTexts({
   question_protocol:
       ['Le protocole prévoit un second avis', 'The protocol calls for a second opinion'],
   opinions_title: ['Avis et autres lectures', 'Opinions and other readings'],
-  opinion_asked_by: ['à la demande de {0}', 'asked by {0}'],
-  opinion_answer: ['Réponse de {0}, {1}', 'Answer of {0}, {1}'],
-  opinion_none: ['Pas de réponse pour l’instant ({0})', 'No answer so far ({0})'],
+  opinion_asked_by: ['à la demande de {0}', 'requested by {0}'],
+  opinion_answer: ['Réponse de {0}, {1}', 'Answer from {0}, {1}'],
+  opinion_none: ['Pas de réponse pour l’instant ({0})', 'No answer yet ({0})'],
   opinion_ended: ['Sans réponse ({0})', 'Not answered ({0})'],
   critical_waits:
       ['Accusé de réception de l’hôpital EN ATTENTE', 'The hospital has NOT acknowledged it yet'],
@@ -117,20 +88,4 @@ addTexts({
     'Le compte rendu a changé depuis le début de ce brouillon. Version en vigueur :',
     'The report has changed since this draft was started. Current version:'
   ],
-  task_call_technologist: ['Appeler le manipulateur', 'Call the technologist'],
-  task_find_patient: ['Trouver le patient', 'Find the patient'],
-  task_call_reader: ['Appeler le lecteur', 'Call the reader'],
-  task_critical_result: ['Résultat critique à transmettre', 'Pass on the critical result'],
-  task_undelivered: ['Compte rendu non remis', 'Report not delivered'],
-  task_call_hospital: ['Appeler l’hôpital', 'Call the hospital'],
-  task_images_after_report: ['Images reçues après le compte rendu', 'Images after the report'],
-  task_new_report: ['Nouveau compte rendu à faire', 'A new report is needed'],
-  task_hand_over: ['Fin de garde, examen non lu', 'Unread at the end of the shift'],
-  task_identity: ['Identité à vérifier', 'Check the identity'],
-  task_review_change: ['Examen modifié : revoir le protocole', 'Exam changed: review the protocol'],
-  task_ack_change: [
-    'Examen modifié : à confirmer par le lecteur', 'Exam changed: for the reader to acknowledge'
-  ],
-  task_urgency_asked:
-      ['L’hôpital demande plus d’urgence', 'The hospital asks for a higher urgency'],
 });

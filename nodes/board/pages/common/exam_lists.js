@@ -36,7 +36,8 @@ export const isFinished = (row) => finished.includes(row.state);
  * @param {Row} b
  */
 export function byUrgency(a, b) {
-  return a.urgency.localeCompare(b.urgency) || a.received_at.localeCompare(b.received_at);
+  return a.urgency.localeCompare(b.urgency) ||
+      (a.received_at || '').localeCompare(b.received_at || '');
 }
 
 /**

@@ -1,53 +1,72 @@
-// Every word that the pages show, in French and beside it in English. One catalogue.
+// Translation: tr(key) returns a text in the user's language. The texts have three sources:
+// - this file, for the login page and the frame;
+// - each screen, which adds its own with addTexts();
+// - the board's catalogue of protocol names (states, tasks, regions...), which the consoles share.
+//   loadCatalogue() adds it under keys such as `state_READY`. No page may define those.
 
 /** @typedef {[string, string]} Word French, English */
 
 /** @type {{[key: string]: Word}} */
 const words = {
-  // Doors.
+  // Login.
   login: ['Connexion', 'Log in'],
   name: ['Nom', 'Name'],
   password: ['Mot de passe', 'Password'],
-  post: ['Poste', 'Post'],
+  post: ['Poste', 'Workstation'],
   post_how: [
     'Où vous êtes assis. Deux régulateurs au même poste forment un binôme.',
-    'Where you sit. Two regulators at one post are a pair.'
+    'Your workstation. Two regulators at the same workstation form a pair.'
   ],
-  enter: ['Entrer', 'Enter'],
-  first_time: ['Première fois sur ce tableau ?', 'First time at this board?'],
-  enrol: ['Créer ma clé', 'Draw my key'],
+  enter: ['Entrer', 'Log in'],
+  first_time: ['Première fois sur ce tableau ?', 'First time on this board?'],
+  enrol: ['Créer ma clé', 'Create my key'],
   enrol_how: [
     'Ce tableau crée une clé pour vous, que seul votre mot de passe ouvre. Un administrateur la confirme une fois.',
-    'This board draws a key for you, which only your password opens. An administrator confirms it once.'
+    'This board generates a key for you, protected by your password. An administrator confirms it once.'
   ],
-  confirm_key: ['À donner à un administrateur :', 'To be given to an administrator:'],
+  confirm_key: ['À donner à un administrateur :', 'Give this command to an administrator:'],
   copy: ['Copier', 'Copy'],
   copied: ['copié', 'copied'],
   locked: ['Écran verrouillé', 'Screen locked'],
-  locked_how: ['Rien de ce que vous avez écrit n’est perdu.', 'Nothing that you wrote is lost.'],
+  locked_how: ['Rien de ce que vous avez écrit n’est perdu.', 'Your text is not lost.'],
   lock: ['Verrouiller l’écran', 'Lock the screen'],
   unlock: ['Déverrouiller', 'Unlock'],
   log_out: ['Se déconnecter', 'Log out'],
   no_roles: [
     'Votre clé est connue, mais l’annuaire ne vous donne aucun rôle ici.',
-    'Your key is known, but the directory gives you no role here.'
+    'Your key is valid, but the directory gives you no role here.'
   ],
 
   // The connection.
   link_ok: ['liaison ok', 'connected'],
-  link_lost:
-      ['LIAISON PERDUE : ce qui s’affiche a {0}', 'CONNECTION LOST: what is shown is {0} old'],
+  link_lost: ['LIAISON PERDUE : ce qui s’affiche a {0}', 'CONNECTION LOST: the display is {0} old'],
+  link_down: ['HORS SERVICE', 'OUT OF SERVICE'],
+  link_pending: ['connexion…', 'connecting…'],
   centre_lost: [
-    'Le centre {0} ne répond plus, un autre prend le relais',
-    'Centre {0} does not answer, another takes over'
+    'Le centre ne répond pas : rien n’est enregistré pour l’instant. Reconnexion en cours…',
+    'The centre is not responding: nothing is being recorded. Reconnecting…'
   ],
   cut_off: [
-    'CENTRE COUPÉ DES AUTRES depuis {0} : rien n’est décidé, un compte rendu signé est gardé ici',
-    'CENTRE CUT OFF from the others for {0}: nothing is decided, a signed report is kept here'
+    'CENTRE COUPÉ DES AUTRES depuis {0} : l’affichage date de ce moment, rien n’est enregistré.',
+    'CENTRE CUT OFF from the others for {0}: the display is that old, and nothing is being recorded.'
   ],
-  desk_lost: ['Ce poste est ouvert ailleurs : {0}', 'This desk is open elsewhere: {0}'],
-  take_back: ['Reprendre ici', 'Take it back here'],
-  unreachable: ['Le tableau ne répond pas. Réessayez.', 'The board does not answer. Try again.'],
+  cut_off_reports: [
+    'Un compte rendu signé est gardé ici, et transmis au retour du service.',
+    'A signed report is stored here, and forwarded when service resumes.'
+  ],
+  phone_instead: [
+    'Vos demandes n’arrivent pas à la garde : TÉLÉPHONEZ',
+    'Your requests are not reaching the on-call service: PHONE'
+  ],
+  hospital_trying: [
+    '{0} ESSAIE D’ENVOYER une demande depuis {1} : téléphonez',
+    '{0} HAS BEEN TRYING TO SEND a request for {1}: phone'
+  ],
+  hospital_trying_alarm:
+      ['Un hôpital essaie d’envoyer une demande', 'A hospital is trying to send a request'],
+  desk_lost: ['Ce poste est ouvert ailleurs : {0}', 'This session is open elsewhere: {0}'],
+  take_back: ['Reprendre ici', 'Continue here'],
+  unreachable: ['Le tableau ne répond pas. Réessayez.', 'The board is not responding. Try again.'],
 
   // Alarms.
   sound_blocked: [
@@ -72,17 +91,17 @@ const words = {
   other_swap: ['Reprendre cette version', 'Switch to this version'],
   other_dismiss: ['Supprimer cette version', 'Delete this version'],
 
-  // Roles, and their screens.
-  role_reader: ['Lecture', 'Reading'],
-  role_regulator: ['Régulation', 'Regulation'],
-  role_assistant: ['Assistant', 'Assistant'],
-  role_duty_head: ['Chef de garde', 'Duty head'],
-  role_site_lead: ['Chef de site', 'Site lead'],
-  role_requester: ['Hôpital', 'Hospital'],
-  role_technologist: ['Manipulateur', 'Technologist'],
-  role_support: ['Support', 'Support'],
-  role_observer: ['Observation', 'Observation'],
-  role_administrator: ['Administration', 'Administration'],
+  // The title of each role's screen.
+  screen_reader: ['Lecture', 'Reading'],
+  screen_regulator: ['Régulation', 'Regulation'],
+  screen_assistant: ['Assistant', 'Assistant'],
+  screen_duty_head: ['Chef de garde', 'Duty head'],
+  screen_site_lead: ['Chef de site', 'Site lead'],
+  screen_requester: ['Hôpital', 'Hospital'],
+  screen_technologist: ['Manipulateur', 'Technologist'],
+  screen_support: ['Support', 'Support'],
+  screen_observer: ['Observation', 'Observer'],
+  screen_administrator: ['Administration', 'Administration'],
 
   // Everywhere.
   cancel: ['Annuler', 'Cancel'],
@@ -92,15 +111,15 @@ const words = {
   no: ['Non', 'No'],
   broken: [
     'Cet écran ne s’affiche plus. Rien de ce qui est enregistré n’est perdu.',
-    'This screen cannot be shown. Nothing that was saved is lost.'
+    'This screen cannot be displayed. Saved text is not lost.'
   ],
-  begin_anew: ['Recharger', 'Load it again'],
+  reload: ['Recharger', 'Reload'],
   menu: ['Menu', 'Menu'],
   keys: ['Raccourcis', 'Shortcuts'],
   keys_single: ['Touches seules (sans Alt)', 'Single keys (without Alt)'],
   keys_how: [
     'Alt et la lettre, toujours ; la lettre seule quand aucun texte n’est en cours.',
-    'Alt and the letter, always; the letter alone while no text is being typed.'
+    'Alt plus the letter always works. The letter alone works when you are not typing.'
   ],
   nothing: ['rien', 'nothing'],
   unknown: ['inconnu', 'unknown'],
@@ -110,91 +129,49 @@ const words = {
   loading: ['Chargement…', 'Loading…'],
   done: ['fait', 'done'],
 
-  // What an exam is.
-  p0: ['vital', 'vital'],
-  p1: ['très urgent', 'very urgent'],
-  p2: ['dans l’heure', 'within the hour'],
-  p3: ['dans la journée', 'same day'],
+  // Patients.
   sex_F: ['F', 'F'],
   sex_M: ['H', 'M'],
   years: ['{0} ans', '{0} years'],
+  days: ['{0} j', '{0} d'],
   months: ['{0} mois', '{0} months'],
   identity_validated: ['identité VALIDÉE', 'identity VALIDATED'],
   identity_provisional: ['identité PROVISOIRE', 'identity PROVISIONAL'],
-  state_REQUESTED: ['à réguler', 'to be regulated'],
-  state_IN_REGULATION: ['en régulation', 'in regulation'],
-  state_NEEDS_INFO: ['attend une réponse', 'waits for an answer'],
-  state_PROTOCOLLED: ['à réaliser', 'to be made'],
-  state_ACQUIRING: ['en cours d’examen', 'being made'],
-  state_READY: ['attend un lecteur', 'waits for a reader'],
-  state_OFFERED: ['proposé', 'offered'],
-  state_READING: ['en lecture', 'being read'],
-  state_PRELIMINARY: ['provisoire rendu', 'preliminary'],
-  state_VALIDATED: ['signé', 'signed'],
-  state_DELIVERED: ['remis', 'delivered'],
-  state_CLOSED: ['clos', 'closed'],
-  state_REFUSED: ['refusé', 'refused'],
-  state_CANCELLED: ['annulé', 'cancelled'],
-  state_HELD: ['en attente', 'on hold'],
-  state_SUSPENDED: ['mis de côté', 'set aside'],
-  modality_CT: ['TDM', 'CT'],
-  modality_MR: ['IRM', 'MRI'],
-  modality_CR: ['Radiographie', 'X-ray'],
-  modality_DX: ['Radiographie', 'X-ray'],
-  modality_US: ['Échographie', 'Ultrasound'],
-  modality_XA: ['Angiographie', 'Angiography'],
-  modality_NM: ['Scintigraphie', 'Nuclear medicine'],
-  modality_PT: ['TEP', 'PET'],
-  modality_MG: ['Mammographie', 'Mammography'],
-  modality_OT: ['Autre modalité', 'Other modality'],
-  side_left: ['GAUCHE', 'LEFT'],
-  side_right: ['DROIT', 'RIGHT'],
-  side_both: ['BILATÉRAL', 'BILATERAL'],
-  region_head: ['tête', 'head'],
-  region_neck: ['cou', 'neck'],
-  region_chest: ['thorax', 'chest'],
-  region_abdomen_pelvis: ['abdomen et pelvis', 'abdomen and pelvis'],
-  region_spine: ['rachis', 'spine'],
-  region_limb: ['membre', 'limb'],
-  region_whole_body: ['corps entier', 'whole body'],
-  context_question: ['Question', 'Question'],
-  context_history: ['Antécédents', 'History'],
-  context_diagnosis: ['Diagnostic', 'Diagnosis'],
-  context_pregnancy: ['Grossesse', 'Pregnancy'],
-  context_allergy: ['Allergies', 'Allergies'],
-  context_creatinine: ['Créatinine', 'Creatinine'],
-  context_weight: ['Poids', 'Weight'],
-  context_height: ['Taille', 'Height'],
-  context_product: ['Produit injecté', 'Contrast given'],
-  context_device: ['Appareil', 'Device'],
-  context_viewer: ['Visionneuse', 'Viewer'],
-  context_observation: ['Observation', 'Observation'],
-  context_note: ['Note', 'Note'],
-  context_performed: ['Réalisé', 'Performed'],
-  context_urgency: ['Urgence demandée', 'Urgency asked'],
-  context_identity: ['Identité', 'Identity'],
-  context_region: ['Région', 'Region'],
-  context_side: ['Côté', 'Side'],
-  context_procedure: ['Examen demandé', 'Examination asked'],
-  context_answer: ['Réponse', 'Answer'],
-  context_begun: ['Commencé', 'Begun'],
-  context_cancelled: ['Annulé', 'Cancelled'],
-  context_cut: ['Texte coupé', 'Text cut'],
-  context_other: ['Autres informations de la demande', 'Other information in the request'],
-  context_changed: ['Modifié', 'Changed'],
-  context_instruction: ['Consigne', 'Instruction'],
-  context_hold: ['Mise en attente', 'On hold'],
-  context_outdated: ['Message antérieur, non appliqué', 'Older message, not applied'],
-  context_implant: ['Implants', 'Implants'],
-  context_precaution: ['Précautions', 'Precautions'],
-  context_document: ['Document', 'Document'],
 };
 
 /**
- * Words of one screen, added by it.
+ * Adds the texts of one screen.
  * @param {{[key: string]: Word}} more
  */
 export function addTexts(more) { Object.assign(words, more); }
+
+/** @type {import('./types').Catalogue} */
+let catalogue = {};
+/** The pages show these groups as headings, or at the start of a line. */
+const capitalised = ['context', 'modality', 'progress', 'purpose', 'task'];
+
+/** @param {import('./types').Catalogue} labels the reply to `GET labels` */
+export function loadCatalogue(labels) {
+  catalogue = labels;
+  for (const [group, names] of Object.entries(labels)) {
+    const typeset = (/** @type {string} */ text) => {
+      const first = capitalised.includes(group) ? text.charAt(0).toUpperCase() : text.charAt(0);
+      return (first + text.slice(1)).replace(/'/g, '’');
+    };
+    for (const [name, {fr, en}] of Object.entries(names))
+      words[`${group}_${name}`] = [typeset(fr), typeset(en)];
+  }
+}
+
+/**
+ * The names of a group that the catalogue marks as a warning, or as a safety item.
+ * @param {string} group
+ * @param {'warning' | 'safety'} emphasis
+ */
+export function emphasised(group, emphasis) {
+  const names = catalogue[group] || {};
+  return Object.keys(names).filter((name) => names[name].emphasis === emphasis);
+}
 
 /** @returns {'fr' | 'en'} */
 export function language() { return localStorage.getItem('vigie.language') === 'en' ? 'en' : 'fr'; }
@@ -216,7 +193,7 @@ export function tr(key, ...about) {
 }
 
 /**
- * Is there a word for it?
+ * Whether the key has a text.
  * @param {string} key
  */
 export function hasText(key) { return key in words; }
@@ -253,11 +230,7 @@ export function placeName(name) {
 }
 
 /**
- * The name of an event, or of an item of an exam's timeline or notes. The board sends the French.
- * @param {{kind?: string, event?: string, said?: string}} event
+ * The name of an event, or of an item of an exam's timeline or notes.
+ * @param {{kind?: string, event?: string}} event
  */
-export function eventLabel(event) {
-  if (language() === 'fr' && event.said) return event.said;
-  const name = event.kind || event.event || '';
-  return name.replace(/([a-z])([A-Z])/g, (_, a, b) => `${a} ${b.toLowerCase()}`);
-}
+export function eventLabel(event) { return tr('event_' + (event.kind || event.event)); }

@@ -1,8 +1,7 @@
-// The page's way to its board: questions and commands by HTTP, what happens by WebSocket. Knows no
-// screen.
+// The page's connection to its board: queries and commands over HTTP, events over a WebSocket.
 //
-// A desk lives on this page's heartbeat: what is in hand is held until `heldUntil`, counted from
-// when the beat that earned it was sent, on a clock that nobody sets.
+// The page's heartbeat keeps its session alive. An assigned exam is reserved until `heldUntil`,
+// counted on a monotonic clock from when the heartbeat was sent.
 
 import {language} from './labels.js';
 
@@ -116,6 +115,7 @@ export class Link {
       heard: performance.now(),
       centre: '',
       centreUp: true,
+      isAttached: false,
       majority: true,
       since: 0,
       heldUntil: 0,
@@ -177,8 +177,8 @@ export class Link {
   closed(socket) {
     if (this.socket !== socket || this.isOver) return;
     this.socket = null;
-    this.set({up: false});
-    // A board that has begun anew knows nobody: then `me` says so, and the door opens.
+    this.set({up: false, isAttached: false});
+    // A restarted board has no logins. `me` then fails, which opens the login page.
     call('me').catch(() => {});
     // Whoever took this desk elsewhere keeps it, until somebody here wants it back.
     setTimeout(() => {
@@ -210,12 +210,14 @@ export class Link {
     }
     if (message.op === 'ask') return this.beat();
     if (message.op === 'logged_out') denyAccess('log_in');
-    if (message.op === 'attached') this.set({centre: message.site, centreUp: true, lost: ''});
-    if (message.op === 'centre') this.set({centre: message.site, centreUp: message.up});
+    if (message.op === 'attached')
+      this.set({centre: message.site, centreUp: true, isAttached: true, lost: ''});
+    if (message.op === 'centre')
+      this.set({centre: message.site, centreUp: message.up, isAttached: false});
     if (message.op === 'majority') {
       this.set({majority: message.has_leader, since: message.since || 0});
     }
-    if (message.op === 'lost') this.set({lost: message.text || message.code});
+    if (message.op === 'lost') this.set({lost: message.text || message.code, isAttached: false});
     if (message.op === 'events' && message.events.some((event) => event.card)) this.beat();
     if (this.listeners.size === 0 || this.early.length > 0) {
       this.early.push(message);

@@ -16,13 +16,13 @@ import {Button, Dialog, excessBytes, Field, h, Line, Trouble, useAction, useExam
 addTexts({
   back_title: ['Relecture avant signature', 'Read back before signing'],
   sign_now: ['Signer et envoyer', 'Sign and send'],
-  preliminary_now: ['Envoyer en provisoire', 'Send as preliminary'],
+  preliminary_now: ['Envoyer en préliminaire', 'Send as preliminary'],
   is_critical: [
     'Résultat critique : l’hôpital doit en accuser réception',
-    'Critical result: the hospital has to acknowledge it'
+    'Critical result: the hospital must acknowledge it'
   ],
-  critical_code: ['Lequel (AVC, EP, HSA…)', 'Which (stroke, PE, SAH…)'],
-  back_text_of: ['Texte de {0}', 'Text of {0}'],
+  critical_code: ['Lequel (AVC, EP, HSA…)', 'Finding (stroke, PE, SAH…)'],
+  back_text_of: ['Texte de {0}', 'Text by {0}'],
   back_altered: [
     'Certains caractères sont transcrits pour le système de l’hôpital. Voici ce qu’il recevra.',
     'Some characters are spelled differently for the hospital’s system. This is what it will receive.'
@@ -45,15 +45,15 @@ addTexts({
   ],
   goes_final: [
     'Ce texte devient le compte rendu et part à {0}. Il pourra être complété ou rectifié, jamais effacé.',
-    'This text becomes the report and goes to {0}. It can be added to or corrected, never erased.'
+    'This text becomes the report and is sent to {0}. It can be amended or corrected, but never deleted.'
   ],
   goes_late: [
     'Cet examen ne vous est plus attribué. Votre texte est conservé ; il devient le compte rendu si personne d’autre ne lit.',
-    'This exam is no longer assigned to you. Your text is kept; it becomes the report if nobody else reads the exam.'
+    'This exam is no longer assigned to you. Your text is stored, and becomes the report if no other reader has the exam.'
   ],
   goes_preliminary: [
-    '{0} voit ce texte sur son tableau comme résultat provisoire. Le compte rendu reste à signer.',
-    '{0} sees this text on its board as a preliminary result. The report is still to be signed.'
+    '{0} voit ce texte sur son tableau comme résultat préliminaire. Le compte rendu reste à signer.',
+    '{0} sees this text on its board as a preliminary result. You still have to sign the report.'
   ],
   goes_addendum: [
     'Cet addendum s’ajoute au compte rendu et part à {0}.',
@@ -69,7 +69,7 @@ addTexts({
   ],
   goes_opinion: [
     'Votre réponse s’affiche dans l’examen {1}, où le demandeur la lit. Elle ne devient pas le compte rendu et n’est pas envoyée au système de {0}.',
-    'Your answer is shown in exam {1}, where the asker reads it. It does not become the report and is not sent to the system of {0}.'
+    'Your answer is shown in exam {1} to the person who asked. It does not become the report and is not sent to {0}.'
   ],
 });
 

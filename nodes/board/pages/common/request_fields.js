@@ -6,11 +6,11 @@ import {addTexts, tr} from './labels.js';
 
 addTexts({
   request_side: ['Côté', 'Side'],
-  request_side_: ['sans objet', 'none'],
+  request_side_: ['sans objet', 'not applicable'],
   request_side_left: ['gauche', 'left'],
   request_side_right: ['droit', 'right'],
   request_side_both: ['les deux', 'both'],
-  request_unit: ['Unité de la créatinine', 'Unit of creatinine'],
+  request_unit: ['Unité de la créatinine', 'Creatinine unit'],
   request_unit_unknown: ['inconnue', 'unknown'],
   request_implant: ['Implant, pacemaker', 'Implant, pacemaker'],
 });

@@ -1,5 +1,5 @@
-// The sounds of alarms: a vital one cannot be taken for another. Browsers block sound until the
-// user has clicked or typed on the page, also after a reload; the frame shows a banner meanwhile.
+// Alarm sounds. The P0 sound is unlike the others. Browsers block sound until the user has clicked
+// or typed on the page, also after a reload; the frame shows a banner meanwhile.
 
 import {Signal, useSignal} from './signal.js';
 

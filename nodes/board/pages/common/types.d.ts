@@ -1,6 +1,15 @@
-// What the board's API says, for whoever checks these pages. Browsers do not read it.
+// The types of the board's API, for tsc. Browsers do not load this file.
 
 export type Json = { [key: string]: any };
+
+export type Alert = 'notice' | 'chime' | 'ring' | 'alarm';
+
+export type Catalogue = { [group: string]: { [name: string]: { fr: string; en: string; emphasis?: string } } };
+
+/** Protocol codes: those to offer, best first, and those that need no confirmation. */
+export interface ProtocolAdvice { suggested: string[]; fitting: string[] }
+
+export interface HospitalTrying { establishment: string; feed: string; attempts: number; first_ms: number; last_ms: number }
 
 export interface Epoch { origin?: string | number; index?: string | number }
 
@@ -22,19 +31,20 @@ export interface Card {
   procedure?: string; protocol?: string; studies?: string[]; images: number; received_at?: string;
   ready_at?: string; deadline?: string; offered_until?: string; callback_phone?: string;
   sealed?: Sealed; parent?: string; purpose?: string; priors?: string[]; answers?: string[];
-  side?: string;
+  side?: string; alert?: Alert; protocols?: ProtocolAdvice;
 }
 export interface Event {
   kind: string; said: string; urgency: string; state?: string; index?: string; at: string; exam?: string;
   session?: string; by?: string; site?: string; epoch?: Epoch; text?: string; card?: Card; mode: string;
+  alert?: Alert;
 }
-export interface Task { task: string; owner: string; due_at: string; overdue: boolean }
+export interface Task { task: string; owner: string; due_at: string; overdue: boolean; alert?: Alert; may_close?: boolean }
 export interface Row {
   exam: string; id: string; establishment: string; placer_order: string; accession: string;
   modality: string; urgency: string; asked_urgency: string; state: string; origin_site: string;
   reading_site: string; reader: string; epoch: Epoch; received_at: string; ready_at: string;
   deadline_at: string; wait_ms: number; parent: string; purpose: string; tasks: Task[];
-  flags: string[]; allows: string[]; side: string; region: string; procedure: string;
+  flags: string[]; allows: string[]; side: string; region: string; procedure: string; alert?: Alert;
 }
 export interface Report {
   report: string; version: number; kind: string; author: string; site: string; at: string;
@@ -55,7 +65,7 @@ export interface Exam extends Row {
   reports: Report[];
   deliveries: { recipient: string; version: number; owner: string; state: string; since: string; detail: string }[];
   timeline: { index: number; at: string; event: string; said?: string; by: string; site: string }[];
-  signed_at: string; delivered_at: string;
+  signed_at: string; delivered_at: string; protocols?: ProtocolAdvice;
 }
 
 /** What a board's socket says. */
@@ -73,7 +83,8 @@ export interface LinkState {
   heard: number;      // when it did last, by performance.now()
   centre: string;     // whose node the board speaks to
   centreUp: boolean;
-  majority: boolean;  // false: nothing is decided now
+  isAttached: boolean;  // a session is open on the current connection
+  majority: boolean;  // false: the centre is out of service
   since: number;      // since when, UTC in ms
   heldUntil: number;  // what is in hand is nobody else's until then, by performance.now(); 0: not
   lost: string;       // why this desk is no longer this page's; empty: it is

@@ -1,8 +1,8 @@
-// What all screens are made of: buttons with keys, dialogs, ages, urgencies, an exam's patient and
-// context. React as it ships, without a compiler: h(type, props, ...children).
+// Shared building blocks: time formats, query hooks, and the patient and clinical context of an
+// exam. The pages use React without JSX: h(type, props, ...children).
 
 import {h} from './controls.js';
-import {hasText, tr} from './labels.js';
+import {emphasised, hasText, tr} from './labels.js';
 import {call} from './link.js';
 
 export {AskText, DraftStatus} from './ask_text.js';
@@ -32,7 +32,7 @@ export function age(ms) {
   if (seconds < 3600) return `${Math.floor(seconds / 60)} min`;
   if (seconds < 86400)
     return `${Math.floor(seconds / 3600)} h ${two(Math.floor(seconds / 60) % 60)}`;
-  return `${Math.floor(seconds / 86400)} j ${Math.floor(seconds / 3600) % 24} h`;
+  return `${tr('days', Math.floor(seconds / 86400))}  ${Math.floor(seconds / 3600) % 24} h`;
 }
 
 /**
@@ -76,7 +76,7 @@ export function useTicks(ms = 1000) {
 export function Urgency(props) {
   return h(
       'span', {className: 'urgency ' + props.value}, h('b', null, props.value.toUpperCase()), ' ',
-      tr(props.value));
+      tr('urgency_' + props.value));
 }
 
 // Asking the board.
@@ -173,8 +173,20 @@ let directory = null;
 export function useDirectory() {
   const [known, setKnown] = React.useState(/** @type {Directory | null} */ (null));
   React.useEffect(() => {
-    if (!directory) directory = call('directory');
-    directory.then((json) => setKnown(/** @type {any} */ (json)), () => { directory = null; });
+    let timer = 0;
+    let isMounted = true;
+    const load = () => {
+      const request = directory || (directory = call('directory?of=screens'));
+      request.then((json) => isMounted && setKnown(/** @type {any} */ (json)), () => {
+        if (directory === request) directory = null;
+        if (isMounted) timer = window.setTimeout(load, 1000);
+      });
+    };
+    load();
+    return () => {
+      isMounted = false;
+      clearTimeout(timer);
+    };
   }, []);
   return known;
 }
@@ -222,7 +234,7 @@ export function patientAge(sealed) {
   return [sex, old, date[3] ? `· ${date[3]}/${date[2]}/${date[1]}` : ''].join(' ').trim();
 }
 
-const warningCodes = ['cut', 'hold', 'identity'];
+
 
 /**
  * What the hospital sent, a row per item whatever its code: warnings and the question first, the
@@ -230,6 +242,7 @@ const warningCodes = ['cut', 'hold', 'identity'];
  * @param {{sealed?: Sealed, answers?: string[], without?: string[]}} props
  */
 export function Context(props) {
+  const warningCodes = emphasised('context', 'warning');
   const items = ((props.sealed && props.sealed.context) ||
                  []).filter((one) => !(props.without || []).includes(one.code));
   const isBareCode = (/** @type {{code: string, text: string}} */ one) =>

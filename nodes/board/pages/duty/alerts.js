@@ -1,10 +1,12 @@
-// What a duty head is called for, as at the command line's desk: vital things ring until somebody
-// touches the page, others once.
+// Sounds and notices of the duty screen. The board decides which events and tasks have an alert. An
+// alarm rings until the user touches the page; weaker alerts sound once.
 
 import {useAlarm} from '../common/alarms.js';
-import {addTexts, eventLabel, hasText, placeName, tr} from '../common/labels.js';
+import {eventLabel, hasText, placeName, tr} from '../common/labels.js';
 import {chime} from '../common/sound.js';
 import {clock, useMessages} from '../common/ui.js';
+
+import {pressingRank} from './pending_decisions.js';
 
 
 /** @typedef {import('../common/types').Event} Event */
@@ -15,64 +17,30 @@ import {clock, useMessages} from '../common/ui.js';
  * boolean}} Notice isDecision: it is in the list of decisions, and only read out here
  */
 
-addTexts({
-  duty_asks_vital: ['l’hôpital demande P0', 'the hospital asks for P0'],
-  duty_note_missed: ['proposé à deux, sans réponse', 'offered to two, no answer'],
-  'duty_note_nobody free': ['personne de libre', 'nobody is free'],
-  duty_note_declined: ['décliné', 'declined'],
-  duty_note_free: ['elle était libre', 'it was free'],
-  'duty_note_handed over': ['passée', 'handed over'],
-  duty_note_deputy: ['adjoint nommé', 'deputy named'],
-  duty_note_succession: ['l’adjoint la reprend', 'the deputy follows'],
-});
-
-const always = new Set([
-  'ExamWithoutReader', 'TaskOverdue', 'ReportLate', 'CancelAsked', 'ExamBypassed', 'ExamReopened',
-  'SiteUnreachable', 'SiteSet', 'ShiftSet', 'ShiftMissed', 'DutyTaken', 'DutyOffered', 'DutyLost',
-  'OverflowOpened', 'OverflowClosed'
-]);
 /** What these tell stands among the decisions. */
 const decided = new Set([
   'ExamWithoutReader', 'TaskOpened', 'TaskOverdue', 'ReportLate', 'CancelAsked', 'SiteUnreachable',
   'ShiftMissed'
 ]);
-const ownTasks = new Set(['new_report', 'hand_over']);
-
 /**
- * The hospital asks for more than it may.
- * @param {Event} event
+ * @param {Event} event one with an alert
  */
-function asksVital(event) {
-  return event.kind === 'UrgencySet' && !!event.card && event.card.urgency === 'p1' &&
-      event.card.flags.includes('urgency_lowered');
-}
-
-/** @param {Event} event */
-function rings(event) {
-  if (always.has(event.kind)) return true;
-  // The first reminder is the regulators' own.
-  if (event.kind === 'RegulationOverdue' || event.kind === 'InfoOverdue') return event.text !== '1';
-  if (event.kind === 'TaskOpened') return ownTasks.has(event.text || '');
-  // A number is a reminder; the hold itself is somebody's decision.
-  if (event.kind === 'ExamHeld') return !event.by && /^\d+$/.test(event.text || '');
-  if (event.kind === 'ChildRead') return event.text === 'second_opinion';
-  return asksVital(event);
+function titleOf(event) {
+  if (event.kind === 'UrgencySet') return tr('task_urgency_asked');
+  if (event.kind === 'ExamWithoutReader' && event.urgency === 'p0') return tr('duty_kind_p0');
+  return event.kind === 'TaskOpened' ? tr('task_' + event.text) : eventLabel(event);
 }
 
 /** @param {Event} event */
 function textOf(event) {
-  const said = asksVital(event) ? tr('duty_asks_vital') : eventLabel(event).replace(/ ?:$/, '');
-  // Codes have words; what somebody wrote is shown as it is, and numbers mean nothing to people.
-  const text = event.text || '';
-  const note = hasText('duty_note_' + text)        ? tr('duty_note_' + text) :
-      hasText('duty_task_' + text)                 ? tr('duty_task_' + text) :
-      hasText('duty_purpose_' + text)              ? tr('duty_purpose_' + text) :
-      /^(\d+|p[0-3]|[a-z]+(_[a-z]+)+)$/.test(text) ? '' :
-                                                     text;
+  // A code has a label, a person's text is shown as it is, and a bare number is left out.
+  const text = event.kind === 'TaskOpened' ? '' : event.text || '';
+  const key = ['code_', 'task_', 'purpose_'].map((group) => group + text).find(hasText);
+  const note = key ? tr(key) : text.replace(/^(\d+|p[0-3]|[a-z]+(_[a-z]+)+)$/, '');
   const about = event.exam ?
       [event.exam, event.urgency.toUpperCase(), event.card && placeName(event.card.establishment)] :
       [placeName(event.site), event.by];
-  return [said].concat(/** @type {string[]} */ (about), note).filter(Boolean).join(' · ');
+  return [titleOf(event)].concat(/** @type {string[]} */ (about), note).filter(Boolean).join(' · ');
 }
 
 /**
@@ -102,9 +70,13 @@ function useTouch(onTouch) {
  * @param {Decision[]} decisions
  */
 export function useDecisionAlarm(link, decisions) {
-  const isPressing = (/** @type {Decision} */ one) => one.group === 'duty_task_new_report' ||
-      (one.kind === 'overdue' && !!one.row && ['p0', 'p1'].includes(one.row.urgency));
-  const vital = decisions.filter((one) => one.kind === 'p0' || one.kind === 'unregulated');
+  const alertOf = (/** @type {Decision} */ one) => {
+    if (one.kind === 'task') return one.about && one.rank <= pressingRank && one.about.alert;
+    return one.kind === 'overdue' && one.row && one.row.alert;
+  };
+  const isPressing = (/** @type {Decision} */ one) => alertOf(one) === 'chime';
+  const vital = decisions.filter(
+      (one) => one.kind === 'p0' || one.kind === 'unregulated' || alertOf(one) === 'alarm');
   const first = isCalled(link) ? vital[0] || decisions.find(isPressing) : undefined;
   const id = first ? `${first.id} ${vital.length}` : '';
   const [isHeard, setIsHeard] = React.useState(false);
@@ -141,11 +113,11 @@ export function useRings(link) {
   };
   useMessages(link, (message) => {
     if (message.op !== 'events') return;  // a view tells of before
-    const heard = message.events.filter((event) => !own.has(String(event.index)) && rings(event));
+    const heard = message.events.filter((event) => !own.has(String(event.index)) && event.alert);
     for (const event of heard) add(textOf(event), event);
-    if (heard.length === 0 || !isCalled(link)) return;
-    if (heard.some(asksVital)) return setVital(tr('duty_task_urgency_asked'));
-    chime();
+    const alarm = heard.find((event) => event.alert === 'alarm');
+    if (alarm) return setVital(titleOf(alarm));
+    if (heard.some((event) => event.alert !== 'notice')) chime();
   });
   const without = (/** @type {(one: Notice) => boolean} */ isGone) =>
       setNotices((all) => all.filter((one) => !isGone(one)));

@@ -1,4 +1,5 @@
-// Asks in words before something happens: what will happen, why, and whatever else is needed.
+// The duty screen's confirmation dialog: it states the effect, and asks for a reason and other
+// fields.
 
 import {useDraft} from '../common/drafts.js';
 import {tr} from '../common/labels.js';

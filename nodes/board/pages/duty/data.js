@@ -1,8 +1,8 @@
-// What the duty head's screen knows of the room, kept up to date. No picture of anything.
+// The data of the duty screen, kept up to date. This module draws nothing.
 
 import {countOf, isFinished, useExamList} from '../common/exam_lists.js';
 import {call} from '../common/link.js';
-import {useDirectory, useReply, useTicks} from '../common/ui.js';
+import {useDirectory, usePolling, useReply, useTicks} from '../common/ui.js';
 
 /** @typedef {import('../common/types').Json} Json */
 /** @typedef {import('../common/types').Row} Row */
@@ -165,6 +165,7 @@ export function useDesk(link, me) {
   useTicks();
   const isFinal = (/** @type {Event} */ event) => finals.has(event.kind);
   const [status, reloadStatus] = useReply(link, 'status');
+  usePolling(reloadStatus);  // a centre can go out of service without an event
   const room = useExamList(link, 'open');
   const [readers, reloadReaders] = useReply(link, 'readers');
   const [roster] = useReply(link, 'roster?of=7');
@@ -173,8 +174,7 @@ export function useDesk(link, me) {
   // A late report may lie beside a signed one, too.
   const signed = useExamList(link, 'VALIDATED', isFinal);
   const delivered = useExamList(link, 'DELIVERED', isFinal);
-  useSupportPolling(
-      link, [reloadStatus, reloadReaders, reloadIncidents, room.reload, tasks.reload]);
+  useSupportPolling(link, [reloadReaders, reloadIncidents, room.reload, tasks.reload]);
   const askedAt = React.useRef(/** @type {Map<string, number>} */ (new Map())).current;
   const directory = useDirectory();
   const {rows} = room;

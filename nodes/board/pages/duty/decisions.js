@@ -22,79 +22,65 @@ import {Replacement} from './withdrawal.js';
 /** @typedef {import('./pending_decisions.js').Decision} Decision */
 
 addTexts({
-  duty_decisions: ['Décisions à prendre', 'To be decided'],
-  duty_watched: ['Ce que le chef de garde décide', 'What the duty head decides'],
+  duty_decisions: ['Décisions à prendre', 'Decisions to make'],
+  duty_watched: ['Ce que le chef de garde décide', 'The duty head’s decisions'],
   duty_decisions_none: ['Rien à décider.', 'Nothing to decide.'],
   duty_more: ['{1} : encore {0}', '{1}: {0} more'],
   duty_may_lack: [
     'LISTE INCOMPLÈTE : il peut manquer des retards, des incidents ou des comptes rendus tardifs.',
     'INCOMPLETE LIST: delays, incidents or late reports may be missing.'
   ],
-  duty_see: ['Voir', 'See'],
+  duty_see: ['Voir', 'View'],
   duty_compare: ['Comparer les textes', 'Compare the texts'],
   duty_kind_p0: ['P0 SANS LECTEUR', 'P0 WITHOUT A READER'],
-  duty_kind_unregulated: ['VITAL, PAS RÉGULÉ', 'VITAL, NOT REGULATED'],
-  duty_kind_cancel: ['Annulation demandée', 'Cancel asked'],
-  duty_kind_nobody: ['Aucun lecteur possible', 'No reader can read it'],
-  duty_kind_overdue: ['En retard', 'Late'],
+  duty_kind_unregulated: ['VITAL, PAS RÉGULÉ', 'LIFE-THREATENING, NOT REGULATED'],
+  duty_kind_cancel: ['Annulation demandée', 'Cancellation requested'],
+  duty_kind_nobody: ['Aucun lecteur possible', 'No eligible reader'],
+  duty_kind_overdue: ['En retard', 'Overdue'],
   duty_kind_late_report: ['Compte rendu tardif', 'Late report'],
-  duty_kind_task: ['À faire', 'To be done'],
-  duty_kind_centres: ['Centre injoignable', 'Centre out of reach'],
+  duty_kind_task: ['À faire', 'To do'],
+  duty_kind_centres: ['Centre hors service', 'Centre out of service'],
   duty_kind_deliveries: ['Compte rendu non remis', 'Report not delivered'],
-  duty_kind_kept: ['Compte rendu gardé au centre', 'Report kept at its centre'],
+  duty_kind_kept: ['Compte rendu gardé au centre', 'Report stored at its centre'],
   duty_kind_parked: ['Compte rendu sans examen', 'Report without an exam'],
-  duty_kind_images: ['Images attendues', 'Images do not come'],
-  duty_kind_absent: ['N’est pas venu', 'Did not come'],
+  duty_kind_images: ['Images attendues', 'Images missing'],
+  duty_kind_absent: ['N’est pas venu', 'Has not arrived'],
   duty_kind_understaffed: ['Pas assez de lecteurs', 'Too few readers'],
-  duty_waits: ['attend depuis {0}', 'waits for {0}'],
-  duty_over: ['dépassé de {0}', '{0} over'],
-  duty_read_by: ['en lecture par {0}', 'read by {0}'],
-  duty_task_call_technologist: ['Appeler le manipulateur', 'Call the technologist'],
-  duty_task_find_patient: ['Trouver le patient', 'Find the patient'],
-  duty_task_call_reader: ['Appeler son lecteur', 'Call its reader'],
-  duty_task_critical_result: ['Résultat critique à dire', 'Tell the critical result'],
-  duty_task_undelivered: ['Compte rendu non remis', 'Report not delivered'],
-  duty_task_call_hospital: ['Appeler l’hôpital', 'Call the hospital'],
-  duty_task_images_after_report: ['Images venues après le compte rendu', 'Images after the report'],
-  duty_task_new_report: ['COMPTE RENDU RETIRÉ, à refaire', 'REPORT WITHDRAWN, a new one is needed'],
-  duty_task_urgency_asked: ['L’hôpital demande P0', 'The hospital asks for P0'],
-  duty_task_review_change:
-      ['Demande modifiée après le protocole', 'Request changed after the protocol'],
-  duty_task_ack_change:
-      ['Demande modifiée, pas vue par le signataire', 'Request changed, not seen by the author'],
+  duty_waits: ['attend depuis {0}', 'waiting for {0}'],
+  duty_over: ['dépassé de {0}', 'overdue by {0}'],
+  duty_read_by: ['en lecture par {0}', 'being read by {0}'],
   duty_notice_undelivered: [
     'Avis de refus ou d’annulation non remis', 'Notice of refusal or cancellation not delivered'
   ],
-  duty_task_hand_over: ['Garde finie à l’hôpital, pas lu', 'The hospital’s guard is over, unread'],
-  duty_two_patients: ['Ce sont deux patients', 'They are two patients'],
-  duty_task_identity: ['Deux patients, un numéro', 'Two patients, one number'],
+  duty_two_patients: ['Ce sont deux patients', 'Two different patients'],
   duty_owner: ['pour : {0}', 'for: {0}'],
-  duty_task_late: ['EN RETARD', 'LATE'],
+  duty_task_late: ['EN RETARD', 'OVERDUE'],
   duty_since: ['depuis {0}', 'for {0}'],
-  duty_draining: ['se vide : rien de nouveau n’y va', 'draining: nothing new goes there'],
+  duty_draining:
+      ['en cours de fermeture : ne reçoit plus d’examens', 'closing: it receives no new exams'],
   duty_few: ['{0} : {1} au tableau, il en faut {2}', '{0}: {1} on the roster, {2} are needed'],
   duty_expected: ['{0}, attendu à {1} depuis {2}', '{0}, expected at {1} since {2}'],
-  duty_late_new: ['Arrivé en retard', 'Came late'],
-  duty_in_force: ['En vigueur', 'In force'],
-  duty_no_text: ['{0} lit ; rien n’est encore rendu.', '{0} reads; nothing is reported yet.'],
-  duty_no_reader_text: ['Rien n’est rendu.', 'Nothing is reported.'],
-  duty_adopt: ['Adopter le tardif', 'Adopt the late one'],
+  duty_late_new: ['Arrivé en retard', 'Late report'],
+  duty_in_force: ['En vigueur', 'Current report'],
+  duty_no_text: ['{0} lit ; rien n’est encore rendu.', '{0} is reading; there is no report yet.'],
+  duty_no_reader_text: ['Rien n’est rendu.', 'There is no report.'],
+  duty_adopt: ['Adopter le tardif', 'Adopt the late report'],
   duty_adopt_how: [
     'Adopter : le texte tardif devient le compte rendu et part à l’hôpital ; {0} est libéré.',
     'Adopt: the late text becomes the report and goes to the hospital; {0} is released.'
   ],
-  duty_keep_late: ['Le garder à côté', 'Keep it beside'],
+  duty_keep_late: ['Le garder à côté', 'File it with the exam'],
   duty_keep_how: [
     'Garder à côté : rien ne change pour l’hôpital, le texte reste avec l’examen.',
-    'Keep beside: nothing changes for the hospital, the text stays with the exam.'
+    'File it: nothing changes for the hospital, and the text stays with the exam.'
   ],
   duty_is_final: [
     'Un compte rendu est déjà signé : le tardif peut seulement rester à côté.',
-    'A report is signed already: the late one can only stay beside.'
+    'A report is already signed: the late one can only be filed with the exam.'
   ],
   duty_add_reader: ['Ajouter un renfort', 'Add a reader'],
   duty_replace: ['Remplacer', 'Replace'],
-  duty_strike: ['Rayer', 'Strike'],
+  duty_strike: ['Rayer', 'Remove'],
 });
 
 const vital = 1;      // of a rank: never folded
@@ -178,7 +164,7 @@ function ExamCard({desk, one, row}) {
   const isNotice =
       !!task && task.task === 'undelivered' && ['REFUSED', 'CANCELLED'].includes(row.state);
   const title = isNotice ? tr('duty_notice_undelivered') :
-      task               ? tr('duty_task_' + task.task) :
+      task               ? tr('task_' + task.task) :
                            tr('duty_kind_' + one.kind);
   const hospital = hospitalOf(desk, row.establishment);
   return h(
@@ -205,7 +191,7 @@ function ExamCard({desk, one, row}) {
 function Solutions({desk, one, row}) {
   const step = (/** @type {string} */ name, /** @type {'main'} */ kind) =>
       h(StepButton, {desk, row, name, kind});
-  if (one.kind === 'late_report') {
+  if (one.kind === 'late_report' || one.group === 'task_settle_late') {
     return h(Button, {
       label: tr('duty_compare'),
       kind: 'main',
@@ -243,20 +229,25 @@ function Incident({desk, one, about}) {
   const phone = (centre && centre.phone) || (hospital && hospital.phone);
   const exams = /** @type {string[]} */ (about.exams || (about.exam ? [about.exam] : []));
   const isNotice = one.kind === 'deliveries' && !about.hasReport;
-  const isGone = one.kind === 'centres' && about.draining && about.reachable;
+
+  const title = isNotice ? 'duty_notice_undelivered' :
+      about.draining     ? 'duty_site' :
+                           'duty_kind_' + one.kind;
   const facts = one.kind === 'understaffed' ?
       tr('duty_few', about.agreement, about.readers, about.readers_min) :
       [
         placeName(about.site), placeName(about.establishment), about.author,
         about.recipient && tr('delivery_' + about.state),
-        about.since && tr('duty_since', age(desk.now - one.since)), isGone && tr('duty_draining')
+        about.since && tr('duty_since', age(desk.now - one.since)),
+        about.service_problem && tr('service_' + about.service_problem),
+        about.draining && tr('duty_draining')
       ].filter(Boolean)
           .join(' · ');
   return h(
       React.Fragment, null,
       h('p', {className: 'duty-head'}, about.urgency && h(Urgency, {value: about.urgency}),
-        h('b', null, tr(isNotice ? 'duty_notice_undelivered' : 'duty_kind_' + one.kind)),
-        h('span', {className: 'soft'}, facts), phone && h(Phone, {number: phone})),
+        h('b', null, tr(title)), h('span', {className: 'soft'}, facts),
+        phone && h(Phone, {number: phone})),
       h('div', {className: 'actions'}, one.kind === 'deliveries' && h(ResendAll, {desk, exams}),
         ...exams.slice(0, shownExams).map((exam) => h(Button, {
                                             key: exam,

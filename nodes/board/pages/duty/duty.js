@@ -1,5 +1,5 @@
-// The duty head's screen: is anything vital waiting, and what is to be decided; then the room, who
-// reads, the duty, the roster. Site leads, support, observers and administrators look at the same.
+// The duty head's screen: waiting P0s and pending decisions first, then the waiting room, readers
+// and roster. Site leads, support, observers and administrators see the same screen.
 
 import {useDialogStack} from '../common/dialog_stack.js';
 import {CutNote} from '../common/exam_lists.js';
@@ -30,14 +30,14 @@ addTexts({
   duty_vital_offered: ['{0} P0 proposés, pas encore acceptés', '{0} P0 offered, not accepted yet'],
   duty_vital_offered_one:
       ['{0} P0 proposé, pas encore accepté', '{0} P0 offered, not accepted yet'],
-  duty_vital_others: ['P0 en cours : {0}', 'P0 under way: {0}'],
+  duty_vital_others: ['P0 en cours : {0}', 'P0 in progress: {0}'],
   duty_vital_waits: ['{0} P0 SANS LECTEUR', '{0} P0 WITHOUT A READER'],
   duty_to_decide: ['{0} à décider', '{0} to decide'],
   duty_find: ['Chercher', 'Find'],
   duty_number: ['Numéro d’examen', 'Exam number'],
   duty_next: ['Décision suivante', 'Next decision'],
-  duty_gone: ['LA GARDE N’EST PLUS À VOUS', 'THE DUTY IS NO LONGER YOURS'],
-  duty_news: ['Vient d’arriver', 'Just now'],
+  duty_gone: ['LA GARDE N’EST PLUS À VOUS', 'YOU ARE NO LONGER THE DUTY HEAD'],
+  duty_news: ['Vient d’arriver', 'Recent events'],
 });
 
 /** @param {import('../app.js').ScreenProps} props */

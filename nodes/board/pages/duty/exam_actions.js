@@ -1,4 +1,4 @@
-// What the duty head may do with an exam: each step says what will happen, and is given a reason.
+// The duty head's actions on an exam. Each states its effect and asks for a reason.
 
 import {ExamDialog} from '../common/exam.js';
 import {ExamBrief, PhonedResults} from '../common/exam_brief.js';
@@ -24,86 +24,80 @@ import {openDirect} from './reader_dialogs.js';
 
 addTexts({
   duty_optional: ['facultatif', 'optional'],
-  duty_step_direct: ['Confier à un lecteur', 'Give to a reader'],
-  duty_step_take_over: ['Retirer au lecteur', 'Take from its reader'],
+  duty_step_direct: ['Confier à un lecteur', 'Assign to a reader'],
+  duty_step_take_over: ['Retirer au lecteur', 'Unassign from its reader'],
   duty_how_take_over: [
     'L’examen quitte l’écran de {0} et va à un autre. Ce qui est écrit reste dans ses brouillons et peut encore être signé.',
-    'The exam leaves the screen of {0} and goes to another. What is written stays in the drafts, and can still be signed.'
+    'The exam leaves the screen of {0} and goes to another reader. The draft is kept, and can still be signed.'
   ],
   duty_step_hold: ['Mettre en attente', 'Put on hold'],
   duty_how_hold: [
     'Personne ne le reçoit jusqu’à ce que vous le repreniez. Un rappel vient après 30 minutes.',
-    'Nobody is given it until you resume it. A reminder comes after 30 minutes.'
+    'The exam is offered to no reader until you resume it. You get a reminder after 30 minutes.'
   ],
   duty_step_resume: ['Reprendre', 'Resume'],
-  duty_how_resume: ['L’examen retourne là où il en était.', 'The exam goes on from where it was.'],
+  duty_how_resume:
+      ['L’examen retourne là où il en était.', 'The exam continues from where it stopped.'],
   duty_step_pin: ['Épingler', 'Pin'],
   duty_how_pin:
-      ['Il passe avant tous les examens, sauf les P0.', 'It goes before all exams but the P0s.'],
+      ['Il passe avant tous les examens, sauf les P0.', 'It goes ahead of all exams except P0s.'],
   duty_step_unpin: ['Désépingler', 'Unpin'],
   duty_how_unpin: ['Il retourne à sa place dans la file.', 'It returns to its place in the queue.'],
   duty_step_bypass: ['Lire sans protocole', 'Read without a protocol'],
   duty_how_bypass: [
     'Il va tout de suite aux lecteurs, sans régulateur et même si les images sont incomplètes. Son lecteur le voit.',
-    'It goes to the readers at once, without a regulator and even if images are missing. Its reader sees that.'
+    'It goes to the readers immediately, without a regulator and even if images are missing. Its reader is warned.'
   ],
   duty_step_urgency: ['Changer l’urgence', 'Change the urgency'],
   duty_how_urgency: [
     'La file change tout de suite. L’hôpital avait demandé {0}.',
-    'The queue changes at once. The hospital had asked for {0}.'
+    'The queue changes immediately. The hospital requested {0}.'
   ],
-  duty_step_abandon: ['Abandonner la demande', 'Give the request up'],
+  duty_step_abandon: ['Abandonner la demande', 'Cancel the request'],
   duty_how_abandon: [
     'La demande est annulée et l’hôpital l’apprend. Rien ne la fait revenir : il devra en faire une autre.',
-    'The request is cancelled and the hospital is told. Nothing brings it back: it has to ask anew.'
+    'The request is cancelled and the hospital is notified. This cannot be undone: the hospital would have to send a new request.'
   ],
-  duty_step_keep: ['Garder : la garde le lit', 'Keep: the guard reads it'],
+  duty_step_keep: ['Garder : la garde le lit', 'Keep for the on-call service'],
   duty_how_keep: [
     'La garde de son hôpital est finie ; il est lu ici quand même.',
-    'Its hospital’s guard is over; it is read here all the same.'
+    'The hospital’s on-call period has ended, but the exam is still read here.'
   ],
   duty_step_give: ['Donner au service de jour', 'Give to the day service'],
   duty_how_give: [
     'Il finit ici, annulé, et le service de jour de l’hôpital le lit. Prévenez-le : rien ne revient.',
-    'It ends here, cancelled, and the hospital’s day service reads it. Tell them: nothing comes back.'
+    'The exam is cancelled here, and the hospital’s day service reads it. Call the hospital: this cannot be undone.'
   ],
   duty_given_to: ['À qui, et pourquoi', 'To whom, and why'],
-  duty_step_grant: ['Accepter l’annulation', 'Grant the cancel'],
+  duty_step_grant: ['Accepter l’annulation', 'Accept the cancellation'],
   duty_how_grant: [
     'L’examen est annulé, même s’il est en lecture. Rien ne le fait revenir.',
-    'The exam is cancelled, even while it is read. Nothing brings it back.'
+    'The exam is cancelled, even if it is being read. This cannot be undone.'
   ],
-  duty_step_refuse: ['Refuser l’annulation', 'Refuse the cancel'],
-  duty_how_refuse:
-      ['L’examen continue, et l’hôpital l’apprend.', 'The exam goes on, and the hospital is told.'],
-  duty_step_tell: ['Résultat dit au téléphone', 'Result told on the phone'],
+  duty_step_refuse: ['Refuser l’annulation', 'Refuse the cancellation'],
+  duty_how_refuse: [
+    'L’examen continue, et l’hôpital l’apprend.',
+    'The exam continues, and the hospital is notified.'
+  ],
+  duty_step_tell: ['Résultat dit au téléphone', 'Result given by phone'],
   duty_how_tell: [
     'C’est noté avec l’examen. Sans nom de patient.',
-    'It is noted with the exam. Without a patient’s name.'
+    'This is recorded with the exam. Do not include the patient’s name.'
   ],
-  duty_told_to: ['À qui (fonction)', 'To whom (function)'],
-  duty_told: ['Quoi, en bref', 'What, in short'],
-  duty_step_read: ['Faire lire par un autre aussi', 'Have another read it, too'],
+  duty_told_to: ['À qui (fonction)', 'To whom (job title)'],
+  duty_told: ['Quoi, en bref', 'Summary'],
+  duty_step_read: ['Faire lire par un autre aussi', 'Request another reading'],
   duty_how_read: [
     'Un autre lecteur reçoit l’examen avec votre question. Son texte s’ajoute, rien n’est effacé.',
-    'Another reader is given the exam with your question. That text is added, nothing is erased.'
+    'Another reader gets the exam with your question. Their text is added; nothing is deleted.'
   ],
-  duty_purpose: ['Quoi', 'What'],
-  duty_purpose_opinion: ['Avis d’un confrère', 'A colleague’s opinion'],
-  duty_purpose_second_opinion: ['Seconde lecture', 'Second reading'],
-  duty_purpose_recourse: ['Recours : {0}', 'Specialist: {0}'],
-  duty_purpose_region: ['Une région : {0}', 'One region: {0}'],
-  duty_skill_neuro: ['neuroradiologie', 'neuroradiology'],
-  duty_skill_chest: ['thorax', 'chest'],
-  duty_skill_body: ['viscérale', 'body'],
-  duty_skill_msk: ['ostéo-articulaire', 'musculoskeletal'],
-  duty_skill_paediatric: ['pédiatrie', 'paediatric'],
-  duty_whoever: ['le mieux placé', 'whoever is best'],
+  duty_purpose: ['Quoi', 'Type of reading'],
+  duty_whoever: ['le mieux placé', 'best available reader'],
   duty_question: ['Question', 'Question'],
   duty_step_reopen: ['Rouvrir', 'Reopen'],
   duty_how_reopen: [
     'L’examen clos redevient signé : son auteur peut compléter ou rectifier le compte rendu.',
-    'The closed exam is signed once more: its author can add to the report or correct it.'
+    'The closed exam returns to signed: its author can add an addendum or correct the report.'
   ],
   duty_step_resend: ['Renvoyer à l’hôpital', 'Send to the hospital again'],
   duty_how_resend: [
@@ -114,15 +108,15 @@ addTexts({
   duty_resend_all_one: ['Renvoyer à l’hôpital', 'Send to the hospital again'],
   duty_resend_asked:
       ['Renvoi demandé, pas encore remis : {0}', 'Queued again, not delivered yet: {0}'],
-  duty_step_done: ['C’est fait', 'It is done'],
+  duty_step_done: ['C’est fait', 'Done'],
   duty_how_done: [
     'La tâche disparaît pour tous. Dites comment elle a été faite.',
-    'The task goes away for everybody. Say how it was done.'
+    'The task is closed for all users. Describe how it was done.'
   ],
   duty_no_new_report: ['Clore sans nouveau compte rendu', 'Close without a new report'],
   duty_how_no_new_report: [
     'Ce patient n’a aucun compte rendu valable, et plus rien ne le rappellera. Dites qui lit ses images.',
-    'This patient has no valid report, and no reminder will follow. Say who reads the images.'
+    'This patient has no valid report, and there will be no more reminders. Enter who will read the images.'
   ],
   duty_done: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
 });
@@ -140,11 +134,12 @@ const regions = ['head', 'neck', 'chest', 'abdomen_pelvis', 'spine', 'limb'];
  * @returns {Wanted[]}
  */
 function readingFields(row, desk) {
-  /** @type {(kind: string, about: string, word: string) => [string, string]} */
-  const one = (kind, about, word) => [`${kind} ${about}`, tr('duty_purpose_' + kind, tr(word))];
-  const purposes = isReported(row) ? [one('second_opinion', '', '')] : [
-    one('opinion', '', ''), ...skills.map((skill) => one('recourse', skill, 'duty_skill_' + skill)),
-    ...regions.map((region) => one('region', region, 'region_' + region))
+  /** @type {(purpose: string, about?: string, group?: string) => [string, string]} */
+  const one = (purpose, about = '', group = '') =>
+      [`${purpose} ${about}`, tr('purpose_' + purpose) + (about && ` · ${tr(group + about)}`)];
+  const purposes = isReported(row) ? [one('second_opinion')] : [
+    one('opinion'), ...skills.map((skill) => one('recourse', skill, 'skill_')),
+    ...regions.map((region) => one('region', region, 'region_'))
   ];
   const readers = desk.readers.map((other) => other.reader).filter((name) => name !== row.reader);
   /** @type {[string, string][]} */
@@ -178,7 +173,7 @@ function urgencyField(row) {
     key: 'urgency',
     label: tr('duty_class'),
     value: others[0],
-    options: others.map((one) => [one, `${one.toUpperCase()} ${tr(one)}`])
+    options: others.map((one) => [one, `${one.toUpperCase()} ${tr('urgency_' + one)}`])
   };
 }
 const isPinned = (/** @type {Row} */ row) => row.flags.includes('pinned');
@@ -312,7 +307,7 @@ export function ResendAll({desk, exams}) {
  */
 export function openTask(desk, row, task) {
   openAsk(desk, (now) => ({
-                  title: `${tr('duty_task_' + task.task)} · ${row.exam}`,
+                  title: `${tr('task_' + task.task)} · ${row.exam}`,
                   exam: row.exam,
                   purpose: 'close_' + task.task,
                   text: tr(task.task === 'new_report' ? 'duty_how_no_new_report' : 'duty_how_done'),
@@ -321,7 +316,7 @@ export function openTask(desk, row, task) {
                   confirm: tr(task.task === 'new_report' ? 'duty_no_new_report' : 'duty_step_done'),
                   run: (values) => now.send(
                       'close_task', {exam: row.exam, task: task.task, reason: values.reason}),
-                  done: () => tr('duty_done', row.exam, tr('duty_task_' + task.task))
+                  done: () => tr('duty_done', row.exam, tr('task_' + task.task))
                 }));
 }
 

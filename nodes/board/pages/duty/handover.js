@@ -1,4 +1,4 @@
-// The duty itself: whose it is, who has it next, and the hand-over with all that is open.
+// The current duty head and deputy, and the handover of the duty.
 
 import {addTexts, tr} from '../common/labels.js';
 import {age, Button, Dialog, h, moment, Trouble, useAction} from '../common/ui.js';
@@ -11,46 +11,45 @@ import {OpenExams} from './handover_sheet.js';
 /** @typedef {import('./data.js').Desk} Desk */
 
 addTexts({
-  duty_guard: ['La garde', 'The duty'],
-  duty_guard_mine: ['La garde est à vous', 'The duty is yours'],
+  duty_guard: ['La garde', 'Duty'],
+  duty_guard_mine: ['La garde est à vous', 'You are the duty head'],
   duty_guard_of: ['Chef de garde : {0}', 'Duty head: {0}'],
-  duty_guard_none: ['PERSONNE N’A LA GARDE', 'NOBODY HAS THE DUTY'],
+  duty_guard_none: ['PERSONNE N’A LA GARDE', 'THERE IS NO DUTY HEAD'],
   duty_guard_since: ['depuis {0}', 'since {0}'],
   duty_guard_deputy: ['adjoint : {0}', 'deputy: {0}'],
   duty_guard_no_deputy: ['PAS D’ADJOINT : nommez-en un', 'NO DEPUTY: name one'],
   duty_guard_offered: ['proposée à {0}', 'offered to {0}'],
-  duty_guard_offered_you:
-      ['LA GARDE VOUS EST PROPOSÉE par {0}', 'THE DUTY IS OFFERED TO YOU by {0}'],
-  duty_guard_lost: ['INJOIGNABLE depuis {0}', 'OUT OF REACH for {0}'],
-  duty_guard_soon: ['vous pourrez la prendre dans {0}', 'you may take it in {0}'],
+  duty_guard_offered_you: ['LA GARDE VOUS EST PROPOSÉE par {0}', '{0} OFFERS YOU THE DUTY'],
+  duty_guard_lost: ['INJOIGNABLE depuis {0}', 'UNREACHABLE for {0}'],
+  duty_guard_soon: ['vous pourrez la prendre dans {0}', 'you can take over in {0}'],
   duty_guard_look: [
     'Vous regardez : les décisions sont à celui qui a la garde.',
-    'You look on: decisions are for whoever has the duty.'
+    'View only: the duty head makes the decisions.'
   ],
   duty_take: ['Prendre la garde', 'Take the duty'],
   duty_take_how: [
     'Les décisions de la fédération sont à vous, et {0} n’en a plus. Voici tout ce qui est ouvert :',
-    'The federation’s decisions are yours, and no longer {0}’s. This is all that is open:'
+    'You take over the federation’s decisions from {0}. These exams are open:'
   ],
   duty_take_free: [
     'Les décisions de la fédération sont à vous. Voici tout ce qui est ouvert :',
-    'The federation’s decisions are yours. This is all that is open:'
+    'You take over the federation’s decisions. These exams are open:'
   ],
-  duty_take_seen: ['J’ai vu, je prends la garde', 'I have seen it, I take the duty'],
+  duty_take_seen: ['J’ai vu, je prends la garde', 'I have seen the list: take the duty'],
   duty_deputy: ['Nommer un adjoint', 'Name a deputy'],
   duty_deputy_how: [
     'L’adjoint prend la garde de lui-même si vous êtes injoignable cinq minutes.',
-    'The deputy has the duty by itself when you are out of reach for five minutes.'
+    'The deputy takes over automatically if you are unreachable for five minutes.'
   ],
-  duty_pass: ['Passer la garde', 'Hand the duty over'],
+  duty_pass: ['Passer la garde', 'Hand over the duty'],
   duty_pass_how: [
     'La garde reste à vous jusqu’à ce que l’autre l’ait prise, avec tout ce qui est ouvert.',
-    'The duty stays yours until the other one has taken it, with all that is open.'
+    'You remain the duty head until the other person accepts the duty, with all open exams.'
   ],
   duty_passed: ['La garde est proposée à {0}', 'The duty is offered to {0}'],
   duty_deputy_named: ['Adjoint : {0}', 'Deputy: {0}'],
   duty_person: ['Personne', 'Person'],
-  duty_take_back: ['Ne plus la proposer', 'Offer it no longer'],
+  duty_take_back: ['Ne plus la proposer', 'Withdraw the offer'],
   duty_nobody: ['personne', 'nobody'],
 });
 

@@ -18,17 +18,19 @@ import {openExam} from './exam_actions.js';
 addTexts({
   duty_open: ['{0} examens ouverts', '{0} open exams'],
   duty_open_one: ['{0} examen ouvert', '{0} open exam'],
-  duty_open_none: ['Rien n’est ouvert.', 'Nothing is open.'],
+  duty_open_none: ['Rien n’est ouvert.', 'No exam is open.'],
   duty_not_listed: ['dont {0} non affichés', '{0} of them not shown'],
   duty_not_listed_one: ['dont {0} non affiché', '{0} of them not shown'],
-  duty_keep_all: ['Garder les {0} dont la garde est finie', 'Keep the {0} whose guard is over'],
+  duty_keep_all: [
+    'Garder les {0} dont la garde est finie', 'Keep the {0} exams whose on-call period has ended'
+  ],
   duty_keep_all_one:
-      ['Garder l’examen dont la garde est finie', 'Keep the exam whose guard is over'],
+      ['Garder l’examen dont la garde est finie', 'Keep the exam whose on-call period has ended'],
   duty_keep_all_how: [
     'La garde de leur hôpital est finie et personne ne les a lus : ils sont lus ici quand même.',
-    'Their hospital’s guard is over and nobody has read them: they are read here all the same.'
+    'Their hospital’s on-call period has ended and they are unread. They will still be read here.'
   ],
-  duty_keep_why: ['lus par la garde', 'read by the guard'],
+  duty_keep_why: ['lus par la garde', 'read by the on-call service'],
 });
 
 /** @param {Desk} desk */
@@ -80,7 +82,7 @@ function OpenRow({desk, row}) {
       h(Button, {label: row.exam, onClick: () => openExam(desk, row.exam)}),
       h('b', null, placeName(row.establishment)), h('span', null, kindText(row)),
       h(Side, {exam: row}),
-      isWithdrawn ? h('span', {className: 'bad'}, tr('duty_task_new_report')) :
+      isWithdrawn ? h('span', {className: 'bad'}, tr('task_new_report')) :
                     h('span', null, tr('state_' + row.state)),
       row.reader && h('span', {className: 'soft'}, row.reader),
       h('span', {className: 'number soft'}, age(desk.now - since)));

@@ -1,4 +1,4 @@
-// What the duty head has to decide: what the room knows, sorted by how much it hurries.
+// Builds the duty head's list of pending decisions, most urgent first.
 
 import {isFinished} from '../common/exam_lists.js';
 
@@ -66,8 +66,11 @@ function ofExams(desk) {
 }
 
 const hurrying = new Set([
-  'critical_result', 'call_reader', 'new_report', 'urgency_asked', 'review_change', 'ack_change'
+  'critical_result', 'call_reader', 'new_report', 'urgency_asked', 'review_change', 'ack_change',
+  'phone_hospital', 'settle_late'
 ]);
+/** A task of this rank or lower sounds again each minute. */
+export const pressingRank = 3;
 
 /** Told with their hospital, by who looks after deliveries one by one. */
 const ofDelivery = new Set(['undelivered', 'call_hospital']);
@@ -84,11 +87,10 @@ function ofTasks(desk) {
   const all = [];
   for (const row of desk.tasks) {
     for (const task of row.tasks) {
-      const isOwn =
-          task.owner === (isSupport ? 'support' : 'duty_head') || task.task === 'undelivered';
-      if (!task.overdue && !isOwn) continue;
+      if (!task.alert) continue;
       if (owed.includes(row.exam) && ofDelivery.has(task.task)) continue;
-      const rank = hurrying.has(task.task) ? 3 : task.owner === 'duty_head' ? 8 : 10;
+      const ordinary = task.owner === 'duty_head' ? 8 : 10;
+      const rank = task.alert === 'alarm' ? 1 : hurrying.has(task.task) ? pressingRank : ordinary;
       all.push({
         id: task.task + row.exam,
         kind: 'task',
@@ -131,8 +133,11 @@ function byHospital(deliveries) {
  */
 function ofIncidents(desk, told) {
   const {centres = [], deliveries = [], kept = [], parked = [], images = []} = desk.incidents;
-  // Closed posts are somebody's decision already.
-  const lost = centres.filter((/** @type {Json} */ one) => !one.reachable || one.draining);
+  const stopped = /** @type {Json[]} */ ((desk.status && desk.status.sites) || [])
+                      .filter((site) => !site.in_service && site.wanted !== 'removed');
+  const draining = centres.filter(
+      (/** @type {Json} */ one) => one.draining && !stopped.some((site) => site.site === one.site));
+  const lost = stopped.map(({site, service_problem}) => ({site, service_problem})).concat(draining);
   const owed = deliveries.filter((/** @type {Json} */ one) => !told.includes(one.exam));
   /** @type {[string, number, Json[]][]} */
   const lists = [
@@ -184,13 +189,15 @@ function ofRoster(desk) {
 export function decisionsOf(desk) {
   /** @type {Decision[]} */
   const duty = mayTake(desk) ? [{id: 'duty', kind: 'duty', rank: 2, since: 0}] : [];
-  const late = desk.late.map((row) => ({
-                               id: 'late_report' + row.exam,
-                               kind: 'late_report',
-                               rank: 3,
-                               since: Date.parse(row.ready_at || row.received_at),
-                               row
-                             }));
+  const hasTask = (/** @type {Row} */ row) => row.tasks.some((one) => one.task === 'settle_late');
+  const late = desk.late.filter((row) => !hasTask(row)).map((row) => ({
+                                                              id: 'late_report' + row.exam,
+                                                              kind: 'late_report',
+                                                              rank: 3,
+                                                              since: Date.parse(
+                                                                  row.ready_at || row.received_at),
+                                                              row
+                                                            }));
   const tasks = ofTasks(desk);
   const told = tasks.filter((one) => one.about && ofDelivery.has(one.about.task))
                    .map((one) => one.row && one.row.exam);
@@ -201,7 +208,7 @@ export function decisionsOf(desk) {
   const count = {};
   for (const one of all) {
     one.group =
-        one.kind === 'task' && one.about ? 'duty_task_' + one.about.task : 'duty_kind_' + one.kind;
+        one.kind === 'task' && one.about ? 'task_' + one.about.task : 'duty_kind_' + one.kind;
     one.at = count[one.group] || 0;
     count[one.group] = one.at + 1;
   }

@@ -1,4 +1,4 @@
-// Whom to ask: who could read an exam if he were woken, called back, or set another aside.
+// Choosing a reader for an exam, including readers who are resting, away or busy.
 
 import {addTexts, placeName, tr} from '../common/labels.js';
 import {age, Button, h, useReply} from '../common/ui.js';
@@ -19,55 +19,43 @@ import {openShift} from './roster.js';
  */
 
 addTexts({
-  duty_who: ['À qui', 'To whom'],
+  duty_who: ['À qui', 'Reader'],
   duty_who_others: ['Ne peuvent pas le lire', 'Cannot read it'],
   duty_who_nobody: [
     'Personne à un poste ne peut le lire. Appelez un lecteur, ou ajoutez un renfort au tableau.',
-    'Nobody at a desk can read it. Call a reader, or add one to the roster.'
+    'No connected reader can read it. Call a reader, or add one to the roster.'
   ],
   duty_add_to_roster: ['Mettre {0} au tableau', 'Put {0} on the roster'],
   duty_who_roster:
-      ['à un poste, mais hors du tableau : {0}', '{0} at a desk, but not on the roster'],
-  duty_ask_free: ['Confier à {0}', 'Give to {0}'],
+      ['à un poste, mais hors du tableau : {0}', 'connected, but not on the roster: {0}'],
+  duty_ask_free: ['Confier à {0}', 'Assign to {0}'],
   duty_ask_rest: ['Réveiller {0}', 'Wake {0}'],
   duty_ask_away: ['Rappeler {0}', 'Call back {0}'],
   duty_ask_aside: ['Demander à {0}', 'Ask {0}'],
-  duty_ask_busy: ['Garder pour {0}', 'Keep for {0}'],
-  duty_is_free: ['libre', 'free'],
-  duty_is_rest: ['au repos', 'resting'],
-  duty_is_away: ['en pause', 'away'],
-  duty_is_reading: ['lit un {0} depuis {1}', 'reads a {0} for {1}'],
-  duty_will_free: ['L’examen sonne tout de suite chez {0}.', 'The exam rings at once at {0}.'],
+  duty_ask_busy: ['Garder pour {0}', 'Reserve for {0}'],
+  duty_is_reading: ['lit un {0} depuis {1}', 'reading a {0} for {1}'],
+  duty_will_free:
+      ['L’examen sonne tout de suite chez {0}.', 'The exam is offered to {0} immediately.'],
   duty_will_rest: [
     '{0} est au repos : l’examen sonne à son poste. Appelez aussi son centre.',
-    '{0} rests: the exam rings at that desk. Call the centre, too.'
+    '{0} is resting: the exam rings at their workstation. Call their centre too.'
   ],
   duty_will_away: [
-    '{0} est en pause : l’examen sonne à son poste. Appelez aussi son centre.',
-    '{0} is away: the exam rings at that desk. Call the centre, too.'
+    '{0} est absent : l’examen sonne à son poste. Appelez aussi son centre.',
+    '{0} is away: the exam rings at their workstation. Call their centre too.'
   ],
   duty_will_aside: [
     'L’écran de {0} demande de mettre l’examen en cours de côté. {0} décide ; un autre peut recevoir celui-ci avant.',
-    'The screen of {0} asks to set the present exam aside. {0} decides; another may be given this one before.'
+    '{0} is asked to set the current exam aside, and may decline. Another reader may get this exam first.'
   ],
   duty_will_busy: [
     '{0} lit : l’examen lui est gardé un moment, pour après.',
-    '{0} reads: the exam is kept for them for a while, for afterwards.'
+    '{0} is reading: the exam is reserved for them for a short time.'
   ],
   duty_why_p0: ['P0 sans lecteur', 'P0 without a reader'],
-  duty_why_other: ['attend un lecteur', 'waits for a reader'],
+  duty_why_other: ['attend un lecteur', 'waiting for a reader'],
   duty_asked_ago: ['DEMANDÉ il y a {0}', 'ASKED {0} ago'],
-  duty_asked: ['{0} : demandé à {1}', '{0}: asked of {1}'],
-  duty_not_modality: ['pas cette modalité', 'not this modality'],
-  duty_not_skill: ['pas cette compétence', 'not this skill'],
-  duty_not_age: ['pas cet âge', 'not this age'],
-  duty_not_group: ['pas dans cet accord', 'not in this agreement'],
-  duty_not_site_unreachable: ['centre injoignable', 'centre out of reach'],
-  duty_not_excluded: ['déjà décliné ou rendu', 'declined or given back'],
-  duty_not_privileges: ['pas d’habilitation', 'no privilege'],
-  duty_not_reserved: ['gardé pour un autre', 'kept for another'],
-  duty_not_roster: ['hors du tableau de garde', 'not on the roster'],
-  duty_not_shift_end: ['fin de garde trop proche', 'shift ends too soon'],
+  duty_asked: ['{0} : demandé à {1}', '{0}: {1} was asked'],
 });
 
 const hows = ['free', 'rest', 'aside', 'away', 'busy'];  // who is away may be far
@@ -111,7 +99,7 @@ export function candidates(desk, row, able) {
  * @param {Candidate} one
  */
 export function doing(desk, one) {
-  if (!one.row) return tr('duty_is_' + one.reader.state);
+  if (!one.row) return tr('mode_' + one.reader.state);
   const since = desk.since.get(one.row.exam);
   return tr('duty_is_reading', one.row.urgency.toUpperCase(), since ? age(desk.now - since) : '?');
 }
@@ -247,5 +235,5 @@ function Others({able}) {
       ...kept.map(
           (one) =>
               h('p', {key: one, className: 'soft'},
-                `${tr('duty_not_' + one)} : ${able[one].join(', ')}`)));
+                `${tr('filter_' + one)} : ${able[one].join(', ')}`)));
 }

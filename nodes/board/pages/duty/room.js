@@ -1,4 +1,4 @@
-// The waiting room by class, who reads what, and how the centres work.
+// The waiting room by urgency, and each centre with its service state and its readers.
 
 import {Side} from '../common/exam.js';
 import {countOf} from '../common/exam_lists.js';
@@ -19,51 +19,50 @@ import {Phone} from './reader_dialogs.js';
 
 addTexts({
   duty_room: ['Salle d’attente', 'Waiting room'],
-  duty_class: ['Classe', 'Class'],
+  duty_class: ['Classe', 'Urgency'],
   duty_waiting: ['Attendent', 'Waiting'],
   duty_oldest: ['Plus ancien / cible', 'Oldest / target'],
   duty_of: ['/ {0} min', '/ {0} min'],
   duty_read: ['En lecture', 'Being read'],
   duty_word: ['État', 'State'],
   duty_ok: ['ok', 'ok'],
-  duty_tight: ['tendu', 'tight'],
-  duty_late: ['EN RETARD', 'LATE'],
+  duty_tight: ['tendu', 'near target'],
+  duty_late: ['EN RETARD', 'OVERDUE'],
   duty_before: ['Avant lecture', 'Before reading'],
   duty_readers: ['Lecteurs', 'Readers'],
   duty_counts: [
-    '{0} en lecture · {1} · {2} en pause · {3} au repos',
+    '{0} en lecture · {1} · absents : {2} · {3} au repos',
     '{0} reading · {1} · {2} away · {3} resting'
   ],
-  duty_free: ['{0} libres', '{0} free'],
-  duty_free_one: ['{0} libre', '{0} free'],
+  duty_free: ['{0} libres', '{0} available'],
+  duty_free_one: ['{0} libre', '{0} available'],
   duty_unlisted: ['inconnu', 'unknown'],
   duty_leaving: ['Fin de garde dans l’heure : {0}', 'Shift ends within the hour: {0}'],
-  duty_nobody_there: ['Personne à un poste.', 'Nobody at a desk.'],
-  duty_in_READING: ['lit', 'reads'],
-  duty_in_PRELIMINARY: ['lit, provisoire rendu', 'reads, preliminary given'],
-  duty_in_OFFERED: ['on lui propose', 'is offered'],
+  duty_nobody_there: ['Personne à un poste.', 'No reader is connected.'],
+  duty_in_READING: ['lit', 'reading'],
+  duty_in_PRELIMINARY: ['lit, préliminaire rendu', 'reading, preliminary report sent'],
+  duty_in_OFFERED: ['on lui propose', 'has an offer'],
   duty_in_SUSPENDED: ['a mis de côté', 'has set aside'],
-  duty_is_off: ['pas disponible', 'not available'],
   duty_ends: ['garde jusqu’à {0}', 'until {0}'],
   duty_ends_soon: ['FIN DE GARDE dans {0}', 'SHIFT ENDS in {0}'],
   duty_tired: ['{0} h de travail', '{0} h of work'],
-  duty_set_away: ['Noter absent', 'Note as away'],
+  duty_set_away: ['Noter absent', 'Mark as away'],
   duty_away_how: [
     '{0} ne reçoit plus rien, jusqu’à se dire libre.',
-    '{0} is offered nothing, until they say that they are free.'
+    '{0} gets no offers until they mark themselves available.'
   ],
-  duty_centre: ['Régler le centre', 'Set the centre'],
+  duty_centre: ['Régler le centre', 'Centre settings'],
   duty_centre_how: [
     'Postes fermés : moins de lecteurs y sont attendus. Dégradé : ses lecteurs sont choisis en dernier.',
-    'Closed posts: fewer readers are expected. Degraded: its readers are chosen last.'
+    'Closed workstations: fewer readers are expected. Degraded: its readers are chosen last.'
   ],
-  duty_closed_posts: ['Postes fermés (sur {0})', 'Closed posts (of {0})'],
-  duty_degraded: ['Marche', 'Works'],
-  duty_works_normal: ['normal', 'normally'],
+  duty_closed_posts: ['Postes fermés (sur {0})', 'Closed workstations (of {0})'],
+  duty_degraded: ['Fonctionnement', 'Operation'],
+  duty_works_normal: ['normal', 'normal'],
   duty_works_degraded: ['dégradé', 'degraded'],
-  duty_closed: ['{0} postes fermés', '{0} posts closed'],
-  duty_closed_one: ['{0} poste fermé', '{0} post closed'],
-  duty_unreachable: ['INJOIGNABLE', 'OUT OF REACH'],
+  duty_closed: ['{0} postes fermés', '{0} workstations closed'],
+  duty_closed_one: ['{0} poste fermé', '{0} workstation closed'],
+  duty_relayed: ['relayé par {0}', 'relayed through {0}'],
   duty_sheet: ['Tous les examens ouverts', 'All open exams'],
 });
 
@@ -106,7 +105,7 @@ function ClassRow({desk, urgency}) {
   return h(
       'tr', null,
       h('th', {scope: 'row'}, h('b', {className: 'urgency ' + urgency}, urgency.toUpperCase()), ' ',
-        tr(urgency)),
+        tr('urgency_' + urgency)),
       h('td', {className: 'number'}, h('b', null, String(now.waiting))),
       h('td', null,
         h('span', {className: 'number'},
@@ -150,7 +149,11 @@ function Centre({desk, site}) {
   return h(
       'section', {className: 'duty-centre', 'aria-label': placeName(site.site)},
       h('div', {className: 'duty-head'}, h('h3', null, placeName(site.site)),
-        site.mode !== 'CONNECTED' && h('b', {className: 'bad'}, tr('duty_unreachable')),
+        !site.in_service &&
+            h('b', {className: 'bad'},
+              `${tr('link_down')} · ${tr('service_' + site.service_problem)}`),
+        site.in_service && site.via &&
+            h('span', {className: 'warn'}, tr('duty_relayed', placeName(site.via))),
         site.closed_posts > 0 &&
             h('span', {className: 'warn'}, trCount('duty_closed', site.closed_posts)),
         site.degraded && h('span', {className: 'warn'}, tr('duty_works_degraded')),
@@ -165,7 +168,7 @@ function Centre({desk, site}) {
 function ReaderRow({desk, one, may}) {
   const row = desk.rows.find((exam) => exam.exam === one.exam);
   const isReading = readingStates.has(one.state);
-  const word = tr(isReading ? 'duty_in_' + one.state : 'duty_is_' + one.state);
+  const word = tr(isReading ? 'duty_in_' + one.state : 'mode_' + one.state);
   return h(
       'li', null, h('b', {className: 'duty-name'}, one.reader),
       h('span', {className: one.state === 'free' ? 'good' : 'soft'}, word),
@@ -181,7 +184,7 @@ function Reading({desk, row, isOffered}) {
   const since = desk.since.get(row.exam);
   return h(
       React.Fragment, null,
-      h('b', {className: 'urgency ' + row.urgency, title: tr(row.urgency)},
+      h('b', {className: 'urgency ' + row.urgency, title: tr('urgency_' + row.urgency)},
         row.urgency.toUpperCase()),
       h(Button, {label: row.exam, title: tr('duty_see'), onClick: () => openExam(desk, row.exam)}),
       h(Side, {exam: row}),

@@ -1,4 +1,4 @@
-// Who is on guard: somebody more, somebody else, other hours, nobody.
+// The roster, and the dialogs that add, replace, move or remove a shift.
 
 import {addTexts, placeName, tr} from '../common/labels.js';
 import {Button, Dialog, h, moment} from '../common/ui.js';
@@ -16,39 +16,37 @@ addTexts({
   duty_roster: ['Tableau de garde', 'Roster'],
   duty_roster_none: [
     'Aucune garde prévue : tout lecteur connecté reçoit des examens.',
-    'No shifts are planned: every reader who is connected is given exams.'
+    'No shifts are planned: every connected reader gets exams.'
   ],
   duty_shift_add: ['Ajouter un renfort', 'Add a reader'],
   duty_shift_replace: ['Remplacer', 'Replace'],
   duty_shift_hours: ['Changer les heures', 'Change the hours'],
-  duty_shift_strike: ['Rayer', 'Strike'],
+  duty_shift_strike: ['Rayer', 'Remove'],
   duty_shift_how_add: [
-    'Il reçoit des examens dès la première minute.', 'They are given exams from the first minute.'
+    'Il reçoit des examens dès la première minute.',
+    'The reader gets exams from the start of the shift.'
   ],
   duty_shift_how_replace: [
     'Le centre et les heures restent. {0} ne reçoit plus rien, et signe ce qui est en lecture.',
-    'The centre and the hours stay. {0} is given nothing more, and signs what is being read.'
+    'The centre and the hours stay the same. {0} gets no more exams, but can sign the current one.'
   ],
   duty_shift_how_hours:
-      ['{0} reçoit des examens entre ces heures.', '{0} is given exams between these hours.'],
+      ['{0} reçoit des examens entre ces heures.', '{0} gets exams during these hours.'],
   duty_shift_how_strike: [
     '{0} ne reçoit plus rien, et signe ce qui est en lecture.',
-    '{0} is given nothing more, and signs what is being read.'
+    '{0} gets no more exams, but can sign the current one.'
   ],
   duty_binds: [
     'ATTENTION : le tableau est vide en ce moment, et lit qui vient. Avec cette garde, QUI N’Y EST PAS NE REÇOIT PLUS RIEN.',
-    'MIND: the roster is empty now, and whoever comes reads. With this shift, WHO IS NOT ON IT IS GIVEN NOTHING MORE.'
+    'WARNING: the roster is empty, so every connected reader gets exams. Once this shift is added, READERS WHO ARE NOT ON THE ROSTER GET NONE.'
   ],
   duty_why_needed: ['il manque un lecteur', 'a reader is missing'],
   duty_change: ['Changer', 'Change'],
-  duty_later: ['À venir : {0}', 'To come: {0}'],
+  duty_later: ['À venir : {0}', 'Upcoming: {0}'],
   duty_reader: ['Lecteur', 'Reader'],
   duty_site: ['Centre', 'Centre'],
   duty_from: ['De', 'From'],
   duty_until: ['À', 'Until'],
-  duty_shift_present: ['présent', 'present'],
-  duty_shift_absent: ['ABSENT', 'ABSENT'],
-  'duty_shift_to come': ['à venir', 'to come'],
 });
 
 const readerRole = 32;  // of Directory's `roles`
@@ -68,16 +66,17 @@ function local(at) {
  * @returns {string[]}
  */
 function readerNames(desk) {
-  const busy = desk.roster.shifts.filter((/** @type {Json} */ one) => one.state !== 'to come')
-                   .map((/** @type {Json} */ one) => one.reader);
-  const there = desk.readers.map((one) => one.reader);
-  const place = (/** @type {string} */ name) => busy.includes(name) ? 2 :
-      there.includes(name)                                          ? 0 :
-                                                                      1;
+  const onShift =
+      new Set(desk.roster.shifts.filter((/** @type {Json} */ one) => one.state !== 'to come')
+                  .map((/** @type {Json} */ one) => one.reader));
+  const connected = new Set(desk.readers.map((one) => one.reader));
+  const place = (/** @type {string} */ name) =>
+      onShift.has(name) ? 2 : Number(!connected.has(name));
+  const {compare} = new Intl.Collator();
   const people = desk.directory ? desk.directory.people : [];
   return people.filter((one) => Math.floor(one.roles / readerRole) % 2 === 1)
       .map((one) => one.name)
-      .sort((a, b) => place(a) - place(b) || a.localeCompare(b));
+      .sort((a, b) => place(a) - place(b) || compare(a, b));
 }
 
 /**
@@ -216,8 +215,7 @@ function ShiftRow({desk, shift}) {
   const may = mayChange(desk, shift);
   return h(
       'li', null, h('b', {className: 'duty-name'}, shift.reader),
-      h('span', {className: shift.state === 'absent' ? 'bad' : 'soft'},
-        tr('duty_shift_' + shift.state)),
+      h('span', {className: shift.state === 'absent' ? 'bad' : 'soft'}, tr('shift_' + shift.state)),
       h('span', {className: 'soft'},
         `${placeName(shift.site)} ${moment(shift.from)} – ${moment(shift.until)}`),
       may && h(Button, {label: tr('duty_change'), onClick: () => openChoice(desk, shift)}));

@@ -12,8 +12,8 @@ import {openExam, openTask, StepButton} from './exam_actions.js';
 
 addTexts({
   duty_replacement: ['Nouvelle lecture {0} : {1}', 'New reading {0}: {1}'],
-  duty_replacement_see: ['Voir la nouvelle lecture', 'See the new reading'],
-  duty_replacement_none: ['AUCUNE NOUVELLE LECTURE EN COURS', 'NO NEW READING IS UNDER WAY'],
+  duty_replacement_see: ['Voir la nouvelle lecture', 'View the new reading'],
+  duty_replacement_none: ['AUCUNE NOUVELLE LECTURE EN COURS', 'NO NEW READING IS IN PROGRESS'],
   duty_replacement_unlisted: [
     'La nouvelle lecture n’est pas dans la liste affichée.',
     'The new reading is not in the list shown.'

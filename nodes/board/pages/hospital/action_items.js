@@ -1,5 +1,5 @@
-// What waits for somebody at the hospital, above everything else: critical results, questions,
-// refusals, what was cancelled, reports that have just come.
+// The items that need action at the hospital: critical results, questions, refusals, cancellations
+// and new reports. They stand at the top of its screen.
 
 import {useDraft} from '../common/drafts.js';
 import {criticalCode, Side} from '../common/exam.js';
@@ -30,27 +30,27 @@ addTexts({
   hospital_need_critical: ['RÉSULTAT CRITIQUE', 'CRITICAL RESULT'],
   hospital_need_withdrawn: ['COMPTE RENDU RETIRÉ', 'REPORT WITHDRAWN'],
   hospital_need_replaced: ['COMPTE RENDU MODIFIÉ', 'REPORT CHANGED'],
-  hospital_need_second: ['Réponse à la seconde lecture', 'Answer of the second reading'],
-  hospital_need_question: ['LE RÉGULATEUR DEMANDE', 'THE REGULATOR ASKS'],
+  hospital_need_second: ['Réponse à la seconde lecture', 'Result of the second reading'],
+  hospital_need_question: ['LE RÉGULATEUR DEMANDE', 'QUESTION FROM THE REGULATOR'],
   hospital_need_refused: ['EXAMEN REFUSÉ', 'EXAM REFUSED'],
   hospital_need_cancelled: ['EXAMEN ANNULÉ', 'EXAM CANCELLED'],
-  hospital_need_report: ['Comptes rendus arrivés', 'Reports that have come'],
+  hospital_need_report: ['Comptes rendus arrivés', 'New reports'],
   hospital_refused_ultrasound: [
     'Une échographie ne se lit pas à distance. À adresser à :',
-    'An ultrasound cannot be read at a distance. To be sent to:'
+    'An ultrasound cannot be read remotely. Refer the patient to:'
   ],
   hospital_need_given: ['Lu par votre service de jour', 'Read by your day service'],
   hospital_answer: ['Votre réponse', 'Your answer'],
   hospital_answer_send: ['Répondre', 'Answer'],
-  hospital_answer_how: ['L’examen attend cette réponse.', 'The exam waits for this answer.'],
+  hospital_answer_how: ['L’examen attend cette réponse.', 'The exam is waiting for this answer.'],
   hospital_answered:
-      ['Cette question n’attend plus de réponse.', 'This question no longer waits for an answer.'],
-  hospital_put_away: ['Vu', 'Seen'],
-  hospital_whole: ['Tout l’examen', 'All of the exam'],
+      ['Cette question n’attend plus de réponse.', 'This question no longer needs an answer.'],
+  hospital_put_away: ['Vu', 'Dismiss'],
+  hospital_whole: ['Tout l’examen', 'Full record'],
   hospital_need_more: ['et {0} autres, plus bas', 'and {0} more, below'],
   hospital_need_more_one: ['et un autre, plus bas', 'and one more, below'],
   hospital_all_seen: ['Tout marquer comme lu', 'Mark all as read'],
-  hospital_call: ['Une question ? La garde : {0}', 'A question? The guard: {0}'],
+  hospital_call: ['Une question ? La garde : {0}', 'Questions? On-call service: {0}'],
 });
 
 /** @type {{[state: string]: NeedKind}} */

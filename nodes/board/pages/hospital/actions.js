@@ -1,4 +1,4 @@
-// What a hospital may do with one of its exams, in words that say what will happen.
+// A hospital's actions on one of its exams. Each states its effect before it runs.
 
 import {ExamDialog} from '../common/exam.js';
 import {addTexts, tr} from '../common/labels.js';
@@ -19,14 +19,15 @@ addTexts({
   hospital_drop: ['Plus besoin de l’examen', 'Exam no longer needed'],
   hospital_drop_before: [
     '{0} : la demande est annulée tout de suite, l’examen n’est pas fait.',
-    '{0}: the request is cancelled at once, the exam is not made.'
+    '{0}: the request is cancelled immediately, and the exam is not performed.'
   ],
   hospital_drop_after: [
     '{0} : l’examen a commencé. L’annulation est demandée à la garde, qui répond. Sans réponse, il est lu.',
-    '{0}: the exam has begun. The guard is asked to cancel, and answers. Without an answer it is read.'
+    '{0}: the exam has started. The on-call service is asked to cancel it. Without an answer, the exam is read.'
   ],
-  hospital_drop_asked:
-      ['{0} : annulation demandée à la garde', '{0}: the guard is asked to cancel'],
+  hospital_drop_asked: [
+    '{0} : annulation demandée à la garde', '{0}: cancellation requested from the on-call service'
+  ],
   hospital_second: ['Seconde lecture', 'Second reading'],
   hospital_second_how: [
     'Un autre radiologue relit les images. Le premier compte rendu reste.',
@@ -34,14 +35,14 @@ addTexts({
   ],
   hospital_second_asked: [
     '{0} : seconde lecture demandée, la réponse arrivera ici',
-    '{0}: second reading asked for, the answer will arrive here'
+    '{0}: second reading requested; the result will appear here'
   ],
-  hospital_give: ['Au service de jour', 'To the day service'],
+  hospital_give: ['Au service de jour', 'Give to the day service'],
   hospital_give_how: [
     'Votre service de jour le lit à la place de la garde, qui ne le lira pas.',
-    'Your day service reads it instead of the guard, which will not.'
+    'Your day service reads the exam. The on-call service will not.'
   ],
-  hospital_give_to: ['Qui le lit (nom ou service)', 'Who reads it (name or service)'],
+  hospital_give_to: ['Qui le lit (nom ou service)', 'Reader (name or department)'],
   hospital_add: ['Compléter la demande', 'Add to the request'],
   hospital_done_as: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
 });

@@ -1,4 +1,4 @@
-// What rings at a hospital, and the bar that stays in sight to say why.
+// The hospital's alarms, and the fixed bar that names them.
 
 import {useAlarm} from '../common/alarms.js';
 import {addTexts, tr} from '../common/labels.js';

@@ -1,4 +1,4 @@
-// The exam on the technologist's table, from its protocol to its last image. Its words are in
+// The technologist's current exam, from its protocol to its last image. Its texts are in
 // technologist.js.
 
 import {useDraft} from '../common/drafts.js';
@@ -94,7 +94,7 @@ export function Now({link, exam, isSeen, see, onHeard, onOpen, onTell, onNext}) 
         h('b', {className: 'number'}, exam.exam),
         exam.accession && h('span', {className: 'number soft'}, exam.accession),
         exam.age_class && exam.age_class !== 'adult' &&
-            h('b', {className: 'warn'}, tr('making_child')),
+            h('b', {className: 'warn'}, tr('age_' + exam.age_class)),
         h(Button, {label: tr('making_whole'), hint: 'e', onClick: onOpen})),
       h('h2', {className: 'hospital-name'}, nameOf(exam)),
       h('p', null, [patientAge(exam.sealed), whatOf(exam)].filter(Boolean).join(' · '), ' ',
@@ -111,7 +111,7 @@ export function Now({link, exam, isSeen, see, onHeard, onOpen, onTell, onNext}) 
       h(Safety, {sealed: exam.sealed, isContrast: !!protocol && mayUseContrast(protocol)}),
       h('dl', null,
         h(Context,
-          {sealed: exam.sealed, answers: exam.answers, without: safetyCodes.concat('changed')})),
+          {sealed: exam.sealed, answers: exam.answers, without: safetyCodes().concat('changed')})),
       isChanged && !isOver && h('p', {className: 'warn'}, tr('making_ack_first')),
       h('div', {className: 'actions'}, isNew && h(Button, {
                                          label: tr('making_seen'),

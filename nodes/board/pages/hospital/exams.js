@@ -1,8 +1,8 @@
-// A hospital's exams as its screens show them: each with its patient, where it stands and since
-// when, and what was seen of it at this computer.
+// Loads a hospital's exams with their details, and remembers which items the user has seen on this
+// computer.
 
 import {isFinished, useExamList} from '../common/exam_lists.js';
-import {addTexts, tr} from '../common/labels.js';
+import {tr} from '../common/labels.js';
 import {call, personalKey} from '../common/link.js';
 import {patientName, useMessages} from '../common/ui.js';
 
@@ -12,38 +12,6 @@ import {patientName, useMessages} from '../common/ui.js';
 /** @typedef {import('../common/types').Report} Report */
 /** @typedef {import('../common/link.js').Link} Link */
 /** @typedef {Exam} HospitalExam what only its details have is missing until they are there */
-
-addTexts({
-  hospital_at_REQUESTED:
-      ['Demande reçue, un régulateur va la voir', 'Request received, a regulator will look at it'],
-  hospital_at_IN_REGULATION: ['Un régulateur l’étudie', 'A regulator looks at it'],
-  hospital_at_NEEDS_INFO: ['Attend votre réponse', 'Waits for your answer'],
-  hospital_at_PROTOCOLLED:
-      ['Accepté, à réaliser en radiologie', 'Accepted, to be made in radiology'],
-  hospital_at_ACQUIRING: ['En cours en radiologie', 'Being made in radiology'],
-  hospital_at_READY:
-      ['Images reçues, attend un radiologue', 'Images there, waits for a radiologist'],
-  hospital_at_OFFERED:
-      ['Images reçues, un radiologue est appelé', 'Images there, a radiologist is called'],
-  hospital_at_READING: ['Un radiologue le lit', 'A radiologist reads it'],
-  hospital_at_PRELIMINARY: [
-    'Résultat provisoire rendu, la lecture continue', 'Preliminary result given, still being read'
-  ],
-  hospital_at_SUSPENDED: [
-    'Le radiologue est pris par une urgence vitale, il y revient',
-    'The radiologist reads a vital emergency first, then goes on'
-  ],
-  hospital_at_HELD: ['Mis en pause par la garde', 'Paused by the guard'],
-  hospital_at_VALIDATED: ['Compte rendu signé', 'Report signed'],
-  hospital_at_DELIVERED: ['Compte rendu signé', 'Report signed'],
-  hospital_at_REFUSED: ['Refusé', 'Refused'],
-  hospital_at_CANCELLED: ['Annulé', 'Cancelled'],
-  hospital_at_CLOSED: ['Clos', 'Closed'],
-  hospital_because_joined: [
-    'réuni à une autre demande du même examen, rien n’est annulé',
-    'joined to another request of the same exam, nothing is cancelled'
-  ],
-});
 
 /** What brings an exam into a state, as its timeline calls it. */
 /** @type {{[state: string]: string[]}} */
@@ -80,9 +48,7 @@ export function since(exam) {
  * Why somebody did it, in words where it is a code.
  * @param {string | undefined} reason
  */
-export function because(reason) {
-  return reason === 'joined' ? tr('hospital_because_joined') : reason || '';
-}
+export function because(reason) { return reason === 'joined' ? tr('code_joined') : reason || ''; }
 
 /**
  * Patient's name first: nobody knows an exam by its number.

@@ -1,4 +1,4 @@
-// A request for an exam while it is written: what is still missing, what the board is sent.
+// The request form's data: validation, and conversion to and from the API's format.
 
 import {addTexts, tr} from '../common/labels.js';
 import {randomId} from '../common/link.js';
@@ -16,11 +16,11 @@ import {isOver} from './exams.js';
 
 addTexts({
   hospital_missing_name: ['le nom', 'the name'],
-  hospital_missing_what: ['l’examen', 'the examination'],
+  hospital_missing_what: ['l’examen', 'the exam'],
   hospital_missing_side: ['le côté', 'the side'],
-  hospital_missing_why: ['pourquoi', 'why'],
-  hospital_missing_phone: ['le téléphone', 'the phone'],
-  hospital_missing_birth: ['une date de naissance lisible', 'a birth date that can be read'],
+  hospital_missing_why: ['pourquoi', 'the indication'],
+  hospital_missing_phone: ['le téléphone', 'the phone number'],
+  hospital_missing_birth: ['une date de naissance lisible', 'a valid date of birth'],
   hospital_ask_CT_head: ['Scanner crâne', 'CT head'],
   hospital_ask_CT_stroke: ['Scanner AVC', 'CT stroke'],
   hospital_ask_CT_neck: ['Scanner cou', 'CT neck'],

@@ -1,5 +1,5 @@
-// A hospital's screen. For who asks: what needs them, exams under way, reports. For who makes the
-// images see technologist.js.
+// The requester's screen: items that need action, exams in progress and reports. The technologist's
+// screen is in technologist.js.
 
 import {countUnfinished, CutNote} from '../common/exam_lists.js';
 import {addTexts, tr, trCount} from '../common/labels.js';
@@ -22,24 +22,25 @@ import {UrgencyAnswer, useGuardPhone} from './urgency.js';
 /** @typedef {import('../common/link.js').Link} Link */
 
 addTexts({
-  hospital_under_way: ['Examens en cours', 'Exams under way'],
-  hospital_none_under_way:
-      ['Aucun examen en cours. N pour en demander un.', 'No exam under way. N asks for one.'],
+  hospital_under_way: ['Examens en cours', 'Exams in progress'],
+  hospital_none_under_way: [
+    'Aucun examen en cours. N pour en demander un.', 'No exam in progress. Press N to request one.'
+  ],
   hospital_reports: ['Comptes rendus', 'Reports'],
-  hospital_no_reports: ['Les comptes rendus arriveront ici.', 'Reports will come here.'],
+  hospital_no_reports: ['Les comptes rendus arriveront ici.', 'Reports will appear here.'],
   hospital_since: ['depuis {0}', 'for {0}'],
   hospital_until: ['compte rendu attendu avant {0}', 'report expected before {0}'],
-  hospital_late: ['attendu à {0}, en retard', 'expected at {0}, late'],
-  hospital_unread: ['NON LU', 'NOT READ'],
+  hospital_late: ['attendu à {0}, en retard', 'expected at {0}, overdue'],
+  hospital_unread: ['NON LU', 'UNREAD'],
   hospital_version: ['{0} versions', '{0} versions'],
   hospital_find: ['Chercher un patient', 'Find a patient'],
   hospital_more: ['Montrer les {0} autres', 'Show {0} more'],
   hospital_more_one: ['Montrer le dernier', 'Show {0} more'],
   hospital_draft: ['Brouillon non envoyé : {0}', 'Draft not sent: {0}'],
-  hospital_go: ['Aller à ce qui vous attend', 'Go to what waits for you'],
+  hospital_go: ['Aller à ce qui vous attend', 'Go to the next action'],
   hospital_call_to_add: [
     '{0} : la demande est venue d’ailleurs. Complétez-la là-bas, ou appelez la garde : {1}',
-    '{0}: the request came from elsewhere. Add to it there, or call the guard: {1}'
+    '{0}: the request was sent from another system. Amend it there, or call the on-call service: {1}'
   ],
 });
 
@@ -150,9 +151,10 @@ function AskButton({onClick}) {
  * @returns {import('./alarm.js').Alarm[]}
  */
 function alarmsOf({kind, key, exam, isNoted}, openedAt) {
-  const isOnce = kind === 'report' || kind === 'second';
-  if (isNoted || (isOnce && Date.parse(since(exam)) < openedAt)) return [];
-  const isVital = kind === 'critical' || kind === 'withdrawn';
+  const isOnce = exam.alert === 'chime';
+  const isArrival = kind === 'report' || kind === 'second';
+  if (isNoted || (isArrival && Date.parse(since(exam)) < openedAt)) return [];
+  const isVital = exam.alert === 'alarm';
   return [{key, title: tr('hospital_need_' + kind), patient: nameOf(exam), isVital, isOnce}];
 }
 
@@ -193,7 +195,7 @@ function Expected({exam, now}) {
  *     props
  */
 function Stand({link, exam, phone, onOpen}) {
-  const what = tr('hospital_at_' + exam.state);
+  const what = tr('progress_' + exam.state);
   const who = exam.state === 'READING' && exam.reader ? ` (${exam.reader})` : '';
   return h(
       'button', {type: 'button', className: 'hospital-row', onClick: () => onOpen(exam)},

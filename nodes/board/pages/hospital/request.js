@@ -1,5 +1,4 @@
-// Asking for an exam: a patient, what, why. Sent again with something else in it, the request is
-// completed.
+// The form that requests an exam. Sending it again updates the same request.
 
 import {useDraft} from '../common/drafts.js';
 import {addTexts, tr} from '../common/labels.js';
@@ -21,23 +20,25 @@ import {birthDate, doubleOf, kinds, mayBePregnant, missing, remember, requestOf,
  */
 
 addTexts({
-  hospital_new: ['Demander un examen', 'Ask for an exam'],
-  hospital_complete: ['Compléter la demande {0}', 'Add to the request {0}'],
+  hospital_new: ['Demander un examen', 'Request an exam'],
+  hospital_complete: ['Compléter la demande {0}', 'Add to request {0}'],
   hospital_name: ['Nom de naissance', 'Birth name'],
   hospital_given: ['Prénom', 'Given name'],
-  hospital_birth: ['Né(e) le', 'Born on'],
+  hospital_birth: ['Né(e) le', 'Date of birth'],
   hospital_birth_how: ['jour/mois/année', 'day/month/year'],
-  hospital_birth_wrong: ['date non comprise', 'date not understood'],
+  hospital_birth_wrong: ['date non comprise', 'invalid date'],
   hospital_number: ['N° de patient (IPP)', 'Patient number'],
   hospital_sex: ['Sexe', 'Sex'],
-  hospital_what: ['Quel examen', 'Which examination'],
-  hospital_procedure: ['Précisez, si besoin', 'Say more, if need be'],
-  hospital_question:
-      ['Pourquoi : que cherchez-vous, depuis quand ?', 'Why: what do you look for, since when?'],
-  hospital_how_soon: ['Quand', 'How soon'],
+  hospital_what: ['Quel examen', 'Exam'],
+  hospital_procedure: ['Précisez, si besoin', 'Details, if needed'],
+  hospital_question: [
+    'Pourquoi : que cherchez-vous, depuis quand ?',
+    'Indication: what are you looking for, and since when?'
+  ],
+  hospital_how_soon: ['Quand', 'Urgency'],
   hospital_soon_p0: [
     'En danger de mort : le régulateur confirme. Téléphonez aussi.',
-    'Life in danger: the regulator confirms. Phone as well.'
+    'Life-threatening: the regulator confirms. Phone as well.'
   ],
   hospital_soon_p1: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
   hospital_soon_p2: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
@@ -50,27 +51,27 @@ addTexts({
   hospital_pregnancy_no: ['non', 'no'],
   hospital_pregnancy_maybe: ['possible', 'possible'],
   hospital_pregnancy_yes: ['oui', 'yes'],
-  hospital_not_said: ['non précisé', 'not said'],
+  hospital_not_said: ['non précisé', 'not specified'],
   hospital_history: ['Antécédents, traitements', 'History, treatments'],
   hospital_you: ['Pour vous joindre', 'How to reach you'],
   hospital_requester: ['Votre nom', 'Your name'],
-  hospital_phone: ['Téléphone où vous répondez', 'Phone that you answer'],
+  hospital_phone: ['Téléphone où vous répondez', 'Phone number where you can be reached'],
   hospital_send: ['Envoyer la demande', 'Send the request'],
   hospital_resumed:
       ['Brouillon repris. Est-ce le même patient ?', 'Draft resumed. Is it the same patient?'],
-  hospital_other_patient: ['Non : repartir à vide', 'No: start empty'],
+  hospital_other_patient: ['Non : repartir à vide', 'No: start a new form'],
   hospital_later: ['Plus tard', 'Later'],
   hospital_clear: ['Vider', 'Clear'],
   hospital_missing: ['Il manque : {0}', 'Missing: {0}'],
-  hospital_sent_more: ['{0} : demande complétée, {1}', '{0}: request completed, {1}'],
+  hospital_sent_more: ['{0} : demande complétée, {1}', '{0}: request updated, {1}'],
   hospital_sent: ['{0} : demande envoyée, {1}', '{0}: request sent, {1}'],
   hospital_double: [
     '{0} a déjà un examen en cours, demandé à {1} : {2}',
-    '{0} has an exam under way, asked for at {1}: {2}'
+    '{0} already has an exam in progress, requested at {1}: {2}'
   ],
   hospital_ultrasound: [
     'Une échographie ne se lit pas à distance. Adressez le patient à :',
-    'An ultrasound cannot be read at a distance. Send the patient to:'
+    'An ultrasound cannot be read remotely. Refer the patient to:'
   ],
   hospital_ultrasound_first: [
     'Une échographie aurait été préférée, mais n’est pas possible ici',

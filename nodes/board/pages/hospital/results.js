@@ -11,10 +11,10 @@ import {Button, h, Trouble, useAction} from '../common/ui.js';
 
 addTexts({
   hospital_ack:
-      ['J’ai lu ce résultat, je m’en occupe', 'I have read this result and take care of it'],
+      ['J’ai lu ce résultat, je m’en occupe', 'I have read this result and will act on it'],
   hospital_ack_how: [
     'Le radiologue et la garde voient que vous le savez. Sans cela, ils vous appellent.',
-    'Radiologist and guard see that you know it. Without that, they call you.'
+    'The radiologist and the on-call service see your acknowledgement. Without it, they will call you.'
   ],
   hospital_withdrawn_how: [
     'N’utilisez plus le compte rendu reçu pour ce patient. Revoyez toute décision prise d’après lui.',
@@ -23,7 +23,7 @@ addTexts({
   hospital_replacement: ['Nouvelle lecture', 'New reading'],
   hospital_replacement_none: [
     'Aucune nouvelle lecture n’est en cours : appelez la garde. {0}',
-    'No new reading is under way: call the on-call service. {0}'
+    'No new reading is in progress: call the on-call service. {0}'
   ],
   hospital_withdrawn_seen: ['J’ai pris connaissance du retrait', 'I have noted the withdrawal'],
   hospital_second_question: ['Votre question : {0}', 'Your question: {0}'],
@@ -68,7 +68,7 @@ export function Critical({link, exam, onRead, children}) {
  *     children?: any}} props
  */
 export function Withdrawn({exam, replacement, phone, onSeen, children}) {
-  const stage = replacement && [tr('hospital_at_' + replacement.state), replacement.reader];
+  const stage = replacement && [tr('progress_' + replacement.state), replacement.reader];
   return h(
       React.Fragment, null, h('p', {className: 'hospital-question'}, tr('hospital_withdrawn_how')),
       h(WholeReport, {exam}),

@@ -1,4 +1,4 @@
-// The technologist's screen: one exam in large type, what comes next, what must not be made.
+// The technologist's screen: the current exam in large type, the next ones, and cancelled ones.
 
 import {protocolText} from '../common/exam.js';
 import {CutNote} from '../common/exam_lists.js';
@@ -19,56 +19,56 @@ import {useGuardPhone} from './urgency.js';
 /** @typedef {import('../common/link.js').Link} Link */
 
 addTexts({
-  making_now: ['À réaliser', 'To be made'],
+  making_now: ['À réaliser', 'To perform'],
   making_next: ['Ensuite', 'Next'],
   making_none: [
     'Rien à réaliser. Le prochain examen sonnera ici.',
-    'Nothing to be made. The next exam will ring here.'
+    'No exam to perform. The next one will ring here.'
   ],
   making_none_next: ['Rien d’autre', 'Nothing else'],
   making_protocol: ['Protocole', 'Protocol'],
   making_changed: ['PROTOCOLE CHANGÉ, version {0}', 'PROTOCOL CHANGED, version {0}'],
-  making_seen: ['Protocole vu', 'Protocol seen'],
-  making_begin: ['Commencer l’examen', 'Begin the exam'],
-  making_begun: ['Commencé à {0}', 'Begun at {0}'],
+  making_seen: ['Protocole vu', 'Acknowledge the protocol'],
+  making_begin: ['Commencer l’examen', 'Start the exam'],
+  making_begun: ['Commencé à {0}', 'Started at {0}'],
   making_images: ['Nombre d’images', 'Number of images'],
   making_accession: ['N° d’accession', 'Accession number'],
   making_complete: ['Images complètes', 'Images complete'],
   making_complete_how: [
     'Toutes les images sont là : l’examen part aux radiologues.',
-    'All images are there: the exam goes to the radiologists.'
+    'All images have been sent: the exam goes to the radiologists.'
   ],
   making_so_far: ['{0} images reçues', '{0} images received'],
   making_so_far_one: ['{0} image reçue', '{0} image received'],
-  making_count: ['un nombre, s’il vous plaît', 'a number, please'],
-  making_more: ['UN RADIOLOGUE ATTEND DES IMAGES', 'A RADIOLOGIST WAITS FOR IMAGES'],
+  making_count: ['un nombre, s’il vous plaît', 'enter a number'],
+  making_more: ['UN RADIOLOGUE ATTEND DES IMAGES', 'A RADIOLOGIST IS WAITING FOR IMAGES'],
   making_unreadable: [
     'Images illisibles ou absentes à la lecture ({0}) : renvoyez-les, puis « Images complètes »',
-    'Images missing or unreadable when read ({0}): send them again, then “Images complete”'
+    'The radiologist found images missing or unreadable ({0}). Send them again, then press “Images complete”.'
   ],
-  making_stop: ['NE PAS RÉALISER', 'DO NOT MAKE'],
-  making_still: ['À RÉALISER QUAND MÊME, lu par {0}', 'TO BE MADE ALL THE SAME, read by {0}'],
+  making_stop: ['NE PAS RÉALISER', 'DO NOT PERFORM'],
+  making_still: ['À RÉALISER QUAND MÊME, lu par {0}', 'PERFORM ANYWAY, to be read by {0}'],
   making_day: ['le service de jour', 'the day service'],
   making_understood: ['Compris', 'Understood'],
   making_cancel_asked: [
     'ANNULATION DEMANDÉE : la garde répond, attendez si vous le pouvez',
-    'CANCEL ASKED: the guard answers, wait if you can'
+    'CANCELLATION REQUESTED: wait for the on-call service’s answer if you can'
   ],
   making_urgent: ['Plus urgent : {0}', 'More urgent: {0}'],
-  making_look: ['Le prendre', 'Take it'],
+  making_look: ['Le prendre', 'Switch to it'],
   making_sent: [
     '{0} : images complètes, parti aux radiologues',
-    '{0}: images complete, gone to the radiologists'
+    '{0}: images complete, sent to the radiologists'
   ],
-  making_whole: ['Tout l’examen', 'All of the exam'],
+  making_whole: ['Tout l’examen', 'Full record'],
   making_changed_request: ['DEMANDE MODIFIÉE', 'REQUEST CHANGED'],
   making_ack_first: [
     'Prenez connaissance de la modification avant de continuer.',
-    'Acknowledge the change before going on.'
+    'Acknowledge the change before you continue.'
   ],
-  making_over: ['Cet examen n’est plus à réaliser : {0}', 'This exam is no longer to be made: {0}'],
+  making_over:
+      ['Cet examen n’est plus à réaliser : {0}', 'This exam is no longer to be performed: {0}'],
   making_go_on: ['Examen suivant', 'Next exam'],
-  making_child: ['ENFANT', 'CHILD'],
 });
 
 const recent = 2 * 3600 * 1000;
@@ -188,7 +188,7 @@ function stopKey(exam) { return `${exam.exam} stopped ${since(exam)}`; }
  * @returns {Alarm}
  */
 function alarm(exam, key, what) {
-  const isVital = exam.urgency === 'p0';
+  const isVital = exam.alert === 'alarm';
   return {key, title: what, patient: nameOf(exam), isVital};
 }
 

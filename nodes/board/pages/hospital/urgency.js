@@ -1,5 +1,5 @@
-// A hospital asks for more urgency, and sees what became of it. It may set P1 itself; P0 is the
-// regulator's decision.
+// A hospital's request for a higher urgency, and its outcome. The hospital may set P1 itself; only
+// a regulator grants P0.
 
 import {addTexts, tr} from '../common/labels.js';
 import {command} from '../common/link.js';
@@ -13,21 +13,22 @@ import {nameOf} from './exams.js';
 /** @typedef {import('../common/link.js').Link} Link */
 
 addTexts({
-  hospital_raise: ['Plus urgent', 'More urgent'],
+  hospital_raise: ['Plus urgent', 'Raise the urgency'],
   hospital_raise_how: [
     'Une urgence se relève, elle ne redescend pas d’ici.',
-    'An urgency is raised; it is not lowered from here.'
+    'You can raise the urgency here, but not lower it.'
   ],
-  hospital_raise_p1: ['P1 très urgent : appliqué tout de suite', 'P1 very urgent: applies at once'],
+  hospital_raise_p1:
+      ['P1 très urgent : appliqué tout de suite', 'P1 very urgent: applies immediately'],
   hospital_raise_p0: [
     'P0 vital : le régulateur décide, P1 en attendant',
-    'P0 vital: the regulator decides; P1 meanwhile'
+    'P0 life-threatening: the regulator decides; P1 meanwhile'
   ],
   hospital_raise_why: ['Ce qui a changé', 'What has changed'],
   hospital_raised_p1: ['passé en P1', 'raised to P1'],
   hospital_raised_p0: [
     'P0 demandé, pas encore accordé : l’examen est en P1. C’est vital ? Téléphonez à la régulation. {0}',
-    'P0 asked, not granted yet: the exam is P1. Is it vital? Phone the regulator. {0}'
+    'P0 requested, not granted yet: the exam is P1. If a life is at risk, phone the regulator. {0}'
   ],
   hospital_p0_declined: [
     'P0 non retenu par la régulation : l’examen reste en {0}.',

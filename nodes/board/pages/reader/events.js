@@ -1,4 +1,4 @@
-// What the reader's events mean: which exam is offered or assigned, and what is worth a notice.
+// Derives the reader's current assignment and notices from events.
 
 import {eventLabel, hasText, tr} from '../common/labels.js';
 
@@ -53,12 +53,16 @@ export function noticeOf(before, event) {
   const {exam, kind} = event;
   if (!exam) return null;
   if (hasText('notice_' + kind)) {
-    return {text: `${exam} : ${tr('notice_' + kind)}`, exam, isLasting: kind !== 'ReportRevised'};
+    return {text: `${exam} : ${tr('notice_' + kind)}`, exam, isLasting: event.alert !== 'notice'};
   }
   if (!before || before.exam !== exam || endedByReader.has(kind)) return null;
   if (endedByOthers.has(kind)) return {text: tr('taken_away', exam, eventLabel(event))};
   if (kind.startsWith('Read') || kind === 'SetAsideAsked' || kind === 'ChangeAcked') return null;
-  return {text: `${exam} : ${eventLabel(event)} ${withText.has(kind) && event.text || ''}`};
+  return {
+    text: `${exam} : ${eventLabel(event)} ${withText.has(kind) && event.text || ''}`,
+    exam,
+    isLasting: event.alert === 'alarm'
+  };
 }
 
 /**

@@ -1,76 +1,77 @@
-// The words of the reader's screen.
+// The texts of the reader's screen.
 
 import {addTexts} from '../common/labels.js';
 
 addTexts({
   room: ['En attente', 'Waiting'],
   oldest: ['le plus ancien {0}', 'oldest {0}'],
-  ready: ['Recevoir un examen', 'Give me an exam'],
+  ready: ['Recevoir un examen', 'Receive an exam'],
   ready_how: ['Vous n’êtes pas encore disponible.', 'You are not available yet.'],
   free: [
     'Vous êtes disponible : le prochain examen sonnera ici.',
     'You are available: the next exam will ring here.'
   ],
-  away: ['En pause : rien ne vous est proposé.', 'Paused: nothing is offered to you.'],
+  away: ['En pause : rien ne vous est proposé.', 'Paused: you get no offers.'],
   rest: [
     'Vous êtes au repos : seul le chef de garde peut vous appeler.',
-    'You rest: only the duty head may call you.'
+    'Resting: only the duty head can call you.'
   ],
   pause: ['Pause', 'Pause'],
   pause_after: ['Pause après celui-ci', 'Pause after this one'],
   pause_aside: [
     'En pause, l’examen mis de côté part à un autre.',
-    'While you pause, the exam that is set aside goes to another.'
+    'If you pause, the exam that you set aside goes to another reader.'
   ],
   sleep: ['Au repos, joignable si besoin', 'Resting, may be called'],
-  offered: ['Examen proposé', 'An exam for you'],
-  offered_left: ['encore {0} s, puis il va à un autre', '{0} s left, then it goes to another'],
+  offered: ['Examen proposé', 'Exam offered'],
+  offered_left:
+      ['encore {0} s, puis il va à un autre', '{0} s left, then it goes to another reader'],
   accept: ['Accepter', 'Accept'],
   decline: ['Décliner', 'Decline'],
   decline_how: [
     'L’examen est proposé tout de suite à un autre lecteur.',
-    'The exam is offered to another reader at once.'
+    'The exam is offered to another reader immediately.'
   ],
   decline_images: ['Images illisibles ou absentes', 'Images missing or unreadable'],
-  decline_skill: ['Hors de ma compétence', 'Beyond my skill'],
+  decline_skill: ['Hors de ma compétence', 'Outside my expertise'],
   decline_conflict: ['Je connais ce patient', 'I know this patient'],
-  decline_other: ['Autre raison', 'Another reason'],
-  yours: ['Cet examen vous est réservé.', 'This exam is kept for you.'],
+  decline_other: ['Autre raison', 'Other reason'],
+  yours: ['Cet examen vous est réservé.', 'This exam is reserved for you.'],
   not_yours: [
     'Votre réservation a expiré : un autre lecteur peut recevoir cet examen. Vous pouvez encore signer.',
     'Your reservation has expired: another reader may get this exam. You can still sign.'
   ],
   taken_away: ['{0} ne vous est plus attribué : {1}', '{0} is no longer assigned to you: {1}'],
-  give_back: ['Rendre', 'Give back'],
+  give_back: ['Rendre', 'Return to the queue'],
   give_back_how: [
     'L’examen retourne à la file, un autre le lit. Votre texte reste dans vos brouillons.',
-    'The exam goes back to the queue, another reads it. Your text stays in your drafts.'
+    'The exam returns to the queue for another reader. Your text stays in your drafts.'
   ],
   aside: ['Mettre de côté', 'Set aside'],
   aside_asked: [
     'UN P0 VOUS EST DEMANDÉ : {0}. Mettez celui-ci de côté, il vous revient après.',
-    'A P0 IS ASKED OF YOU: {0}. Set this one aside, it comes back to you.'
+    'YOU ARE ASKED TO READ A P0: {0}. Set your exam aside; it returns to you afterwards.'
   ],
-  resume: ['Reprendre {0}, mis de côté', 'Go on with {0}, set aside'],
-  more_images: ['Images à compléter', 'More images'],
+  resume: ['Reprendre {0}, mis de côté', 'Resume {0}, which you set aside'],
+  more_images: ['Images à compléter', 'Request more images'],
   more_images_how: [
     'L’hôpital complète l’examen, qui vous revient ensuite.',
     'The hospital completes the exam, which then comes back to you.'
   ],
-  told: ['Résultat dit au téléphone', 'Result told on the phone'],
-  told_to: ['À qui, et quoi en bref', 'To whom, and what in short'],
+  told: ['Résultat dit au téléphone', 'Result given by phone'],
+  told_to: ['À qui, et quoi en bref', 'To whom, and a summary'],
   opinion: ['Demander un avis', 'Ask for an opinion'],
   opinion_how: [
     'Un collègue lit l’examen aussi ; vous voyez sa réponse ici.',
-    'A colleague reads the exam, too; you see the answer here.'
+    'A colleague also reads the exam. The answer appears here.'
   ],
-  grant: ['Accepter l’annulation', 'Grant the cancel'],
-  refuse: ['Refuser l’annulation', 'Refuse the cancel'],
+  grant: ['Accepter l’annulation', 'Accept the cancellation'],
+  refuse: ['Refuser l’annulation', 'Refuse the cancellation'],
   drafts: ['Brouillons non envoyés', 'Unsent drafts'],
-  go_on: ['Continuer', 'Go on'],
-  throw_away: ['Jeter', 'Throw away'],
-  throw_how: ['Ce texte n’est nulle part ailleurs.', 'This text is nowhere else.'],
-  news: ['À relire', 'To be looked at'],
+  go_on: ['Continuer', 'Continue'],
+  throw_away: ['Jeter', 'Discard'],
+  throw_how: ['Ce texte n’est nulle part ailleurs.', 'There is no other copy of this text.'],
+  news: ['À relire', 'To review'],
   mine: ['Mes comptes rendus', 'My reports'],
   reader_not_assigned: [
     'Cet examen ne vous est plus attribué ({0}).', 'This exam is no longer assigned to you ({0}).'
@@ -96,8 +97,8 @@ addTexts({
   draft_addendum: ['Addendum', 'Addendum'],
   draft_correction: ['Rectification', 'Correction'],
   draft_withdrawal: ['Motif de retrait', 'Reason for withdrawal'],
-  draft_told: ['Résultat dit au téléphone', 'Result told by phone'],
+  draft_told: ['Résultat dit au téléphone', 'Result given by phone'],
   draft_opinion: ['Demande d’avis', 'Request for an opinion'],
-  draft_give_back: ['Motif pour rendre l’examen', 'Reason for giving back'],
+  draft_give_back: ['Motif pour rendre l’examen', 'Reason for returning the exam'],
   draft_more_images: ['Images à compléter', 'More images'],
 });

@@ -95,7 +95,7 @@ function ExamButton({row, onShow}) {
       row.flags.includes('unacked_change') &&
           h('span', {className: 'warn'}, ' ' + tr('flag_unacked_change')),
       row.flags.includes('critical') &&
-          h('span', {className: 'warn'}, ` ${tr('critical')} : ${tr('critical_waits')}`));
+          h('span', {className: 'warn'}, ` ${tr('flag_critical')} : ${tr('critical_waits')}`));
 }
 
 /**

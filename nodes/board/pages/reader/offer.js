@@ -1,5 +1,4 @@
-// What the room asks of a reader: an offer, or to set an exam aside for a P0. Neither takes the
-// focus.
+// An offered exam, and the request to set an exam aside for a P0. Neither takes the focus.
 
 import {useAlarm} from '../common/alarms.js';
 import {ExamFacts, ExamHead} from '../common/exam_facts.js';

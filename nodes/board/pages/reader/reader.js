@@ -131,7 +131,8 @@ export function Reader({me, link}) {
   const {assignment, mode, aside, markSigned} = useRoom(link, (event, before) => {
     const notice = noticeOf(before, event);
     if (notice) notices.add(notice);
-    if (notice && notice.isLasting) raise(tr('reader_news_alarm'), 'once');
+    if (notice && notice.isLasting)
+      raise(tr('reader_news_alarm'), event.alert === 'alarm' ? 'p0' : 'once');
     if (endedByReader.has(event.kind) && event.kind !== 'ReadDeclined') close(event.exam);
     if (event.kind === 'SetAsideAsked') setUrgent(event.exam || '');
     const isImposed = event.kind === 'ReadAccepted' && event.exam !== wanted &&

@@ -19,11 +19,10 @@ import {addTexts, tr} from '../common/labels.js';
 addTexts({
   report: ['Compte rendu', 'Report'],
   report_answer: ['Votre réponse', 'Your answer'],
-  sign: ['Relire et signer', 'Read and sign'],
-  preliminary: ['Relire, envoyer en provisoire', 'Read, send as preliminary'],
+  sign: ['Relire et signer', 'Review and sign'],
+  preliminary: ['Relire, envoyer en préliminaire', 'Review and send as preliminary'],
   blank: [
-    'Rien n’est écrit sous RÉSULTATS ni CONCLUSION.',
-    'Nothing is written under RÉSULTATS nor CONCLUSION.'
+    'Rien n’est écrit sous RÉSULTATS ni CONCLUSION.', 'RÉSULTATS and CONCLUSION are both empty.'
   ],
   ack_first: [
     'L’examen a été modifié : prenez-en connaissance avant de signer.',
@@ -31,15 +30,17 @@ addTexts({
   ],
   signed: ['{0} : signé et envoyé', '{0}: signed and sent'],
   answered: [
-    '{0} : réponse signée et transmise au demandeur', '{0}: answer signed and passed to the asker'
+    '{0} : réponse signée et transmise au demandeur',
+    '{0}: answer signed and sent to the person who asked'
   ],
   kept: [
     '{0} : gardé par votre centre, envoyé dès que possible',
-    '{0}: kept by your centre, sent as soon as possible'
+    '{0}: stored at your centre, to be sent as soon as possible'
   ],
-  beside:
-      ['{0} : conservé avec l’examen, NON ENVOYÉ ({1})', '{0}: kept with the exam, NOT SENT ({1})'],
-  preliminary_sent: ['{0} : provisoire envoyé', '{0}: preliminary sent'],
+  beside: [
+    '{0} : conservé avec l’examen, NON ENVOYÉ ({1})', '{0}: filed with the exam, NOT SENT ({1})'
+  ],
+  preliminary_sent: ['{0} : préliminaire envoyé', '{0}: preliminary report sent'],
 });
 
 /** Readings that are whole reports; the others answer a question in free text. */

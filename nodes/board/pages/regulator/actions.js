@@ -1,4 +1,5 @@
-// Whatever else may be done with an exam, a form each. What is offered is what the server allows.
+// The regulator's other actions on an exam, each with its form. Only those that the board lists in
+// `allows` are offered.
 
 import {useDraft} from '../common/drafts.js';
 import {ChangedValues, ExamLine} from '../common/exam_brief.js';
@@ -52,6 +53,12 @@ const acts = [
     command: 'acquisition_started',
     fields: [],
     fits: (exam) => exam.state === 'PROTOCOLLED' && !exam.flags.includes('unacked_change')
+  },
+  {
+    name: 'complete',
+    command: 'acquisition_complete',
+    fields: ['images'],
+    fits: (exam) => unread.includes(exam.state)
   },
   {
     name: 'partial',
@@ -115,13 +122,14 @@ function named(codes, prefix) { return codes.map((one) => [one, tr(prefix + one)
  */
 function optionsOf(field, directory, exam) {
   if (field === 'urgency') {
-    return ['p0', 'p1', 'p2', 'p3'].map((one) => [one, `${one.toUpperCase()} ${tr(one)}`]);
+    return ['p0', 'p1', 'p2', 'p3'].map(
+        (one) => [one, `${one.toUpperCase()} ${tr('urgency_' + one)}`]);
   }
   if (field === 'purpose') {
-    return named(['opinion', 'recourse', 'region', 'second_opinion'], 'reg_purpose_');
+    return named(['opinion', 'recourse', 'region', 'second_opinion'], 'purpose_');
   }
   if (field === 'skill') {
-    return none.concat(named(skills, 'reg_skill_'));
+    return none.concat(named(skills, 'skill_'));
   }
   if (field === 'region') return none.concat(named(regions, 'region_'));
   if (field === 'protocol') return none.concat(protocolsFor(exam, directory));
@@ -231,7 +239,8 @@ function ActDialog({act, exam, link, onClose, onDone}) {
               label: tr(hasText('reg_field_' + field) ? 'reg_field_' + field : 'reg_' + field),
               value: valueOf(field),
               onChange: (/** @type {string} */ value) => set(field, value),
-              options: optionsOf(field, directory, exam),
+              options: optionsOf(field, directory, details || exam),
+              type: field === 'images' ? 'number' : undefined,
               maxBytes: act.name === 'provide_info' ? undefined : 128,
               isFirst: i === 0
             })),

@@ -1,4 +1,5 @@
-// The request that was taken: who, why, what was asked; then its protocol and urgency.
+// The claimed request: patient, indication and exchange with the hospital, then the choice of
+// protocol and urgency.
 
 import {Changes, ExamFacts, ExamHead} from '../common/exam.js';
 import {ExamLine, kindText} from '../common/exam_brief.js';
@@ -137,7 +138,7 @@ function Urgencies({urgency, isFixed, onChoose}) {
                 isOff: isFixed && one !== 'p0',
                 onChoose: () => onChoose(one)
               },
-                h('b', null, one.toUpperCase()), ' ', tr(one))),
+                h('b', null, one.toUpperCase()), ' ', tr('urgency_' + one))),
       isFixed && h('p', {className: 'warn'}, tr('reg_always_vital')));
 }
 
@@ -251,7 +252,7 @@ export function Taken({link, item, urgency: promised, common, tell, lost, onMore
             h(Button, {label: tr('reg_put_away'), onClick: onLeft})),
       h(ExamHead, {exam: Object.assign({}, card, {urgency: item.urgency})},
         isVital(item) && item.urgency !== 'p0' && !card.flags.includes('asked_stat') &&
-            h('span', {className: 'warn'}, '! ' + tr('reg_vital'))),
+            h('span', {className: 'warn'}, '! ' + tr('flag_asked_stat'))),
       h('div', {className: 'reg-halves'},
         h('div', null, h(ExamFacts, {exam: Object.assign({}, card, {answers: []}), details: facts}),
           details && h(Exchange, {exam: details})),

@@ -1,4 +1,4 @@
-// Two exams that are one: a request on the phone and its order, or one patient under two numbers.
+// Merges two exams: a phone request and its order, or one patient's request under two numbers.
 
 import {examText} from '../common/exam.js';
 import {isFinished} from '../common/exam_lists.js';

@@ -1,4 +1,4 @@
-// Keys of the regulation's screen.
+// Keyboard shortcuts of the regulation screen.
 
 import {useKeys} from '../common/ui.js';
 

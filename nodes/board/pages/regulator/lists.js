@@ -1,4 +1,4 @@
-// Below the request in hand: what others owe an answer to, and what has to be looked after.
+// The lists below the claimed request: cancellations, tasks, open questions and held exams.
 
 import {ExamDialog, Side} from '../common/exam.js';
 import {kindText, TaskReason} from '../common/exam_brief.js';
@@ -75,7 +75,7 @@ function TaskLine(props) {
       isSame ? {label: tr('reg_two_patients'), text: tr('reg_two_how')} : {label: tr('reg_done')};
   const actions =
       h(React.Fragment, null, isSame && h(JoinButton, {row, link, open, onDone}),
-        h(CloseTask, Object.assign(words, props)));
+        task.may_close && h(CloseTask, Object.assign(words, props)));
   return h(
       Line, {exam: row, phone, onOpen, actions}, taskText(task.task),
       late && h('span', {className: 'bad'}, ` ${late}`),

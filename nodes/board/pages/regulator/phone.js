@@ -1,5 +1,5 @@
-// A request on the phone, in 15 seconds by the keyboard alone: a few letters find the hospital and
-// the examination, the rest has a sensible value, Enter sends.
+// The form for a phone request, made for the keyboard: a few letters select the hospital and the
+// exam, the other fields have defaults, and Enter sends.
 
 import {useDraft} from '../common/drafts.js';
 import {modalityText, placeName, tr} from '../common/labels.js';
@@ -274,7 +274,7 @@ export function Phone({link, first, onClose, onSent}) {
                       checked: one === found.urgency,
                       onChange: () => set('urgency')(one)
                     }),
-                    h('span', null, h('b', null, one.toUpperCase()), ' ', tr(one)),
+                    h('span', null, h('b', null, one.toUpperCase()), ' ', tr('urgency_' + one)),
                     h('kbd', {'aria-hidden': true}, `Alt+${i}`)))),
         h('div', {className: 'fields'},
           field('phone_number', {value: found.phone, onChange: set('phone'), type: 'tel'}),

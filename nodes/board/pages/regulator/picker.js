@@ -1,4 +1,4 @@
-// A field that finds what is meant by a few letters: the arrows choose, Tab or Enter go on.
+// An autocomplete field. The arrow keys select a match; Tab or Enter moves on.
 
 import {h} from '../common/ui.js';
 

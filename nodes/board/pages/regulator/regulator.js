@@ -1,5 +1,5 @@
-// The regulation's screen, for the physician and the assistant: what waits, most urgent first; the
-// request in hand; what else has to be looked after.
+// The regulation screen, for the physician and the assistant: waiting requests by urgency, the
+// claimed request, and tasks.
 
 import './labels.js';
 
@@ -30,7 +30,7 @@ export function Regulator({me, link}) {
   const [drawDialog, openDialog] = useDialogStack();
   const calls = useCalls();
   const tasks = useExamList(link, 'tasks');
-  const todo = tasksOf(tasks.rows, link.role);
+  const todo = tasksOf(tasks.rows);
   const [isTaskRinging, muteTasks] = useTaskAlarm(link, todo.first);
   const [said, setSaid] = React.useState({exam: '', urgency: ''});  // on the phone, here
   const [state, run] = useAction();
@@ -256,7 +256,7 @@ function Request({item, now, isMine, isChosen, isFresh, onOpen}) {
         },
           age(now - received(item)) + (isLate ? ' !' : ''))),
       isVital(item) && item.urgency !== 'p0' &&
-          h('span', {className: 'warn'}, '! ' + tr('reg_vital')),
+          h('span', {className: 'warn'}, '! ' + tr('flag_asked_stat')),
       h('span', {className: 'reg-cut'}, question ? question.text : procedureText(card.procedure)),
       h('span', {className: 'reg-last soft'},
         h('span', {className: 'reg-cut'},

@@ -1,7 +1,8 @@
-// The desk as it is now: what waits, what rings, what is in hand. Events change it as they come.
+// The state of the regulation screen, updated by events: requests, alarms and the claimed request.
 
 import {useAlarm} from '../common/alarms.js';
 import {eventLabel, tr} from '../common/labels.js';
+import {chime} from '../common/sound.js';
 import {clock, useMessages} from '../common/ui.js';
 
 import {newsOf} from './notices.js';
@@ -113,6 +114,8 @@ export function useDesk(me, link) {
     if (exam === desk.chosen) followChosen(desk, me, eventLabel(event));
     const heard = isLive && !isOwn && newsOf(event, desk.room.get(exam));
     if (heard) tell(heard, true);
+    // Stronger alerts ring from the lists of requests and tasks, until they are dealt with.
+    if (heard && event.alert === 'chime') chime();
   };
   useMessages(link, (message) => {
     if (message.op !== 'view' && message.op !== 'events') return;
@@ -152,7 +155,7 @@ export function useRinging(room, fresh, isBusy) {
   const loud = inState(room, 'REQUESTED').filter((one) => fresh.has(one.exam));
   const isUrgent = loud.some(isVital);
   useAlarm(
-      loud.length ? tr(isUrgent ? 'reg_vital' : 'reg_waiting') : '',
+      loud.length ? tr(isUrgent ? 'flag_asked_stat' : 'reg_waiting') : '',
       isUrgent   ? 'p0' :
           isBusy ? 'once' :
                    'p2',

@@ -1,5 +1,4 @@
-// The regulation's tasks. A hospital's request for more urgency and a request changed after its
-// protocol stand above everything else and ring.
+// The tasks of the regulation screen. Those whose alert rings stand above everything else.
 
 import {useAlarm} from '../common/alarms.js';
 import {Side} from '../common/exam.js';
@@ -22,26 +21,25 @@ import {taskText} from './notices.js';
  * => void}} TodoProps onOpen: shows the whole exam
  */
 
-const pressing = ['urgency_asked', 'review_change'];
+/** @param {import('../common/types').Task} task */
+const isPressing = (task) => task.alert === 'ring' || task.alert === 'alarm';
 
 /**
  * The tasks of the regulator and the assistant, most urgent exam first.
  * @param {Row[]} rows
- * @param {string} role
  * @returns {{first: Todo[], others: Todo[]}} first: the pressing ones
  */
-export function tasksOf(rows, role) {
+export function tasksOf(rows) {
   const all = rows.flatMap(
                       (row) => row.tasks.map(
                           (task) => ({row, task, key: `${row.exam} ${task.task} ${task.due_at}`})))
                   .sort(
                       (a, b) => a.row.urgency.localeCompare(b.row.urgency) ||
                           a.task.due_at.localeCompare(b.task.due_at));
-  const isOurs = (/** @type {Todo} */ {task}) =>
-      task.owner === role || (role === 'regulator' && task.owner === 'assistant');
+  const having = (/** @type {string} */ alert) => all.filter(({task}) => task.alert === alert);
   return {
-    first: pressing.flatMap((name) => all.filter((one) => one.task.task === name)),
-    others: all.filter((one) => isOurs(one) && !pressing.includes(one.task.task))
+    first: having('alarm').concat(having('ring')),
+    others: all.filter(({task}) => task.alert && !isPressing(task))
   };
 }
 
@@ -62,7 +60,7 @@ export function useTaskAlarm(link, todos) {
   });
   const ringing = todos.find((one) => !muted.includes(one.key));
   const shown = ringing || todos[0];
-  const sound = !ringing ? '' : ringing.task.task === 'urgency_asked' ? 'p0' : 'p1';
+  const sound = !ringing ? '' : ringing.task.alert === 'alarm' ? 'p0' : 'p1';
   useAlarm(shown ? taskText(shown.task.task) : '', sound, shown && shown.key);
   return [!!ringing, () => setMuted(todos.map((one) => one.key))];
 }
@@ -77,7 +75,7 @@ export function CloseTask({todo: {row, task}, link, open, onDone, label, text}) 
     purpose: 'close_' + task.task,
     title: `${taskText(task.task)} · ${row.exam}`,
     text,
-    label: tr(pressing.includes(task.task) ? 'reason' : 'reg_done_how'),
+    label: tr(task.task in answerers ? 'reason' : 'reg_done_how'),
     maxBytes: 128,
     confirm: label,
     onClose: () => open(null),
@@ -120,15 +118,29 @@ function AnswerChange(props) {
 }
 
 /** @param {TodoProps} props */
+function AnswerCall(props) {
+  const {todo: {row}, link, open, onDone} = props;
+  return h(
+      React.Fragment, null, h(CloseTask, Object.assign({label: tr('reg_called')}, props)),
+      h(ExamActs, {exam: row, link, open, only: ['complete'], onDone}));
+}
+
+/** @type {{[task: string]: (props: TodoProps) => any}} The tasks that are decisions. */
+const answerers = {
+  urgency_asked: AnswerUrgency,
+  review_change: AnswerChange
+};
+
+/** @param {TodoProps} props */
 export function PressingTask(props) {
   const {todo: {row, task}, link, onOpen} = props;
   const directory = useDirectory();
   const hospital =
       directory && directory.establishments.find((one) => one.name === row.establishment);
-  const answers = task.task === 'urgency_asked' ? AnswerUrgency : AnswerChange;
+  const answers = answerers[task.task] || AnswerCall;
   return h(
       'section', {
-        className: 'panel reg-pressing ' + task.task,
+        className: 'panel reg-pressing ' + task.alert,
         'data-exam': row.exam,
         'data-region': task.task
       },
@@ -139,8 +151,8 @@ export function PressingTask(props) {
         hospital && hospital.phone &&
             h('a', {href: 'tel:' + hospital.phone.replace(/[^+\d]/g, '')}, hospital.phone)),
       h(TaskReason, {link, row, task: task.task}),
+      task.task === 'phone_hospital' && h('p', null, tr('reg_call_how')),
       h('div', {className: 'actions'},
-        link.role === 'regulator' ? h(answers, props) :
-                                    h('p', {className: 'soft'}, tr('reg_for_physician')),
+        task.may_close ? h(answers, props) : h('p', {className: 'soft'}, tr('reg_for_physician')),
         h(Button, {label: `${tr('reg_more')} ${row.exam}`, onClick: () => onOpen(row.exam)})));
 }

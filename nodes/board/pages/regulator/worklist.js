@@ -1,4 +1,4 @@
-// What is on the regulation's desk, as its events tell it. Draws nothing.
+// The requests in regulation, built from events. This module draws nothing.
 
 /** @typedef {import('../common/types').Card} Card */
 /** @typedef {import('../common/types').Event} Event */
@@ -28,8 +28,9 @@ export function isAnnounced(item) { return item.state === 'HELD' && has(item, 'a
  * Vital, or asked as such: until a regulator has looked, nobody knows better.
  * @param {Item} item
  */
-export function isVital(item) {
-  return item.urgency === 'p0' || has(item, 'asked_stat') || has(item, 'urgency_lowered');
+export function isVital(
+    item) {  // The urgency is the latest event's, which may have come without a card.
+  return item.card.alert === 'alarm' || item.urgency === 'p0';
 }
 
 /**

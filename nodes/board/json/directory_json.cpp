@@ -1,0 +1,44 @@
+#include "nodes/board/json/directory_json.hpp"
+
+namespace vigie::board {
+namespace {
+
+Directory for_screens(const Directory& whole) {
+  Directory part;
+  part.version = whole.version;
+  part.federation = whole.federation;
+  part.sites = whole.sites;
+  part.establishments = whole.establishments;
+  part.protocols = whole.protocols;
+  part.rules = whole.rules;
+  return part;
+}
+
+/// Written directly: the schema's codec is slow for thousands of people, and the pages read only
+/// these keys.
+Json people_for_screens(const Directory& whole) {
+  Json people = Json::array();
+  for (const Person& person : whole.people) {
+    if (!person.roles.contains(Role::reader) && !person.roles.contains(Role::duty_head)) continue;
+    people.push_back(
+        {{"id", person.id.value}, {"name", person.name}, {"roles", person.roles.bits}});
+  }
+  return people;
+}
+
+}  // namespace
+
+DirectoryJson::Text& DirectoryJson::text(const std::shared_ptr<const Directory>& directory,
+                                         DirectoryForm form) {
+  if (source_ != directory) texts_ = {};
+  source_ = directory;
+  Text& cached = texts_[static_cast<std::size_t>(form)];
+  if (!cached.plain.empty()) return cached;
+  const bool is_whole = form == DirectoryForm::whole;
+  Json json = is_whole ? schema_.directory(*directory) : schema_.directory(for_screens(*directory));
+  if (!is_whole) json["people"] = people_for_screens(*directory);
+  cached.plain = json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return cached;
+}
+
+}  // namespace vigie::board
