@@ -39,8 +39,9 @@ Result<ExamId> parse_id(const Directory& directory, std::string_view digits) {
   ExamId id;
   const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), id.value);
   const bool is_whole = read.ec == std::errc{} && read.ptr == digits.data() + digits.size();
-  const bool is_id = is_whole && directory.site(door_of(id)) && sequence_of(id) - 1 < UINT32_MAX;
-  return is_id ? Result<ExamId>(id) : Error{Errc::bad_value, "not an exam's id"};
+  constexpr std::uint64_t sequence_max = std::uint64_t{1} << 36;  // see skipped_sequence_max
+  const bool is_id = is_whole && directory.site(door_of(id)) && sequence_of(id) - 1 < sequence_max;
+  return is_id ? Result<ExamId>(id) : Error{Errc::bad_value, "not an exam id"};
 }
 
 }  // namespace
@@ -67,7 +68,7 @@ Result<ExamId> parse_exam_number(const Directory& directory, std::string_view te
   for (char& c : code) c = upper(c);
   const auto site = std::find_if(directory.sites.begin(), directory.sites.end(),
                                  [&](const Site& s) { return s.code == code; });
-  if (site == directory.sites.end()) return Error{Errc::bad_value, "no door has this code"};
+  if (site == directory.sites.end()) return Error{Errc::bad_value, "no centre has this code"};
   std::string digits(text.substr(4));
   std::uint64_t sequence = 0;
   for (char& c : digits) {
@@ -77,7 +78,7 @@ Result<ExamId> parse_exam_number(const Directory& directory, std::string_view te
   const char check = digits.back();
   digits.pop_back();
   for (char c : digits) sequence = sequence * 32 + signs.find(c);
-  if (check != check_sign(code, digits)) return Error{Errc::bad_value, "wrong check sign"};
+  if (check != check_sign(code, digits)) return Error{Errc::bad_value, "wrong check character"};
   return make_exam_id(site->id, sequence);
 }
 

@@ -282,8 +282,11 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
 /// id, or an interface engine that remembers the first would acknowledge it and drop it.
 std::string id_of(const DeliveryJob& job) {
   const FedTime resent = resend_asked_at(job.record);
+  const Report* report = version_of(job.record, job.version);
+  const FedTime written = report ? report->at : job.record.state_since;
   return message_id(job.exam_number, job.version, job.feed,
                     "received@" + std::to_string(job.record.received_at.value) +
+                        (job.has_dated_id ? " written@" + std::to_string(written.value) : "") +
                         (resent ? " resent@" + std::to_string(resent.value) : ""));
 }
 

@@ -106,9 +106,8 @@ namespace {
 std::vector<std::string> full_agreements(const Context& ctx) {
   std::vector<std::string> full;
   for (const GuardCount& c : ctx.state.scalars().guard_counts) {
-    const auto& all = ctx.directory().agreements;
-    const auto at = std::ranges::find(all, c.agreement, &Agreement::name);
-    const bool limited = at != all.end() && at->quota > 0;
+    const Agreement* at = ctx.directory().agreement_named(c.agreement);
+    const bool limited = at && at->quota > 0;
     if (limited && c.until > ctx.at && c.count >= at->quota) full.push_back(c.agreement);
   }
   return full;

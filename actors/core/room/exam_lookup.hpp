@@ -1,4 +1,4 @@
-// What a door may know of exams before it proposes.
+// Answers the MLLP listener's exam lookups (ExamLookup) from the room's state.
 #pragma once
 
 #include <vector>

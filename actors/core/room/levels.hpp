@@ -1,9 +1,9 @@
-// What one level of the room does otherwise than the level before: all of it stands here, each rule
-// under its name, and is asked for where the rule is.
+// Every rule that differs between two levels of the waiting room, as a named predicate. A level is
+// a federation-wide feature level; the code of each rule calls its predicate.
 //
-// apply() goes by the level that the room has at that entry. So nodes of two releases make the same
-// of every entry until the level is raised, and a journal that an older release wrote is replayed
-// as it was meant. A level is never changed once it is released: another rule is another level.
+// apply() uses the level that the room has at that entry. Nodes of two releases therefore compute
+// the same result until the level is raised, and an older release's journal replays unchanged. A
+// released level is frozen: a changed rule needs a new level.
 #pragma once
 
 #include "messages/types/command.hpp"
@@ -32,8 +32,11 @@ constexpr bool closes_every_task(Level level) { return level >= Level{2}; }
 /// answers it, which knows no more than the number. 0: it is known.
 inline std::uint16_t unknown_before(Level level, const Command& command) {
   if (level >= Level{9}) return 0;
+  if (std::holds_alternative<ChangeKey>(command)) return 63;
+  if (std::holds_alternative<MoveSite>(command)) return 64;
   if (std::holds_alternative<AckChange>(command)) return 60;
   if (std::holds_alternative<ResendReport>(command)) return 61;
+  if (std::holds_alternative<SkipExamNumbers>(command)) return 62;
   if (level >= Level{7}) return 0;
   if (std::holds_alternative<RotateKey>(command)) return 59;
   if (level >= Level{3}) return 0;
@@ -150,6 +153,13 @@ constexpr bool ignores_sealed_trailer(Level level) { return level >= Level{9}; }
 constexpr bool lets_hospital_hold(Level level) { return level >= Level{9}; }
 /// A change of an order can put its patient's identity in doubt, for a regulator to decide.
 constexpr bool doubts_identity_on_change(Level level) { return level >= Level{9}; }
+/// A key rotation cannot take the directory beyond limits::keys_count.
+constexpr bool limits_keys(Level level) { return level >= Level{9}; }
+/// `vigie recover` raises the room to this level, which knows `skip_exam_numbers`.
+inline constexpr Level of_skipped_numbers{9};
+/// A delivery's MSH-10 depends on when its text was written. A report that is signed again after a
+/// recovery has the version of the lost one, and the hospital must not drop it as a duplicate.
+constexpr bool dates_message_ids(Level level) { return level >= Level{9}; }
 /// A report in RTF is refused: the hospital would receive its markup as text.
 constexpr bool refuses_rich_text(Level level) { return level >= Level{9}; }
 /// A list that is cut keeps the most urgent exams, and the duty is handed over with those seen.

@@ -1,5 +1,5 @@
-// A record that lies there as its canonical bytes while nobody needs it: a quarter of the memory,
-// in one piece. Table says when.
+// A record stored as its canonical bytes while it is not in use, in one allocation and about a
+// quarter of the memory. Table decides when to pack it.
 #pragma once
 
 #include <memory>

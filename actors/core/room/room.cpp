@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/late_reports.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
@@ -141,6 +141,9 @@ Answer on_rotate_key(Context& ctx, const RotateKey& command) {
   const auto key = rotate_key(directory, change, ctx.utc());
   if (!key) return refuse(key.error());
   if (directory == ctx.directory()) return {};
+  if (levels::limits_keys(ctx.level()) && directory.keys.size() > ctx.directory().keys.size()) {
+    if (const auto fits = check_key_count(directory); !fits) return refuse(fits.error());
+  }
   ++directory.version;
   if (const auto fine = directory.normalise(); !fine) return refuse(fine.error());
   take_directory(ctx, std::move(directory));

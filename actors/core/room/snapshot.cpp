@@ -120,7 +120,7 @@ Result<SnapshotArchive> archive_of_snapshot(std::string_view beginning) {
     return readable && ++block_number < 2;
   });
   const bool known = head.magic_word == magic && head.format_number == format;
-  if (!readable || !known || block_number < 2) return corrupt("a snapshot's beginning");
+  if (!readable || !known || block_number < 2) return corrupt("snapshot header");
   return SnapshotArchive{scalars.index, {scalars.archived, scalars.archive_hash}};
 }
 
@@ -147,7 +147,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
     case 0: {
       Head head;
       if (!from_canonical(block, head)) return corrupt("head");
-      if (head.magic_word != magic) return corrupt("not a photograph of a room");
+      if (head.magic_word != magic) return corrupt("not a snapshot of the waiting room");
       if (head.format_number != format) return corrupt("unknown format");
       digest_ = head.digest;
       counts_ = head.counts;
@@ -161,6 +161,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
     case 2: {
       Directory directory;
       if (!from_canonical(block, directory)) return corrupt("directory");
+      directory.build_index();
       state.set_directory(std::move(directory));
       section_ = 3;
       break;
@@ -200,7 +201,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
       section_ = 8;
       return {};
     default:
-      return corrupt("more than was announced");
+      return corrupt("more records than the header declares");
   }
   next_section();
   return {};

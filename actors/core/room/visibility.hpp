@@ -1,4 +1,4 @@
-// Who may see what of the room. Who may do what is said beside it (authorise.cpp).
+// Which parts of the room a key may read. rules/authorise.cpp decides which commands it may send.
 #pragma once
 
 #include "messages/types/directory.hpp"

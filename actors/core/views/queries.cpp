@@ -5,8 +5,8 @@
 #include <functional>
 #include <utility>
 
+#include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/listing.hpp"
-#include "actors/core/room/rules/late_reports.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/area_statistics.hpp"
 #include "actors/core/views/exam_view.hpp"
@@ -56,10 +56,8 @@ Choice with_words(const View& v, const std::string& words) {
   for (int s = 1; s < exam_state_count; ++s) {
     if (words == name_of(static_cast<ExamState>(s))) state = static_cast<ExamState>(s);
   }
-  EstablishmentId hospital;
-  for (const Establishment& e : v.directory.establishments) {
-    if (words == e.name) hospital = e.id;
-  }
+  const Establishment* named = v.directory.establishment_named(words);
+  const EstablishmentId hospital = named ? named->id : EstablishmentId{};
   const auto typed = parse_exam_number(v.directory, words);
   const ExamId exam = typed && exam_number(v.directory, *typed) == words ? *typed : ExamId{};
   const bool has_digit = words.find_first_of("0123456789") != std::string::npos;

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
-#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/late_reports.hpp"
 
 namespace vigie::room {
 namespace {

@@ -1,4 +1,4 @@
-#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/late_reports.hpp"
 
 #include <algorithm>
 #include <map>

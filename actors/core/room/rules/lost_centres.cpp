@@ -1,4 +1,4 @@
-#include "actors/core/room/rules/lost_centres.hpp"
+#include "actors/core/room/lost_centres.hpp"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
-#include "actors/core/room/rules/late_reports.hpp"
+#include "actors/core/room/late_reports.hpp"
 #include "messages/types/utf8.hpp"
 
 namespace vigie::room {

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
-#include "actors/core/room/rules/late_reports.hpp"
-#include "actors/core/room/rules/lost_centres.hpp"
+#include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/lost_centres.hpp"
 
 namespace vigie::room {
 namespace {

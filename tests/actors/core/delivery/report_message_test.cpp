@@ -53,6 +53,14 @@ TEST(ReportMessage, EachVersionAndRecipientHasItsOwnId) {
   EXPECT_NE(id, message_id("MRS-7K2Q", {1}, "a", "refused"));
 }
 
+TEST(ReportMessage, AReportSignedAgainAfterARecoveryHasAnotherId) {
+  DeliveryJob lost = job(), again = job();
+  again.record.reports[0].at = again.record.reports[0].at + 60_s;
+  EXPECT_EQ(report_message(lost, feed())->id, report_message(again, feed())->id) << "level 8";
+  lost.has_dated_id = again.has_dated_id = true;
+  EXPECT_NE(report_message(lost, feed())->id, report_message(again, feed())->id);
+}
+
 TEST(ReportMessage, ALaterVersionLeavesTheFirstUnchangedAndIsACorrection) {
   const auto before = report_message(job(), feed());
   DeliveryJob later = job();

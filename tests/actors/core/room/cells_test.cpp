@@ -438,11 +438,28 @@ TEST(Cells, EveryStateAndEveryCommandAboutAnExamIsWalked) {
     walked.insert(std::string(name_of(make(scene))));
   }
   // About sessions, centres, time, the directory: no exam is named.
-  const std::set<std::string> other = {
-      "unknown",         "attach",      "detach",         "set_reader",       "expire_session",
-      "site_contact",    "tick",        "checkpoint",     "clock_correction", "set_level",
-      "apply_directory", "change_site", "take_duty",      "offer_duty",       "set_site",
-      "set_away",        "set_shift",   "reader_contact", "rotate_key"};
+  const std::set<std::string> other = {"unknown",
+                                       "attach",
+                                       "detach",
+                                       "set_reader",
+                                       "expire_session",
+                                       "site_contact",
+                                       "tick",
+                                       "checkpoint",
+                                       "clock_correction",
+                                       "set_level",
+                                       "apply_directory",
+                                       "change_site",
+                                       "take_duty",
+                                       "offer_duty",
+                                       "set_site",
+                                       "set_away",
+                                       "set_shift",
+                                       "reader_contact",
+                                       "rotate_key",
+                                       "change_key",
+                                       "move_site",
+                                       "skip_exam_numbers"};
   EXPECT_EQ(walked.size() + other.size(), std::variant_size_v<Command>);
 }
 
