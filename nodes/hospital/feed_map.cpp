@@ -11,12 +11,6 @@
 namespace vigie::hospital {
 namespace {
 
-const Establishment* establishment_named(const Directory& directory, std::string_view name) {
-  const auto at = std::find_if(directory.establishments.begin(), directory.establishments.end(),
-                               [&](const Establishment& e) { return e.name == name; });
-  return at == directory.establishments.end() ? nullptr : &*at;
-}
-
 hl7::FeedEstablishment map_establishment(const Establishment& known,
                                          const settings::FeedSettings& feed) {
   hl7::FeedEstablishment out{known.id, known.legal_entity, {}, {known.name}};
@@ -33,7 +27,7 @@ std::vector<std::string> doors_of(const settings::FeedSettings& feed, const Dire
   if (!feed.doors.empty()) return feed.doors;
   std::vector<std::string> out;
   for (const std::string& name : feed.establishments) {
-    const Establishment* known = establishment_named(directory, name);
+    const Establishment* known = directory.establishment_named(name);
     if (known == nullptr) continue;
     for (const SiteId id : known->doors) {
       const Site* site = directory.site(id);
@@ -63,7 +57,7 @@ hl7::Feed map_feed(const settings::FeedSettings& feed, const Directory& director
   hl7::Feed out;
   out.name = feed.name;
   for (const std::string& name : feed.establishments) {
-    const Establishment* known = establishment_named(directory, name);
+    const Establishment* known = directory.establishment_named(name);
     if (known != nullptr) out.establishments.push_back(map_establishment(*known, feed));
   }
   out.takes_any_name = feed.establishments.size() == 1;

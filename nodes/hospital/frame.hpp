@@ -1,4 +1,4 @@
-// A message as it came.
+// The content of one received MLLP frame.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
-// What hospitals' clocks say: the establishment's calendar names the zone, the system knows the
-// zone.
+// The local time of each hospital: its calendar names the time zone, and the system has the
+// offsets.
 #pragma once
 
 #include <map>

@@ -1,4 +1,4 @@
-// How other threads reach the one that works for hospitals.
+// The queue through which other threads post work to the MLLP listener's thread.
 #pragma once
 
 #include <functional>

@@ -12,6 +12,7 @@
 #include "config/settings/feed_settings.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "messages/hl7/syntax/feed.hpp"
+#include "messages/types/result.hpp"
 
 namespace vigie::hospital {
 
@@ -19,6 +20,9 @@ struct LiveFeed {
   settings::FeedSettings settings;
   /// None until a directory names this centre as one of its doors, and knows its hospitals.
   std::optional<hl7::Feed> feed;
+  /// Why `feed` is empty. busy: there is no directory yet; unknown_establishment: it has none of
+  /// the feed's hospitals; bad_configuration: it does not list this centre in their `doors`.
+  Errc why_inactive = Errc::busy;
   delivery::LocalClock clock;                          ///< of its first hospital
   std::chrono::steady_clock::time_point last_message;  ///< or the door's start
   std::set<std::string> new_names;                     ///< of its hospital, told to support

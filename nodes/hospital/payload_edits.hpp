@@ -1,5 +1,5 @@
-// What a door does to the sealed field of a request before it hands it in. Bytes that cannot be
-// opened stay as they are.
+// Edits to a request's patient payload (Request::sealed) before it is proposed. A payload that
+// cannot be parsed is returned unchanged.
 #pragma once
 
 #include <string>

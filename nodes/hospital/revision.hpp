@@ -1,4 +1,5 @@
-// A message about a known exam as the request that the room is to hold afterwards.
+// Merges a later version of an order into the request that the waiting room holds. The room
+// replaces an exam's whole payload, so every sender of a change must merge first.
 #pragma once
 
 #include <string>
@@ -9,15 +10,28 @@
 
 namespace vigie::hospital {
 
-/// How `order` stands to the messages that `known` holds already.
+/// In which respects `order` is older than the messages that `known` already holds.
 hl7::Lateness lateness_of(const hl7::Order& order, const Request& known,
                           const hl7::TimeReference& time);
 
-/// `said` laid over `known`. Side, procedure, modality and region differ from `known` only where
+/// `said` merged into `known`. Side, procedure, modality and region differ from `known` only where
 /// the hospital has changed them: after the protocol, each difference must be acknowledged.
 Request revised(const Request& known, Request said, hl7::Lateness late);
 
-/// `known` as a change that changes nothing, to be edited.
+/// revised() for a whole order that a client sends again under the number of `stored`.
+Request merged_into_stored(const Exam& stored, Request said, const hl7::TimeReference& time);
+
+/// Copies the request's side, modality and region into its payload, where revised() compares them.
+/// A form or a command line sets them without an HL7 field.
+Request with_codes_in_payload(Request request);
+
+/// True if `merged` adds to or changes `known`, the request of `exam`.
+bool changes_request(const Exam& exam, const Request& known, const Request& merged);
+
+/// The value of Amend::seen for a change that was merged into `known`.
+std::uint64_t seen_of(const Request& known);
+
+/// `known` as an amendment that changes nothing, for the caller to edit.
 Request restated(const Exam& exam, Request known);
 
 }  // namespace vigie::hospital

@@ -14,4 +14,10 @@ void RoomLookup::find(std::vector<ExamQuery> queries,
   }});
 }
 
+void RoomLookup::catch_up(std::function<void(Errc)> done) {
+  room_.post_one(actors::Ask{[done = std::move(done)](actors::Host& host, actors::Now now) {
+    host.on_barrier(now, done);
+  }});
+}
+
 }  // namespace vigie::site

@@ -1,4 +1,4 @@
-// What the MLLP door looks up before it proposes: open exams, read on the room's thread.
+// The MLLP listener's lookups of open exams, carried out on the room actor's thread.
 #pragma once
 
 #include <atomic>
@@ -18,6 +18,7 @@ class RoomLookup final : public ExamLookup {
   /// @param done Called on the room's thread.
   void find(std::vector<ExamQuery> queries,
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
+  void catch_up(std::function<void(Errc)> done) override;
   Level level() const override { return {level_->load()}; }
 
  private:

@@ -14,7 +14,7 @@
 #include "actors/core/room/exam_lookup.hpp"
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/payload/sealed.hpp"
-#include "nodes/hospital/order_run.hpp"
+#include "nodes/hospital/intake/order_run.hpp"
 #include "tests/actors/core/room/night.hpp"
 
 namespace vigie::orders {
@@ -70,6 +70,7 @@ class Hospital final : public Intake, public ExamLookup {
     done(is_behind ? std::vector<std::vector<Exam>>(queries.size())
                    : room::look_up(night.room.state(), queries));
   }
+  void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
   Level level() const override { return night.room.level(); }
 
   std::vector<Exam> exams() const {

@@ -120,10 +120,14 @@ bool answers_to(const FeedEstablishment& establishment, std::string_view claim) 
          std::any_of(establishment.aliases.begin(), establishment.aliases.end(), is);
 }
 
+std::vector<Found> hospital_claims(const Group& group) {
+  return {structure_claim(group), group.at(&group.message->msh(), 4), group.at(group.pv1, 3, 4),
+          department_claim(group)};
+}
+
 Checked<Claimed> establishment_of(const Group& group) {
   const auto& all = group.feed->establishments;
-  const std::vector<Found> claims = {structure_claim(group), group.at(&group.message->msh(), 4),
-                                     group.at(group.pv1, 3, 4), department_claim(group)};
+  const std::vector<Found> claims = hospital_claims(group);
   Candidates left;
   for (const FeedEstablishment& establishment : all) {
     left.push_back(&establishment);

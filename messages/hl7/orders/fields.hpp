@@ -24,6 +24,8 @@ struct Claimed {
 };
 /// `claim` is one of its names or FINESS numbers.
 bool answers_to(const FeedEstablishment& establishment, std::string_view claim);
+/// The fields that may name the hospital, in the order of establishment_of(). Some may be empty.
+std::vector<Found> hospital_claims(const Group& group);
 /// ORC-21.10 > MSH-4 > PV1-3.4 > ORC-17, inside the feed's set. A claim that fits several of them
 /// (the FINESS of a legal entity) is settled by the next one. A feed that speaks for one hospital
 /// takes any name: the line says who it is.

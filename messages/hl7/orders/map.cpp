@@ -352,6 +352,18 @@ Checked<std::vector<Order>> map_other_event(const Message& message, const Feed& 
 
 }  // namespace
 
+std::string hospital_named_in(const Message& message) {
+  const Feed any;
+  const auto kind = kind_of(message);
+  const auto groups =
+      kind && kind->type == "ADT" ? patient_groups(message, any) : order_groups(message, any);
+  if (groups.empty()) return message.text(&message.msh(), 4);
+  for (const Found& claim : hospital_claims(groups.front())) {
+    if (claim) return claim.value;
+  }
+  return {};
+}
+
 Checked<std::vector<Order>> map_message(const Message& message, const Feed& feed, Day today) {
   if (auto refusal = check_header(message, feed)) {
     return *std::move(refusal);

@@ -26,4 +26,8 @@ struct Described {
 };
 std::vector<Described> describe(const Message& message, const Feed& feed, Day today);
 
+/// The name or FINESS number by which the message's first order or patient names its hospital; may
+/// be empty. A feed none of whose hospitals answers_to() it maps the message as another hospital's.
+std::string hospital_named_in(const Message& message);
+
 }  // namespace vigie::hl7

@@ -1,5 +1,5 @@
-// Open exams, for the parts of a node that must look before they propose: a door merges what an HL7
-// message repeats only in part into what is known.
+// Read access to open exams for the MLLP listener, which merges an HL7 message into what the room
+// already holds before it proposes a command.
 #pragma once
 
 #include <functional>
@@ -30,6 +30,10 @@ class ExamLookup {
   /// gives an empty list. Any thread.
   virtual void find(std::vector<ExamQuery> queries,
                     std::function<void(std::vector<std::vector<Exam>>)> done) = 0;
+  /// A read barrier: calls `done` once this node has applied everything that is committed now, so
+  /// that a later find() sees it. Nothing is written to the log. Any thread; `done` on any thread.
+  /// @param done Gets Errc::ok, or an error as from Intake::propose(), after the same timeout.
+  virtual void catch_up(std::function<void(Errc)> done) = 0;
   /// Of the room's rules when it was last looked at. Any thread.
   virtual Level level() const { return Level{1}; }
 };

@@ -86,7 +86,7 @@ Result<std::pair<std::string, std::vector<hl7::Order>>> orders_in(
   }
   if (!others.empty()) {
     return Error{Errc::bad_value,
-                 "it names no hospital, or several: may be of " + by + others + "; say --feed"};
+                 "the message fits several feeds (" + by + others + "): choose one with --feed"};
   }
   if (by.empty()) return error_of(*refusal);
   return std::pair{by, std::move(orders)};
@@ -127,8 +127,9 @@ Result<std::vector<hl7::Feed>> feeds_for(const Place& place, const FeedWish& wis
     auto site = settings::load_site(file);
     if (!site) return site.error();
     if (site->federation != place.client.federation) {
-      return Error{Errc::bad_configuration, file.string() + ": of federation " + site->federation +
-                                                ", not of " + place.client.federation};
+      return Error{Errc::bad_configuration, file.string() + ": belongs to federation " +
+                                                site->federation + ", not to " +
+                                                place.client.federation};
     }
     known = std::move(site->feeds);
     mode = site->mode;
@@ -149,7 +150,7 @@ Result<std::vector<hl7::Feed>> feeds_for(const Place& place, const FeedWish& wis
   }
   if (!feeds.empty()) return feeds;
   const std::string where = file.empty() ? std::string("the directory") : file.string();
-  return Error{Errc::not_found, "no such feed in " + where + "; there are: " + names_of(known)};
+  return Error{Errc::not_found, "no such feed in " + where + ", which has: " + names_of(known)};
 }
 
 Result<Hl7Request> understand(const std::string& message, const std::vector<hl7::Feed>& feeds,
@@ -159,13 +160,14 @@ Result<Hl7Request> understand(const std::string& message, const std::vector<hl7:
   Hl7Request out{read->first, {}};
   for (hl7::Order& order : read->second) {
     if (asks_for_nothing(order)) {
-      return Error{Errc::bad_value, "it asks for nothing: a door acknowledges it, and that is all"};
+      return Error{Errc::bad_value,
+                   "the message contains no order; the MLLP listener would only acknowledge it"};
     }
     if (order.action != hl7::Action::submit) {
-      return Error{Errc::bad_value, std::string(name_of(order.action)) + " of " +
-                                        order.request.key.number +
-                                        ": only new requests are handed in here; send changes to "
-                                        "the feed's MLLP door"};
+      return Error{
+          Errc::bad_value,
+          std::string(name_of(order.action)) + " of " + order.request.key.number +
+              ": `vigie submit` takes only new orders; send changes to the feed's MLLP listener"};
     }
     hospital::complete(order, federation);
     out.submit.message_id = order.message_id;
@@ -174,7 +176,7 @@ Result<Hl7Request> understand(const std::string& message, const std::vector<hl7:
   const ClientRequest request{{1}, {1}, {1}, {}, out.submit};
   if (codec::encode_client({request}).size() > limits::client_frame_bytes) {
     return Error{Errc::too_large, "more than " + std::to_string(limits::client_frame_bytes) +
-                                      " bytes as one command; send it to the feed's MLLP door"};
+                                      " bytes as one command; send it to the feed's MLLP listener"};
   }
   return out;
 }

@@ -88,7 +88,7 @@ Result<FoundFeed> find_feed(const Globals& globals, const FeedTestWish& wish) {
       return found;
     }
   }
-  return Error{Errc::not_found, "no feed \"" + wish.feed + "\"; there are: " + names};
+  return Error{Errc::not_found, "no feed \"" + wish.feed + "\"; the feeds are: " + names};
 }
 
 /// An order that nobody gave, of a patient who is none.
@@ -142,7 +142,8 @@ std::optional<HospitalAnswer> deliver(const hospital::LiveFeed& live,
   door::DoorTimes times;
   times.refusals_max = times.temporary_max = 1;  // "later" is an answer, too
   door::Loop loop;
-  door::MllpClient client(loop, times, live, std::move(certificates));
+  door::NameResolver names(loop.inbox());
+  door::MllpClient client(loop, names, times, live, std::move(certificates));
   client.enqueue(message.id, {}, std::move(message.bytes),
                  [&](SendOutcome outcome, std::string text) {
                    answer = HospitalAnswer{outcome, std::move(text)};
@@ -191,7 +192,7 @@ int test_feed(const Globals& globals, const FeedTestWish& wish) {
         {"outcome", outcome},
         {"answer", text}},
        wish.feed + " (" + to + "): " +
-           (answer ? outcome + ", it answered " + text
+           (answer ? outcome + "; the hospital answered " + text
                    : "no answer in " + std::to_string(globals.patience_s) + " s"));
   return is_taken ? Exit::ok : answer ? Exit::refused : Exit::unavailable;
 }
@@ -199,12 +200,15 @@ int test_feed(const Globals& globals, const FeedTestWish& wish) {
 }  // namespace
 
 void add_feed(CLI::App& app, Globals& globals, int& code) {
-  auto* feed = app.add_subcommand("feed", "the connections to hospitals ([[feed]] of site.toml)");
+  auto* feed =
+      app.add_subcommand("feed", "test the connections to hospitals ([[feed]] in site.toml)");
   feed->require_subcommand(1)->fallthrough();
   auto* test = feed->add_subcommand(
       "test",
-      "send a report that is marked as a test, and print what the hospital answers\nTo the feed's "
-      "results address, as its node would: run it where the node runs, as its user. Exit 0: taken, "
+      "send a report that is marked as a test, and print what the hospital answers\nIt goes to the "
+      "feed's "
+      "results address with the node's settings, so run this on the node's machine as the node's "
+      "user. Exit 0: accepted, "
       "65: refused, 69: no answer, 78: the directory does not name the feed as a recipient.");
   test->fallthrough();
   auto wish = std::make_shared<FeedTestWish>();
@@ -212,8 +216,8 @@ void add_feed(CLI::App& app, Globals& globals, int& code) {
   test->add_option("--site", wish->site_file,
                    "the node's site.toml (default: those beside the client file)");
   test->add_flag("--live", wish->is_live,
-                 "say P in MSH-11, not T, for systems that refuse tests: then only patient, order "
-                 "and text are marked (ESSAI)");
+                 "send P instead of T in MSH-11, for systems that refuse test messages; only the "
+                 "patient, the order and the text are then marked ESSAI");
   test->callback([&, wish] { code = test_feed(globals, *wish); });
 }
 

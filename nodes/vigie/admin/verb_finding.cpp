@@ -25,14 +25,14 @@ int finding(const Globals& globals, const Flags& flags) {
   auto place = gateway(globals, flags);
   if (!place) return complain(place.error());
   if (place->client.role != Role::gateway) {
-    return complain(
-        {Errc::unauthorised, place->name + " is no gateway: engines speak through one"});
+    return complain({Errc::unauthorised,
+                     place->name + " is not a gateway: only a gateway may submit findings"});
   }
   if (!place->directory) {
     return complain({Errc::not_found, "no directory.toml beside " + place->file.string()});
   }
   const auto exam = typed_exam_number(*place->directory, flags.exam);
-  if (!exam) return complain({Errc::bad_value, flags.exam + ": no exam number"});
+  if (!exam) return complain({Errc::bad_value, flags.exam + " is not an exam number"});
   auto client = connect(globals, *place);
   if (!client) return complain(client.error());
   client::SessionWish wish;
@@ -56,7 +56,7 @@ int finding(const Globals& globals, const Flags& flags) {
         {"duplicate", answer->duplicate},
         {"text", answer->text}},
        place->exam(*exam) + ' ' + what +
-           (done ? answer->duplicate ? " (known already)" : " is kept"
+           (done ? answer->duplicate ? " (already known)" : " is stored"
                  : " is refused: " + std::string(errc_info(answer->code).text) + ' ' +
                        answer->text));
   return exit_code(answer->code);
@@ -67,16 +67,16 @@ int finding(const Globals& globals, const Flags& flags) {
 void add_finding(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "finding",
-      "hand in what an AI engine found in an exam\nIt may raise the exam's urgency up to the "
-      "finding's ceiling, never lower it, and is kept beside the report (exit 65: refused).");
+      "submit an AI engine's finding for an exam\nIt may raise the exam's urgency up to the "
+      "finding's ceiling, never lower it, and is stored beside the report (exit 65: refused).");
   auto flags = std::make_shared<Flags>();
   verb->add_option("exam", flags->exam, "number of the exam")->required();
-  verb->add_option("engine", flags->engine, "its name in the directory")->required();
-  verb->add_option("version", flags->version, "of the engine")->required();
-  verb->add_option("finding", flags->finding, "its code; without it: nothing found");
-  verb->add_option(
-      "--person", flags->person,
-      "as whom: id or name (default: whom the file of -C is of, else a centre's gateway)");
+  verb->add_option("engine", flags->engine, "the engine's name in the directory")->required();
+  verb->add_option("version", flags->version, "the engine's version")->required();
+  verb->add_option("finding", flags->finding, "the finding's code; omit it if nothing was found");
+  verb->add_option("--person", flags->person,
+                   "act as this person, by id or name (default: the owner of the -C file, else a "
+                   "centre's gateway)");
   verb->callback([&, flags] { code = finding(globals, *flags); });
 }
 

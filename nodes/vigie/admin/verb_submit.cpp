@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "nodes/hospital/order_submission.hpp"
 #include "nodes/vigie/admin/hl7_file.hpp"
-#include "nodes/vigie/admin/repeated_order.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/request.hpp"
@@ -46,7 +46,7 @@ Result<Place> sender(const Globals& globals, const SubmitFlags& flags,
     const bool may = !flags.person.empty() || may_speak(**who, flags, establishment);
     if (may) return std::move(**who);
     return Error{Errc::unauthorised,
-                 (*who)->name + " hands in no request of " + establishment.name};
+                 (*who)->name + " may not submit orders for " + establishment.name};
   }
   if (flags.phoned) {
     auto assistants = places_with(globals, Role::assistant);
@@ -74,7 +74,7 @@ Result<void> prefer_door(Place& place, const std::string& door) {
   const auto at = std::find_if(centres.begin(), centres.end(),
                                [&](const settings::Centre& c) { return c.site == door; });
   if (at == centres.end()) {
-    return Error{Errc::bad_value, "--door " + door + ": no centre of " + place.file.string()};
+    return Error{Errc::bad_value, "--door " + door + ": no such centre in " + place.file.string()};
   }
   std::rotate(centres.begin(), at, at + 1);
   return {};
@@ -83,7 +83,8 @@ Result<void> prefer_door(Place& place, const std::string& door) {
 /// Those who hand in, each connected and attached at the first need.
 class Senders {
  public:
-  Senders(const Globals& globals, const SubmitFlags& flags) : globals_(globals), flags_(flags) {}
+  Senders(const Globals& globals, const SubmitFlags& flags, const Directory& directory)
+      : globals_(globals), flags_(flags), directory_(std::make_shared<Directory>(directory)) {}
   Senders(const Senders&) = delete;
   Senders& operator=(const Senders&) = delete;
   ~Senders() {  // the leases would end the sessions all the same
@@ -94,7 +95,8 @@ class Senders {
     Answer answer;
     std::string door;
   };
-  Result<Sent> send(const Establishment& establishment, Submit submit) {
+  /// @return one for each request.
+  Result<std::vector<Sent>> send(const Establishment& establishment, Submit submit) {
     if (!file_of_.contains(establishment.id)) {
       auto place = sender(globals_, flags_, establishment);
       if (!place) return place.error();
@@ -105,10 +107,11 @@ class Senders {
       file_of_[establishment.id] = file;
     }
     Open& one = open_.at(file_of_.at(establishment.id));
-    if (!flags_.hl7.empty()) merge_into_stored(*one.client, establishment, submit);
-    auto answer = cli::send(globals_, *one.client, *one.session, std::move(submit));
-    if (!answer) return answer.error();
-    return Sent{std::move(*answer), one.client->welcome().site_name};
+    const auto answers = carry_out(one, {std::move(submit), directory_, utc_now()});
+    if (!answers) return answers.error();
+    std::vector<Sent> sent;
+    for (const Answer& answer : *answers) sent.push_back({answer, one.client->welcome().site_name});
+    return sent;
   }
 
  private:
@@ -116,12 +119,21 @@ class Senders {
     std::unique_ptr<client::Client> client;
     client::Session* session = nullptr;
   };
-  void merge_into_stored(client::Client& client, const Establishment& hospital,
-                         Submit& submit) const {
-    for (Request& request : submit.requests) {
-      const auto stored = ask(globals_, client, QueryKind::exam, request.key.number);
-      if (stored) request = merged_into_stored(std::move(request), *stored, hospital, utc_now());
+  Result<std::vector<Answer>> carry_out(Open& by, hospital::OrderSubmission submission) const {
+    using Submission = hospital::OrderSubmission;
+    while (!std::holds_alternative<Submission::Finished>(submission.next())) {
+      if (const auto* lookup = std::get_if<Submission::Lookup>(&submission.next())) {
+        const auto reply = ask(globals_, *by.client, lookup->kind, lookup->argument);
+        reply ? submission.on_reply(Errc::ok, reply->dump())
+              : submission.on_reply(reply.error().code, {});
+        continue;
+      }
+      const auto answer =
+          cli::send(globals_, *by.client, *by.session, std::get<Command>(submission.next()));
+      if (!answer) return answer.error();
+      submission.on_answer(*answer);
     }
+    return std::get<Submission::Finished>(submission.next()).answers;
   }
   Result<void> open(Place place) {
     if (!flags_.door.empty()) {
@@ -144,20 +156,20 @@ class Senders {
 
   const Globals& globals_;
   const SubmitFlags& flags_;
+  std::shared_ptr<const Directory> directory_;
   std::map<std::string, Open> open_;  ///< by client file
   std::map<EstablishmentId, std::string> file_of_;
 };
 
 /// What became of a request: keys that only a file needs come first.
-void tell_answer(const Globals& globals, const Place& place, Json row, ExamId exam,
-                 Modality modality, const Senders::Sent& sent) {
+void tell_answer(const Globals& globals, const Place& place, Json row, Modality modality,
+                 const Senders::Sent& sent) {
   const Answer& answer = sent.answer;
   const bool done = answer.code == Errc::ok;
-  const std::string number = exam ? place.exam(exam) : std::string();
+  const std::string number = answer.exam ? place.exam(answer.exam) : std::string();
   std::string text = row.is_null() ? std::string() : row.value("order", "") + ": ";
-  const std::string note =
-      modality == Modality::us ? "; ultrasound is not read at a distance: " : "; ";
-  text += done ? number + (answer.duplicate ? " (known already)" : "") + " at index " +
+  const std::string note = modality == Modality::us ? "; ultrasound is not read remotely: " : "; ";
+  text += done ? number + (answer.duplicate ? " (already known)" : "") + " at index " +
                      std::to_string(answer.index.value) +
                      (answer.text.empty() ? "" : note + answer.text)
                : "refused: " + std::string(errc_info(answer.code).text) + ' ' + answer.text;
@@ -201,7 +213,7 @@ Result<const Establishment*> named(const Place& here, const SubmitFlags& flags) 
     all += (all.empty() ? "" : ", ") + e.name;
   }
   return Error{Errc::unknown_establishment,
-               "--establishment " + name + ": not in the directory; there are: " + all};
+               "--establishment " + name + ": not in the directory, which has: " + all};
 }
 
 int submit_flags(const Globals& globals, const SubmitFlags& flags, const Place& here,
@@ -216,16 +228,18 @@ int submit_flags(const Globals& globals, const SubmitFlags& flags, const Place& 
     }
     request->protocol = protocol->code;
   }
-  Senders senders(globals, flags);
+  Senders senders(globals, flags, *here.directory);
   const std::string message = flags.message.empty() ? "cli-" + flags.order : flags.message;
   const auto sent = senders.send(establishment, Submit{{*request}, message});
   if (!sent) return complain(sent.error());
-  tell_answer(globals, here, {}, sent->answer.exam, request->modality, *sent);
+  const Errc code = sent->front().answer.code;
+  tell_answer(globals, here, {}, request->modality, sent->front());
   const bool is_lower = request->asked == Urgency::p0 && request->protocol.empty();
-  if (is_lower && sent->answer.code == Errc::ok) {
-    std::cerr << "vigie: asked p0, taken as p1: a vital protocol or the regulator makes it p0\n";
+  if (is_lower && code == Errc::ok) {
+    std::cerr
+        << "vigie: p0 was recorded as p1; only a regulator or a vital protocol can make it p0\n";
   }
-  return exit_code(sent->answer.code);
+  return exit_code(code);
 }
 
 /// Prints whether each populated field is mapped, administrative or shown as other information.
@@ -256,7 +270,7 @@ void tell_explained(const Globals& globals, const std::string& message, const Ex
   const std::string text = request ? std::string() : request.error().what;
   std::ostringstream out;
   out << "message " << on_one_line(id) << " over " << explained.feed << ": "
-      << (request ? "a new request" : "not handed in: " + text) << "\n";
+      << (request ? "a new request" : "would not be submitted: " + text) << "\n";
   write_table(out, rows);
   Json outcomes = write_outcomes(out, explained.outcomes);
   tell(globals,
@@ -276,7 +290,7 @@ int submit_file(const Globals& globals, const SubmitFlags& flags, const Place& h
   if (!file) return complain(file.error());
   const auto feeds = feeds_for(here, {flags.feeds, flags.feed, establishment});
   if (!feeds) return complain(feeds.error());
-  Senders senders(globals, flags);
+  Senders senders(globals, flags, *here.directory);
   int code = Exit::ok;
   const auto note = [&](int one) { code = code == Exit::ok ? one : code; };
   for (const std::string& message : file->messages) {
@@ -298,17 +312,15 @@ int submit_file(const Globals& globals, const SubmitFlags& flags, const Place& h
       continue;
     }
     if (!sent) return complain(sent.error());
-    const Answer& answer = sent->answer;
     for (std::size_t i = 0; i < requests.size(); ++i) {
-      const ExamId exam = answer.exams.empty() ? answer.exam : answer.exams.at(i);
       tell_answer(globals, here,
-                  {{"message", message_id_of(message)}, {"order", requests[i].key.number}}, exam,
-                  requests[i].modality, *sent);
+                  {{"message", message_id_of(message)}, {"order", requests[i].key.number}},
+                  requests[i].modality, sent->at(i));
+      note(exit_code(sent->at(i).answer.code));
     }
-    note(exit_code(answer.code));
   }
   if (file->left_out.empty()) return code;
-  std::cerr << "vigie: " << flags.hl7 << ": not handed in: " << file->left_out << '\n';
+  std::cerr << "vigie: " << flags.hl7 << ": not submitted: " << file->left_out << '\n';
   return code == Exit::ok ? int{refused} : code;
 }
 
@@ -317,7 +329,7 @@ int submit(const Globals& globals, const SubmitFlags& flags) {
   if (!here) return complain(here.error());
   if (!here->directory) {
     return complain({Errc::not_found, "no directory.toml beside " + here->file.string() +
-                                          ": it names the hospitals"});
+                                          ": it is needed to identify the hospitals"});
   }
   const auto establishment = named(*here, flags);
   if (!establishment) return complain(establishment.error());
@@ -344,63 +356,66 @@ void check(const SubmitFlags& flags) {
 void add_submit(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "submit",
-      "hand in a request, from flags or from an HL7 v2 file\nPrints the exam's number once it is "
-      "on the disks of a majority (exit 65: refused). The same order again is the same exam.");
+      "submit an order from options or from an HL7 v2 file\nPrints the exam's number once a quorum "
+      "has stored it (exit 65: refused). An order with the number of an open exam is merged into "
+      "that exam.");
   auto f = std::make_shared<SubmitFlags>();
   verb->add_option("--establishment,-e", f->establishment, "hospital: its name or FINESS number");
   auto* order = verb->add_option("--order,-o", f->order, "the hospital's order number (placer)");
   auto* hl7 =
       verb->add_option("--hl7", f->hl7,
-                       "HL7 v2 messages (ORM^O01, OMI^O23, OMG^O19) with new requests: bare or as "
-                       "MLLP frames, read as the doors read them; all of a message's "
-                       "orders or none");
+                       "a file of HL7 v2 messages (ORM^O01, OMI^O23, OMG^O19) with new orders, "
+                       "bare or in MLLP frames; they are read as the MLLP listener reads them");
   order->excludes(hl7);
-  verb->add_option("--feed", f->feed,
-                   "with --hl7: over which [[feed]] they are (default: whose hospital they name)");
+  verb->add_option(
+      "--feed", f->feed,
+      "with --hl7: the [[feed]] to use (default: that of the hospital in the message)");
   verb->add_option("--feeds", f->feeds,
-                   "with --hl7: the site's file that has the [[feed]]s (default: "
+                   "with --hl7: the site.toml that has the [[feed]]s (default: "
                    "DIR/SITE/site.toml beside client.toml, else the directory's hospitals)");
   verb->add_flag("--explain", f->explains,
                  "with --hl7: send nothing; print which field of each message gave which value, "
                  "whether each field is mapped, administrative or shown as other information, and "
                  "why it would be refused");
-  verb->add_option("--authority", f->authority, "assigning authority of it (default: the feed)");
+  verb->add_option("--authority", f->authority,
+                   "assigning authority of the order number (default: the feed)");
   verb->add_option("--modality", f->modality, "DICOM code: CT, MR, CR, DX...")
       ->capture_default_str();
   verb->add_option("--region", f->region, "head, chest, abdomen_pelvis, spine, limb...");
   verb->add_option(
           "--urgency", f->urgency,
-          "asked: p1, p2, p3; p0 is taken as p1 until a regulator, or a vital protocol, says so")
+          "p1, p2 or p3; p0 counts as p1 until a regulator or a vital protocol confirms it")
       ->capture_default_str();
   verb->add_option("--age", f->age, "age class")
       ->check(CLI::IsMember({"adult", "child", "infant"}))
       ->capture_default_str();
   verb->add_option("--procedure", f->procedure, "code^text^scheme");
-  verb->add_option("--protocol", f->protocol, "where the agreement asks for no regulation");
-  verb->add_option("--accession", f->accessions, "accession number, once for each");
-  verb->add_option("--study", f->studies, "StudyInstanceUID, once for each");
+  verb->add_option("--protocol", f->protocol,
+                   "protocol to apply if the agreement requires no regulation");
+  verb->add_option("--accession", f->accessions, "accession number (repeatable)");
+  verb->add_option("--study", f->studies, "StudyInstanceUID (repeatable)");
   verb->add_option("--prior", f->priors,
-                   "StudyInstanceUID of an earlier examination to compare with, once for each")
+                   "StudyInstanceUID of an earlier examination to compare with (repeatable)")
       ->excludes(hl7);
   verb->add_flag("--instead-of-ultrasound", f->instead_of_ultrasound,
                  "an ultrasound would have been the first choice, and cannot be done")
       ->excludes(hl7);
-  verb->add_flag("--images-complete", f->images_complete, "all images are there");
-  verb->add_option("--images", f->images, "how many");
-  verb->add_option("--phone", f->phone, "where to call back");
+  verb->add_flag("--images-complete", f->images_complete, "all images have arrived");
+  verb->add_option("--images", f->images, "number of images");
+  verb->add_option("--phone", f->phone, "call-back phone number");
   verb->add_flag("--phoned", f->phoned,
-                 "asked on the phone, before any order: as the regulators' assistant; its order is "
-                 "joined to it later")
+                 "record a request made by phone, as the regulators' assistant; the hospital's "
+                 "order is linked to it later")
       ->excludes(hl7);
   verb->add_flag("--take", f->takes_desk,
-                 "with --phoned: even when the assistant sits at an open desk, which is closed by "
-                 "it (the desk's own word is: appel)");
-  verb->add_option("--message-id", f->message, "the message's own number, echoed");
-  verb->add_option(
-      "--person", f->person,
-      "as whom (default: whom the file of -C is of; with DIR/client.toml the hospital's "
-      "requester)");
-  verb->add_option("--door", f->door, "centre to send it to (others only if it fails)");
+                 "with --phoned: proceed even if the assistant has a console or screen open, which "
+                 "then closes (in the console, use `appel` instead)");
+  verb->add_option("--message-id", f->message,
+                   "your reference for this message, stored with the exam");
+  verb->add_option("--person", f->person,
+                   "act as this person (default: the owner of the -C file; with DIR/client.toml, "
+                   "the hospital's requester)");
+  verb->add_option("--door", f->door, "centre to try first");
   verb->callback([&, f] {
     check(*f);
     code = submit(globals, *f);

@@ -1,4 +1,4 @@
-#include "nodes/hospital/order_notices.hpp"
+#include "nodes/hospital/plan/order_notices.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,7 @@
-// What the orders of an HL7 message become, given what the room knows of them. No order changes
-// whose exam it is: what names another patient than the exam of its number is an exam of its own,
-// and a regulator sees both.
+// Turns the orders of one HL7 message into commands, given the exams that the room has for them.
+//
+// An order never changes which patient an exam belongs to. If it names another patient than the
+// exam with its number, it becomes an exam of its own, and a regulator sees both.
 #pragma once
 
 #include <optional>
@@ -15,11 +16,11 @@
 #include "messages/hl7/syntax/refusal.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/node/exam_lookup.hpp"
-#include "nodes/hospital/merged_patients.hpp"
+#include "nodes/hospital/plan/merged_patients.hpp"
 
 namespace vigie::hospital {
 
-/// An order and the exams that may be meant: what queries_for() found.
+/// An order and the exams that it may refer to.
 struct Looked {
   const hl7::Order* order = nullptr;
   std::vector<Exam> exams;
@@ -30,31 +31,30 @@ struct Looked {
 struct Step {
   Command command;
   const hl7::Order* order;
-  bool is_optional = false;  ///< the message is taken even if the room refuses this
+  bool is_optional = false;  ///< the message is accepted even if the room refuses this
 };
 
 struct Plan {
   std::vector<Step> steps;
-  std::vector<ExamId> unchanged;  ///< known, and the message says nothing new of them
+  std::vector<ExamId> unchanged;  ///< known exams about which the message says nothing new
+  /// One of several orders is unknown: the steps are carried out, and then this is the answer.
+  std::optional<hl7::Refusal> final_refusal = {};
 };
 
 struct Surroundings {
   const Directory& directory;
   std::string_view federation;
   Level level;  ///< of the room's rules
-  /// What is not found is in no room: this node has applied all that there was a moment ago.
+  /// The lookup came after a read barrier, so an exam that was not found does not exist.
   bool is_sure = false;
-  /// The room has said that it did not have the message's new orders before, not as they are now.
+  /// The room has answered that the message's new orders differ from the versions that it has.
   bool is_news = false;
   settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
   hl7::TimeReference time = {};
 };
 
-/// What to look up before an order is planned.
-std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view federation);
-
-/// All or nothing: what can never be taken refuses the whole message. New requests come first, in
-/// one command.
+/// Refuses the whole message if one of its orders can never be accepted. New requests come first,
+/// in one command.
 std::variant<Plan, hl7::Refusal> plan(const std::vector<Looked>& orders,
                                       const Surroundings& around);
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "messages/hl7/orders/order.hpp"
-#include "nodes/hospital/order_plan.hpp"
+#include "nodes/hospital/plan/order_plan.hpp"
 
 namespace vigie::hospital {
 

@@ -1,14 +1,18 @@
-#include "nodes/hospital/feed_intake.hpp"
+#include "nodes/hospital/intake/feed_intake.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
+#include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/trial_room.hpp"
+#include "nodes/hospital/intake/trial_room.hpp"
+#include "nodes/hospital/refusals.hpp"
+#include "nodes/hospital/steady_time.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::hospital {
@@ -66,24 +70,96 @@ void remember_cancel(LiveFeed& feed, const std::string& name, const hl7::Taken& 
   if (feed.cancels.size() > remembered_max) feed.cancels.pop_front();
 }
 
+/// Rules out feeds by the hospital that a frame names, so that it is not mapped once for each of
+/// the many feeds behind one gateway.
+class NamedHospital {
+ public:
+  explicit NamedHospital(const Frame& frame) : frame_(frame) {}
+
+  bool may_be_of(const hl7::Feed& feed) {
+    const auto [at, is_new] = names_.try_emplace(feed.charset);
+    if (is_new) {
+      const auto message = hl7::Message::parse(frame_.content, feed.charset);
+      if (message) at->second = hl7::hospital_named_in(*message);
+    }
+    const std::string& name = at->second;
+    return name.empty() || std::ranges::any_of(feed.establishments, [&](const auto& hospital) {
+             return hl7::answers_to(hospital, name);
+           });
+  }
+
+ private:
+  const Frame& frame_;
+  std::map<std::optional<hl7::Charset>, std::string> names_;  ///< as read in each character set
+};
+
+SendAttempts::Outcome outcome_of(const Verdict& verdict) {
+  const auto* answer = std::get_if<hl7::Answer>(&verdict.answer);
+  if (!answer) return SendAttempts::Outcome::failed;
+  const auto* taken = std::get_if<hl7::Taken>(answer);
+  return taken && taken->stored != hl7::Stored::nothing ? SendAttempts::Outcome::answered
+                                                        : SendAttempts::Outcome::irrelevant;
+}
+
+void log_not_taken(const Prepared& prepared, Errc code) {
+  const std::string_view advice =
+      code == Errc::bad_configuration
+          ? "the directory does not list this centre in the hospital's `doors`: add it there, or "
+            "have the hospital send to a listed centre"
+      : code == Errc::unknown_establishment
+          ? "the directory has none of the feed's `establishments`: add them, or correct the names"
+          : "the connection was reset, and the hospital must send the message again";
+  const bool is_named = prepared.sender && !prepared.sender->establishment.empty();
+  telemetry::log_warning("message_not_taken",
+                         {{"feed", prepared.feed->settings.name},
+                          {"code", code},
+                          {"establishment", is_named ? prepared.sender->establishment : "-"},
+                          {"advice", advice}});
+}
+
 }  // namespace
 
-FeedIntake::FeedIntake(OrderRun::Ports ports, TrialRoom& trial, std::string federation,
-                       telemetry::DoorMetrics& metrics, Tell tell)
+FeedIntake::FeedIntake(OrderRun::Ports ports, TrialRoom& trial, SendAttempts& attempts,
+                       std::string federation, telemetry::DoorMetrics& metrics, Tell tell)
     : ports_(std::move(ports)),
       trial_(trial),
+      attempts_(attempts),
       federation_(std::move(federation)),
       metrics_(metrics),
       tell_(std::move(tell)) {}
 
-Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Frame& frame) {
+Prepared FeedIntake::choose_feed(const std::vector<LiveFeed*>& candidates,
+                                 const Frame& frame) const {
   Prepared chosen = understand(*candidates.front(), frame);
+  NamedHospital named(frame);
   for (std::size_t i = 1; i < candidates.size() && is_of_another(chosen); ++i) {
+    if (!candidates[i]->feed) continue;
+    const bool is_unread = std::holds_alternative<Errc>(chosen.content);
+    if (!is_unread && !named.may_be_of(*candidates[i]->feed)) continue;
     Prepared other = understand(*candidates[i], frame);
-    if (!is_of_another(other) || std::holds_alternative<Errc>(chosen.content)) {
-      chosen = std::move(other);
-    }
+    if (is_unread || !is_of_another(other)) chosen = std::move(other);
   }
+  return chosen;
+}
+
+/// An inactive feed reads no message, so its hospital is known only if there is no other candidate.
+std::optional<SendAttempts::Sender> FeedIntake::sender_of(const Prepared& prepared,
+                                                          bool is_only_feed) const {
+  const settings::FeedSettings& feed = prepared.feed->settings;
+  if (feed.trial) return std::nullopt;
+  if (const auto* orders = std::get_if<std::vector<hl7::Order>>(&prepared.content)) {
+    const Establishment* hospital =
+        directory_->establishment(orders->front().request.establishment);
+    if (hospital) return SendAttempts::Sender{hospital->name, feed.name};
+  } else if (is_only_feed && std::holds_alternative<Errc>(prepared.content)) {
+    return SendAttempts::Sender{feed.establishments.size() == 1 ? feed.establishments.front() : "",
+                                feed.name};
+  }
+  return std::nullopt;
+}
+
+Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Frame& frame) {
+  Prepared chosen = choose_feed(candidates, frame);
   const std::string name = new_name_in(chosen);
   if (!name.empty() && candidates.size() > 1 && begins_with(chosen, hl7::Action::update_context)) {
     hl7::Order nothing;
@@ -94,6 +170,7 @@ Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Fra
   } else if (!name.empty()) {
     tell_new_name(*chosen.feed, name);
   }
+  chosen.sender = sender_of(chosen, candidates.size() == 1);
   if (chosen.written) chosen.feed->feed->written = chosen.written;
   metrics_.feed_messages.of(chosen.feed->settings.name).add();
   chosen.arrived = std::chrono::steady_clock::now();
@@ -104,7 +181,7 @@ Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Fra
 Prepared FeedIntake::understand(LiveFeed& feed, const Frame& frame) const {
   Prepared out;
   out.feed = &feed;
-  out.content = Errc::busy;
+  out.content = feed.why_inactive;
   if (!feed.feed) return out;
   out.header = hl7::read_header(frame.content, feed.feed->charset);
   out.too_long = frame.too_long;
@@ -130,40 +207,42 @@ Prepared FeedIntake::understand(LiveFeed& feed, const Frame& frame) const {
   return out;
 }
 
-void FeedIntake::run(Prepared prepared, std::function<void(Reply)> done) {
-  auto* orders = std::get_if<std::vector<hl7::Order>>(&prepared.content);
-  if (orders == nullptr) {
-    Verdict verdict;
-    if (const auto* refusal = std::get_if<hl7::Refusal>(&prepared.content)) {
-      verdict.answer = hl7::Answer(*refusal);
-    } else {
-      verdict.answer = std::get<Errc>(prepared.content);
-    }
-    return done(reply_to(prepared, verdict));
-  }
-  const std::string cancel = name_of_cancel(prepared.header.control_id, *orders);
-  for (const auto& [name, answer] : prepared.feed->cancels) {
-    if (name == cancel) return done(reply_to(prepared, {hl7::Answer(answer), {}}));
-  }
-  const bool trial = prepared.feed->settings.trial;
-  OrderRun::Context context{trial ? trial_.directory() : directory_, federation_,
-                            prepared.feed->can_tell(), prepared.feed->settings.unknown_status};
-  const auto offset_minutes = [feed = prepared.feed](UtcTime utc) {
-    return feed->clock.offset_minutes(utc);
-  };
-  context.time = {offset_minutes, utc_now()};
-  context.merges = trial ? nullptr : &merges_;
-  OrderRun::Ports ports = trial ? OrderRun::Ports{trial_, trial_, ports_.inbox} : ports_;
-  auto order_run =
-      std::make_shared<OrderRun>(std::move(ports), std::move(context), std::move(*orders));
-  order_run->start([this, prepared = std::make_shared<Prepared>(std::move(prepared)), done,
-                    cancel](Verdict verdict) {
-    const auto* answer = std::get_if<hl7::Answer>(&verdict.answer);
-    const auto* taken = answer ? std::get_if<hl7::Taken>(answer) : nullptr;
-    if (taken && !cancel.empty()) remember_cancel(*prepared->feed, cancel, *taken);
+void FeedIntake::run(Prepared given, std::function<void(Reply)> done) {
+  const auto prepared = std::make_shared<Prepared>(std::move(given));
+  const SendAttempts::Ticket ticket =
+      prepared->sender ? attempts_.begin(*prepared->sender, steady_now()) : 0;
+  decide(prepared, [this, prepared, ticket, done = std::move(done)](Verdict verdict) {
+    attempts_.end(ticket, outcome_of(verdict));
     done(reply_to(*prepared, verdict));
     for (const Notice& notice : verdict.notices) tell_(*prepared->feed, notice);
   });
+}
+
+void FeedIntake::decide(const std::shared_ptr<Prepared>& prepared,
+                        std::function<void(Verdict)> done) {
+  if (const auto* code = std::get_if<Errc>(&prepared->content)) return done({*code, {}});
+  if (const auto* refusal = std::get_if<hl7::Refusal>(&prepared->content)) {
+    return done({hl7::Answer(*refusal), {}});
+  }
+  auto& orders = std::get<std::vector<hl7::Order>>(prepared->content);
+  LiveFeed* feed = prepared->feed;
+  const std::string cancel = name_of_cancel(prepared->header.control_id, orders);
+  for (const auto& [name, answer] : feed->cancels) {
+    if (name == cancel) return done({hl7::Answer(answer), {}});
+  }
+  const bool trial = feed->settings.trial;
+  OrderRun::Context context{trial ? trial_.directory() : directory_, federation_, feed->can_tell(),
+                            feed->settings.unknown_status};
+  context.time = {[feed](UtcTime utc) { return feed->clock.offset_minutes(utc); }, utc_now()};
+  context.merges = trial ? nullptr : &merges_;
+  OrderRun::Ports ports = trial ? OrderRun::Ports{trial_, trial_, ports_.inbox} : ports_;
+  std::make_shared<OrderRun>(std::move(ports), std::move(context), std::move(orders))
+      ->start([feed, cancel, done = std::move(done)](Verdict verdict) {
+        const auto* answer = std::get_if<hl7::Answer>(&verdict.answer);
+        const auto* taken = answer ? std::get_if<hl7::Taken>(answer) : nullptr;
+        if (taken && !cancel.empty()) remember_cancel(*feed, cancel, *taken);
+        done(std::move(verdict));
+      });
 }
 
 Reply FeedIntake::reply_to(const Prepared& prepared, const Verdict& verdict) {
@@ -175,7 +254,7 @@ Reply FeedIntake::reply_to(const Prepared& prepared, const Verdict& verdict) {
   if (const auto* code = std::get_if<Errc>(&verdict.answer)) {
     answered(metrics_.answer_seconds.of("none"));
     metrics_.rejected_mllp.of(errc_name(*code)).add();
-    telemetry::log_warning("message_not_taken", {{"feed", name}, {"code", *code}});
+    log_not_taken(prepared, *code);
     return {{}, true};
   }
   // The directory has taken the feed away meanwhile: whoever has it now is asked again.

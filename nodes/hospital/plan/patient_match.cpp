@@ -1,4 +1,4 @@
-#include "nodes/hospital/patient_match.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,13 +1,20 @@
-// Under which keys an order's exam may be, whoever else has its number.
+#include "nodes/hospital/plan/order_queries.hpp"
+
 #include <algorithm>
 #include <utility>
 
 #include "messages/hl7/orders/ins.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/order_plan.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
 
 namespace vigie::hospital {
+namespace {
 
+void add_exam_once(std::vector<Exam>& list, const Exam& exam) {
+  if (std::ranges::find(list, exam.id, &Exam::id) == list.end()) list.push_back(exam);
+}
+
+/// Every key under which the order's exam may be stored, also if other patients have its number.
 std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view federation) {
   if (order.action == hl7::Action::nothing) return {};
   const ExamQuery renumbered{
@@ -45,6 +52,41 @@ std::vector<ExamQuery> queries_for(const hl7::Order& order, std::string_view fed
   if (patient) all.push_back(renumbered);
   if (!by_ins.sealed_has.empty()) all.push_back(by_ins);
   return all;
+}
+
+}  // namespace
+
+OrderQueries::OrderQueries(const std::vector<hl7::Order>& orders, std::string_view federation)
+    : orders_(orders) {
+  for (std::size_t i = 0; i < orders.size(); ++i) {
+    for (ExamQuery& query : queries_for(orders[i], federation)) {
+      queries_.push_back(std::move(query));
+      order_of_query_.push_back(i);
+    }
+  }
+}
+
+std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>& found,
+                                           const MergedPatients* merges) const {
+  std::vector<Looked> looked;
+  for (const hl7::Order& order : orders_) looked.push_back({&order, {}});
+  for (std::size_t i = 0; i < queries_.size(); ++i) {
+    Looked& one = looked[order_of_query_[i]];
+    const bool is_text_search = !queries_[i].sealed_has.empty();
+    for (const Exam& exam : found[i]) {
+      if (is_text_search && had_number_of(exam, *one.order)) {
+        add_exam_once(one.renumbered, exam);
+        if (!hl7::is_about_patient(one.order->action)) add_exam_once(one.exams, exam);
+      } else if (!is_text_search || shares_ins(exam.request, one.order->request)) {
+        add_exam_once(one.exams, exam);
+      }
+    }
+  }
+  for (Looked& one : looked) {
+    one.successor = successor_in(one.renumbered, *one.order);
+    if (!one.successor && merges) one.successor = merges->successor_of(*one.order);
+  }
+  return looked;
 }
 
 }  // namespace vigie::hospital

@@ -1,4 +1,4 @@
-#include "nodes/hospital/trial_room.hpp"
+#include "nodes/hospital/intake/trial_room.hpp"
 
 #include <algorithm>
 #include <chrono>

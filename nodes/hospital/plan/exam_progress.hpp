@@ -1,4 +1,4 @@
-// How far an exam has come, as the planning of an order asks it.
+// Predicates on how far an exam has progressed, used when an order is planned.
 #pragma once
 
 #include <algorithm>

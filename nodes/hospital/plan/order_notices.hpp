@@ -1,5 +1,5 @@
-// Messages that tell of an order without stating it: a status, hold, release or cancellation. They
-// often carry the order's first OBR, whatever has been changed since.
+// Messages that refer to an order without restating it: a status, hold, release or cancellation.
+// They often carry the order's original OBR, even if it has been changed since.
 #pragma once
 
 #include <string>

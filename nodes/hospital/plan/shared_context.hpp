@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "nodes/hospital/order_plan.hpp"
+#include "nodes/hospital/plan/order_plan.hpp"
 
 namespace vigie::hospital {
 

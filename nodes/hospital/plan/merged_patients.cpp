@@ -1,4 +1,4 @@
-#include "nodes/hospital/merged_patients.hpp"
+#include "nodes/hospital/plan/merged_patients.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-#include "nodes/hospital/shared_context.hpp"
+#include "nodes/hospital/plan/shared_context.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -8,8 +8,8 @@
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
-#include "nodes/hospital/patient_match.hpp"
 #include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
 
 namespace vigie::hospital {
 namespace {

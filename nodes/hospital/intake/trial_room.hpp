@@ -1,6 +1,6 @@
-// Where the orders of feeds in trial go: a waiting room in this node's memory, by the federation's
-// own rules, so that a hospital is answered as in service. It has no readers, no regulators and no
-// log: nobody is called, nothing is counted, and a restart forgets it. Internal to nodes/hospital.
+// A private waiting room in this node's memory for the orders of feeds in trial. It applies the
+// real rules, so the hospital gets the same answers as in service. It has no readers, regulators or
+// log: it alerts no one, changes no metric, and is lost at a restart.
 #pragma once
 
 #include <cstddef>
@@ -33,6 +33,7 @@ class TrialRoom : public Intake, public ExamLookup {
   void propose(Command command, std::function<void(const Answer&)> done) override;
   void find(std::vector<ExamQuery> queries,
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
+  void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
   Level level() const override { return room_.level(); }
 
   /// Notes for support, in the log too, what became of the message `id` (MSH-10).

@@ -1,5 +1,5 @@
-// From a frame to what is answered: which feed it belongs to, what it says, what the room makes of
-// it, and the acknowledgement. Runs on the door's loop.
+// Processes one received frame: selects its feed, parses and maps the message, runs its orders
+// against the waiting room, and builds the acknowledgement. Runs on the listener's thread.
 #pragma once
 
 #include <chrono>
@@ -13,9 +13,10 @@
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/hospital/frame.hpp"
+#include "nodes/hospital/intake/order_run.hpp"
 #include "nodes/hospital/live_feed.hpp"
-#include "nodes/hospital/merged_patients.hpp"
-#include "nodes/hospital/order_run.hpp"
+#include "nodes/hospital/plan/merged_patients.hpp"
+#include "nodes/hospital/send_attempts.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::hospital {
@@ -26,6 +27,7 @@ class TrialRoom;
 struct Prepared {
   hl7::Header header;
   LiveFeed* feed = nullptr;
+  std::optional<SendAttempts::Sender> sender;  ///< empty: unknown, or the feed is in trial
   /// Errc: no feed can take it now.
   std::variant<std::vector<hl7::Order>, hl7::Refusal, Errc> content;
   /// It must run alone, after what came before it: it reads what that changes.
@@ -46,9 +48,10 @@ class FeedIntake {
   using Tell = std::function<void(LiveFeed&, const Notice&)>;
 
   /// @param trial Takes the orders of feeds in trial; outlives it.
+  /// @param attempts Outlives it.
   /// @param tell Sends a hospital what stands beside the acknowledgement.
-  FeedIntake(OrderRun::Ports ports, TrialRoom& trial, std::string federation,
-             telemetry::DoorMetrics& metrics, Tell tell);
+  FeedIntake(OrderRun::Ports ports, TrialRoom& trial, SendAttempts& attempts,
+             std::string federation, telemetry::DoorMetrics& metrics, Tell tell);
 
   void set_directory(std::shared_ptr<const Directory> directory) {
     directory_ = std::move(directory);
@@ -62,11 +65,15 @@ class FeedIntake {
 
  private:
   Prepared understand(LiveFeed& feed, const Frame& frame) const;
+  Prepared choose_feed(const std::vector<LiveFeed*>& candidates, const Frame& frame) const;
+  std::optional<SendAttempts::Sender> sender_of(const Prepared& prepared, bool is_only_feed) const;
+  void decide(const std::shared_ptr<Prepared>& prepared, std::function<void(Verdict)> done);
   Reply reply_to(const Prepared& prepared, const Verdict& verdict);
   std::string next_id();
 
   OrderRun::Ports ports_;
   TrialRoom& trial_;
+  SendAttempts& attempts_;
   std::string federation_;
   telemetry::DoorMetrics& metrics_;
   Tell tell_;

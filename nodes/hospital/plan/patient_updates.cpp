@@ -1,4 +1,4 @@
-#include "nodes/hospital/patient_updates.hpp"
+#include "nodes/hospital/plan/patient_updates.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -12,8 +12,8 @@
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/patient_match.hpp"
 #include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
 #include "nodes/hospital/revision.hpp"
 
 namespace vigie::hospital {

@@ -1,0 +1,96 @@
+// Takes one HL7 message through the waiting room: looks up its exams, plans commands, proposes them
+// in order, and decides what the hospital is answered.
+//
+//   state        waits for            next state
+//   looking_up   the exams            proposing; catching_up if an order's exam was not found
+//   catching_up  a read barrier       looking_up
+//   proposing    a command's answer   proposing; looking_up if the plan was outdated; reading_back
+//   reading_back the changed exams    done
+//
+// Every state can also end in done, with a refusal or an error. The message's new requests are one
+// command and come first. If a later command is refused, the answer is AE and the earlier ones
+// stay: sending the message again repeats nothing.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "messages/hl7/orders/order.hpp"
+#include "messages/types/directory.hpp"
+#include "messages/types/node/exam_lookup.hpp"
+#include "messages/types/node/intake.hpp"
+#include "nodes/hospital/inbox.hpp"
+#include "nodes/hospital/intake/order_outcome.hpp"
+#include "nodes/hospital/plan/order_plan.hpp"
+#include "nodes/hospital/plan/order_queries.hpp"
+
+namespace vigie::hospital {
+
+class OrderRun : public std::enable_shared_from_this<OrderRun> {
+ public:
+  struct Ports {
+    Intake& intake;
+    ExamLookup& lookup;
+    std::shared_ptr<Inbox> inbox;  ///< carries their results back to the listener's thread
+  };
+  struct Context {
+    std::shared_ptr<const Directory> directory;
+    std::string federation;
+    bool can_tell = false;  ///< the feed takes notices as messages (results, refusal = "message")
+    settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
+    hl7::TimeReference time = {};
+    MergedPatients* merges = nullptr;  ///< outlives the run; may be null
+  };
+
+  /// @param orders Not empty.
+  OrderRun(Ports ports, Context context, std::vector<hl7::Order> orders);
+
+  /// @param done Called once, on the listener's thread, unless that thread ends before.
+  void start(std::function<void(Verdict)> done);
+
+ private:
+  enum class State { idle, looking_up, catching_up, proposing, reading_back, done };
+  /// What an empty lookup proves.
+  enum class Replica { may_lag, caught_up };
+  /// A new order is first sent unmerged; see Surroundings::is_news.
+  enum class NewOrders { may_be_repeats, differ };
+  using Found = std::vector<std::vector<Exam>>;
+
+  // Each of these enters its state and starts the operation that the state waits for.
+  void look_up();
+  void catch_up();
+  void propose_next();
+  void read_back();
+  void finish(Verdict verdict);
+
+  // The results of those operations.
+  void on_found(const Found& found);
+  void on_caught_up(const Errc& code);
+  void on_answer(const Answer& answer);
+  void on_read_back(const Found& found);
+
+  /// Enters `state`. @return a callback for any thread, which runs `handler` on the listener's.
+  template <class Value>
+  std::function<void(Value)> await(State state, void (OrderRun::*handler)(const Value&));
+  bool is_plan_outdated(const Step& step, Errc code);
+  void refuse(hl7::Refusal refusal) { finish({hl7::Answer(std::move(refusal)), {}}); }
+
+  Ports ports_;
+  Context context_;
+  std::vector<hl7::Order> orders_;
+  OrderQueries queries_;
+  std::function<void(Verdict)> done_;
+
+  State state_ = State::idle;
+  Replica replica_ = Replica::may_lag;
+  NewOrders new_orders_ = NewOrders::may_be_repeats;
+  int conflicts_ = 0;  ///< plans that another change to their exams outdated
+  Plan plan_;
+  std::size_t step_ = 0;  ///< of plan_, under way
+  OrderOutcome outcome_;
+};
+
+}  // namespace vigie::hospital

@@ -1,0 +1,174 @@
+#include "nodes/hospital/plan/order_requests.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "actors/core/room/levels.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/exam_number.hpp"
+#include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/exam_progress.hpp"
+#include "nodes/hospital/plan/patient_match.hpp"
+#include "nodes/hospital/plan/patient_updates.hpp"
+#include "nodes/hospital/plan/shared_context.hpp"
+
+namespace vigie::hospital {
+
+/// The key of the order's exam, also of an ended one if it is still free; else an unused key.
+OrderKey OrderRequests::key_for(std::size_t i) const {
+  const hl7::Match& found = orders_.match(i);
+  if (found.exam && !is_ended(*found.exam)) return found.exam->request.key;
+  std::vector<const Request*> others;
+  for (const Exam& exam : orders_.looked(i).exams) {
+    if (!is_ended(exam)) others.push_back(&exam.request);
+  }
+  for (const Request& request : submit_.requests) others.push_back(&request);
+  const auto is_free = [&](const OrderKey& key) {
+    return std::ranges::none_of(others, [&](const Request* other) { return other->key == key; });
+  };
+  const hl7::Order& order = orders_.order(i);
+  if (found.exam && is_free(found.exam->request.key) &&
+      hl7::has_number_of(found.exam->request.key, order.request.key)) {
+    return found.exam->request.key;
+  }
+  const OrderKey own = found.another ? hl7::key_of_patient(order) : order.request.key;
+  return is_free(own) ? own : hl7::key_beside(others, own, order.request);
+}
+
+/// For an order with a placeholder name: another exam of that patient that has the real name.
+const Exam* OrderRequests::exam_with_name(std::size_t i) const {
+  const Request& request = orders_.order(i).request;
+  const hl7::Sealed said = hl7::unsealed(request.sealed);
+  if (!hl7::is_unnamed(said.identity)) return nullptr;
+  const hl7::Patient patient = hl7::patient_in(request, said);
+  for (const Exam& exam : orders_.looked(i).exams) {
+    const hl7::Sealed known = hl7::unsealed(exam.request.sealed);
+    const bool is_named = hl7::has_name(known.identity) && !hl7::is_unnamed(known.identity);
+    if (is_named && !numbers_conflict(known, said) &&
+        hl7::is_same_patient(hl7::patient_in(exam.request, known), patient)) {
+      return &exam;
+    }
+  }
+  return nullptr;
+}
+
+Request OrderRequests::request_of(std::size_t i, ExamFlag mark) const {
+  const hl7::Order& order = orders_.order(i);
+  const hl7::Match& found = orders_.match(i);
+  const bool may_mark = room::levels::knows_announced(orders_.around().level);
+  Request request = order.request;
+  request.key = key_for(i);
+  if (found.another && hl7::is_under(request.key, hl7::key_of_patient(order))) {
+    request.sealed = noted(request.sealed, two_patients_note(i));
+    request.flags = request.flags | ExamFlag::identity_provisional;
+    if (may_mark) request.flags = request.flags | mark | ExamFlag::reused_number;
+  }
+  if (!found.exam && orders_.looked(i).successor) {
+    const bool is_sure = follow_merge(*orders_.looked(i).successor, request);
+    if (!is_sure && may_mark) request.flags = request.flags | ExamFlag::other_patient;
+  } else if (const Exam* named = found.exam ? nullptr : exam_with_name(i)) {
+    request.sealed = of_patient(named->request.sealed, request.sealed);
+  }
+  const PatientKey known = found.exam ? found.exam->request.patient_key : PatientKey{};
+  if (known && known != order.request.patient_key) {
+    request.patient_key = known;
+    // A message that lists the exam's patient number beside its own has the newer identity.
+    const bool is_older = key_in_record(order, *found.exam, orders_.around().federation) != known;
+    if (order.request.patient_key && is_older) {
+      request.sealed = of_patient(found.exam->request.sealed, request.sealed);
+    }
+  }
+  if (!request.patient_key) request.sealed = indexed_by_ins(request.sealed);
+  return request;
+}
+
+hl7::ContextItem OrderRequests::two_patients_note(std::size_t i) const {
+  const hl7::Order& order = orders_.order(i);
+  const Exam& another = *orders_.match(i).another;
+  const std::string what(order.action == hl7::Action::cancel ? hl7::cancel_note : "ici ");
+  return {std::string(hl7::identity_note),
+          what + patient_in(order.request.sealed) + " ; " +
+              exam_number(orders_.around().directory, another.id) +
+              " a le même numéro : " + patient_in(another.request.sealed)};
+}
+
+Request OrderRequests::new_request(std::size_t i, ExamFlag mark) const {
+  const hl7::Order& order = orders_.order(i);
+  Request request = request_of(i, mark);
+  request.sealed = without_nulls(request.sealed);
+  if (!room::levels::ignores_sealed_trailer(orders_.around().level)) {
+    request.sealed = without_times(request.sealed);
+  }
+  for (std::size_t k = 0; k < orders_.size(); ++k) {
+    const bool is_replaced = order.is_replacement && orders_.order(k).is_replaced;
+    const bool is_revived = k == i && order.action == hl7::Action::amend;
+    if (orders_.exam(k) && (is_replaced || is_revived)) {
+      request.sealed = with_context_of(orders_.exam(k)->request.sealed, request.sealed,
+                                       is_replaced ? "(demande remplacée)" : "(demande annulée)");
+    }
+  }
+  // The room recognises the order of a closed exam only by its unchanged content.
+  if (const Exam* own = orders_.exam(i); !own || own->state != ExamState::closed) {
+    request.sealed = with_known_hazards(request.sealed, orders_.looked(i), own, orders_.all());
+  }
+  return request;
+}
+
+/// For Submit::seen: the exam that the lookup found under `key`, unless it ended unread.
+ExamId OrderRequests::wanted_exam(std::size_t i, const OrderKey& key) const {
+  for (const Exam& exam : orders_.looked(i).exams) {
+    if (!is_ended(exam) && exam.request.key == key) return exam.id;
+  }
+  return {};
+}
+
+std::optional<Submit> OrderRequests::announcement(std::size_t i) const {
+  using Unknown = settings::FeedUnknownStatus;
+  const hl7::Order& order = orders_.order(i);
+  const Surroundings& around = orders_.around();
+  const bool is_cancel = order.action == hl7::Action::cancel;
+  if ((!is_cancel && !order.can_be_request) || around.unknown_status == Unknown::refuse) return {};
+  const bool is_request =
+      around.unknown_status == Unknown::request && !orders_.exam(i) && !is_cancel;
+  if (!is_request && !room::levels::knows_announced(around.level)) return {};
+  Request request = new_request(i, ExamFlag::other_patient);
+  request.images_complete = order.action == hl7::Action::acquisition_complete;
+  if (!is_request) request.flags = request.flags | ExamFlag::announced;
+  const ExamId seen = wanted_exam(i, request.key);
+  return Submit{{std::move(request)}, order.message_id, {seen}};
+}
+
+Submit OrderRequests::performed_anyway(std::size_t i, const Exam& cancelled) const {
+  const hl7::Order& order = orders_.order(i);
+  Request request = cancelled.request;
+  request.key = key_for(i);
+  request.sealed = hl7::merged(cancelled.request.sealed, order.request.sealed);
+  request.flags = request.flags | ExamFlag::announced;
+  request.images_complete = true;
+  const ExamId seen = wanted_exam(i, request.key);
+  return Submit{{std::move(request)}, order.message_id, {seen}};
+}
+
+void OrderRequests::add_to_submit(std::size_t i, Request request) {
+  if (!first_submitted_) first_submitted_ = &orders_.order(i);
+  submit_.message_id = orders_.order(i).message_id;
+  submit_.seen.push_back(orders_.around().is_news ? wanted_exam(i, request.key) : ExamId{});
+  submit_.requests.push_back(std::move(request));
+}
+
+const Request* OrderRequests::submitted(std::size_t i) const {
+  std::vector<Exam> exams(submit_.requests.size());
+  for (std::size_t k = 0; k < exams.size(); ++k) {
+    exams[k].state = ExamState::requested;
+    exams[k].request = submit_.requests[k];
+  }
+  const Exam* meant = hl7::match(orders_.order(i), exams).exam;
+  if (!meant || hl7::are_two(meant->request, orders_.order(i).request)) return nullptr;
+  return &submit_.requests[static_cast<std::size_t>(meant - exams.data())];
+}
+
+}  // namespace vigie::hospital

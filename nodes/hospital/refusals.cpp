@@ -1,0 +1,60 @@
+#include "nodes/hospital/refusals.hpp"
+
+namespace vigie::hospital {
+
+bool is_not_now(Errc code) {
+  switch (code) {
+    case Errc::no_leader:
+    case Errc::busy:
+    case Errc::stopping:
+    case Errc::timeout:
+    case Errc::unreachable:
+    case Errc::disk_full:
+    case Errc::io_error:
+    case Errc::limit_reached:
+    case Errc::stale:  // the exam changed after each lookup
+    // These concern this node's membership, not the hospital's message.
+    case Errc::unknown_key:
+    case Errc::unauthorised:
+    case Errc::level_too_low:
+    case Errc::unknown_command:
+    case Errc::quarantined:
+    case Errc::apply_halted:
+      return true;
+    default:
+      return false;
+  }
+}
+
+hl7::Refusal refusal_of(Errc code) {
+  using hl7::ErrorCode;
+  switch (code) {
+    case Errc::unknown_key_order:
+    case Errc::unknown_exam:
+      return {ErrorCode::unknown_key, {"ORC", 1, 2}, "Demande inconnue"};
+    case Errc::unknown_establishment:
+      return {ErrorCode::unknown_key, {"MSH", 1, 4}, "Établissement inconnu"};
+    case Errc::other_patient:
+      return {ErrorCode::unknown_key, {"PID", 1, 3}, "Numéro de demande d'un autre patient"};
+    case Errc::wrong_state:
+      return {ErrorCode::table_value, {"ORC", 1, 1}, "L'état de la demande ne le permet pas"};
+    case Errc::acquisition_begun:
+      return {ErrorCode::table_value,
+              {"ORC", 1, 1},
+              "Acquisition commencée : l'examen sera interprété"};
+    case Errc::too_large:
+      return {ErrorCode::data_type, {}, "Message trop volumineux"};
+    case Errc::bad_value:
+    case Errc::malformed:
+      return {ErrorCode::data_type, {}, "Valeur refusée"};
+    default:
+      return {ErrorCode::table_value, {}, "Demande refusée : " + std::string(errc_name(code))};
+  }
+}
+
+hl7::Refusal ultrasound_refusal(const std::string& recourse) {
+  return hl7::clinical_refusal("Échographie non réalisée en téléradiologie" +
+                               (recourse.empty() ? "" : " ; recours : " + recourse));
+}
+
+}  // namespace vigie::hospital

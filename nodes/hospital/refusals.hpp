@@ -1,0 +1,18 @@
+// Maps the waiting room's error codes to what a hospital is answered.
+#pragma once
+
+#include <string>
+
+#include "messages/hl7/syntax/refusal.hpp"
+#include "messages/types/result.hpp"
+
+namespace vigie::hospital {
+
+/// True if the cause is this node or this moment, so that the same message may succeed later.
+bool is_not_now(Errc code);
+/// The HL7 error for any other code.
+hl7::Refusal refusal_of(Errc code);
+/// @param recourse Where the hospital can have an ultrasound done; may be empty.
+hl7::Refusal ultrasound_refusal(const std::string& recourse);
+
+}  // namespace vigie::hospital

@@ -1,0 +1,180 @@
+// A client sends an order under a number that is in use, through real queries and a real room.
+#include "actors/core/views/queries.hpp"
+#include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/order_submission.hpp"
+#include "tests/orders/hospital_line.hpp"
+
+namespace vigie::orders {
+namespace {
+
+using hospital::OrderSubmission;
+
+const std::string iodine = "AL1|1||^iode\r", latex = "AL1|1||^latex\r";
+
+/// A client of the room of `line`, with a node that can fail to answer.
+struct OrderClient {
+  explicit OrderClient(Level level = level_max) : line(level) {}
+
+  Submit submit_of(const std::string& segments) const {
+    const auto message =
+        hl7::Message::parse("MSH|^~\\&|RIS|TIMONE|||||ORM^O01|FORM|P|2.5.1\r" + segments, {});
+    auto orders = hl7::map_message(*message, line.feed, {2026, 3, 14});
+    Submit submit{{}, "FORM"};
+    for (hl7::Order& order : *orders) {
+      hospital::complete(order, "test");
+      submit.requests.push_back(order.request);
+    }
+    return submit;
+  }
+
+  std::vector<Answer> send_all(Submit submit) {
+    Night& night = line.night;
+    OrderSubmission submission(std::move(submit),
+                               std::make_shared<Directory>(night.room.directory()), {});
+    while (!std::holds_alternative<OrderSubmission::Finished>(submission.next())) {
+      if (const auto* lookup = std::get_if<OrderSubmission::Lookup>(&submission.next())) {
+        const views::View view{night.room.state(), night.room.directory(), night.at};
+        const auto reply = views::look(view, {1, lookup->kind, lookup->argument, {}, false}, {});
+        const Errc code = failing_lookups-- > 0 ? Errc::timeout
+                          : reply               ? Errc::ok
+                                                : reply.error().code;
+        submission.on_reply(code, code == Errc::ok ? reply->dump() : "");
+      } else {
+        if (commands++ == race_at) race();
+        submission.on_answer(night.node(room::test::lyon, std::get<Command>(submission.next())));
+      }
+    }
+    return std::get<OrderSubmission::Finished>(submission.next()).answers;
+  }
+  Answer send(const std::string& segments) { return send_all(submit_of(segments)).at(0); }
+  Exam exam() const { return line.exams().at(0); }
+
+  Hospital line;
+  int failing_lookups = 0, commands = 0, race_at = -1;
+  std::function<void()> race;  ///< runs before the command numbered `race_at`
+};
+
+TEST(OrderSubmission, NoFailedLookupOrRaceErasesAnAllergy) {
+  for (const Level level : {Level{8}, level_max}) {
+    for (int failing = 0; failing <= 5; ++failing) {
+      for (int race_at = -1; race_at <= 2; ++race_at) {
+        SCOPED_TRACE(testing::Message() << level.value << ' ' << failing << ' ' << race_at);
+        OrderClient client(level);
+        ASSERT_TRUE(is_taken(client.line.order(lea + iodine + orc("NW", "A1"))));
+        bool has_raced = false;
+        client.failing_lookups = failing;
+        client.race_at = race_at;
+        client.race = [&] {
+          has_raced = is_taken(client.line.order(lea + latex + orc("XO", "A1")));
+        };
+        const Answer answer = client.send(lea + "AL1|1||^gadolinium\r" + orc("NW", "A1"));
+        ASSERT_EQ(client.line.exams().size(), 1u);
+        EXPECT_TRUE(shows(client.exam(), "allergy", "iode"));
+        EXPECT_EQ(shows(client.exam(), "allergy", "latex"), has_raced);
+        EXPECT_EQ(shows(client.exam(), "allergy", "gadolinium"), answer.code == Errc::ok);
+        if (failing != 3) {
+          EXPECT_EQ(answer.code, failing < 3 ? Errc::ok : Errc::busy);
+        }
+      }
+    }
+  }
+}
+
+TEST(OrderSubmission, ANewOrderIsNotHeldUpByAFailedLookup) {
+  OrderClient client;
+  client.failing_lookups = 100;
+  EXPECT_EQ(client.send(lea + orc("NW", "A1")).code, Errc::ok);
+  EXPECT_EQ(client.commands, 1);
+}
+
+TEST(OrderSubmission, AnOrderThatArrivesAfterTheLookupIsMergedWith) {
+  OrderClient client;
+  client.race_at = 0;
+  client.race = [&] { client.line.order(lea + iodine + orc("NW", "A1")); };
+  EXPECT_EQ(client.send(lea + latex + orc("NW", "A1")).text, "amended");
+  EXPECT_TRUE(shows(client.exam(), "allergy", "iode") && shows(client.exam(), "allergy", "latex"));
+}
+
+TEST(OrderSubmission, SentAgainItChangesNothing) {
+  OrderClient client;
+  const Answer first = client.send(lea + orc("NW", "A1"));
+  for (const bool has_changed : {false, true}) {
+    if (has_changed) client.send(lea + iodine + orc("NW", "A1"));
+    const Exam before = client.exam();
+    const Answer again = client.send(lea + orc("NW", "A1"));
+    EXPECT_TRUE(again.duplicate);
+    EXPECT_EQ(again.exam, first.exam);
+    EXPECT_EQ(again.index, first.index);
+    EXPECT_TRUE(client.exam() == before);
+  }
+}
+
+TEST(OrderSubmission, ASideCanBeChangedBackAlsoAfterAFailedLookup) {
+  OrderClient client;
+  client.send(lea + limb("NW", "LT"));
+  client.send(lea + limb("NW", "RT"));
+  EXPECT_EQ(client.exam().request.side, Side::right);
+  client.failing_lookups = 1;
+  EXPECT_FALSE(client.send(lea + limb("NW", "LT")).duplicate);
+  EXPECT_EQ(client.exam().request.side, Side::left);
+}
+
+TEST(OrderSubmission, AModalitySetOutsideThePayloadIsChanged) {
+  OrderClient client;
+  Submit submit = client.submit_of(lea + orc("NW", "A1"));
+  for (const Modality modality : {Modality::mr, Modality::ct, Modality::mr}) {
+    submit.requests[0].modality = modality;
+    client.send_all(submit);
+    EXPECT_EQ(client.exam().request.modality, modality);
+  }
+}
+
+TEST(OrderSubmission, AnotherHospitalsExamWithTheNumberDoesNotHideItsOwn) {
+  OrderClient client;
+  Night& night = client.line.night;
+  const ExamId other =
+      night.submit(room::test::lyon, night.request(room::test::edouard, "A1"), "M").exam;
+  client.line.order(lea + iodine + orc("NW", "A1"));
+  const Answer answer = client.send(lea + latex + orc("NW", "A1"));
+  ASSERT_EQ(answer.code, Errc::ok);
+  EXPECT_TRUE(shows(night.exam(answer.exam), "allergy", "iode"));
+  EXPECT_EQ(night.exam(other).request.sealed, "sealed A1");
+}
+
+TEST(OrderSubmission, AnotherPatientUnderTheNumberIsRefusedAndACancelledOrderStartsAfresh) {
+  OrderClient client;
+  const ExamId exam = client.send(pid("", "Léa") + iodine + orc("NW", "A1")).exam;
+  const std::string other = pid("", "Noé", "ROUX") + orc("NW", "A1");
+  EXPECT_EQ(client.send(other).code, Errc::other_patient);
+  EXPECT_TRUE(shows(client.exam(), "allergy", "iode"));
+  client.line.night.regulator().cancel(exam);
+  const Answer fresh = client.send(other);
+  ASSERT_EQ(fresh.code, Errc::ok);
+  EXPECT_EQ(shown(client.line.night.exam(fresh.exam), "allergy"), "");
+}
+
+TEST(OrderSubmission, EachOrderOfAMessageGetsItsOwnAnswer) {
+  OrderClient client;
+  const ExamId known = client.send(lea + orc("NW", "A2")).exam;
+  const auto answers = client.send_all(
+      client.submit_of(lea + latex + orc("NW", "A1") + orc("NW", "A2") + orc("NW", "A3")));
+  ASSERT_EQ(answers.size(), 3u);
+  EXPECT_EQ(answers[1].exam, known);
+  EXPECT_EQ(client.line.night.exam(answers[0].exam).request.key.number, "A1");
+  EXPECT_EQ(client.line.night.exam(answers[2].exam).request.key.number, "A3");
+}
+
+TEST(OrderPlan, AnUnknownOrderDoesNotKeepTheImagesOfTheOthersWaiting) {
+  Hospital h;
+  h.unknown_status = settings::FeedUnknownStatus::refuse;
+  h.order(lea + orc("NW", "A1"));
+  bring_to(h, ExamState::protocolled);
+  const LogIndex before = h.night.room.applied();
+  EXPECT_FALSE(is_taken(h.order(lea + orc("CA", "B7"))));
+  EXPECT_EQ(h.night.room.applied(), before) << "the read barrier writes nothing";
+  EXPECT_FALSE(is_taken(h.order(lea + orc("SC^CM", "B7") + orc("SC^CM", "A1"))));
+  EXPECT_EQ(h.exams().at(0).state, ExamState::ready);
+}
+
+}  // namespace
+}  // namespace vigie::orders
