@@ -30,55 +30,75 @@ Result<void> check_keys(const settings::FeedSettings& feed) {
   return {};
 }
 
+bool is_encrypted(const settings::FeedSettings& feed, End end) {
+  return end == End::server ? feed.transport == settings::Transport::tls
+                            : feed.results && feed.results->tls;
+}
+
 Result<std::shared_ptr<TlsContext>> context(const settings::FeedSettings& feed, End end) {
-  const bool is_encrypted = end == End::server ? feed.transport == settings::Transport::tls
-                                               : feed.results && feed.results->tls;
-  if (!is_encrypted) return std::shared_ptr<TlsContext>();
+  if (!is_encrypted(feed, end)) return std::shared_ptr<TlsContext>();
   return TlsContext::make(feed, end);
 }
 
 }  // namespace
 
 Result<FeedCertificates> Certificates::open(const settings::FeedSettings& feed) {
-  Watched watched{feed, {}, {}};
-  auto opened = read(watched);
-  if (opened && (opened->heard || opened->told)) watched_.push_back(std::move(watched));
-  return opened;
+  const Use use{
+      {feed.client_ca, feed.server_cert, feed.server_key, feed.client_cert, feed.client_key},
+      is_encrypted(feed, End::server),
+      is_encrypted(feed, End::client)};
+  auto at = watched_.find(use);
+  if (at == watched_.end()) {
+    Watched watched{feed};
+    if (auto opened = read(watched); !opened) return opened.error();
+    if (!watched.contexts.heard && !watched.contexts.told) return FeedCertificates{};
+    at = watched_.emplace(use, std::move(watched)).first;
+  }
+  at->second.feeds.push_back(feed.name);
+  set_gauges(at->second, feed.name);
+  return at->second.contexts;
 }
 
-Result<FeedCertificates> Certificates::read(Watched& watched) {
+Result<void> Certificates::read(Watched& watched) {
   const settings::FeedSettings& feed = watched.feed;
-  watched.state =
-      settings::state_of(files_of(feed));  // first: what changes meanwhile is read once more
+  watched.state = settings::state_of(files_of(feed));  // first, so that no later change is missed
   if (auto checked = check_keys(feed); !checked) return checked.error();
   auto heard = context(feed, End::server), told = context(feed, End::client);
   if (!heard) return heard.error();
   if (!told) return told.error();
-  if (!*heard && !*told) return FeedCertificates{};
+  if (!*heard && !*told) return {};
+  watched.contexts = {std::move(*heard), std::move(*told)};
   watched.in_use.clear();
   for (const auto& [file, gauges] : {std::pair(feed.client_ca, &metrics_.client_ca_ends),
                                      std::pair(feed.server_cert, &metrics_.server_cert_ends),
                                      std::pair(feed.client_cert, &metrics_.client_cert_ends)}) {
-    const auto found = settings::certificate_in(file);
-    if (!found) continue;
-    gauges->of(feed.name).set(static_cast<double>(found->ends.value) / 1000);
-    watched.in_use.push_back(*found);
+    if (const auto found = settings::certificate_in(file))
+      watched.in_use.push_back({*found, gauges});
   }
-  return FeedCertificates{std::move(*heard), std::move(*told)};
+  return {};
+}
+
+void Certificates::set_gauges(const Watched& watched, const std::string& feed) {
+  for (const auto& [certificate, expiry] : watched.in_use) {
+    expiry->of(feed).set(static_cast<double>(certificate.ends.value) / 1000);
+  }
 }
 
 void Certificates::look(UtcTime now, bool is_asked, const Renewed& renewed) {
-  for (Watched& one : watched_) {
+  for (auto& [use, one] : watched_) {
     if (!is_asked && settings::state_of(files_of(one.feed)) == one.state) continue;
-    auto fresh = read(one);
-    if (!fresh) {
-      telemetry::log_error("certificates_not_renewed",
-                           {{"feed", one.feed.name}, {"why", fresh.error().what}});
-      continue;
+    const Result<void> fresh = read(one);
+    for (const std::string& feed : one.feeds) {
+      if (!fresh) {
+        telemetry::log_error("certificates_not_renewed",
+                             {{"feed", feed}, {"why", fresh.error().what}});
+        continue;
+      }
+      telemetry::log_info("certificates_renewed", {{"feed", feed}});
+      set_gauges(one, feed);
+      renewed(feed, one.contexts);
+      warned_ = {};
     }
-    telemetry::log_info("certificates_renewed", {{"feed", one.feed.name}});
-    renewed(one.feed.name, std::move(*fresh));
-    warned_ = {};
   }
   if (warned_ <= now && now - warned_ < warned_every) return;
   warned_ = now;
@@ -87,8 +107,8 @@ void Certificates::look(UtcTime now, bool is_asked, const Renewed& renewed) {
 
 void Certificates::warn(UtcTime now) const {
   std::set<std::filesystem::path> told;  // feeds may share them
-  for (const Watched& one : watched_) {
-    for (const settings::Certificate& certificate : one.in_use) {
+  for (const auto& [use, one] : watched_) {
+    for (const auto& [certificate, expiry] : one.in_use) {
       const std::string words = expiry_warning(certificate, now);
       if (words.empty() || !told.insert(certificate.file).second) continue;
       const auto level = certificate.ends <= now ? telemetry::log_error : telemetry::log_warning;

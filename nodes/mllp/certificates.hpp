@@ -1,10 +1,13 @@
-// The certificates of hospitals' feeds, as long as the node works: read again once their files
-// change, told of before they end. One thread's, which may wait for disks: never the door's own.
+// The TLS certificates of the hospitals' feeds. They are reloaded when their files change, and the
+// log warns before they expire. This reads the disk, so it never runs on the listener's thread.
 #pragma once
 
+#include <filesystem>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "config/settings/feed_settings.hpp"
@@ -16,7 +19,7 @@
 
 namespace vigie::door {
 
-/// Of one feed: where it is heard, and where its reports go. Null: in plain text.
+/// For a feed's listener, and for its connection to the results address. Null: plain text.
 struct FeedCertificates {
   std::shared_ptr<TlsContext> heard, told;
 };
@@ -27,25 +30,34 @@ class Certificates {
 
   explicit Certificates(telemetry::DoorMetrics& metrics) : metrics_(metrics) {}
 
-  /// For a feed that begins to work. @errors Errc::bad_configuration: which file, and why.
+  /// Feeds with the same files share their TLS contexts, which are slow to build.
+  /// @errors Errc::bad_configuration: which file, and why.
   Result<FeedCertificates> open(const settings::FeedSettings& feed);
-  /// Reads the files of each feed again of which one has changed since it was read, or all
-  /// (`is_asked`), and hands on what they hold. A feed's files count together: while one of them
-  /// does not fit, all that it had stays, and the log says why. Once a day the log says which
-  /// certificates end soon.
+  /// Reloads the feeds whose files have changed, or all feeds if `is_asked`. If one of a feed's
+  /// files is unusable, the feed keeps all its previous ones and the log says why. Once a day it
+  /// logs the certificates that expire soon.
   void look(UtcTime now, bool is_asked, const Renewed& renewed);
 
  private:
-  struct Watched {
-    settings::FeedSettings feed;
-    std::string state;                          ///< of its files, when they were read
-    std::vector<settings::Certificate> in_use;  ///< whatever its files have become since
+  /// The five file names, and whether each direction is encrypted.
+  using Use = std::tuple<std::vector<std::filesystem::path>, bool, bool>;
+  struct Loaded {
+    settings::Certificate certificate;
+    telemetry::Labelled<telemetry::Gauge>* expiry = nullptr;
   };
-  Result<FeedCertificates> read(Watched& watched);
+  struct Watched {
+    settings::FeedSettings feed;  ///< the first of `feeds`
+    std::vector<std::string> feeds = {};
+    std::string state = {};  ///< of the files, when they were read
+    FeedCertificates contexts = {};
+    std::vector<Loaded> in_use = {};
+  };
+  Result<void> read(Watched& watched);
+  static void set_gauges(const Watched& watched, const std::string& feed);
   void warn(UtcTime now) const;
 
   telemetry::DoorMetrics& metrics_;
-  std::vector<Watched> watched_;
+  std::map<Use, Watched> watched_;
   UtcTime warned_;
 };
 

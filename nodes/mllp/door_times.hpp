@@ -13,6 +13,7 @@ struct DoorTimes {
   Millis frame_max = 30_s;          ///< from a frame's first byte to its last
   Millis answer_max = 5_s;          ///< then the connection is reset without an answer
   Millis ack_max = 30_s;            ///< for a hospital's answer to a report
+  Millis address_max = 5_s;         ///< to connect, before a host's next address is tried
   Millis application_max = 5_s;     ///< for its application's, once it has committed
   Millis slow_after = 2_s;          ///< without an answer; then the next report follows
   Millis backoff_min = 1_s;         ///< between two tries to send

@@ -30,6 +30,11 @@ std::optional<hl7::Charset> FeedFiles::learned(const std::string& feed) const {
 void FeedFiles::learn(const std::string& feed, hl7::Charset charset) {
   if (learned(feed) == charset) return;
   learned_[feed] = charset;
+  has_unstored_ = true;
+}
+
+void FeedFiles::store_learned() {
+  if (!std::exchange(has_unstored_, false)) return;
   std::string text;
   for (const auto& [name, set] : learned_) {
     text += name + '\t' + std::string(hl7::name_of(set)) + '\n';
@@ -37,10 +42,9 @@ void FeedFiles::learn(const std::string& feed, hl7::Charset charset) {
   replace(charsets_file_name, text);
 }
 
-bool FeedFiles::keep(const settings::ReportRoutes& routes) {
-  if (std::exchange(routes_, routes) == routes) return false;
+void FeedFiles::keep(const settings::ReportRoutes& routes) {
+  if (std::exchange(routes_, routes) == routes) return;
   replace(settings::routes_file_name, settings::write_routes(routes));
-  return true;
 }
 
 /// Not synced: the listener must not wait for a slow disk, and both files are written again.

@@ -21,16 +21,18 @@ class FeedFiles {
   explicit FeedFiles(std::filesystem::path folder);
 
   std::optional<hl7::Charset> learned(const std::string& feed) const;
-  /// Writes the file if that is news. A failure is logged.
   void learn(const std::string& feed, hl7::Charset charset);
-  /// @return false: this process has already stored the same routes.
-  bool keep(const settings::ReportRoutes& routes);
+  /// Writes the file if anything was learned since the last time. A failure is logged.
+  void store_learned();
+  /// Writes the file unless this process has already stored the same routes.
+  void keep(const settings::ReportRoutes& routes);
 
  private:
   void replace(std::string_view name, const std::string& text) const;
 
   std::filesystem::path folder_;
   std::map<std::string, hl7::Charset> learned_;
+  bool has_unstored_ = false;
   std::optional<settings::ReportRoutes> routes_;  ///< as last written
 };
 

@@ -1,6 +1,5 @@
-// What a hospital sends, cut into messages. Of one that is too long only the beginning is kept: it
-// names the message, so that it can be refused and the sender's queue moves on. Its rest is
-// skipped.
+// Splits a hospital's byte stream into messages. If a message is too long, only its beginning is
+// kept, so that it can be refused by its id and the sender's queue can move on.
 #pragma once
 
 #include <cstddef>

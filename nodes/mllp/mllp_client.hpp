@@ -1,5 +1,5 @@
 // One hospital's results address: its connection, and the bytes that wait for it. What is sent when
-// and what an answer means is its core's matter (delivery::Courier). Runs on the door's loop.
+// and what an answer means is its core's matter (delivery::DeliveryQueue). Runs on the door's loop.
 #pragma once
 
 #include <cstddef>
@@ -19,6 +19,7 @@
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/mllp/door_times.hpp"
 #include "nodes/mllp/loop.hpp"
+#include "nodes/mllp/name_resolver.hpp"
 #include "nodes/mllp/stream.hpp"
 
 namespace vigie::door {
@@ -28,10 +29,10 @@ class MllpClient {
   /// Called once with what the hospital said.
   using Done = std::function<void(SendOutcome, std::string)>;
 
-  /// @param feed Has a results address. Outlives the client, as `loop` does.
+  /// @param feed Has a results address. Outlives the client, as `loop` and `names` do.
   /// @param tls None: in plain text.
-  MllpClient(Loop& loop, const DoorTimes& times, const hospital::LiveFeed& feed,
-             std::shared_ptr<TlsContext> tls);
+  MllpClient(Loop& loop, NameResolver& names, const DoorTimes& times,
+             const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> tls);
   ~MllpClient();
   MllpClient(const MllpClient&) = delete;
   MllpClient& operator=(const MllpClient&) = delete;
@@ -39,7 +40,7 @@ class MllpClient {
   /// From the next connection on.
   void renew(std::shared_ptr<TlsContext> tls) { tls_ = std::move(tls); }
   /// Takes a message to send. @param id Its MSH-10; one that waits already is sent once.
-  /// @param is_notice As in delivery::Courier::add().
+  /// @param is_notice As in delivery::DeliveryQueue::add().
   void enqueue(const std::string& id, ExamId exam, std::string bytes, Done done,
                bool is_notice = false);
   /// Takes a waiting message back (outcome `withdrawn`); one whose answer is awaited stays.
@@ -64,8 +65,9 @@ class MllpClient {
   void finish(const std::string& id, SendOutcome outcome, const std::string& detail);
 
   void connect();
-  void resolve();
-  void connect_to(std::uint32_t address);
+  void connect_to(const NameResolver::Addresses& addresses);
+  void try_next_address();
+  void close_socket();
   void connected();
   void ready();
   void answered(const std::string& frame);
@@ -74,12 +76,16 @@ class MllpClient {
   void close();
 
   Loop& loop_;
+  NameResolver& names_;
+  Millis address_max_;
   const hospital::LiveFeed& feed_;
   std::shared_ptr<TlsContext> tls_;
   delivery::DeliveryQueue queue_;
   std::map<std::string, Message, std::less<>> messages_;
   TimerId timer_ = 0;  ///< the core's next_due()
   std::uint64_t attempt_ = 0;
+  NameResolver::Addresses untried_;  ///< in this attempt, the next one last
+  TimerId address_timer_ = 0;
   int connecting_fd_ = -1;
   std::unique_ptr<Stream> stream_;
   bool open_ = false;  ///< the core knows of it

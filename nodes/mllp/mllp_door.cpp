@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <atomic>
 #include <cstdint>
-#include <future>
 #include <map>
+#include <set>
 #include <thread>
 #include <tuple>
 #include <utility>
@@ -17,10 +17,12 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/hospital_clocks.hpp"
+#include "nodes/hospital/intake/trial_room.hpp"
 #include "nodes/hospital/silence.hpp"
-#include "nodes/hospital/trial_room.hpp"
+#include "nodes/hospital/steady_time.hpp"
 #include "nodes/mllp/certificates.hpp"
 #include "nodes/mllp/feed_files.hpp"
+#include "nodes/mllp/feed_warnings.hpp"
 #include "nodes/mllp/mllp_client.hpp"
 #include "nodes/mllp/mllp_server.hpp"
 #include "nodes/mllp/recipient_rules.hpp"
@@ -39,6 +41,19 @@ void ignore_broken_pipes() {
   ::pthread_sigmask(SIG_BLOCK, &pipe, nullptr);
 }
 
+bool wants_notice(const settings::FeedSettings& feed, EventKind event) {
+  if (!feed.results) return false;
+  return event == EventKind::protocol_assigned
+             ? feed.protocol_ack == settings::FeedProtocolAck::client
+             : event == EventKind::report_preliminary && feed.preliminary;
+}
+
+/// Most changes of a directory are keys, people and shifts, on which no feed depends.
+bool concerns_feeds(const Directory& before, const Directory& after) {
+  return before.establishments != after.establishments || before.sites != after.sites ||
+         before.calendars != after.calendars;
+}
+
 }  // namespace
 
 DoorSettings door_settings(const settings::SiteSettings& site) {
@@ -53,11 +68,21 @@ struct MllpDoor::Implementation {
         metrics(door_metrics),
         certificates(door_metrics),
         files(settings.data_dir),
+        names(loop.inbox(), settings.name_lookup),
+        warnings(exam_lookup, loop.inbox()),
         trial(settings.self),
-        feed_intake({intake, exam_lookup, loop.inbox()}, trial, settings.federation, door_metrics,
-                    [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
+        attempts(settings.times.answer_max),
+        feed_intake({intake, exam_lookup, loop.inbox()}, trial, attempts, settings.federation,
+                    door_metrics, [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
                       tell(feed, notice, feed.settings.trial);
-                    }) {}
+                    }) {
+    for (const settings::FeedSettings& feed : settings.feeds) {
+      if (hl7::charset_of(feed.charset) == hl7::Charset::ascii) ascii_feeds.insert(feed.name);
+      for (const EventKind event : {EventKind::protocol_assigned, EventKind::report_preliminary}) {
+        if (wants_notice(feed, event)) wanted_events.insert(event);
+      }
+    }
+  }
 
   Result<void> open();
   void renew(const std::string& feed, FeedCertificates certificates);
@@ -66,7 +91,6 @@ struct MllpDoor::Implementation {
   void store_learned_sets();
   void send(const DeliveryJob& job, MllpClient::Done done);
   void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient);
-  bool may_want(EventKind event) const;
   void notify(const Exam& exam, EventKind event);
   void tell(hospital::LiveFeed& feed, const hospital::Notice& notice, bool tries);
   void withdraw_notices(ExamId exam);
@@ -74,14 +98,20 @@ struct MllpDoor::Implementation {
   MllpClient* client_of(const hospital::LiveFeed& feed);
 
   DoorSettings settings;
+  std::set<std::string> ascii_feeds;
+  std::set<EventKind> wanted_events;  ///< by some feed, as a notice
   ExamLookup& lookup;
   telemetry::DoorMetrics& metrics;
   Certificates certificates;  ///< not the loop's
   FeedFiles files;
   Loop loop;
+  NameResolver names;
+  FeedWarningLog warnings;
   hospital::TrialRoom trial;
+  hospital::SendAttempts attempts;
   hospital::FeedIntake feed_intake;
   std::vector<std::unique_ptr<hospital::LiveFeed>> feeds;
+  std::map<std::string_view, hospital::LiveFeed*> feeds_by_name;
   std::map<const hospital::LiveFeed*, std::unique_ptr<MllpClient>> clients;
   std::unique_ptr<MllpServer> server;
   std::shared_ptr<const Directory> directory;
@@ -109,9 +139,10 @@ Result<void> MllpDoor::Implementation::open() {
     if (shown->heard) under_tls[feed.get()] = std::move(shown->heard);
     if (one.results) {
       clients[feed.get()] =
-          std::make_unique<MllpClient>(loop, settings.times, *feed, std::move(shown->told));
+          std::make_unique<MllpClient>(loop, names, settings.times, *feed, std::move(shown->told));
     }
     listening.push_back(feed.get());
+    feeds_by_name[feed->settings.name] = feed.get();
     feeds.push_back(std::move(feed));
   }
   server = std::make_unique<MllpServer>(loop, settings.times, feed_intake, listening,
@@ -126,34 +157,30 @@ void MllpDoor::Implementation::renew(const std::string& name, FeedCertificates f
 }
 
 void MllpDoor::Implementation::set_directory(std::shared_ptr<const Directory> changed) {
-  directory = std::move(changed);
+  const auto before = std::exchange(directory, std::move(changed));
   feed_intake.set_directory(directory);
   const bool tries = std::any_of(feeds.begin(), feeds.end(),
                                  [](const auto& feed) { return feed->settings.trial; });
   if (tries) trial.set_directory(*directory);
   clocks.set_directory(directory);
+  if (before && !concerns_feeds(*before, *directory)) return;
   store_learned_sets();
   for (const auto& feed : feeds) map(*feed);
-  if (directory->establishments.empty()) return;  // not founded yet
-  const settings::ReportRoutes routes = settings::routes_of(*directory);
-  if (files.keep(routes)) {
-    log_recipient_faults(settings::recipient_faults(settings.feeds, settings.site, routes));
-  }
+  if (!directory->establishments.empty()) files.keep(settings::routes_of(*directory));
+  warnings.set(feed_warnings(settings.feeds, settings.site, *directory), directory->version);
 }
 
 void MllpDoor::Implementation::map(hospital::LiveFeed& live) {
-  const bool ours = hospital::is_door(live.settings, *directory, settings.site);
-  live.feed = ours ? std::optional(hospital::map_feed(live.settings, *directory, settings.mode))
-                   : std::nullopt;
-  if (!ours || live.feed->establishments.size() < live.settings.establishments.size()) {
-    telemetry::log_warning(
-        "feed_incomplete",
-        {{"feed", live.settings.name}, {"door", ours}, {"directory", directory->version}});
+  live.feed = hospital::map_feed(live.settings, *directory, settings.mode);
+  const bool has_hospital = !live.feed->establishments.empty();
+  if (!has_hospital || std::ranges::count(live.feed->doors, settings.site) == 0) {
+    live.why_inactive = directory->sites.empty() ? Errc::busy
+                        : has_hospital           ? Errc::bad_configuration
+                                                 : Errc::unknown_establishment;
+    return live.feed.reset();
   }
-  if (ours && live.feed->establishments.empty()) live.feed.reset();
-  if (!live.feed) return;
   live.feed->written = files.learned(live.settings.name);
-  live.feed->repertoire_max = repertoire_max_of(*live.feed, settings.feeds, *directory);
+  live.feed->repertoire_max = repertoire_max_of(*live.feed, ascii_feeds, *directory);
   live.clock = clocks.of(live.feed->establishments.front().id);
 }
 
@@ -161,12 +188,12 @@ void MllpDoor::Implementation::store_learned_sets() {
   for (const auto& live : feeds) {
     if (live->feed && live->feed->written) files.learn(live->settings.name, *live->feed->written);
   }
+  files.store_learned();
 }
 
 hospital::LiveFeed* MllpDoor::Implementation::feed_named(std::string_view name) {
-  const auto at = std::find_if(feeds.begin(), feeds.end(),
-                               [&](const auto& feed) { return feed->settings.name == name; });
-  return at == feeds.end() ? nullptr : at->get();
+  const auto at = feeds_by_name.find(name);
+  return at == feeds_by_name.end() ? nullptr : at->second;
 }
 
 MllpClient* MllpDoor::Implementation::client_of(const hospital::LiveFeed& feed) {
@@ -247,18 +274,12 @@ void MllpDoor::Implementation::tell(hospital::LiveFeed& feed, const hospital::No
 
 /// "It will be read" must not reach a hospital after another centre's "it is cancelled".
 void MllpDoor::Implementation::withdraw_notices(ExamId exam) {
-  for (const auto& [key, client] : std::map(notices)) {
-    if (key.first == exam) client->withdraw(key.second);
+  std::vector<std::pair<std::string, MllpClient*>> waiting;  // withdraw() changes `notices`
+  for (auto at = notices.lower_bound({exam, {}}); at != notices.end() && at->first.first == exam;
+       ++at) {
+    waiting.emplace_back(at->first.second, at->second);
   }
-}
-
-bool MllpDoor::Implementation::may_want(EventKind event) const {
-  return std::any_of(settings.feeds.begin(), settings.feeds.end(), [&](const auto& feed) {
-    if (!feed.results) return false;
-    return event == EventKind::protocol_assigned
-               ? feed.protocol_ack == settings::FeedProtocolAck::client
-               : event == EventKind::report_preliminary && feed.preliminary;
-  });
+  for (const auto& [id, client] : waiting) client->withdraw(id);
 }
 
 void MllpDoor::Implementation::notify(const Exam& exam, EventKind event) {
@@ -268,11 +289,7 @@ void MllpDoor::Implementation::notify(const Exam& exam, EventKind event) {
   const bool protocol = event == EventKind::protocol_assigned;
   for (const std::string& recipient : e->recipients) {
     hospital::LiveFeed* feed = feed_named(recipient);
-    if (feed == nullptr) continue;
-    const bool wanted = protocol
-                            ? feed->settings.protocol_ack == settings::FeedProtocolAck::client
-                            : event == EventKind::report_preliminary && feed->settings.preliminary;
-    if (!wanted) continue;
+    if (feed == nullptr || !wants_notice(feed->settings, event)) continue;
     tell(*feed, {exam, protocol ? hl7::ReportEvent::accepted : hl7::ReportEvent::preliminary},
          false);
   }
@@ -319,6 +336,7 @@ void MllpDoor::second_passed() {
     for (const auto& feed : implementation_->feeds)
       hospital::watch_silence(*feed, implementation_->metrics);
     implementation_->store_learned_sets();
+    implementation_->warnings.confirm();
   });
 }
 
@@ -331,6 +349,10 @@ void MllpDoor::look_after_certificates(UtcTime now, bool is_asked) {
 }
 
 std::string MllpDoor::trials() const { return implementation_->trial.lines(); }
+
+std::vector<HospitalTrying> MllpDoor::hospitals_trying() const {
+  return implementation_->attempts.list(hospital::steady_now());
+}
 
 std::uint16_t MllpDoor::port_of(std::string_view feed) const {
   return implementation_->server ? implementation_->server->port_of(feed) : std::uint16_t{0};
@@ -351,7 +373,7 @@ void MllpDoor::notify(ExamId exam, EventKind event) {
   if (event == EventKind::exam_cancelled) {
     implementation_->loop.inbox()->post([this, exam] { implementation_->withdraw_notices(exam); });
   }
-  if (!implementation_->may_want(event)) return;  // spares the room a look for each exam
+  if (!implementation_->wanted_events.contains(event)) return;  // saves a lookup for each exam
   implementation_->lookup.find({{{exam, {}}, {}}},
                                [this, event, inbox = implementation_->loop.inbox()](auto found) {
                                  if (found.empty() || found.front().empty()) return;

@@ -16,10 +16,12 @@
 
 #include "config/settings/settings.hpp"
 #include "messages/types/node/exam_lookup.hpp"
+#include "messages/types/node/hospital_trying.hpp"
 #include "messages/types/node/intake.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/mllp/door_times.hpp"
+#include "nodes/mllp/name_resolver.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::door {
@@ -32,6 +34,7 @@ struct DoorSettings {
   std::vector<settings::FeedSettings> feeds;
   DoorTimes times;
   std::filesystem::path data_dir = {};  ///< for FeedFiles; empty: nothing is stored
+  NameResolver::Lookup name_lookup = NameResolver::system_lookup;
 };
 /// The part of a site's settings that the door needs.
 DoorSettings door_settings(const settings::SiteSettings& site);
@@ -47,7 +50,8 @@ class MllpDoor : public ReportSender {
 
   /// Binds every listener of feeds whose `doors` name this site, and starts the thread. Until the
   /// first directory arrives nothing is taken: connections are closed at their first message.
-  /// @errors Errc::port_in_use, Errc::bad_configuration (an address or a certificate).
+  /// @errors Errc::port_in_use, Errc::bad_configuration (an address or a certificate);
+  ///   Errc::unreachable: this machine does not have a listen address, perhaps not yet.
   Result<void> start();
   /// Closes everything and ends the thread. Nobody is called back afterwards.
   void stop();
@@ -63,6 +67,8 @@ class MllpDoor : public ReportSender {
   void look_after_certificates(UtcTime now, bool is_asked);
   /// What became of the last messages of feeds in trial, a line each. Any thread.
   std::string trials() const;
+  /// The hospitals whose messages could not be accepted lately. Any thread.
+  std::vector<HospitalTrying> hospitals_trying() const;
   /// The port that `feed` listens on; 0: it does not. For settings with port 0. After start().
   std::uint16_t port_of(std::string_view feed) const;
 

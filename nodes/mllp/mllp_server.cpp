@@ -1,6 +1,5 @@
 #include "nodes/mllp/mllp_server.hpp"
 
-#include <netinet/in.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -20,13 +19,6 @@ constexpr std::size_t unsent_bytes_max = 1024 * 1024;   // likewise
 constexpr std::size_t skipped_bytes_max = 1024 * 1024;  // outside frames: it does not speak MLLP
 constexpr Millis accept_pause = 1_s;                    // when out of descriptors
 constexpr std::uint64_t told_max = 20;                  // lines a second about who was sent away
-
-bool is_allowed(const hospital::LiveFeed& feed, std::uint32_t source) {
-  const auto& networks = feed.settings.allow_from;
-  if (networks.empty()) return (source >> 24) == 127;
-  return std::any_of(networks.begin(), networks.end(),
-                     [&](const settings::Network& n) { return n.contains(source); });
-}
 
 /// What is wrong with a frame whose end does not come.
 Errc fault_of(const FrameReader& reader) {
@@ -54,16 +46,15 @@ MllpServer::~MllpServer() {
 }
 
 Result<void> MllpServer::listen() {
+  std::map<settings::Endpoint, Listener*> bound;
   for (hospital::LiveFeed* feed : feeds_) {
-    const auto shared = std::find_if(listeners_.begin(), listeners_.end(), [&](const auto& l) {
-      return l->endpoint == feed->settings.listen;
-    });
-    if (shared != listeners_.end()) {
-      if ((*shared)->feeds.front()->settings.transport != feed->settings.transport) {
+    if (const auto shared = bound.find(feed->settings.listen); shared != bound.end()) {
+      if (shared->second->feeds.front()->settings.transport != feed->settings.transport) {
         return Error{Errc::bad_configuration,
-                     "feed " + feed->settings.name + ": another transport on the same address"};
+                     "feed " + feed->settings.name +
+                         ": another feed has the same `listen` address but another `transport`"};
       }
-      (*shared)->feeds.push_back(feed);
+      shared->second->feeds.push_back(feed);
       continue;
     }
     const auto fd = listen_on(feed->settings.listen);
@@ -72,7 +63,7 @@ Result<void> MllpServer::listen() {
     listener->endpoint = feed->settings.listen;
     listener->fd = *fd;
     listener->feeds = {feed};
-    Listener* raw = listener.get();
+    Listener* raw = bound[listener->endpoint] = listener.get();
     listener->watch = loop_.watch(*fd, EPOLLIN, [this, raw](std::uint32_t) { accept_all(*raw); });
     listeners_.push_back(std::move(listener));
   }
@@ -90,14 +81,12 @@ std::uint16_t MllpServer::port_of(std::string_view feed) const {
 
 void MllpServer::accept_all(Listener& listener) {
   while (true) {
-    sockaddr_in from{};
-    socklen_t size = sizeof from;
-    const int fd = ::accept4(listener.fd, reinterpret_cast<sockaddr*>(&from), &size,
-                             SOCK_CLOEXEC | SOCK_NONBLOCK);
+    SocketAddress from;
+    const int fd = ::accept4(listener.fd, from.get(), &from.size, SOCK_CLOEXEC | SOCK_NONBLOCK);
     if (fd >= 0) {
-      admit(listener, fd, ntohl(from.sin_addr.s_addr));
+      admit(listener, fd, from);
     } else if (errno == EMFILE || errno == ENFILE) {
-      telemetry::log_error("mllp_accept_failed", {{"why", "out of descriptors"}});
+      telemetry::log_error("mllp_accept_failed", {{"why", "too many open files"}});
       loop_.change(listener.watch, 0);
       loop_.after(accept_pause, [this, &listener] { loop_.change(listener.watch, EPOLLIN); });
       return;
@@ -107,25 +96,24 @@ void MllpServer::accept_all(Listener& listener) {
   }
 }
 
-void MllpServer::admit(Listener& listener, int fd, std::uint32_t source) {
+void MllpServer::admit(Listener& listener, int fd, const SocketAddress& source) {
   std::vector<hospital::LiveFeed*> candidates;
   std::copy_if(listener.feeds.begin(), listener.feeds.end(), std::back_inserter(candidates),
-               [&](const hospital::LiveFeed* feed) { return is_allowed(*feed, source); });
-  const auto alike =
-      std::count_if(connections_.begin(), connections_.end(), [&](const auto& entry) {
-        return !candidates.empty() && entry.second->candidates.front() == candidates.front();
-      });
-  const auto places = static_cast<std::ptrdiff_t>(candidates.size()) * times_.connections_per_feed;
-  if (candidates.empty() || alike >= places) {
+               [&](const auto* feed) { return is_allowed(feed->settings.allow_from, source); });
+  const auto places = candidates.size() * static_cast<std::size_t>(times_.connections_per_feed);
+  if (candidates.empty() || connection_counts_[candidates.front()] >= places) {
     const Errc reason = candidates.empty() ? Errc::unauthorised : Errc::limit_reached;
     metrics_.rejected_mllp.of(errc_name(reason)).add();
     if (may_tell()) {
       telemetry::log_warning("mllp_connection_refused",
-                             {{"listen", settings::text_of(listener.endpoint)}, {"code", reason}});
+                             {{"listen", settings::text_of(listener.endpoint)},
+                              {"code", reason},
+                              {"from", source.host()}});
     }
     reset(fd);
     return;
   }
+  ++connection_counts_[candidates.front()];
   prepare(fd);
   const ConnectionId id = next_id_++;
   auto connection = std::make_unique<Connection>();
@@ -207,17 +195,10 @@ std::string MllpServer::Connection::answer(const Turn& turn) {
 /// Keeps what all senders together have us hold within bounds: who holds most goes, and sends
 /// again.
 void MllpServer::relieve() {
-  while (true) {
-    std::size_t all = 0, most = 0;
-    ConnectionId heaviest = 0;
-    for (const auto& [id, connection] : connections_) {
-      const std::size_t held = connection->held_bytes();
-      all += held;
-      if (held > most) heaviest = id;
-      most = std::max(most, held);
-    }
-    if (all <= times_.held_bytes_max) return;
-    close(heaviest, Errc::limit_reached);
+  while (held_bytes_ > times_.held_bytes_max) {
+    const auto heaviest = std::ranges::max_element(
+        connections_, {}, [](const auto& entry) { return entry.second->counted_bytes; });
+    close(heaviest->first, Errc::limit_reached);
   }
 }
 
@@ -317,6 +298,8 @@ void MllpServer::answer_in_order(ConnectionId id) {
 void MllpServer::settle(ConnectionId id) {
   Connection* connection = find(id);
   if (connection == nullptr) return;
+  held_bytes_ -= std::exchange(connection->counted_bytes, connection->held_bytes());
+  held_bytes_ += connection->counted_bytes;
   const bool idle = connection->turns.empty() && connection->frames.empty() && !connection->next;
   if (connection->ended && idle && connection->stream->unsent() == 0) {
     if (connection->reader.in_frame()) return close(id, fault_of(connection->reader));
@@ -363,6 +346,8 @@ void MllpServer::close(ConnectionId id) {
   loop_.unwatch(at->second->watch);
   loop_.cancel(at->second->frame_deadline);
   for (const Turn& turn : at->second->turns) loop_.cancel(turn.deadline);
+  held_bytes_ -= at->second->counted_bytes;
+  --connection_counts_[at->second->candidates.front()];
   connections_.erase(at);
   metrics_.connections.of("mllp").set(connections_.size());
 }

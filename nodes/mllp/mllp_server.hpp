@@ -15,11 +15,12 @@
 #include <vector>
 
 #include "messages/hl7/syntax/batch.hpp"
-#include "nodes/hospital/feed_intake.hpp"
+#include "nodes/hospital/intake/feed_intake.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/mllp/door_times.hpp"
 #include "nodes/mllp/frame_reader.hpp"
 #include "nodes/mllp/loop.hpp"
+#include "nodes/mllp/socket_address.hpp"
 #include "nodes/mllp/stream.hpp"
 
 namespace vigie::door {
@@ -38,7 +39,7 @@ class MllpServer {
   MllpServer& operator=(const MllpServer&) = delete;
 
   /// Binds every address; feeds with the same one share it.
-  /// @errors Errc::port_in_use, Errc::bad_configuration.
+  /// @errors As listen_on().
   Result<void> listen();
   /// Who connects to `feed` from now on is shown another certificate.
   void renew(const hospital::LiveFeed& feed, std::shared_ptr<TlsContext> certificate) {
@@ -81,9 +82,10 @@ class MllpServer {
     Framing next_framing;
     std::vector<std::string> batch_answers;  ///< so far, to the batch that is being answered
     std::optional<hospital::Prepared>
-        next;                ///< the first of them, understood, waiting to run alone
-    std::deque<Turn> turns;  ///< begun, not answered
-    bool ended = false;      ///< the sender has finished; answers may still go
+        next;                       ///< the first of them, understood, waiting to run alone
+    std::deque<Turn> turns;         ///< begun, not answered
+    bool ended = false;             ///< the sender has finished; answers may still go
+    std::size_t counted_bytes = 0;  ///< its share of held_bytes_
     std::size_t held_bytes() const;
     void add(hospital::Frame frame);
     /// What can be written now that `turn` has its reply.
@@ -92,7 +94,7 @@ class MllpServer {
   using ConnectionId = std::uint64_t;
 
   void accept_all(Listener& listener);
-  void admit(Listener& listener, int fd, std::uint32_t source);
+  void admit(Listener& listener, int fd, const SocketAddress& source);
   void ready(ConnectionId id, std::uint32_t events);
   bool take_bytes(Connection& connection);
   void relieve();
@@ -115,6 +117,9 @@ class MllpServer {
   Certificates certificates_;
   std::vector<std::unique_ptr<Listener>> listeners_;
   std::map<ConnectionId, std::unique_ptr<Connection>> connections_;
+  /// By the first of their candidate feeds.
+  std::map<const hospital::LiveFeed*, std::size_t> connection_counts_;
+  std::size_t held_bytes_ = 0;  ///< of all connections, as of their last settle()
   std::uint64_t next_id_ = 1;
   std::uint64_t told_ = 0;  ///< in this second
 };

@@ -1,10 +1,10 @@
 // What the listener concludes from the recipients that the directory gives a feed's hospitals.
 #pragma once
 
+#include <set>
+#include <string>
 #include <string_view>
-#include <vector>
 
-#include "config/settings/recipients.hpp"
 #include "messages/hl7/syntax/feed.hpp"
 #include "messages/hl7/text/repertoire.hpp"
 #include "messages/types/directory.hpp"
@@ -13,13 +13,11 @@ namespace vigie::door {
 
 /// hl7::Feed::repertoire_max. Only a feed that is the sole recipient of its hospitals knows every
 /// character set in which their reports will be read.
-hl7::Repertoire repertoire_max_of(const hl7::Feed& feed,
-                                  const std::vector<settings::FeedSettings>& feeds,
+/// @param ascii_feeds The names of this centre's feeds with `charset = "ASCII"`.
+hl7::Repertoire repertoire_max_of(const hl7::Feed& feed, const std::set<std::string>& ascii_feeds,
                                   const Directory& directory);
 
 /// The delivery ledger owes `feed` the notice of the exam's end, so the listener sends none itself.
 bool is_ending_in_ledger(const Exam& exam, std::string_view feed, const Directory& directory);
-
-void log_recipient_faults(const std::vector<settings::RecipientFault>& faults);
 
 }  // namespace vigie::door

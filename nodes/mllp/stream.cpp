@@ -1,6 +1,5 @@
 #include "nodes/mllp/stream.hpp"
 
-#include <arpa/inet.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <openssl/err.h>
@@ -16,6 +15,7 @@
 #include <cstring>
 
 #include "config/settings/values.hpp"
+#include "nodes/mllp/socket_address.hpp"
 
 namespace vigie::door {
 namespace {
@@ -50,11 +50,11 @@ std::string fault_of(long verified) {
 std::string complaint_of(unsigned long error) {
   switch (ERR_GET_REASON(error)) {
     case SSL_R_SSLV3_ALERT_UNSUPPORTED_CERTIFICATE:
-      return "they refuse ours: certificate purpose";
+      return "the peer refuses our certificate: certificate purpose";
     case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
-      return "they refuse ours: expired";
+      return "the peer refuses our certificate: expired";
     case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
-      return "they refuse ours: unknown issuer";
+      return "the peer refuses our certificate: unknown issuer";
     default:
       break;
   }
@@ -75,8 +75,7 @@ void reset_on_close(int fd, bool on) {
 
 /// The other side's certificate must be for the name or address that we meant to reach.
 void expect_name(ssl_st* ssl, const std::string& name) {
-  in_addr address{};
-  if (::inet_pton(AF_INET, name.c_str(), &address) == 1) {
+  if (SocketAddress::of(name, 0)) {
     X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), name.c_str());
   } else {
     SSL_set_tlsext_host_name(ssl, name.c_str());
@@ -221,30 +220,32 @@ std::uint32_t Stream::wanted(bool reading) const {
 }
 
 Result<int> listen_on(const settings::Endpoint& endpoint) {
-  sockaddr_in address{};
-  address.sin_family = AF_INET;
-  address.sin_port = htons(endpoint.port);
-  if (::inet_pton(AF_INET, endpoint.host.c_str(), &address.sin_addr) != 1) {
-    return Error{Errc::bad_configuration, "not an IPv4 address: " + endpoint.host};
-  }
-  const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-  VIGIE_ASSERT(fd >= 0);
-  const int on = 1;
+  const auto failure = [&](int error) {
+    const Errc code = error == EADDRINUSE                         ? Errc::port_in_use
+                      : error == EADDRNOTAVAIL || error == ENODEV ? Errc::unreachable
+                                                                  : Errc::bad_configuration;
+    return Error{code,
+                 "MLLP listener " + settings::text_of(endpoint) + ": " + std::strerror(error)};
+  };
+  const auto address = SocketAddress::of(endpoint.host, endpoint.port);
+  if (!address) return Error{Errc::bad_configuration, "not an IP address: " + endpoint.host};
+  const int fd = ::socket(address->family(), SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+  if (fd < 0) return failure(errno);
+  const int on = 1, off = 0;
   ::setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-  const bool bound = ::bind(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 &&
-                     ::listen(fd, 64) == 0;
-  if (bound) return fd;
+  // A feed has one address, so [::] must serve both families, whatever the system's default is.
+  if (address->family() == AF_INET6) ::setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
+  // After a restart all hospitals of a shared listener connect at once.
+  if (::bind(fd, address->get(), address->size) == 0 && ::listen(fd, SOMAXCONN) == 0) return fd;
   const int error = errno;
   ::close(fd);
-  const Errc code = error == EADDRINUSE ? Errc::port_in_use : Errc::bad_configuration;
-  return Error{code, "MLLP listener " + settings::text_of(endpoint) + ": " + std::strerror(error)};
+  return failure(error);
 }
 
 std::uint16_t port_of(int fd) {
-  sockaddr_in address{};
-  socklen_t size = sizeof address;
-  ::getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size);
-  return ntohs(address.sin_port);
+  SocketAddress address;
+  ::getsockname(fd, address.get(), &address.size);
+  return address.port();
 }
 
 void reset(int fd) {

@@ -83,7 +83,8 @@ class Stream {
   bool tls_wants_write_ = false;
 };
 
-/// A listening socket on an IPv4 address. @errors Errc::port_in_use, Errc::bad_configuration.
+/// A listening socket. @errors Errc::port_in_use; Errc::unreachable: this machine does not have the
+/// address, perhaps not yet; Errc::bad_configuration.
 Result<int> listen_on(const settings::Endpoint& endpoint);
 /// The port that a listening socket got.
 std::uint16_t port_of(int fd);

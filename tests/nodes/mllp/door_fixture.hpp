@@ -8,6 +8,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstring>
@@ -25,6 +26,7 @@
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/mllp/mllp_door.hpp"
+#include "nodes/mllp/socket_address.hpp"
 
 namespace vigie::door {
 
@@ -189,6 +191,13 @@ class FakeLookup : public ExamLookup {
     }
     done(std::move(out));
   }
+  void catch_up(std::function<void(Errc)> done) override {
+    ++barriers;
+    done(barrier_result);
+  }
+
+  std::atomic<int> barriers = 0;
+  std::atomic<Errc> barrier_result = Errc::ok;
 };
 
 inline Answer accepted(std::uint64_t sequence = 1) {
@@ -215,13 +224,10 @@ class Socket {
       : fd_(std::exchange(o.fd_, -1)), reader_(std::move(o.reader_)), ready_(std::move(o.ready_)) {}
   Socket& operator=(Socket&&) = delete;
 
-  static Socket to(std::uint16_t port) {
-    const int fd = ::socket(AF_INET, SOCK_STREAM, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_port = htons(port);
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    EXPECT_EQ(::connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
+  static Socket to(std::uint16_t port, const std::string& host = "127.0.0.1") {
+    const SocketAddress address = *SocketAddress::of(host, port);
+    const int fd = ::socket(address.family(), SOCK_STREAM, 0);
+    EXPECT_EQ(::connect(fd, address.get(), address.size), 0);
     return Socket(fd);
   }
   void raw(std::string_view bytes) {
@@ -274,8 +280,8 @@ class Socket {
 /// A hospital's results listener: the test accepts, reads and answers by hand.
 class Hospital {
  public:
-  Hospital() {
-    auto made = listen_here();
+  explicit Hospital(const std::string& host = "127.0.0.1") {
+    auto made = listen_here(host);
     fd_ = made.first;
     port_ = made.second;
   }
@@ -292,16 +298,13 @@ class Hospital {
   }
 
  private:
-  static std::pair<int, std::uint16_t> listen_here() {
-    const int fd = ::socket(AF_INET, SOCK_STREAM, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
-    EXPECT_EQ(::bind(fd, reinterpret_cast<const sockaddr*>(&address), size), 0);
-    EXPECT_EQ(::listen(fd, 8), 0);
-    ::getsockname(fd, reinterpret_cast<sockaddr*>(&address), &size);
-    return {fd, ntohs(address.sin_port)};
+  static std::pair<int, std::uint16_t> listen_here(const std::string& host) {
+    SocketAddress address = *SocketAddress::of(host, 0);
+    const int fd = ::socket(address.family(), SOCK_STREAM, 0);
+    EXPECT_EQ(::bind(fd, address.get(), address.size), 0);
+    EXPECT_EQ(::listen(fd, SOMAXCONN), 0);
+    ::getsockname(fd, address.get(), &address.size);
+    return {fd, address.port()};
   }
   int fd_ = -1;
   std::uint16_t port_ = 0;
@@ -401,13 +404,22 @@ inline std::shared_ptr<const Directory> directory_in(const std::string& zone) {
   return out;
 }
 
+inline NameResolver::Addresses no_names(const std::string&) { return {}; }
+
 /// A started door with its surroundings.
 struct Bench {
   explicit Bench(std::vector<settings::FeedSettings> feeds = {alpes()}, DoorTimes times = {},
-                 bool with_directory = true)
+                 bool with_directory = true, NameResolver::Lookup names = no_names)
       : node_metrics(metrics, labels_of(feeds)),
-        door({marseille, "marseille", "essai", FederationMode::production, feeds, times}, intake,
-             lookup, node_metrics.door) {
+        door({marseille,
+              "marseille",
+              "essai",
+              FederationMode::production,
+              feeds,
+              times,
+              {},
+              std::move(names)},
+             intake, lookup, node_metrics.door) {
     const auto started = door.start();
     EXPECT_TRUE(started) << (started ? "" : started.error().what);
     if (with_directory) door.directory_changed(directory());

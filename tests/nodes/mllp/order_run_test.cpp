@@ -57,20 +57,36 @@ TEST(OrderRun, AMixedMessageThatCancelsAnUnknownOrderStoresNothing) {
   Socket ris = bench.connect();
   ris.message(msh("M1") + pid + order_group("A1") + order_group("A2", "CA"));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AE");
-  ASSERT_EQ(bench.intake.count(), 1u) << "is this node behind?";
-  EXPECT_EQ(bench.intake.as<Cancel>(0), Cancel{});
+  EXPECT_EQ(bench.lookup.barriers, 1) << "this node might have been behind";
+  EXPECT_EQ(bench.intake.count(), 0u);
+}
+
+TEST(OrderRun, AnOrderIsNotCalledUnknownWhileTheReadBarrierFails) {
+  Bench bench;
+  bench.lookup.barrier_result = Errc::no_leader;
+  Socket ris = bench.connect();
+  ris.message(order("M1", "A1", "CA", ""));
+  EXPECT_TRUE(ris.is_reset());
+  EXPECT_TRUE(bench.metrics.reaches("vigie_messages_rejected_total mllp no_leader", 1));
+}
+
+TEST(OrderRun, AnExamThatKeepsChangingIsRetriedABoundedNumberOfTimes) {
+  Bench bench;
+  bench.intake.rule = [](const Command&) { return refused(Errc::stale); };
+  bench.lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1")}; };
+  Socket ris = bench.connect();
+  ris.message(order("M2", "A1", "XO", "SC"));
+  EXPECT_TRUE(ris.is_reset());
+  EXPECT_EQ(bench.intake.count(), 3u);
 }
 
 TEST(OrderRun, AChangeOfAnUnknownOrderIsAskedForWithTheOthers) {
   Bench bench;
-  bench.intake.rule = [](const Command& command) {
-    const bool is_nobodys = std::holds_alternative<Cancel>(command);
-    return is_nobodys ? refused(Errc::unknown_key_order) : accepted();
-  };
+  bench.intake.rule = [](const Command&) { return accepted(); };
   Socket ris = bench.connect();
   ris.message(msh("M1") + pid + order_group("A1") + order_group("A2", "XO"));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AA");
-  EXPECT_EQ(bench.intake.as<Submit>(1).requests.size(), 2u);
+  EXPECT_EQ(bench.intake.as<Submit>(0).requests.size(), 2u);
 }
 
 TEST(OrderRun, AStatusOfAnUnknownOrderIsWhatTheFeedSays) {

@@ -55,7 +55,8 @@ void write_certificate(const std::filesystem::path& key_file,
 
 /// What both ends say of a certificate that nobody vouches for.
 const std::string stranger =
-    "server: unknown issuer: self-signed certificate; client: they refuse ours: unknown issuer";
+    "server: unknown issuer: self-signed certificate; client: the peer refuses our certificate: "
+    "unknown issuer";
 
 class TlsTest : public ::testing::Test {
  protected:
@@ -209,10 +210,13 @@ TEST_F(TlsTest, SaysWhatIsWrongWithACertificate) {
     return shake_hands(feed(), feed(name), folder_ / (name + ".pem"));
   };
   EXPECT_EQ(sent_with("own"), "");
-  EXPECT_EQ(sent_with("old"), "server: certificate has expired; client: they refuse ours: expired");
+  EXPECT_EQ(sent_with("old"),
+            "server: certificate has expired; client: the peer refuses our certificate: expired");
   const std::string web = sent_with("web");
-  EXPECT_NE(web.find("certificate purpose; client: they refuse ours: certificate purpose"),
-            std::string::npos)
+  EXPECT_NE(
+      web.find(
+          "certificate purpose; client: the peer refuses our certificate: certificate purpose"),
+      std::string::npos)
       << web;
   EXPECT_EQ(shake_hands(feed(), feed("other"), folder_ / "own.pem"), stranger);
   EXPECT_EQ(shake_hands(feed("old"), feed(), folder_ / "own.pem"),

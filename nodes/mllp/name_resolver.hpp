@@ -1,0 +1,50 @@
+// DNS lookups for the hospitals' results addresses. getaddrinfo() blocks, so it runs on a bounded
+// number of threads that exist only while there is work.
+//
+// Names whose last lookup failed get at most half of the threads: a name server that has stopped
+// answering for many hospitals does not delay the others.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "nodes/hospital/inbox.hpp"
+
+namespace vigie::door {
+
+/// On the loop's thread. The inbox must be closed before it is destroyed.
+class NameResolver {
+ public:
+  /// Numeric, in the order in which to try them; empty: the name was not found.
+  using Addresses = std::vector<std::string>;
+  using Lookup = std::function<Addresses(const std::string& host)>;
+  using Done = std::function<void(const Addresses&)>;
+  static constexpr int threads_max = 32;
+
+  /// The system's resolver. IPv4 addresses come first.
+  static Addresses system_lookup(const std::string& host);
+
+  /// @param lookup Called on any thread, possibly after the resolver is destroyed.
+  explicit NameResolver(std::shared_ptr<hospital::Inbox> inbox, Lookup lookup = system_lookup);
+  ~NameResolver();
+  NameResolver(const NameResolver&) = delete;
+  NameResolver& operator=(const NameResolver&) = delete;
+
+  /// Calls `done` later. Requests for one name share a lookup.
+  /// @param asker Its earlier request for this name, if that still waits, is dropped.
+  void resolve(const std::string& host, const void* asker, Done done);
+
+ private:
+  struct Pool;
+  void finish(const std::string& host, const Addresses& addresses);
+
+  std::shared_ptr<Pool> usual_, failing_;
+  std::map<std::string, std::map<const void*, Done>> waiting_;
+  std::set<std::string> failed_;
+};
+
+}  // namespace vigie::door
