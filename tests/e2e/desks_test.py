@@ -251,7 +251,7 @@ class Desks(demo.Case):
 
     def test_4_why_nobody_reads_it_is_told(self):
         exam = self.ready("D4")
-        self.assertRegex(self.look("why", exam), rf"{exam} waits since .*no reader is at a desk")
+        self.assertRegex(self.look("why", exam), rf"{exam} has been waiting since .*no reader has a session open")
         reader = self.open("read", "--person", "103")
         reader.hears("offered", exam=exam)
         reader.type("decliner competence")

@@ -144,7 +144,7 @@ void DeliveryQueue::answered(const hl7::AckReading& ack, BootTime now, Steps& ou
   const auto on_its_way = std::find_if(reports_.begin(), reports_.end(),
                                        [](const Report& r) { return r.stage != Stage::waiting; });
   if (ack.meaning == hl7::AckClass::mismatch) {
-    if (on_its_way != reports_.end()) hang_up("not an answer", now, out);
+    if (on_its_way != reports_.end()) hang_up("the reply is not an HL7 acknowledgement", now, out);
   } else if (const Place named = one_each_ ? on_its_way : find(ack.control_id);
              named != reports_.end()) {
     heard_at_ = now;

@@ -1,13 +1,14 @@
-// What one hospital is sent next, and what its answers mean: the mind of the door's MLLP client.
+// The send queue of one hospital: decides which report goes next and what each acknowledgement
+// means. It is the pure core of the MLLP client, without socket or clock.
 //
-//   add, opened, answered, lost, passed -> Courier -> {Connect, Transmit, HangUp, Settle, ...}
+//   add, opened, answered, lost, passed -> DeliveryQueue -> {Connect, Transmit, HangUp, Settle,
+//   ...}
 //
-// One report at a time waits for its answer. A hospital that is slow to give one, or gives none,
-// does not keep the others: they follow it on the same connection, and each answer counts for the
-// report that it names. Where answers name none, every report has a connection of its own. One that
-// is not taken is set aside and tried again later. Only reports of the same exam wait for each
-// other: a hospital that gets a correction before what it corrects would keep the older text. Pure:
-// no socket, no clock.
+// Normally one report at a time waits for its acknowledgement. If that is slow, further reports
+// follow on the same connection, and each acknowledgement is matched by its message id. If the
+// hospital does not echo the id, each report gets its own connection. A rejected report is retried
+// later and blocks only later reports of the same exam, because a hospital that received a
+// correction first would keep the older text.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// What a hospital's clocks say at a moment. Pure: the offsets of its zone are an input.
+// Converts UTC to a hospital's local time. Pure: the offsets of its time zone are an input.
 #pragma once
 
 #include <string_view>

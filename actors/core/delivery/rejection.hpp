@@ -1,4 +1,4 @@
-// Whether a hospital that rejected a message may take it later.
+// Classifies a hospital's rejection of a message as permanent or worth retrying.
 #pragma once
 
 #include <cstdint>

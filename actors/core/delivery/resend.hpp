@@ -1,4 +1,4 @@
-// Tells the deliveries that follow a request to resend from those before it.
+// Distinguishes the deliveries made after a resend request from those before it.
 #pragma once
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// An exam as it is told: a row, and the whole of it.
+// The JSON of an exam: a row of a list, and the full record.
 #pragma once
 
 #include "actors/core/views/view.hpp"

@@ -1,4 +1,4 @@
-// What somebody asks about the room: may he know it, and what it says.
+// Authorises a client's query about the room and builds the reply.
 #pragma once
 
 #include <optional>

@@ -1,4 +1,5 @@
-// Who is on guard, who of them is there, and where the agreements ask for more.
+// The JSON of the roster and the readers: who is scheduled, who is present, and where an agreement
+// requires more readers.
 #pragma once
 
 #include "actors/core/views/view.hpp"

@@ -1,5 +1,5 @@
-// What people look up: the room through the names of its directory, as JSON. Keys are English and
-// stable; times are ISO-8601 in UTC.
+// The context of every query reply: the room's state, with ids resolved to the directory's names.
+// JSON keys are English and stable; times are ISO 8601 in UTC.
 #pragma once
 
 #include <nlohmann/json.hpp>

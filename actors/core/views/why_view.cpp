@@ -135,7 +135,7 @@ std::string because(const View& v, const Exam& e, const Decision& d) {
   std::string text = exam_number(v.directory, e.id) + " went to " + v.person(d.reader);
   if (!d.candidates.empty()) text += " (" + v.site(d.candidates.front().site) + ")";
   if (d.by_reader) {
-    return text + ": he became free and it was the first that he may read, of " +
+    return text + ": the reader became free, and this was the first eligible exam of " +
            std::to_string(d.waiting) + " waiting" + removed_text(v, d);
   }
   text += ": best of " + std::to_string(d.candidates.size()) + " eligible";
@@ -182,15 +182,15 @@ std::string before_reading(const View& v, const Exam& e, const std::string& said
   const std::string reason = said.empty() ? said : ": " + said;
   switch (e.state) {
     case ExamState::requested:
-      return "waits for a regulator since " + v.when(e.state_since);
+      return "has been waiting for a regulator since " + v.when(e.state_since);
     case ExamState::in_regulation:
-      return "is with a regulator since " + v.when(e.state_since);
+      return "has been with a regulator since " + v.when(e.state_since);
     case ExamState::needs_info:
-      return "waits for the hospital's answer" + reason;
+      return "is waiting for the hospital's answer" + reason;
     case ExamState::protocolled:
-      return "has its protocol, waits for the examination to begin";
+      return "has its protocol and is waiting for the acquisition to start";
     case ExamState::acquiring:
-      return "waits for its images";
+      return "is waiting for its images";
     case ExamState::held:
       return "is on hold";
     case ExamState::refused:
@@ -222,9 +222,10 @@ Json why(const View& v, const Exam& e, bool clinical) {
                     {"relax_step", e.relax_step},
                     {"reserved_for", v.person(e.reserved_for)},
                     {"readers", names_of(kept)}};
-    text += "waits since " + v.when(e.ready_at) + ", relax step " + std::to_string(e.relax_step);
-    if (e.reserved_for) text += ", kept for " + v.person(e.reserved_for);
-    text += ". " + (kept.empty() ? "no reader is at a desk" : listed(kept));
+    text += "has been waiting since " + v.when(e.ready_at) + ", relax step " +
+            std::to_string(e.relax_step);
+    if (e.reserved_for) text += ", reserved for " + v.person(e.reserved_for);
+    text += ". " + (kept.empty() ? "no reader has a session open" : listed(kept));
   } else if (is_unread(e)) {
     const std::string reason = clinical ? reason_of(e, v.directory) : std::string();
     row["since"] = v.when(e.state_since);

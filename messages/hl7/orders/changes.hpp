@@ -1,6 +1,6 @@
-// The clinical part of laying a later message over an order: the newest word wins, and nothing goes
-// without a trace. A replaced value is kept in a `changed` item ("Côté : gauche → droit"), a note
-// that is not repeated stays with a mark, and what a late message says is kept in `outdated` items.
+// Merges the clinical content of a later message into an order. The newest value wins, and no value
+// is lost: a replaced one is kept in a `changed` item ("Côté : gauche → droit"), a note that is not
+// repeated stays with a mark, and the values of an outdated message go into `outdated` items.
 #pragma once
 
 #include <string>

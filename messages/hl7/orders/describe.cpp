@@ -152,7 +152,7 @@ void describe_group(const Group& group, Day today, Table& table) {
 
 std::vector<Described> describe(const Message& message, const Feed& feed, Day today) {
   Table table;
-  const std::string_view bad = message.bad_charset() ? ", bad bytes" : "";
+  const std::string_view bad = message.bad_charset() ? ", with invalid bytes" : "";
   const auto of_message = [&](int field) { return message.text(&message.msh(), field, 0); };
   table.add("charset", std::string(name_of(message.charset())) + std::string(bad), "MSH-18");
   table.add("message_id", of_message(10), "MSH-10");

@@ -1,6 +1,6 @@
-// Which exam of the room an order message is about. A number alone does not say: hospitals use
-// numbers again, a filler number may be another order's placer number, and one order may have
-// several procedures. First the patient decides, then what the message says of the procedure.
+// Finds the exam to which an order message refers. The number is not enough: hospitals reuse
+// numbers, a filler number may equal another order's placer number, and one order may have several
+// procedures. The patient is compared first, then the procedure.
 #pragma once
 
 #include <string>

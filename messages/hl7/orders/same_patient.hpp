@@ -1,4 +1,4 @@
-// Who a message or an exam is about, and whether two of them are about one patient.
+// Identifies the patient of a message or an exam, and decides whether two are the same person.
 #pragma once
 
 #include <vector>

@@ -1,4 +1,4 @@
-// How the clinical context of a later message is laid over what is known of an exam.
+// Merges the clinical context items of a later message into those of an exam.
 #pragma once
 
 #include <string_view>

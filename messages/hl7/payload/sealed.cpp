@@ -297,7 +297,8 @@ Result<std::string> seal(Sealed sealed) {
   }
   if (out.size() + reserved > limits::sealed_bytes) {
     return Error{Errc::too_large,
-                 "sealed: identity and echo fields of " + std::to_string(out.size()) + " bytes"};
+                 "patient payload too large: its identity and echoed fields take " +
+                     std::to_string(out.size()) + " bytes"};
   }
   const std::string notice =
       "ctx." + std::string(cut_notice.first) + "=" + std::string(cut_notice.second) + "\n";
@@ -328,14 +329,14 @@ Result<std::string> seal(Sealed sealed) {
 
 Result<Sealed> unseal(std::string_view bytes) {
   if (bytes.substr(0, first_line.size()) != first_line) {
-    return Error{Errc::malformed, "sealed: unknown start"};
+    return Error{Errc::malformed, "patient payload: unknown format"};
   }
   bytes.remove_prefix(first_line.size());
   Sealed out;
   while (!bytes.empty()) {
     const std::size_t end = std::min(bytes.find('\n'), bytes.size());
     if (!read_line(bytes.substr(0, end), out)) {
-      return Error{Errc::malformed, "sealed: a line is not key=value"};
+      return Error{Errc::malformed, "patient payload: a line is not key=value"};
     }
     bytes.remove_prefix(std::min(end + 1, bytes.size()));
   }

@@ -1,4 +1,4 @@
-// Whose a report is, as a document of the French health record names them. Internal.
+// The patient of a report, identified as French health record documents require. Internal.
 #pragma once
 
 #include <string>

@@ -1,4 +1,5 @@
-// Object identifiers: what documents name people, places and each other by. Internal.
+// Object identifiers (OIDs), by which CDA documents refer to people, places and documents.
+// Internal.
 #pragma once
 
 #include <string>

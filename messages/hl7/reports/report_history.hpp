@@ -1,4 +1,4 @@
-// What an ORU says of the events around a report, beside the report itself.
+// The events before and after a report that an ORU mentions in addition to its text.
 #pragma once
 
 #include <string>

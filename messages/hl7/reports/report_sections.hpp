@@ -1,4 +1,4 @@
-// A report's text cut where its reader wrote headings. Internal.
+// Splits a report's text into sections at its headings. Internal.
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,4 @@
-// Moments as HL7 v2 writes them (TS): by the clock of whoever reads them.
+// Formats timestamps for HL7 v2 (TS) in the recipient's local time.
 #pragma once
 
 #include <string>

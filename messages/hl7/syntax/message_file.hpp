@@ -1,5 +1,5 @@
-// Messages that somebody kept in a file: as an MLLP log has them, or bare, one after the other.
-// What a door would take from a socket is found here, too. Knows no file system.
+// Splits a file's bytes into HL7 messages, whether they are in MLLP frames or bare. It finds the
+// same messages as the MLLP listener would. No I/O.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// What French and English words in a message are about. Values in, values out.
+// Classifies French and English clinical wording in a message. Pure functions.
 #pragma once
 
 #include <string_view>

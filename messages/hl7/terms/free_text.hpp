@@ -1,6 +1,5 @@
-// Text as people type it into a hospital's screens, and as its system puts it between separators
-// that it forgot to escape: "TA 18^10, chute & douleur depuis ~ 3 jours". Nothing of it may be
-// lost. Internal to the mapping.
+// Reads free text in which the sending system left HL7 separators unescaped, such as "TA 18^10,
+// chute & douleur depuis ~ 3 jours", without losing any part. Internal to the mapping.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// XML for a document that is only written. Internal.
+// A minimal XML writer for CDA documents. Internal.
 #pragma once
 
 #include <initializer_list>

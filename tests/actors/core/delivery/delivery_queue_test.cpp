@@ -239,7 +239,7 @@ TEST_F(CourierTest, ANewReportDoesNotWaitForOneThatIsTriedAgain) {
   opened();
   for (int i = 0; i < 12; ++i) {  // by then minutes lie between two tries
     answered("XX", "R1");
-    EXPECT_EQ(done(), "R1 later: not an answer, hang up");
+    EXPECT_EQ(done(), "R1 later: the reply is not an HL7 acknowledgement, hang up");
     pass(*queue_.next_due() - now_);
     opened();
     EXPECT_EQ(done(), "send R1");
