@@ -62,6 +62,9 @@ class Board {
   void delete_draft(const Call& call);
 
   void send(const Call& call, Role role, Command command);
+  /// Sends something, with the callbacks of UserConnection::send().
+  using Sending = std::function<void(const client::Done& done, const std::function<void()>& kept)>;
+  void reply_when_answered(const Call& call, const Sending& start);
   /// The role in which the asker says `command`. @errors unauthorised.
   Result<Role> role_for(const Call& call, std::string_view command) const;
   std::string name_of(const User& user) const;

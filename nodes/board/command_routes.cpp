@@ -9,6 +9,7 @@
 #include "nodes/board/board.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/timestamps.hpp"
+#include "nodes/hospital/order_submission.hpp"
 
 namespace vigie::board {
 namespace {
@@ -28,6 +29,29 @@ WebAnswer form_refusal(const WebRequest& request, const Error& error) {
   body["field"] = error.reason.about.front();
   answer.body = dumped(body);
   return answer;
+}
+
+/// Carries out the next step of `order`, and the following ones as their results arrive.
+void submit_order(const std::shared_ptr<hospital::OrderSubmission>& order,
+                  UserConnection& connection, Role role, const client::Done& done) {
+  using Submission = hospital::OrderSubmission;
+  const auto go_on = [order, &connection, role, done] {
+    submit_order(order, connection, role, done);
+  };
+  const Submission::Step step = order->next();
+  if (const auto* lookup = std::get_if<Submission::Lookup>(&step)) {
+    connection.ask(lookup->kind, lookup->argument, [order, go_on](const QueryReply& reply) {
+      order->on_reply(reply.code, reply.json);
+      go_on();
+    });
+  } else if (const auto* command = std::get_if<Command>(&step)) {
+    connection.send(role, *command, [order, go_on](const Answer& answer) {
+      order->on_answer(answer);
+      go_on();
+    });
+  } else {
+    done(std::get<Submission::Finished>(step).answers.front());
+  }
 }
 
 }  // namespace
@@ -96,20 +120,20 @@ void Board::request_exam(const Call& call) {
   if (!submit) return call.reply(form_refusal(call.request, submit.error()));
   const auto role = role_for(call, "submit");
   if (!role) return call.refuse(role.error());
-  const std::string number = submit->requests.front().key.number;
-  // If the lookup fails the request is sent as it is: nothing may hold up an order.
-  const auto merge_and_send = [this, call, as = *role, filled = *submit](const QueryReply& found) {
-    Submit merged = filled;
-    if (found.code == Errc::ok) {
-      merge_with_stored(merged.requests.front(), Json::parse(found.json, nullptr, false),
-                        *names_.directory());
-    }
-    send(call, as, std::move(merged));
-  };
-  call.user.connection->ask(QueryKind::exam, number, merge_and_send);
+  const auto order = std::make_shared<hospital::OrderSubmission>(std::move(*submit),
+                                                                 names_.directory(), utc_now());
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
+    submit_order(order, *call.user.connection, *role, done);
+  });
 }
 
 void Board::send(const Call& call, Role role, Command command) {
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>& kept) {
+    call.user.connection->send(role, std::move(command), done, kept);
+  });
+}
+
+void Board::reply_when_answered(const Call& call, const Sending& start) {
   const auto request = call.kept;
   const auto told = std::make_shared<bool>(false);
   const auto done = [this, request, told, reply = call.reply](const Answer& answer) {
@@ -146,7 +170,7 @@ void Board::send(const Call& call, Role role, Command command) {
     late();
     answers_.erase(number);
   });
-  call.user.connection->send(role, std::move(command), done, [request, told, reply = call.reply] {
+  start(done, [request, told, reply = call.reply] {
     if (std::exchange(*told, true)) return;
     reply(refusal(*request, Error{Errc::kept, ""}));
   });

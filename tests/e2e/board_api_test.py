@@ -362,8 +362,8 @@ class Api(demo.Case):
             self.assertIn(f"<{key}>", json.dumps(detail))
         self.assertEqual(detail["side"], "right")
         other = {"name": "PETIT", "given": "Marc", "birth_date": "1950-01-01"}
-        exam = self.request(hospital, order=form["order"], patient=other)
-        self.assertNotIn("<allergy>", json.dumps(self.ok(hospital, f"GET exams/{exam}")), "another patient's")
+        self.refused(409, "other_patient", hospital, "POST requests", {**form, "patient": other})
+        self.assertEqual(self.ok(hospital, "GET exams/" + detail["exam"])["sealed"], detail["sealed"])
         for field, wrong in (("urgancy", {"urgancy": "p0"}), ("side", {"side": "gauche"}),
                              ("patient.birth_date", {"patient": {"birth_date": "2099-01-01"}})):
             refusal = self.refused(400, "bad_value", hospital, "POST requests", {**FORM, **wrong})

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "messages/hl7/orders/map.hpp"
-#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/terms/codes.hpp"
 #include "nodes/board/exams/form_check.hpp"
@@ -172,22 +171,6 @@ Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime 
   submit.message_id = number;
   submit.requests.push_back(std::move(request));
   return submit;
-}
-
-void merge_with_stored(Request& request, const Json& detail, const Directory& directory) {
-  const Establishment* hospital = directory.establishment(request.establishment);
-  const std::string state = text_of(detail, "state"), stored = text_of(detail, "sealed");
-  const bool is_same_order = hospital && text_of(detail, "establishment") == hospital->name &&
-                             text_of(detail, "order_authority") == request.key.authority &&
-                             text_of(detail, "placer_order") == request.key.number;
-  const bool starts_new_exam = state == name_of(ExamState::refused) ||
-                               state == name_of(ExamState::cancelled) ||
-                               state == name_of(ExamState::closed);
-  if (!is_same_order || starts_new_exam || stored.empty() || stored == request.sealed) return;
-  if (hl7::are_two_people(hl7::unsealed(stored).identity, hl7::unsealed(request.sealed).identity)) {
-    return;
-  }
-  request.sealed = hl7::merged(stored, request.sealed);
 }
 
 }  // namespace vigie::board

@@ -5,6 +5,7 @@
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/revision.hpp"
 
 namespace vigie::board {
 namespace {
@@ -133,30 +134,21 @@ TEST(RequestForm, SentTwiceIsOneRequest) {
   EXPECT_NE(request_in(other, directory(), now)->requests[0].key, first->requests[0].key);
 }
 
-TEST(RequestForm, SentAgainLosesNothingOfTheSameOrderAndTakesNothingOfAnother) {
+TEST(RequestForm, SentAgainKeepsItsAllergyAndChangesItsSideAndModality) {
   Json again = form();
-  again["patient"]["name"] = "ROUSSEL";
-  const Request first = request_in(again, directory(), now)->requests[0];
-  const Json stored = {{"establishment", "ch-gap"},
-                       {"order_authority", first.key.authority},
-                       {"placer_order", first.key.number},
-                       {"state", "READY"},
-                       {"sealed", first.sealed}};
-  again.erase("allergy");
-  const auto allergy_after = [&](const Json& difference) {
-    Json detail = stored;
-    detail.update(difference);
-    Request request = request_in(again, directory(), now)->requests[0];
-    merge_with_stored(request, detail, directory());
-    return context_texts(sealed_json(request.sealed), "allergy");
+  again["side"] = "left";
+  Exam stored;
+  const auto request_of = [&] {
+    return hospital::with_codes_in_payload(request_in(again, directory(), now)->requests[0]);
   };
-  EXPECT_EQ(allergy_after(Json::object()), "iode");
-  EXPECT_EQ(allergy_after({{"establishment", "ch-pau"}}), "");
-  EXPECT_EQ(allergy_after({{"order_authority", "phone"}}), "");
-  EXPECT_EQ(allergy_after({{"placer_order", "other"}}), "");
-  EXPECT_EQ(allergy_after({{"state", "CANCELLED"}}), "");
-  again["patient"] = {{"name", "PETIT"}, {"given", "Marc"}, {"birth_date", "1950-01-01"}};
-  EXPECT_EQ(allergy_after(Json::object()), "");
+  stored.request = request_of();
+  again.erase("allergy");
+  again["side"] = "right";
+  again["modality"] = "MR";
+  const Request merged = hospital::merged_into_stored(stored, request_of(), {});
+  EXPECT_EQ(context_texts(sealed_json(merged.sealed), "allergy"), "iode");
+  EXPECT_EQ(merged.side, Side::right);
+  EXPECT_EQ(merged.modality, Modality::mr);
 }
 
 TEST(RequestForm, WhatIsWrongIsNamed) {
