@@ -55,6 +55,8 @@ vigie_module(actors/core/room FOLDERS rules DEPS messages/types actors/core/rout
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
 vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS messages/calendar
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
+vigie_module(actors/core/presentation DEPS messages/types PRIVATE_DEPS messages/hl7
+             PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/replica DEPS messages/types)
 vigie_module(actors/core/subscription DEPS messages/types)
 vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7
@@ -72,7 +74,7 @@ include(VigieVersion)
 vigie_module(ops/exporter DEPS ops/telemetry EXTERNAL prometheus-cpp::core PkgConfig::httplib)
 
 # Configuration.
-vigie_module(config/settings DEPS messages/types PRIVATE_DEPS messages/calendar
+vigie_module(config/settings DEPS messages/types PRIVATE_DEPS messages/calendar messages/codec
              EXTERNAL tomlplusplus::tomlplusplus OpenSSL::Crypto)
 vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::date-tz)
 
@@ -96,8 +98,9 @@ vigie_module(actors/supervisor DEPS messages/types actors/delivery
 # Network adapters and programs.
 vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::sodium)
 # From HL7 messages to commands, and the MLLP sockets that carry them.
-vigie_module(nodes/hospital DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
-             actors/core/room PRIVATE_DEPS config/zones EXTERNAL PkgConfig::sodium)
+vigie_module(nodes/hospital FOLDERS plan intake
+             DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
+             actors/core/room PRIVATE_DEPS config/zones EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              nodes/hospital EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec
@@ -117,7 +120,8 @@ endif()
 vigie_module(nodes/vigie/common DEPS messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
              PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::edit)
-vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room)
+vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room
+             actors/core/presentation PRIVATE_DEPS actors/core/views)
 vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
 vigie_module(nodes/vigie/query DEPS nodes/vigie/text PRIVATE_DEPS storage/rocks nodes/mllp)
 vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital PRIVATE_DEPS nodes/mllp)
@@ -127,20 +131,20 @@ vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors
 vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/admin nodes/vigie/journal)
 
 # The web board: a client of the nodes that serves browsers.
-vigie_module(nodes/board/http DEPS messages/types EXTERNAL OpenSSL::SSL)
+vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL)
 vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calendar messages/hl7 actors/core/views
-             PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
+             actors/core/presentation PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
 vigie_module(nodes/board/store DEPS nodes/board/json nodes/link)
 vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital)
 vigie_program(vigie-board nodes/board DEPS nodes/board/http nodes/board/exams config/settings nodes/client
-              EXTERNAL CLI11::CLI11 PkgConfig::systemd ZLIB::ZLIB)
-target_compile_definitions(vigie-board PRIVATE VIGIE_VERSION="${PROJECT_VERSION}")
+              ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd ZLIB::ZLIB)
 vigie_pages(vigie-board nodes/board/pages ${REACT} ${REACT_DOM} ${VIGIE_SCHEMA_COMMENTS})
 
 # Tests.
 vigie_test(messages/types DEPS messages/types)
 vigie_test(messages/codec DEPS messages/codec messages/schema)
 vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/replica)
+vigie_test(actors/core/presentation DEPS actors/core/presentation actors/core/views messages/hl7)
 vigie_test(messages/calendar DEPS messages/calendar)
 vigie_test(actors/core/routing DEPS actors/core/routing)
 vigie_test(actors/core/room DEPS actors/core/room)
@@ -164,7 +168,8 @@ vigie_test(ops/exporter DEPS ops/exporter EXTERNAL PkgConfig::httplib)
 vigie_test(nodes/link DEPS nodes/link EXTERNAL cppzmq libzmq)
 vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
 # HL7 orders applied to a waiting room, without sockets.
-vigie_test(orders TIMEOUT 600 WORDS_OF actors/core/room DEPS nodes/hospital messages/hl7 actors/core/room)
+vigie_test(orders TIMEOUT 600 WORDS_OF actors/core/room DEPS nodes/hospital messages/hl7 actors/core/room
+           actors/core/views)
 vigie_test(nodes/client DEPS nodes/client nodes/link messages/codec)
 vigie_module(tests/ports)
 vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings
@@ -173,7 +178,7 @@ vigie_test(nodes/vigie WORDS_OF actors/core/room DEPS nodes/vigie/query nodes/vi
 if(TARGET nodes_vigie_test)
   add_dependencies(nodes_vigie_test vigie)  # it runs the program
 endif()
-vigie_test(nodes/board DEPS nodes/board/exams)
+vigie_test(nodes/board DEPS nodes/board/exams nodes/board/http)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
 
@@ -257,6 +262,7 @@ vigie_script_test(e2e/start tests/e2e/start_test.py LABEL e2e TIMEOUT 120 ARGS "
 vigie_script_test(e2e/tls tests/e2e/tls_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/notify tests/e2e/notify_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/look tests/e2e/look_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/in_service tests/e2e/in_service_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/steering tests/e2e/steering_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/duty tests/e2e/duty_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/desks tests/e2e/desks_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
@@ -274,6 +280,7 @@ vigie_script_test(e2e/rejoin tests/e2e/rejoin_test.py LABEL e2e TIMEOUT 180 ARGS
 vigie_script_test(e2e/bad_input tests/e2e/bad_input_test.py LABEL e2e TIMEOUT 180
                   ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board tests/e2e/board_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/board_proxy tests/e2e/board_proxy_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_people tests/e2e/board_people_test.py LABEL e2e TIMEOUT 240
                   ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_load tests/e2e/board_load_test.py LABEL e2e TIMEOUT 120 ALONE
@@ -287,7 +294,7 @@ vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE 
 vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(system/wide_area tests/system/wide_area_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
-vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/feed e2e/keys e2e/notify e2e/rejoin
+vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/notify e2e/rejoin
                       e2e/roster e2e/tls e2e/typing)
 
 include(VigieInstall)

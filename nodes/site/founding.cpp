@@ -16,6 +16,16 @@ void add_node_keys(Directory& founding) {
   }
 }
 
+/// Otherwise a founding learner would count as a voter, and `vigie site promote` would refuse it.
+void mark_learners(Directory& founding, const settings::SiteSettings& settings) {
+  for (::vigie::Site& site : founding.sites) {
+    bool is_learner = site.id == settings.id && !settings.voter;
+    for (const settings::Peer& peer : settings.peers)
+      is_learner |= peer.id == site.id && !peer.voter;
+    if (is_learner) site.membership = Membership::learner;
+  }
+}
+
 }  // namespace
 
 Result<Directory> load_founding(const settings::SiteSettings& settings, UtcTime now) {
@@ -29,6 +39,7 @@ Result<Directory> load_founding(const settings::SiteSettings& settings, UtcTime 
                  settings.directory_file.string() + ": " + done.error().what};
   }
   add_node_keys(*directory);
+  mark_learners(*directory, settings);
   return directory;
 }
 

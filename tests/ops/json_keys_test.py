@@ -38,7 +38,7 @@ LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.c
 WORDS = r'\s*(?:"[^"]*",|"[^"]*\s[^"]*"\}|[A-Z]\w+::\w+\})'
 PAIR = re.compile(r'\{"([a-z][a-z0-9_]*)",(?!' + WORDS + ')')
 SET = re.compile(r'\["([a-z][a-z0-9_]*)"\] = ')
-OPS = re.compile(r'\bsay\("([a-z_]+)"')
+OPS = re.compile(r'\b(?:say|emit)\("([a-z_]+)"')
 
 
 def sections() -> dict[str, set[str]]:

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/levels.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::actors {
@@ -41,6 +42,7 @@ std::shared_ptr<const DeliveryJob> EventBatches::job_for(const Exam& exam,
   }
   job->signed_at = room_.state().utc(exam.signed_at);
   job->index = room_.applied();
+  job->has_dated_id = room::levels::dates_message_ids(room_.level());
   return job;
 }
 
