@@ -62,7 +62,7 @@ struct Context {
 /// Why it is so, in code and in words.
 inline void explain(Answer& answer, Why why, std::vector<std::string> about = {}) {
   answer.reason = {why, std::move(about)};
-  answer.text = text_of(answer.reason, Language::english);
+  answer.text = stored_text_of(answer.reason);
 }
 inline Answer refuse(Errc code, Why why = Why::none, std::vector<std::string> about = {}) {
   return refuse(error_of(code, why, std::move(about)));
