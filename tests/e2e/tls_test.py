@@ -233,11 +233,12 @@ class Renewal(demo.Case):
         standing, first = self.connect()
         self.assertEqual(first, bytes_of(self.cert))
         for words in self.spoil():
-            self.complains("board", "the old certificate stays", words)
+            self.complains("board", "certificates_not_renewed", words)
             self.assertEqual(self.shown(), first)
         draw(self.key, self.cert, days=20)
         demo.wait_until("the new certificate", lambda: self.shown() == bytes_of(self.cert), seconds=40)
-        self.assertRegex(self.nodes.log("board"), r"warning: .*own\.pem: its certificate /CN=essai ends")
+        demo.wait_until("a warning", lambda: re.search(
+            r"warning certificate_ends_soon .*own\.pem: its certificate", self.nodes.log("board")))
         standing.sendall(b"GET / HTTP/1.1\r\nHost: x\r\n\r\n")
         self.assertIn(b" 200 ", standing.recv(65536))
 
