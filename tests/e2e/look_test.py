@@ -113,7 +113,7 @@ class Look(demo.Case):
     # domain O5
     def test_submit_says_why_ultrasound_goes_elsewhere(self):
         said = self.nodes.vigie("submit", "-e", "mesa-xyz", "-o", "L4", "--modality", "US")
-        self.assertIn("; ultrasound is not read at a distance: ", said)
+        self.assertIn("; ultrasound is not read remotely: ", said)
 
 
 class LongLists(demo.Case):

@@ -192,7 +192,7 @@ int test_feed(const Globals& globals, const FeedTestWish& wish) {
         {"outcome", outcome},
         {"answer", text}},
        wish.feed + " (" + to + "): " +
-           (answer ? outcome + "; the hospital answered " + text
+           (answer ? outcome + ", it answered " + text
                    : "no answer in " + std::to_string(globals.patience_s) + " s"));
   return is_taken ? Exit::ok : answer ? Exit::refused : Exit::unavailable;
 }

@@ -3,7 +3,6 @@
 
 #include <future>
 
-#include "messages/hl7/payload/sealed.hpp"
 #include "nodes/mllp/name_resolver.hpp"
 #include "nodes/mllp/stream.hpp"
 #include "tests/nodes/mllp/door_fixture.hpp"
@@ -24,17 +23,7 @@ std::string protocol_notice(Hospital& hospital, const std::string& host,
   feed.results = settings::ResultsAddress{false, {host, hospital.port()}};
   feed.protocol_ack = settings::FeedProtocolAck::client;
   Bench bench({feed}, {}, true, std::move(names));
-  bench.lookup.rule = [](const ExamQuery&) {
-    Exam exam;
-    exam.id = first_exam;
-    exam.state = ExamState::protocolled;
-    exam.request.establishment = EstablishmentId{11};
-    hl7::Sealed payload;
-    payload.pid = "PID|1||88123";
-    payload.orc2 = "A1^RIS";
-    exam.request.sealed = hl7::seal(payload).value();
-    return std::vector{exam};
-  };
+  bench.lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1")}; };
   bench.door.notify(first_exam, EventKind::protocol_assigned);
   return hospital.accept().next().value_or("");
 }

@@ -23,6 +23,7 @@
 #include <utility>
 #include <vector>
 
+#include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/mllp.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/mllp/mllp_door.hpp"
@@ -199,6 +200,27 @@ class FakeLookup : public ExamLookup {
   std::atomic<int> barriers = 0;
   std::atomic<Errc> barrier_result = Errc::ok;
 };
+
+/// The exam that `number` became, as a room would have it.
+inline Exam exam_of(const std::string& number, ExamState state = ExamState::protocolled) {
+  Exam exam;
+  exam.id = first_exam;
+  exam.state = state;
+  exam.state_since = FedTime{1'773'486'000'000};
+  exam.request.key = {{111}, "RIS", number};
+  exam.request.establishment = EstablishmentId{11};
+  exam.request.modality = Modality::ct;
+  hl7::Sealed sealed;
+  sealed.sending_application = "RIS";
+  sealed.sending_facility = "CHALPES";
+  sealed.pid = "PID|1||88123^^^CHALPES^PI||DURAND^Zoe";
+  sealed.identity.birth_name = "DURAND";
+  sealed.identity.ipp = "88123";
+  sealed.orc2 = number + "^RIS";
+  sealed.context = {{"question", "AVC ?"}};
+  exam.request.sealed = hl7::seal(sealed).value();
+  return exam;
+}
 
 inline Answer accepted(std::uint64_t sequence = 1) {
   Answer answer;

@@ -42,6 +42,7 @@ TEST(MllpServer, SaysDuplicateToARepeatedOrder) {
 TEST(MllpServer, ACancelThatComesAgainEndsNothingThatWasAskedForSince) {
   Bench bench;
   bench.intake.rule = [](const Command&) { return accepted(); };
+  bench.lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1")}; };
   Socket ris = bench.connect();
   for (const char* id : {"M1", "M1", "M2"}) {
     ris.message(order(id, "A1", "CA"));
@@ -83,13 +84,11 @@ TEST(MllpServer, LetsAChangeWaitForTheOrderBeforeIt) {
   EXPECT_EQ(bench.intake.count(), 1u);
   bench.intake.answer(0, accepted());
   ASSERT_TRUE(bench.intake.wait_for(2));
-  bench.intake.answer(1, refused(Errc::unknown_key_order));  // is this node behind? No
+  EXPECT_EQ(bench.intake.as<Submit>(1).requests[0].key.number, "A1");
+  EXPECT_EQ(bench.intake.count(), 2u);
+  bench.intake.answer(1, accepted());
   ASSERT_TRUE(bench.intake.wait_for(3));
-  EXPECT_EQ(bench.intake.as<Submit>(2).requests[0].key.number, "A1");
-  EXPECT_EQ(bench.intake.count(), 3u);
-  bench.intake.answer(2, accepted());
-  ASSERT_TRUE(bench.intake.wait_for(4));
-  bench.intake.answer(3, accepted(3));
+  bench.intake.answer(2, accepted(3));
   for (const char* id : {"M1", "M2", "M3"}) {
     EXPECT_EQ(field(ris.next().value_or(""), "MSA", 2), id);
   }

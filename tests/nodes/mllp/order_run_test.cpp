@@ -9,27 +9,6 @@
 namespace vigie::door {
 namespace {
 
-/// The exam that `number` became, as a room would have it.
-Exam exam_of(const std::string& number, ExamState state = ExamState::protocolled) {
-  Exam exam;
-  exam.id = first_exam;
-  exam.state = state;
-  exam.state_since = FedTime{1'773'486'000'000};
-  exam.request.key = {{111}, "RIS", number};
-  exam.request.establishment = EstablishmentId{11};
-  exam.request.modality = Modality::ct;
-  hl7::Sealed sealed;
-  sealed.sending_application = "RIS";
-  sealed.sending_facility = "CHALPES";
-  sealed.pid = "PID|1||88123^^^CHALPES^PI||DURAND^Zoe";
-  sealed.identity.birth_name = "DURAND";
-  sealed.identity.ipp = "88123";
-  sealed.orc2 = number + "^RIS";
-  sealed.context = {{"question", "AVC ?"}};
-  exam.request.sealed = hl7::seal(sealed).value();
-  return exam;
-}
-
 settings::FeedSettings with_results(const Hospital& hospital) {
   auto feed = alpes();
   feed.results = settings::ResultsAddress{false, {"127.0.0.1", hospital.port()}};
@@ -309,9 +288,11 @@ TEST(OrderRun, ACancelTooLateIsTakenAndToldImpossible) {
 TEST(OrderRun, ACancelTooLateIsAnErrorForAFeedThatCannotBeTold) {
   Bench bench;
   bench.intake.rule = [](const Command&) { return refused(Errc::acquisition_begun, first_exam); };
+  bench.lookup.rule = [](const ExamQuery&) { return std::vector{exam_of("A1")}; };
   Socket ris = bench.connect();
   ris.message(order("M1", "A1", "CA", ""));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AE");
+  EXPECT_EQ(bench.intake.count(), 1u);
 }
 
 TEST(OrderRun, AProtocolIsToldToFeedsWhoseTechnologistsAnswer) {
