@@ -51,7 +51,7 @@ void write_groups(TomlWriter& out, const Directory& d) {
 void write_sites(TomlWriter& out, const Directory& d) {
   for (const Site& site : d.sites) {
     out.item("site");
-    if (site.membership == Membership::removed) out.comment("removed; its id stays its own");
+    if (site.membership == Membership::removed) out.comment("removed; its id is never reused");
     out.number("id", site.id.value).text("name", site.name).text("code", site.code);
     out.text_if("area", name_or_empty(d.area(site.area))).number("posts", site.posts);
     std::vector<std::string> enrolled;

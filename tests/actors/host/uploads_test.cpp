@@ -9,7 +9,10 @@ namespace {
 
 class UploadBuffers : public ::testing::Test {
  protected:
-  UploadBuffers() { EXPECT_TRUE(directory_.normalise()); }
+  static Directory normalised(Directory directory) {
+    EXPECT_TRUE(directory.normalise());
+    return directory;
+  }
 
   UploadPart part(std::size_t offset, std::size_t size, std::uint64_t id = 1) const {
     return {id, static_cast<std::uint32_t>(frame_.size()), static_cast<std::uint32_t>(offset),
@@ -19,7 +22,7 @@ class UploadBuffers : public ::testing::Test {
     return uploads_.take(now_, directory_, level_, directory_.key(room::test::key_of(by)), sent);
   }
 
-  Directory directory_ = room::test::three_centres();
+  Directory directory_ = normalised(room::test::three_centres());
   std::string frame_ =
       codec::encode_client({ClientRequest{{5}, {1}, {3}, {}, ApplyDirectory{directory_}}});
   Uploads uploads_;
