@@ -173,7 +173,7 @@ class Renewal(demo.Case):
         yield self.key, "key values mismatch"
         shutil.copy(kept + "own.pem", self.cert)
         os.chmod(self.key, 0o644)
-        yield self.key, "open to group or others"
+        yield self.key, "accessible to group or others"
         os.chmod(self.key, 0o600)
 
     def metric(self, certificate):

@@ -1,27 +1,21 @@
 // vigie key new|show: an identity is drawn where it will live; only its public half travels.
 // vigie key confirm|revoke: an administrator lets it in, for a time, and takes that back.
 // vigie key rotate: another key takes the place of one, and both are good meanwhile.
-#include <sodium.h>
-
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <array>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
 #include "actors/core/room/levels.hpp"
 #include "config/settings/values.hpp"
-#include "messages/types/node/key_change.hpp"
 #include "nodes/link/curve.hpp"
+#include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
 
 namespace vigie::cli {
 namespace {
-
-/// Somebody else's directory may come between: then it is looked at anew.
-constexpr int tries = 10;
 
 int new_key(const Globals& globals, const std::string& file) {
   const link::KeyPair keys = link::make_key_pair();
@@ -111,62 +105,6 @@ std::string end_of(const Key& key) {
   const std::string name = "key " + std::to_string(key.id.value);
   if (key.revoked) return name + " is revoked";
   return key.until ? name + " expires " + moment_text(key.until) : name + " does not expire";
-}
-
-/// What the federation made of a key change.
-struct KeyOutcome {
-  Directory directory;  ///< the one that was fetched, with the change
-  KeyId key;
-  LogIndex index;  ///< 0: nothing changed
-};
-
-/// From level 9 on: the log carries only the change.
-Result<KeyOutcome> send_key_change(const Globals& globals, const Live& live,
-                                   const ChangeKey& change, KeyOutcome expected) {
-  const auto answer = send_as_administrator(globals, live.place, *live.client, change);
-  if (!answer) return answer.error();
-  if (answer->code != Errc::ok) return Error{answer->code, answer->text};
-  expected.index = answer->index;
-  if (live.directory.key(expected.key)) return expected;
-  // The key is new, and another administrator's new key may have taken the expected id.
-  std::array<char, 2 * sizeof(PublicKey) + 1> hex{};
-  sodium_bin2hex(hex.data(), hex.size(), change.key.data(), change.key.size());
-  const auto now =
-      ask(globals, *live.client, QueryKind::directory, std::string("key=") + hex.data());
-  if (!now) {
-    return Error{now.error().code,
-                 "the key is confirmed, but the node did not report its id: "
-                 "`vigie directory show` lists it"};
-  }
-  Key& key = *std::ranges::find(expected.directory.keys, expected.key, &Key::id);
-  key.id = expected.key = KeyId{now->value("id", key.id.value)};
-  expected.directory.version = now->value("version", expected.directory.version);
-  return expected;
-}
-
-/// Below level 9 the whole directory is sent, and fetched again if it changed in the meantime.
-Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change) {
-  const Level level = live.client->welcome().level;
-  for (int left = tries; true; --left) {
-    KeyOutcome outcome{live.directory, {}, {}};
-    const auto id = change_key(outcome.directory, change, utc_now());
-    if (!id) return id.error();
-    outcome.key = *id;
-    if (outcome.directory.version == live.directory.version) return outcome;
-    if (level >= Level{9}) return send_key_change(globals, live, change, std::move(outcome));
-    if (const auto good = may_be_sent(outcome.directory, level, "directory"); !good) {
-      return good.error();
-    }
-    const auto answer = send_directory(globals, live.place, *live.client, outcome.directory);
-    if (answer) {
-      outcome.index = answer->index;
-      return outcome;
-    }
-    if (answer.error().code != Errc::busy || left == 1) return answer.error();
-    auto now = fetch_directory(globals, *live.client, true);
-    if (!now) return now.error();
-    live.directory = std::move(*now);
-  }
 }
 
 int change_and_report(const Globals& globals, Live& live, const ChangeKey& change) {

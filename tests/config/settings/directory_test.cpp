@@ -167,7 +167,7 @@ TEST_F(DirectoryFile, ASiteThatWasRemovedIsWrittenWithAWordAboutIt) {
   ASSERT_TRUE(directory);
   directory->sites[0].membership = Membership::removed;
   const std::string text = write_directory(*directory);
-  EXPECT_NE(text.find("[[site]]\n# removed; its id stays its own\nid = 1\n"), std::string::npos);
+  EXPECT_NE(text.find("[[site]]\n# removed; its id is never reused\nid = 1\n"), std::string::npos);
 }
 
 TEST_F(DirectoryFile, ADanglingReferenceHasItsLine) {

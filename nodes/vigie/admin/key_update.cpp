@@ -1,0 +1,66 @@
+#include "nodes/vigie/admin/key_update.hpp"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+
+#include "messages/types/node/key_change.hpp"
+#include "nodes/vigie/common/hours.hpp"
+
+namespace vigie::cli {
+namespace {
+
+constexpr int key_change_attempts = 10;
+
+Result<KeyOutcome> send_key_change(const Globals& globals, const Live& live,
+                                   const ChangeKey& change, KeyOutcome expected) {
+  const auto answer = send_as_administrator(globals, live.place, *live.client, change);
+  if (!answer) return answer.error();
+  if (answer->code != Errc::ok) return Error{answer->code, answer->text};
+  expected.index = answer->index;
+  if (live.directory.key(expected.key)) return expected;
+  // The key is new, and another administrator's new key may have taken the expected id.
+  std::array<char, 2 * sizeof(PublicKey) + 1> hex{};
+  sodium_bin2hex(hex.data(), hex.size(), change.key.data(), change.key.size());
+  const auto now =
+      ask(globals, *live.client, QueryKind::directory, std::string("key=") + hex.data());
+  if (!now) {
+    return Error{now.error().code,
+                 "the key is confirmed, but the node did not report its id: "
+                 "`vigie directory show` lists it"};
+  }
+  Key& key = *std::ranges::find(expected.directory.keys, expected.key, &Key::id);
+  key.id = expected.key = KeyId{now->value("id", key.id.value)};
+  expected.directory.version = now->value("version", expected.directory.version);
+  return expected;
+}
+
+}  // namespace
+
+Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change) {
+  const Level level = live.client->welcome().level;
+  for (int left = key_change_attempts; true; --left) {
+    KeyOutcome outcome{live.directory, {}, {}};
+    const auto id = change_key(outcome.directory, change, utc_now());
+    if (!id) return id.error();
+    outcome.key = *id;
+    if (outcome.directory.version == live.directory.version) return outcome;
+    if (level >= Level{9}) return send_key_change(globals, live, change, std::move(outcome));
+    if (const auto good = may_be_sent(outcome.directory, level, "directory"); !good) {
+      return good.error();
+    }
+    const auto answer = send_directory(globals, live.place, *live.client, outcome.directory);
+    if (answer) {
+      outcome.index = answer->index;
+      return outcome;
+    }
+    if (answer.error().code != Errc::busy || left == 1) return answer.error();
+    auto now = fetch_directory(globals, *live.client, true);
+    if (!now) return now.error();
+    live.directory = std::move(*now);
+  }
+}
+
+}  // namespace vigie::cli

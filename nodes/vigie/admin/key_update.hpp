@@ -1,0 +1,19 @@
+// Sends the change of one key to the federation, in the way that its level allows.
+#pragma once
+
+#include "nodes/vigie/common/live_directory.hpp"
+
+namespace vigie::cli {
+
+/// The result of a key change.
+struct KeyOutcome {
+  Directory directory;  ///< the one that was fetched, with the change
+  KeyId key;
+  LogIndex index;  ///< 0: nothing changed
+};
+
+/// From level 9 on, only the change is sent. Below, the whole directory is, and `live` is fetched
+/// again if the directory changed in the meantime.
+Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const ChangeKey& change);
+
+}  // namespace vigie::cli
