@@ -40,6 +40,8 @@ struct Config {
   std::size_t append_bytes_max = 512 * 1024;
   std::size_t inflight_max = 2;
   std::size_t inflight_bytes_max = 2 * 1024 * 1024;
+  /// A probe may be refused or repeated, so it carries few entries, and none larger than this.
+  std::size_t probe_bytes_max = 16 * 1024;
 
   /// Log held in memory: propose() answers busy beyond it, a follower takes no entries beyond twice
   /// this. Make a snapshot and call compacted() well before (at a quarter, say).

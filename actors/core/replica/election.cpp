@@ -8,9 +8,26 @@
 
 namespace vigie::replica {
 
+namespace {
+
+constexpr Millis quiet_max = 12_s;
+
+}  // namespace
+
 void Replica::arm_election() {
-  election_at_ = now_ + random(config_.election_min, config_.election_max);
+  election_at_ = std::max(now_, quiet_until_) + random(config_.election_min, config_.election_max);
 }
+
+// Requests and votes leave only now, so the election timeout starts now. The other voters' disks
+// may be as slow as this one: they get that time too. On a fast disk this changes nothing.
+void Replica::hard_persisted() {
+  if (leader_ || !hard_.vote) return;
+  quiet_until_ = now_ + std::min((now_ - hard_posted_) * 3 / 2, quiet_max);
+  arm_election();
+}
+
+// Pre-votes need no disk. Granted during a slow election, they would start the next one too early.
+bool Replica::is_awaiting_election() const { return !is_hard_durable() || now_ < quiet_until_; }
 
 // Somebody leads, or did a moment ago: no reason for an election (check-quorum's other half).
 bool Replica::is_sticky() const {
@@ -27,13 +44,16 @@ void Replica::become_follower(Term term, SiteId leader) {
   }
   if (term > hard_.term) hard_ = {term, {}};
   role_ = Role::follower;
+  is_standing_ = false;
   leader_ = leader;
+  if (leader) quiet_until_ = {};
   arm_election();
 }
 
 void Replica::campaign(bool pre, bool transfer) {
   role_ = pre ? Role::pre_candidate : Role::candidate;
   if (!pre) hard_ = {next(hard_.term), config_.self};
+  is_standing_ |= !pre;
   forget_leaving();
   own_vote_ = pre;  // a real one counts once it is synced: persisted()
   leader_ = {};
@@ -42,6 +62,7 @@ void Replica::campaign(bool pre, bool transfer) {
   const Term term = pre ? next(hard_.term) : hard_.term;
   for (Progress& peer : peers_) {
     peer.vote.reset();
+    peer.has_voted &= pre;
     if (!peer.member.voter) continue;
     const VoteRequest request{pre, transfer, log_.last_index(), log_.last_term()};
     if (pre) {
@@ -69,6 +90,8 @@ void Replica::tally() {
 void Replica::become_leader() {
   VIGIE_ASSERT(role_ == Role::candidate && own_vote_);
   role_ = Role::leader;
+  is_standing_ = false;
+  quiet_until_ = {};
   leader_ = config_.self;
   for (Progress& peer : peers_) peer.restart(log_.last_index(), now_);
   log_.append({next(log_.last_index()), hard_.term, EntryKind::noop, {}});
@@ -89,6 +112,7 @@ bool Replica::goes_first(SiteId other, const VoteRequest& request) const {
 }
 
 void Replica::on(SiteId from, Term term, VoteRequest& request) {
+  if (request.pre && is_awaiting_election()) return;
   const bool is_free =
       hard_.vote == from || (!hard_.vote && !leader_) || (request.pre && term > hard_.term);
   const bool is_up_to_date = std::tie(request.last_term, request.last_index) >=
@@ -105,11 +129,26 @@ void Replica::on(SiteId from, Term term, VoteRequest& request) {
 }
 
 void Replica::on(SiteId from, Term term, VoteAnswer& answer) {
+  if (is_standing_ && !answer.pre && answer.granted && term == hard_.term) count_late_vote(from);
   const Role asking = answer.pre ? Role::pre_candidate : Role::candidate;
   const Term asked = answer.pre && answer.granted ? next(hard_.term) : hard_.term;
   if (role_ != asking || term != asked) return;
   find(from)->vote = answer.granted;
   tally();
+}
+
+// A candidate that timed out and asks for pre-votes has changed neither its term, its vote nor its
+// log. Votes that slow disks release only now are therefore as valid as they would have been
+// before.
+void Replica::count_late_vote(SiteId from) {
+  find(from)->has_voted = true;
+  if (role_ != Role::pre_candidate) return;
+  const auto votes = std::ranges::count_if(
+      peers_, [](const Progress& peer) { return peer.member.voter && peer.has_voted; });
+  if (static_cast<std::size_t>(votes) + (is_voter() ? 1 : 0) < quorum()) return;
+  VIGIE_ASSERT(hard_.vote == config_.self && is_hard_durable());  // see tick()
+  role_ = Role::candidate;
+  become_leader();
 }
 
 void Replica::on(SiteId, Term, TimeoutNow&) {

@@ -1,6 +1,7 @@
 // What a follower does with what a leader sends: entries, heartbeats, snapshots.
 #include <algorithm>
 
+#include "actors/core/replica/checksum.hpp"
 #include "actors/core/replica/replica.hpp"
 #include "messages/types/assert.hpp"
 
@@ -32,7 +33,7 @@ void Replica::heard_leader(SiteId from) {
 
 void Replica::on(SiteId from, Term term, Append& append) {
   heard_leader(from);
-  if (!is_well_formed(append, term)) return;
+  if (refuse_damaged(from, append) || !is_well_formed(append, term)) return;
   const bool is_full = log_.bytes() > 2 * config_.log_bytes_max;
   if (is_full && !append.entries.empty()) return;
   const LogIndex prev = append.prev_index;
@@ -42,6 +43,16 @@ void Replica::on(SiteId from, Term term, Append& append) {
     return say(from, AppendAnswer{false, prev, hint, *log_.term(hint), commit_});
   }
   accept(from, append);
+}
+
+// The leader checks its own copy, and sends the entry again if the damage happened here.
+bool Replica::refuse_damaged(SiteId from, const Append& append) {
+  const auto damaged = std::ranges::find_if_not(append.entries, is_intact);
+  if (damaged == append.entries.end()) return false;
+  const auto before = static_cast<std::uint64_t>(damaged - append.entries.begin());
+  ++damaged_appends_;
+  say(from, AppendAnswer{false, {append.prev_index.value + before + 1}, {}, {}, commit_, true});
+  return true;
 }
 
 void Replica::accept(SiteId from, Append& append) {
@@ -108,7 +119,8 @@ void Replica::on(SiteId from, Term, Heartbeat& heartbeat) {
   if (tells && !asks) return;  // the next one, which tells nothing new, asks whether we are there
   answered_in_ = hard_.term;
   answered_ = heartbeat.round;
-  say_once_durable(from, {}, HeartbeatAnswer{heartbeat.round});
+  const bool holds_chunk = (installing_ && !writes_.is_idle()) || chunk_held_in_ == hard_.term;
+  say_once_durable(from, {}, HeartbeatAnswer{heartbeat.round, holds_chunk});
 }
 
 void Replica::on(SiteId from, Term, SnapshotChunk& chunk) {

@@ -76,13 +76,11 @@ void Replica::send_entries(Progress& peer, bool even_empty) {
       // No snapshot for one who does not answer; the next heartbeat answer asks again.
       peer.is_probing = true;
       if (now_ - peer.contact > config_.election_max) return;
-      peer.begin_snapshot();
+      peer.begin_snapshot(snapshot_.index);
       return send_chunk(peer);
     }
-    Append append{prev, *prev_term, commit_, {}, {}};
-    append.entries = log_.slice(peer.next, log_.last_index(), config_.append_bytes_max,
-                                config_.append_entries_max);
-    if (append.entries.empty() && !even_empty) return;
+    if (prev == log_.last_index() && !even_empty) return;
+    Append append{prev, *prev_term, commit_, entries_for(peer), {}};
     even_empty = false;
     const LogIndex last{prev.value + append.entries.size()};
     std::size_t bytes = 0;
@@ -90,11 +88,36 @@ void Replica::send_entries(Progress& peer, bool even_empty) {
     const bool is_probe = peer.state == PeerState::probe;
     peer.is_probing = is_probe;
     if (!is_probe && bytes > 0) peer.sent(last, bytes);
+    const bool used_credit =
+        last < log_.last_index() && peer.link.credit <= config_.append_bytes_max;
+    peer.link.credit -= used_credit ? peer.link.credit : std::min(peer.link.credit, bytes);
     peer.commit_sent = std::max(peer.commit_sent, std::min(commit_, last));
     append.synced = show_synced(peer);
     say(peer.member.site, std::move(append));
     if (bytes == 0) return;
   }
+}
+
+std::vector<LogEntry> Replica::entries_for(const Progress& peer) const {
+  const bool is_probe = peer.state == PeerState::probe;
+  const std::size_t bytes_max = std::min(
+      {config_.append_bytes_max, peer.link.credit, is_probe ? config_.probe_bytes_max : SIZE_MAX});
+  auto entries = log_.slice(peer.next, log_.last_index(), bytes_max, config_.append_entries_max);
+  const bool is_large = !entries.empty() && Log::weight(entries.front()) > config_.probe_bytes_max;
+  if (is_probe && is_large) entries.clear();
+  return entries;
+}
+
+void Replica::set_link(BootTime now, SiteId site, const LinkState& link) {
+  now_ = now;
+  Progress* peer = is_leader() ? find(site) : nullptr;
+  if (peer == nullptr) return;
+  const LinkState before = std::exchange(peer->link, link);
+  if (before.is_in_transit) {  // the wait for an answer starts when the data has arrived
+    peer->quiet_ticks = 0;
+    peer->chunk_sent = now_;
+  }
+  if (before.credit == 0) send_entries(*peer, false);
 }
 
 void Replica::send_heartbeat(Progress& peer) {
@@ -223,6 +246,11 @@ void Replica::on(SiteId from, Term, AppendAnswer& answer) {
   Progress& peer = *find(from);
   peer.contact = now_;
   peer.quiet_ticks = 0;
+  if (answer.damaged) {
+    const bool is_held = answer.index > log_.base() && answer.index <= log_.last_index();
+    if (is_held) check_intact(answer.index, log_.at(answer.index));
+    return;
+  }
   if (!answer.ok) return refused(peer, answer);
   if (answer.index > log_.last_index()) return;
   peer.counts = answer.commit.value > 0;
@@ -265,7 +293,10 @@ void Replica::on(SiteId from, Term, HeartbeatAnswer& answer) {
   Progress& peer = *find(from);
   peer.contact = now_;
   peer.round = std::max(peer.round, std::min(answer.round, rounds_sent_));
-  if (peer.state == PeerState::snapshot) {
+  if (peer.link.is_in_transit) {
+    peer.quiet_ticks = 0;
+  } else if (peer.state == PeerState::snapshot) {
+    if (answer.holds_chunk) peer.chunk_sent = now_;
     if (now_ - peer.chunk_sent >= config_.election_min) send_chunk(peer);
   } else if (peer.quiet_ticks >= 2 &&
              (peer.match < log_.last_index() || peer.state == PeerState::probe)) {

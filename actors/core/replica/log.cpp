@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/core/replica/checksum.hpp"
 #include "messages/types/assert.hpp"
 
 namespace vigie::replica {
@@ -46,6 +47,7 @@ std::vector<LogEntry> Log::slice(LogIndex first, LogIndex last, std::size_t byte
 
 void Log::append(LogEntry entry) {
   VIGIE_ASSERT(entry.index == next(last_index()) && entry.term >= last_term());
+  if (entry.checksum == 0) entry.checksum = checksum_of(entry);
   bytes_ += weight(entry);
   entries_.push_back(std::move(entry));
 }

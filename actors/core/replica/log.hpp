@@ -37,7 +37,8 @@ class Log {
   std::vector<LogEntry> slice(LogIndex first, LogIndex last, std::size_t bytes_max,
                               std::size_t count_max) const;
 
-  /// Adds an entry at last_index() + 1, of a term >= last_term().
+  /// Adds an entry at last_index() + 1, of a term >= last_term(). Gives it a checksum if it has
+  /// none.
   void append(LogEntry entry);
   /// Drops entries >= `from`, which is in (base, last].
   void truncate_from(LogIndex from);

@@ -17,6 +17,13 @@ namespace vigie::replica {
 /// replicate: a pipeline of Appends. snapshot: chunks, one at a time.
 enum class PeerState : std::uint8_t { probe, replicate, snapshot };
 
+/// What the transport reports about the leader's data for one peer. By default it sets no limit.
+struct LinkState {
+  std::size_t credit = SIZE_MAX;  ///< bytes of entries that it wants now
+  bool is_in_transit = false;     ///< entries or a chunk have not arrived yet: nothing is late
+  bool resumes = false;           ///< and they will survive a reconnection
+};
+
 struct Progress {
   Member member;
   PeerState state = PeerState::probe;
@@ -30,6 +37,7 @@ struct Progress {
   bool is_probing = false;     ///< probe: an Append is unanswered
   int quiet_ticks = 0;         ///< heartbeats since it last answered an Append
   std::optional<bool> vote{};  ///< its answer in the election under way
+  bool has_voted = false;      ///< for this node in this term; later pre-votes do not reset it
   bool is_leaving = false;     ///< removed: told of it, then forgotten
   BootTime leaving_until;
 
@@ -41,7 +49,9 @@ struct Progress {
   std::size_t inflight_bytes = 0;
 
   std::uint32_t chunk = 0;  ///< snapshot: the chunk it needs next
+  LogIndex chunk_of;        ///< of the snapshot at this index
   BootTime chunk_sent;
+  LinkState link;
 
   /// A new leadership begins with log end `last`.
   void restart(LogIndex last, BootTime now) {
@@ -63,9 +73,17 @@ struct Progress {
     next = vigie::next(match);
     clear_inflight();
   }
-  void begin_snapshot() {
+  /// The connection broke or came up. Unless the transport resumes, what was sent is lost.
+  void reconnected() {
+    if (link.resumes) return;
+    if (state != PeerState::probe) begin_probe();
+    is_probing = false;
+  }
+  /// An interrupted transfer of the same snapshot continues where it stopped.
+  void begin_snapshot(LogIndex index) {
     state = PeerState::snapshot;
-    chunk = 0;
+    if (chunk_of != index) chunk = 0;
+    chunk_of = index;
     clear_inflight();
   }
   void sent(LogIndex last, std::size_t bytes) {
@@ -86,6 +104,7 @@ struct Progress {
   }
   /// No Append may be sent to it now.
   bool is_paused(const Config& config) const {
+    if (link.credit == 0) return true;
     if (state == PeerState::probe) return is_probing;
     return state == PeerState::snapshot || is_full(config);
   }

@@ -6,6 +6,7 @@
 #include <iterator>
 #include <limits>
 
+#include "actors/core/replica/checksum.hpp"
 #include "messages/types/assert.hpp"
 #include "messages/types/limits.hpp"
 
@@ -62,7 +63,7 @@ Replica::Replica(Config config, Start start, std::uint64_t seed, BootTime now)
 
 void Replica::step(BootTime now, SiteId from, Message message) {
   now_ = now;
-  if (from == config_.self || (is_answer(message) && find(from) == nullptr)) return;
+  if (damaged_ || from == config_.self || (is_answer(message) && find(from) == nullptr)) return;
   if (is_absurd(message)) {
     ++absurd_;
     return;
@@ -102,7 +103,8 @@ void Replica::tick(BootTime now) {
   now_ = now;
   if (is_leader()) return tick_leader();
   if (now_ < election_at_) return;
-  if (can_campaign()) return campaign(true, false);
+  // While its term or vote is still being written, the previous election is not over.
+  if (can_campaign() && is_hard_durable() && !damaged_) return campaign(true, false);
   leader_ = {};
   arm_election();
 }
@@ -114,7 +116,7 @@ Result<LogIndex> Replica::propose(BootTime now, std::vector<std::pair<EntryKind,
   std::size_t bytes = 0;
   for (const auto& [kind, payload] : batch) {
     if (kind == EntryKind::configuration) return Error{Errc::bad_value, "member change"};
-    if (payload.size() > limits::entry_bytes) return Error{Errc::too_large, "log entry"};
+    if (payload.size() > limits::large_entry_bytes) return Error{Errc::too_large, "log entry"};
     bytes += payload.size() + sizeof(LogEntry);
   }
   if (log_.bytes() + bytes > config_.log_bytes_max) return Error{Errc::busy, "log is full"};
@@ -128,7 +130,9 @@ Result<LogIndex> Replica::propose(BootTime now, std::vector<std::pair<EntryKind,
 
 void Replica::persisted(BootTime now, std::uint64_t write_no) {
   now_ = now;
+  const bool was_durable = is_hard_durable();
   writes_.persisted(write_no);
+  if (!was_durable && is_hard_durable()) hard_persisted();
   if (role_ == Role::candidate && !own_vote_ && is_hard_durable()) {
     own_vote_ = true;
     tally();
@@ -142,16 +146,16 @@ void Replica::peer_up(BootTime now, SiteId site) {
   now_ = now;
   Progress* peer = find(site);
   if (peer == nullptr || !is_leader()) return;
-  peer->begin_probe();
+  peer->reconnected();
   send_heartbeat(*peer);
-  send_entries(*peer, true);
+  if (!peer->link.resumes) send_entries(*peer, true);
 }
 
 void Replica::peer_lost(BootTime now, SiteId site) {
   now_ = now;
   Progress* peer = find(site);
   if (peer == nullptr) return;
-  if (is_leader()) return peer->begin_probe();
+  if (is_leader()) return peer->reconnected();
   if (site != leader_) return;
   leader_ = {};
   election_at_ = std::min(election_at_, now_ + random(Millis{0}, config_.leader_lost_delay_max));
@@ -167,7 +171,7 @@ void Replica::compacted(BootTime now, const SnapshotMeta& meta, LogIndex first_k
   if (!is_leader()) return;
   for (Progress& peer : peers_) {
     if (peer.state != PeerState::snapshot) continue;
-    peer.chunk = 0;
+    peer.begin_snapshot(meta.index);
     send_chunk(peer);
   }
 }
@@ -182,35 +186,49 @@ void Replica::snapshot_installed(BootTime now, LogIndex index, std::vector<Membe
 }
 
 bool Replica::has_output() const {
-  const bool may_apply = !installing_ || !installing_->is_finished;
   return out_.has_write() || !out_.messages.empty() || !out_.messages_after_write.empty() ||
          !out_.send_chunks.empty() || !out_.reads.empty() || hard_ != written_ ||
-         unwritten_ <= log_.last_index() || (may_apply && handed_ < commit_);
+         unwritten_ <= log_.last_index() || (may_apply() && handed_ < commit_);
 }
 
 Output Replica::take_output() {
   Output out = std::move(out_);
   out_ = {};
   constexpr std::size_t all = std::numeric_limits<std::size_t>::max();
-  if (hard_ != written_) out.hard = hard_;
+  if (hard_ != written_) {
+    out.hard = hard_;
+    hard_posted_ = now_;
+  }
   written_ = hard_;
   out.entries = log_.slice(unwritten_, log_.last_index(), all, all);
   unwritten_ = next(log_.last_index());
   if (out.has_write()) writes_.issue(log_.last_index(), out.hard.has_value());
   out.write_no = writes_.newest();
   if (writes_.is_idle()) move_to_end(out.messages_after_write, out.messages);
-  if (!installing_ || !installing_->is_finished) {
-    out.committed = log_.slice(next(handed_), commit_, config_.apply_bytes_max, all);
-    handed_.value += out.committed.size();
+  if (!may_apply()) return out;
+  out.committed = log_.slice(next(handed_), commit_, config_.apply_bytes_max, all);
+  std::size_t intact = 0;
+  for (; intact < out.committed.size(); ++intact) {
+    if (!check_intact(next(handed_), out.committed[intact])) break;
+    handed_ = next(handed_);
   }
+  out.committed.resize(intact);
   return out;
+}
+
+bool Replica::check_intact(LogIndex index, const LogEntry& entry) {
+  if (is_intact(entry)) return true;
+  damaged_ = index;
+  become_follower(hard_.term, {});
+  return false;
 }
 
 BootTime Replica::next_deadline() const { return is_leader() ? heartbeat_at_ : election_at_; }
 
 bool Replica::is_sending_snapshot() const {
-  return is_leader() && std::any_of(peers_.begin(), peers_.end(), [](const Progress& peer) {
-           return peer.state == PeerState::snapshot;
+  constexpr Millis gone_after = 60_s;
+  return is_leader() && std::any_of(peers_.begin(), peers_.end(), [&](const Progress& peer) {
+           return peer.state == PeerState::snapshot && now_ - peer.contact < gone_after;
          });
 }
 

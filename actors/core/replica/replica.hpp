@@ -67,6 +67,10 @@ class Replica {
   void peer_up(BootTime now, SiteId site);
   /// The link to `site` broke. If that is the leader, stickiness ends: pre-vote within 0..30 ms.
   void peer_lost(BootTime now, SiteId site);
+  /// On a leader: the state of the transport to `site`. Call whenever it may have changed.
+  void set_link(BootTime now, SiteId site, const LinkState& link);
+  /// The shell holds back a snapshot chunk that the leader of `term` sent; 0: it holds none.
+  void set_chunk_held(Term term) { chunk_held_in_ = term; }
   /// Asks for a linearisable read; answered in Output::reads with this `context`.
   /// @errors Errc::no_leader: ask leader().
   Result<void> read_index(BootTime now, std::uint64_t context);
@@ -120,6 +124,12 @@ class Replica {
   /// Messages dropped because no correct replica sends them: two leaders in a term, a change of
   /// what is committed, numbers beyond all use. More than 0 means that a peer is broken.
   std::uint64_t absurd_messages() const { return absurd_; }
+  /// Appends refused because an entry did not match its checksum.
+  std::uint64_t damaged_appends() const { return damaged_appends_; }
+  /// An entry of this node's own log that no longer matches its checksum; 0: none was found. The
+  /// replica has stepped down and hands out nothing more. The process must restart from its
+  /// journal.
+  LogIndex damaged() const { return damaged_; }
   /// What this node knows of the others; match, contact and state mean something on a leader only.
   const std::vector<Progress>& peers() const { return peers_; }
   /// In force here, committed or not.
@@ -167,6 +177,8 @@ class Replica {
   std::size_t quorum() const { return voters(members()) / 2 + 1; }
   void note_members(const LogEntry& entry);
   void adopt_members();
+  bool check_intact(LogIndex index, const LogEntry& entry);
+  bool may_apply() const { return !damaged_ && (!installing_ || !installing_->is_finished); }
   Millis random(Millis min, Millis max);
 
   // absurd.cpp
@@ -182,12 +194,16 @@ class Replica {
   bool goes_first(SiteId other, const VoteRequest& request) const;
   void tally();
   void arm_election();
+  void hard_persisted();
+  bool is_awaiting_election() const;
+  void count_late_vote(SiteId from);
   void on(SiteId from, Term term, VoteRequest& request);
   void on(SiteId from, Term term, VoteAnswer& answer);
   void on(SiteId from, Term term, TimeoutNow& order);
 
   // follower.cpp
   void heard_leader(SiteId from);
+  bool refuse_damaged(SiteId from, const Append& append);
   void accept(SiteId from, Append& append);
   void agree(LogIndex last);
   bool heard_synced(LogIndex synced);
@@ -202,6 +218,7 @@ class Replica {
   bool has_quorum_contact() const;
   void prefer_leader();
   void send_entries(Progress& peer, bool even_empty);
+  std::vector<LogEntry> entries_for(const Progress& peer) const;
   void send_heartbeat(Progress& peer);
   void send_commit(Progress& peer);
   void send_synced();
@@ -248,8 +265,12 @@ class Replica {
   BootTime leader_contact_;
   BootTime election_at_;
   BootTime campaign_began_;
-  bool own_vote_ = false;  ///< candidate: the vote for itself is synced
+  bool own_vote_ = false;     ///< candidate: the vote for itself is synced
+  bool is_standing_ = false;  ///< it asked for votes in this term, and they still count
+  BootTime hard_posted_;      ///< when term and vote last went to the disk
+  BootTime quiet_until_;      ///< the election in which it voted gets this long to finish
   std::optional<Install> installing_;
+  Term chunk_held_in_;
 
   LogIndex term_start_;     ///< leader: index of its no-op
   LogIndex commit_before_;  ///< leader: commit at its last heartbeat
@@ -264,6 +285,8 @@ class Replica {
   std::deque<Read> reads_;
 
   std::uint64_t absurd_ = 0;
+  std::uint64_t damaged_appends_ = 0;
+  LogIndex damaged_;
   Output out_;
 };
 

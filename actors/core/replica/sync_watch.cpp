@@ -9,7 +9,8 @@ void SyncWatch::posted(BootTime now, std::uint64_t write_no) {
 void SyncWatch::done(BootTime now, std::uint64_t write_no) {
   while (!waiting_.empty() && waiting_.front().write_no <= write_no) {
     ++ended_;
-    if (now - waiting_.front().since > sync_max) ++late_;
+    latest_ = now - waiting_.front().since;
+    if (latest_ > sync_max) ++late_;
     waiting_.pop_front();
   }
 }

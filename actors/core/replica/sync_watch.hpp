@@ -23,6 +23,8 @@ class SyncWatch {
   /// Closes the seconds that are over; call it about once a second. @return true: it should not
   /// lead.
   bool is_slow(BootTime now);
+  /// How long the last completed write took, including its wait for earlier ones.
+  Millis latest() const { return latest_; }
 
  private:
   struct Waiting {
@@ -34,6 +36,7 @@ class SyncWatch {
   std::deque<Waiting> waiting_;
   std::uint64_t ended_ = 0;  ///< since the last judgement
   std::uint64_t late_ = 0;   ///< of them, those that took too long
+  Millis latest_;
   BootTime judged_at_;
   BootTime slow_since_;  ///< 0: it is not, at the moment
   BootTime slow_at_;     ///< last seen so

@@ -42,7 +42,11 @@ struct LogEntry {
   Term term;
   EntryKind kind = EntryKind::noop;
   Payload payload;
-  bool operator==(const LogEntry&) const = default;
+  std::uint32_t checksum = 0;  ///< see replica::checksum_of(); 0: none yet
+  /// Ignores the checksum, which an entry read from a journal lacks.
+  bool operator==(const LogEntry& o) const {
+    return index == o.index && term == o.term && kind == o.kind && payload == o.payload;
+  }
 };
 
 /// What a voter must never forget (Raft, figure 2). Durable before any answer that relies on it.

@@ -55,7 +55,8 @@ struct AppendAnswer {
   LogIndex index;
   LogIndex hint_index;
   Term hint_term;
-  LogIndex commit{};  ///< known to who answers; 0: it does not make use of `synced`
+  LogIndex commit{};     ///< known to who answers; 0: it does not make use of `synced`
+  bool damaged = false;  ///< not ok because the entry at `index` did not match its checksum
   bool operator==(const AppendAnswer&) const = default;
 };
 
@@ -68,6 +69,7 @@ struct Heartbeat {
 
 struct HeartbeatAnswer {
   std::uint64_t round = 0;
+  bool holds_chunk = false;  ///< a snapshot chunk has arrived and will be answered later
   bool operator==(const HeartbeatAnswer&) const = default;
 };
 

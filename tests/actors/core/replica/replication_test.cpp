@@ -43,7 +43,8 @@ TEST(Replication, ProposalsThatCannotBeAreRefused) {
   c.elect(1);
   EXPECT_EQ(c[1].propose(c.now(), {}).error().code, Errc::bad_value);
   EXPECT_EQ(c[1].propose(c.now(), {{EntryKind::configuration, {}}}).error().code, Errc::bad_value);
-  EXPECT_EQ(c.propose(1, std::string(limits::entry_bytes + 1, 'x')).error().code, Errc::too_large);
+  EXPECT_EQ(c.propose(1, std::string(limits::large_entry_bytes + 1, 'x')).error().code,
+            Errc::too_large);
   EXPECT_EQ(c.propose(1, std::string(950, 'x')).error().code, Errc::busy);
   ASSERT_TRUE(c.propose(1, std::string(800, 'x')));
   c.deliver();
