@@ -3,6 +3,7 @@
 #include <xxhash.h>
 
 #include "messages/codec/fields.hpp"
+#include "messages/codec/transport_mapping.hpp"
 #include "messages/schema/vigie.capnp.h"
 
 namespace vigie::codec {
@@ -39,6 +40,7 @@ void put(const r::Append& from, RaftBody to) {
                slot.setTerm(entry.term.value);
                slot.setKind(static_cast<std::uint8_t>(entry.kind));
                slot.setPayload(data(entry.payload.bytes()));
+               slot.setChecksum(entry.checksum);
              });
 }
 
@@ -48,6 +50,7 @@ void put(const r::AppendAnswer& from, RaftBody to) {
   out.setIndex(from.index.value);
   out.setHintIndex(from.hint_index.value);
   out.setHintTerm(from.hint_term.value);
+  out.setDamaged(from.damaged);
   out.setCommit(from.commit.value);
 }
 
@@ -59,7 +62,9 @@ void put(const r::Heartbeat& from, RaftBody to) {
 }
 
 void put(const r::HeartbeatAnswer& from, RaftBody to) {
-  to.initHeartbeatAnswer().setRound(from.round);
+  auto out = to.initHeartbeatAnswer();
+  out.setRound(from.round);
+  out.setHoldsChunk(from.holds_chunk);
 }
 
 void put(const r::SnapshotChunk& from, RaftBody to) {
@@ -100,7 +105,8 @@ void take(schema::LogEntry::Reader from, LogEntry& to) {
     throw Refused{Errc::bad_value, "entry.kind"};
   }
   to.kind = static_cast<EntryKind>(from.getKind());
-  to.payload = Payload(take_data(from.getPayload(), limits::entry_bytes, "entry.payload"));
+  to.payload = Payload(take_data(from.getPayload(), limits::large_entry_bytes, "entry.payload"));
+  to.checksum = from.getChecksum();
 }
 
 void take(Body::Append::Reader from, r::Append& to) {
@@ -117,6 +123,7 @@ void take(Body::AppendAnswer::Reader from, r::AppendAnswer& to) {
   to.index = {from.getIndex()};
   to.hint_index = {from.getHintIndex()};
   to.hint_term = {from.getHintTerm()};
+  to.damaged = from.getDamaged();
   to.commit = {from.getCommit()};
 }
 
@@ -128,6 +135,7 @@ void take(Body::Heartbeat::Reader from, r::Heartbeat& to) {
 
 void take(Body::HeartbeatAnswer::Reader from, r::HeartbeatAnswer& to) {
   to.round = from.getRound();
+  to.holds_chunk = from.getHoldsChunk();
 }
 
 void take(Body::SnapshotChunk::Reader from, r::SnapshotChunk& to) {
@@ -183,6 +191,7 @@ void write_header(const PeerHeader& from, schema::PeerFrame::Builder to) {
   to.setHeld(from.held.index.value);
   to.setHeldTerm(from.held.term.value);
   to.setGeneration(from.generation);
+  to.setTransport(from.transport);
 }
 
 void read_header(schema::PeerFrame::Reader from, PeerHeader& to) {
@@ -196,6 +205,7 @@ void read_header(schema::PeerFrame::Reader from, PeerHeader& to) {
   to.run = from.getRun();
   to.held = {{from.getHeldTerm()}, {from.getHeld()}};
   to.generation = from.getGeneration();
+  to.transport = from.getTransport();
 }
 
 void write_raft(const r::Message& from, schema::RaftMessage::Builder to) {
@@ -254,6 +264,17 @@ void write_status(const SiteStatus& from, schema::SiteStatus::Builder to) {
   to.setDiskSlow(from.disk_slow);
   to.setUtcMs(from.utc.value);
   to.setRefusesYou(from.refuses_you);
+  to.setServiceProblem(from.service_problem);
+  to.setVia(from.via.value);
+  to.setHearsYou(from.hears_you);
+  if (!from.reaches.empty()) write_ids(from.reaches, to.initReaches(count(from.reaches)));
+  if (from.services.empty()) return;
+  write_list(from.services, to.initServices(count(from.services)),
+             [](const SiteService& service, schema::SiteService::Builder slot) {
+               slot.setSite(service.site.value);
+               slot.setProblem(service.problem);
+               slot.setVia(service.via.value);
+             });
 }
 
 SiteStatus read_status(schema::SiteStatus::Reader from) {
@@ -276,6 +297,14 @@ SiteStatus read_status(schema::SiteStatus::Reader from) {
   to.disk_slow = from.getDiskSlow();
   to.utc = {from.getUtcMs()};
   to.refuses_you = from.getRefusesYou();
+  to.service_problem = from.getServiceProblem();
+  to.via = {from.getVia()};
+  to.hears_you = from.getHearsYou();
+  read_ids(from.getReaches(), limits::sites_count, "reaches", to.reaches);
+  read_list(from.getServices(), limits::sites_count, "services", to.services,
+            [](schema::SiteService::Reader item, SiteService& service) {
+              service = {{item.getSite()}, item.getProblem(), {item.getVia()}};
+            });
   return to;
 }
 
@@ -332,8 +361,11 @@ void read_frame(schema::PeerFrame::Reader from, PeerFrame& to) {
   const auto proposals = from.getProposals();
   to.proposals.reserve(bounded(proposals, messages_per_frame, "proposals"));
   for (auto item : proposals) {
-    to.proposals.push_back(take_data(item, limits::entry_bytes, "proposal"));
+    to.proposals.push_back(take_data(item, limits::large_entry_bytes, "proposal"));
   }
+  read_ids(from.getProposalChecksums(), to.proposals.size(), "proposalChecksums",
+           to.proposal_checksums);
+  read_transport(from, to);
   read_list(from.getRenewals(), messages_per_frame, "renewals", to.renewals, read_renewal);
   read_list(from.getRenewalAcks(), messages_per_frame, "renewalAcks", to.renewal_acks, read_ack);
   if (from.hasStatus()) to.status = read_status(from.getStatus());
@@ -362,6 +394,11 @@ std::string encode_peer(const PeerFrame& from) {
       auto list = to.initProposals(count(from.proposals));
       for (unsigned i = 0; i < list.size(); ++i) list.set(i, data(from.proposals[i]));
     }
+    if (!from.proposal_checksums.empty()) {
+      auto list = to.initProposalChecksums(count(from.proposal_checksums));
+      for (unsigned i = 0; i < list.size(); ++i) list.set(i, from.proposal_checksums[i]);
+    }
+    write_transport(from, to);
     if (!from.renewals.empty()) {
       write_list(from.renewals, to.initRenewals(count(from.renewals)), write_renewal);
     }
@@ -389,6 +426,11 @@ Result<PeerFrame> decode_peer(std::string_view frame) {
   return decode<schema::PeerFrame, PeerFrame>(frame, peer_frame, read_frame);
 }
 
+Result<PeerFrame> decode_transfer(std::string_view frame) {
+  constexpr FrameLimits transfer{transport::transfer_bytes_max, limits::peer_nesting};
+  return decode<schema::PeerFrame, PeerFrame>(frame, transfer, read_frame);
+}
+
 std::size_t peer_bytes(const r::Message& message) {
   constexpr std::size_t message_bytes = 80;  // its place in the list
   constexpr std::size_t entry_bytes = 40;    // likewise, and rounding
@@ -407,6 +449,21 @@ std::size_t peer_bytes(const ArchiveChunk& chunk) {
   constexpr std::size_t piece_bytes = 48;  // its place in the list, and rounding
   std::size_t bytes = 64 + peer_archive_wish_bytes;
   for (const ArchivePiece& piece : chunk.pieces) bytes += piece_bytes + piece.bytes.size();
+  return bytes;
+}
+
+std::size_t peer_bytes(const PeerFrame& frame) {
+  constexpr std::size_t envelope_bytes = 48;  // of a piece or a relayed frame, and rounding
+  std::size_t bytes = peer_fixed_bytes;
+  for (const r::Message& message : frame.raft) bytes += peer_bytes(message);
+  for (const std::string& proposal : frame.proposals) bytes += peer_bytes(proposal);
+  bytes += peer_renewal_bytes * (frame.renewals.size() + frame.renewal_acks.size());
+  bytes += peer_read_bytes * (frame.reads.size() + frame.read_states.size());
+  if (frame.status) bytes += peer_status_bytes;
+  if (frame.archive_wish) bytes += peer_archive_wish_bytes;
+  if (frame.archive_chunk) bytes += peer_bytes(*frame.archive_chunk);
+  if (frame.piece) bytes += envelope_bytes + frame.piece->bytes.size();
+  if (frame.relayed) bytes += envelope_bytes + frame.relayed->frame.size();
   return bytes;
 }
 

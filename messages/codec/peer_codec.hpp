@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "messages/types/node/raft.hpp"
+#include "messages/types/node/transport.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/wire.hpp"
 
@@ -28,6 +29,7 @@ struct PeerHeader {
   std::uint64_t run = 0;         ///< drawn at each start: two processes are told apart
   replica::LogPosition held;     ///< end of its log when it started
   std::uint16_t generation = 0;  ///< of its membership, by its own log
+  std::uint8_t transport = 0;    ///< transport::version; 0: it takes only whole, direct frames
   bool operator==(const PeerHeader&) const = default;
 };
 
@@ -38,6 +40,14 @@ struct Renewal {
   std::uint64_t mark = 0;
   SiteId site;  ///< whose client: where the acknowledgement goes
   bool operator==(const Renewal&) const = default;
+};
+
+/// The leader's finding about one centre.
+struct SiteService {
+  SiteId site;
+  std::uint8_t problem = 0;  ///< actors::ServiceProblem
+  SiteId via;                ///< relays between that centre and the leader; 0: none
+  bool operator==(const SiteService&) const = default;
 };
 
 /// What a node says of itself once a second: for status, never for apply().
@@ -59,6 +69,12 @@ struct SiteStatus {
   bool disk_slow = false;          ///< it should not lead
   UtcTime utc;                     ///< by its machine's clock; 0: it does not tell
   bool refuses_you = false;        ///< it does not listen to whom it says this
+  // From nodes with a transport only.
+  std::uint8_t service_problem = 0;     ///< actors::ServiceProblem
+  SiteId via{};                         ///< relays its frames to the leader; 0: none
+  bool hears_you = false;               ///< the recipient's frames reach it directly
+  std::vector<SiteId> reaches{};        ///< the centres to which it can relay
+  std::vector<SiteService> services{};  ///< from a leader that has committed in its term
   bool operator==(const SiteStatus&) const = default;
 };
 
@@ -102,8 +118,12 @@ struct PeerFrame {
   std::optional<SiteStatus> status;
   std::optional<ArchiveWish> archive_wish;
   std::optional<ArchiveChunk> archive_chunk;
-  std::vector<std::uint64_t> reads;             ///< for the leader: how far is the log?
-  std::vector<replica::ReadState> read_states;  ///< from the leader; index 0: it leads no more
+  std::vector<std::uint64_t> reads;               ///< for the leader: how far is the log?
+  std::vector<replica::ReadState> read_states;    ///< from the leader; index 0: it leads no more
+  std::vector<std::uint32_t> proposal_checksums;  ///< one for each proposal, or none
+  std::optional<transport::Flow> flow;
+  std::optional<transport::Piece> piece;
+  std::optional<transport::Relayed> relayed;
   bool operator==(const PeerFrame&) const = default;
 };
 
@@ -116,15 +136,19 @@ std::string encode_peer(const PeerFrame& frame);
 /// may be lost anyway).
 /// @errors malformed, too_large, bad_value: drop the frame and count it.
 Result<PeerFrame> decode_peer(std::string_view frame);
+/// The same for a frame that came in pieces, which may have up to transport::transfer_bytes_max.
+Result<PeerFrame> decode_transfer(std::string_view frame);
 
 /// Bounds of what one item adds to a frame, never too small; O(entries).
 std::size_t peer_bytes(const replica::Message& message);
-inline std::size_t peer_bytes(std::string_view proposal) { return proposal.size() + 16; }
+inline std::size_t peer_bytes(std::string_view proposal) { return proposal.size() + 24; }
 std::size_t peer_bytes(const ArchiveChunk& chunk);
+/// The bound of a whole frame, its header included.
+std::size_t peer_bytes(const PeerFrame& frame);
 inline constexpr std::size_t peer_archive_wish_bytes = 48;
 inline constexpr std::size_t peer_renewal_bytes = 40;  ///< a Renewal or its acknowledgement
 inline constexpr std::size_t peer_read_bytes = 24;     ///< a read or its answer
-inline constexpr std::size_t peer_status_bytes = 264;
-inline constexpr std::size_t peer_fixed_bytes = 256;  ///< header, framing
+inline constexpr std::size_t peer_status_bytes = 1024;
+inline constexpr std::size_t peer_fixed_bytes = 384;  ///< header, flow, framing
 
 }  // namespace vigie::codec

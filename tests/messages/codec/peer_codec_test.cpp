@@ -33,10 +33,10 @@ PeerFrame sample_frame() {
                 {99},
                 {{{101}, {8}, EntryKind::noop, {}},
                  {{102}, {8}, EntryKind::command, Payload(std::string("\0payload\xff", 9))},
-                 {{103}, {9}, EntryKind::configuration, Payload("members")}}},
-      r::AppendAnswer{true, {103}, {50}, {6}},
+                 {{103}, {9}, EntryKind::configuration, Payload("members"), 0xc0ffee}}},
+      r::AppendAnswer{true, {103}, {50}, {6}, {102}, true},
       r::Heartbeat{{103}, 77},
-      r::HeartbeatAnswer{78},
+      r::HeartbeatAnswer{78, true},
       r::SnapshotChunk{{{90}, {7}, {31, 32}, 300'000}, 1, Payload(std::string(1000, 's'))},
       r::SnapshotAnswer{{90}, 2},
       r::TimeoutNow{},
@@ -51,6 +51,18 @@ PeerFrame sample_frame() {
   f.archive_wish = ArchiveWish{{900}, {800}, {7}, 11};
   f.archive_chunk = ArchiveChunk{
       {{901}, {801}, {8}, 12}, true, true, {{{801}, {8}, 100, "rest"}, {{802}, {9}, 3, "all"}}};
+  f.header.transport = transport::version;
+  f.proposal_checksums = {11, 12};
+  f.status->service_problem = 2;
+  f.status->via = {3};
+  f.status->hears_you = true;
+  for (std::uint16_t site = 1; site <= limits::sites_count; ++site) {
+    f.status->reaches.push_back({site});
+    f.status->services.push_back({{site}, 3, {2}});
+  }
+  f.flow = transport::Flow{1, 2, 3, 4, 5, 6, true, true, {{7, 8}, {9, 10}, {11, 12}, {13, 14}}};
+  f.piece = transport::Piece{transport::Lane::archive, {15, 16}, 170, 14, "piece"};
+  f.relayed = transport::Relayed{{2}, {3}, "frame"};
   return f;
 }
 
@@ -65,6 +77,7 @@ TEST(PeerFrame, KeepsEveryFieldOfEveryMessage) {
     EXPECT_TRUE(got->raft[i] == sent.raft[i]) << i;
   }
   EXPECT_TRUE(*got == sent);
+  EXPECT_EQ(std::get<r::Append>(got->raft[2].body).entries[2].checksum, 0xc0ffeeu);
 }
 
 TEST(PeerFrame, MayHoldNothingButItsHeader) {
@@ -94,15 +107,35 @@ TEST(PeerFrame, CarriesAWholeSnapshotChunkAndALargeEntry) {
   EXPECT_TRUE(*got == sent);
 }
 
+TEST(PeerFrame, CarriesTheLargestEntryOnlyAsATransfer) {
+  const Payload largest(std::string(limits::large_entry_bytes, 'e'));
+  PeerFrame sent;
+  sent.raft = {{{1}, {1}, r::Append{{}, {}, {}, {{{1}, {1}, EntryKind::command, largest}}}}};
+  const std::string frame = encode_peer(sent);
+  EXPECT_EQ(decode_peer(frame).error().code, Errc::too_large);
+  const auto got = decode_transfer(frame);
+  ASSERT_TRUE(got) << got.error().what;
+  EXPECT_TRUE(*got == sent);
+}
+
+TEST(PeerFrame, RefusesAPieceOfAnUnknownLaneOrAnOversizedTransfer) {
+  PeerFrame f;
+  f.piece.emplace().lane = static_cast<transport::Lane>(transport::lane_count);
+  EXPECT_EQ(decode_peer(encode_peer(f)).error().code, Errc::bad_value);
+  f.piece.emplace().size = transport::transfer_bytes_max + 1;
+  EXPECT_EQ(decode_peer(encode_peer(f)).error().code, Errc::too_large);
+}
+
 // domain Q7
 TEST(PeerFrame, IsNeverLongerThanItsBounds) {
   const PeerFrame f = sample_frame();
-  std::size_t bound = peer_fixed_bytes + peer_status_bytes;
-  for (const auto& message : f.raft) bound += peer_bytes(message);
-  for (const auto& proposal : f.proposals) bound += peer_bytes(proposal);
-  bound += peer_renewal_bytes * (f.renewals.size() + f.renewal_acks.size());
-  bound += peer_archive_wish_bytes + peer_bytes(*f.archive_chunk);
-  EXPECT_LE(encode_peer(f).size(), bound);
+  EXPECT_LE(encode_peer(f).size(), peer_bytes(f));
+  PeerFrame status;
+  status.flow = f.flow;
+  EXPECT_LE(encode_peer(status).size(), peer_fixed_bytes);
+  status.status = f.status;
+  status.status->version.assign(limits::name_bytes, 'v');
+  EXPECT_LE(encode_peer(status).size(), peer_bytes(status));
   for (std::size_t entries = 1; entries < 200; entries += 7) {
     for (std::size_t bytes = 0; bytes < 30; ++bytes) {
       PeerFrame one;
