@@ -101,7 +101,7 @@ void Host::apply_one(Now now, const LogEntry& entry, room::Effects& effects) {
   if (std::holds_alternative<Tick>(proposal->command)) leadership_.ticked();
   store_and_forward_.forget_if_there(proposal->command, answer);
   checkpoints_.applied(now, entry.index);
-  if (proposal->door == shell_.settings.self) proposals_.answer(proposal->correlation, answer);
+  if (proposal->door == shell_.settings.self) proposals_.committed(proposal->correlation, answer);
 }
 
 /// What a newer version put into the log, this one can neither apply nor pass over: it would be
@@ -110,7 +110,7 @@ void Host::leave_to_newer(const LogEntry& entry, const std::string& what) {
   telemetry::log_error("entry_of_newer_version", {{"index", entry.index},
                                                   {"what", what},
                                                   {"ours", shell_.settings.version},
-                                                  {"advice", "install the newer vigied here"}});
+                                                  {"advice", "upgrade vigied on this machine"}});
   halting_.leave(exit_unusable_data);
 }
 

@@ -16,6 +16,7 @@ Host::Host(HostSettings settings, replica::Start start, room::Room room, std::ui
       peers_(shell_),
       proposals_(shell_, halting_,
                  [this](Pending& pending, const Answer& answer) { answered(pending, answer); }),
+      service_(shell_, peers_, halting_, proposals_, local(), now),
       checkpoints_(shell_, halting_, proposals_),
       leases_(shell_, proposals_),
       presence_(shell_, local()),
@@ -32,7 +33,7 @@ Host::Host(HostSettings settings, replica::Start start, room::Room room, std::ui
       snapshots_(shell_, archives_),
       store_and_forward_(shell_, proposals_, local()),
       reopening_(shell_, archives_, proposals_),
-      leadership_(shell_, halting_, peers_, proposals_, leases_, orders_),
+      leadership_(shell_, halting_, peers_, service_, proposals_, leases_, orders_),
       batches_(shell_, halting_),
       canary_(shell_, local()) {
   measures_.begin(shell_.room.state());
@@ -76,70 +77,10 @@ void Host::on_barrier(Now now, Reads::Passed passed) {
   reads_.await_commit(now, std::move(passed));
 }
 
-void Host::on_peer(Now now, SiteId from, codec::PeerFrame frame) {
-  PeerView* peer = peers_.find(from);
-  if (!peer || frame.header.site != from) return;
-  const Errc code = peers_.admit(now, *peer, frame.header);
-  if (code == Errc::superseded) return hear_log(now, from, frame);
-  auto& rejected = shell_.metrics.door.rejected_peer;
-  if (code != Errc::ok) return rejected.of(errc_name(code)).add();
-  if (frame.status) Peers::take_status(now, *peer, std::move(*frame.status));
-  // One of the two must not promise anything.
-  if (is_quarantined() || frame.header.mode == NodeMode::quarantined) return;
-  replica::Replica& replica = shell_.replica;
-  const std::uint64_t absurd = replica.absurd_messages();
-  for (replica::Message& m : frame.raft) {
-    if (archives_.may_step(now, from, m)) replica.step(now.boot, from, std::move(m));
-  }
-  if (replica.absurd_messages() > absurd) rejected.of(errc_name(Errc::bad_value)).add();
-  if (frame.archive_wish) archives_.serve(from, *frame.archive_wish);
-  if (frame.archive_chunk) take_archive(now, from, std::move(*frame.archive_chunk));
-  for (std::string& bytes : frame.proposals) {  // nobody waits here: their own door answers
-    if (replica.is_leader() && !is_halted()) proposals_.forward(std::move(bytes));
-  }
-  for (const std::uint64_t number : frame.reads) reads_.ask_replica(now, from, number);
-  for (const replica::ReadState& state : frame.read_states) reads_.serve(now, state);
-  for (const codec::Renewal& r : frame.renewals) {
-    if (r.site == from) leases_.renew(now, r, 0);
-  }
-  for (const RenewAck& ack : frame.renewal_acks) {
-    const Connection connection = presence_.connection_of(ack.session);
-    if (connection != 0) shell_.outbox.tell(connection, ack);
-  }
-}
-
-/// `from` was taken in anew, and this node has not applied that yet. If it leads, nobody but it may
-/// be able to bring that: its log is heard, and the closed exams that a snapshot of it wants, which
-/// prove themselves. Its votes and answers are not.
-void Host::hear_log(Now now, SiteId from, codec::PeerFrame& frame) {
-  if (is_quarantined()) return;
-  if (frame.archive_chunk) take_archive(now, from, std::move(*frame.archive_chunk));
-  for (replica::Message& m : frame.raft) {
-    const bool is_log = std::holds_alternative<replica::Append>(m.body) ||
-                        std::holds_alternative<replica::Heartbeat>(m.body) ||
-                        std::holds_alternative<replica::SnapshotChunk>(m.body);
-    if (is_log && archives_.may_step(now, from, m)) {
-      shell_.replica.step(now.boot, from, std::move(m));
-    }
-  }
-}
-
-void Host::take_archive(Now now, SiteId from, codec::ArchiveChunk chunk) {
-  if (scrubbing_.awaits(from, chunk)) return scrubbing_.take(now, std::move(chunk));
-  archives_.take(now, from, std::move(chunk));
-}
-
-void Host::on_peer_up(Now now, SiteId site) {
-  shell_.replica.peer_up(now.boot, site);
-  if (site == shell_.replica.leader()) proposals_.resend(now, true);
-}
-
-void Host::on_peer_lost(Now now, SiteId site) { shell_.replica.peer_lost(now.boot, site); }
-
 void Host::on_disk_done(Now now, DiskDone done) {
   if (done.write_no != 0) {
     failpoint(Failpoint::write_confirmed);
-    leadership_transfer_.syncs().done(now.boot, done.write_no);
+    shell_.syncs.done(now.boot, done.write_no);
     shell_.replica.persisted(now.boot, done.write_no);
     while (!after_write_.empty() && after_write_.front().write_no <= done.write_no) {
       peers_.say(after_write_.front().messages);
@@ -158,8 +99,10 @@ void Host::handle(Now now, FinishOwnSnapshot&) { snapshots_.unsettled(now); }
 
 void Host::handle(Now, SnapshotChunkRead& done) {
   const auto& [wish, bytes] = done;
+  snapshots_.was_read_for(wish.to);
+  if (!bytes) return;
   std::vector<replica::Message> one;
-  one.push_back({wish.to, wish.term, replica::SnapshotChunk{wish.meta, wish.number, bytes}});
+  one.push_back({wish.to, wish.term, replica::SnapshotChunk{wish.meta, wish.number, *bytes}});
   peers_.say(one);
 }
 
@@ -184,6 +127,8 @@ void Host::notice_stall(Now now) {
   shell_.metrics.stall_seconds.observe(static_cast<double>(late.value) / 1000);
   leases_.stalled(now, late);
   peers_.excuse_all(now);
+  shell_.links.excuse(now.boot);
+  service_.excuse(now);
   if (shell_.leads && late > 6_s) leadership_.restart_offers(now);
 }
 
@@ -198,6 +143,7 @@ BootTime Host::next_deadline(Now now) const {
   BootTime next = std::min(shell_.replica.next_deadline(), housekeeping_at_);
   if (const auto lost = presence_.next_deadline(now)) next = std::min(next, *lost);
   if (const BootTime slice = snapshots_.next_step()) next = std::min(next, slice);
+  if (const auto piece = shell_.links.next_deadline(now.boot)) next = std::min(next, *piece);
   if (!shell_.leads) return next;
   if (const auto lease = leases_.next_deadline()) next = std::min(next, *lease);
   if (const BootTime tick = leadership_.next_tick(now)) next = std::min(next, tick);
@@ -208,25 +154,39 @@ bool Host::pump(Now now) {
   notice_stall(now);
   leadership_.work(now);
   presence_.tell_of_lost(now);
-  presence_.see_leader(now);
+  report_links(now);
   reads_.ask_leader(now);
   proposals_.send(now);
   while (!is_quarantined() && shell_.replica.has_output()) {
     replica::Output output = shell_.replica.take_output();
+    leave_if_damaged();
     carry_out(now, output);
     leadership_.work(now);
     proposals_.send(now);
   }
+  leave_if_damaged();
   if (peers_.is_outdated()) {
     peers_.follow(now);
     orders_.order(now);
   }
   const bool more = snapshots_.step(now);
-  shell_.outbox.flush_peers(shell_.ports);
+  if (service_.update(now)) peers_.tell_status(now, own_status());
+  presence_.watch_service(now, service_.is_cut_off(), service_.served_at());
+  shell_.outbox.flush_peers(now.boot, shell_.ports);
+  report_links(now);
   shell_.outbox.flush_clients(shell_.ports);
   shell_.ports.await_write(!after_write_.empty() || shell_.replica.awaits_own_disk());
   expected_deadline_ = next_deadline(now);
-  return more;
+  return more || (!is_quarantined() && shell_.replica.has_output());
+}
+
+/// The journal has the entry intact or not at all, so a restart repairs it. Exiting also makes the
+/// other voters elect a new leader at once.
+void Host::leave_if_damaged() {
+  const LogIndex index = shell_.replica.damaged();
+  if (!index) return;
+  telemetry::log_error("entry_damaged", {{"index", index}, {"advice", checksum_advice}});
+  halting_.leave(exit_begin_anew);
 }
 
 void Host::carry_out(Now now, replica::Output& output) {
@@ -250,38 +210,22 @@ void Host::carry_out(Now now, replica::Output& output) {
       snapshots_.receive(output.chunks);
       job.then = ReceiveSnapshot{std::move(output.chunks), output.finish_snapshot};
     }
-    leadership_transfer_.syncs().posted(now.boot, job.write_no);
+    shell_.syncs.posted(now.boot, job.write_no);
     shell_.ports.write(std::move(job));
     failpoint(Failpoint::write_posted);
   }
   if (!output.messages_after_write.empty()) {
     after_write_.push_back({output.write_no, std::move(output.messages_after_write)});
   }
-  for (const replica::SendSnapshotChunk& wish : output.send_chunks) {
-    shell_.ports.write(disk_job(ReadSnapshotChunk{wish}));
-  }
+  for (const replica::SendSnapshotChunk& wish : output.send_chunks) snapshots_.read(wish);
   if (!output.committed.empty()) apply(now, output.committed);
   for (const replica::ReadState& state : output.reads) reads_.tell_asker(now, state);
 }
 
 Errc Host::why_idle() const {
   if (is_halted()) return Errc::apply_halted;
-  return presence_.is_cut_off() ? Errc::no_leader : Errc::ok;
+  return service_.is_cut_off() ? Errc::no_leader : Errc::ok;
 }
-
-ServiceProblem Host::service_problem() const {
-  if (is_quarantined() || is_refused()) return ServiceProblem::quarantined;
-  if (is_halted()) return ServiceProblem::halted;
-  if (room().directory().version == 0) return ServiceProblem::not_founded;
-  return presence_.is_cut_off() ? ServiceProblem::no_leader : ServiceProblem::none;
-}
-
-ServiceProblem Host::service_problem(SiteId site) const {
-  if (site == settings().self) return service_problem();
-  return room().state().is_reachable(site) ? ServiceProblem::none : ServiceProblem::unreachable;
-}
-
-SiteId Host::relay_to(SiteId) const { return {}; }
 
 codec::SiteStatus Host::own_status() const {
   const replica::Replica& replica = shell_.replica;
@@ -299,6 +243,7 @@ codec::SiteStatus Host::own_status() const {
   status.archive_checked = archives_.is_checked();
   if (is_halted()) status.halted_at = halted_at();
   status.disk_slow = leadership_transfer_.is_disk_slow();
+  service_.report(status);
   status.kept = replica.position(std::min(replica.stable(), replica.commit()));
   for (const auto& [id, slot] : room().state().sessions().slots()) {
     const room::Session& s = slot.record;
@@ -326,13 +271,12 @@ void Host::turn_keys(Now now) {
 
 /// For who reads the log after an outage: who was missing.
 void Host::tell_of_majority(Now now) {
-  const bool is_lost = presence_.is_cut_off();
+  const bool is_lost = service_.is_cut_off() && (is_refused() || !replica().leader());
   if (is_lost == is_loss_told_) return;
   std::string missing;
   for (const auto& [id, peer] : peers_.all()) {
     if (!peers_.is_silent(now, peer)) continue;
-    const Site* site = directory().site(id);
-    missing += (missing.empty() ? "" : ", ") + (site ? site->name : std::to_string(id.value));
+    missing += (missing.empty() ? "" : ", ") + shell_.centre_name(id);
   }
   if (is_lost && missing.empty()) return;  // an election, or this node was too busy to hear anybody
   is_loss_told_ = is_lost;
@@ -344,13 +288,15 @@ void Host::tell_of_majority(Now now) {
 void Host::housekeep(Now now) {
   housekeeping_at_ = now.boot + 1_s;
   turn_keys(now);
+  shell_.links.tick(now.boot);
   proposals_.resend(now, false);
   store_and_forward_.keep(now, why_idle() != Errc::ok);
   store_and_forward_.file(now);
   proposals_.expire(now, why_idle());
   reads_.expire(now);
   uploads_.expire(now.boot);
-  presence_.watch_majority(now, peers_.refuse_us(now));
+  service_.housekeep(now);
+  service_.update(now);  // the status goes out below in any case
   peers_.watch_leader(now);
   if (peers_.is_superseded(now)) halting_.leave(exit_begin_anew);
   tell_of_majority(now);
@@ -363,7 +309,7 @@ void Host::housekeep(Now now) {
   if (shell_.leads) checkpoints_.propose(now);
   archives_.write_rest();
   peers_.follow(now);
-  leadership_.tell_of_founding();
+  leadership_.tell_of_founding(now);
   peers_.remember();
   archives_.check();
   scrubbing_.work(now, !archives_.is_complete() || snapshots_.is_busy());

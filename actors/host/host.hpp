@@ -33,7 +33,7 @@
 #include "actors/host/cluster/leases.hpp"
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
-#include "actors/host/cluster/service_problem.hpp"
+#include "actors/host/cluster/service.hpp"
 #include "actors/host/event_counts.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/checkpoints.hpp"
@@ -103,7 +103,7 @@ class Host {
   bool is_archive_complete() const { return archives_.is_complete(); }
   bool is_quarantined() const { return shell_.settings.is_quarantined(); }
   /// The others do not listen to this node: it has not found out by itself why.
-  bool is_refused() const { return presence_.is_refused(); }
+  bool is_refused() const { return service_.is_refused(); }
   /// It applies nothing from halted_at() on: applying that ended the process three times (F33).
   bool is_halted() const { return halting_.is_halted(); }
   NodeMode mode() const;
@@ -111,10 +111,12 @@ class Host {
   bool is_in_service() const { return service_problem() == ServiceProblem::none; }
   /// The same for any centre. All centres that are in service give the same answer.
   bool is_in_service(SiteId site) const { return service_problem(site) == ServiceProblem::none; }
-  ServiceProblem service_problem() const;
-  ServiceProblem service_problem(SiteId site) const;
+  ServiceProblem service_problem() const { return service_.problem(); }
+  ServiceProblem service_problem(SiteId site) const { return service_.problem(site); }
   /// The centre that relays this node's frames to `site`; 0: they travel directly.
-  SiteId relay_to(SiteId site) const;
+  SiteId relay_to(SiteId site) const { return shell_.links.relay_to(site); }
+  /// The centre that relays between `site` and the leader; 0: none.
+  SiteId relay_of(SiteId site) const { return service_.relay_of(site); }
   LogIndex halted_at() const { return halting_.at(); }
   const std::string& halted_hash() const { return halting_.hash(); }
 
@@ -127,10 +129,21 @@ class Host {
   void housekeep(Now now);
   void tell_of_majority(Now now);
   void turn_keys(Now now);
-  void hear_log(Now now, SiteId from, codec::PeerFrame& frame);
-  void take_archive(Now now, SiteId from, codec::ArchiveChunk chunk);
+  void leave_if_damaged();
   /// Why nothing is decided here, and will not be in a moment; ok: it is.
   Errc why_idle() const;
+
+  // peer_input.cpp: frames and connections of peers
+  void receive(Now now, codec::PeerFrame& frame, bool is_direct);
+  void relay(Now now, codec::PeerFrame& envelope);
+  void hear(Now now, PeerView& peer, codec::PeerFrame& frame);
+  void hear_log(Now now, SiteId from, codec::PeerFrame& frame);
+  void step(Now now, SiteId from, replica::Message& message);
+  void take_archive(Now now, SiteId from, codec::ArchiveChunk chunk);
+  void reject(Errc code);
+  void resume_with(Now now, SiteId site);
+  void report_link(Now now, SiteId site);
+  void report_links(Now now);
 
   // What the disk did beside its writes.
   void handle(Now, std::monostate) {}
@@ -169,6 +182,7 @@ class Host {
   Halting halting_;
   Peers peers_;
   Proposals proposals_;
+  Service service_;
   Checkpoints checkpoints_;
   Leases leases_;
   ClientPresence presence_;

@@ -32,8 +32,9 @@ std::vector<QueryReply> answer_query(const Host& host, const Query& query, Now n
   views::View view{host.room().state(), host.directory(), host.fed_now(now)};
   if (query.kind == QueryKind::incidents || query.kind == QueryKind::kept) {
     view.kept = host.kept_reports();
-    for (const auto& [site, peer] : host.peers()) {
-      if (now.boot && now.boot - peer.last_heard > 2_s) view.silent.push_back(site);
+    for (const Site& site : host.directory().sites) {
+      const bool is_member = site.id == host.settings().self || host.peers().contains(site.id);
+      if (is_member && !host.is_in_service(site.id)) view.silent.push_back(site.id);
     }
   }
   Result<Json> told = views::look(view, query, by);

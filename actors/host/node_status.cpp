@@ -22,10 +22,16 @@ const char* raft_name(const replica::Replica& r) {
   return names[static_cast<std::size_t>(r.role())];
 }
 
+const char* mode_name(ServiceProblem problem) {
+  static constexpr const char* names[] = {"CONNECTED", "CUT_OFF",     "CUT_OFF", "UNREACHABLE",
+                                          "STARTING",  "QUARANTINED", "HALTED"};
+  return names[static_cast<std::size_t>(problem)];
+}
+
 Json status_row(const Host& host, const View& v, const codec::SiteStatus& s, SiteId site) {
   const auto& state = v.state;
   Json row = {{"site", v.site(site)}, {"halted_at", s.halted_at.value}, {"disk_slow", s.disk_slow}};
-  row["mode"] = s.halted_at ? "HALTED" : "CONNECTED";
+  row["mode"] = mode_name(host.service_problem(site));
   row["raft"] = s.leader ? "leader" : "follower";
   row["voter"] = true;
   row["leader"] = v.site(host.replica().leader());
@@ -112,8 +118,8 @@ Json node_status(const Host& host, Now now) {
     row["wanted"] = name_of(site.membership);
     row["in_service"] = host.is_in_service(site.id);
     row["service_problem"] = problem_name(host.service_problem(site.id));
-    const SiteId via = host.relay_to(site.id);
-    row["via"] = via ? v.site(via) : Json("");
+    const SiteId via = host.relay_of(site.id);
+    row["via"] = via ? v.site(via) : std::string();
   };
   for (const Site& site : v.directory.sites) {
     if (site.id == host.settings().self) {
@@ -121,9 +127,8 @@ Json node_status(const Host& host, Now now) {
       row["raft"] = raft_name(host.replica());
       tell_member(site, row);
       if (host.is_halted()) row["halted_hash"] = host.halted_hash();
-      if (host.is_quarantined() || host.is_refused()) row["mode"] = "QUARANTINED";
       const std::string& why = host.settings().quarantine;
-      row["quarantine"] = why.empty() && host.is_refused() ? "refused by the others" : why;
+      row["quarantine"] = why.empty() && host.is_refused() ? "refused by the other centres" : why;
       rows.push_back(std::move(row));
       continue;
     }
@@ -134,13 +139,13 @@ Json node_status(const Host& host, Now now) {
     const std::int64_t contact = now.boot ? (now.boot - view.last_heard).value : 0;
     tell_member(site, row);
     const std::string_view quarantine = quarantine_of(view);
-    row["mode"] = !quarantine.empty() ? Json("QUARANTINED")
-                  : contact > 2000    ? Json("UNREACHABLE")
-                                      : row["mode"];
+    const bool is_silent = contact > host.settings().site_unreachable.value;
+    if (is_silent) row["mode"] = "UNREACHABLE";
+    if (!quarantine.empty()) row["mode"] = "QUARANTINED";
     row["quarantine"] = quarantine;
     row["last_contact_ms"] = contact;
     row["clock_ahead_ms"] = view.clock_ahead.value;
-    if (contact > 2000) row["raft"] = "unknown";  // what it was when last heard says nothing
+    if (is_silent) row["raft"] = "unknown";  // what it was when last heard says nothing
     const std::uint64_t theirs = view.status ? view.status->applied.value : 0;
     row["lag"] = own.commit.value > theirs ? own.commit.value - theirs : 0;
     rows.push_back(std::move(row));

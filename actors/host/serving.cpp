@@ -9,7 +9,8 @@ namespace vigie::actors {
 void Host::on_client(Now now, ClientInput in) {
   // Version and federation come first: after a bad Hello only another Hello is looked at.
   if (!presence_.is_greeted(in.connection) && !std::holds_alternative<Hello>(in.message)) {
-    return shell_.outbox.tell(in.connection, Complaint{Errc::wrong_version, "no good Hello"});
+    return shell_.outbox.tell(in.connection,
+                              Complaint{Errc::wrong_version, "send a valid Hello first"});
   }
   if (is_quarantined() && refuse_quarantined(in)) return;
   if (is_halted() && halting_.refuses(in.connection, in.message)) return;
@@ -59,7 +60,7 @@ void Host::handle(Now now, ClientInput& in, ClientRequest& request) {
     return refuse_early(error_of(Errc::bad_value, Why::centre_unknown));
   }
   // Nobody can be let in; what they signed is taken under the numbers of before.
-  if (attach && presence_.is_cut_off()) {
+  if (attach && service_.is_cut_off()) {
     return refuse_early({Errc::no_leader, {}});
   }
   if (auto* apply = std::get_if<ApplyDirectory>(&request.command)) {

@@ -148,7 +148,7 @@ class Three(demo.Case):
         reason = 'vigie_messages_rejected_total{site="%s",door="peer",reason="duplicate_site"}'
         for site in ("lyon", "bordeaux"):
             demo.wait_until("a refusal", lambda s=site: self.nodes.metric(s, reason % s) > 0)
-            self.assertIn("duplicate_site", self.nodes.log(site))
+            demo.wait_until("the log line", lambda s=site: "duplicate_site" in self.nodes.log(s))
         (row,) = self.nodes.rows("submit", "-e", "mesa-xyz", "-o", "still")
         self.assertEqual(row["code"], "ok")
         self.nodes.stop("second")

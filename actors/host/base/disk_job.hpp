@@ -42,10 +42,9 @@ struct CompactLog {
 struct ReadSnapshotChunk {
   replica::SendSnapshotChunk wish;
 };
-/// Nothing, if another snapshot has taken its place.
 struct SnapshotChunkRead {
   replica::SendSnapshotChunk wish;
-  Payload bytes;
+  std::optional<Payload> bytes;  ///< nothing: another snapshot has taken its place
 };
 
 // The archive.

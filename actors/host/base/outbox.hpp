@@ -1,5 +1,6 @@
 // What this node says: to peers in frames, to clients in messages. What is said to one site between
-// two flushes goes in one frame, or in as few as hold it.
+// two flushes goes in one frame, or in as few as hold it. PeerLinks decides when and which way they
+// travel.
 #pragma once
 
 #include <cstdint>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "actors/core/replica/replica.hpp"
+#include "actors/host/base/peer_links.hpp"
 #include "actors/host/base/ports.hpp"
 #include "messages/codec/peer_codec.hpp"
 #include "messages/types/wire.hpp"
@@ -19,13 +21,13 @@ class Outbox {
  public:
   /// @param held End of the log at this start: peers hold this node to what it had kept.
   Outbox(const HostSettings& settings, const replica::Replica& replica,
-         const replica::LogPosition& held);
+         const replica::LogPosition& held, PeerLinks& links);
 
   /// The frame that goes to `site` next, with room for `bytes` more.
   codec::PeerFrame& to(SiteId site, std::size_t bytes);
   void tell(Connection connection, NodeMessage message);
 
-  void flush_peers(Ports& ports);
+  void flush_peers(BootTime now, Ports& ports);
   void flush_clients(Ports& ports);
 
  private:
@@ -33,14 +35,15 @@ class Outbox {
     codec::PeerFrame frame;
     std::size_t bytes = 0;
   };
-  void close(SiteId site, Outgoing& outgoing);
+  codec::PeerHeader header() const;
 
   const HostSettings& settings_;
   const replica::Replica& replica_;
   const replica::LogPosition& held_;
+  PeerLinks& links_;
   const std::uint64_t federation_hash_;
   std::map<SiteId, Outgoing> outgoing_;
-  std::vector<std::pair<SiteId, std::string>> frames_;  ///< full ones, ready to go
+  std::vector<std::pair<SiteId, codec::PeerFrame>> full_;
   std::vector<std::pair<Connection, NodeMessage>> to_clients_;
 };
 

@@ -72,6 +72,10 @@ inline constexpr int exit_begin_anew = 75;
 /// What is stored here, this node cannot serve with: EX_DATAERR.
 inline constexpr int exit_unusable_data = 65;
 
+/// Logged when an entry or a proposal does not match its checksum.
+inline constexpr const char* checksum_advice =
+    "data changed in a node's memory; see ops/docs/runbook-damage.md";
+
 /// Of the last command among `entries`; 0: none.
 FedTime newest_stamp(const std::vector<LogEntry>& entries);
 

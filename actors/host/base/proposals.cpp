@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/core/replica/checksum.hpp"
+#include "actors/host/base/frame_lanes.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/failpoint.hpp"
@@ -10,9 +12,25 @@
 namespace vigie::actors {
 namespace {
 
-bool fits_entry(const std::string& proposal) {
-  constexpr std::size_t stamp_bytes = 16;
-  return proposal.size() + stamp_bytes <= limits::entry_bytes;
+constexpr std::size_t stamp_bytes = 16;
+
+/// How long a large proposal may need to reach a quorum over the slowest supported line.
+Millis replication_time(const Pending& pending) {
+  if (!is_large_proposal(pending.proposal)) return {};
+  return 2_s * static_cast<std::int64_t>(pending.proposal.size() / transport::bytes_per_second_min);
+}
+
+using EntryBatch = std::vector<std::pair<EntryKind, Payload>>;
+
+/// The proposal is checked after it was copied; the entry's own checksum takes over from there.
+void add_stamped(EntryBatch& batch, FedTime at, SiteId from, const std::string& proposal,
+                 std::uint32_t checksum) {
+  Payload payload(codec::make_entry_payload(at, proposal));
+  const auto copy = std::string_view(payload.bytes()).substr(stamp_bytes);
+  if (checksum != 0 && replica::checksum_of(copy) != checksum) {
+    return telemetry::log_error("entry_refused", {{"peer", from}, {"advice", checksum_advice}});
+  }
+  batch.emplace_back(EntryKind::command, std::move(payload));
 }
 
 }  // namespace
@@ -23,14 +41,40 @@ Proposals::Proposals(Shell& shell, const Halting& halting, Answered answered)
       answered_(std::move(answered)),
       next_correlation_(shell.first_number()) {}
 
+/// Nodes below the level of large directories cannot decode a large entry.
+bool Proposals::fits_entry(const std::string& proposal, bool is_founding) const {
+  const bool may_be_large = is_founding || room_.level() >= large_directory_level;
+  return proposal.size() + stamp_bytes <=
+         (may_be_large ? limits::large_entry_bytes : limits::entry_bytes);
+}
+
 /// An entry that is too large would take its whole batch with it, and one that nobody can decode
 /// would be answered by nobody. What clients sent was decoded already; feeds and hospitals bring
 /// bytes of their own.
-Errc Proposals::unfit(const Pending& pending) const {
-  if (!fits_entry(pending.proposal)) return Errc::too_large;
+Errc Proposals::unfit(const Pending& pending, const Command& command) const {
+  const bool fits = std::holds_alternative<ApplyDirectory>(command)
+                        ? fits_entry(pending.proposal, room_.directory().version == 0)
+                        : pending.proposal.size() + stamp_bytes <= limits::entry_bytes;
+  if (!fits) return Errc::too_large;
   if (!pending.done) return Errc::ok;
   const auto readable = codec::decode_proposal(pending.proposal);
   return readable ? Errc::ok : readable.error().code;
+}
+
+/// A client that repeats a large request waits for the first attempt, which may still be in
+/// transit.
+bool Proposals::joins_earlier(const Pending& again) {
+  if (!is_large_proposal(again.proposal) || !again.request) return false;
+  for (auto& [correlation, first] : pending_) {
+    const bool is_same = first.session == again.session && first.request == again.request &&
+                         first.incarnation == again.incarnation &&
+                         first.content_hash == again.content_hash;
+    if (!is_same) continue;
+    first.connection = again.connection;
+    first.is_gone = false;
+    return true;
+  }
+  return false;
 }
 
 void Proposals::propose(Now now, Proposal proposal, Pending pending) {
@@ -40,8 +84,11 @@ void Proposals::propose(Now now, Proposal proposal, Pending pending) {
   pending.founding =
       pending.connection == 0 && std::holds_alternative<ApplyDirectory>(proposal.command);
   pending.proposal = codec::encode_proposal(proposal);
+  pending.checksum = replica::checksum_of(pending.proposal);
+  pending.content_hash = proposal.content_hash;
+  if (joins_earlier(pending)) return;
   if (!pending.since) pending.since = now.boot;
-  if (const Errc bad = unfit(pending); bad != Errc::ok) {
+  if (const Errc bad = unfit(pending, proposal.command); bad != Errc::ok) {
     Answer refused;
     refused.code = bad;
     pending_.emplace(correlation, std::move(pending));
@@ -68,58 +115,90 @@ void Proposals::propose_first(Now now, Command command) {
   to_send_.insert(to_send_.end(), waiting.begin(), waiting.end());
 }
 
-void Proposals::forward(std::string proposal) { forwarded_.push_back(std::move(proposal)); }
+void Proposals::forward(SiteId from, codec::PeerFrame& frame) {
+  const bool has_checksums = frame.proposal_checksums.size() == frame.proposals.size();
+  for (std::size_t i = 0; i < frame.proposals.size(); ++i) {
+    const std::uint32_t checksum = has_checksums ? frame.proposal_checksums[i] : 0;
+    forwarded_.push_back({from, std::move(frame.proposals[i]), checksum});
+  }
+}
+
+/// No duplicate is queued behind a transfer, which either holds the proposal or delays its entry.
+bool Proposals::is_due(Now now, const Pending& pending, bool all) const {
+  const SiteId leader = replica_.leader();
+  if (!pending.sent || pending.sent_to != leader) return true;
+  const transport::Channel& channel = shell_.links.channel(leader);
+  const bool is_large = is_large_proposal(pending.proposal);
+  if (is_large && channel.holds(transport::Lane::large_proposals)) return false;
+  if (pending.sent_in != replica_.term() || (all && !is_large)) return true;
+  if (replica_.is_leader()) return false;  // it is in the log: it commits, or the term changes
+  if (channel.holds(transport::Lane::proposals) || shell_.links.is_transferring(now.boot, leader)) {
+    return false;
+  }
+  const Millis timeout = 1_s + channel.window().round_trip() * 2 + shell_.slow_disk_allowance();
+  return now.boot - pending.sent >= timeout + replication_time(pending);
+}
 
 void Proposals::resend(Now now, bool all) {
-  constexpr Millis patience = 1_s;
+  if (all) shell_.links.cancel(last_leader_, transport::Lane::proposals);
   const bool founded = room_.directory().version > 0;
-  std::vector<std::uint64_t> again;
+  to_send_.clear();
   for (const auto& [correlation, pending] : pending_) {
-    if (!founded && !pending.founding) continue;               // nobody is known yet: it waits
-    const bool in_log = replica_.is_leader() && pending.sent;  // commits, or the term changes
-    if (!all && in_log) continue;
-    if (all || now.boot - pending.sent >= patience) again.push_back(correlation);
+    if (!founded && !pending.founding) continue;  // nobody is known yet: it waits
+    if (is_due(now, pending, all)) to_send_.push_back(correlation);
   }
-  to_send_ = std::move(again);
+}
+
+void Proposals::mark_sent(Now now, Pending& pending) {
+  pending.sent = now.boot;
+  pending.sent_to = replica_.leader();
+  pending.sent_in = replica_.term();
+  if (!waiting_since_ && !is_large_proposal(pending.proposal)) waiting_since_ = now.boot;
+}
+
+void Proposals::follow_leader(Now now) {
+  const SiteId leader = replica_.leader();
+  if (leader == sent_to_ && replica_.term() == sent_in_) return;
+  if (replica_.term() != sent_in_) waiting_since_ = {};
+  sent_to_ = leader;
+  sent_in_ = replica_.term();
+  resend(now, true);
+  if (!leader || leader == last_leader_) return;
+  shell_.links.cancel(std::exchange(last_leader_, leader), transport::Lane::large_proposals);
 }
 
 void Proposals::send(Now now) {
+  follow_leader(now);
   const SiteId leader = replica_.leader();
-  if (leader != sent_to_ || replica_.term() != sent_in_) {
-    sent_to_ = leader;
-    sent_in_ = replica_.term();
-    resend(now, true);
-  }
   // Of what this node does not apply its clients would never hear what became.
   if (!leader || halting_.is_halted() || (to_send_.empty() && forwarded_.empty())) return;
   if (replica_.is_leader()) return stamp_and_propose(now);
   forwarded_.clear();  // their doors ask whoever leads now
   for (std::uint64_t correlation : to_send_) {
-    const auto pending = pending_.find(correlation);
-    if (pending == pending_.end()) continue;
-    pending->second.sent = now.boot;
-    const std::string& proposal = pending->second.proposal;
-    outbox_.to(leader, codec::peer_bytes(proposal)).proposals.push_back(proposal);
+    const auto at = pending_.find(correlation);
+    if (at == pending_.end()) continue;
+    Pending& pending = at->second;
+    mark_sent(now, pending);
+    codec::PeerFrame& frame = outbox_.to(leader, codec::peer_bytes(pending.proposal));
+    frame.proposals.push_back(pending.proposal);
+    frame.proposal_checksums.push_back(pending.checksum);
   }
   to_send_.clear();
 }
 
 void Proposals::stamp_and_propose(Now now) {
   if (!shell_.leads) return;  // the term's Tick goes first: it restarts the offers (design D8)
-  std::vector<std::pair<EntryKind, Payload>> batch;
+  EntryBatch batch;
   const FedTime at = shell_.clock.at(now);
-  const std::vector<std::uint64_t> mine = to_send_;
-  for (std::uint64_t correlation : to_send_) {
+  const std::vector<std::uint64_t> mine = std::exchange(to_send_, {});
+  for (std::uint64_t correlation : mine) {
     const auto pending = pending_.find(correlation);
     if (pending == pending_.end()) continue;
-    pending->second.sent = now.boot;
-    batch.emplace_back(EntryKind::command,
-                       Payload(codec::make_entry_payload(at, pending->second.proposal)));
+    mark_sent(now, pending->second);
+    add_stamped(batch, at, settings_.self, pending->second.proposal, pending->second.checksum);
   }
-  to_send_.clear();
-  for (const std::string& proposal : forwarded_) {
-    if (!fits_entry(proposal)) continue;
-    batch.emplace_back(EntryKind::command, Payload(codec::make_entry_payload(at, proposal)));
+  for (const auto& [from, proposal, checksum] : forwarded_) {
+    if (fits_entry(proposal, false)) add_stamped(batch, at, from, proposal, checksum);
   }
   forwarded_.clear();
   if (batch.empty()) return;
@@ -149,6 +228,11 @@ void Proposals::answer(std::uint64_t correlation, const Answer& answer) {
   }
 }
 
+void Proposals::committed(std::uint64_t correlation, const Answer& answer) {
+  waiting_since_ = {};
+  this->answer(correlation, answer);
+}
+
 void Proposals::answer_all(const Answer& answer) {
   while (!pending_.empty()) this->answer(pending_.begin()->first, answer);
 }
@@ -157,11 +241,17 @@ void Proposals::answer_all(const Answer& answer) {
 /// is handed in once this is answered.
 void Proposals::expire(Now now, Errc idle) {
   std::vector<std::uint64_t> late;
-  for (const auto& [correlation, pending] : pending_) {
-    const bool is_late = now.boot - pending.since >= settings_.pending_max;
+  const Millis timeout = settings_.pending_max + shell_.slow_disk_allowance();
+  const bool is_transferring = shell_.links.is_transferring(now.boot, last_leader_);
+  for (auto& [correlation, pending] : pending_) {
+    const bool is_large = is_large_proposal(pending.proposal);
+    if (is_large && is_transferring && pending.sent) pending.since = pending.sent = now.boot;
+    const bool is_late = now.boot - pending.since >= timeout + replication_time(pending);
     const bool is_clients = pending.connection != 0 && !pending.barrier;
+    // Its own entry can put this node behind for a while.
+    const bool is_replicating = is_large && pending.sent && replica_.leader();
     const bool is_in_vain =
-        idle != Errc::ok && is_clients && !pending.is_report && !pending.kept_no;
+        idle != Errc::ok && is_clients && !pending.is_report && !pending.kept_no && !is_replicating;
     if (is_in_vain || (is_late && !pending.is_promised)) late.push_back(correlation);
   }
   Answer unknown;

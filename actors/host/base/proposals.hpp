@@ -22,8 +22,12 @@ struct Pending {
   Incarnation incarnation;
   RequestNo request;
   std::string proposal;
+  std::uint32_t checksum = 0;      ///< of `proposal`
+  std::uint64_t content_hash = 0;  ///< the client's
   BootTime since;
   BootTime sent;
+  SiteId sent_to;
+  Term sent_in;
   std::function<void(const Answer&)> done;  ///< local ones
   bool founding = false;                    ///< may go before the federation has a directory
   bool of_leader = false;                   ///< ends with this node's leadership
@@ -50,12 +54,14 @@ class Proposals : Part {
   void propose_own(Now now, Command command);
   /// The same, before whatever waits.
   void propose_first(Now now, Command command);
-  /// Another door's, to be stamped here.
-  void forward(std::string proposal);
+  /// Takes the proposals that another node forwarded, to be stamped here.
+  void forward(SiteId from, codec::PeerFrame& frame);
   void resend(Now now, bool all);
   void send(Now now);
 
   void answer(std::uint64_t correlation, const Answer& answer);
+  /// An entry that this node proposed was applied, perhaps after it had timed out.
+  void committed(std::uint64_t correlation, const Answer& answer);
   void answer_all(const Answer& answer);
   /// Answers who has waited too long. @param idle Why nothing is decided here; ok: it is.
   void expire(Now now, Errc idle);
@@ -71,9 +77,22 @@ class Proposals : Part {
   std::size_t count() const { return pending_.size(); }
   /// The first directory is on its way.
   bool is_founding() const;
+  /// Since when the present leader has had a proposal of this node without any being applied;
+  /// 0: there is none. Large proposals do not count.
+  BootTime waiting_since() const { return waiting_since_; }
 
  private:
-  Errc unfit(const Pending& pending) const;
+  struct Forwarded {
+    SiteId from;
+    std::string proposal;
+    std::uint32_t checksum = 0;  ///< 0: its node computes none
+  };
+  bool fits_entry(const std::string& proposal, bool is_founding) const;
+  Errc unfit(const Pending& pending, const Command& command) const;
+  bool joins_earlier(const Pending& again);
+  bool is_due(Now now, const Pending& pending, bool all) const;
+  void mark_sent(Now now, Pending& pending);
+  void follow_leader(Now now);
   void stamp_and_propose(Now now);
 
   const Halting& halting_;
@@ -81,9 +100,11 @@ class Proposals : Part {
   std::map<std::uint64_t, Pending> pending_;
   std::uint64_t next_correlation_;
   std::vector<std::uint64_t> to_send_;
-  std::vector<std::string> forwarded_;
+  std::vector<Forwarded> forwarded_;
   SiteId sent_to_;  ///< whom pending_ was last sent to, and in which term
   Term sent_in_;
+  SiteId last_leader_;  ///< stays while no leader is known
+  BootTime waiting_since_;
 };
 
 }  // namespace vigie::actors

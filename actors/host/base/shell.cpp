@@ -23,7 +23,8 @@ Shell::Shell(HostSettings wished, const replica::Start& start, room::Room begun,
             std::max(room.now(), newest_stamp(start.entries)), now),
       keys_at(utc(now)),
       held(replica.position(replica.last_index())),
-      outbox(settings, replica, held) {}
+      links(settings, replica),
+      outbox(settings, replica, held, links) {}
 
 const Directory& Shell::directory() const {
   return room.directory().version > 0 ? room.directory() : settings.founding;
@@ -34,6 +35,11 @@ Result<const Key*> Shell::good_key(const PublicKey& bytes) const {
   if (key && key->is_good(keys_at)) return key;
   const Why dates = key ? why_not_now(*key, keys_at) : Why::none;
   return dates == Why::none ? Error{Errc::unknown_key, {}} : error_of(Errc::unknown_key, dates);
+}
+
+std::string Shell::centre_name(SiteId site) const {
+  const Site* named = directory().site(site);
+  return named ? named->name : std::to_string(site.value);
 }
 
 void Shell::learn_own_key() {

@@ -7,6 +7,7 @@
 #include <functional>
 
 #include "actors/core/replica/replica.hpp"
+#include "actors/core/replica/sync_watch.hpp"
 #include "actors/core/room/room.hpp"
 #include "actors/host/base/federation_clock.hpp"
 #include "actors/host/base/outbox.hpp"
@@ -35,6 +36,10 @@ struct Shell {
   }
   /// This node's key, as the directory has it.
   void learn_own_key();
+  /// Added to timeouts: a commit may wait for the write under way, and then for its own.
+  Millis slow_disk_allowance() const { return std::min(syncs.latest(), 10_s) * 2; }
+  /// For free text in logs.
+  std::string centre_name(SiteId site) const;
 
   HostSettings settings;
   Ports& ports;
@@ -47,6 +52,8 @@ struct Shell {
   UtcTime keys_at;
   replica::LogPosition held;  ///< end of the log at our start
   bool leads = false;         ///< and the room has caught up
+  replica::SyncWatch syncs;   ///< fed with each write that is posted and confirmed
+  PeerLinks links;
   Outbox outbox;
 };
 

@@ -9,8 +9,6 @@
 namespace vigie::actors {
 namespace {
 
-/// An election takes less.
-constexpr Millis election{2000};
 /// A console that comes back sooner has lost nothing.
 constexpr Millis grace{1000};
 
@@ -34,7 +32,8 @@ void ClientPresence::greet(Connection connection, const PublicKey& bytes, const 
     return outbox_.tell(connection, Complaint{Errc::wrong_federation, settings_.federation});
   }
   if (hello.version_min > protocol_version || hello.version_max < protocol_version_min) {
-    return outbox_.tell(connection, Complaint{Errc::wrong_version, "this node speaks version 1"});
+    return outbox_.tell(
+        connection, Complaint{Errc::wrong_version, "this node supports only protocol version 1"});
   }
   const auto key = shell_.good_key(bytes);
   if (!key) return outbox_.tell(connection, Complaint{key.error().code, key.error().what});
@@ -84,16 +83,9 @@ void ClientPresence::turn_keys(NodeMode mode) {
   }
 }
 
-void ClientPresence::watch_majority(Now now, bool is_refused) {
-  is_refused_ = is_refused;
-  if (replica_.leader() && !is_refused) {
-    leaderless_since_ = {};
-  } else if (!leaderless_since_ || (!is_refused && leaderless_since_ < led_at_)) {
-    leaderless_since_ = now.boot;
-    shown_since_ = room_.state().utc(shell_.now(now));
-  }
-  const bool is_cut_off = leaderless_since_ && now.boot - leaderless_since_ >= election;
+void ClientPresence::watch_service(Now now, bool is_cut_off, BootTime served_at) {
   if (std::exchange(is_cut_off_, is_cut_off) == is_cut_off) return;
+  shown_since_ = shell_.utc(now) - (now.boot - served_at);
   for (const auto& [connection, key] : welcomed_) outbox_.tell(connection, news());
 }
 

@@ -1,5 +1,5 @@
 // Whose connections end at this node: who was greeted, through which connection a session is heard,
-// what clients are told when this centre has lost the majority, and what the room is told when a
+// what clients are told when this centre is out of service, and what the room is told when a
 // reader's connection is lost.
 #pragma once
 
@@ -25,16 +25,9 @@ class ClientPresence : Part {
   /// the others which keys centres have.
   void turn_keys(NodeMode mode);
 
-  /// Nobody leads, or not for this centre: nothing is decided here.
-  bool is_cut_off() const { return is_cut_off_ && (is_refused_ || !replica_.leader()); }
-  /// The others do not listen to this node.
-  bool is_refused() const { return is_refused_; }
-  /// Once a second.
-  void watch_majority(Now now, bool is_refused);
-  /// Often: one may lead for less than that.
-  void see_leader(Now now) {
-    if (replica_.leader()) led_at_ = now.boot;
-  }
+  /// Notifies the clients when the centre goes out of service or comes back.
+  /// @param served_at When it was last in service.
+  void watch_service(Now now, bool is_cut_off, BootTime served_at);
 
   /// `session` renews its lease through `connection`.
   void heard(Now now, SessionId session, Incarnation incarnation, Connection connection);
@@ -65,11 +58,8 @@ class ClientPresence : Part {
   std::vector<CentreKeys> centres_;  ///< as clients were told
   std::map<SessionId, Connection> sessions_;
   std::map<SessionId, Lost> lost_;
-  BootTime led_at_;            ///< when there was a leader last
-  BootTime leaderless_since_;  ///< 0: there is one
-  UtcTime shown_since_;        ///< what this node shows is of then, as long as there is none
-  bool is_cut_off_ = false;    ///< as its clients were told
-  bool is_refused_ = false;
+  bool is_cut_off_ = false;  ///< as its clients were told
+  UtcTime shown_since_;      ///< while it is cut off, what this node shows is as of then
 };
 
 }  // namespace vigie::actors

@@ -21,11 +21,12 @@ constexpr Millis calendars_extended_before = 24_h * 300;
 
 }  // namespace
 
-Leadership::Leadership(Shell& shell, const Halting& halting, Peers& peers, Proposals& proposals,
-                       Leases& leases, MembershipChanges& orders)
+Leadership::Leadership(Shell& shell, const Halting& halting, Peers& peers, const Service& service,
+                       Proposals& proposals, Leases& leases, MembershipChanges& orders)
     : Part(shell),
       halting_(halting),
       peers_(peers),
+      service_(service),
       proposals_(proposals),
       leases_(leases),
       orders_(orders) {}
@@ -49,6 +50,7 @@ void Leadership::work(Now now) {
 void Leadership::begin(Now now) {
   shell_.leads = true;
   level_proposed_ = {};
+  out_of_service_since_.clear();
   failpoint(Failpoint::leading_begun);
   tick_proposed_ = false;
   metrics_.raft.leader_changes.add();
@@ -126,11 +128,12 @@ void Leadership::found_rest(Now now) {
   proposals_.propose_own(now, ApplyDirectory{std::move(whole)});
 }
 
-void Leadership::tell_of_founding() const {
+void Leadership::tell_of_founding(Now now) {
   if (!shell_.leads || room_.directory().version > 0) return;
-  for (SiteId site : orders_.missing_voters()) {
-    telemetry::log_warning("founding_waits", {{"for", site}});
-  }
+  const bool is_same = std::exchange(awaited_, orders_.missing_voters()) == awaited_;
+  if (is_same && now.boot - awaited_at_ < 1_min) return;
+  awaited_at_ = now.boot;
+  for (SiteId site : awaited_) telemetry::log_warning("founding_waits", {{"for", site}});
 }
 
 Result<void> Leadership::expand(Directory& directory, UtcTime utc) const {
@@ -148,9 +151,10 @@ void Leadership::extend_calendars(Now now) {
   ++longer.version;
   const auto done = expand(longer, utc);
   if (!done || *longer.horizon() <= *horizon) {
-    telemetry::log_error("calendars_not_extended",
-                         {{"why", done ? "the zones here know no more" : done.error().what},
-                          {"horizon_ms", horizon->value}});
+    telemetry::log_error(
+        "calendars_not_extended",
+        {{"why", done ? "the time zone data on this machine ends earlier" : done.error().what},
+         {"horizon_ms", horizon->value}});
     return;
   }
   telemetry::log_info("calendars_extended", {{"horizon_ms", longer.horizon()->value}});
@@ -173,19 +177,34 @@ void Leadership::raise_level(Now now) {
   proposals_.propose_own(now, SetLevel{common});
 }
 
+/// A centre that is heard but stays out of service cannot serve its readers either.
+bool Leadership::is_lost(Now now, SiteId site, const PeerView& peer, bool was_lost) {
+  const ServiceProblem problem = service_.problem(site);
+  const bool is_stuck =
+      problem == ServiceProblem::no_leader || problem == ServiceProblem::not_committing;
+  BootTime& since = out_of_service_since_[site];
+  if (!is_stuck || service_.problem() != ServiceProblem::none)
+    since = {};
+  else if (!since)
+    since = now.boot;
+  if (peers_.is_silent(now, peer)) return true;
+  if (was_lost) return is_stuck || problem == ServiceProblem::unreachable;
+  return since && now.boot - since >= settings_.site_unreachable * 2;
+}
+
 void Leadership::watch_sites(Now now) {
   if (room_.directory().version == 0) return;
   const auto& lost = room_.state().scalars().unreachable;
-  const auto is_lost = [&](SiteId s) {
+  const auto was_lost = [&](SiteId s) {
     return std::find(lost.begin(), lost.end(), s) != lost.end();
   };
   for (const auto& [site, peer] : peers_.all()) {
-    const bool silent = peers_.is_silent(now, peer);
-    if (silent == is_lost(site)) continue;
-    telemetry::log_warning(silent ? "site_lost" : "site_found", {{"peer", site}});
-    proposals_.propose_own(now, SiteContact{site, peer.memory.boot, !silent});
+    const bool is_out = is_lost(now, site, peer, was_lost(site));
+    if (is_out == was_lost(site)) continue;
+    telemetry::log_warning(is_out ? "site_lost" : "site_found", {{"peer", site}});
+    proposals_.propose_own(now, SiteContact{site, peer.memory.boot, !is_out});
   }
-  if (!is_lost(settings_.self)) return;
+  if (!was_lost(settings_.self)) return;
   proposals_.propose_own(now, SiteContact{settings_.self, settings_.boot, true});
 }
 

@@ -2,19 +2,23 @@
 // are lost, raises the level, and makes calendars longer.
 #pragma once
 
+#include <map>
+#include <vector>
+
 #include "actors/host/base/halting.hpp"
 #include "actors/host/base/proposals.hpp"
 #include "actors/host/base/shell.hpp"
 #include "actors/host/cluster/leases.hpp"
 #include "actors/host/cluster/membership.hpp"
 #include "actors/host/cluster/peers.hpp"
+#include "actors/host/cluster/service.hpp"
 
 namespace vigie::actors {
 
 class Leadership : Part {
  public:
-  Leadership(Shell& shell, const Halting& halting, Peers& peers, Proposals& proposals,
-             Leases& leases, MembershipChanges& orders);
+  Leadership(Shell& shell, const Halting& halting, Peers& peers, const Service& service,
+             Proposals& proposals, Leases& leases, MembershipChanges& orders);
 
   /// Begins or ends it, as the replica says, and does what is due.
   void work(Now now);
@@ -28,8 +32,8 @@ class Leadership : Part {
   void restart_offers(Now now);
   /// Once every member, learners too, can apply more: who could not would have to leave.
   void raise_level(Now now);
-  /// For people who are at it: who is missing to begin with.
-  void tell_of_founding() const;
+  /// Logs the founding voters that are missing, when they change and once a minute.
+  void tell_of_founding(Now now);
   /// Calendars know a year and a little more.
   Result<void> expand(Directory& directory, UtcTime utc) const;
 
@@ -40,15 +44,20 @@ class Leadership : Part {
   void found_rest(Now now);
   void extend_calendars(Now now);
   void watch_sites(Now now);
+  bool is_lost(Now now, SiteId site, const PeerView& peer, bool was_lost);
 
   const Halting& halting_;
   Peers& peers_;
+  const Service& service_;
   Proposals& proposals_;
   Leases& leases_;
   MembershipChanges& orders_;
   BootTime found_at_, extend_calendars_at_;  ///< not again before
   bool tick_proposed_ = false;
   Level level_proposed_;
+  std::vector<SiteId> awaited_;  ///< founding voters, as last logged
+  BootTime awaited_at_;
+  std::map<SiteId, BootTime> out_of_service_since_;  ///< of centres that are still heard
 };
 
 }  // namespace vigie::actors

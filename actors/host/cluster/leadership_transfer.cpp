@@ -45,14 +45,14 @@ void LeadershipTransfer::yield(Now now) {
     if (!is_fit(site)) unfit.push_back(site);
   }
   replica_.prefer_others_than(std::move(unfit));
-  const bool was_slow = std::exchange(is_disk_slow_, syncs_.is_slow(now.boot));
+  const bool was_slow = std::exchange(is_disk_slow_, shell_.syncs.is_slow(now.boot));
   if (is_disk_slow_ && !was_slow) telemetry::log_warning("disk_slow", {{"leads", shell_.leads}});
   metrics_.storage.slow.set(is_disk_slow_ ? 1 : 0);
   if (!replica_.is_leader() || is_fit() || replica_.is_transferring()) return;
   if (!hand_over(now, false)) return;
   const char* why = halting_.is_halted() ? "halted"
                     : is_disk_slow_      ? "slow disk"
-                                         : "unknown to a member";
+                                         : "an absent centre may not know this one";
   telemetry::log_warning("leadership_yielded", {{"why", why}});
 }
 

@@ -3,7 +3,6 @@
 // over as soon as there is a better one; if leadership comes back, after a pause and to the next.
 #pragma once
 
-#include "actors/core/replica/sync_watch.hpp"
 #include "actors/host/base/halting.hpp"
 #include "actors/host/base/shell.hpp"
 #include "actors/host/cluster/peers.hpp"
@@ -23,8 +22,6 @@ class LeadershipTransfer : Part {
   /// others and lose the election: nobody leads then for a moment, so that each time waits longer.
   bool hand_over(Now now, bool even_to_unfit);
 
-  /// Fed with each write that is posted and confirmed.
-  replica::SyncWatch& syncs() { return syncs_; }
   bool is_disk_slow() const { return is_disk_slow_; }
 
  private:
@@ -35,7 +32,6 @@ class LeadershipTransfer : Part {
 
   const Peers& peers_;
   const Halting& halting_;
-  replica::SyncWatch syncs_;
   bool is_disk_slow_ = false, is_somebody_silent_ = false;
   SiteId heir_;       ///< whom leadership was offered to last
   BootTime next_at_;  ///< not again before

@@ -116,9 +116,11 @@ void MembershipChanges::order(Now now) {
   waits_ = std::move(waits);
   if (waits_.empty()) return;
   telemetry::log_warning(
-      "members_wait", {{"what", waits_},
-                       {"why", "too few of the voters left would be up, or known to who is away"},
-                       {"advice", "see ops/docs/runbook-rejoin.md"}});
+      "members_wait",
+      {{"what", waits_},
+       {"why",
+        "the change would leave too few running voters, or none that an absent centre knows"},
+       {"advice", "see ops/docs/runbook-rejoin.md"}});
 }
 
 void MembershipChanges::make(Now now, const replica::MemberChange& change) {

@@ -62,8 +62,12 @@ void give_way(PeerView& peer, const codec::PeerHeader& header) {
 }  // namespace
 
 std::string_view quarantine_of(const PeerView& peer) {
-  if (peer.foreign) return "duplicate";
-  if (peer.forgot) return "forgot";
+  // An unknown process is a duplicate only while the known one is running too.
+  constexpr Millis both_running = 3_s;
+  const bool is_known_running =
+      peer.level_heard && peer.foreign_heard - peer.level_heard < both_running;
+  if (peer.foreign && is_known_running) return "duplicate";
+  if (peer.foreign || peer.forgot) return "forgot";
   return peer.mode == NodeMode::quarantined ? "itself" : "";
 }
 
@@ -130,14 +134,21 @@ void Peers::excuse_all(Now now) {
 
 /// Another process than the one that is remembered: a copy of a data folder, or a second node.
 Errc Peers::two_speak(Now now, PeerView& peer, const codec::PeerHeader& header) {
-  if (!peer.foreign) {
+  const bool is_first = !std::exchange(peer.foreign, true);
+  if (is_first) {
     replica_.came_back(header.site, {});  // who acknowledged may be the one that is gone
-    telemetry::log_error("duplicate_site",
-                         {{"peer", header.site}, {"instance", to_hex(header.instance)}});
+    peer.logged_as = {};
   }
-  peer.foreign = true;
+  const bool do_both_run = !is_first && peer.level_heard > peer.foreign_heard;
   peer.is_copied = header.instance == peer.memory.instance;
   peer.foreign_heard = now.boot;
+  const std::string_view why = quarantine_of(peer);
+  if ((why == "forgot" || do_both_run) && std::exchange(peer.logged_as, why) != why) {
+    telemetry::log_error(why == "forgot" ? "peer_forgot" : "duplicate_site",
+                         {{"peer", header.site},
+                          {"instance", to_hex(header.instance)},
+                          {"advice", "see ops/docs/runbook-rejoin.md"}});
+  }
   return Errc::duplicate_site;
 }
 
@@ -276,14 +287,20 @@ Errc Peers::admit(Now now, PeerView& peer, const codec::PeerHeader& header) {
 void Peers::take_status(Now now, PeerView& peer, codec::SiteStatus status) {
   if (status.utc) peer.clock_ahead = status.utc - now.utc;
   peer.status = std::move(status);
+  peer.status_at = now.boot;
 }
 
-void Peers::tell_status(Now now, codec::SiteStatus status) {
+void Peers::tell_status(Now now, const codec::SiteStatus& status) {
+  for (const auto& [site, peer] : all_) tell_status(now, site, status);
+}
+
+void Peers::tell_status(Now now, SiteId site, codec::SiteStatus status) {
+  const transport::Routes& routes = shell_.links.routes();
   status.utc = now.utc;
-  for (const auto& [site, peer] : all_) {
-    status.refuses_you = !quarantine_of(peer).empty();
-    outbox_.to(site, codec::peer_status_bytes).status = status;
-  }
+  status.refuses_you = !quarantine_of(all_.at(site)).empty();
+  status.hears_you = routes.hears(now.boot, site);
+  if (!settings_.is_quarantined()) status.reaches = routes.reached(now.boot);
+  outbox_.to(site, codec::peer_status_bytes).status = std::move(status);
 }
 
 bool Peers::refuse_us(Now now) const {

@@ -16,6 +16,7 @@ namespace vigie::actors {
 struct PeerView {
   BootTime last_heard;
   std::optional<codec::SiteStatus> status;
+  BootTime status_at;
   Millis clock_ahead;  ///< its wall clock before ours, when it last told
   NodeMode mode = NodeMode::starting;
   Level level = level_max;
@@ -23,6 +24,7 @@ struct PeerView {
   bool foreign = false;    ///< another process speaks for this site too: it is not listened to
   bool is_copied = false;  ///< of the same data folder: neither process is listened to
   BootTime foreign_heard;
+  std::string_view logged_as;  ///< quarantine_of() when the foreign process was last logged
   /// It came back with less than it had kept: it is not listened to, until it is taken in anew.
   bool forgot = false;
   bool has_joined = false;  ///< it was heard to be in the life that is remembered of it
@@ -73,7 +75,8 @@ class Peers : Part {
   /// Notes what a peer says of itself.
   static void take_status(Now now, PeerView& peer, codec::SiteStatus status);
   /// What this node says of itself to each, with what it thinks of them.
-  void tell_status(Now now, codec::SiteStatus status);
+  void tell_status(Now now, const codec::SiteStatus& status);
+  void tell_status(Now now, SiteId site, codec::SiteStatus status);
   /// The leader refuses this node, or more of the centres that are heard than listen to it: whoever
   /// works here is as cut off as if it had lost them.
   bool refuse_us(Now now) const;

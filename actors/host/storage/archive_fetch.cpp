@@ -49,7 +49,7 @@ Result<std::vector<storage::ArchiveRecord>> ArchiveFetch::take(codec::ArchiveChu
     at_.exam = {piece.exam.value + 1};
   }
   if (chunk.complete ? !is_complete() : chunk.pieces.empty()) {
-    return refused("its end is not where the archive ends");
+    return refused("the records do not match the count and hash in the snapshot");
   }
   return whole;
 }

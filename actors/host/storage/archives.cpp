@@ -1,12 +1,14 @@
 #include "actors/host/storage/archives.hpp"
 
+#include <algorithm>
+
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
 namespace {
 
-constexpr Millis archive_answer_max = 2_s;  ///< then another peer is asked
+constexpr Millis archive_timeout_min = 2_s, archive_timeout_max = 16_s;
 
 }  // namespace
 
@@ -41,6 +43,10 @@ bool Archives::may_step(Now now, SiteId from, const replica::Message& message) {
   return false;
 }
 
+Term Archives::held_chunk_term() const {
+  return gap_ && gap_->last_chunk ? gap_->last_chunk->second.term : Term{};
+}
+
 /// A snapshot is coming: what does this node's archive lack for it?
 void Archives::miss(Now now, SiteId from, const replica::SnapshotChunk& first) {
   const auto wanted = room::archive_of_snapshot(first.bytes.bytes());
@@ -55,7 +61,8 @@ void Archives::miss(Now now, SiteId from, const replica::SnapshotChunk& first) {
     gap_->last_chunk.reset();
     gap_->closed = false;
   } else {
-    gap_.emplace(Gap{{room_.applied(), room_.archive_end(), *wanted}, from, {}, {}});
+    gap_.emplace(
+        Gap{{room_.applied(), room_.archive_end(), *wanted}, from, {}, archive_timeout_min, {}});
   }
   if (!goes_on && !gap_->promoting) {
     ports_.write(disk_job(DropStagedArchive{}));
@@ -84,8 +91,9 @@ void Archives::close_gap(Now now) {
 }
 
 void Archives::take(Now now, SiteId from, codec::ArchiveChunk chunk) {
-  if (!gap_ || gap_->promoting || gap_->closed || from != gap_->peer) return;
-  if (chunk.wish != gap_->fetch.wish()) return;
+  if (!gap_ || gap_->promoting || gap_->closed || chunk.wish != gap_->fetch.wish()) return;
+  if (from != gap_->peer && !chunk.known) return;
+  gap_->peer = from;
   const auto another = [&] { gap_->asked = {}; };  // within a second
   if (!chunk.known) return another();
   auto records = gap_->fetch.take(std::move(chunk));
@@ -122,11 +130,38 @@ void Archives::watch(Now now) {
     gap_.reset();
     return;
   }
-  if (gap_->closed || now.boot - gap_->asked < archive_answer_max) return;
-  if (peers_.all().empty()) return;
-  const SiteId* next = peers_.next_after(gap_->peer);
-  gap_->peer = next ? *next : peers_.all().begin()->first;
+  if (gap_->closed || !is_overdue(now)) return;
+  const SiteId next = next_source(now);
+  if (!next) return;
+  const auto asked = peers_.all().find(gap_->peer);
+  const bool is_slow =
+      gap_->asked && asked != peers_.all().end() && !peers_.is_silent(now, asked->second);
+  if (is_slow && ports_.intake_open())
+    gap_->timeout = std::min(gap_->timeout * 2, archive_timeout_max);
+  gap_->peer = next;
   close_gap(now);
+}
+
+/// The answer may wait behind snapshot chunks, so any piece from that peer is progress. Half an
+/// answer is worth waiting out a short outage for.
+bool Archives::is_overdue(Now now) const {
+  if (!gap_->asked) return true;
+  const transport::Channel& channel = shell_.links.channel(gap_->peer);
+  const bool is_begun = channel.is_receiving(transport::Lane::archive);
+  const Millis timeout = is_begun ? archive_timeout_max : gap_->timeout;
+  const BootTime progress = std::max(gap_->asked, channel.received_at());
+  return now.boot - progress >= timeout + channel.window().round_trip();
+}
+
+/// The next peer in turn that is heard; 0: none is.
+SiteId Archives::next_source(Now now) const {
+  SiteId first;
+  for (const auto& [site, peer] : peers_.all()) {
+    if (peers_.is_silent(now, peer)) continue;
+    if (site > gap_->peer) return site;
+    if (!first) first = site;
+  }
+  return first;
 }
 
 void Archives::installed(LogIndex index) {
@@ -135,6 +170,11 @@ void Archives::installed(LogIndex index) {
 
 void Archives::serve(SiteId to, const codec::ArchiveWish& wish) {
   if (room_.applied() < wish.through) return give(to, {wish, false, false, {}});
+  Served& last = served_[to];
+  const bool is_on_its_way =
+      last.is_reading || shell_.links.channel(to).holds(transport::Lane::archive);
+  if (is_on_its_way && last.wish == wish) return;
+  last = {wish, true};
   DiskJob job;
   add_to(job);
   job.then = ReadArchive{to, wish};
@@ -142,6 +182,7 @@ void Archives::serve(SiteId to, const codec::ArchiveWish& wish) {
 }
 
 void Archives::give(SiteId to, codec::ArchiveChunk chunk) {
+  served_[to].is_reading = false;
   codec::PeerFrame& frame = outbox_.to(to, codec::peer_bytes(chunk));
   frame.archive_chunk = std::move(chunk);
 }

@@ -7,6 +7,7 @@
 // records, what was only staged is dropped at the next start.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -30,7 +31,9 @@ class Archives : Part {
 
   /// False: the message must not reach the replica now; it may be lost, the leader sends it again.
   bool may_step(Now now, SiteId from, const replica::Message& message);
-  /// What was asked of a peer.
+  /// The term of the snapshot chunk that waits for the archive; 0: none does.
+  Term held_chunk_term() const;
+  /// The answer to a wish. A late one, from a peer that was asked earlier, is as good.
   void take(Now now, SiteId from, codec::ArchiveChunk chunk);
   void promoted(Now now, bool more);
   /// Once a second: whoever does not answer, or not rightly, is not asked again before the others.
@@ -55,17 +58,26 @@ class Archives : Part {
     ArchiveFetch fetch;
     SiteId peer;  ///< is asked
     BootTime asked;
+    Millis timeout;  ///< without progress; then the next peer is asked
     std::optional<std::pair<SiteId, replica::Message>> last_chunk;  ///< of the snapshot: waits
     bool promoting = false;  ///< everything came and is right
     bool closed = false;     ///< and is durably part of the archive
   };
   void miss(Now now, SiteId from, const replica::SnapshotChunk& first);
   void close_gap(Now now);
+  bool is_overdue(Now now) const;
+  SiteId next_source(Now now) const;
 
   const Peers& peers_;
   std::vector<room::ArchivedExam> closed_;
   std::optional<Gap> gap_;
   std::optional<ArchiveCheck> check_;
+  /// The last wish of each peer.
+  struct Served {
+    codec::ArchiveWish wish;
+    bool is_reading = false;
+  };
+  std::map<SiteId, Served> served_;
 };
 
 }  // namespace vigie::actors

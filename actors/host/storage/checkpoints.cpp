@@ -69,10 +69,12 @@ void Checkpoints::stop_if_outvoted(LogIndex index, const Bits128& ours) {
   }
   for (const auto& [digest, count] : votes) {
     if (digest == ours || count <= voters / 2) continue;
-    telemetry::log_error("digest_outvoted", {{"index", index},
-                                             {"ours", to_hex(ours)},
-                                             {"theirs", to_hex(digest)},
-                                             {"advice", "this node's state is wrong: see I5"}});
+    telemetry::log_error(
+        "digest_outvoted",
+        {{"index", index},
+         {"ours", to_hex(ours)},
+         {"theirs", to_hex(digest)},
+         {"advice", "a majority has another state; see ops/docs/runbook-damage.md"}});
     halting_.leave(exit_unusable_data);
   }
 }

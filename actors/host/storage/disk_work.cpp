@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <utility>
 
+#include "actors/core/replica/checksum.hpp"
 #include "actors/host/storage/archive_fetch.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
@@ -67,6 +68,11 @@ void DiskWork::must(const Result<T>& result, const char* operation) const {
 }
 
 void DiskWork::write(const storage::WriteBatch& batch) {
+  for (const LogEntry& entry : batch.entries) {
+    if (replica::is_intact(entry)) continue;  // else the journal would certify the damage
+    telemetry::log_error("entry_damaged", {{"index", entry.index}, {"advice", checksum_advice}});
+    leave_(exit_begin_anew);
+  }
   pass_values(batch, false);
   must(journal_.write(batch), "write");
   pass_values(batch, true);
@@ -185,8 +191,9 @@ void DiskWork::carry_out(const ReadSnapshotChunk& read, DiskDone& done) {
   must(bytes, "read_chunk");
   failpoint(Failpoint::chunk_read);
   const auto stored = journal_.snapshot();
-  if (!stored || stored->index != read.wish.meta.index) return;  // another has taken its place
-  done.then = SnapshotChunkRead{read.wish, Payload(std::move(*bytes))};
+  SnapshotChunkRead chunk{read.wish, std::nullopt};
+  if (stored && stored->index == read.wish.meta.index) chunk.bytes = Payload(std::move(*bytes));
+  done.then = std::move(chunk);
 }
 
 void DiskWork::carry_out(const DropStagedArchive&, DiskDone&) {

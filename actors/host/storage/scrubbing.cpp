@@ -7,7 +7,8 @@
 namespace vigie::actors {
 namespace {
 
-constexpr Millis repair_answer_max = 2_s;  ///< then the next peer is asked
+/// Without progress; then the next peer is asked.
+constexpr Millis repair_timeout = 10_s, repair_timeout_if_silent = 2_s;
 
 }  // namespace
 
@@ -17,8 +18,16 @@ Scrubbing::Scrubbing(Shell& shell, const Peers& peers, Archives& archives, Now n
       archives_(archives),
       next_at_(now.boot + std::min(settings_.scrub_pause, 60_s)) {}
 
+bool Scrubbing::is_overdue(Now now) const {
+  const auto peer = peers_.all().find(repair_->peer);
+  const bool is_heard = peer != peers_.all().end() && !peers_.is_silent(now, peer->second);
+  const BootTime progress =
+      std::max(repair_->asked, shell_.links.channel(repair_->peer).received_at());
+  return now.boot - progress >= (is_heard ? repair_timeout : repair_timeout_if_silent);
+}
+
 void Scrubbing::work(Now now, bool is_busy) {
-  if (repair_ && !repair_->is_writing && now.boot - repair_->asked >= repair_answer_max) ask(now);
+  if (repair_ && !repair_->is_writing && is_overdue(now)) ask(now);
   const bool must_wait = settings_.is_quarantined() || is_reading_ || repair_ || is_busy;
   if (must_wait || now.boot < next_at_) return;
   is_reading_ = true;
@@ -48,7 +57,11 @@ void Scrubbing::scrubbed(Now now, Scrubbed slice) {
   if (!found.index) {  // a part of its file: records cannot be put there one by one
     unrepaired_.emplace();
     count_damaged();
-    telemetry::log_error("archive_file_damaged", {{"advice", "see ops/docs/runbook-rejoin.md"}});
+    metrics_.storage.archive_file_damaged.set(1);
+    telemetry::log_error("archive_file_damaged",
+                         {{"advice",
+                           "rejoin this centre now: the node exits when it next merges or opens "
+                           "that file; see ops/docs/runbook-damage.md"}});
     return;
   }
   repair_ = Repair{};
@@ -112,7 +125,7 @@ void Scrubbing::give_up() {
   telemetry::log_error("archive_record_lost",
                        {{"index", repair_->record.index},
                         {"exam", repair_->record.exam},
-                        {"advice", "no peer has it whole now; tried again"}});
+                        {"advice", "no peer has an intact copy; the next scrub tries again"}});
   unrepaired_.emplace(repair_->record.index, repair_->record.exam);
   count_damaged();
   repair_.reset();

@@ -40,6 +40,7 @@ class Scrubbing : Part {
               static_cast<std::uint32_t>(record.bytes.size())};
     }
   };
+  bool is_overdue(Now now) const;
   void ask(Now now);
   void give_up();
   void write(bool is_agreed);

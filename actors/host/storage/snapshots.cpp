@@ -111,6 +111,15 @@ void Snapshots::finished(Now now, const SnapshotMeta& meta) {
   own_.reset();
 }
 
+void Snapshots::read(const replica::SendSnapshotChunk& wish) {
+  ++reads_[wish.to];
+  ports_.write(disk_job(ReadSnapshotChunk{wish}));
+}
+
+void Snapshots::was_read_for(SiteId site) {
+  if (--reads_[site] <= 0) reads_.erase(site);
+}
+
 void Snapshots::receive(const std::vector<replica::WriteSnapshotChunk>& chunks) {
   for (const replica::WriteSnapshotChunk& chunk : chunks) {
     if (chunk.number == 0) {

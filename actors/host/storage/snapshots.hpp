@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -32,6 +33,12 @@ class Snapshots : Part {
   /// All of it came and is on the disk: the room is as it says from here on.
   void install(const SnapshotMeta& meta);
 
+  /// Has the disk read a chunk for a peer.
+  void read(const replica::SendSnapshotChunk& wish);
+  void was_read_for(SiteId site);
+  /// A slow disk must not be asked for the same chunk again.
+  bool is_reading_for(SiteId site) const { return reads_.contains(site); }
+
   /// One is being made or received.
   bool is_busy() const { return loader_ || own_; }
 
@@ -55,6 +62,7 @@ class Snapshots : Part {
   std::uint64_t log_bytes_ = 0;  ///< applied since the last snapshot
   std::uint64_t snapshot_bytes_;
   std::unique_ptr<room::SnapshotLoader> loader_;
+  std::map<SiteId, int> reads_;  ///< chunks that the disk is reading, by recipient
 };
 
 }  // namespace vigie::actors

@@ -150,12 +150,12 @@ TEST(Archives, ACrashAtAnyMomentOfTheFetchLosesNothing) {
     const std::size_t held = archive_of(a.c.at(a.away)).size();
     a.c.start(a.away);
     ASSERT_TRUE(a.c.run_until([&] { return !a.c.host(a.away).is_archive_complete(); }));
-    a.c.run(Millis{moment});
+    a.c.run(Millis{4 * moment});
     a.c.kill(a.away);
     const std::size_t now = archive_of(a.c.at(a.away)).size();
     found.insert(now == held ? "nothing" : now > held + 300 ? "all" : "some");
     a.c.start(a.away);
-    ASSERT_TRUE(a.all_archives_are_whole()) << "killed " << moment << " ms into the fetch";
+    ASSERT_TRUE(a.all_archives_are_whole()) << "killed " << 4 * moment << " ms into the fetch";
   }
   EXPECT_TRUE(found.contains("nothing"));
   EXPECT_TRUE(found.contains("all"));
@@ -227,6 +227,7 @@ struct TwoSnapshots : Absence {
     EXPECT_GE(c.host(later).replica().snapshot().chunks(), 2u);
     EXPECT_LT(c.at(earlier).snapshot_on_disk(), c.at(later).snapshot_on_disk());
     EXPECT_LT(held_at(earlier), held_at(later));
+    c.old_release = {away};  // so that chunks travel whole, and can be taken out below
     c.on_delivery = [this](SiteId from, SiteId to, codec::PeerFrame& frame) {
       if (frame.archive_wish && from == away) wishes.push_back(*frame.archive_wish);
       if (to != away || from != later) return;
@@ -305,6 +306,7 @@ TEST(Archives, NothingIsFetchedOntoADiskThatHasOnlyItsReserve) {
 
 TEST(Archives, WhatHasAllComeIsMadeUseOfOnADiskThatHasOnlyItsReserve) {
   Absence a;
+  a.c.old_release = {a.away};  // so that chunks travel whole
   a.c.on_delivery = [&](SiteId, SiteId to, codec::PeerFrame& frame) {
     if (to == a.away && frame.archive_chunk && frame.archive_chunk->complete) {
       a.c.at(to).intake = false;

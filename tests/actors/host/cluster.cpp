@@ -23,6 +23,19 @@ PublicKey bytes_of(std::uint8_t number) {
   return key;
 }
 
+void drop_new_fields(codec::PeerFrame& frame) {
+  frame.header.transport = 0;
+  frame.flow.reset();
+  frame.piece.reset();
+  frame.relayed.reset();
+  frame.proposal_checksums.clear();
+  if (!frame.status) return;
+  frame.status->service_problem = 0;
+  frame.status->via = {};
+  frame.status->reaches.clear();
+  frame.status->services.clear();
+}
+
 }  // namespace
 
 PublicKey key_of(PersonId id) { return bytes_of(static_cast<std::uint8_t>(100 + id.value)); }
@@ -103,6 +116,12 @@ void Node::open() {
   s.scrub_pause = cluster_.options.scrub_pause;
   s.build = build;
   s.raft.self = site_;
+  if (cluster_.options.is_overseas) {
+    s.raft.heartbeat = 250_ms;
+    s.raft.election_min = 3_s;
+    s.raft.election_max = s.site_unreachable = 6_s;
+    s.raft.inflight_max = 64;
+  }
   s.raft.log_bytes_max = cluster_.options.log_bytes_max;
   for (SiteId site : founders) s.raft.members.push_back({site, true, 0, 0});
   if (site_.value > founders.size()) s.raft.members.push_back({site_, false, 0, 0});
@@ -137,6 +156,7 @@ void Node::kill() {
   led = host && host->replica().is_leader();
   host.reset();
   jobs_.clear();
+  writing_.clear();
   disk_work_.reset();
   cluster_.crash_disk(disk);
   journal_.reset();
@@ -167,14 +187,21 @@ bool Node::work() {
   return did;
 }
 
-bool Node::work_on() {
-  bool did = false;
-  if (!jobs_.empty() && !disk_held) {
-    std::deque<DiskJob> jobs = std::move(jobs_);
-    jobs_.clear();
-    disk_work_->work(jobs);
-    dirty = did = true;
+bool Node::work_disk() {
+  if (disk_held) return false;
+  if (writing_.empty()) {
+    writing_.swap(jobs_);
+    written_at_ = cluster_.now().boot + write_time;
   }
+  if (writing_.empty() || cluster_.now().boot < written_at_) return false;
+  std::deque<DiskJob> jobs = std::exchange(writing_, {});
+  disk_work_->work(jobs);
+  return true;
+}
+
+bool Node::work_on() {
+  const bool did = work_disk();
+  dirty |= did;
   if (host->next_deadline(cluster_.now()) <= cluster_.now().boot) {
     host->on_time(cluster_.now());
     dirty = true;
@@ -184,13 +211,16 @@ bool Node::work_on() {
   return true;
 }
 
-BootTime Node::next_deadline() const { return host->next_deadline(cluster_.now()); }
+BootTime Node::next_deadline() const {
+  const BootTime due = host->next_deadline(cluster_.now());
+  return writing_.empty() ? due : std::min(due, written_at_);
+}
 
 void Node::send_peers(std::vector<std::pair<SiteId, std::string>> frames) {
   for (auto& [to, bytes] : frames) {
     if (cluster_.random_() % 100 < cluster_.loss_) continue;
-    cluster_.under_way_.emplace(cluster_.now_ + wire_delay,
-                                Cluster::Frame{site_, to, std::move(bytes)});
+    const BootTime due = cluster_.arrival(site_, to, bytes.size());
+    cluster_.under_way_.emplace(due, Cluster::Frame{site_, to, std::move(bytes)});
   }
 }
 
@@ -215,8 +245,10 @@ Cluster::Cluster(Options o, std::uint64_t seed) : options(o), random_(seed) {
 
 void Cluster::link(SiteId a, SiteId b, bool up) {
   if (!at(a).is_up() || !at(b).is_up()) return;
-  up ? host(a).on_peer_up(now(), b) : host(a).on_peer_lost(now(), b);
-  up ? host(b).on_peer_up(now(), a) : host(b).on_peer_lost(now(), a);
+  for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
+    if (blocked_.contains({from, to})) continue;
+    up ? host(from).on_peer_up(now(), to) : host(from).on_peer_lost(now(), to);
+  }
   at(a).dirty = at(b).dirty = true;
 }
 
@@ -249,6 +281,36 @@ void Cluster::heal(SiteId site) {
   for (SiteId other : sites_) {
     if (other != site && connected(site, other)) link(site, other, true);
   }
+}
+
+void Cluster::block(SiteId from, SiteId to, bool is_noticed) {
+  blocked_.emplace(from, to);
+  if (!is_noticed) return;
+  host(from).on_peer_lost(now(), to);
+  at(from).dirty = true;
+}
+
+void Cluster::unblock_all(bool is_noticed) {
+  for (const auto& [from, to] : std::exchange(blocked_, {})) {
+    if (!is_noticed) continue;
+    host(from).on_peer_up(now(), to);
+    at(from).dirty = true;
+  }
+}
+
+void Cluster::throttle(SiteId site, std::int64_t bytes_per_second, Millis delay) {
+  slow_line_ = {site, bytes_per_second, delay};
+}
+
+BootTime Cluster::arrival(SiteId from, SiteId to, std::size_t bytes) {
+  if (from != slow_line_.site && to != slow_line_.site) return now_ + wire_delay;
+  if (!at(slow_line_.site).is_up()) return now_ + wire_delay;  // there is no connection to queue in
+  constexpr std::int64_t envelope_bytes = 90;                  // CURVE and TCP/IP
+  std::int64_t& free_at = slow_line_.free_at_us[from == slow_line_.site ? 0 : 1];
+  free_at =
+      std::max(free_at, now_.value * 1000) +
+      (static_cast<std::int64_t>(bytes) + envelope_bytes) * 1'000'000 / slow_line_.bytes_per_second;
+  return BootTime{free_at / 1000} + slow_line_.delay;
 }
 
 SiteId Cluster::leader() {
@@ -295,8 +357,10 @@ void Cluster::step() {
     const Frame frame = std::move(at_->second);
     at_ = under_way_.erase(at_);
     if (!nodes_.contains(to) || !at(to).is_up() || !connected(frame.from, to)) continue;
+    if (blocked_.contains({frame.from, to})) continue;
     auto decoded = codec::decode_peer(frame.bytes);
     ASSERT_TRUE(decoded) << decoded.error().what;
+    if (old_release.contains(frame.from) || old_release.contains(to)) drop_new_fields(*decoded);
     if (on_delivery) on_delivery(frame.from, to, *decoded);
     deliver_frame(to, frame.from, std::move(*decoded));
   }

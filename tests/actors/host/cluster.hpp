@@ -61,6 +61,7 @@ struct Options {
   std::uint64_t snapshot_log_entries = UINT64_MAX;
   std::vector<std::string> more_recipients = {};  ///< of the hospital's reports
   std::function<void(Directory&)> change_founding = {};
+  bool is_overseas = false;  ///< the timing profile; else that of a LAN
 };
 
 class Cluster;
@@ -118,6 +119,7 @@ class Node final : public Ports {
   bool intake = true;
   bool makes_snapshots = true;  ///< read at its start
   bool disk_held = false;       ///< jobs wait
+  Millis write_time;            ///< of each round of jobs
   InstanceId instance{};        ///< of a folder that is made anew
   BlackBox black_box;           ///< outlives its processes
   std::uint64_t build = 1;      ///< of the program that starts next
@@ -134,12 +136,15 @@ class Node final : public Ports {
  private:
   void open();
   bool work_on();
+  bool work_disk();
 
   Cluster& cluster_;
   SiteId site_;
   std::unique_ptr<storage::Journal> journal_;
   std::unique_ptr<DiskWork> disk_work_;
   std::deque<DiskJob> jobs_;
+  std::deque<DiskJob> writing_;  ///< done at written_at_
+  BootTime written_at_;
 };
 
 class Cluster {
@@ -155,6 +160,11 @@ class Cluster {
   void kill(SiteId site);
   void cut(SiteId site);
   void heal(SiteId site);
+  /// Frames from `from` to `to` are lost. @param is_noticed `from` is told that its link is down.
+  void block(SiteId from, SiteId to, bool is_noticed);
+  void unblock_all(bool is_noticed);
+  /// All frames to and from `site` share a line with this rate and delay in each direction.
+  void throttle(SiteId site, std::int64_t bytes_per_second, Millis delay);
   /// Messages in `percent` of the frames get lost.
   void lose(unsigned percent) { loss_ = percent; }
   /// 0 while there is none that leads and is followed by a majority.
@@ -193,6 +203,8 @@ class Cluster {
   std::vector<Heard> all_heard;
   Millis utc_error;                     ///< of every machine's wall clock
   std::string machine_boot = "boot 1";  ///< identity of the machines' run, for nodes that start
+  /// Frames to and from these lose what nodes without a transport neither send nor understand.
+  std::set<SiteId> old_release;
   /// May change what is about to be handed to a node.
   std::function<void(SiteId from, SiteId to, codec::PeerFrame& frame)> on_delivery;
   /// What a process' end does to its disk.
@@ -208,6 +220,13 @@ class Cluster {
     SiteId from, to;
     std::string bytes;
   };
+  struct SlowLine {
+    SiteId site;
+    std::int64_t bytes_per_second = 0;
+    Millis delay;
+    std::array<std::int64_t, 2> free_at_us{};  ///< from and to the site
+  };
+  BootTime arrival(SiteId from, SiteId to, std::size_t bytes);
   void step();
   BootTime next_moment() const;
   bool connected(SiteId a, SiteId b) const { return !cut_.contains(a) && !cut_.contains(b); }
@@ -218,6 +237,8 @@ class Cluster {
   std::map<SiteId, std::unique_ptr<Node>> nodes_;
   std::multimap<BootTime, Frame> under_way_;
   std::set<SiteId> cut_;
+  std::set<std::pair<SiteId, SiteId>> blocked_;
+  SlowLine slow_line_;
   std::map<SiteId, BootTime> frozen_;
   unsigned loss_ = 0;
   std::mt19937_64 random_;

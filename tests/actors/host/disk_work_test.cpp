@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "actors/core/replica/checksum.hpp"
 #include "storage/memory/memory_disk.hpp"
 
 namespace vigie::actors {
@@ -57,6 +58,16 @@ TEST_F(DiskWorkEnds, WithTheDisksCodeWhenAWriteFails) {
   job.write_no = 1;
   job.batch.hard = HardState{{2}, {1}};
   EXPECT_EQ(code_of(std::move(job)), 74);
+}
+
+TEST_F(DiskWorkEnds, BeforeItStoresAnEntryThatChangedInMemory) {
+  LogEntry entry{{2}, {1}, EntryKind::command, Payload("left")};
+  entry.checksum = replica::checksum_of(entry);
+  entry.payload = Payload("lift");
+  DiskJob job;
+  job.batch.entries = {entry};
+  EXPECT_EQ(code_of(std::move(job)), 75) << "a restart helps";
+  EXPECT_EQ(journal_->last_index(), LogIndex{1});
 }
 
 TEST_F(DiskWorkEnds, WithUnusableDataWhenWhatItReadsIsDamaged) {

@@ -11,12 +11,15 @@ namespace {
 TEST(Outbox, WhatIsSaidToOneSiteGoesInOneFrameOrInAsFewAsHoldIt) {
   PartRig rig;
   Outbox& outbox = rig.shell.outbox;
+  codec::PeerFrame old_release;  // which is sent no pieces
+  old_release.header.site = bordeaux;
+  rig.shell.links.receive(rig.now.boot, old_release, true);
   const std::string proposal(limits::peer_frame_bytes / 3, 'x');
   for (int i = 0; i < 3; ++i) {
     outbox.to(bordeaux, codec::peer_bytes(proposal)).proposals.push_back(proposal);
   }
   outbox.to(marseille, codec::peer_read_bytes).reads.push_back(7);
-  outbox.flush_peers(rig);
+  outbox.flush_peers(rig.now.boot, rig);
   ASSERT_EQ(rig.frames.size(), 3u);
   std::size_t proposals = 0;
   for (const auto& [site, bytes] : rig.frames) {
@@ -29,8 +32,26 @@ TEST(Outbox, WhatIsSaidToOneSiteGoesInOneFrameOrInAsFewAsHoldIt) {
   }
   EXPECT_EQ(proposals, 3u);
   rig.frames.clear();
-  outbox.flush_peers(rig);
+  outbox.flush_peers(rig.now.boot, rig);
   EXPECT_TRUE(rig.frames.empty());
+}
+
+TEST(Outbox, SmallDataSharesOneFrameWithTheRestAndLargeDataIsOvertaken) {
+  for (const std::size_t size : {500u, 500'000u}) {
+    PartRig rig;
+    const std::string proposal(size, 'x');
+    rig.shell.outbox.to(bordeaux, codec::peer_bytes(proposal)).proposals.push_back(proposal);
+    rig.shell.outbox.to(bordeaux, codec::peer_read_bytes).reads.push_back(7);
+    rig.shell.outbox.flush_peers(rig.now.boot, rig);
+    const auto first = codec::decode_peer(rig.frames.at(0).second);
+    ASSERT_TRUE(first);
+    EXPECT_EQ(first->reads.size(), 1u);
+    EXPECT_EQ(first->proposals.size(), size == 500 ? 1u : 0u);
+    EXPECT_EQ(rig.frames.size() == 1, size == 500);
+    std::size_t sent = 0;
+    for (const auto& [site, bytes] : rig.frames) sent += bytes.size();
+    EXPECT_LT(sent, 20'000u) << "the rest waits for an acknowledgement";
+  }
 }
 
 }  // namespace

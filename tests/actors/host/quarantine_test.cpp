@@ -163,7 +163,8 @@ TEST(Quarantine, AWipedNodeUnderItsOldNameIsNotListenedTo) {
   c.at(wiped).instance = {77, 77};
   c.start(wiped);
   EXPECT_TRUE(night.is_out(wiped));
-  EXPECT_EQ(night.seen(c.leader(), wiped), "duplicate");
+  c.run(4_s);
+  EXPECT_EQ(night.seen(c.leader(), wiped), "forgot") << "no other process speaks for it";
 }
 
 TEST(Quarantine, PeersRememberOverTheirOwnRestart) {

@@ -34,6 +34,21 @@ inline bool is_unreachable(const Host& host, SiteId site) {
   return std::find(lost.begin(), lost.end(), site) != lost.end();
 }
 
+inline SiteId third_site(SiteId a, SiteId b) {
+  return {static_cast<std::uint16_t>(lyon.value + bordeaux.value + marseille.value - a.value -
+                                     b.value)};
+}
+
+/// Each of the three centres says so of each.
+inline bool all_in_service(Cluster& c) {
+  for (const SiteId by : three_sites) {
+    for (const SiteId site : three_sites) {
+      if (!c.host(by).is_in_service(site)) return false;
+    }
+  }
+  return true;
+}
+
 /// A frame as `from` would send it to `to` now.
 inline codec::PeerFrame frame_of(Cluster& c, SiteId from, SiteId to) {
   const auto& known = c.host(to).peers().at(from);
