@@ -122,7 +122,8 @@ Result<std::uint16_t> decode_format(std::string_view bytes) {
   const auto format = reader.little<std::uint16_t>();
   if (!reader.ok()) return Error{Errc::corrupt, "record's length differs"};
   if (format <= journal_format) return format;
-  return Error{Errc::wrong_version, "journal has format " + std::to_string(format) + ", known is " +
+  return Error{Errc::wrong_version, "journal has format " + std::to_string(format) +
+                                        ", but this release reads format " +
                                         std::to_string(journal_format)};
 }
 

@@ -23,8 +23,8 @@ Result<bool> is_empty(const Store& store) {
 
 Error foreign(const Identity& found, const Identity& wanted) {
   return {Errc::foreign_folder, "journal belongs to site " + found.site + " of federation " +
-                                    found.federation + ", wanted is site " + wanted.site +
-                                    " of federation " + wanted.federation};
+                                    found.federation + ", but the settings name site " +
+                                    wanted.site + " of federation " + wanted.federation};
 }
 
 }  // namespace
@@ -60,7 +60,7 @@ Result<Identity> StoredJournal::find_identity(const Identity& wanted) const {
   if (!empty) return empty.error();
   if (!*empty) return Error{Errc::corrupt, "identity: missing"};
   if (mode_ == OpenMode::read) return Error{Errc::not_found, "no journal here"};
-  if (!wanted.instance) return Error{Errc::bad_value, "a new journal needs an instance"};
+  if (!wanted.instance) return Error{Errc::bad_value, "a new journal needs an instance id"};
   Identity made = wanted;
   made.boot = {};
   return made;
@@ -79,7 +79,7 @@ Result<void> StoredJournal::recover_node() {
   if (*snapshot) {
     auto decoded = decode_snapshot(**snapshot);
     if (!decoded) return at_place("snapshot", decoded.error());
-    if (!next(decoded->meta.index)) return Error{Errc::corrupt, "snapshot: beyond all indexes"};
+    if (!next(decoded->meta.index)) return Error{Errc::corrupt, "snapshot: impossible index"};
     snapshot_ = *decoded;
   }
   auto start = sealed(Column::node, key::log_start);
@@ -196,7 +196,7 @@ Result<void> StoredJournal::verify_log() const {
   });
   if (!walked) return walked;
   if (end == last_) return {};
-  return Error{Errc::corrupt, "log ends at " + std::to_string(end.value) + ", should at " +
+  return Error{Errc::corrupt, "log ends at " + std::to_string(end.value) + ", expected " +
                                   std::to_string(last_.value)};
 }
 
@@ -235,8 +235,8 @@ Result<void> StoredJournal::verify_archive() const {
     auto found = archived(record.exam);
     if (!found) outcome = found.error();
     if (found && !*found) {
-      outcome =
-          Error{Errc::corrupt, "archive: no way to exam " + std::to_string(record.exam.value)};
+      outcome = Error{Errc::corrupt,
+                      "archive: missing index entry for exam " + std::to_string(record.exam.value)};
     }
     return static_cast<bool>(outcome);
   });

@@ -105,7 +105,7 @@ Result<Found> StoredJournal::scrub_archive(ScrubPlace& place, std::size_t bytes_
     if (content && is_led_to(at->first, at->second)) return true;
     over = false;
     damage = ArchiveDamage{at->first, at->second, "", static_cast<bool>(content), {}};
-    damage->what = content ? "no way from its exam" : content.error().what;
+    damage->what = content ? "missing index entry for the exam" : content.error().what;
     if (content) damage->bytes = *content;
     return false;
   };

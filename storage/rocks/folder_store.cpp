@@ -146,7 +146,8 @@ Result<void> upgrade(const std::shared_ptr<RocksStore>& rocks, const Identity& w
     FramedColumns left(disk, rocks->folder(), OpenMode::read);
     if (auto read = left.recover(); !read) return read;
     const auto identity = left.get(Column::node, key::identity);
-    if (!identity || *identity) return Error{Errc::corrupt, "the database beside the log is empty"};
+    if (!identity || *identity)
+      return Error{Errc::corrupt, "there are log files, but the RocksDB database is empty"};
   }
   if (auto removed = FrameFiles::remove_all(disk, rocks->folder()); !removed) return removed;
   FramedColumns framed(disk, rocks->folder(), OpenMode::write);
@@ -169,7 +170,7 @@ Result<std::shared_ptr<Store>> open_store(const std::string& path, OpenMode mode
   }
   auto framed = std::make_unique<FramedColumns>(disk, (*rocks)->folder(), mode);
   if (auto recovered = framed->recover(); !recovered) return (*rocks)->named(recovered.error());
-  if (framed->is_new()) return Error{Errc::corrupt, path + ": its log is missing"};
+  if (framed->is_new()) return Error{Errc::corrupt, path + ": the log files are missing"};
   return std::shared_ptr<Store>{
       std::make_shared<FolderStore>(std::move(*rocks), std::move(framed))};
 }

@@ -73,17 +73,26 @@ Result<void> RocksStore::settle(Column column) {
   return to_result(db_->Flush(rocksdb::FlushOptions{}, family(column)));
 }
 
+Result<bool> RocksStore::begin_flush(Column column) {
+  rocksdb::FlushOptions options;
+  options.wait = false;
+  options.allow_write_stall = true;  // else it may wait before it begins
+  const auto status = db_->Flush(options, family(column));
+  if (status.IsTryAgain()) return false;
+  if (!status.ok()) return to_error(status);
+  return true;
+}
+
 Result<bool> RocksStore::settles(Column column, bool begins) {
-  if (begins) {
-    rocksdb::FlushOptions options;
-    options.wait = false;
-    options.allow_write_stall = true;  // else it may wait before it begins
-    const auto status = db_->Flush(options, family(column));
-    if (!status.ok()) return to_error(status);
+  // Errc::corrupt if a compaction met a damaged table, which the text names.
+  if (const auto failure = background_error_->first()) return *failure;
+  bool& is_due = is_flush_due_[static_cast<std::size_t>(column)];
+  if (begins || is_due) {
+    const auto begun = begin_flush(column);
+    is_due = !begun || !*begun;
+    if (is_due) return begun;
   }
-  std::uint64_t failed = 0, waiting = 0;
-  db_->GetIntProperty(rocksdb::DB::Properties::kBackgroundErrors, &failed);
-  if (failed > 0) return Error{Errc::io_error, path_ + ": what was written later cannot be kept"};
+  std::uint64_t waiting = 0;
   db_->GetIntProperty(family(column), rocksdb::DB::Properties::kNumImmutableMemTable, &waiting);
   return waiting == 0;
 }
@@ -121,7 +130,7 @@ void RocksStore::reclaim(Column column, std::string_view end) {
         .PermitUncheckedError();
     // What erased them gets a file of its own: in one with later keys it would span all between,
     // and have that written again.
-    (void)settles(column, true);
+    (void)begin_flush(column);
   });
 }
 
@@ -145,6 +154,8 @@ Result<std::shared_ptr<RocksStore>> RocksStore::open(const std::string& path, Op
   rocksdb::DB* db = nullptr;
   auto options = rocks_options(mode);
   options.env = disk;
+  const auto background_error = std::make_shared<BackgroundError>();
+  options.listeners.push_back(background_error);
   std::unique_ptr<RocksView> view;
   if (mode == OpenMode::read) {
     auto taken = RocksView::take(path);
@@ -159,7 +170,8 @@ Result<std::shared_ptr<RocksStore>> RocksStore::open(const std::string& path, Op
     return view ? view->in_folder(error) : error;
   }
   std::unique_ptr<rocksdb::DB> owned{db};
-  return std::make_shared<RocksStore>(path, std::move(view), std::move(owned), std::move(families));
+  return std::make_shared<RocksStore>(path, std::move(view), std::move(owned), std::move(families),
+                                      background_error);
 }
 
 }  // namespace vigie::storage

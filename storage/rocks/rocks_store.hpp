@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "storage/journal/store.hpp"
+#include "storage/rocks/background_error.hpp"
 #include "storage/rocks/rocks_view.hpp"
 #include "storage/wal/rocks_status.hpp"
 
@@ -27,11 +28,13 @@ class RocksStore final : public Store {
 
   /// @param view What `db` reads, where it only reads.
   RocksStore(std::string path, std::unique_ptr<RocksView> view, std::unique_ptr<rocksdb::DB> db,
-             std::vector<rocksdb::ColumnFamilyHandle*> families)
+             std::vector<rocksdb::ColumnFamilyHandle*> families,
+             std::shared_ptr<const BackgroundError> background_error)
       : path_(std::move(path)),
         view_(std::move(view)),
         db_(std::move(db)),
-        families_(std::move(families)) {}
+        families_(std::move(families)),
+        background_error_(std::move(background_error)) {}
   ~RocksStore() override {
     await_reclaim();
     for (auto* family : families_) db_->DestroyColumnFamilyHandle(family).PermitUncheckedError();
@@ -70,13 +73,17 @@ class RocksStore final : public Store {
     if (reclaim_.valid()) reclaim_.wait();
   }
 
+  /// Any thread; does not wait. @return false: RocksDB has stopped writes, and did not begin.
+  Result<bool> begin_flush(Column column);
   Result<void> apply(const std::vector<Change>& changes, const rocksdb::WriteOptions& options);
 
   std::string path_;
   std::unique_ptr<RocksView> view_;  ///< outlives what reads it
   std::unique_ptr<rocksdb::DB> db_;
   std::vector<rocksdb::ColumnFamilyHandle*> families_;
-  rocksdb::WriteBatch batch_;  ///< kept for its memory
+  std::shared_ptr<const BackgroundError> background_error_;
+  std::array<bool, column_count> is_flush_due_{};  ///< settles() has yet to begin it
+  rocksdb::WriteBatch batch_;                      ///< kept for its memory
   std::future<void> reclaim_;
 };
 

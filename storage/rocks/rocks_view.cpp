@@ -147,8 +147,8 @@ Result<std::unique_ptr<RocksView>> RocksView::take(const std::string& path) {
   for (int looks = 0; files.empty(); ++looks) {
     if (looks == looks_max) {
       return Error{Errc::busy, path +
-                                   ": its node changed it each time that it was looked at; this "
-                                   "says nothing of its state. Try again"};
+                                   ": the running node changed the files during every attempt to "
+                                   "read them. This does not indicate damage; try again"};
     }
     if (looks > 0) std::this_thread::sleep_for(pause);
     const auto before = names_in(path);

@@ -1,11 +1,15 @@
 // What only a journal in a folder can show: damage to files, torn tails, disk use.
 #include <gtest/gtest.h>
+#include <rocksdb/env.h>
 
 #include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <latch>
 #include <random>
+#include <thread>
 
+#include "storage/rocks/rocks_store.hpp"
 #include "tests/contract/journal_fixture.hpp"
 
 namespace vigie::storage {
@@ -119,6 +123,53 @@ TEST_F(RocksDisk, DamageInATableFileIsFoundByReadAndVerify) {
   } else {
     EXPECT_EQ(look.error().code, Errc::corrupt) << look.error().what;
   }
+}
+
+TEST_F(RocksDisk, AMergeThatMeetsADamagedTableReportsTheDamageAndNamesTheFile) {
+  const auto store = RocksStore::open(place_.folder.parent_path() / "merged", OpenMode::write,
+                                      rocksdb::Env::Default());
+  ASSERT_OK(store);
+  const std::string value = noise(20'000);
+  const auto add_table = [&](int number) {  // all overlap, so that none is merely moved
+    const auto written =
+        (*store)->write_later({Change::put(Column::archive, "a", "first"),
+                               Change::put(Column::archive, "m" + std::to_string(number), value),
+                               Change::put(Column::archive, "z", "last")});
+    return written ? (*store)->settle(Column::archive) : written;
+  };
+  ASSERT_OK(add_table(0));
+  for (const auto& file : fs::directory_iterator{(*store)->folder()}) {
+    if (file.path().extension() == ".sst") damage(file.path(), value.substr(5'000, 100));
+  }
+  // RocksDB blocks the writer long before this many, until a merge has succeeded or failed.
+  for (int number = 1; number < 200 && add_table(number); ++number) continue;
+  const auto settles = (*store)->settles(Column::archive, false);
+  ASSERT_FALSE(settles);
+  EXPECT_EQ(settles.error().code, Errc::corrupt);
+  EXPECT_NE(settles.error().what.find(".sst"), std::string::npos) << settles.error().what;
+}
+
+TEST_F(RocksDisk, AFlushThatRocksDbPostponesIsBegunLaterAndIsNoFailure) {
+  rocksdb::Env* const env = rocksdb::Env::Default();
+  const auto store =
+      RocksStore::open(place_.folder.parent_path() / "stalled", OpenMode::write, env);
+  ASSERT_OK(store);
+  static std::latch released{1};  // the pool's threads outlive the test
+  for (int i = 0; i < env->GetBackgroundThreads(rocksdb::Env::HIGH); ++i) {
+    env->Schedule([](void*) { released.wait(); }, nullptr, rocksdb::Env::HIGH);
+  }
+  EXPECT_OK((*store)->write_later({Change::put(Column::snapshot, "chunk", "bytes")}));
+  for (int table = 0; table < 3; ++table) {  // so many unflushed tables stop all writes
+    EXPECT_OK((*store)->write_later({Change::put(Column::archive, "exam", "record")}));
+    EXPECT_OK((*store)->settles(Column::archive, true));
+  }
+  auto settles = (*store)->settles(Column::snapshot, true);
+  EXPECT_TRUE(settles && !*settles);
+  released.count_down();
+  for (; settles && !*settles; std::this_thread::yield()) {
+    settles = (*store)->settles(Column::snapshot, false);
+  }
+  EXPECT_OK(settles);
 }
 
 TEST_F(RocksDisk, MissingTableFileIsRefused) {
