@@ -104,7 +104,7 @@ std::string take_line(std::string_view line, KeyLines& into) {
   const auto name = trimmed(line.substr(0, equals));
   const auto quoted = trimmed(line.substr(equals + 1));
   if (quoted.size() < 2 || quoted.front() != '"' || quoted.back() != '"') {
-    return "the key must stand in double quotes";
+    return "the key must be in double quotes";
   }
   if (name != "public" && name != "secret") return "expected public or secret";
   auto& place = name == "public" ? into.public_key : into.secret_key;
@@ -162,9 +162,9 @@ std::string to_z85(const PublicKey& key) {
 }
 
 Result<PublicKey> from_z85(std::string_view text) {
-  if (text.size() != z85_signs) return Error{Errc::bad_value, "a key has 40 signs of Z85"};
+  if (text.size() != z85_signs) return Error{Errc::bad_value, "a key is 40 Z85 characters"};
   if (text.find_first_not_of(z85_alphabet) != std::string_view::npos) {
-    return Error{Errc::bad_value, "a sign that Z85 does not have"};
+    return Error{Errc::bad_value, "the key has a character that is not valid in Z85"};
   }
   char copy[z85_signs + 1];
   text.copy(copy, z85_signs);
@@ -195,7 +195,7 @@ Result<KeyPair> read_key_file(const std::string& path) {
   }
   KeyPair keys{*lines->public_key, *lines->secret_key};
   if (public_key_of(keys.secret_key) != keys.public_key) {
-    return Error{Errc::bad_configuration, path + ": the public key is not that of the secret key"};
+    return Error{Errc::bad_configuration, path + ": the public key does not match the secret key"};
   }
   return keys;
 }

@@ -9,7 +9,7 @@ namespace vigie::link {
 Result<std::unique_ptr<Link>> Link::start(LinkSettings settings, Handler& handler) {
   VIGIE_ASSERT(settings.allow != nullptr);
   if (public_key_of(settings.keys.secret_key) != settings.keys.public_key) {
-    return Error{Errc::bad_configuration, "link: the public key is not that of the secret key"};
+    return Error{Errc::bad_configuration, "link: the public key does not match the secret key"};
   }
   auto thread = std::make_unique<LinkThread>(std::move(settings), handler);
   auto opened = thread->open();

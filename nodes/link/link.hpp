@@ -108,10 +108,10 @@ struct Heartbeat {
   Millis timeout;
 };
 
-/// Finds the IPv4 address of a host, "10.0.0.2"; empty: it has none, or nobody says. May take as
-/// long as it likes, on a thread of its own, and is called for several hosts at once.
+/// Finds the address of a host, "10.0.0.2" or "[fd00::2]"; empty: it has none, or DNS is silent.
+/// May take as long as it likes, on a thread of its own, and is called for several hosts at once.
 using Resolve = std::function<std::string(const std::string& host)>;
-/// As the system does.
+/// By the system's resolver. A name with both kinds of address gives its IPv4 address.
 std::string resolve_host(const std::string& host);
 
 /// Where and as whom another node is reached; once for each key that it may have by now. A name is
@@ -119,7 +119,7 @@ std::string resolve_host(const std::string& host);
 /// followed, and silence changes nothing.
 struct PeerAddress {
   SiteId site;
-  std::string endpoint;  ///< "tcp://10.0.0.2:7100", "tcp://lyon.example:7100"
+  std::string endpoint;  ///< "tcp://10.0.0.2:7100", "tcp://[fd00::2]:7100", "tcp://lyon:7100"
   PublicKey key{};
   bool operator==(const PeerAddress&) const = default;
 };
@@ -157,9 +157,10 @@ class Link {
   /// encryption, and returns once both were turned away (a few ms, 300 ms at most; serving
   /// meanwhile).
   /// @param handler Must outlive the Link.
-  /// @errors Errc::port_in_use: names the address. Errc::bad_configuration: an endpoint that cannot
-  /// be bound or connected, or keys that are no pair. Errc::unauthorised: the self-test got in; do
-  /// not serve. Errc::io_error: the system refuses a socket, thread or descriptor.
+  /// @errors Errc::port_in_use: names the address. Errc::unreachable: this machine does not have
+  /// the address yet, or its name does not resolve; try again. Errc::bad_configuration: an endpoint
+  /// that cannot be bound or connected, or keys that are no pair. Errc::unauthorised: the self-test
+  /// got in; do not serve. Errc::io_error: the system refuses a socket, thread or descriptor.
   static Result<std::unique_ptr<Link>> start(LinkSettings settings, Handler& handler);
 
   Link(const Link&) = delete;

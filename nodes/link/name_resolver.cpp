@@ -28,15 +28,21 @@ void block_all_signals() {
 
 std::string resolve_host(const std::string& host) {
   addrinfo hints{};
-  hints.ai_family = AF_INET;
+  hints.ai_family = AF_UNSPEC;
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
   if (::getaddrinfo(host.c_str(), nullptr, &hints, &found) != 0) return {};
-  char text[INET_ADDRSTRLEN] = {};
-  const auto* address = reinterpret_cast<const sockaddr_in*>(found->ai_addr);
-  ::inet_ntop(AF_INET, &address->sin_addr, text, sizeof text);
+  // Both ends of a connection must choose alike, whatever order their resolvers prefer.
+  const addrinfo* chosen = found;
+  while (chosen != nullptr && chosen->ai_family != AF_INET) chosen = chosen->ai_next;
+  const bool is_ipv6 = chosen == nullptr;
+  if (is_ipv6) chosen = found;
+  char text[NI_MAXHOST] = {};
+  const int failed = ::getnameinfo(chosen->ai_addr, chosen->ai_addrlen, text, sizeof text, nullptr,
+                                   0, NI_NUMERICHOST);
   ::freeaddrinfo(found);
-  return text;
+  if (failed != 0) return {};
+  return is_ipv6 ? "[" + std::string(text) + "]" : std::string(text);
 }
 
 std::string name_in(const std::string& endpoint) {

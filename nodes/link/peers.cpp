@@ -91,10 +91,11 @@ Result<void> Peers::connect(Peer& peer) {
   }
   if (endpoint == peer.connected) return {};
   disconnect(peer);
+  set_family(peer.dealer, endpoint);
   if (zmq_connect(peer.dealer.handle(), endpoint.c_str()) != 0) {
-    return Error{Errc::bad_configuration, "peer " + std::to_string(peer.address.site.value) + ": " +
-                                              peer.address.endpoint + ": " +
-                                              zmq_strerror(zmq_errno())};
+    return Error{
+        Errc::bad_configuration,
+        peer.address.endpoint + ": cannot connect to this peer: " + zmq_strerror(zmq_errno())};
   }
   peer.connected = endpoint;
   return {};

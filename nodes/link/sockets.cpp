@@ -44,7 +44,7 @@ void configure(zmq::socket_t& socket, const LinkSettings& settings, const Kind& 
   set(socket, ZMQ_CURVE_SECRETKEY, settings.keys.secret_key);
 }
 
-/// With a host name turned into its IPv4 address: ZeroMQ binds numbers only.
+/// With a host name turned into its address: ZeroMQ binds numbers only.
 std::string numeric(const std::string& endpoint) {
   const std::string name = name_in(endpoint);
   const std::string address = name.empty() ? name : resolve_host(name);
@@ -85,16 +85,24 @@ zmq::socket_t make_dealer(zmq::context_t& context, const LinkSettings& settings,
   return dealer;
 }
 
+void set_family(zmq::socket_t& socket, const std::string& endpoint) {
+  set(socket, ZMQ_IPV6, endpoint.find('[') == std::string::npos ? 0 : 1);
+}
+
 Result<std::string> bind(zmq::socket_t& socket, const std::string& endpoint) {
   using Clock = std::chrono::steady_clock;
   const auto address = numeric(endpoint);
-  set(socket, ZMQ_IPV6, address.find('[') == std::string::npos ? 0 : 1);
+  set_family(socket, address);
   const auto give_up = Clock::now() + std::chrono::milliseconds(500);
   while (zmq_bind(socket.handle(), address.c_str()) != 0) {
     const int error = zmq_errno();
     if (error == EADDRINUSE && Clock::now() < give_up) {
       std::this_thread::sleep_for(std::chrono::milliseconds(20));
       continue;
+    }
+    if (error == EADDRNOTAVAIL || error == ENODEV) {
+      return Error{Errc::unreachable,
+                   endpoint + ": cannot listen: this machine does not have that address (yet)"};
     }
     const auto code = error == EADDRINUSE ? Errc::port_in_use : Errc::bad_configuration;
     return Error{code, endpoint + ": cannot listen: " + zmq_strerror(error)};

@@ -35,8 +35,11 @@ zmq::socket_t make_router(zmq::context_t& context, const LinkSettings& settings,
 zmq::socket_t make_dealer(zmq::context_t& context, const LinkSettings& settings, const Kind& kind,
                           const PeerAddress& peer);
 
+/// Makes the socket's next bind or connect use IPv6 if the numeric `endpoint` is in brackets.
+void set_family(zmq::socket_t& socket, const std::string& endpoint);
+
 /// Binds and returns the real endpoint. A busy port is tried again for 500 ms: the system may not
-/// have finished closing it. @errors Errc::port_in_use, Errc::bad_configuration.
+/// have finished closing it. @errors Errc::port_in_use, Errc::unreachable, Errc::bad_configuration.
 Result<std::string> bind(zmq::socket_t& socket, const std::string& endpoint);
 
 /// The descriptor that turns readable when `socket` wants attention; after that it

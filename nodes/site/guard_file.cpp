@@ -69,7 +69,8 @@ Result<GuardMark> parse_guard(std::string_view text) {
   std::getline(in, line);
   in >> instance >> mark.instance.high >> mark.instance.low >> boot >> mark.boot.value >> kept >>
       mark.kept.value;
-  if (!in || to_text(mark) != text) return Error{Errc::corrupt, "not a guard file, or torn"};
+  if (!in || to_text(mark) != text)
+    return Error{Errc::corrupt, "not a rollback marker, or incomplete"};
   return mark;
 }
 
@@ -82,18 +83,18 @@ std::string judge(const Result<std::optional<GuardMark>>& guard, const FolderMar
   }
   const GuardMark& kept = **guard;
   if (folder.instance != kept.instance) {
-    return folder.promised
-               ? "the data folder is another one than the guard file's"
-               : "the data folder is empty, and the guard file says that there was another one";
+    return folder.promised ? "the guard file (rollback marker) belongs to another data folder"
+                           : "the data folder is empty, but the guard file (rollback marker) shows "
+                             "that it had data";
   }
   if (folder.boot <= kept.boot) {
-    return "the data folder is of start " + std::to_string(folder.boot.value) +
-           ", the guard file already of start " + std::to_string(kept.boot.value) +
-           ": the folder was rolled back";
+    return "the data folder has seen " + std::to_string(folder.boot.value) +
+           " starts including this one, but the guard file already " +
+           std::to_string(kept.boot.value) + ": the folder was rolled back";
   }
   if (folder.last < kept.kept) {
     return "the data folder ends at index " + std::to_string(folder.last.value) +
-           ", and was synced through " + std::to_string(kept.kept.value) +
+           ", but was synced through " + std::to_string(kept.kept.value) +
            ": the folder was rolled back";
   }
   return {};

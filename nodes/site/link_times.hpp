@@ -9,17 +9,18 @@
 
 namespace vigie::site {
 
-/// A ping waits behind what was sent before it, up to the whole window that a lagging peer is sent
-/// when its line comes up again, and TCP begins slowly: eight round trips and more. A connection
-/// that is cut before its answer is back begins anew with the same window, for ever.
+/// Both ends of two connections to each peer send pings, and answer them. At the pace of a LAN that
+/// would take half of a slow line. Elections and relays do not wait for these timeouts.
 inline link::Heartbeat peer_heartbeat(const settings::Timing& timing) {
-  const link::Heartbeat usual = link::LinkSettings{}.peer_heartbeat;
-  return {usual.interval, std::max(usual.timeout, timing.election_max)};
+  const link::Heartbeat lan = link::LinkSettings{}.peer_heartbeat;
+  if (timing.election_max <= lan.timeout) return lan;
+  return {timing.election_max, timing.election_max};
 }
 
-/// Five round trips of TCP and CURVE, one packet lost.
+/// Five round trips of TCP and CURVE, beside other traffic and with one packet lost. Bounded,
+/// because an unauthenticated client holds a connection for as long.
 inline Millis handshake_time(const settings::Timing& timing) {
-  return std::max(link::LinkSettings{}.handshake, timing.election_min);
+  return std::clamp(timing.election_max * 2, link::LinkSettings{}.handshake, 6_s);
 }
 
 }  // namespace vigie::site

@@ -22,7 +22,7 @@ Result<RecoveredNode> recover(const storage::Journal& journal) {
     node.start.snapshot = *meta;
     node.start.members = node.room.state().scalars().members;
     if (node.room.applied() != meta->index) {
-      return Error{Errc::corrupt, "the snapshot's room is not at the snapshot's index"};
+      return Error{Errc::corrupt, "the snapshot's contents do not match its index"};
     }
   }
   constexpr std::size_t piece = 4 * 1024 * 1024;

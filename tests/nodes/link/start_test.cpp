@@ -34,6 +34,43 @@ TEST(Start, ListensOnEveryAddressAndOnHostNames) {
   EXPECT_TRUE(link->peer_endpoint().starts_with("tcp://127.0.0.1:"));
 }
 
+TEST(Start, AnAddressThatTheMachineLacksMayComeLater) {
+  Recorder recorder;
+  auto settings = settings_of(make_key_pair());
+  settings.peer_endpoint = "tcp://192.0.2.1:0";  // reserved for documentation; it is only bound
+  const auto link = Link::start(settings, recorder);
+  ASSERT_FALSE(link);
+  EXPECT_EQ(link.error().code, Errc::unreachable);
+  EXPECT_NE(link.error().what.find("192.0.2.1"), std::string::npos);
+}
+
+TEST(Start, NodesTalkOverIpv6ByAddressAndByName) {
+  EXPECT_EQ(resolve_host("::1"), "[::1]");
+  const KeyPair server_keys = make_key_pair(), client_keys = make_key_pair();
+  Recorder server_side;
+  auto settings = settings_of(server_keys);
+  settings.self_test = true;
+  settings.peer_endpoint = settings.client_endpoint = "tcp://[::1]:0";
+  settings.allow = std::make_shared<const AllowList>(
+      std::vector<PublicKey>{}, std::vector<AllowList::Peer>{{client_keys.public_key, SiteId{2}}});
+  const auto server = Link::start(settings, server_side);
+  if (!server && server.error().code == Errc::unreachable) GTEST_SKIP() << "no IPv6 loopback";
+  ASSERT_TRUE(server) << server.error().what;
+  const std::string bound = (*server)->peer_endpoint();
+  std::size_t greetings = 0;
+  for (const std::string& endpoint : {bound, "tcp://six.test" + bound.substr(bound.rfind(':'))}) {
+    Recorder client_side;
+    client_side.greeting = "hello";
+    auto dialling = settings_of(client_keys);
+    dialling.resolve = [](const std::string&) { return std::string("[::1]"); };
+    dialling.peers = {{SiteId{1}, endpoint, server_keys.public_key}};
+    const auto client = must_start(dialling, client_side);
+    ++greetings;
+    EXPECT_TRUE(server_side.until([&] { return server_side.peers.size() >= greetings; }))
+        << endpoint;
+  }
+}
+
 TEST(Start, BusyPortIsNamed) {
   Recorder recorder;
   const auto keys = make_key_pair();

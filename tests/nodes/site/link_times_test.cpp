@@ -6,34 +6,23 @@
 namespace vigie::site {
 namespace {
 
-/// What a lagging peer is sent before it answers: the replica's inflight_bytes_max.
-constexpr std::size_t window_bytes = 2 * 1024 * 1024;
+using settings::Profile, settings::timing_of;
 
-/// Until TCP, beginning with ten packets and doubling each round trip, has sent `bytes` and the
-/// answer to a ping behind them is back.
-Millis time_for(std::size_t bytes, Millis round_trip) {
-  Millis time = round_trip;
-  std::size_t sent = 0;
-  for (std::size_t window = 14'480; sent < bytes; window *= 2) {
-    sent += window;
-    time = time + round_trip;
+TEST(LinkTimes, PingsTakeLittleOfASlowLine) {
+  constexpr std::int64_t peers = 8, bytes_per_interval = 4 * 93, line_bytes_per_second = 32'000;
+  for (const Profile profile : {Profile::wan, Profile::overseas}) {
+    const link::Heartbeat ping = peer_heartbeat(timing_of(profile));
+    EXPECT_LT(peers * bytes_per_interval * 1000 / ping.interval.value, line_bytes_per_second / 20);
+    EXPECT_GE(ping.timeout, timing_of(profile).election_max) << "a slow line is not a broken one";
   }
-  return time;
-}
-
-TEST(LinkTimes, APingBehindTheWholeWindowOfALaggingPeerIsAnsweredInTime) {
-  const auto timeout = [](settings::Profile profile) {
-    return peer_heartbeat(settings::timing_of(profile)).timeout;
-  };
-  EXPECT_GT(timeout(settings::Profile::wan), time_for(window_bytes, 20_ms) * 2);
-  EXPECT_GT(timeout(settings::Profile::overseas), time_for(window_bytes, 220_ms) * 2);
-  EXPECT_EQ(timeout(settings::Profile::lan), 600_ms) << "a frozen neighbour is noticed at once";
+  const link::Heartbeat lan = peer_heartbeat(timing_of(Profile::lan));
+  EXPECT_LE(lan.interval + lan.timeout, 800_ms) << "a frozen neighbour is noticed at once";
 }
 
 TEST(LinkTimes, AHandshakeOverseasMayLoseAPacket) {
-  const auto overseas = handshake_time(settings::timing_of(settings::Profile::overseas));
-  EXPECT_GE(overseas, 220_ms * 5 + 1_s);
-  EXPECT_LE(overseas, 3_s) << "strangers hold a connection no longer";
+  EXPECT_GE(handshake_time(timing_of(Profile::wan)), 600_ms * 5 + 1_s);
+  EXPECT_GE(handshake_time(timing_of(Profile::overseas)), 600_ms * 5 + 1_s);
+  EXPECT_LE(handshake_time(timing_of(Profile::overseas)), 6_s) << "strangers are not kept longer";
 }
 
 }  // namespace
