@@ -57,7 +57,8 @@ vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/presentation DEPS messages/types PRIVATE_DEPS messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(actors/core/replica DEPS messages/types)
+vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
+vigie_module(actors/core/transport DEPS messages/types)
 vigie_module(actors/core/subscription DEPS messages/types)
 vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages/hl7
              EXTERNAL PkgConfig::sodium)
@@ -82,7 +83,7 @@ vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::d
 vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
 vigie_module(actors/host FOLDERS base cluster storage clients
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
-             actors/core/replica storage/journal ops/telemetry PRIVATE_DEPS actors/loop
+             actors/core/replica actors/core/transport storage/journal ops/telemetry PRIVATE_DEPS actors/loop
              EXTERNAL PkgConfig::sodium Threads::Threads
              PUBLIC_EXTERNAL caf_core)
 
@@ -145,6 +146,7 @@ vigie_test(messages/types DEPS messages/types)
 vigie_test(messages/codec DEPS messages/codec messages/schema)
 vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/replica)
 vigie_test(actors/core/presentation DEPS actors/core/presentation actors/core/views messages/hl7)
+vigie_test(actors/core/transport DEPS actors/core/transport)
 vigie_test(messages/calendar DEPS messages/calendar)
 vigie_test(actors/core/routing DEPS actors/core/routing)
 vigie_test(actors/core/room DEPS actors/core/room)
@@ -214,7 +216,7 @@ _vigie_run_test(scenarios scenario 120)
 # less time to compile.
 foreach(optimised messages_types messages_codec actors_core_routing actors_core_room actors_core_kpi actors_core_replica
                 actors_core_subscription actors_reader actors_regulator actors_queue actors_supervisor
-                messages_hl7 actors_loop actors_host nodes_link nodes_client nodes_site
+                actors_core_transport messages_hl7 actors_loop actors_host nodes_link nodes_client nodes_site
                 storage_journal storage_memory storage_wal storage_rocks tests_verify_linear tests_sim tests_sim_night)
   target_compile_options(vigie_${optimised} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
 endforeach()

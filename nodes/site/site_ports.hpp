@@ -53,6 +53,9 @@ class SitePorts final : public actors::Ports {
   void members_changed() override;
   void keys_turned() override;
   bool intake_open() override { return reserve_.intake_open(); }
+  std::vector<HospitalTrying> hospitals_trying() const override {
+    return door_ ? door_->hospitals_trying() : std::vector<HospitalTrying>{};
+  }
   void second_passed() override;
   [[noreturn]] void leave(int code) override { std::_Exit(code); }
 

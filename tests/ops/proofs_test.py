@@ -65,7 +65,7 @@ class Proofs(unittest.TestCase):
         return proofs
 
     def test_faults(self):
-        self.assertGreater(len(self.check("faults.md", ids(F=38))), 100)
+        self.assertGreater(len(self.check("faults.md", ids(F=39))), 100)
 
     def test_bad_input(self):
         self.assertGreater(len(self.check("bad-input.md")), 50)

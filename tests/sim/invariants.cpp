@@ -275,6 +275,10 @@ void Invariants::begin_term(SiteId site, const replica::Replica& replica) {
 
 void Invariants::peer_frame(SiteId from, SiteId to, const codec::PeerFrame& frame,
                             const Promise& promise) {
+  if (frame.relayed && frame.relayed->origin == from) {  // on the first hop, `promise` is its own
+    const auto inner = codec::decode_peer(frame.relayed->frame);
+    if (inner) peer_frame(from, frame.relayed->destination, *inner, promise);
+  }
   for (const replica::Message& m : frame.raft) {
     if (const auto* vote = std::get_if<replica::VoteAnswer>(&m.body)) {
       const bool kept = promise.term > m.term || (promise.term == m.term && promise.vote == to);
