@@ -171,7 +171,7 @@ TEST(Queries, SupportSeesIncidentsAndNoClinicalText) {
 }
 
 TEST(Sight, OfSeveralLimitedRolesTheNarrowestCounts) {
-  using room::Sight;
+  using room::Visibility;
   Directory d = directory();
   const auto sight = [&](Set<Role> roles, EstablishmentId hospital) {
     d.people[0].roles = roles;
@@ -179,14 +179,14 @@ TEST(Sight, OfSeveralLimitedRolesTheNarrowestCounts) {
     return room::sight_of(d, key_of(d.people[0].id));
   };
   constexpr EstablishmentId timone{301};
-  EXPECT_EQ(sight(Set<Role>::of(Role::requester), timone), Sight::own);
-  EXPECT_EQ(sight(Set<Role>::of(Role::gateway, Role::technologist), timone), Sight::own);
-  EXPECT_EQ(sight(Set<Role>::of(Role::gateway), {}), Sight::all);
-  EXPECT_EQ(sight(Set<Role>::of(Role::support, Role::requester), timone), Sight::unclinical);
-  EXPECT_EQ(sight(Set<Role>::of(Role::agency, Role::technologist), timone), Sight::figures);
-  EXPECT_EQ(sight(Set<Role>::of(Role::support, Role::reader), {}), Sight::all);
-  EXPECT_EQ(room::sight_of(d, d.sites[0].node_key), Sight::all);
-  EXPECT_EQ(room::sight_of(d, PublicKey{}), Sight::nothing);
+  EXPECT_EQ(sight(Set<Role>::of(Role::requester), timone), Visibility::own);
+  EXPECT_EQ(sight(Set<Role>::of(Role::gateway, Role::technologist), timone), Visibility::own);
+  EXPECT_EQ(sight(Set<Role>::of(Role::gateway), {}), Visibility::all);
+  EXPECT_EQ(sight(Set<Role>::of(Role::support, Role::requester), timone), Visibility::unclinical);
+  EXPECT_EQ(sight(Set<Role>::of(Role::agency, Role::technologist), timone), Visibility::figures);
+  EXPECT_EQ(sight(Set<Role>::of(Role::support, Role::reader), {}), Visibility::all);
+  EXPECT_EQ(room::sight_of(d, d.sites[0].node_key), Visibility::all);
+  EXPECT_EQ(room::sight_of(d, PublicKey{}), Visibility::nothing);
 }
 
 // domain R9
