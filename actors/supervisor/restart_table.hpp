@@ -1,14 +1,10 @@
 // What happens when a part of the node fails.
 //
-// | Part                       | Fails by                     | Then |
-// |----------------------------|------------------------------|------------------------------------|
-// | reader, regulator, queue   | an exception, an exit signal | restarts from the room's state | |
-// delivery                   | an exception, an exit signal | restarts from the room's state     |
-// | any of these four          | its sixth failure in 60 s    | the process exits with 70 | | room,
-// supervisor           | an exception                 | the process exits with 70          | | disk
-// | a failed write               | the process exits with 74          | | link, MLLP and HTTP
-// thread | an exception                 | the process aborts                 | | any part | a
-// failed VIGIE_ASSERT        | the process aborts                 |
+// - The reader, regulator, queue and delivery actors restart from the room's state after an
+//   exception or an exit signal. The sixth failure of one of them in 60 s ends the process with 70.
+// - An exception in the room actor or the supervisor ends the process with 70.
+// - A failed disk write ends it with 74.
+// - An exception on the link, MLLP or HTTP thread, or a failed VIGIE_ASSERT, aborts it.
 //
 // systemd restarts the process, which recovers from its journal.
 #pragma once

@@ -1,5 +1,5 @@
-// vigie journal kept DIR: the reports that a node kept for its readers and has not filed. Read
-// before a data folder is given up: nobody else has them.
+// vigie journal kept DIR: prints the reports that a node has stored and not yet forwarded. They
+// exist nowhere else, so the operator reads them before discarding a data directory.
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
@@ -10,30 +10,36 @@
 namespace vigie::cli {
 namespace {
 
+void print_report(const Globals& globals, const FileReport& stored) {
+  const std::string exam = std::to_string(exam_of(stored).value);
+  const std::string kind =
+      std::holds_alternative<Preliminary>(stored.report) ? "preliminary" : "signed";
+  const auto* revise = std::get_if<ReviseReport>(&stored.report);
+  const std::string revision(revise ? name_of(revise->kind) : "");
+  const auto [text, critical] = std::visit(
+      [](const auto& report) { return std::pair(report.text, report.critical); }, stored.report);
+  const std::string heading = "exam " + exam + ", " + (revise ? revision : kind) + " by person " +
+                              std::to_string(stored.author.value) +
+                              (critical.empty() ? "" : ", CRITICAL (" + critical + ")");
+  tell(globals,
+       {{"exam", exam},
+        {"report", std::to_string(report_of(stored).value)},
+        {"kind", kind},
+        {"revision", revision},
+        {"critical", critical},
+        {"author", stored.author.value},
+        {"at", stored.written.value},
+        {"text", text}},
+       heading + ":\n" + text + '\n');
+}
+
 int print_kept(const Globals& globals, const std::string& dir) {
   const auto journal = open_journal_folder(dir);
   if (!journal) return complain(journal.error());
   const auto value = (*journal)->value(codec::kept_value);
   if (!value) return complain(value.error());
   const codec::KeptOnDisk kept = codec::decode_kept(value->value_or(""));
-  for (const FileReport& filed : kept.reports) {
-    const bool is_preliminary = std::holds_alternative<Preliminary>(filed.report);
-    std::visit(
-        [&](const auto& report) {
-          const std::string exam = std::to_string(report.exam.value);
-          const std::string author = std::to_string(filed.author.value);
-          const std::string kind = is_preliminary ? "preliminary" : "signed";
-          tell(globals,
-               {{"exam", exam},
-                {"report", std::to_string(report.report.value)},
-                {"kind", kind},
-                {"author", filed.author.value},
-                {"at", filed.written.value},
-                {"text", report.text}},
-               "exam " + exam + ", " + kind + " by person " + author + ":\n" + report.text + '\n');
-        },
-        filed.report);
-  }
+  for (const FileReport& stored : kept.reports) print_report(globals, stored);
   if (!kept.unreadable.empty()) {
     const std::string bytes = std::to_string(kept.unreadable.size());
     return damaged(globals,

@@ -319,6 +319,25 @@ TEST_F(CommandLine, ReportsThatAreOnOneDiskOnlyAreReadFromIt) {
   EXPECT_EQ(row["text"], "normal\nrien d'autre");
 }
 
+TEST_F(CommandLine, AStoredCorrectionIsPrintedWithItsKindAndCriticalFinding) {
+  const FileReport stored{
+      {105}, {7}, ReviseReport{{77}, {9}, ReportKind::correction, "HSA", "I60"}};
+  {
+    auto journal = storage::open_rocks(path("data"), storage::OpenMode::write,
+                                       {"garde-sud", "lyon", {1, 2}, {}});
+    ASSERT_TRUE(journal) << journal.error().what;
+    storage::WriteBatch batch;
+    batch.values.emplace_back(codec::kept_value, codec::encode_kept(stored));
+    ASSERT_TRUE((*journal)->write(batch));
+  }
+  EXPECT_EQ(vigie("journal kept " + path("data")).out,
+            "exam 77, correction by person 105, CRITICAL (I60):\nHSA\n\n");
+  const auto row = nlohmann::json::parse(vigie("journal kept --json " + path("data")).out);
+  EXPECT_EQ(row["kind"], "signed");
+  EXPECT_EQ(row["revision"], "correction");
+  EXPECT_EQ(row["critical"], "I60");
+}
+
 /// Exams that nobody closed: each record is sound, and the archive is not what the log says.
 TEST_F(CommandLine, JournalVerifyHoldsTheArchiveAgainstTheLog) {
   {
