@@ -1,6 +1,6 @@
 #include "nodes/vigie/journal/exam_number_skip.hpp"
 
-#include <algorithm>
+#include "messages/types/command.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -16,6 +16,12 @@ std::uint64_t numbers_in(Millis span) {
   return static_cast<std::uint64_t>(span.value) * exam_numbers_per_second / 1000;
 }
 
+/// False for a time that only an unset or wrong clock can have put into a journal.
+bool is_plausible(UtcTime time) {
+  return time >= numbering_origin &&
+         numbers_in(time + assumed_outage - numbering_origin) <= skipped_sequence_max;
+}
+
 }  // namespace
 
 bool is_clock_behind(UtcTime journal_time, UtcTime now) {
@@ -23,11 +29,13 @@ bool is_clock_behind(UtcTime journal_time, UtcTime now) {
 }
 
 std::uint64_t last_skipped_sequence(std::uint64_t highest, UtcTime journal_time, UtcTime now) {
-  if (is_clock_behind(journal_time, now)) now = journal_time + assumed_outage;
+  const bool is_dated = is_plausible(journal_time);
+  if (is_dated && is_clock_behind(journal_time, now)) now = journal_time + assumed_outage;
   const std::uint64_t by_clock = numbers_in(now - numbering_origin);
   if (highest < by_clock) return by_clock;
   // An earlier recovery ran on a machine whose clock was ahead.
-  return highest + numbers_in(now + clock_tolerance - journal_time);
+  const Millis outage = is_dated ? now - journal_time : assumed_outage;
+  return highest + numbers_in(outage + clock_tolerance);
 }
 
 }  // namespace vigie::cli

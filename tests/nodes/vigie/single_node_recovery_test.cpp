@@ -176,6 +176,19 @@ TEST(ExamNumberSkip, StillMovesForwardWhenAClockIsWrong) {
             2 * today + 3600 * exam_numbers_per_second);
 }
 
+TEST(ExamNumberSkip, HasNumbersLeftUntil2059WhateverTimeTheJournalHas) {
+  constexpr UtcTime year_2059{2'808'604'800'000};
+  constexpr UtcTime year_2100{4'102'444'800'000};
+  for (UtcTime now = recovery_time; now < year_2059; now = now + 24_h * 100) {
+    for (const UtcTime journal_time : {UtcTime{1000}, now - 24_h * 90, now, now + 1_h, year_2100}) {
+      const std::uint64_t first = last_skipped_sequence(5, journal_time, now);
+      const std::uint64_t second = last_skipped_sequence(first, journal_time, now);
+      ASSERT_GT(second, first) << now.value << ' ' << journal_time.value;
+      ASSERT_LE(second, skipped_sequence_max) << now.value << ' ' << journal_time.value;
+    }
+  }
+}
+
 /// Lyon's key {1} was replaced by {2}; Bordeaux has {3}.
 Directory after_a_rotation() {
   Directory directory = room::test::three_centres();
