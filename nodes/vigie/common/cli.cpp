@@ -249,7 +249,9 @@ Result<Json> ask(const Globals& globals, client::Client& client, QueryKind kind,
                                 ? std::string()
                                 : '"' + argument + "\": " + std::string(errc_info(got->code).text)};
   }
-  if (!client.news().has_leader) {
+  static std::string reported;  // a subcommand may send many queries
+  if (!client.news().has_leader && reported != client.welcome().site_name) {
+    reported = client.welcome().site_name;
     std::cerr << "vigie: " << client.welcome().site_name << " is cut off; this is its state as of "
               << clock_text(client.news().since) << '\n';
   }
