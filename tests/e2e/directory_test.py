@@ -125,6 +125,13 @@ class Directory(demo.Case):
             self.nodes.vigie("directory", "apply", self.file("keyless.toml", keyless))
         self.assertEqual(self.shown(), before)
 
+    def test_a_directory_over_the_limit_changes_nothing(self):
+        before = self.shown()
+        path = self.file("large.toml", before + "[[establishment]]\n" * 4096)
+        said = self.nodes.vigie("directory", "apply", path, code=78)
+        self.assertIn("allowed: up to 4096 tables [[establishment]]", said)
+        self.assertEqual(self.shown(), before)
+
     def test_of_several_at_once_each_knows_whether_his_was_done(self):
         before, version, said = self.shown(), self.version(), {}
 
@@ -307,7 +314,8 @@ class Centres(demo.Case):
         nodes.start("brest")
         (promoted,) = nodes.rows("site", "promote", "brest", "--wait", "40")
         self.assertEqual(promoted["member"], "voter")
-        nodes.vigie("submit", "-e", "ch-gap", "-o", "V6", config=nodes.only("brest"))
+        client = shutil.copy(nodes.only("brest"), nodes.folder)  # submit reads directory.toml beside it
+        nodes.vigie("submit", "-e", "ch-gap", "-o", "V6", config=client)
 
     def test_the_site_files_of_nine_centres_pass_the_check(self):
         sites = "lyon bordeaux marseille rennes dijon clermont etienne brest reunion".split()
