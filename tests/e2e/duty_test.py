@@ -65,7 +65,7 @@ class Duty(demo.Case):
         self.nodes.vigie("finding", exam, "aidoc", "3.1", "haemorrhage")
         self.nodes.vigie("finding", exam, "aidoc", "3.1", "haemorrhage")
         self.nodes.vigie("finding", exam, "nobody", "1", "x", code=65)
-        self.assertIn("aidoc 3.1: haemorrhage, raised it", self.nodes.vigie("exam", exam))
+        self.assertIn("aidoc 3.1: haemorrhage, urgency raised", self.nodes.vigie("exam", exam))
         row = json.loads(self.nodes.vigie("exams", "D2", "--json"))["exams"][0]
         self.assertEqual(row["urgency"], "p1")
 

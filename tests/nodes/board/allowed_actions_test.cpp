@@ -26,7 +26,8 @@ std::string command_of(const std::string& name) {
       {"grant_cancel", "answer_cancel"},    {"add_to_report", "revise_report"},
       {"withdraw_report", "revise_report"}, {"ask_opinion", "ask_read"},
       {"ask_second_opinion", "ask_read"},   {"hand_over_kept", "hand_over"},
-      {"hand_over_given", "hand_over"}};
+      {"hand_over_given", "hand_over"},     {"close_phone_task", "close_task"},
+      {"close_late_task", "close_task"}};
   const auto at = others.find(name);
   return at == others.end() ? name : at->second;
 }

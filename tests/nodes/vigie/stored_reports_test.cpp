@@ -38,7 +38,7 @@ TEST(StoredReports, AreToldOnceAndThenThatTheyHaveGoneOn) {
   const auto among = [&](const char* report) {
     return filed_text(early, {{"reports", {{{"report", report}, {"kind", "preliminary"}}}}});
   };
-  EXPECT_NE(among("9").find("arrivé"), std::string::npos) << "it is there";
+  EXPECT_NE(among("9").find("enregistré"), std::string::npos) << "it is there";
   EXPECT_NE(among("10").find("remplacé"), std::string::npos) << "what came after it is there";
   EXPECT_NE(filed_text(gone[0].row, Json::object()).find("rouvrir GAP-7K2Q"), std::string::npos)
       << "it had left the room";
