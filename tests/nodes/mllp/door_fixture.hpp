@@ -315,7 +315,10 @@ class Hospital {
   Socket accept() {
     pollfd wait{fd_, POLLIN, 0};
     const auto ms = std::chrono::duration_cast<std::chrono::milliseconds>(patience).count();
-    EXPECT_EQ(::poll(&wait, 1, static_cast<int>(ms)), 1);
+    if (::poll(&wait, 1, static_cast<int>(ms)) != 1) {
+      ADD_FAILURE() << "the node did not connect to the hospital";
+      return Socket(-1);
+    }
     return Socket(::accept(fd_, nullptr, nullptr));
   }
 

@@ -383,7 +383,7 @@ TEST(MllpClient, ResolvesNames) {
   Hospital hospital;
   auto feed = sending_to(hospital);
   feed.results->endpoint.host = "LOCALHOST";  // not the short cut
-  Bench bench({feed}, quick());
+  Bench bench({feed}, quick(), true, NameResolver::system_lookup);
   Outcomes outcomes;
   bench.door.send(job(), outcomes.note());
   Socket results = hospital.accept();
