@@ -99,6 +99,8 @@ class Guard(demo.Case):
         self.hospital = Hospital()
         self.addCleanup(self.hospital.socket.close)
         self.nodes = self.federation(*self.sites)
+        # The default reader lacks the skill for an abdomen, so each offer would wait for `relax_any`.
+        self.nodes.edit("directory.toml", (r"(?m)^relax_any = .*", 'relax_any = "100 ms"'))
         address = f'results = "mllp://127.0.0.1:{self.hospital.socket.getsockname()[1]}"'
         for site in self.sites:
             self.nodes.write(site, re.sub(r"(?m)^results = .*", address, self.nodes.text(site)))
