@@ -34,9 +34,12 @@ TEST(OrderRun, AMixedMessageThatCancelsAnUnknownOrderStoresNothing) {
   Bench bench;
   bench.intake.rule = [](const Command&) { return refused(Errc::unknown_key_order); };
   Socket ris = bench.connect();
+  ris.message(msh("M0", "CHALPES", "ADT^A01") + pid);
+  ASSERT_TRUE(ris.next());  // the feed warnings have had their own barrier by now
+  const int before = bench.lookup.barriers;
   ris.message(msh("M1") + pid + order_group("A1") + order_group("A2", "CA"));
   EXPECT_EQ(field(ris.next().value_or(""), "MSA", 1), "AE");
-  EXPECT_EQ(bench.lookup.barriers, 1) << "this node might have been behind";
+  EXPECT_EQ(bench.lookup.barriers, before + 1) << "this node might have been behind";
   EXPECT_EQ(bench.intake.count(), 0u);
 }
 
