@@ -159,6 +159,7 @@ class People(board_test.Web):
             console.hears("hospital_trying", 60, establishment="ch-gap")
         hospital.driver.refresh()
         hospital.reads("CENTRE COUPÉ", 60)
+        hospital.reads("TÉLÉPHONEZ " + phone)
         for browser in (hospital, head):
             self.assertNotIn("liaison ok", browser.shown())
 
