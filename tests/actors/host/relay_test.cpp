@@ -86,6 +86,8 @@ TEST_F(Relay, DoesNotAdmitANodeThatTheDestinationRefuses) {
 }
 
 TEST_F(Relay, DoesNotDelayTheFailoverAfterTheLeadersDeath) {
+  // The cluster reports a death at once; a heartbeat still in flight must not arrive after that.
+  for (const SiteId site : {far_, third_}) c_.block(leader_, site, false);
   c_.kill(leader_);
   EXPECT_TRUE(c_.run_until([&] { return static_cast<bool>(c_.leader()); }, 50_ms));
 }
