@@ -70,7 +70,7 @@ class StartedWrongly(demo.Case):
                 feeds=key == "ch-gap-ris"))
             self.assertEqual(code, 75, said)
             self.assertIn(str(self.nodes.port("lyon", key)), said)
-            self.assertIn("taken", said)
+            self.assertIn("already in use: stop", said)
         self.still_serves()
 
     def test_a_missing_or_open_key_is_named(self):
