@@ -12,7 +12,9 @@ class HospitalNode : public Node {
   HospitalNode() {
     directory_.people.front().skills.add(Skill::general);
     add_person(requester_id, "system", Role::requester);
-    add_person(regulator_id, "remi", Role::regulator).rpps = "10101010102";
+    Person& regulator = add_person(regulator_id, "remi", Role::regulator);
+    regulator.rpps = "10101010102";
+    regulator.qualifications.push_back({Role::regulator, UtcTime{1'577'836'800'000}});
     Key key;
     key.id = {1901};
     key.key = concentrator_.public_key;
