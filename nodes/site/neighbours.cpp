@@ -28,6 +28,17 @@ std::vector<link::PeerAddress> peers_of(const actors::Host& host, const settings
   return peers;
 }
 
+void add_configured_peers(std::vector<link::PeerAddress>& peers,
+                          const std::vector<link::PeerAddress>& configured,
+                          const Directory& directory) {
+  for (const link::PeerAddress& peer : configured) {
+    const Key* known = directory.key_with(peer.key);
+    const bool may_use = !known || (!known->revoked && known->node == peer.site);
+    const bool is_peer = std::ranges::count(peers, peer.site, &link::PeerAddress::site) > 0;
+    if (may_use && is_peer && std::ranges::count(peers, peer) == 0) peers.push_back(peer);
+  }
+}
+
 std::shared_ptr<const link::AllowList> allow_list(const std::vector<link::PeerAddress>& nodes,
                                                   const Directory& directory, UtcTime now) {
   std::vector<PublicKey> clients, revoked, administrators;

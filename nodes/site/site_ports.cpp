@@ -102,13 +102,19 @@ void SitePorts::members_changed() {
   link::Link* link = link_.load();
   if (!link || !host_) return;
   keys_turned();
-  link->set_peers(peers_of(*host_, settings_));
+  link->set_peers(current_peers());
+}
+
+std::vector<link::PeerAddress> SitePorts::current_peers() const {
+  auto peers = peers_of(*host_, settings_);
+  if (!has_served_) add_configured_peers(peers, founding_peers(settings_), host_->directory());
+  return peers;
 }
 
 void SitePorts::keys_turned() {
   link::Link* link = link_.load();
   if (!link || !host_) return;
-  link->allow(allow_list(peers_of(*host_, settings_), host_->directory(), host_->keys_at()));
+  link->allow(allow_list(current_peers(), host_->directory(), host_->keys_at()));
   watch_own_key();
 }
 
@@ -133,6 +139,10 @@ void SitePorts::second_passed() {
   if (keeper_ && host_) {
     const replica::Replica& replica = host_->replica();
     keeper_->keep(std::min(replica.stable(), replica.commit()));
+  }
+  if (!has_served_ && host_ && host_->is_in_service()) {
+    has_served_ = true;
+    members_changed();
   }
   supervised_.heartbeat();
   if (door_) door_->second_passed();

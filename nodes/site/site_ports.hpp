@@ -62,6 +62,7 @@ class SitePorts final : public actors::Ports {
  private:
   void say(std::vector<std::pair<Connection, NodeMessage>> messages);
   void watch_own_key();
+  std::vector<link::PeerAddress> current_peers() const;
 
   const settings::SiteSettings& settings_;
   actors::SupervisedActors& supervised_;
@@ -74,6 +75,7 @@ class SitePorts final : public actors::Ports {
   const actors::Host* host_ = nullptr;  ///< once the link is there; its thread only
   PublicKey own_key_{};
   bool is_own_key_good_ = true;
+  bool has_served_ = false;  ///< since this start; until then the directory may be an old one
   std::vector<std::pair<Connection, NodeMessage>> said_;  ///< in this round, by the link's thread
   std::atomic<link::Link*> link_{nullptr};
   std::atomic<bool> awaits_write_{true};

@@ -23,8 +23,9 @@ class Lines(unittest.TestCase):
             (copy / "build" / "kept").write_text("")
             (copy / "left.cpp").write_text("")
             plant.plant(copy)
-            self.assertIn("PLANTED(sync_error_ignored)", (copy / "actors/host/storage/disk_work.cpp").read_text())
-            self.assertNotIn("PLANTED", (plant.ROOT / "actors/host/storage/disk_work.cpp").read_text())
+            source = "actors/host/storage/disk_work.cpp"
+            self.assertIn("PLANTED(sync_error_ignored)", (copy / source).read_text())
+            self.assertNotIn("PLANTED", (plant.ROOT / source).read_text())
             self.assertTrue(os.access(copy / "ops/check", os.X_OK))
             self.assertTrue((copy / "build" / "kept").exists())
             self.assertFalse((copy / "left.cpp").exists())

@@ -33,6 +33,25 @@ TEST(Neighbours, AKeyIsLetInBetweenItsDatesOnly) {
   EXPECT_TRUE(allow_list({}, directory(), until)->is_administrator(chief));
 }
 
+TEST(Neighbours, ANodeThatIsCatchingUpKeepsTheKeyAndAddressOfItsOwnFile) {
+  const link::PeerAddress old{{1}, "tcp://10.0.0.1:7401", node};
+  const auto with = [&](const link::PeerAddress& configured, const Directory& d) {
+    std::vector<link::PeerAddress> peers{old};
+    add_configured_peers(peers, {configured}, d);
+    return peers;
+  };
+  const link::PeerAddress rekeyed{{1}, old.endpoint, PublicKey{4}};
+  const link::PeerAddress moved{{1}, "tcp://10.0.0.9:7401", node};
+  EXPECT_EQ(with(old, directory()), std::vector{old});
+  EXPECT_EQ(with(rekeyed, directory()), (std::vector{old, rekeyed}));
+  EXPECT_EQ(with(moved, directory()), (std::vector{old, moved}));
+  EXPECT_EQ(with({{2}, old.endpoint, PublicKey{5}}, directory()), std::vector{old}) << "no member";
+  EXPECT_EQ(with({{1}, old.endpoint, chief}, directory()), std::vector{old}) << "a person's key";
+  Directory revoked = directory();
+  revoked.keys[2].revoked = true;
+  EXPECT_EQ(with(moved, revoked), std::vector{old});
+}
+
 TEST(Neighbours, ARevokedKeyIsOneBeforeItsFirstDayToo) {
   Directory d = directory();
   d.keys[0].revoked = true;
