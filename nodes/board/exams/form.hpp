@@ -1,5 +1,5 @@
-// Converts the request form into a Submit. The form first becomes an HL7 order, which is mapped like a
-// hospital's own, so a patient is identified in the same way by either route.
+// Converts the request form into a Submit. The form first becomes an HL7 order, which is mapped
+// like a hospital's own, so a patient is identified in the same way by either route.
 #pragma once
 
 #include "messages/types/command.hpp"
