@@ -289,7 +289,10 @@ void Invariants::peer_frame(SiteId from, SiteId to, const codec::PeerFrame& fram
             {}, from);
       }
     } else if (const auto* ack = std::get_if<replica::AppendAnswer>(&m.body)) {
-      if (ack->ok && ack->index > promise.last) {
+      // A newer leader may have truncated those entries in the same group commit. It was elected
+      // by a majority that lacks them, so the acknowledgement can commit nothing.
+      const bool is_superseded = promise.term > m.term;
+      if (ack->ok && ack->index > promise.last && !is_superseded) {
         findings_.add("I4", "acknowledged with " + std::to_string(promise.last.value) + " synced",
                       ack->index, {}, from);
       }
