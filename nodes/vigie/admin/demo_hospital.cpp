@@ -56,7 +56,8 @@ std::optional<std::string> DemoHospital::send(std::uint16_t port, const std::str
   if (!outgoing_.stream) {
     const int fd = connect_to_loopback(port);
     if (fd < 0) return std::nullopt;
-    outgoing_ = {plain_stream(fd), hl7::MllpReader()};
+    outgoing_.stream = plain_stream(fd);
+    outgoing_.reader = hl7::MllpReader();
     if (!outgoing_.stream->write(hl7::frame(message))) outgoing_.stream.reset();
   }
   return outgoing_.next_message();
@@ -64,7 +65,7 @@ std::optional<std::string> DemoHospital::send(std::uint16_t port, const std::str
 
 std::optional<std::string> DemoHospital::receive() {
   const int fd = ::accept4(listener_, nullptr, nullptr, SOCK_CLOEXEC);
-  if (fd >= 0) incoming_.push_back({plain_stream(fd), hl7::MllpReader()});
+  if (fd >= 0) incoming_.emplace_back().stream = plain_stream(fd);
   for (Connection& connection : incoming_) {
     auto message = connection.next_message();
     if (!message || !connection.stream) continue;
