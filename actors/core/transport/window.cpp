@@ -10,7 +10,8 @@ namespace {
 /// A long transfer never lets the queue drain, so the idle round trip is measured again after this.
 constexpr Millis base_valid = 30_s;
 /// The first round trips on a new path may have gone one way over the old, shorter path, and would
-/// keep the window at its minimum. They are therefore measured again this soon.
+/// keep the window at its minimum. They expire this soon, unless one in the second half of that
+/// time confirms them.
 constexpr Millis first_base_valid = 2_s;
 /// Small enough for its own transmission time not to count.
 constexpr std::size_t measuring_piece_bytes = 512;
@@ -59,11 +60,12 @@ void Window::acknowledge(BootTime now, std::uint64_t seen, Millis round_trip) {
 }
 
 void Window::measure_base(BootTime now, Millis round_trip) {
-  const bool expires_soon = now - base_at_ >= base_valid - first_base_valid;
+  const Millis left = base_valid - (now - base_at_);
+  const bool is_too_early = left <= first_base_valid && left > first_base_valid / 2;
   if (is_measuring_ || round_trip < base_) base_ = round_trip;
   if (!base_at_) {
     base_at_ = now - (base_valid - first_base_valid);
-  } else if (is_measuring_ || (!expires_soon && round_trip <= base_ + target_ / 8)) {
+  } else if (is_measuring_ || (!is_too_early && round_trip <= base_ + target_ / 8)) {
     base_at_ = now;
   }
   is_measuring_ = false;
