@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "actors/core/room/canonical.hpp"
+#include "actors/core/room/forgotten.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/result.hpp"
 
@@ -19,7 +20,7 @@ struct ArchiveEnd {
   Bits128 hash;
   bool operator==(const ArchiveEnd&) const = default;
 
-  /// The end after one more record.
+  /// The end after one more record, or its blank.
   void add(LogIndex index, ExamId exam, std::string_view bytes);
 };
 
@@ -27,6 +28,7 @@ struct ArchiveEnd {
 struct SnapshotArchive {
   LogIndex index;  ///< of the snapshot
   ArchiveEnd end;
+  Forgotten forgotten = {};  ///< which of these records may be blanks
 };
 
 /// @param beginning A snapshot's first chunk.
