@@ -9,8 +9,8 @@
 namespace vigie::actors {
 
 Host::Host(HostSettings settings, replica::Start start, room::Room room, std::uint64_t seed,
-           Now now, Ports& ports, telemetry::NodeMetrics& metrics)
-    : shell_(std::move(settings), start, std::move(room), seed, now, ports, metrics),
+           Now now, Ports& ports, telemetry::NodeMetrics& metrics, AuditRecorder& audit)
+    : shell_(std::move(settings), start, std::move(room), seed, now, ports, metrics, audit),
       event_counts_(metrics.room),
       halting_(shell_),
       peers_(shell_),

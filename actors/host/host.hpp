@@ -53,7 +53,7 @@ struct ClientInput {
 class Host {
  public:
   Host(HostSettings settings, replica::Start start, room::Room room, std::uint64_t seed, Now now,
-       Ports& ports, telemetry::NodeMetrics& metrics);
+       Ports& ports, telemetry::NodeMetrics& metrics, AuditRecorder& audit = no_audit());
 
   // Inputs. Call pump() after a batch of them.
   void on_client(Now now, ClientInput input);
@@ -89,6 +89,7 @@ class Host {
   DirectoryQuery& directory_query() const { return directory_query_; }
   /// All that a desk must know to begin anew, as of now.
   AppliedBatchPtr fresh_batch() const { return batches_.fresh(); }
+  AuditRecorder& audit() const { return shell_.audit; }
   const replica::Replica& replica() const { return shell_.replica; }
   const HostSettings& settings() const { return shell_.settings; }
   const std::map<SiteId, PeerView>& peers() const { return peers_.all(); }

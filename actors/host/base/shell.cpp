@@ -13,10 +13,11 @@ FedTime newest_stamp(const std::vector<LogEntry>& entries) {
 }
 
 Shell::Shell(HostSettings wished, const replica::Start& start, room::Room begun, std::uint64_t seed,
-             Now now, Ports& out, telemetry::NodeMetrics& counts)
+             Now now, Ports& out, telemetry::NodeMetrics& counts, AuditRecorder& trail)
     : settings(std::move(wished)),
       ports(out),
       metrics(counts),
+      audit(trail),
       replica(settings.raft, start, seed, now.boot),
       room(std::move(begun)),
       clock(settings.machine_boot, settings.clock_mark,

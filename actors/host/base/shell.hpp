@@ -12,13 +12,14 @@
 #include "actors/host/base/federation_clock.hpp"
 #include "actors/host/base/outbox.hpp"
 #include "actors/host/base/ports.hpp"
+#include "messages/types/node/audit.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::actors {
 
 struct Shell {
   Shell(HostSettings wished, const replica::Start& start, room::Room begun, std::uint64_t seed,
-        Now now, Ports& out, telemetry::NodeMetrics& counts);
+        Now now, Ports& out, telemetry::NodeMetrics& counts, AuditRecorder& trail = no_audit());
   Shell(const Shell&) = delete;
   Shell& operator=(const Shell&) = delete;
 
@@ -44,6 +45,7 @@ struct Shell {
   HostSettings settings;
   Ports& ports;
   telemetry::NodeMetrics& metrics;
+  AuditRecorder& audit;
   replica::Replica replica;
   room::Room room;
   FederationClock clock;

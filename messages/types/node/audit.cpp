@@ -1,0 +1,16 @@
+#include "messages/types/node/audit.hpp"
+
+namespace vigie {
+
+AuditRecorder& no_audit() {
+  struct Nothing final : AuditRecorder {
+    void record(const Accessor&, const Access&) override {}
+    void flush() override {}
+    LogIndex last_entry() const override { return {}; }
+    std::optional<AuditHead> synced_head() const override { return std::nullopt; }
+  };
+  static Nothing nothing;
+  return nothing;
+}
+
+}  // namespace vigie

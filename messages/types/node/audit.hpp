@@ -1,0 +1,90 @@
+// How the parts of a node record an access in its audit trail (ops/docs/audit.md). nodes/audit
+// implements the interface.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "messages/types/event.hpp"
+#include "messages/types/person.hpp"
+#include "messages/types/result.hpp"
+
+namespace vigie {
+
+enum class AuditKind : std::uint8_t {
+  read,      ///< patient data was shown or refused; only reads are folded when they repeat
+  command,   ///< a command on an exam, or one that changes rights or erases data
+  attach,    ///< a session was opened
+  delivery,  ///< a message to a hospital, or its outcome
+  login,     ///< reported by a board
+  audit,     ///< an auditor's query
+  witness,   ///< another centre's head
+  trail,     ///< about the trail itself
+};
+
+/// Who accesses. Unknown members stay empty.
+struct Accessor {
+  PersonId person;  ///< with a concentrator's key, the person for whom it acts
+  KeyId key;
+  Role role = Role::none;
+  std::string post = {};
+};
+
+/// An exam that an access concerns. The views need only last for the call to record().
+struct AuditedExam {
+  ExamId exam;
+  EstablishmentId hospital = {};
+  std::string_view order = {};  ///< the hospital's order number
+  /// The patient payload. It is never written: it tells which words of a reason to mask.
+  std::string_view sealed = {};
+};
+inline AuditedExam audited(const Exam& exam) {
+  return {exam.id, exam.request.establishment, exam.request.key.number, exam.request.sealed};
+}
+inline AuditedExam audited(const ExamCard& card) {
+  return {card.exam, card.establishment, card.placer_order, card.sealed};
+}
+
+/// One request. It gives one line for each exam, or a single line if it concerns none.
+struct Access {
+  AuditKind kind = AuditKind::read;
+  std::string_view what = {};  ///< the query or command: "exam", "card", "search", "sign"
+  std::span<const AuditedExam> exams = {};
+  Errc outcome = Errc::ok;
+  /// As the user typed it. Words of the exams' patients' names and of `terms` are masked.
+  std::string_view reason = {};
+  std::string_view terms = {};   ///< the values that a search asked for; never written
+  std::string_view detail = {};  ///< written as it is, so never a patient's data or a search term
+  LogIndex entry = {};           ///< the log entry that the line is about, if any
+};
+
+/// The last line of a trail.
+struct AuditHead {
+  std::uint64_t trail = 0;  ///< chosen at random when the trail begins
+  std::uint64_t sequence = 0;
+  std::array<std::uint8_t, 32> hash{};
+  bool operator==(const AuditHead&) const = default;
+};
+
+/// Any thread may call any method. None fails: a trail that cannot be written raises an alert.
+class AuditRecorder {
+ public:
+  virtual ~AuditRecorder() = default;
+  /// Call it before the reply is queued. It only appends to a buffer.
+  virtual void record(const Accessor& who, const Access& access) = 0;
+  /// Writes the buffer to the file, without a sync. The node calls it before replies leave.
+  virtual void flush() = 0;
+  /// The last log entry with a line. A node that replays its log records only later entries.
+  virtual LogIndex last_entry() const = 0;
+  /// The last line that is safely on disk, if there is one.
+  virtual std::optional<AuditHead> synced_head() const = 0;
+};
+
+/// Records nothing; for the simulator and for tests.
+AuditRecorder& no_audit();
+
+}  // namespace vigie
