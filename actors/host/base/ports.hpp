@@ -13,11 +13,16 @@
 #include "actors/core/replica/replica.hpp"
 #include "actors/host/base/black_box.hpp"
 #include "actors/host/base/disk_job.hpp"
+#include "actors/host/base/query_job.hpp"
 #include "messages/codec/peer_codec.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/hospital_trying.hpp"
 #include "messages/types/wire.hpp"
 #include "storage/journal/journal.hpp"
+
+namespace vigie::room {
+struct Forgotten;
+}
 
 namespace vigie::actors {
 
@@ -87,6 +92,13 @@ class Ports {
   virtual void write(DiskJob job) = 0;
   /// Does anything wait for the write that is under way? Else word of it is in no hurry.
   virtual void await_write(bool) {}
+  virtual bool has_query_thread() const { return false; }
+  /// Runs `job` on the query thread once the archive has the records of all earlier write() calls,
+  /// then its completion on the room's thread.
+  virtual void run_query(QueryJob) {}
+  /// True once no file of the search index has an exam that `erased` covers. The index follows the
+  /// room by itself, so this only asks.
+  virtual bool is_index_erased(const room::Forgotten& /*erased*/) { return true; }
   virtual void publish(AppliedBatchPtr batch) = 0;
   /// Desk::none ends the subscription of that number.
   /// @param hospital Whose exams' events may be shown, no others; 0: all events.

@@ -1,0 +1,65 @@
+// What the search knows of one exam, open or closed, and the terms under which it is found.
+#pragma once
+
+#include <compare>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/types/exam.hpp"
+
+namespace vigie::search {
+
+/// An exam's place in the results, which list the greatest (the newest) first.
+struct Position {
+  FedTime received_at;
+  ExamId exam;
+  auto operator<=>(const Position&) const = default;
+};
+
+struct Patient {
+  std::string birth_name, usual_name, given;
+  std::string birth_date;  ///< YYYYMMDD, or as much of it as the hospital sent
+  std::string sex;
+  std::vector<std::string> numbers;  ///< the current patient number first, then the former ones
+  bool operator==(const Patient&) const = default;
+};
+
+struct Entry {
+  Exam exam;  ///< without its patient payload and without any free text: see summary_of()
+  Patient patient;
+  LogIndex archived_at;  ///< index of the exam's newest archive record; 0: the exam is open
+  bool operator==(const Entry&) const = default;
+
+  Position position() const { return {exam.received_at, exam.id}; }
+};
+
+/// A copy of what entry_of() needs, cheap enough for the dispatch thread: it leaves out the texts
+/// of reports, notes and answers, and does not parse the patient payload.
+Exam summary_of(const Exam& exam);
+/// @param summary From summary_of().
+Entry entry_of(Exam summary, LogIndex archived_at);
+
+std::string encode(const Entry& entry);
+std::optional<Entry> decode_entry(std::string_view bytes);
+
+/// One letter that names the field, then the normalised value. It contains no zero byte.
+using Term = std::string;
+/// Sorted, without duplicates.
+std::vector<Term> terms_of(const Entry& entry);
+
+/// One for each word of `name`, without case and accents.
+std::vector<Term> name_terms(std::string_view name);
+Term patient_number_term(std::string_view number);
+Term birth_date_term(std::string_view yyyymmdd);
+Term accession_term(std::string_view number);
+Term order_term(std::string_view number);
+Term hospital_term(EstablishmentId hospital);
+/// The exam's reader, and the authors of its reports.
+Term reader_term(PersonId reader);
+/// Every person that the exam's record names, in any capacity.
+Term involved_term(PersonId person);
+Term patient_key_term(const PatientKey& key);
+
+}  // namespace vigie::search

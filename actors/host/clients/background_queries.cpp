@@ -1,0 +1,43 @@
+#include "actors/host/clients/background_queries.hpp"
+
+#include <utility>
+
+namespace vigie::actors {
+
+void BackgroundQueries::run(AskedQuery asked, Work work) {
+  if (!is_available()) return refuse(asked, Errc::unknown_command);
+  const auto own = steps_of_.find(asked.connection);
+  const bool has_too_many = own != steps_of_.end() && own->second >= steps_per_connection_max;
+  if (steps_ >= steps_max || has_too_many) return refuse(asked, Errc::busy);
+  ++steps_;
+  ++steps_of_[asked.connection];
+  archives_.write_rest();
+  ports_.run_query([this, asked = std::move(asked), work = std::move(work)](QuerySources& sources) {
+    return [this, asked, step = work(sources)](Now now) { finish(now, asked, step); };
+  });
+}
+
+void BackgroundQueries::finish(Now now, const AskedQuery& asked, const Finish& step) {
+  --steps_;
+  if (--steps_of_[asked.connection] == 0) steps_of_.erase(asked.connection);
+  if (!shell_.good_key(asked.key)) return refuse(asked, Errc::unknown_key);
+  step(now, asked);
+}
+
+void BackgroundQueries::reply(const AskedQuery& asked, const std::string& json) {
+  constexpr std::size_t bytes_max = 48 * 1024;
+  std::size_t at = 0;
+  do {
+    std::string piece = json.substr(at, bytes_max);
+    at += piece.size();
+    outbox_.tell(asked.connection, QueryReply{asked.query.query, Errc::ok, room_.applied(),
+                                              at == json.size(), std::move(piece)});
+  } while (at < json.size());
+}
+
+void BackgroundQueries::refuse(const AskedQuery& asked, Errc code, std::string json) {
+  outbox_.tell(asked.connection,
+               QueryReply{asked.query.query, code, room_.applied(), true, std::move(json)});
+}
+
+}  // namespace vigie::actors
