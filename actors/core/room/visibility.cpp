@@ -1,34 +1,84 @@
 #include "actors/core/room/visibility.hpp"
 
+#include <algorithm>
+
+#include "messages/types/assignment_events.hpp"
+
 namespace vigie::room {
+namespace {
 
-Visibility sight_of(const Directory& directory, const PublicKey& bytes) {
-  if (directory.version == 0) return Visibility::all;  // nobody is known yet, and nothing is there
-  const Key* key = directory.key_with(bytes);
-  if (!key || key->revoked) return Visibility::nothing;
-  const Person* person = directory.person(key->person);
-  if (!person) return key->node ? Visibility::all : Visibility::nothing;
-  const auto limited = Set<Role>::of(Role::agency, Role::support, Role::requester,
-                                     Role::technologist, Role::gateway);
-  const bool has_another = (person->roles.bits & ~limited.bits) != 0;
-  if (has_another) return Visibility::all;
-  if (person->roles.contains(Role::agency)) return Visibility::figures;
-  if (person->roles.contains(Role::support)) return Visibility::unclinical;
-  return person->establishment ? Visibility::own : Visibility::all;
+void add_to_caseload(Caseload& caseload, const Exam& own) {
+  // An exam requested by phone may have no patient number yet.
+  if (own.request.patient_key != PatientKey{}) caseload.patients.insert(own.request.patient_key);
+  if (own.parent) caseload.relatives.insert(own.parent);
+  caseload.relatives.insert(own.children.begin(), own.children.end());
 }
 
-bool may_follow(const Directory& directory, const PublicKey& key) {
-  const Visibility sight = sight_of(directory, key);
-  return sight == Visibility::all || sight == Visibility::own;
+/// The part of the caseload that can concern `exam`.
+Caseload caseload_around(const State& state, const Viewer& viewer, const Exam& exam) {
+  std::vector<ExamId> others = exam.children;
+  if (exam.parent) others.push_back(exam.parent);
+  if (exam.request.patient_key != PatientKey{}) {
+    for (const ExamId id : state.exams_of(exam.request.patient_key)) others.push_back(id);
+  }
+  Caseload caseload;
+  for (const ExamId id : others) {
+    const Exam* other = state.exams().find(id);
+    if (other && is_own_exam(*other, viewer.person)) add_to_caseload(caseload, *other);
+  }
+  return caseload;
 }
 
-EstablishmentId hospital_of(const Directory& directory, const PublicKey& bytes) {
-  if (sight_of(directory, bytes) != Visibility::own) return {};
-  return directory.person(directory.key_with(bytes)->person)->establishment;
+/// A claim outlasts the qualification under which it was made.
+bool has_claimed(const Viewer& viewer, const Exam& exam) {
+  return viewer.roles.contains(Role::regulator) && exam.state == ExamState::in_regulation &&
+         exam.regulator == viewer.person;
 }
 
-bool is_seen(const Exam& exam, EstablishmentId hospital) {
-  return !hospital || exam.request.establishment == hospital;
+}  // namespace
+
+Caseload caseload_of(const State& state, const Viewer& viewer) {
+  Caseload caseload;
+  if (!viewer.has_caseload) return caseload;
+  for (const auto& [id, slot] : state.exams().slots()) {
+    if (is_own_exam(slot.record, viewer.person)) add_to_caseload(caseload, slot.record);
+  }
+  return caseload;
+}
+
+bool is_own_exam(const Exam& exam, PersonId reader) {
+  if (!reader) return false;
+  const auto was_given = [&](const TimelineItem& item) {
+    return item.by == reader && is_given(static_cast<EventKind>(item.event));
+  };
+  // The room stores a late report from any reader, so sending one must not open the exam.
+  const auto has_signed = [&](const Report& report) {
+    return report.author == reader && report.kind != ReportKind::late;
+  };
+  return exam.reader == reader || exam.last_reader == reader || exam.reserved_for == reader ||
+         std::ranges::any_of(exam.timeline, was_given) ||
+         std::ranges::any_of(exam.reports, has_signed);
+}
+
+bool states_reason(std::string_view reason) {
+  return std::ranges::any_of(reason, [](char c) { return static_cast<unsigned char>(c) > ' '; });
+}
+
+Disclosure disclosure_of(const Viewer& viewer, const Exam& exam, const Caseload& caseload,
+                         std::string_view reason) {
+  const bool is_opened =
+      viewer.has_caseload && (states_reason(reason) || is_own_exam(exam, viewer.person) ||
+                              caseload.relatives.contains(exam.id) ||
+                              caseload.patients.contains(exam.request.patient_key));
+  if (is_opened || has_claimed(viewer, exam)) return Disclosure::clinical;
+  return viewer.of(exam.request.establishment);
+}
+
+Disclosure disclosure_of(const Viewer& viewer, const Exam& exam, const State& state,
+                         std::string_view reason) {
+  const Disclosure alone = disclosure_of(viewer, exam, Caseload{}, reason);
+  if (alone == Disclosure::clinical || !viewer.has_caseload) return alone;
+  return disclosure_of(viewer, exam, caseload_around(state, viewer, exam), reason);
 }
 
 }  // namespace vigie::room

@@ -1,24 +1,38 @@
-// Which parts of the room a key may read. rules/authorise.cpp decides which commands it may send.
+// The single decision on how much of an exam, open or closed, a viewer is shown. The viewer comes
+// from the table in messages/types/access.inc. apply() does not use any of this;
+// rules/authorise.cpp decides which commands a key may send.
 #pragma once
 
-#include "messages/types/directory.hpp"
-#include "messages/types/exam.hpp"
+#include <set>
+#include <string_view>
+
+#include "actors/core/room/state.hpp"
+#include "messages/types/access.hpp"
 
 namespace vigie::room {
 
-/// What somebody may ask for. A hospital's people see its exams only, support no clinical text
-/// (domain R10), an agency figures of its area only (domain R14), unless they have another role
-/// too.
-enum class Visibility : std::uint8_t { nothing, all, own, unclinical, figures };
-/// Whose key has ended sees nothing either: whoever asks this looks at its dates.
-/// `nothing`: no key of the directory, or revoked. Of several limited roles the narrowest counts.
-Visibility sight_of(const Directory& directory, const PublicKey& key);
+/// What a reader's own exams in the room give access to, besides themselves.
+struct Caseload {
+  std::set<PatientKey> patients;
+  std::set<ExamId> relatives;  ///< parents and children
+};
 
-/// May who has this key follow events? They show requests as they are.
-bool may_follow(const Directory& directory, const PublicKey& key);
-/// The hospital of who has this key: of its exams alone he learns. 0: of all.
-EstablishmentId hospital_of(const Directory& directory, const PublicKey& key);
-/// May who works at `hospital` see it? 0: he works at none.
-bool is_seen(const Exam& exam, EstablishmentId hospital);
+/// Empty unless Viewer::has_caseload. Cost: then linear in the room's exams.
+Caseload caseload_of(const State& state, const Viewer& viewer);
+
+/// Whether the exam was ever offered to, held by or signed by the reader.
+bool is_own_exam(const Exam& exam, PersonId reader);
+/// Whether Query::reason states a reason: it is not blank.
+bool states_reason(std::string_view reason);
+
+/// Reads only its arguments, so any thread may call it. Of `exam` it needs id, state, regulator,
+/// reader, last_reader, reserved_for, timeline, the reports' authors and kinds, and the request's
+/// establishment and patient_key.
+/// @param reason Query::reason. The caller records it with the access.
+Disclosure disclosure_of(const Viewer& viewer, const Exam& exam, const Caseload& caseload,
+                         std::string_view reason = {});
+/// The same decision on the room's thread. Cost: linear in the patient's exams.
+Disclosure disclosure_of(const Viewer& viewer, const Exam& exam, const State& state,
+                         std::string_view reason = {});
 
 }  // namespace vigie::room
