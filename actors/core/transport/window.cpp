@@ -28,9 +28,7 @@ std::size_t Window::piece_bytes() const {
   return 2 * left >= usual ? std::min(usual, left) : usual;  // a smaller one may fill the window
 }
 
-bool Window::is_base_old(BootTime now) const {
-  return !is_measuring_ && now - base_at_ > base_valid;
-}
+bool Window::is_base_old(BootTime now) const { return !is_measuring_ && now > base_expires_at_; }
 
 std::optional<BootTime> Window::admits_at(BootTime now, std::size_t bytes) const {
   if (in_flight() + bytes > bytes_ || (is_base_old(now) && in_flight() > 0)) return std::nullopt;
@@ -60,15 +58,15 @@ void Window::acknowledge(BootTime now, std::uint64_t seen, Millis round_trip) {
 }
 
 void Window::measure_base(BootTime now, Millis round_trip) {
-  const Millis left = base_valid - (now - base_at_);
+  const Millis left = base_expires_at_ - now;
   const bool is_too_early = left <= first_base_valid && left > first_base_valid / 2;
   if (is_measuring_ || round_trip < base_) base_ = round_trip;
-  if (!base_at_) {
-    base_at_ = now - (base_valid - first_base_valid);
+  if (is_first_sample_) {
+    base_expires_at_ = now + first_base_valid;
   } else if (is_measuring_ || (!is_too_early && round_trip <= base_ + target_ / 8)) {
-    base_at_ = now;
+    base_expires_at_ = now + base_valid;
   }
-  is_measuring_ = false;
+  is_first_sample_ = is_measuring_ = false;
 }
 
 // `fitting` is what the line delivers in one idle round trip plus the target delay.

@@ -60,9 +60,10 @@ class Window {
   std::uint64_t settled_ = 0;
   Round round_;
   Millis base_;
-  BootTime base_at_;          ///< when a round trip last came close to `base_`
-  bool is_measuring_ = true;  ///< the next round trip replaces `base_`
-  BootTime used_at_;          ///< when the traffic last justified this window
+  BootTime base_expires_at_;     ///< extended by each round trip that comes close to `base_`
+  bool is_first_sample_ = true;  ///< the path has not been measured yet
+  bool is_measuring_ = true;     ///< the next round trip replaces `base_`
+  BootTime used_at_;             ///< when the traffic last justified this window
   BootTime paced_until_;
 };
 
