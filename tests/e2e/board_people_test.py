@@ -149,6 +149,7 @@ class People(board_test.Web):
 
     def check_cut_off(self, hospital, head, console):
         """Only Marseille is left."""
+        head.reads("Aucun P0 sans lecteur")
         demo.kill(self.nodes.running.pop("lyon"))
         with socket.create_connection(("127.0.0.1", self.nodes.port("marseille", "ch-gap-ris")), 10) as mllp:
             mllp.sendall(framed(order("CUT1", place="CH-GAP")))
@@ -160,8 +161,16 @@ class People(board_test.Web):
         hospital.driver.refresh()
         hospital.reads("CENTRE COUPÉ", 60)
         hospital.reads("TÉLÉPHONEZ " + phone)
+        hospital.reads("D'ALMEIDA <b>")
+        head.reads("P0 : SITUATION INCONNUE")
+        self.assertNotIn("Aucun P0", head.shown())
+        self.assertIsNone(head.find("ok", ".duty-room td"))
         for browser in (hospital, head):
             self.assertNotIn("liaison ok", browser.shown())
+
+        demo.kill(self.nodes.running.pop("marseille"))
+        hospital.driver.refresh()
+        hospital.reads("LISTE DES EXAMENS INDISPONIBLE", 60)
 
 
 def load_tests(_loader, _tests, _pattern):

@@ -2,6 +2,7 @@
 
 import {countOf, isFinished, useExamList} from '../common/exam_lists.js';
 import {call} from '../common/link.js';
+import {isLive} from '../common/outage.js';
 import {useDirectory, usePolling, useReply, useTicks} from '../common/ui.js';
 
 /** @typedef {import('../common/types').Json} Json */
@@ -86,7 +87,7 @@ export function standing(desk, urgency) {
     oldest,
     isPartial,
     wanted,
-    word: isPartial && word !== 'late' ? 'unlisted' : word,
+    word: (isPartial || !isLive(desk.link)) && word !== 'late' ? 'unlisted' : word,
     read: countOf(desk.room, {urgency, states: ['READING', 'PRELIMINARY']})
   };
 }

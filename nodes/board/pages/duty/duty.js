@@ -5,6 +5,7 @@ import {useDialogStack} from '../common/dialog_stack.js';
 import {CutNote} from '../common/exam_lists.js';
 import {addTexts, tr, trCount} from '../common/labels.js';
 import {call, command} from '../common/link.js';
+import {isLive, PendingList} from '../common/outage.js';
 import {age, Button, h, useKeys} from '../common/ui.js';
 
 import {useDecisionAlarm, useRings} from './alerts.js';
@@ -27,6 +28,10 @@ import {Roster} from './roster.js';
 
 addTexts({
   duty_vital_none: ['Aucun P0 sans lecteur', 'No P0 without a reader'],
+  duty_vital_unknown: [
+    'P0 : SITUATION INCONNUE, l’écran n’est plus à jour',
+    'P0: STATE UNKNOWN, this screen is out of date'
+  ],
   duty_vital_offered: ['{0} P0 proposés, pas encore acceptés', '{0} P0 offered, not accepted yet'],
   duty_vital_offered_one:
       ['{0} P0 proposé, pas encore accepté', '{0} P0 offered, not accepted yet'],
@@ -70,10 +75,10 @@ export function Duty({me, link}) {
     {key: 'l', label: tr('duty_sheet'), run: () => openSheet(desk)},
     {key: 'g', label: tr('duty_guard'), run: () => openGuard(desk)}
   ]);
-  if (!desk.isThere) return h('p', {className: 'empty'}, tr('loading'));
+  if (!desk.isThere) return h(PendingList, {link});
   return h(
-      'div', {className: 'duty'}, h(First, {desk, count: all.length}),
-      h(CutNote, {lists: desk.lists}),
+      'div', {className: isLive(link) ? 'duty' : 'duty is-stale'},
+      h(First, {desk, count: all.length}), h(CutNote, {lists: desk.lists}),
       h('div', {className: 'duty-columns'},
         h('div', {className: 'duty-first-column'}, h(Decisions, {desk, all}),
           h(News, {desk, notices, drop}), h(Guard, {desk})),
@@ -117,12 +122,14 @@ function openFind(desk) {
 function First({desk, count}) {
   const now = vitals(desk);
   const isVital = now.waiting > 0;
+  const headline = () => {
+    if (isVital) return tr('duty_vital_waits', now.waiting);
+    if (!isLive(desk.link)) return tr('duty_vital_unknown');
+    return now.offered ? trCount('duty_vital_offered', now.offered) : tr('duty_vital_none');
+  };
   return h(
       'div', {className: 'duty-first' + (isVital ? ' is-vital' : ''), 'data-region': 'vital'},
-      h('b', {role: isVital ? 'alert' : 'status'},
-        isVital         ? tr('duty_vital_waits', now.waiting) :
-            now.offered ? trCount('duty_vital_offered', now.offered) :
-                          tr('duty_vital_none')),
+      h('b', {role: isVital ? 'alert' : 'status'}, headline()),
       isVital && now.oldest >= 0 && h('b', {className: 'number'}, age(now.oldest)),
       isVital && now.offered > 0 && h('span', null, trCount('duty_vital_offered', now.offered)),
       now.others > 0 && h('span', null, tr('duty_vital_others', now.others)),

@@ -3,6 +3,7 @@
 
 import {countUnfinished, CutNote} from '../common/exam_lists.js';
 import {addTexts, tr, trCount} from '../common/labels.js';
+import {PendingList} from '../common/outage.js';
 import {age, Button, clock, h, moment, Urgency, useKeys, useTicks} from '../common/ui.js';
 
 import {Needs, needsOf, Who} from './action_items.js';
@@ -96,7 +97,7 @@ function Asking({me, link}) {
                                                  onClose: () => setAsking(null)
                                                }),
       h(CutNote, {lists: [list]}),
-      !list.isLoaded ? h('p', {className: 'empty'}, tr('loading')) :
+      !list.isLoaded ? h(PendingList, {link}) :
                        h('div', {className: exams.length > 0 ? 'hospital-columns' : ''},
                          h(UnderWay, {link, exams, list, phone, onOpen: setShown}),
                          h(Read, {exams, isSeen, onOpen: setShown})),

@@ -3,6 +3,7 @@
 import {protocolText} from '../common/exam.js';
 import {CutNote} from '../common/exam_lists.js';
 import {addTexts, tr} from '../common/labels.js';
+import {PendingList} from '../common/outage.js';
 import {Button, h, Urgency, useDirectory, useKeys, useTicks} from '../common/ui.js';
 
 import {Needs, Who} from './action_items.js';
@@ -135,7 +136,7 @@ export function Making({me, link}) {
           h('p', {className: 'hospital-ring vital', role: 'alert'},
             tr('making_urgent', nameOf(first)), ' ', h(Urgency, {value: first.urgency}), ' ',
             h(Button, {label: tr('making_look'), onClick: () => choose(first)})),
-      h(CutNote, {lists: [list]}), !list.isLoaded && h('p', {className: 'empty'}, tr('loading')),
+      h(CutNote, {lists: [list]}), !list.isLoaded && h(PendingList, {link}),
       list.isLoaded &&
           h('div', {className: 'hospital-making'},
             current ? h(Now, {
