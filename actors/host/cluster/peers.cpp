@@ -81,9 +81,20 @@ const SiteId* Peers::next_after(SiteId site) const {
   return at == all_.end() ? nullptr : &at->first;
 }
 
+bool Peers::is_level_with_leader() const {
+  if (shell_.leads) return true;
+  const auto leader = all_.find(replica_.leader());
+  if (leader == all_.end() || !leader->second.status) return false;
+  const codec::SiteStatus& status = *leader->second.status;
+  return status.leader && status.term == replica_.term() && status.commit <= room_.applied();
+}
+
 /// Who is spoken with: all members, by the log or by what is applied, whom the leader still has to
 /// tell that it is none any more, and who was ordered in. A snapshot may show a room in which a
 /// site that rejoins is no member: if that site leads now, nobody but it will say so.
+///
+/// A node that catches up passes through old configurations, which may predate the leader. Until
+/// it has caught up, it also keeps its leader and the sites of its own file that are not removed.
 void Peers::follow(Now now) {
   members_since_ = replica_.members_since();
   std::set<SiteId> wanted;
@@ -98,6 +109,14 @@ void Peers::follow(Now now) {
     const bool ordered_in =
         site.membership == Membership::learner || site.membership == Membership::voter;
     if (ordered_in) wanted.insert(site.id);
+  }
+  has_caught_up_ = has_caught_up_ || is_level_with_leader();
+  if (!has_caught_up_) {
+    for (const Member& m : settings_.raft.members) {
+      const Site* site = room_.directory().site(m.site);
+      if (!site || site->membership != Membership::removed) wanted.insert(m.site);
+    }
+    if (replica_.leader()) wanted.insert(replica_.leader());
   }
   wanted.erase(settings_.self);
   bool changed = false;

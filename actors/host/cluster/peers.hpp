@@ -91,6 +91,7 @@ class Peers : Part {
   void add_to(storage::WriteBatch& batch);
 
  private:
+  bool is_level_with_leader() const;
   std::map<SiteId, PeerMemory> memories() const;
   void keep_memories();
   void begin_life(Now now, PeerView& peer, std::uint16_t generation);
@@ -103,7 +104,8 @@ class Peers : Part {
   std::map<SiteId, PeerView> all_;
   std::map<SiteId, PeerMemory> gone_;  ///< of sites that are no peers now, should they come back
   bool memory_due_ = false;
-  BootTime led_at_;  ///< when there was a leader last, or this process began
+  bool has_caught_up_ = false;  ///< since this start; until then the members may be old ones
+  BootTime led_at_;             ///< when there was a leader last, or this process began
   BootTime superseded_at_;
   LogIndex members_since_;  ///< of the members whom all_ follows
 };
