@@ -51,6 +51,7 @@ void read_board(TableReader& reader, BoardSettings& board) {
   }
   read_proxy(reader, board);
   reader.path(required("data"), board.data);
+  reader.file("key_file", board.key_file, FileKind::secret);
   reader.parsed("log_format", board.log_format, R"("text", "json")", [](std::string_view name) {
     return name == "text" || name == "json" ? std::optional(std::string(name)) : std::nullopt;
   });
@@ -82,6 +83,7 @@ std::string write_board(const BoardSettings& board) {
   for (const Network& proxy : board.trusted_proxies) proxies.push_back(text_of(proxy));
   out.list_if("trusted_proxies", proxies);
   out.text("data", board.data.string(), "users' encrypted keys and drafts; mode 0700");
+  out.text_if("key_file", board.key_file.string());
   if (board.log_format != "text") out.text("log_format", board.log_format);
   write_centres(out, board.centres);
   return out.str();

@@ -20,6 +20,7 @@ struct BoardSettings {
   std::filesystem::path certificate,
       private_key;                 ///< PEM; both empty: plain HTTP, on loopback only
   std::filesystem::path data;      ///< folder of people's sealed keys and drafts
+  std::filesystem::path key_file;  ///< the board's own key; empty: accounts are not replicated
   Millis lock_after{30 * 60'000};  ///< without a key or a click
   Millis login_lasts{14 * 3'600'000};
   /// The origin under which a TLS-terminating proxy serves the board, as browsers write it:
