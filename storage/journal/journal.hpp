@@ -18,6 +18,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "messages/types/ids.hpp"
@@ -44,7 +45,8 @@ enum class OpenMode : std::uint8_t {
   read,   ///< a tool's look: nothing is changed or locked, every writing call is refused
 };
 
-/// A closed exam leaving the room: kept for ever, found by exam or by the index that closed it.
+/// A closed exam leaving the room, found by exam or by the index that closed it. A record is never
+/// removed; erasure replaces its bytes.
 struct ArchiveRecord {
   LogIndex index;
   ExamId exam;
@@ -95,8 +97,12 @@ struct ArchiveDamage {
   ExamId exam;
   std::string what;
   bool is_whole = false;  ///< only the way from its exam is: `bytes` is the record
-  std::string bytes;
+  std::string bytes;      ///< empty if its checksum is wrong
 };
+
+/// Called by a scrub with each archive record whose checksum is right. False: the record is
+/// erased although it should not be, which the scrub reports as damage.
+using ArchiveInspector = std::function<bool(LogIndex index, ExamId exam, std::string_view bytes)>;
 
 /// Sizes, for metrics and for the disk guard.
 struct Usage {
@@ -153,6 +159,9 @@ class Journal {
   /// (whole append batches). Space is given back lazily.
   virtual Result<void> compact(LogIndex first_kept) = 0;
 
+  // In a folder (storage/rocks), the next three calls are safe from any thread. Keep a scan short:
+  // while it runs, purges() cannot complete.
+
   /// The archived exam, if any.
   virtual Result<std::optional<ArchiveRecord>> archived(ExamId exam) const = 0;
   /// Archive records with index > `after`, in index order, until `visit` returns false.
@@ -169,12 +178,22 @@ class Journal {
   /// on.
   /// @errors Errc::corrupt: the log, the snapshot or a record of the node is damaged (place.part
   /// says which): leave service and rejoin.
-  virtual Result<std::optional<ArchiveDamage>> scrub(ScrubPlace& place,
-                                                     std::size_t bytes_max) const = 0;
+  virtual Result<std::optional<ArchiveDamage>> scrub(
+      ScrubPlace& place, std::size_t bytes_max, const ArchiveInspector& inspect = {}) const = 0;
   /// Puts `record`, as another node has it, in the place of a damaged one; synced. False: what is
   /// left here of the record neither confirms nor `is_agreed`; nothing was written.
   /// @param is_agreed Two others have it alike.
   virtual Result<bool> repair_archived(const ArchiveRecord& record, bool is_agreed) = 0;
+
+  /// Overwrites the bytes of existing records. Durable once purges() has returned true.
+  virtual Result<void> replace_archived(const std::vector<ArchiveRecord>& records) = 0;
+  /// Drops the entries up to the snapshot's index. When it returns, no log file holds them, nor an
+  /// earlier content of a named value. Cost: rewrites the entries after the snapshot.
+  virtual Result<void> purge_log() = 0;
+  /// Removes from the remaining files whatever was overwritten or dropped before the last call with
+  /// `begins`. Does not wait. @return true: done. Cost: rewrites archive and snapshot.
+  /// @errors Errc::disk_full, Errc::io_error: the journal stays usable; begin again later.
+  virtual Result<bool> purges(bool begins) = 0;
 
   /// Keeps records apart that another node gave and that are not checked yet: no part of the
   /// archive, not synced, dropped at the next open for writing.

@@ -71,6 +71,18 @@ class Store {
   /// they may be gone at once, later, or never.
   virtual void reclaim(Column column, std::string_view end) = 0;
 
+  /// write(), after which no log file holds what was overwritten or erased in the columns `node`
+  /// and `log`. `changes` must put every batch that the log still needs.
+  virtual Result<void> rewrite_log(std::vector<Change> changes) {
+    return write(std::move(changes));
+  }
+  /// As Journal::purges(). Settles the columns `snapshot` and `archive`.
+  virtual Result<bool> purges([[maybe_unused]] bool begins) {
+    auto settled = settle(Column::snapshot);
+    if (settled) settled = settle(Column::archive);
+    return settled ? Result<bool>{true} : Result<bool>{settled.error()};
+  }
+
   /// Reads the next part of what lies beside the columns' values and is read at a start only, and
   /// checks it. @param part Where it goes on; 0 at first. @return false: there is no more.
   /// @errors Errc::corrupt.

@@ -46,9 +46,12 @@ class StoredJournal final : public Journal {
   Result<void> scan_archive_from(
       LogIndex index, ExamId exam,
       const std::function<bool(const ArchiveRecord&)>& visit) const override;
-  Result<std::optional<ArchiveDamage>> scrub(ScrubPlace& place,
-                                             std::size_t bytes_max) const override;
+  Result<std::optional<ArchiveDamage>> scrub(ScrubPlace& place, std::size_t bytes_max,
+                                             const ArchiveInspector& inspect) const override;
   Result<bool> repair_archived(const ArchiveRecord& record, bool is_agreed) override;
+  Result<void> replace_archived(const std::vector<ArchiveRecord>& records) override;
+  Result<void> purge_log() override;
+  Result<bool> purges(bool begins) override;
   Result<void> stage_archive(const std::vector<ArchiveRecord>& records) override;
   Result<bool> promote_archive(std::size_t bytes_max) override;
   Result<void> drop_staged_archive() override;
@@ -103,8 +106,8 @@ class StoredJournal final : public Journal {
   Result<void> scrub_log(ScrubPlace& place, std::size_t bytes_max) const;
   Result<void> scrub_snapshot(ScrubPlace& place, std::size_t bytes_max) const;
   Result<void> scrub_node(ScrubPlace& place) const;
-  Result<std::optional<ArchiveDamage>> scrub_archive(ScrubPlace& place,
-                                                     std::size_t bytes_max) const;
+  Result<std::optional<ArchiveDamage>> scrub_archive(ScrubPlace& place, std::size_t bytes_max,
+                                                     const ArchiveInspector& inspect) const;
   bool is_led_to(LogIndex index, ExamId exam) const;
 
   // stored_snapshot.cpp

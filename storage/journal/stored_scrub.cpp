@@ -19,7 +19,8 @@ void go_to(ScrubPlace& place, Part part) {
 
 }  // namespace
 
-Result<Found> StoredJournal::scrub(ScrubPlace& place, std::size_t bytes_max) const {
+Result<Found> StoredJournal::scrub(ScrubPlace& place, std::size_t bytes_max,
+                                   const ArchiveInspector& inspect) const {
   switch (place.part) {
     case Part::log:
       if (auto read = scrub_log(place, bytes_max); !read) return read.error();
@@ -31,7 +32,7 @@ Result<Found> StoredJournal::scrub(ScrubPlace& place, std::size_t bytes_max) con
       if (auto read = scrub_node(place); !read) return read.error();
       break;
     case Part::archive:
-      return scrub_archive(place, bytes_max);
+      return scrub_archive(place, bytes_max, inspect);
     case Part::over:
       break;
   }
@@ -88,7 +89,8 @@ bool StoredJournal::is_led_to(LogIndex index, ExamId exam) const {
   return leads_to && *leads_to >= index;
 }
 
-Result<Found> StoredJournal::scrub_archive(ScrubPlace& place, std::size_t bytes_max) const {
+Result<Found> StoredJournal::scrub_archive(ScrubPlace& place, std::size_t bytes_max,
+                                           const ArchiveInspector& inspect) const {
   Found damage;
   std::size_t bytes = 0;
   bool over = true;
@@ -102,10 +104,13 @@ Result<Found> StoredJournal::scrub_archive(ScrubPlace& place, std::size_t bytes_
     ++place.records;
     bytes += value.size();
     const auto content = unseal(name, value);
-    if (content && is_led_to(at->first, at->second)) return true;
+    const bool is_whole = content && (!inspect || inspect(at->first, at->second, *content));
+    if (is_whole && is_led_to(at->first, at->second)) return true;
     over = false;
-    damage = ArchiveDamage{at->first, at->second, "", static_cast<bool>(content), {}};
-    damage->what = content ? "missing index entry for the exam" : content.error().what;
+    damage = ArchiveDamage{at->first, at->second, "", is_whole, {}};
+    damage->what = is_whole  ? "missing index entry for the exam"
+                   : content ? "erased, but no erasure covers it"
+                             : content.error().what;
     if (content) damage->bytes = *content;
     return false;
   };
@@ -133,7 +138,11 @@ Result<bool> StoredJournal::repair_archived(const ArchiveRecord& record, bool is
                         (*stored)->substr(std::min(crc_bytes, (*stored)->size())) == record.bytes);
   if (!is_ours && !is_agreed) return false;
   std::vector<Change> changes;
-  put_archived(changes, record);
+  if (is_led_to(record.index, record.exam)) {  // perhaps to a later record, of a reopened exam
+    changes.push_back(Change::put(Column::archive, name, sealed_record));
+  } else {
+    put_archived(changes, record);
+  }
   if (auto written = commit(std::move(changes)); !written) return written.error();
   return true;
 }

@@ -49,6 +49,10 @@ class FolderStore final : public Store {
     if (!FramedColumns::has(column)) return rocks_->reclaim(column, end);
     framed_->reclaim(column, end);
   }
+  Result<void> rewrite_log(std::vector<Change> changes) override {
+    return framed_->rewrite(changes);
+  }
+  Result<bool> purges(bool begins) override { return rocks_->purges(begins); }
   Result<bool> verify_part(std::uint32_t& part) const override {
     return named(framed_->verify_part(part));
   }

@@ -134,6 +134,25 @@ void RocksStore::reclaim(Column column, std::string_view end) {
   });
 }
 
+Result<bool> RocksStore::purges(bool begins) {
+  if (begins) {
+    purge_.reset();
+    // A compaction that fills the disk would stop the node.
+    const Usage now = usage();
+    std::uint64_t needed = 0;
+    db_->GetAggregatedIntProperty(rocksdb::DB::Properties::kLiveSstFilesSize, &needed);
+    needed = needed * 5 / 4 + 16 * 1024 * 1024;
+    if (now.free_bytes < needed) {
+      return Error{Errc::disk_full, path_ + ": rewriting the archive needs " +
+                                        std::to_string(needed) + " free bytes, there are " +
+                                        std::to_string(now.free_bytes)};
+    }
+    await_reclaim();
+    purge_ = std::make_unique<RocksPurge>(*db_, families_, path_);
+  }
+  return purge_ ? purge_->is_done() : Error{Errc::bad_value, "no purge was begun"};
+}
+
 Usage RocksStore::usage() const {
   Usage usage;
   std::error_code ignored;

@@ -15,6 +15,7 @@
 
 #include "storage/journal/store.hpp"
 #include "storage/rocks/background_error.hpp"
+#include "storage/rocks/rocks_purge.hpp"
 #include "storage/rocks/rocks_view.hpp"
 #include "storage/wal/rocks_status.hpp"
 
@@ -37,6 +38,7 @@ class RocksStore final : public Store {
         background_error_(std::move(background_error)) {}
   ~RocksStore() override {
     await_reclaim();
+    purge_.reset();
     for (auto* family : families_) db_->DestroyColumnFamilyHandle(family).PermitUncheckedError();
     db_->Close().PermitUncheckedError();  // all that was promised is synced already
   }
@@ -51,6 +53,7 @@ class RocksStore final : public Store {
                     const Visit& visit) const override;
   Result<std::optional<std::string>> get(Column column, std::string_view name) const override;
   void reclaim(Column column, std::string_view end) override;
+  Result<bool> purges(bool begins) override;
   Result<void> verify() const override { return told(db_->VerifyChecksum()); }
   Usage usage() const override;
 
@@ -85,6 +88,7 @@ class RocksStore final : public Store {
   std::array<bool, column_count> is_flush_due_{};  ///< settles() has yet to begin it
   rocksdb::WriteBatch batch_;                      ///< kept for its memory
   std::future<void> reclaim_;
+  std::unique_ptr<RocksPurge> purge_;
 };
 
 }  // namespace vigie::storage

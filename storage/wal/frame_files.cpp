@@ -217,7 +217,7 @@ Result<void> FrameFiles::write_again(std::string_view bytes, const End& end) {
 // Writing
 
 bool FrameFiles::begins_file(std::size_t frame_bytes) const {
-  return files_.empty() || files_.back().end == 0 ||
+  return files_.empty() || files_.back().end == 0 || is_file_ended_ ||
          files_.back().end + aligned(frame_bytes) > sizes_.file;
 }
 
@@ -235,17 +235,21 @@ Result<void> FrameFiles::begin_file() {
     status = disk_->RenameFile(spare(spares_.back()), path(number));
     spares_.pop_back();
   }
-  std::unique_ptr<rocksdb::Directory> names;
-  if (status.ok()) status = disk_->NewDirectory(folder_, &names);
-  if (status.ok()) status = names->Fsync();
-  if (status.ok()) {
-    status = disk_->NewRandomRWFile(path(number), &writer_, rocksdb::EnvOptions{});
-  }
+  if (!status.ok()) return to_error(status);
+  if (auto synced = sync_folder(); !synced) return synced;
+  status = disk_->NewRandomRWFile(path(number), &writer_, rocksdb::EnvOptions{});
   if (!status.ok()) return to_error(status);
   auto file = open_file(number);
   if (!file) return file.error();
   files_.push_back(std::move(*file));
+  is_file_ended_ = false;
   return {};
+}
+
+Result<void> FrameFiles::sync_folder() {
+  std::unique_ptr<rocksdb::Directory> names;
+  const auto status = disk_->NewDirectory(folder_, &names);
+  return to_result(status.ok() ? names->Fsync() : status);
 }
 
 /// Zeros from `end` on, a step at a time.
@@ -343,6 +347,22 @@ void FrameFiles::drop_before(std::uint32_t number) {
     if (!keep_as_spare(oldest) && !disk_->DeleteFile(path(oldest.number)).ok()) return;
     files_.pop_front();
   }
+}
+
+/// A spare would bring its old frames into the next file.
+Result<void> FrameFiles::end_file() {
+  for (; !spares_.empty(); spares_.pop_back()) {
+    if (auto s = disk_->DeleteFile(spare(spares_.back())); !s.ok()) return to_error(s);
+  }
+  is_file_ended_ = true;
+  return {};
+}
+
+Result<void> FrameFiles::delete_earlier() {
+  for (; files_.size() > 1; files_.pop_front()) {
+    if (auto s = disk_->DeleteFile(path(files_.front().number)); !s.ok()) return to_error(s);
+  }
+  return sync_folder();
 }
 
 /// Whoever reads the folder holds a shared lock on each file that he reads (rocks_view.cpp).

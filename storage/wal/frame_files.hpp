@@ -70,6 +70,10 @@ class FrameFiles {
 
   /// Gives back all files with a lower number, but never the one that is written.
   void drop_before(std::uint32_t file);
+  /// The next frame begins a file that never held anything. @pre The last file has a frame.
+  Result<void> end_file();
+  /// Deletes every file but the one that is written, durably.
+  Result<void> delete_earlier();
   /// Reads the frames of the first file with a number beyond `number`, which becomes its.
   /// @return false: there is none. @errors Errc::corrupt.
   Result<bool> verify_part(std::uint32_t& number) const;
@@ -101,6 +105,7 @@ class FrameFiles {
   Result<End> check(const File& file, std::uint64_t next) const;
   Result<void> write_again(std::string_view bytes, const End& end);
   Result<void> begin_file();
+  Result<void> sync_folder();
   Result<void> grow(File& file, std::uint64_t end);
   bool keep_as_spare(const File& file);
 
@@ -112,6 +117,7 @@ class FrameFiles {
   std::unique_ptr<rocksdb::RandomRWFile> writer_;
   std::vector<std::uint32_t> spares_;
   std::uint64_t next_ = 1;  ///< frame
+  bool is_file_ended_ = false;
 };
 
 }  // namespace vigie::storage

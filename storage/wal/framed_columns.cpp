@@ -58,6 +58,15 @@ Result<void> FramedColumns::write(const std::vector<Change>& changes) {
   return taken;
 }
 
+/// A crash may have left the last file without a frame, and only the last may be so: hence the
+/// empty write.
+Result<void> FramedColumns::rewrite(const std::vector<Change>& changes) {
+  if (auto written = write({}); !written) return written;
+  if (auto ended = files_.end_file(); !ended) return ended;
+  if (auto written = write(changes); !written) return written;
+  return files_.delete_earlier();
+}
+
 /// The changes of a frame, as written just now or found at a start.
 Result<void> FramedColumns::take(std::string_view content, FramePlace at) {
   is_new_ = false;

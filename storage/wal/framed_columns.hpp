@@ -31,6 +31,8 @@ class FramedColumns {
 
   /// Of `changes`, those of the two columns.
   Result<void> write(const std::vector<Change>& changes);
+  /// As Store::rewrite_log().
+  Result<void> rewrite(const std::vector<Change>& changes);
   Result<void> scan(Column column, std::string_view key, From from,
                     const Store::Visit& visit) const;
   Result<std::optional<std::string>> get(Column column, std::string_view key) const;
