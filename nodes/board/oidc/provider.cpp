@@ -1,0 +1,175 @@
+#include "nodes/board/oidc/provider.hpp"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "nodes/board/json/request_parameters.hpp"
+#include "nodes/board/json/timestamps.hpp"
+#include "nodes/board/oidc/https_client.hpp"
+#include "nodes/board/oidc/id_token.hpp"
+#include "nodes/board/store/files.hpp"
+#include "nodes/board/store/vault.hpp"
+
+namespace vigie::board {
+namespace {
+
+using settings::OidcSettings;
+
+constexpr std::size_t code_bytes_max = 4096;
+
+Error provider_fault(const std::string& what) { return {Errc::unreachable, what}; }
+
+HttpsClient client_for(const OidcSettings& settings) {
+  return {settings.ca_file.string(), settings.proxy, settings.timeout};
+}
+
+Result<Json> fetch_document(const HttpsClient& client, const std::string& url) {
+  const auto reply = client.get(url);
+  if (!reply) return reply.error();
+  if (reply->status != 200) return provider_fault(url + ": HTTP " + std::to_string(reply->status));
+  Json document = json_in(reply->body);
+  if (!document.is_object()) return provider_fault(url + ": the reply is not a JSON object");
+  return document;
+}
+
+std::string discovery_url(const OidcSettings& settings) {
+  if (!settings.discovery_url.empty()) return settings.discovery_url;
+  const char* const separator = settings.issuer.ends_with('/') ? "" : "/";
+  return settings.issuer + separator + ".well-known/openid-configuration";
+}
+
+/// RFC 7636, method S256.
+std::string code_challenge(const std::string& verifier) {
+  constexpr int variant = sodium_base64_VARIANT_URLSAFE_NO_PADDING;
+  std::array<unsigned char, crypto_hash_sha256_BYTES> hash{};
+  crypto_hash_sha256(hash.data(), reinterpret_cast<const unsigned char*>(verifier.data()),
+                     verifier.size());
+  std::array<char, sodium_base64_ENCODED_LEN(crypto_hash_sha256_BYTES, variant)> text{};
+  return sodium_bin2base64(text.data(), text.size(), hash.data(), hash.size(), variant);
+}
+
+/// Workstations are shared, so a session that was left open at the provider must not count.
+std::string authorization_url(const OidcSettings& settings, const std::string& endpoint,
+                              const OidcAttempt& attempt) {
+  Form query = {{"response_type", "code"},
+                {"client_id", settings.client_id},
+                {"redirect_uri", settings.redirect_uri},
+                {"scope", settings.scope},
+                {"state", attempt.state},
+                {"nonce", attempt.nonce},
+                {"code_challenge", code_challenge(attempt.verifier)},
+                {"code_challenge_method", "S256"},
+                {"prompt", "login"},
+                {"max_age", "0"}};
+  if (!settings.acr.empty()) query.emplace_back("acr_values", settings.acr);
+  return endpoint + (endpoint.find('?') == std::string::npos ? '?' : '&') + form_text(query);
+}
+
+Result<OidcAttempt> begin_attempt(const OidcSettings& settings, const HttpsClient& client) {
+  const std::string url = discovery_url(settings);
+  const auto document = fetch_document(client, url);
+  if (!document) return document.error();
+  if (string_member(*document, "issuer") != settings.issuer) {
+    return provider_fault(url + ": its issuer is not " + settings.issuer);
+  }
+  for (const char* name : {"authorization_endpoint", "token_endpoint", "jwks_uri"}) {
+    if (string_member(*document, name).starts_with("https://")) continue;
+    return provider_fault(url + ": " + name + " is not an https address");
+  }
+  OidcAttempt attempt;
+  attempt.state = draw_token();
+  attempt.nonce = draw_token();
+  attempt.verifier = draw_token();
+  attempt.token_endpoint = string_member(*document, "token_endpoint");
+  attempt.jwks_uri = string_member(*document, "jwks_uri");
+  attempt.uses_basic_auth =
+      !has_value(*document, "token_endpoint_auth_methods_supported", "client_secret_post");
+  attempt.begun = utc_now();
+  attempt.url =
+      authorization_url(settings, string_member(*document, "authorization_endpoint"), attempt);
+  return attempt;
+}
+
+/// Read for each login, so that a new secret needs no restart.
+Result<std::string> client_secret(const OidcSettings& settings) {
+  std::string secret = read_whole(settings.client_secret_file).value_or("");
+  secret.erase(secret.find_last_not_of(" \r\n") + 1);
+  if (!secret.empty()) return secret;
+  return provider_fault(settings.client_secret_file.string() + ": empty or unreadable");
+}
+
+/// @return The ID token, not yet verified.
+Result<std::string> redeem_code(const OidcSettings& settings, const HttpsClient& client,
+                                const OidcAttempt& attempt, const std::string& code) {
+  const auto secret = client_secret(settings);
+  if (!secret) return secret.error();
+  Form form = {{"grant_type", "authorization_code"},
+               {"code", code},
+               {"redirect_uri", settings.redirect_uri},
+               {"code_verifier", attempt.verifier}};
+  std::string basic_auth;
+  if (attempt.uses_basic_auth) {
+    basic_auth = url_encoded(settings.client_id) + ':' + url_encoded(*secret);
+  } else {
+    form.emplace_back("client_id", settings.client_id);
+    form.emplace_back("client_secret", *secret);
+  }
+  const auto reply = client.post(attempt.token_endpoint, form, basic_auth);
+  if (!reply) return reply.error();
+  const Json body = json_in(reply->body);
+  if (reply->status == 200) return string_member(body, "id_token");
+  // Any other error, such as invalid_client, is not the user's fault.
+  const std::string error = string_member(body, "error").substr(0, 64);
+  return Error{error == "invalid_grant" ? Errc::unauthorised : Errc::unreachable,
+               attempt.token_endpoint + ": HTTP " + std::to_string(reply->status) + ' ' +
+                   url_encoded(error)};
+}
+
+Result<void> finish_attempt(const OidcSettings& settings, const HttpsClient& client,
+                            const OidcAttempt& attempt, const OidcResponse& response,
+                            const std::string& rpps) {
+  if (attempt.state.empty() || response.state != attempt.state) {
+    return Error{Errc::unauthorised, "state: the response belongs to another login"};
+  }
+  if (!response.issuer.empty() && response.issuer != settings.issuer) {
+    return Error{Errc::unauthorised, "iss: the response is from another provider"};
+  }
+  if (response.code.empty() || response.code.size() > code_bytes_max) {
+    return Error{Errc::unauthorised, "code: missing or too long"};
+  }
+  const auto token = redeem_code(settings, client, attempt, response.code);
+  if (!token) return token.error();
+  const auto keys = fetch_document(client, attempt.jwks_uri);
+  if (!keys) return keys.error();
+  const auto claims = verified_claims(*token, *keys);
+  if (!claims) return claims.error();
+  return check_claims(*claims, settings, {attempt.nonce, rpps, attempt.begun}, utc_now());
+}
+
+}  // namespace
+
+OidcProvider::OidcProvider(OidcSettings settings, Loop& loop)
+    : settings_(std::move(settings)), worker_(loop) {}
+
+// Each client's timeout starts here, so jobs cannot pile up behind a provider that hangs.
+
+void OidcProvider::begin(std::function<void(Result<OidcAttempt>)> done) {
+  worker_.ask<Result<OidcAttempt>>(
+      [this, client = client_for(settings_)] { return begin_attempt(settings_, client); },
+      std::move(done));
+}
+
+void OidcProvider::finish(OidcAttempt attempt, OidcResponse response, std::string rpps,
+                          std::function<void(Result<void>)> done) {
+  worker_.ask<Result<void>>(
+      [this, client = client_for(settings_), attempt = std::move(attempt),
+       response = std::move(response), rpps = std::move(rpps)] {
+        return finish_attempt(settings_, client, attempt, response, rpps);
+      },
+      std::move(done));
+}
+
+}  // namespace vigie::board
