@@ -92,6 +92,14 @@ WebRequest request_of(Incoming& message) {
   return out;
 }
 
+void add_security_headers(http::fields& headers, bool is_https) {
+  if (headers.count(http::field::cache_control) == 0) {
+    headers.set(http::field::cache_control, "no-store");
+  }
+  headers.set("X-Content-Type-Options", "nosniff");
+  if (is_https) headers.set(http::field::strict_transport_security, "max-age=31536000");
+}
+
 /// What a connection needs of the server.
 struct Server {
   WebSettings settings;
@@ -120,6 +128,10 @@ class Channel : public WebSocket, public std::enable_shared_from_this<Channel> {
     beast::get_lowest_layer(stream_).expires_never();  // the socket has clocks of its own
     ws::stream_base::timeout patience{ms(web_patience), ms(Millis{30'000}), true};
     stream_.set_option(patience);
+    stream_.set_option(ws::stream_base::decorator(
+        [is_https = counted_->server().settings.is_https](ws::response_type& reply) {
+          add_security_headers(reply, is_https);
+        }));
     stream_.read_message_max(web_body_bytes);
     stream_.async_accept(
         *message, [me = shared_from_this(), message, request = std::move(request)](Code error) {
@@ -265,6 +277,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     out->keep_alive(is_kept_);
     out->set(http::field::content_type, answer.type);
     for (const auto& [name, value] : answer.headers) out->insert(name, value);
+    add_security_headers(*out, counted_->server().settings.is_https);
     out->content_length(answer.body.size());
     if (!is_head_) out->body() = std::move(answer.body);
     beast::get_lowest_layer(stream_).expires_after(ms(web_patience * 4));
@@ -291,7 +304,7 @@ class Exchange : public std::enable_shared_from_this<Exchange> {
     write({status,
            "application/json",
            "{\"code\": \"bad_request\", \"text\": \"" + text + "\"}",
-           {{"Connection", "close"}, {"Cache-Control", "no-store"}}});
+           {{"Connection", "close"}}});
   }
 
   void end() {

@@ -46,6 +46,8 @@ struct WebRequest {
   }
 };
 
+/// The server adds `Cache-Control: no-store` unless `headers` has that header, because browsers
+/// write cacheable replies to disk, where patient data would outlive the login.
 struct WebAnswer {
   int status = 200;
   std::string type = "application/json";
@@ -70,6 +72,7 @@ struct WebSettings {
   std::uint16_t port = 0;                ///< 0: any that is free
   std::string certificate, private_key;  ///< PEM files; empty: plain HTTP
   std::vector<settings::Network> trusted_proxies;
+  bool is_https = false;  ///< for browsers, directly or through a proxy: replies carry HSTS
   std::function<void(const WebRequest&, Reply)> on_request;
   /// Wants a socket. @return false: refused, as on_request answers the same path.
   std::function<bool(const WebRequest&)> may_open;
