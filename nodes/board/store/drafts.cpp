@@ -1,9 +1,12 @@
 #include "nodes/board/store/drafts.hpp"
 
+#include <sys/stat.h>
+
 #include <algorithm>
 #include <system_error>
 
 #include "messages/types/utf8.hpp"
+#include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/store/files.hpp"
 #include "nodes/board/store/vault.hpp"
 
@@ -44,6 +47,14 @@ std::string encrypted_draft(const Draft& draft, const link::KeyPair& author) {
                        {"revision", draft.revision},
                        {"kept_at_ms", draft.kept_at.value}};
   return seal_text(author.secret_key, stored.dump(-1, ' ', false, Json::error_handler_t::replace));
+}
+
+bool has_expired(const fs::path& path, UtcTime expiry_start, UtcTime now) {
+  struct stat status {};
+  if (::stat(path.c_str(), &status) != 0) return false;
+  const UtcTime changed{std::int64_t{status.st_mtime} * 1000};
+  if (changed < expiry_start) return now - expiry_start >= upgraded_draft_lifetime;
+  return now - changed >= draft_lifetime;
 }
 
 double version_in(const Json& content) {
@@ -124,6 +135,10 @@ Result<Draft> Drafts::put(const link::KeyPair& author, const DraftKey& key, cons
   Draft draft{key, last_revision_, now, content};
   const fs::path path = path_of(author, key);
   const std::string bytes = encrypted_draft(draft, author);
+  if (bytes.size() > quota_.bytes_each) {
+    return Error{Errc::too_large,
+                 "a draft is limited to " + std::to_string(quota_.bytes_each / 1024) + " KiB"};
+  }
   if (!has_room(path, bytes.size())) {
     return Error{Errc::too_large, "too many drafts: delete those that you no longer need"};
   }
@@ -139,6 +154,33 @@ Result<void> Drafts::remove(const link::KeyPair& author, const DraftKey& key,
   if (expected && *expected != stored.revision)
     return Error{Errc::stale, "a newer draft is stored"};
   return remove_file(path_of(author, key));
+}
+
+Result<UtcTime> Drafts::expiry_start(UtcTime now) {
+  const fs::path marker = folder_ / "expiry-start";
+  const std::size_t stored = number_in(read_whole(marker).value_or(""), 0);
+  if (stored != 0) return UtcTime{static_cast<std::int64_t>(stored)};
+  if (const auto made = make_folder(folder_); !made) return made.error();
+  const auto written = write_whole(marker, std::to_string(now.value));
+  if (!written) return written.error();
+  return now;
+}
+
+Result<std::size_t> Drafts::expire(UtcTime now) {
+  const auto start = expiry_start(now);
+  if (!start) return start.error();
+  std::size_t count = 0;
+  std::optional<Error> failure;
+  for (const fs::path& author : files_in(folder_)) {
+    for (const fs::path& path : files_in(author)) {
+      if (!has_expired(path, *start, now)) continue;
+      const auto removed = remove_file(path);
+      if (removed) ++count;
+      if (!removed && !failure) failure = removed.error();
+    }
+  }
+  if (failure) return *failure;
+  return count;
 }
 
 }  // namespace vigie::board

@@ -42,8 +42,14 @@ struct Draft {
 /// texts never keep a report from being saved.
 struct DraftQuota {
   std::size_t count = 1000;
-  std::uintmax_t bytes = 64 * 1024 * 1024;
+  std::uintmax_t bytes = 16 * 1024 * 1024;
+  std::size_t bytes_each = 512 * 1024;
 };
+
+/// Counted from a draft's last change.
+inline constexpr Millis draft_lifetime{7 * 24 * 3'600'000};
+/// For the drafts that an earlier release stored, counted from the upgrade.
+inline constexpr Millis upgraded_draft_lifetime{30ll * 24 * 3'600'000};
 
 class Drafts {
  public:
@@ -63,8 +69,13 @@ class Drafts {
   /// Succeeds if there is no such draft. @errors stale, io_error.
   Result<void> remove(const link::KeyPair& author, const DraftKey& key,
                       std::optional<std::uint64_t> expected);
+  /// Deletes every author's expired drafts. It goes by the files' modification times, because a
+  /// draft cannot be decrypted without its author. The first call records the time of the upgrade.
+  /// @return How many were deleted. @errors io_error: the first failure; the others are deleted.
+  Result<std::size_t> expire(UtcTime now);
 
  private:
+  Result<UtcTime> expiry_start(UtcTime now);
   std::filesystem::path folder_of(const link::KeyPair& author) const;
   std::filesystem::path path_of(const link::KeyPair& author, const DraftKey& key) const;
   bool has_room(const std::filesystem::path& path, std::size_t bytes) const;

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 #include <unistd.h>
+#include <utime.h>
 
 #include <map>
 #include <random>
@@ -105,6 +106,45 @@ TEST_F(DraftStore, AFullQuotaRefusesNewDraftsButNotReportsOrEdits) {
   EXPECT_EQ(put(addendum, 900), Errc::too_large);
   EXPECT_EQ(drafts.get(anne, addendum).content, text(std::string(500, 'x')));
   EXPECT_EQ(put(report, 500), Errc::ok);
+}
+
+TEST_F(DraftStore, RefusesADraftThatIsTooLongAndKeepsItsLastText) {
+  ASSERT_TRUE(drafts.put(anne, report, text("short"), 0, clock));
+  const Json huge = text(std::string(DraftQuota{}.bytes_each, 'x'));
+  EXPECT_EQ(drafts.put(anne, report, huge, std::nullopt, clock).error().code, Errc::too_large);
+  EXPECT_EQ(drafts.get(anne, report).content, text("short"));
+}
+
+struct DraftExpiry : DraftStore {
+  /// Stores an author's only draft, as if at `when`.
+  void write_at(const link::KeyPair& author, UtcTime when) {
+    ASSERT_TRUE(drafts.put(author, report, text(std::to_string(when.value)), std::nullopt, when));
+    const fs::path file =
+        folder / hash_name(link::to_z85(author.public_key)) / hash_name(report.subject);
+    const utimbuf times{when.value / 1000, when.value / 1000};
+    ASSERT_EQ(::utime(file.c_str(), &times), 0);
+  }
+  /// On a board that has just started.
+  std::size_t expire_at(UtcTime when) { return Drafts(folder).expire(when).value(); }
+};
+
+TEST_F(DraftExpiry, CountsFromTheLastChange) {
+  EXPECT_EQ(expire_at(clock), 0u);
+  write_at(anne, clock);
+  write_at(bruno, clock);
+  write_at(bruno, clock + 1_h);
+  EXPECT_EQ(expire_at(clock + draft_lifetime - 1_s), 0u);
+  EXPECT_EQ(expire_at(clock + draft_lifetime), 1u);
+  EXPECT_EQ(drafts.get(anne, report).revision, 0u);
+  EXPECT_NE(drafts.get(bruno, report).revision, 0u);
+}
+
+TEST_F(DraftExpiry, CountsFromTheUpgradeForOlderDrafts) {
+  write_at(anne, clock - 24_h * 400);
+  EXPECT_EQ(expire_at(clock), 0u);
+  EXPECT_EQ(expire_at(clock + upgraded_draft_lifetime - 1_s), 0u);
+  EXPECT_NE(drafts.get(anne, report).revision, 0u);
+  EXPECT_EQ(expire_at(clock + upgraded_draft_lifetime), 1u);
 }
 
 }  // namespace
