@@ -25,7 +25,40 @@ std::vector<QueryReply> pieces(std::uint64_t query, LogIndex as_of, const std::s
   return replies;
 }
 
+std::string_view audited_name(QueryKind kind) {
+  constexpr std::string_view names[] = {
+      "none",      "status",     "exams", "exam",   "why",   "readers", "directory", "roster",
+      "incidents", "aggregates", "kept",  "search", "audit", "patient", "accounts",  "record"};
+  static_assert(std::size(names) == static_cast<std::size_t>(QueryKind::record) + 1);
+  return names[static_cast<std::size_t>(kind)];
+}
+
+/// views::look(), with a record of the exams that it shows, or of the refusal.
+Result<Json> audited_look(const Host& host, const views::View& view, const Query& query,
+                          const PublicKey& by) {
+  views::Concerned concerned;
+  Result<Json> reply = views::look(view, query, by, &concerned);
+  const Errc outcome = reply ? Errc::ok : reply.error().code;
+  if (concerned.exams.empty() && outcome != Errc::unauthorised) return reply;
+  auto viewer = views::viewer_of(view, query, by);
+  // A concentrator that named a person of another centre is recorded as itself.
+  if (!viewer) viewer = views::viewer_of(view, Query{}, by);
+  host.audit().record(viewer ? accessor_of(*viewer) : Accessor{},
+                      {.what = audited_name(query.kind),
+                       .exams = concerned.exams,
+                       .outcome = outcome,
+                       .reason = query.reason,
+                       .detail = concerned.is_withheld ? "without patient data" : ""});
+  return reply;
+}
+
 }  // namespace
+
+Errc admit_query(const Host& host, const Query& query, Now now, const PublicKey& by) {
+  const views::View view{host.room().state(), host.directory(), host.fed_now(now)};
+  const Result<Json> allowed = audited_look(host, view, query, by);
+  return allowed ? Errc::ok : allowed.error().code;
+}
 
 std::vector<QueryReply> answer_query(const Host& host, const Query& query, Now now,
                                      const PublicKey& by) {
@@ -37,7 +70,7 @@ std::vector<QueryReply> answer_query(const Host& host, const Query& query, Now n
       if (is_member && !host.is_in_service(site.id)) view.silent.push_back(site.id);
     }
   }
-  Result<Json> told = views::look(view, query, by);
+  Result<Json> told = audited_look(host, view, query, by);
   if (told && query.kind == QueryKind::status) {
     told = node_status(host, now);
     (*told)["hospitals_trying"] = views::hospitals_trying(view, host.hospitals_trying(), by);

@@ -127,12 +127,23 @@ void Host::handle(Now now, ClientInput& in, Subscribe& wish) {
 
 void Host::handle(Now now, ClientInput& in, Query& query) {
   if (query.linearizable) return reads_.read_fresh(now, {in.connection, in.key, query});
-  if (query.seen > room().applied()) {
+  // A login is recorded locally, however far behind this node is.
+  if (query.seen > room().applied() && query.kind != QueryKind::record) {
     return reads_.defer(now, {in.connection, in.key, query}, query.seen);
   }
-  for (QueryReply& reply : answer_query(*this, query, now, in.key)) {
-    shell_.outbox.tell(in.connection, std::move(reply));
+  if (!has_object_argument(query.kind) || query.kind == QueryKind::accounts) {
+    for (QueryReply& reply : answer_query(*this, query, now, in.key)) {
+      shell_.outbox.tell(in.connection, std::move(reply));
+    }
+    return;
   }
+  if (const Errc code = admit_query(*this, query, now, in.key); code != Errc::ok) {
+    return shell_.outbox.tell(in.connection,
+                              QueryReply{query.query, code, room().applied(), true, {}});
+  }
+  if (query.kind == QueryKind::record) return auditing_.record_login(in.connection, in.key, query);
+  if (query.kind == QueryKind::search)
+    return archive_queries_.answer(now, {in.connection, in.key, query});
 }
 
 void Host::handle(Now now, ClientInput& in, UploadPart& part) {

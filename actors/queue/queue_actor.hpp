@@ -12,8 +12,8 @@ namespace vigie::actors {
 
 class QueueActor final : public RoleActor {
  public:
-  QueueActor(caf::actor_config& config, SendClients send_clients)
-      : RoleActor(config, std::make_unique<QueueView>(), std::move(send_clients)) {}
+  QueueActor(caf::actor_config& config, SendClients send_clients, AuditRecorder* audit)
+      : RoleActor(config, std::make_unique<QueueView>(), std::move(send_clients), audit) {}
 
   const char* name() const override { return "queue"; }
 };

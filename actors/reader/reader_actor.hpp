@@ -12,8 +12,8 @@ namespace vigie::actors {
 
 class ReaderActor final : public RoleActor {
  public:
-  ReaderActor(caf::actor_config& config, SendClients send_clients)
-      : RoleActor(config, std::make_unique<ReaderView>(), std::move(send_clients)) {}
+  ReaderActor(caf::actor_config& config, SendClients send_clients, AuditRecorder* audit)
+      : RoleActor(config, std::make_unique<ReaderView>(), std::move(send_clients), audit) {}
 
   const char* name() const override { return "reader"; }
 };

@@ -18,6 +18,7 @@ class ReaderView final : public subscription::RoleView {
       const subscription::Subscriber& subscriber) const override {
     return subscriber.session.value;
   }
+  bool is_addressed() const override { return true; }
   void update(const Event& event) override;
   void clear() override;
   void show(const subscription::Subscriber& subscriber, FedTime at, Gap& gap) const override;

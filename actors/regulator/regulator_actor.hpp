@@ -12,8 +12,8 @@ namespace vigie::actors {
 
 class RegulatorActor final : public RoleActor {
  public:
-  RegulatorActor(caf::actor_config& config, SendClients send_clients)
-      : RoleActor(config, std::make_unique<RegulatorView>(), std::move(send_clients)) {}
+  RegulatorActor(caf::actor_config& config, SendClients send_clients, AuditRecorder* audit)
+      : RoleActor(config, std::make_unique<RegulatorView>(), std::move(send_clients), audit) {}
 
   const char* name() const override { return "regulator"; }
 };

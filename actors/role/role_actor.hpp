@@ -60,10 +60,11 @@ using SendClients = std::function<void(subscription::ClientMessages)>;
 class RoleActor : public RoleHandle::base {
  protected:
   RoleActor(caf::actor_config& config, std::unique_ptr<subscription::RoleView> view,
-            SendClients send_clients)
+            SendClients send_clients, AuditRecorder* audit)
       : RoleHandle::base(config),
         publisher_(std::move(view)),
-        send_clients_(std::move(send_clients)) {
+        send_clients_(std::move(send_clients)),
+        audit_(*audit) {
     report_exceptions_to_monitors(*this);
   }
 
@@ -104,11 +105,19 @@ class RoleActor : public RoleHandle::base {
 
   void flush() {
     is_flush_queued_ = false;
+    for (const subscription::Showing& showing : publisher_.take_showings()) record(showing);
     send_clients_(std::exchange(output_, {}));
+  }
+
+  void record(const subscription::Showing& showing) {
+    const AuditedExam exam =
+        showing.card ? audited(*showing.card) : AuditedExam{showing.exam, showing.hospital};
+    audit_.record(showing.to, {.what = showing.card ? "card" : "event", .exams = {&exam, 1}});
   }
 
   subscription::Publisher publisher_;
   SendClients send_clients_;
+  AuditRecorder& audit_;
   subscription::ClientMessages output_;
   bool is_flush_queued_ = false;
 };

@@ -25,7 +25,7 @@ struct SupervisedActors::Implementation {
   template <class Actor>
   caf::strong_actor_ptr spawn_role() const {
     return caf::actor_cast<caf::strong_actor_ptr>(
-        system->spawn<Actor, caf::lazy_init>(setup.send_clients));
+        system->spawn<Actor, caf::lazy_init>(setup.send_clients, setup.audit));
   }
 
   // Constant after start().
@@ -112,11 +112,11 @@ void SupervisedActors::publish(const AppliedBatchPtr& batch) {
 }
 
 void SupervisedActors::subscribe(Connection connection, const Subscribe& request,
-                                 EstablishmentId hospital) {
+                                 const Viewer& viewer) {
   const subscription::Address address{connection, request.subscription};
   for (RoleRoute& role : implementation_->roles) {
     if (role.desk() == request.desk) {
-      role.subscribe({address, request.session, hospital, request.from});
+      role.subscribe({address, request.session, viewer, request.from});
     } else {
       role.unsubscribe(address);
     }

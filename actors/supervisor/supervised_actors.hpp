@@ -13,6 +13,7 @@
 
 #include "actors/delivery/delivery_setup.hpp"
 #include "actors/supervisor/restart_table.hpp"
+#include "messages/types/access.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/wire.hpp"
 
@@ -31,6 +32,7 @@ class SupervisedActors {
     /// If it returns, the failed actor stays down. @param code sysexits.h.
     std::function<void(int code)> exit_process;
     DeliverySetup delivery;
+    AuditRecorder* audit = &no_audit();  ///< for the cards that subscribers are sent
   };
 
   SupervisedActors();
@@ -43,8 +45,8 @@ class SupervisedActors {
 
   // Only the room actor may call these four.
   void publish(const AppliedBatchPtr& batch);
-  /// Desk::none ends the subscription. @param hospital The only one that it may see; 0: all.
-  void subscribe(Connection connection, const Subscribe& request, EstablishmentId hospital);
+  /// Desk::none ends the subscription.
+  void subscribe(Connection connection, const Subscribe& request, const Viewer& viewer);
   /// The connection has closed.
   void forget(Connection connection);
   /// Advances the cursors of idle subscribers. Call about once a second.

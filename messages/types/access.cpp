@@ -74,17 +74,6 @@ void add_grant(Viewer& viewer, const Row& row, const Grant& grant) {
   viewer.has_caseload |= opens_caseload;
 }
 
-Set<Role> roles_under(const Key& key, const Person& person) {
-  if (key.role == Role::none) return person.roles;
-  return person.roles.contains(key.role) ? Set<Role>::of(key.role) : Set<Role>{};
-}
-
-/// A concentrator carries the people who work on exams, not those who govern the federation.
-Set<Role> carried(Set<Role> roles) {
-  const auto excluded = Set<Role>::of(Role::administrator, Role::auditor, Role::board);
-  return {static_cast<std::uint16_t>(roles.bits & ~excluded.bits)};
-}
-
 }  // namespace
 }  // namespace access_table
 
@@ -119,11 +108,10 @@ Result<Viewer> viewer_of(const Directory& directory, const PublicKey& bytes, Utc
   if (!owner) {
     viewer = viewer_of(directory, Person{}, Set<Role>::of(Role::node), now);
   } else if (person == owner || !directory.rules.need_to_know) {
-    viewer = viewer_of(directory, *owner, access_table::roles_under(*key, *owner), now);
+    viewer = viewer_of(directory, *owner, roles_through(*key, *owner), now);
     viewer.person = person->id;
   } else {
-    const Set<Role> roles = access_table::carried(access_table::roles_under(*key, *person));
-    viewer = viewer_of(directory, *person, roles, now);
+    viewer = viewer_of(directory, *person, roles_through(*key, *person), now);
   }
   if (key) viewer.key = key->id;
   return viewer;

@@ -3,9 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "messages/types/directory.hpp"
+#include "messages/types/node/audit.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie {
@@ -30,7 +32,7 @@ struct Viewer {
   Disclosure of_hospital = Disclosure::hidden;  ///< the exams of `hospital`
   Disclosure of_others = Disclosure::hidden;
   bool has_caseload = false;  ///< sees their own exams, and any other with a stated reason
-  bool operator==(const Viewer&) const = default;
+  std::string post = {};      ///< of their session, if the caller knows it; for the audit trail
 
   bool may_ask(QueryKind kind) const { return queries.contains(kind); }
   /// For an exam of that hospital, before the caseload and a reason count.
@@ -42,6 +44,10 @@ struct Viewer {
     return of_others == Disclosure::hidden ? hospital : EstablishmentId{};
   }
 };
+
+inline Accessor accessor_of(const Viewer& viewer) {
+  return {viewer.person, viewer.key, viewer.role, viewer.post};
+}
 
 /// @param roles Those of the person's roles that count.
 Viewer viewer_of(const Directory& directory, const Person& person, Set<Role> roles, UtcTime now);

@@ -58,7 +58,7 @@ void submit_order(const std::shared_ptr<hospital::OrderSubmission>& order,
 
 Result<Role> Board::role_for(const Call& call, std::string_view command) const {
   const std::string wanted = call.request.value("role");
-  const Set<Role> mine = names_.roles_of(call.user.person);
+  const Set<Role> mine = roles_of(call.user);
   if (!wanted.empty()) {
     Role role{};
     if (!role_of(wanted, role)) return bad_value("role: " + wanted);

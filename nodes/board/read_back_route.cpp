@@ -43,7 +43,9 @@ void Board::read_back(const Call& call) {
     if (known) return reply(read_back_answer(*request, *known, text));
     reply(refusal(*request, Error{is_found ? Errc::unauthorised : found.code, {}}));
   };
-  call.user.connection->ask(QueryKind::exam, call.rest, respond);
+  Query query{0, QueryKind::exam, call.rest, {}};
+  query.reason = call.request.value("reason");
+  call.user.connection->ask(std::move(query), respond);
 }
 
 }  // namespace vigie::board

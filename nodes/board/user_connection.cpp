@@ -45,7 +45,9 @@ void UserConnection::open() {
                {"up", news.up},
                {"text", news.up ? std::string() : vigie::text_of(news.reason, Language::french)}});
     if (news.up) finish_connect(client_->welcome().person);
-    if (news.reason.reason.why == Why::key_revoked) finish_connect(news.reason);
+    if (news.reason.reason.why != Why::key_revoked) return;
+    if (on_key_refused) on_key_refused();
+    finish_connect(news.reason);
   };
   client_->on_news = [this](const CentreNews& news) {
     cut_off_since_ = news.has_leader ? std::nullopt : std::optional(news.since);
@@ -101,6 +103,10 @@ void UserConnection::soon() {
 
 void UserConnection::ask(QueryKind kind, const std::string& argument,
                          std::function<void(const QueryReply&)> then) {
+  ask(Query{0, kind, argument, {}}, std::move(then));
+}
+
+void UserConnection::ask(Query query, std::function<void(const QueryReply&)> then) {
   open();
   const std::uint64_t number = next_question_++;
   const auto answer = [this, number, then = std::move(then)](const QueryReply& reply) {
@@ -111,7 +117,7 @@ void UserConnection::ask(QueryKind kind, const std::string& argument,
     late.code = Errc::unreachable;
     answer(late);
   });
-  client_->query(kind, argument, answer);
+  client_->send_query(std::move(query), answer);
   soon();
 }
 

@@ -41,6 +41,8 @@ class UserConnection {
   /// Without an answer after `question_patience`: Errc::unreachable.
   void ask(QueryKind kind, const std::string& argument,
            std::function<void(const QueryReply&)> then);
+  /// The same for a query with a stated reason.
+  void ask(Query query, std::function<void(const QueryReply&)> then);
   /// In that role, whose session is opened if there is none.
   /// @param kept The report is on a centre's disk; the answer comes later.
   void send(Role role, Command command, client::Done done, std::function<void()> kept = {});
@@ -56,6 +58,9 @@ class UserConnection {
 
   /// Nobody is here. @return false: something is not answered yet.
   bool rest();
+
+  /// Called when a centre reports that the key is revoked. Must not destroy this object.
+  std::function<void()> on_key_refused;
 
  private:
   struct Desk {

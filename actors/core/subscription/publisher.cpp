@@ -21,7 +21,11 @@ void Publisher::apply(const AppliedBatchPtr& batch, ClientMessages& out) {
     collect(view_->topic_of(event), event, covers);
     collect(std::nullopt, event, covers);
   }
-  if (is_carried) history_.add(batch);
+  if (batch->erases) {
+    history_.reset(index_);  // it may hold the cards of the erased exams
+  } else if (is_carried) {
+    history_.add(batch);
+  }
   for (auto& [address, events] : covers) {
     send_cover(subscribers_.at(address), std::move(events), out);
   }
@@ -97,16 +101,17 @@ void Publisher::heartbeat(ClientMessages& out) {
   }
 }
 
-void Publisher::send_cover(Subscriber& subscriber, std::vector<Event> events,
-                           ClientMessages& out) const {
+void Publisher::send_cover(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out) {
+  disclose(subscriber.viewer, view_->is_addressed(), events, showings_);
   const auto [connection, number] = subscriber.address;
   out.emplace_back(connection, Cover{number, subscriber.cursor, index_, std::move(events)});
   subscriber.cursor = index_;
 }
 
-void Publisher::send_gap(Subscriber& subscriber, ClientMessages& out) const {
+void Publisher::send_gap(Subscriber& subscriber, ClientMessages& out) {
   Gap gap{subscriber.address.number, subscriber.cursor, index_, {}};
   view_->show(subscriber, at_, gap);
+  disclose(subscriber.viewer, view_->is_addressed(), gap.view, showings_);
   out.emplace_back(subscriber.address.connection, std::move(gap));
   subscriber.cursor = index_;
 }

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/core/subscription/disclosure.hpp"
 #include "actors/core/subscription/event_history.hpp"
 #include "actors/core/subscription/role_view.hpp"
 
@@ -35,6 +36,9 @@ class Publisher {
   /// Sends an empty Cover to each subscriber whose cursor is behind, or whose role asks for one.
   void heartbeat(ClientMessages& out);
 
+  /// The patient data in the messages produced since the last call. Record it before they are sent.
+  std::vector<Showing> take_showings() { return std::exchange(showings_, {}); }
+
   LogIndex index() const { return index_; }
   std::size_t subscriber_count() const { return subscribers_.size(); }
   const EventHistory& history() const { return history_; }
@@ -46,8 +50,8 @@ class Publisher {
   void reset(const AppliedBatch& fresh, ClientMessages& out);
   void collect(std::optional<Topic> topic, const Event& event, Covers& covers) const;
   std::vector<Event> missed_by(const Subscriber& subscriber) const;
-  void send_cover(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out) const;
-  void send_gap(Subscriber& subscriber, ClientMessages& out) const;
+  void send_cover(Subscriber& subscriber, std::vector<Event> events, ClientMessages& out);
+  void send_gap(Subscriber& subscriber, ClientMessages& out);
 
   std::unique_ptr<RoleView> view_;
   EventHistory history_;  ///< only batches with an event of this role
@@ -55,6 +59,7 @@ class Publisher {
   FedTime at_;  ///< of index_
   std::map<Address, Subscriber> subscribers_;
   std::set<std::pair<std::optional<Topic>, Address>> by_topic_;
+  std::vector<Showing> showings_;
 };
 
 }  // namespace vigie::subscription

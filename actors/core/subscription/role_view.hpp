@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "messages/types/access.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie::subscription {
@@ -19,8 +20,8 @@ struct Address {
 struct Subscriber {
   Address address;
   SessionId session;
-  EstablishmentId hospital;  ///< the only hospital that the subscriber may see; 0: all
-  LogIndex cursor;           ///< the subscriber has every event up to this index
+  Viewer viewer;
+  LogIndex cursor;  ///< the subscriber has every event up to this index
 };
 
 /// An event goes to the subscribers of its topic, and to the subscribers that have no topic.
@@ -34,9 +35,12 @@ class RoleView {
   virtual bool carries(const Event& event) const = 0;
   virtual Topic topic_of(const Event& event) const { return event.hospital.value; }
   virtual std::optional<Topic> topic_of(const Subscriber& subscriber) const {
-    if (!subscriber.hospital) return std::nullopt;
-    return subscriber.hospital.value;
+    const EstablishmentId hospital = subscriber.viewer.only_hospital();
+    if (!hospital) return std::nullopt;
+    return hospital.value;
   }
+  /// Whether a subscriber is sent only the events that the room addresses to its session.
+  virtual bool is_addressed() const { return false; }
 
   virtual void update(const Event& event) = 0;
   virtual void clear() = 0;

@@ -203,29 +203,4 @@ Json exam_detail(const View& v, const Exam& e) {
   return row;
 }
 
-/// What is not named here he does not see.
-Json unclinical(const Json& exam) {
-  Json row;
-  for (const char* key : {"exam",          "id",         "establishment",    "placer_order",
-                          "accession",     "accessions", "modality",         "urgency",
-                          "asked_urgency", "state",      "origin_site",      "reading_site",
-                          "reader",        "epoch",      "received_at",      "ready_at",
-                          "deadline_at",   "wait_ms",    "parent",           "purpose",
-                          "tasks",         "flags",      "agreement",        "generation",
-                          "message_id",    "images",     "protocol_version", "protocol_acked",
-                          "reserved_for",  "children",   "signed_at",        "delivered_at",
-                          "deliveries",    "timeline"}) {
-    if (const auto at = exam.find(key); at != exam.end()) row[key] = *at;
-  }
-  row["reports"] = Json::array();
-  for (const Json& report : exam["reports"]) {
-    Json told;
-    for (const char* key : {"report", "version", "kind", "author", "site", "at", "settled"}) {
-      told[key] = report[key];
-    }
-    row["reports"].push_back(std::move(told));
-  }
-  return row;
-}
-
 }  // namespace vigie::views

@@ -10,8 +10,5 @@ Json flags_of(ExamFlag flags);
 Json exam_row(const View& v, const Exam& e);
 Json delivery_row(const View& v, const Exam& e, const Delivery& d);
 Json exam_detail(const View& v, const Exam& e);
-/// Of exam_detail() what support is told: where it is and where it goes, nothing that a clinician
-/// said or will read (domain R10).
-Json unclinical(const Json& exam);
 
 }  // namespace vigie::views

@@ -1,13 +1,15 @@
 #include "actors/core/views/hospitals_view.hpp"
 
-#include "actors/core/room/visibility.hpp"
+#include "messages/types/access.hpp"
 
 namespace vigie::views {
 
 Json hospitals_trying(const View& v, const std::vector<HospitalTrying>& hospitals,
                       const PublicKey& by) {
-  const EstablishmentId own = room::hospital_of(v.directory, by);
+  const auto viewer = vigie::viewer_of(v.directory, by, v.state.utc(v.now));
   Json rows = Json::array();
+  if (!viewer) return rows;
+  const EstablishmentId own = viewer->only_hospital();
   for (const HospitalTrying& hospital : hospitals) {
     if (own && hospital.establishment != v.establishment(own)) continue;
     rows.push_back({{"establishment", hospital.establishment},

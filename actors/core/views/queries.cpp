@@ -8,18 +8,18 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/listing.hpp"
 #include "actors/core/room/visibility.hpp"
+#include "actors/core/views/accounts_view.hpp"
 #include "actors/core/views/area_statistics.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "actors/core/views/roster_view.hpp"
 #include "actors/core/views/why_view.hpp"
+#include "actors/core/views/withholding.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::views {
 namespace {
-
-using room::Visibility;
 
 /// A text of his waits beside it, or somebody has given a second opinion of what he signed.
 bool has_news_for(const View& v, const Exam& e, PersonId author) {
@@ -102,18 +102,26 @@ Json counts_json(const ExamCounts& counts) {
   return by_urgency;
 }
 
-/// @param closed Stand-ins for closed exams, listed after the others.
-Json exams(const View& v, const Choice& is_wanted, EstablishmentId hospital, Visibility sight,
-           const std::vector<Exam>& closed) {
+bool is_within(const Exam& exam, EstablishmentId hospital) {
+  return !hospital || exam.request.establishment == hospital;
+}
+
+Result<Json> exams(const View& v, const std::string& filter, const Viewer& viewer,
+                   Concerned& concerned) {
+  const Choice is_wanted = choice_of(v, filter, viewer.person);
+  if (!is_wanted) return Error{Errc::bad_value, {}};
+  const EstablishmentId hospital = viewer.only_hospital();
   room::Listing listing = room::list_exams(
-      v.state, [&](const Exam& exam) { return room::is_seen(exam, hospital) && is_wanted(exam); });
+      v.state, [&](const Exam& exam) { return is_within(exam, hospital) && is_wanted(exam); });
+  // Stand-ins for closed exams, listed after the others.
+  const std::vector<Exam> closed =
+      filter == "tasks" && !hospital ? room::closed_exams_with_task(v.state) : std::vector<Exam>{};
   Json rows = Json::array();
   const auto add_row = [&](const Exam& exam) {
-    Json row = exam_row(v, exam);
-    if (sight == Visibility::unclinical) {
-      for (const char* clinical : {"region", "side", "procedure"}) row.erase(clinical);
-    }
-    rows.push_back(std::move(row));
+    const Disclosure disclosure = room::disclosure_of(viewer, exam, v.state);
+    const bool is_shown = disclosure == Disclosure::clinical && exam.state != ExamState::closed;
+    if (is_shown) concerned.exams.push_back(audited(exam));
+    rows.push_back(exam_row(v, exam, viewer, disclosure));
   };
   for (const ExamId id : listing.exams) add_row(*v.state.exams().find(id));
   for (const Exam& exam : closed) {
@@ -121,38 +129,47 @@ Json exams(const View& v, const Choice& is_wanted, EstablishmentId hospital, Vis
     ++listing.counts[static_cast<std::size_t>(exam.state)][static_cast<std::size_t>(exam.urgency)];
     if (rows.size() < limits::hand_over_count) add_row(exam);
   }
-  return {{"as_of", v.as_of().value},
-          {"complete", rows.size() == listing.matching},
-          {"matching", listing.matching},
-          {"counts", counts_json(listing.counts)},
-          {"exams", std::move(rows)}};
+  return Json{{"as_of", v.as_of().value},
+              {"complete", rows.size() == listing.matching},
+              {"matching", listing.matching},
+              {"counts", counts_json(listing.counts)},
+              {"exams", std::move(rows)}};
 }
 
-/// The exam that a person names: its number, or the hospital's order number.
-const Exam* find_named(const View& v, const std::string& name, EstablishmentId hospital) {
-  const auto seen = [&](const Exam* exam) {
-    return exam && room::is_seen(*exam, hospital) ? exam : nullptr;
-  };
-  if (const auto id = parse_exam_number(v.directory, name)) {
-    const Exam* exam = v.state.exams().find(*id);
-    if (exam) return seen(exam);  // else an order may look like one
+Result<Json> one_exam(const View& v, const Query& query, const Viewer& viewer,
+                      Concerned& concerned) {
+  const Exam* exam = find_named(v, query.argument, viewer.only_hospital());
+  std::optional<Exam> stand_in;
+  if (!exam && query.kind == QueryKind::exam) {
+    const auto id = typed_exam_number(v.directory, query.argument);
+    if (id) stand_in = room::closed_exam_with_task(v.state, *id);
   }
-  ExamId ordered;  // its hospital may have used the number again
-  for (const auto& [id, slot] : v.state.exams().slots()) {
-    const Exam& exam = slot.record;
-    if (exam.request.key.number != name || !room::is_seen(exam, hospital)) continue;
-    ordered = id;
-    if (exam.state != ExamState::cancelled && exam.state != ExamState::refused) break;
-  }
-  if (ordered) return v.state.exams().find(ordered);
-  const auto typed = typed_exam_number(v.directory, name);
-  return typed ? seen(v.state.exams().find(*typed)) : nullptr;
+  if (!exam && !stand_in) return Error{Errc::unknown_exam, {}};
+  const Exam& found = exam ? *exam : *stand_in;
+  const Disclosure disclosure = room::disclosure_of(viewer, found, v.state, query.reason);
+  // A stand-in does not say whose exam it was. The archive does, which clients ask next.
+  if (stand_in && disclosure < Disclosure::tracking) return Error{Errc::unknown_exam, {}};
+  concerned.exams.push_back(exam ? audited(*exam) : AuditedExam{found.id});
+  concerned.is_withheld = disclosure == Disclosure::tracking;
+  return exam_reply(v, found, query.kind, viewer, disclosure);
 }
 
-Json one_exam(const View& v, const Exam& exam, QueryKind kind, Visibility sight) {
-  const bool clinical = sight != Visibility::unclinical;
-  if (kind == QueryKind::why) return why(v, exam, clinical);
-  return clinical ? exam_detail(v, exam) : unclinical(exam_detail(v, exam));
+/// A hospital's answer to a report may name the patient.
+Result<Json> incidents_for(const View& v, const Viewer& viewer, Concerned& concerned) {
+  if (viewer.only_hospital()) return Error{Errc::unauthorised, {}};
+  Json reply = incidents(v);
+  for (Json& row : reply["deliveries"]) {
+    const std::string detail = row.value("detail", "");
+    if (delivery_code(detail) == detail) continue;
+    const auto id = parse_exam_number(v.directory, row.value("exam", ""));
+    const Exam* exam = id ? v.state.exams().find(*id) : nullptr;
+    if (exam && room::disclosure_of(viewer, *exam, v.state) == Disclosure::clinical) {
+      concerned.exams.push_back(audited(*exam));
+    } else {
+      withhold_answer(row);
+    }
+  }
+  return reply;
 }
 
 bool has_preliminary(const Exam& e) {
@@ -161,11 +178,13 @@ bool has_preliminary(const Exam& e) {
 }
 
 /// What `author` has written and this node keeps, and whom to call meanwhile.
-Json kept(const View& v, PersonId author) {
+Json kept_by(const View& v, PersonId author, const Viewer& viewer) {
   Json rows = Json::array();
   for (const FileReport& report : v.kept) {
     if (report.author != author) continue;
     const Exam* exam = v.state.exams().find(exam_of(report));
+    const bool may_call =
+        exam && room::disclosure_of(viewer, *exam, v.state) == Disclosure::clinical;
     const bool is_preliminary = std::holds_alternative<Preliminary>(report.report);
     rows.push_back({{"exam", exam_number(v.directory, exam_of(report))},
                     {"report", std::to_string(report_of(report).value)},
@@ -176,19 +195,25 @@ Json kept(const View& v, PersonId author) {
                     {"written_at", v.when(report.written)},
                     {"urgency", exam ? name_of(exam->urgency) : ""},
                     {"establishment", exam ? v.establishment(exam->request.establishment) : ""},
-                    {"callback_phone", exam ? exam->request.callback_phone : ""}});
+                    {"callback_phone", may_call ? exam->request.callback_phone : ""}});
   }
   return {{"as_of", v.as_of().value}, {"kept", std::move(rows)}};
 }
 
-const Person* owner_of(const Directory& directory, const PublicKey& bytes) {
-  const Key* key = directory.key_with(bytes);
-  return key ? directory.person(key->person) : nullptr;
+/// @param argument The author, whom only a concentrator may name; empty: the viewer.
+Result<Json> kept(const View& v, const std::string& argument, const Viewer& viewer) {
+  const auto author = number_in(argument, viewer.person.value);
+  if (author == viewer.person.value) return kept_by(v, viewer.person, viewer);
+  const Key* key = v.directory.key(viewer.key);
+  if (!author || !key || !key->concentrator) return Error{Errc::unauthorised, {}};
+  const auto named = vigie::viewer_of(v.directory, key->key, v.state.utc(v.now), PersonId{*author});
+  if (!named) return named.error();
+  return kept_by(v, PersonId{*author}, *named);
 }
 
-/// The area that is asked for, or the only one that the asker may see.
-Result<AreaId> area_of(const Directory& directory, const PublicKey& key, const std::string& name) {
-  if (room::sight_of(directory, key) == Visibility::figures) return owner_of(directory, key)->area;
+/// The area that is asked for, or the only one that an agency may see.
+Result<AreaId> area_of(const Directory& directory, const Viewer& viewer, const std::string& name) {
+  if (!viewer.may_ask(QueryKind::exams)) return directory.person(viewer.person)->area;
   if (name.empty()) return AreaId{};
   for (const Area& area : directory.areas) {
     if (area.name == name || std::to_string(area.id.value) == name) return area.id;
@@ -206,66 +231,90 @@ std::optional<std::uint32_t> number_in(const std::string& argument, std::uint32_
   return number;
 }
 
-Result<Json> look(const View& v, const Query& query, const PublicKey& by) {
+const Exam* find_named(const View& v, const std::string& name, EstablishmentId hospital) {
+  const auto seen = [&](const Exam* exam) {
+    return exam && is_within(*exam, hospital) ? exam : nullptr;
+  };
+  if (const auto id = parse_exam_number(v.directory, name)) {
+    const Exam* exam = v.state.exams().find(*id);
+    if (exam) return seen(exam);  // else an order may look like one
+  }
+  ExamId ordered;  // its hospital may have used the number again
+  for (const auto& [id, slot] : v.state.exams().slots()) {
+    const Exam& exam = slot.record;
+    if (exam.request.key.number != name || !is_within(exam, hospital)) continue;
+    ordered = id;
+    if (exam.state != ExamState::cancelled && exam.state != ExamState::refused) break;
+  }
+  if (ordered) return v.state.exams().find(ordered);
+  const auto typed = typed_exam_number(v.directory, name);
+  return typed ? seen(v.state.exams().find(*typed)) : nullptr;
+}
+
+Result<Json> exam_reply(const View& v, const Exam& exam, QueryKind kind, const Viewer& viewer,
+                        Disclosure disclosure) {
+  if (disclosure == Disclosure::hidden) return Error{Errc::unknown_exam, {}};
+  if (disclosure == Disclosure::reason_required) return Error{Errc::reason_required, {}};
+  const bool is_clinical = disclosure == Disclosure::clinical;
+  Json reply = kind == QueryKind::why ? why(v, exam, is_clinical) : exam_detail(v, exam);
+  if (is_clinical) return reply;
+  kind == QueryKind::why ? mark_withheld(reply, viewer) : withhold(reply, viewer, v.directory);
+  return reply;
+}
+
+Json exam_row(const View& v, const Exam& exam, const Viewer& viewer, Disclosure disclosure) {
+  Json row = exam_row(v, exam);
+  if (disclosure != Disclosure::clinical) withhold(row, viewer, v.directory);
+  return row;
+}
+
+Result<Viewer> viewer_of(const View& v, const Query& query, const PublicKey& key) {
+  auto viewer = vigie::viewer_of(v.directory, key, v.state.utc(v.now), query.person);
+  const room::Session* session =
+      viewer ? v.state.session_of(viewer->person, viewer->role) : nullptr;
+  if (session && session->live && session->key == viewer->key) viewer->post = session->post;
+  return viewer;
+}
+
+Result<Json> look(const View& v, const Query& query, const PublicKey& by, Concerned* concerned) {
   const auto no = [](Errc code) { return Error{code, {}}; };
-  const Visibility sight = room::sight_of(v.directory, by);
-  if (sight == Visibility::nothing) return no(Errc::unknown_key);
+  const auto viewer = viewer_of(v, query, by);
+  if (!viewer) return viewer.error();
   if (query.refused != Errc::ok) return no(query.refused);
-  const EstablishmentId hospital = room::hospital_of(v.directory, by);
-  const Key* key = v.directory.key_with(by);  // nobody is, before there is a directory
-  if (key && !key->is_good(v.state.utc(v.now))) return no(Errc::unknown_key);
-  const PersonId asker = key ? key->person : PersonId{};
-  if (sight == Visibility::figures && query.kind != QueryKind::aggregates)
-    return no(Errc::unauthorised);
+  if (query.kind == QueryKind::none) return no(Errc::unknown_command);
+  if (!viewer->may_ask(query.kind)) return no(Errc::unauthorised);
+  Concerned unused;
+  if (!concerned) concerned = &unused;
   switch (query.kind) {
-    case QueryKind::exams: {
-      const Choice is_wanted = choice_of(v, query.argument, asker);
-      if (!is_wanted) return no(Errc::bad_value);
-      const bool lists_closed = query.argument == "tasks" && !hospital;
-      return exams(v, is_wanted, hospital, sight,
-                   lists_closed ? room::closed_exams_with_task(v.state) : std::vector<Exam>{});
-    }
+    case QueryKind::exams:
+      return exams(v, query.argument, *viewer, *concerned);
     case QueryKind::readers: {
       const auto person = number_in(query.argument, 0);
       if (!person) return no(Errc::bad_value);
-      return readers(v, PersonId{*person}, hospital);
+      return readers(v, PersonId{*person}, viewer->only_hospital());
     }
     case QueryKind::exam:
-    case QueryKind::why: {
-      const Exam* exam = find_named(v, query.argument, hospital);
-      if (exam) return one_exam(v, *exam, query.kind, sight);
-      const auto id = typed_exam_number(v.directory, query.argument);
-      const bool may_be_closed = id && !hospital && query.kind == QueryKind::exam;
-      const auto closed = may_be_closed ? room::closed_exam_with_task(v.state, *id) : std::nullopt;
-      if (!closed) return no(Errc::unknown_exam);
-      return one_exam(v, *closed, query.kind, sight);
-    }
+    case QueryKind::why:
+      return one_exam(v, query, *viewer, *concerned);
     case QueryKind::roster: {
       const auto days = number_in(query.argument, 1);
       if (!days || *days > roster_days_max) return no(Errc::bad_value);
       return roster(v, 24_h * *days);
     }
     case QueryKind::incidents:
-      if (hospital) return no(Errc::unauthorised);
-      return incidents(v);
+      return incidents_for(v, *viewer, *concerned);
     case QueryKind::aggregates: {
-      const auto area = area_of(v.directory, by, query.argument);
+      const auto area = area_of(v.directory, *viewer, query.argument);
       if (!area) return area.error();
       return figures(v, *area);
     }
-    case QueryKind::kept: {
-      const auto person = number_in(query.argument, asker.value);
-      const bool may = person && ((key && key->concentrator) || *person == asker.value);
-      if (!may) return no(Errc::unauthorised);
-      return kept(v, PersonId{*person});
-    }
-    case QueryKind::status:
-    case QueryKind::directory:
+    case QueryKind::kept:
+      return kept(v, query.argument, *viewer);
+    case QueryKind::accounts:
+      return accounts(v, query.argument);
+    default:
       return Json();
-    case QueryKind::none:
-      break;
   }
-  return no(Errc::unknown_command);
 }
 
 }  // namespace vigie::views

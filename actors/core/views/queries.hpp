@@ -3,17 +3,40 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "actors/core/views/view.hpp"
+#include "messages/types/access.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie::views {
 
+/// What the audit trail records of a query. Valid until the room changes.
+struct Concerned {
+  /// The exam that the query names, even if it is refused; else those whose clinical data it shows.
+  std::vector<AuditedExam> exams;
+  bool is_withheld = false;  ///< the named exam is shown without patient data
+};
+
+/// Who asks, if their key is valid now. @errors as viewer_of().
+Result<Viewer> viewer_of(const View& view, const Query& query, const PublicKey& key);
+
 /// Cost: of a list linear in the exams, and of a row in those that are told, of which there are at
 /// most limits::hand_over_count.
-/// @param asker By his key.
-/// @return An empty value for what a node says of itself (status, directory): he may know it.
-Result<Json> look(const View& view, const Query& query, const PublicKey& asker);
+/// @return An empty value for a query that is allowed, and that the caller answers itself (status,
+/// directory, and the kinds that read a disk).
+Result<Json> look(const View& view, const Query& query, const PublicKey& asker,
+                  Concerned* concerned = nullptr);
+
+/// The exam in the room with that exam number or order number.
+/// @param hospital Of Viewer::only_hospital(): other hospitals' exams do not count.
+const Exam* find_named(const View& view, const std::string& name, EstablishmentId hospital);
+/// The reply to QueryKind::exam or QueryKind::why, also for an exam that is not in the room.
+/// @errors unknown_exam, reason_required: by `disclosure`.
+Result<Json> exam_reply(const View& view, const Exam& exam, QueryKind kind, const Viewer& viewer,
+                        Disclosure disclosure);
+/// A row of a list. @param disclosure Not Disclosure::hidden.
+Json exam_row(const View& view, const Exam& exam, const Viewer& viewer, Disclosure disclosure);
 
 /// `argument`, or `otherwise` when it is empty; nothing: it is no number.
 std::optional<std::uint32_t> number_in(const std::string& argument, std::uint32_t otherwise);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/core/room/visibility.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::views {
@@ -91,16 +90,15 @@ Json readers(const View& v, PersonId person, EstablishmentId hospital) {
     const bool is_meant = person ? s.person == person : s.role == Role::reader;
     if (!s.live || !is_meant) continue;
     const Exam* exam = s.exam ? v.state.exams().find(s.exam) : nullptr;
-    rows.push_back(
-        {{"reader", v.person(s.person)},
-         {"role", name_of(s.role)},
-         {"site", v.site(s.site)},
-         {"door", v.site(s.door)},
-         {"state", exam ? std::string(name_of(exam->state))
-                        : std::string(modes[static_cast<std::size_t>(s.mode) & 3])},
-         {"exam", exam && room::is_seen(*exam, hospital) ? exam_number(v.directory, s.exam)
-                                                         : std::string{}},
-         {"units", s.units}});
+    const bool is_seen = exam && (!hospital || exam->request.establishment == hospital);
+    rows.push_back({{"reader", v.person(s.person)},
+                    {"role", name_of(s.role)},
+                    {"site", v.site(s.site)},
+                    {"door", v.site(s.door)},
+                    {"state", exam ? std::string(name_of(exam->state))
+                                   : std::string(modes[static_cast<std::size_t>(s.mode) & 3])},
+                    {"exam", is_seen ? exam_number(v.directory, s.exam) : std::string{}},
+                    {"units", s.units}});
   }
   return {{"as_of", v.as_of().value}, {"readers", std::move(rows)}};
 }

@@ -234,8 +234,9 @@ Json why(const View& v, const Exam& e, bool clinical) {
   } else {
     text = because(v, e, e.decisions.back());
     if (const Note* directed = direction_of(e)) {
-      row["directed"] = {{"by", v.person(directed->by)}, {"reason", directed->text}};
-      text += "; directed by " + v.person(directed->by) + ": " + directed->text;
+      const std::string reason = clinical ? directed->text : std::string();
+      row["directed"] = {{"by", v.person(directed->by)}, {"reason", reason}};
+      text += "; directed by " + v.person(directed->by) + (clinical ? ": " + reason : "");
     }
   }
   row["text"] = std::move(text);

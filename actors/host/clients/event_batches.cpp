@@ -78,6 +78,7 @@ std::shared_ptr<AppliedBatch> EventBatches::begun(LogIndex from) const {
 void EventBatches::publish(LogIndex from, room::Effects& effects) {
   auto batch = begun(from);
   batch->live = batch->to > shell_.held.index;
+  batch->erases = room_.state().forgotten().changed > from;
   for (const Event& event : effects.events) {
     if (halting_.is_halted()) break;  // no answer of a hospital's could be noted
     if (event.kind == EventKind::delivery_owed && event.site == settings_.self) {

@@ -1,42 +1,62 @@
 #include "actors/host/clients/subscriptions.hpp"
 
-#include "actors/core/room/visibility.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::actors {
+namespace {
 
-void Subscriptions::subscribe(Connection connection, const PublicKey& bytes,
-                              const Subscribe& wish) {
+bool gets_same_events(const Viewer& a, const Viewer& b) {
+  const bool has_same_hospital = a.hospital == b.hospital && a.of_hospital == b.of_hospital;
+  const bool ignores_hospital = a.of_hospital == a.of_others && b.of_hospital == b.of_others;
+  return a.of_others == b.of_others && a.has_caseload == b.has_caseload &&
+         (has_same_hospital || ignores_hospital);
+}
+
+}  // namespace
+
+void Subscriptions::subscribe(Connection connection, const PublicKey& key, const Subscribe& wish) {
   const auto refuse = [&](Errc code) { outbox_.tell(connection, Complaint{code, "subscribe"}); };
-  const Key* key = directory().key_with(bytes);
-  const room::Session* session = room_.state().sessions().find(wish.session);
-  const bool own = session && key && session->key == key->id;
-  const bool is_good = !key || key->is_good(shell_.keys_at);
   if (wish.desk == Desk::none) {
     all_.erase({connection, wish.subscription});
     return ports_.subscribe(connection, wish, {});
   }
-  if (!is_good || (wish.desk == Desk::all && !room::may_follow(directory(), bytes))) {
-    return refuse(Errc::unauthorised);
-  }
-  if (wish.desk != Desk::all && !own) {
-    return refuse(session ? Errc::unauthorised : Errc::no_session);
-  }
-  if (wish.desk == Desk::regulator && session->role != Role::regulator &&
-      session->role != Role::assistant) {
-    return refuse(Errc::unauthorised);
-  }
+  const auto viewer = viewer_for(key, wish);
+  if (!viewer) return refuse(viewer.error().code);
   if (is_full({connection, wish.subscription}, wish.desk)) return refuse(Errc::limit_reached);
-  const EstablishmentId hospital = room::hospital_of(directory(), bytes);
-  all_[{connection, wish.subscription}] = {bytes, wish.desk, hospital, wish.session};
-  ports_.subscribe(connection, wish, hospital);
+  all_[{connection, wish.subscription}] = {key, wish, *viewer};
+  ports_.subscribe(connection, wish, *viewer);
+}
+
+Result<Viewer> Subscriptions::viewer_for(const PublicKey& bytes, const Subscribe& wish) const {
+  const Error unauthorised{Errc::unauthorised, {}};
+  const Key* key = directory().key_with(bytes);
+  if (key && !key->is_good(shell_.keys_at)) return unauthorised;
+  const room::Session* session = room_.state().sessions().find(wish.session);
+  const bool is_own = session && key && session->key == key->id;
+  if (wish.desk == Desk::all) {
+    auto viewer =
+        viewer_of(directory(), bytes, shell_.keys_at, is_own ? session->person : wish.person);
+    if (!viewer || !viewer->follows) return unauthorised;
+    if (is_own) viewer->post = session->post;
+    return viewer;
+  }
+  if (!is_own) return session ? unauthorised : Error{Errc::no_session, {}};
+  const bool regulates = session->role == Role::regulator || session->role == Role::assistant;
+  const Person* person = directory().person(session->person);
+  if (!person || (wish.desk == Desk::regulator && !regulates)) return unauthorised;
+  // The room has checked that this key may carry this person's session.
+  Viewer viewer = viewer_of(directory(), *person, roles_through(*key, *person), shell_.keys_at);
+  viewer.key = key->id;
+  viewer.role = session->role;
+  viewer.post = session->post;
+  return viewer;
 }
 
 bool Subscriptions::is_full(const Address& address, Desk desk) const {
   std::size_t others = 0;
   for (auto at = all_.lower_bound({address.first, 0});
        at != all_.end() && at->first.first == address.first; ++at) {
-    if (at->second.desk == desk && at->first != address) ++others;
+    if (at->second.wish.desk == desk && at->first != address) ++others;
   }
   return others >= limits::subscriptions_per_connection;
 }
@@ -48,22 +68,36 @@ void Subscriptions::end(const Address& address) {
 void Subscriptions::end_of(SessionId session, Connection but) {
   std::erase_if(all_, [&](const auto& entry) {
     const auto& [address, follower] = entry;
-    if (follower.session != session || address.first == but) return false;
+    if (follower.wish.session != session || address.first == but) return false;
     end(address);
     return true;
   });
 }
 
+bool Subscriptions::end_if_access_changed(const Address& address, const Follower& follower) {
+  const auto viewer = viewer_for(follower.key, follower.wish);
+  if (shell_.good_key(follower.key) && viewer) {
+    // A reader who is sent their own session's events in full before and after notices nothing.
+    const auto reads = [](const Viewer& v) { return v.roles.contains(Role::reader); };
+    const bool still_reads =
+        follower.wish.desk == Desk::reader && reads(*viewer) && reads(follower.viewer);
+    if (still_reads || gets_same_events(*viewer, follower.viewer)) return false;
+  }
+  end(address);
+  outbox_.tell(address.first, Complaint{Errc::unauthorised, "subscribe"});
+  return true;
+}
+
 void Subscriptions::end_blind() {
-  std::erase_if(all_, [&](const auto& entry) {
-    const auto& [address, follower] = entry;
-    const bool sees_as_before = follower.desk != Desk::all ||
-                                (room::may_follow(directory(), follower.key) &&
-                                 room::hospital_of(directory(), follower.key) == follower.hospital);
-    if (shell_.good_key(follower.key) && sees_as_before) return false;
-    end(address);
-    outbox_.tell(address.first, Complaint{Errc::unauthorised, "subscribe"});
-    return true;
+  std::erase_if(all_,
+                [&](const auto& one) { return end_if_access_changed(one.first, one.second); });
+}
+
+void Subscriptions::check_qualifications() {
+  if (!directory().rules.need_to_know) return;
+  std::erase_if(all_, [&](const auto& one) {
+    return one.second.viewer.roles.contains(Role::regulator) &&
+           end_if_access_changed(one.first, one.second);
   });
 }
 

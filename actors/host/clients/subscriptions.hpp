@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "actors/host/base/shell.hpp"
+#include "messages/types/access.hpp"
 
 namespace vigie::actors {
 
@@ -20,18 +21,23 @@ class Subscriptions : Part {
   /// Ends the subscriptions of those whom the directory lets see less, or others, than before, and
   /// of those whose key has ended.
   void end_blind();
+  /// The same for regulators only, whose qualification may have begun or ended. Once a second.
+  void check_qualifications();
   void lose(Connection connection);
 
  private:
   struct Follower {
     PublicKey key{};
-    Desk desk = Desk::none;
-    EstablishmentId hospital;
-    SessionId session;
+    Subscribe wish;
+    Viewer viewer;
   };
   using Address = std::pair<Connection, std::uint32_t>;  ///< and number of the subscription
   /// Whether the connection already has as many other subscriptions of this kind as it may.
   bool is_full(const Address& address, Desk desk) const;
+  /// @errors unauthorised, no_session.
+  Result<Viewer> viewer_for(const PublicKey& key, const Subscribe& wish) const;
+  /// If so, ends the subscription and tells the client, which subscribes again.
+  bool end_if_access_changed(const Address& address, const Follower& follower);
   void end(const Address& address);
 
   std::map<Address, Follower> all_;

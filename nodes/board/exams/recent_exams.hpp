@@ -18,10 +18,9 @@ class RecentExams {
   };
 
   /// @param detail A node's reply to the `exam` query.
-  /// @return Null if it has no patient payload, which support may not see. Valid until the next
-  /// call.
+  /// @return Null if its patient payload is withheld. Valid until the next call.
   const Entry* remember(const Json& detail) {
-    if (!detail.contains("sealed")) return nullptr;
+    if (!detail.contains("sealed") || detail.contains("withheld")) return nullptr;
     Entry entry{detail.value("exam", ""), detail.value("side", ""), detail.value("sealed", "")};
     std::erase_if(entries_, [&](const Entry& old) { return old.exam == entry.exam; });
     if (entries_.size() == count_max) entries_.pop_front();

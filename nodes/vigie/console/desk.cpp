@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <iostream>
 
+#include "actors/core/room/visibility.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/limits.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -293,12 +295,53 @@ bool Console::handle_common_command(const std::string& line) {
   if (word == "aide" || word == "help") return emit_help(), true;
   if (word != "voir" && word != "pourquoi") return word.empty();
   if (rest.empty()) return emit_usage(word + " N : de quel examen ?"), true;
-  if (word == "voir") {
-    query(QueryKind::exam, rest, [this](const Json& row) { show(row); });
-  } else {
-    query(QueryKind::why, rest, [this](const Json& why) { explain(why); });
-  }
+  look_up(word == "voir" ? QueryKind::exam : QueryKind::why, rest);
   return true;
+}
+
+void Console::look_up(QueryKind kind, const std::string& typed) {
+  static constexpr std::string_view flag = " --reason";
+  const std::size_t at = typed.find(flag);
+  Query query{0, kind, typed.substr(0, at), {}};
+  if (at != std::string::npos) {
+    query.reason = typed.substr(std::min(at + flag.size() + 1, typed.size()));
+    if (!room::states_reason(query.reason) || query.reason.size() > limits::query_reason_bytes) {
+      return emit_usage("--reason MOTIF : un motif de " +
+                        std::to_string(limits::query_reason_bytes) +
+                        " octets au plus, sans nom de patient");
+    }
+  }
+  query_open_or_closed(query, [this, query](const Json& reply) {
+    if (query.kind == QueryKind::exam) return show(reply);
+    Query of_exam = query;
+    of_exam.kind = QueryKind::exam;
+    of_exam.argument = reply.value("exam", "");
+    query_open_or_closed(std::move(of_exam), [this, reply](const Json& exam) {
+      emit("seen", reply, why_text(reply, exam));
+    });
+  });
+}
+
+void Console::query_open_or_closed(Query query, std::function<void(const Json&)> then) {
+  const bool is_why = query.kind == QueryKind::why;
+  const auto tell = [this, is_why, exam = query.argument, then](const QueryReply& reply) {
+    const Json json = json_in(reply);
+    if (json.is_object()) return emit_staleness(), then(json);
+    const std::string how =
+        (is_why ? " ; pourquoi " : " ; voir ") + exam + " --reason MOTIF (il est enregistré)";
+    emit_usage(exam + " : " + std::string(errc_info(reply.code).french) +
+               (reply.code == Errc::reason_required ? how : ""));
+  };
+  send_query(query, [this, query, is_why, tell](const QueryReply& reply) {
+    if (reply.code != Errc::unknown_exam) return tell(reply);
+    Query closed = query;
+    closed.kind = QueryKind::search;
+    closed.argument = Json{{is_why ? "why" : "exam", query.argument}}.dump(
+        -1, ' ', false, Json::error_handler_t::replace);
+    send_query(std::move(closed), [reply, tell](const QueryReply& archived) {
+      tell(archived.code == Errc::unknown_command ? reply : archived);  // an older node
+    });
+  });
 }
 
 void Console::emit_if_truncated(const Json& reply) const {
@@ -313,11 +356,6 @@ void Console::show(const Json& exam) {
   emit("seen", exam, exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
 }
 
-void Console::explain(const Json& why) {
-  query_quietly(QueryKind::exam, why.value("exam", ""),
-                [this, why](const Json& exam) { emit("seen", why, why_text(why, exam)); });
-}
-
 void Console::emit_help() const {
   std::vector<Help> all = help();
   const bool any_text =
@@ -327,7 +365,9 @@ void Console::emit_help() const {
                    "autant de lignes qu'il faut, une ligne « . » seule le termine ; --report "
                    "FICHIER : celui d'un fichier"});
   }
-  all.push_back({"voir N", "tout ce qui est su d'un examen, ses comptes rendus"});
+  all.push_back({"voir N",
+                 "tout ce qui est su d'un examen, ses comptes rendus ; voir N --reason MOTIF "
+                 "pour un examen qui n'est pas le vôtre"});
   all.push_back({"pourquoi N", "qui le lit et pourquoi, ou ce qu'il attend"});
   all.push_back({"quitter", "fermer la console ; deux fois, si un examen est en cours"});
   for (const Help& h : all) emit("help", {{"word", h.word}}, h.word + " : " + h.meaning);
@@ -379,7 +419,7 @@ void Console::tell_questions(const Json& exam) const {
 void Console::query(QueryKind kind, const std::string& argument,
                     std::function<void(const Json&)> then,
                     std::function<void(const std::string&)> otherwise) {
-  client_->query(kind, argument, [this, argument, then, otherwise](const QueryReply& reply) {
+  send_query({0, kind, argument, {}}, [this, argument, then, otherwise](const QueryReply& reply) {
     const Json json = json_in(reply);
     if (json.is_object()) emit_staleness();
     if (json.is_object()) return then(json);

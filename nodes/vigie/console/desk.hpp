@@ -106,8 +106,11 @@ class Console : public Worker {
   /// Words that every desk knows.
   bool handle_common_command(const std::string& line);
   void emit_help() const;
+  /// `voir` and `pourquoi`. @param typed "N", or "N --reason MOTIF".
+  void look_up(QueryKind kind, const std::string& typed);
+  /// Asks the waiting room, then the archive.
+  void query_open_or_closed(Query query, std::function<void(const Json& reply)> then);
   void show(const Json& exam);
-  void explain(const Json& why);
   /// Asks this centre what it keeps of theirs, and tells.
   void look_at_kept();
   void look_at_filed(const Json& row);

@@ -140,13 +140,28 @@ std::map<EstablishmentId, client::Session*> Worker::open_technologists() {
     wished.person = person.id;
     wished.role = Role::technologist;
     sessions[person.establishment] = &client_->open(wished, handler());
+    const Establishment* hospital = place_.directory->establishment(person.establishment);
+    if (several && hospital) technologists_[hospital->name] = person.id;
   }
   return sessions;
 }
 
+void Worker::send_query(Query query, std::function<void(const QueryReply&)> done) const {
+  if (technologists_.empty()) return client_->send_query(std::move(query), std::move(done));
+  client_->send_query(query, [this, query, done](const QueryReply& reply) {
+    const Json exam = json_in(reply);
+    const bool is_withheld = exam.is_object() && exam.contains("withheld");
+    const auto carried = technologists_.find(is_withheld ? exam.value("establishment", "") : "");
+    if (carried == technologists_.end()) return done(reply);
+    Query again = query;
+    again.person = carried->second;
+    client_->send_query(std::move(again), done);
+  });
+}
+
 void Worker::query_quietly(QueryKind kind, const std::string& argument,
                            std::function<void(const Json&)> then) const {
-  client_->query(kind, argument, [then = std::move(then)](const QueryReply& reply) {
+  send_query({0, kind, argument, {}}, [then = std::move(then)](const QueryReply& reply) {
     const Json json = json_in(reply);
     if (json.is_object()) then(json);
   });

@@ -56,6 +56,10 @@ class Worker {
   /// Those whom the client file speaks for, by hospital: a centre's concentrator carries the
   /// sessions of all of them.
   std::map<EstablishmentId, client::Session*> open_technologists();
+  /// Every query about exams goes through here. A concentrator that carries technologists
+  /// (open_technologists()) asks again for the technologist of the exam's hospital if the node
+  /// withholds the exam from the concentrator itself.
+  void send_query(Query query, std::function<void(const QueryReply&)> done) const;
   /// Nothing is said of a reply that is old or does not come.
   void query_quietly(QueryKind kind, const std::string& argument,
                      std::function<void(const Json& reply)> then) const;
@@ -79,6 +83,10 @@ class Worker {
   std::unique_ptr<client::Client> client_;
   bool lost_ = false;
   int lost_code_ = try_again;
+
+ private:
+  std::map<std::string, PersonId>
+      technologists_;  ///< that a concentrator carries, by hospital name
 };
 
 /// A worker of that kind for each.

@@ -3,6 +3,8 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "actors/core/room/visibility.hpp"
+#include "messages/types/limits.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/look.hpp"
@@ -110,9 +112,10 @@ int exams(const Globals& globals, const std::string& filter) {
     for (const Json& flag : r["flags"]) flags += (flags.empty() ? "" : ",") + text_of(flag);
     for (const Json& task : r["tasks"]) flags += (flags.empty() ? "!" : ",!") + field(task, "task");
     rows.push_back({field(r, "exam"), field(r, "urgency"), field(r, "state"), field(r, "modality"),
-                    field(r, "side"), field(r, "establishment"), field(r, "placer_order"),
-                    field(r, "origin_site"), field(r, "reading_site"), field(r, "reader"),
-                    clock(r, "received_at"), clock(r, "ready_at"), clock(r, "deadline_at"), flags});
+                    r.contains("withheld") ? "(hidden)" : field(r, "side"),
+                    field(r, "establishment"), field(r, "placer_order"), field(r, "origin_site"),
+                    field(r, "reading_site"), field(r, "reader"), clock(r, "received_at"),
+                    clock(r, "ready_at"), clock(r, "deadline_at"), flags});
   }
   if (rows.size() > 1) {
     print_table(rows);
@@ -127,15 +130,28 @@ int exams(const Globals& globals, const std::string& filter) {
   return Exit::ok;
 }
 
-int exam(const Globals& globals, const std::string& id) {
-  const auto got = look_at_exam(globals, QueryKind::exam, id);
+void add_reason_option(CLI::App& verb, std::string& reason) {
+  const auto check = [](const std::string& text) {
+    const bool fits = room::states_reason(text) && text.size() <= limits::query_reason_bytes;
+    return fits ? ""
+                : "write a reason of at most " + std::to_string(limits::query_reason_bytes) +
+                      " bytes";
+  };
+  verb.add_option("--reason", reason,
+                  "for a reader: why you open an exam that is not yours. It is recorded in the "
+                  "audit trail; do not name the patient")
+      ->check(check);
+}
+
+int exam(const Globals& globals, const std::string& id, const std::string& reason) {
+  const auto got = look_at_exam(globals, QueryKind::exam, id, reason);
   if (!got) return complain(got.error());
   std::cout << (globals.json ? got->dump(2) : exam_text(*got, Language::english)) << '\n';
   return Exit::ok;
 }
 
-int why(const Globals& globals, const std::string& id) {
-  const auto got = look_at_exam(globals, QueryKind::why, id);
+int why(const Globals& globals, const std::string& id, const std::string& reason) {
+  const auto got = look_at_exam(globals, QueryKind::why, id, reason);
   if (!got) return complain(got.error());
   if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
   std::cout << with_local_times(field(*got, "text")) << '\n';
@@ -200,7 +216,9 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
   one->add_option("ID", *argument,
                   "exam number (MRS-7K2Q or mrs7k2q), exam id as in events, or order number")
       ->required();
-  one->callback([&, argument] { code = exam(globals, *argument); });
+  auto stated = std::make_shared<std::string>();
+  add_reason_option(*one, *stated);
+  one->callback([&, argument, stated] { code = exam(globals, *argument, *stated); });
 
   auto* reason =
       app.add_subcommand("why",
@@ -208,7 +226,8 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
                          "the candidates' scores and why other logged-in readers were excluded. "
                          "For a waiting exam, shows what excludes each reader now.");
   reason->add_option("ID", *argument, "as for `vigie exam`")->required();
-  reason->callback([&, argument] { code = why(globals, *argument); });
+  add_reason_option(*reason, *stated);
+  reason->callback([&, argument, stated] { code = why(globals, *argument, *stated); });
 }
 
 }  // namespace vigie::cli

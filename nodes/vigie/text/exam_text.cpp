@@ -20,6 +20,7 @@ class Page {
 
   std::string text() {
     write_head();
+    write_withheld();
     for (const std::string& line : context_lines(context_of(exam_))) out_ << line << '\n';
     out_ << '\n';
     write_tasks();
@@ -101,6 +102,17 @@ class Page {
     for (const Json& prior : exam_.value("priors", Json::array())) {
       out_ << say("compare with ", "à comparer avec ") << text_of(prior) << '\n';
     }
+  }
+
+  /// Without this line, an empty side or question would read as if the hospital had given none.
+  void write_withheld() {
+    const std::string why = field(exam_, "withheld");
+    if (why.empty()) return;
+    out_ << say("patient, side and clinical data are not shown",
+                "patient, côté et données cliniques masqués")
+         << (why == "role" ? say(" to your role", " pour votre rôle")
+                           : say("; state a reason with --reason", " ; ajoutez --reason MOTIF"))
+         << '\n';
   }
 
   std::string in_words(const char* key) const {
