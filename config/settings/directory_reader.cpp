@@ -358,6 +358,10 @@ class DirectoryReader {
     sites_.reference(r, "node", key.node);
     r.boolean("concentrator", key.concentrator);
     r.boolean("revoked", key.revoked);
+    r.parsed("role", key.role, roles_allowed, personal_role);
+    if (r.has("role") && (r.has("node") || key.concentrator)) {
+      r.problem("role", r.shown("role"), "no role on the key of a node or a concentrator");
+    }
     r.day_or_moment("from", key.from);
     r.day_or_moment("until", key.until);
     if (key.until && key.until <= key.from) {
@@ -457,6 +461,9 @@ class DirectoryReader {
     r.duration("no_show", rules.no_show, 0_ms, 12_h);
     r.duration("overflow_open", rules.overflow_open, 0_ms, 24_h);
     r.duration("overflow_close", rules.overflow_close, 0_ms, 24_h);
+    r.boolean("need_to_know", rules.need_to_know);
+    r.integer<std::uint32_t>("keep_closed", rules.keep_closed, 1, limits::keep_closed_days, "days");
+    r.boolean("second_factor", rules.second_factor);
     if (rules.overflow_close > rules.overflow_open) {
       r.problem("overflow_close", in_quotes(duration_text(rules.overflow_close)),
                 "at most overflow_open, " + in_quotes(duration_text(rules.overflow_open)));

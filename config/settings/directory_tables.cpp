@@ -31,6 +31,12 @@ std::optional<AgeClass> known_age(std::string_view text) {
   return std::nullopt;
 }
 
+std::optional<Role> personal_role(std::string_view text) {
+  Role role{};
+  if (!role_of(text, role) || role == Role::none || role == Role::node) return std::nullopt;
+  return role;
+}
+
 void read_modalities(TableReader& r, Key key, Set<Modality>& out) {
   std::vector<Modality> found;
   r.list<Modality>(key, found, 1, 16, modalities_allowed, remote_modality);
@@ -45,16 +51,7 @@ void read_skills(TableReader& r, Set<Skill>& out) {
 
 void read_roles(TableReader& r, Set<Role>& out) {
   std::vector<Role> found;
-  r.list<Role>(required("roles"), found, 1, 13,
-               "requester, technologist, regulator, assistant, reader, duty_head, site_lead, "
-               "support, observer, gateway, administrator, agency",
-               [](std::string_view text) -> std::optional<Role> {
-                 Role role{};
-                 if (!role_of(text, role) || role == Role::none || role == Role::node) {
-                   return std::nullopt;
-                 }
-                 return role;
-               });
+  r.list<Role>(required("roles"), found, 1, role_count - 1, roles_allowed, personal_role);
   for (const Role role : found) out.add(role);
 }
 

@@ -15,12 +15,16 @@ inline constexpr std::string_view modalities_allowed =
 inline constexpr std::string_view skills_allowed = "general, neuro, chest, body, msk, paediatric";
 inline constexpr std::string_view regions_allowed =
     "head, neck, chest, abdomen_pelvis, spine, limb, whole_body";
+inline constexpr std::string_view roles_allowed =
+    "requester, technologist, regulator, assistant, reader, duty_head, site_lead, support, "
+    "observer, gateway, administrator, agency, auditor, board";
 
 /// One word each; nothing when it is not allowed.
 std::optional<Modality> remote_modality(std::string_view text);
 std::optional<Skill> known_skill(std::string_view text);
 std::optional<Region> known_region(std::string_view text);
 std::optional<AgeClass> known_age(std::string_view text);
+std::optional<Role> personal_role(std::string_view text);
 // Each adds what the table says to its last argument, and problems for what is not allowed.
 
 void read_modalities(TableReader& r, Key key, Set<Modality>& out);

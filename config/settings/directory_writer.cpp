@@ -163,6 +163,7 @@ void write_people(TomlWriter& out, const Directory& d) {
     out.text_if("person", name_or_empty(d.person(key.person)));
     out.text_if("node", name_or_empty(d.site(key.node)));
     if (key.concentrator) out.boolean("concentrator", true);
+    if (key.role != Role::none) out.text("role", name_of(key.role));
     out.day_or_moment_if("from", key.from).day_or_moment_if("until", key.until);
     if (key.revoked) out.boolean("revoked", true);
   }
@@ -235,6 +236,10 @@ void write_rules(TomlWriter& out, const Rules& rules) {
   time("no_show", rules.no_show);
   time("overflow_open", rules.overflow_open);
   time("overflow_close", rules.overflow_close);
+  // Left out where unset, so that the previous release can read the file.
+  if (rules.need_to_know) out.boolean("need_to_know", true);
+  if (rules.keep_closed) out.number("keep_closed", rules.keep_closed, "days");
+  if (rules.second_factor) out.boolean("second_factor", true);
 }
 
 }  // namespace

@@ -39,6 +39,7 @@ void put(const Subscribe& from, ClientBody to) {
   out.setDesk(number<schema::Desk>(from.desk));
   out.setSession(from.session.value);
   out.setFrom(from.from.value);
+  out.setPerson(from.person.value);
 }
 
 void put(const Query& from, ClientBody to) {
@@ -48,6 +49,8 @@ void put(const Query& from, ClientBody to) {
   out.setArgument(text(from.argument));
   out.setSeen(from.seen.value);
   out.setLinearizable(from.linearizable);
+  if (!from.reason.empty()) out.setReason(text(from.reason));
+  out.setPerson(from.person.value);
 }
 
 void put(const UploadPart& from, ClientBody to) {
@@ -103,18 +106,24 @@ void take(schema::Subscribe::Reader from, Subscribe& to) {
   to.desk = take_enum(from.getDesk(), Desk::regulator, Desk::none);
   to.session = {from.getSession()};
   to.from = {from.getFrom()};
+  to.person = {from.getPerson()};
 }
 
 void take(schema::Query::Reader from, Query& to) {
   to.query = from.getQuery();
-  to.kind = take_enum(from.getKind(), QueryKind::kept, QueryKind::none);
+  to.kind = take_enum(from.getKind(), QueryKind::record, QueryKind::none);
   try {
-    to.argument = take_name(from.getArgument(), "argument");
+    const bool is_object = has_object_argument(to.kind);
+    to.argument =
+        take_text(from.getArgument(), is_object ? limits::query_object_bytes : limits::name_bytes,
+                  "argument");
+    to.reason = take_text(from.getReason(), limits::query_reason_bytes, "reason");
   } catch (const Refused& refused) {  // what follows is taken
     to.refused = refused.code;
   }
   to.seen = {from.getSeen()};
   to.linearizable = from.getLinearizable();
+  to.person = {from.getPerson()};
 }
 
 void take(schema::UploadPart::Reader from, UploadPart& to) {

@@ -27,7 +27,7 @@ void take(s::Attach::Reader from, Attach& to) {
   to.session = {from.getSession()};
   to.incarnation = {from.getIncarnation()};
   to.person = {from.getPerson()};
-  to.role = take_enum(from.getRole(), Role::agency, Role::none);
+  to.role = take_enum(from.getRole(), Role::board, Role::none);
   to.site = {from.getSite()};
   to.post = take_name(from.getPost(), "post");
   to.accept = need_enum(from.getAccept(), AcceptMode::automatic, "accept");
@@ -180,10 +180,17 @@ void take(s::Checkpoint::Reader from, Checkpoint& to) {
 }
 
 void put(const ApplyDirectory& from, CommandSlot to) {
-  write(from.directory, to.initApplyDirectory());
+  auto out = to.initApplyDirectory();
+  write(from.directory, out);
+  out.setSetsPrivacy(!from.is_from_older_client);
+  if (from.patient_secret) write_bits(from.patient_secret, out.initPatientSecret());
 }
 
-void take(s::Directory::Reader from, ApplyDirectory& to) { read(from, to.directory); }
+void take(s::Directory::Reader from, ApplyDirectory& to) {
+  read(from, to.directory);
+  to.is_from_older_client = !from.getSetsPrivacy();
+  to.patient_secret = take_bits(from.getPatientSecret());
+}
 
 void put(const ChangeSite& from, CommandSlot to) {
   auto out = to.initChangeSite();
@@ -218,6 +225,7 @@ void put(const ChangeKey& from, CommandSlot to) {
   out.setUntil(from.until.value);
   out.setConcentrator(from.concentrator);
   out.setRevoke(from.revoke);
+  out.setRole(number<schema::Role>(from.role));
 }
 
 void take(s::ChangeKey::Reader from, ChangeKey& to) {
@@ -227,6 +235,51 @@ void take(s::ChangeKey::Reader from, ChangeKey& to) {
   to.until = {from.getUntil()};
   to.concentrator = from.getConcentrator();
   to.revoke = from.getRevoke();
+  to.role = need_enum(from.getRole(), Role::board, "role");
+}
+
+void put(const WitnessAudit& from, CommandSlot to) {
+  auto out = to.initWitnessAudit();
+  out.setSite(from.site.value);
+  out.setSequence(from.sequence);
+  out.setHash(data(from.hash));
+  out.setTrail(from.trail);
+}
+
+void take(s::WitnessAudit::Reader from, WitnessAudit& to) {
+  to = {{from.getSite()}, from.getSequence(), take_key(from.getHash(), "hash"), from.getTrail()};
+}
+
+void put(const Forget& from, CommandSlot to) {
+  auto out = to.initForget();
+  out.setThrough(from.through.value);
+  out.setKeepDays(from.keep_days);
+  write_ids(from.exams, out.initExams(count(from.exams)));
+  out.setHospital(from.hospital.value);
+  out.setAsOf(from.as_of.value);
+  out.setReason(text(from.reason));
+}
+
+void take(s::Forget::Reader from, Forget& to) {
+  to.through = {from.getThrough()};
+  to.keep_days = from.getKeepDays();
+  read_ids(from.getExams(), limits::forget_exams_count, "exams", to.exams);
+  to.hospital = {from.getHospital()};
+  to.as_of = {from.getAsOf()};
+  to.reason = take_name(from.getReason(), "reason");
+}
+
+void put(const StoreAccount& from, CommandSlot to) {
+  auto out = to.initStoreAccount();
+  out.setKey(data(from.key));
+  out.setRevision(from.revision.value);
+  out.setBlob(data(from.blob));
+}
+
+void take(s::StoreAccount::Reader from, StoreAccount& to) {
+  to.key = take_key(from.getKey(), "key");
+  to.revision = {from.getRevision()};
+  to.blob = take_data(from.getBlob(), limits::account_bytes, "blob");
 }
 
 void put(const Resume& from, CommandSlot to) { to.setResume(from.exam.value); }

@@ -323,6 +323,7 @@ void put(const Key& from, schema::Key::Builder to) {
   to.setNode(from.node.value);
   to.setConcentrator(from.concentrator);
   to.setRevoked(from.revoked);
+  to.setRole(number<schema::Role>(from.role));
   to.setFrom(from.from.value);
   to.setUntil(from.until.value);
 }
@@ -334,6 +335,7 @@ void take(schema::Key::Reader from, Key& to) {
   to.node = {from.getNode()};
   to.concentrator = from.getConcentrator();
   to.revoked = from.getRevoked();
+  to.role = need_enum(from.getRole(), Role::board, "key.role");  // none would lift the limit
   to.from = {from.getFrom()};
   to.until = {from.getUntil()};
 }
@@ -392,6 +394,9 @@ void put(const Rules& from, schema::Rules::Builder to) {
   to.setOverflowOpen(from.overflow_open.value);
   to.setOverflowClose(from.overflow_close.value);
   to.setNoShow(from.no_show.value);
+  to.setNeedToKnow(from.need_to_know);
+  to.setKeepClosed(from.keep_closed);
+  to.setSecondFactor(from.second_factor);
 }
 
 void take(schema::Rules::Reader from, Rules& to) {
@@ -424,6 +429,9 @@ void take(schema::Rules::Reader from, Rules& to) {
   to.overflow_open = {from.getOverflowOpen()};
   to.overflow_close = {from.getOverflowClose()};
   to.no_show = {from.getNoShow()};
+  to.need_to_know = from.getNeedToKnow();
+  to.keep_closed = from.getKeepClosed();
+  to.second_factor = from.getSecondFactor();
 }
 
 void put(const Engine& from, schema::Engine::Builder to) {

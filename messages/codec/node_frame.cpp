@@ -22,6 +22,9 @@ void put(const Welcome& from, NodeBody to) {
   out.setKey(from.key.value);
   out.setPerson(from.person.value);
   out.setConcentrator(from.concentrator);
+  out.setKeyRole(number<schema::Role>(from.key_role));
+  out.setKeyUntil(from.key_until.value);
+  out.setNodeLevel(from.node_level.value);
   if (from.centres.empty()) return;
   write_list(from.centres, out.initCentres(count(from.centres)),
              [](const CentreKeys& centre, auto slot) {
@@ -125,6 +128,9 @@ void take(schema::Welcome::Reader from, Welcome& to) {
   to.key = {from.getKey()};
   to.person = {from.getPerson()};
   to.concentrator = from.getConcentrator();
+  to.key_role = take_enum(from.getKeyRole(), Role::board, Role::none);
+  to.key_until = {from.getKeyUntil()};
+  to.node_level = {from.getNodeLevel()};
   read_list(from.getCentres(), limits::sites_count, "centres", to.centres,
             [](schema::CentreKeys::Reader item, CentreKeys& centre) {
               centre.site = take_name(item.getSite(), "site");

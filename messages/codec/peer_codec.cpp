@@ -267,6 +267,7 @@ void write_status(const SiteStatus& from, schema::SiteStatus::Builder to) {
   to.setServiceProblem(from.service_problem);
   to.setVia(from.via.value);
   to.setHearsYou(from.hears_you);
+  to.setErased(from.erased.value);
   if (!from.reaches.empty()) write_ids(from.reaches, to.initReaches(count(from.reaches)));
   if (from.services.empty()) return;
   write_list(from.services, to.initServices(count(from.services)),
@@ -300,6 +301,7 @@ SiteStatus read_status(schema::SiteStatus::Reader from) {
   to.service_problem = from.getServiceProblem();
   to.via = {from.getVia()};
   to.hears_you = from.getHearsYou();
+  to.erased = {from.getErased()};
   read_ids(from.getReaches(), limits::sites_count, "reaches", to.reaches);
   read_list(from.getServices(), limits::sites_count, "services", to.services,
             [](schema::SiteService::Reader item, SiteService& service) {

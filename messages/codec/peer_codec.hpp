@@ -75,6 +75,7 @@ struct SiteStatus {
   bool hears_you = false;               ///< the recipient's frames reach it directly
   std::vector<SiteId> reaches{};        ///< the centres to which it can relay
   std::vector<SiteService> services{};  ///< from a leader that has committed in its term
+  LogIndex erased{};  ///< the room::Forgotten::changed up to which its erasure is complete
   bool operator==(const SiteStatus&) const = default;
 };
 

@@ -146,6 +146,9 @@ struct Subscribe {
 
   from @3 :UInt64;
   # The cursor: events with a log index above this are sent. 0: start now, with a full view (a Gap).
+
+  person @4 :UInt32 $means(person);
+  # As in a query.
 }
 
 enum Desk {
@@ -177,6 +180,13 @@ struct Query {
   linearizable @4 :Bool;
   # Confirm the commit index with the leader first, so that the reply includes everything acknowledged
   # before.
+
+  reason @5 :Text;
+  # Why the caller opens an exam outside their own work; at most 200 bytes. It is written to the audit
+  # trail, so it must not name the patient.
+
+  person @6 :UInt32 $means(person);
+  # With a concentrator key: the person for whom it asks. Ignored for other keys.
 }
 
 enum QueryKind {
@@ -203,6 +213,17 @@ enum QueryKind {
   kept @10;
   # The caller's reports that this node has stored until it has a quorum. With a concentrator key, the
   # argument is the person's id.
+  search @11;
+  # Open and closed exams that match the argument. From here on the argument is a JSON object of at most
+  # 4,096 bytes, and a node whose Welcome has no `nodeLevel` replies unknown_command or too_large.
+  audit @12;
+  # For an auditor: this node's audit trail.
+  patient @13;
+  # For an auditor: the exams of one patient or hospital.
+  accounts @14;
+  # For a board: the stored accounts.
+  record @15;
+  # For a board: writes a login event to this node's audit trail. Needs no quorum.
 }
 
 struct NodeFrame {
@@ -251,6 +272,12 @@ struct Welcome {
   # This key may attach sessions of any person of its centre.
   centres @12 :List(CentreKeys);
   # The centres in the directory. The node sends another Welcome when their keys change.
+  keyRole @13 :Role;
+  # The only role in which the client's key can act; none: it is not limited.
+  keyUntil @14 :Int64 $means(moment);
+  # When the client's key ends: UTC, ms. 0: never, or not provided.
+  nodeLevel @15 :UInt16;
+  # The highest level that this node supports. 0: level 8 or below.
 }
 
 struct CentreKeys {
@@ -467,6 +494,9 @@ struct Command {
     skipExamNumbers @62 :SkipExamNumbers;
     changeKey @63 :ChangeKey;
     moveSite @64 :MoveSite;
+    witnessAudit @65 :WitnessAudit;
+    forget @66 :Forget;
+    storeAccount @67 :StoreAccount;
   }
 }
 
@@ -1026,6 +1056,8 @@ struct ChangeKey {
   concentrator @5 :Bool;
   revoke @6 :Bool;
   # Revokes the key permanently. The other fields are then ignored.
+  role @7 :Role;
+  # Limits a new key to this role of its person. A known key keeps its limit.
 }
 
 struct MoveSite {
@@ -1034,6 +1066,41 @@ struct MoveSite {
   # Its name.
   address @1 :Text;
   # "host:port", or "[address]:port" for IPv6.
+}
+
+struct WitnessAudit {
+  # From level 9 on, by a node: the head of its audit trail. Changes no state.
+  site @0 :UInt16 $means(site);
+  sequence @1 :UInt64;
+  hash @2 :Data;
+  # BLAKE2b, 32 bytes.
+  trail @3 :UInt64;
+  # The trail's random id. A node that lost its files starts a new trail.
+}
+
+struct Forget {
+  # From level 9 on: erases closed exams on every node, all or none. It cannot be undone.
+  through @0 :UInt64;
+  # From a node: every exam that was closed up to this log index.
+  keepDays @1 :UInt32;
+  # From a node: the directory's keepClosed, from which it computed `through`.
+  exams @2 :List(UInt64) $means(exam);
+  # From an auditor; at most 1,024.
+  hospital @3 :UInt32 $means(establishment);
+  # From an auditor: all exams of this hospital.
+  asOf @4 :UInt64;
+  # The log index at which the auditor listed the exams. stale: one was closed again since. 0: no check.
+  reason @5 :Text;
+}
+
+struct StoreAccount {
+  # From level 9 on, by a board: stores a person's account. The answer's index is its new revision.
+  key @0 :Data;
+  # The person's public key, 32 bytes.
+  revision @1 :UInt64;
+  # The revision that this replaces; 0: there is no account yet. stale: it is another.
+  blob @2 :Data;
+  # Opaque; 1 to 2,048 bytes.
 }
 
 struct Tick {
@@ -1439,6 +1506,10 @@ enum Role {
   node @12;
   agency @13;
   # A regional health agency, which sees statistics for its area but no exams.
+  auditor @14;
+  # From level 9 on. Reads the audit trail, and finds, exports and erases a patient's data.
+  board @15;
+  # From level 9 on. A board's own key, which stores accounts and records logins.
 }
 
 struct Directory {
@@ -1467,6 +1538,11 @@ struct Directory {
   # At most 64.
   roster @14 :List(Shift);
   # At most 8,192.
+  setsPrivacy @15 :Bool;
+  # In applyDirectory. False: where needToKnow, keepClosed, secondFactor or a key's role is not set, the
+  # current value stays. So an older client, which cannot see them, does not switch them off.
+  patientSecret @16 :Bits128;
+  # Only in the log entry that founds a federation; ignored elsewhere, and never sent to a client.
 }
 
 struct Shift {
@@ -1769,6 +1845,8 @@ struct Key {
   from @6 :Int64 $means(moment);
   until @7 :Int64 $means(moment);
   # The validity period: UTC, ms. `until` is exclusive; 0: no limit.
+  role @8 :Role;
+  # From level 9 on: the only role in which a person's key can act. none: all roles of the person.
 }
 
 struct Protocol {
@@ -1819,6 +1897,12 @@ struct Rules {
   overflowOpen @26 :Int64;
   overflowClose @27 :Int64;
   noShow @28 :Int64 = 300000;
+  needToKnow @29 :Bool;
+  # From level 9 on, like the next two. A person sees only the patients that their work requires.
+  keepClosed @30 :UInt32;
+  # Days until a closed exam is erased. 0: it is kept for ever.
+  secondFactor @31 :Bool;
+  # A login at a board needs a second factor.
 }
 
 struct Ceiling {
@@ -2055,6 +2139,8 @@ struct SiteStatus {
   # The centres to which it can relay frames.
   services @24 :List(SiteService);
   # From a leader that has committed an entry of its term: the state of every other centre.
+  erased @25 :UInt64;
+  # It has completed the erasures that were decided up to this log index.
 }
 
 struct RaftMessage {

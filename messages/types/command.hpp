@@ -16,6 +16,7 @@
 #include "messages/types/exam_command.hpp"
 #include "messages/types/guard_command.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/privacy_command.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
 
@@ -233,6 +234,10 @@ struct SetLevel {
 /// Replaces the directory; its version must be the current one + 1.
 struct ApplyDirectory {
   Directory directory;
+  /// The sender is older than level 9, so it cannot have meant to reset that level's fields.
+  bool is_from_older_client = false;
+  /// Only in a founding node's first directory: keys the stored patient keys. 0: there is none.
+  Bits128 patient_secret = {};
   bool operator==(const ApplyDirectory&) const = default;
 };
 /// Numbers are stable.
@@ -259,7 +264,8 @@ struct ChangeKey {
   std::optional<UtcTime> from;  ///< nullopt: unchanged, or no start date for a new key
   UtcTime until;                ///< 0: no expiry
   bool concentrator = false;
-  bool revoke = false;  ///< then only `key` is read
+  bool revoke = false;     ///< then only `key` is read
+  Role role = Role::none;  ///< limits a new key to this role; a known key keeps its limit
   bool operator==(const ChangeKey&) const = default;
 };
 /// Changes the address at which the other nodes reach a centre. Its vote and its data stay.

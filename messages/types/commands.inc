@@ -182,7 +182,7 @@ COMMAND(ReaderContact, reader_contact, nothing, (node),
         "")
 COMMAND(RotateKey, rotate_key, nothing,
         (requester, technologist, regulator, assistant, reader, duty_head, site_lead, support, observer, gateway,
-         administrator, agency),
+         administrator, agency, auditor, board),
         "adds a new key beside the sender's own; an administrator can for any person or centre",
         "clé changée")
 COMMAND(AckChange, ack_change, own_exam, (technologist, assistant, gateway, reader),
@@ -199,4 +199,13 @@ COMMAND(ChangeKey, change_key, nothing, (administrator),
         "")
 COMMAND(MoveSite, move_site, nothing, (administrator),
         "changes the address at which the other nodes reach a centre",
+        "")
+COMMAND(WitnessAudit, witness_audit, nothing, (node),
+        "carries the head of a node's audit trail, for the other nodes to record",
+        "")
+COMMAND(Forget, forget, nothing, (auditor, node),
+        "erases closed exams: an auditor lists exams or a hospital, and a node applies the retention period",
+        "")
+COMMAND(StoreAccount, store_account, nothing, (board),
+        "stores or replaces a person's board account",
         "")

@@ -12,8 +12,9 @@ namespace vigie {
 namespace {
 
 constexpr std::array<std::string_view, role_count> roles = {
-    "none",      "requester", "technologist", "regulator", "assistant",     "reader", "duty_head",
-    "site_lead", "support",   "observer",     "gateway",   "administrator", "node",   "agency"};
+    "none",      "requester", "technologist", "regulator", "assistant", "reader",
+    "duty_head", "site_lead", "support",      "observer",  "gateway",   "administrator",
+    "node",      "agency",    "auditor",      "board"};
 
 template <class T, class Id>
 const T* find_by_id(const std::vector<T>& sorted, Id id) {
@@ -246,6 +247,14 @@ std::size_t Directory::queue_keys() const {
   std::size_t needed = 0;
   for (const auto& [group, overflow] : pairs) needed += overflow && by_load ? 14 : 8;
   return needed * static_cast<std::size_t>(std::popcount(modalities));
+}
+
+Set<Role> roles_through(const Key& key, const Person& person) {
+  constexpr auto personal = Set<Role>::of(Role::administrator, Role::auditor, Role::board);
+  std::uint16_t bits = person.roles.bits;
+  if (key.role != Role::none) bits &= Set<Role>::of(key.role).bits;
+  if (key.person != person.id) bits &= static_cast<std::uint16_t>(~personal.bits);
+  return {bits};
 }
 
 Why why_not_now(const Key& key, UtcTime now) {

@@ -174,8 +174,9 @@ struct Key {
   SiteId node;                ///< 0 for a person
   bool concentrator = false;  ///< may carry sessions of any person of its person's centre
   bool revoked = false;
-  UtcTime from = {};   ///< 0: always was
-  UtcTime until = {};  ///< excluded; 0: open
+  UtcTime from = {};       ///< 0: always was
+  UtcTime until = {};      ///< excluded; 0: open
+  Role role = Role::none;  ///< the only role in which it acts; none: all of its person's. Level 9
   bool operator==(const Key&) const = default;
 
   bool has_begun(UtcTime now) const { return from <= now; }
@@ -183,6 +184,10 @@ struct Key {
   /// May whoever has it do anything? Whatever a key is asked for goes by this.
   bool is_good(UtcTime now) const { return !revoked && has_begun(now) && !has_ended(now); }
 };
+
+/// The roles in which `key` acts for `person`, who is its owner or a person whom its concentrator
+/// carries. A concentrator never carries another person's administrator, auditor or board role.
+Set<Role> roles_through(const Key& key, const Person& person);
 
 /// Why a key that is not revoked is not good at that moment; none: it is, or is revoked.
 Why why_not_now(const Key& key, UtcTime now);
@@ -245,6 +250,10 @@ struct Rules {
   /// Predicted wait of a group's exams from which its overflow is open to them at once, and below
   /// which no longer (domain O12). 0: only each exam's own wait opens it.
   Millis overflow_open = 0_ms, overflow_close = 0_ms;
+  // From level 9 on.
+  bool need_to_know = false;      ///< a person sees only the patients that their work requires
+  std::uint32_t keep_closed = 0;  ///< days until a closed exam is erased; 0: it is kept for ever
+  bool second_factor = false;     ///< a login at a board needs a second factor
   bool operator==(const Rules&) const = default;
 };
 
@@ -292,8 +301,8 @@ struct Directory {
   const Person* person(PersonId id) const;
   const Key* key(KeyId id) const;
   const Key* key_with(const PublicKey& bytes) const;
-  /// Of each person whose last good key has an end, that key; a concentrator's apart. So who has
-  /// the next one already is none of them.
+  /// Of each person whose last good key has an end, that key; a concentrator's and those limited
+  /// to a role apart. So who has the next one already is none of them.
   std::vector<const Key*> ending_keys(UtcTime now) const;
   /// With which the site's node may come: one, and two while it changes from one to the other, the
   /// newest last.
@@ -339,6 +348,20 @@ bool is_web_url(std::string_view text);
 /// Takes away what a room below level 6 does not know: the dates of keys, and where hospitals'
 /// images are. @return Was there anything of it?
 bool drop_dates_and_viewers(Directory& directory);
+
+/// Names the first thing in `directory` that only level 9 supports, such as "need_to_know" or "the
+/// role auditor". Empty: there is none.
+std::string level_9_feature(const Directory& directory);
+/// A federation that is founded with such a directory starts at level 9.
+inline bool needs_level_9(const Directory& directory) {
+  return !level_9_feature(directory).empty();
+}
+/// @errors level_too_low, with the remedy: `directory` needs level 9 and `level` is below.
+Result<void> check_level(const Directory& directory, Level level);
+/// Resets the fields that a node below level 9 does not decode: three rules, and the keys' roles.
+void drop_level_9_fields(Directory& directory);
+/// Gives `wanted` the values of those fields from `live`, wherever it has the default.
+void inherit_level_9_fields(const Directory& live, Directory& wanted);
 
 /// Why it was refused, cancelled or put to a question, for people: what somebody said, else what
 /// the directory's rules say.

@@ -93,7 +93,8 @@ std::vector<PublicKey> Directory::node_keys(SiteId site) const {
 
 std::vector<const Key*> Directory::ending_keys(UtcTime now) const {
   std::vector<const Key*> ending;
-  std::array<const Key*, 2> last{};  // of one person: an ordinary key, a concentrator's
+  // Of one person: an ordinary key, one limited to each role, and a concentrator's.
+  std::array<const Key*, role_count + 1> last{};
   const auto close_person = [&] {
     for (const Key* key : std::exchange(last, {})) {
       if (key && key->until) ending.push_back(key);
@@ -105,7 +106,8 @@ std::vector<const Key*> Directory::ending_keys(UtcTime now) const {
     const Key& key = keys[at];
     if (!key.person || key.revoked || key.has_ended(now)) continue;
     if (std::exchange(person, key.person) != key.person) close_person();
-    const Key*& known = last[key.concentrator ? 1 : 0];
+    const Key*& known =
+        last[key.concentrator ? last.size() - 1 : static_cast<std::size_t>(key.role)];
     if (!known || (known->until && (!key.until || known->until < key.until))) known = &key;
   }
   close_person();

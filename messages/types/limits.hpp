@@ -17,6 +17,8 @@ inline constexpr int peer_nesting = 16;
 
 // Fields of a command.
 inline constexpr std::size_t name_bytes = 128;  ///< codes, numbers, phones, reasons
+inline constexpr std::size_t query_reason_bytes = 200;
+inline constexpr std::size_t query_object_bytes = 4096;  ///< an argument in JSON
 inline constexpr std::size_t url_bytes = 1024;
 inline constexpr std::size_t ae_title_bytes = 16;       ///< DICOM PS3.5, AE
 inline constexpr std::size_t sealed_bytes = 16 * 1024;  ///< identity and clinical text of an exam
@@ -68,6 +70,17 @@ inline constexpr std::size_t roster_count = 8192;     ///< shifts of the directo
 inline constexpr std::size_t hand_over_count = 1000;  ///< open exams that a list shows
 inline constexpr std::size_t closed_keys_count = 1u << 20;
 inline constexpr std::int64_t closed_keys_days = 90;
+
+// Erasure. The lists fit the first chunk of a snapshot.
+inline constexpr std::uint32_t keep_closed_days = 36'500;
+inline constexpr std::size_t forget_exams_count = 1024;     ///< of one command
+inline constexpr std::size_t forgotten_exams_count = 8192;  ///< within the retention period
+inline constexpr std::size_t forgotten_hospitals_count = 256;
+
+// Board accounts. A candidate is an account whose key is not in the directory.
+inline constexpr std::size_t account_bytes = 2048;
+inline constexpr std::size_t account_candidates_count = 1024;
+inline constexpr std::int64_t account_candidate_days = 7;
 
 // What a client is told of the centres.
 inline constexpr std::size_t sites_count = 64;

@@ -165,6 +165,10 @@ Result<void> check_key(const Directory& d, const Key& k) {
     return bad_value("a key names neither person nor node");
   }
   if (k.node && (k.from || k.until)) return wrong("a node's key cannot have dates");
+  if (k.role != Role::none && (k.node || k.concentrator)) {
+    return wrong("the key of a node or a concentrator cannot be limited to a role");
+  }
+  if (k.role == Role::node) return wrong("a person's key cannot have the role node");
   if (!is_in_calendars(k.from) || !is_in_calendars(k.until)) return wrong("a date is out of range");
   const bool whole = k.from.value % (1_min).value == 0 && k.until.value % (1_min).value == 0;
   if (!whole) return wrong("its dates must be whole minutes");  // as files say them
@@ -284,6 +288,9 @@ Result<void> Directory::normalise() {
     return bad_value("rules: overflow_close is above overflow_open");
   }
   if (!are_reasonable(rules)) return bad_value("rules: a time is negative or longer than 31 days");
+  if (rules.keep_closed > limits::keep_closed_days) {
+    return bad_value("rules: keep_closed is above " + std::to_string(limits::keep_closed_days));
+  }
   if (queue_keys() > limits::queue_keys_count) {
     return bad_value("agreements: modalities x provider group pairs x skills pass " +
                      std::to_string(limits::queue_keys_count) + " waiting queues");

@@ -29,9 +29,11 @@ enum class Role : std::uint8_t {
   gateway,
   administrator,
   node,
-  agency  ///< regional health agency: figures of its area, never an exam (domain R14)
+  agency,   ///< regional health agency: figures of its area, never an exam (domain R14)
+  auditor,  ///< reads the audit trail; finds, exports and erases a patient's data. From level 9
+  board     ///< a board's own key: stores accounts and records logins. From level 9
 };
-inline constexpr int role_count = 14;
+inline constexpr int role_count = 16;  ///< Set<Role> and CommandInfo::roles have no further bit
 std::string_view name_of(Role role);
 /// Whose task that is.
 Role owner_of(TaskKind kind);

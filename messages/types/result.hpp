@@ -51,6 +51,8 @@ enum class Errc : std::uint16_t {
   gap = 39,
   unknown_key_order = 40,
   other_patient = 41,
+  reason_required = 42,
+  erased = 43,
   // Not now (50..69): try again, with the same request number.
   no_leader = 50,
   busy = 51,

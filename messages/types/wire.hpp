@@ -87,6 +87,7 @@ struct Subscribe {
   Desk desk = Desk::none;
   SessionId session;
   LogIndex from;  ///< cursor: events of indexes > from; 0: from now, beginning with a fresh view
+  PersonId person = {};  ///< for whom a concentrator subscribes; ignored for other keys
   bool operator==(const Subscribe&) const = default;
 };
 enum class QueryKind : std::uint8_t {
@@ -100,16 +101,26 @@ enum class QueryKind : std::uint8_t {
   roster,
   incidents,
   aggregates,
-  kept
+  kept,
+  search,
+  audit,
+  patient,
+  accounts,
+  record
 };
+/// True for the kinds that came with level 9. Their argument is a JSON object, which may name a
+/// patient and must stay out of logs.
+constexpr bool has_object_argument(QueryKind kind) { return kind >= QueryKind::search; }
 /// A question about the room's applied state; answered in JSON.
 struct Query {
   std::uint64_t query = 0;  ///< chosen by the client
   QueryKind kind = QueryKind::none;
-  std::string argument;  ///< an exam number, a filter or a byte offset
+  std::string argument;  ///< an exam number, a filter, a byte offset or a JSON object
   LogIndex seen;
   bool linearizable = false;  ///< wait for a ReadIndex round
-  Errc refused = Errc::ok;    ///< its argument cannot be taken: it is answered so
+  Errc refused = Errc::ok;    ///< its argument or reason cannot be taken: it is answered so
+  std::string reason = {};    ///< why an exam outside the person's own work is opened; recorded
+  PersonId person = {};       ///< for whom a concentrator asks; ignored for other keys
   bool operator==(const Query&) const = default;
 };
 
@@ -146,6 +157,9 @@ struct Welcome {
   PersonId person;
   bool concentrator = false;
   std::vector<CentreKeys> centres = {};  ///< all of the directory
+  Role key_role = Role::none;            ///< to which the client's key is limited
+  UtcTime key_until = {};                ///< when that key ends; 0: never, or an older node
+  Level node_level = level_max;          ///< the highest that the node supports; 0: 8 or below
   bool operator==(const Welcome&) const = default;
 };
 struct ClientAnswer {

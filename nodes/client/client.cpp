@@ -37,6 +37,7 @@ Result<ClientOptions> options_from(const settings::ClientSettings& settings) {
   ClientOptions options;
   options.federation = settings.federation;
   options.keys = *keys;
+  options.person = settings.person;
   for (const settings::Centre& centre : settings.centres) {
     options.endpoints.push_back({centre.site, endpoint_of(centre.address), centre.key});
   }
@@ -300,14 +301,22 @@ void Client::unsubscribe(std::uint32_t number) {
 void Client::subscribe(std::uint32_t number, Watch& watch) {
   watch.cursor.subscribed();
   watch.again_at = now() + options_.silence;
-  push(Subscribe{number, watch.desk, watch.session, watch.cursor.index()});
+  push(Subscribe{number, watch.desk, watch.session, watch.cursor.index(), options_.person});
 }
 
 void Client::query(QueryKind kind, std::string argument,
                    std::function<void(const QueryReply&)> done, bool linearizable) {
-  // What a centre keeps is on its disk, however far behind its room is.
-  const LogIndex seen = kind == QueryKind::kept ? LogIndex{} : seen_;
-  Asked asked{{next_query_++, kind, std::move(argument), seen, linearizable}, {}, std::move(done)};
+  send_query({0, kind, std::move(argument), {}, linearizable}, std::move(done));
+}
+
+void Client::send_query(Query query, std::function<void(const QueryReply&)> done) {
+  // Stored reports and the audit trail are on the node's disk, however far behind its room is.
+  const bool is_local = query.kind == QueryKind::kept || query.kind == QueryKind::audit ||
+                        query.kind == QueryKind::record;
+  query.query = next_query_++;
+  query.seen = is_local ? LogIndex{} : seen_;
+  if (!query.person) query.person = options_.person;
+  Asked asked{std::move(query), {}, std::move(done)};
   if (welcomed_) ask(asked.query);
   queries_.emplace(asked.query.query, std::move(asked));
 }
@@ -435,6 +444,9 @@ void Client::handle(QueryReply& reply) {
   queries_.erase(at);
   seen_ = std::max(seen_, reply.as_of);
   reply.json = std::move(asked.json);
+  // An older node checks the argument's size before it finds that it does not know the kind.
+  const bool is_unknown = has_object_argument(asked.query.kind) && !welcome_.node_level;
+  if (is_unknown && reply.code == Errc::too_large) reply.code = Errc::unknown_command;
   history_.reply(now(), asked.query, reply);
   if (asked.done) asked.done(reply);
 }
@@ -514,6 +526,10 @@ struct CommandBytes {
   std::size_t operator()(const ChangeSite& c) const {
     return codec::encode_client({ClientRequest{{}, {}, {}, {}, c}}).size();
   }
+  std::size_t operator()(const Forget& c) const {
+    return 128 + sizeof(ExamId) * c.exams.size() + padded(c.reason);
+  }
+  std::size_t operator()(const StoreAccount& c) const { return 128 + padded(c.blob); }
   std::size_t operator()(const MoveSite& c) const {
     return 128 + padded(c.site) + padded(c.address);
   }
@@ -526,7 +542,9 @@ std::size_t frame_bytes(const ClientMessage& message) {
   if (const auto* r = std::get_if<ClientRequest>(&message)) {
     return fixed + std::visit(CommandBytes{}, r->command);
   }
-  if (const auto* q = std::get_if<Query>(&message)) return fixed + padded(q->argument);
+  if (const auto* q = std::get_if<Query>(&message)) {
+    return fixed + padded(q->argument) + padded(q->reason);
+  }
   if (const auto* p = std::get_if<UploadPart>(&message)) return fixed + padded(p->bytes);
   if (const auto* h = std::get_if<Hello>(&message)) {
     return fixed + padded(h->federation) + padded(h->program);

@@ -45,6 +45,7 @@ struct ClientOptions {
   Millis backoff_min{50}, backoff_max{2000};  ///< pause when no centre can be reached
   std::function<BootTime()> now = boot_now;   ///< tests bring their own
   std::shared_ptr<Carrier> carrier;  ///< shared by many clients of a program; null: its own
+  PersonId person = {};  ///< for whom a concentrator key queries and subscribes; 0: its own person
 };
 
 /// How long to wait after all centres were tried in vain `rounds` times: an eighth longer each
@@ -116,6 +117,9 @@ class Client : private Lane {
   /// whole reply; its code may be one of "not now" (50 to 69).
   void query(QueryKind kind, std::string argument, std::function<void(const QueryReply&)> done,
              bool linearizable = false);
+  /// The same for a query with a reason or a person. Its `query` and `seen` are filled in here.
+  /// A node that is too old for its kind replies unknown_command.
+  void send_query(Query query, std::function<void(const QueryReply&)> done);
 
   /// A centre that fails as it did the last time is told of again no sooner than `backoff_max`
   /// later.

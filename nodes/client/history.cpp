@@ -248,7 +248,8 @@ void History::query(BootTime t, const Query& query) {
   begin(t, "query");
   number("query", query.query);
   text("kind", client::name_of(query.kind));
-  if (!query.argument.empty()) text("argument", query.argument);
+  const bool may_name_patient = has_object_argument(query.kind);
+  if (!query.argument.empty() && !may_name_patient) text("argument", query.argument);
   number("seen", query.seen.value);
   if (query.linearizable) (key("linearizable"), lines_ += "true");
   end();

@@ -70,7 +70,8 @@ Request request_in_detail(const ReplyJson& detail, const OrderKey& key,
 std::optional<Exam> open_exam_in_detail(std::string_view json, const OrderKey& key,
                                         const Directory& directory) {
   const ReplyJson detail = ReplyJson::parse(json, nullptr, false);
-  if (!is_open_exam_of(detail, key, directory) || !detail.contains("sealed")) return std::nullopt;
+  const bool shows_patient = detail.contains("sealed") && !detail.contains("withheld");
+  if (!is_open_exam_of(detail, key, directory) || !shows_patient) return std::nullopt;
   Exam exam;
   if (const auto id = parse_exam_number(directory, text_member(detail, "id"))) exam.id = *id;
   exam.request = request_in_detail(detail, key, directory.federation);

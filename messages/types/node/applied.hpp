@@ -46,6 +46,8 @@ struct AppliedBatch {
   ExamCounts counts{};
   /// False for what this node had in its log before it started: it may have been acted upon.
   bool live = true;
+  /// An entry of this batch erased exams: earlier events must not be served again.
+  bool erases = false;
 };
 using AppliedBatchPtr = std::shared_ptr<const AppliedBatch>;
 

@@ -31,11 +31,17 @@ Result<KeyId> end_node_key(Directory& directory, Key& old) {
 
 Result<KeyId> add_key(Directory& directory, const ChangeKey& change) {
   if (change.key == PublicKey{}) return bad_value("the public key is empty");
+  const Person& person = *directory.person(change.person);
+  if (change.role != Role::none && !person.roles.contains(change.role)) {
+    return bad_value(person.name + " does not have the role " +
+                     std::string(vigie::name_of(change.role)));
+  }
   KeyId last;
   for (const Key& key : directory.keys) last = std::max(last, key.id);
   Key fresh{next(last), change.key, change.person, {}, change.concentrator};
   fresh.from = change.from.value_or(UtcTime{});
   fresh.until = change.until;
+  fresh.role = change.role;
   directory.keys.push_back(fresh);
   if (const auto fits = check_key_count(directory); !fits) return fits.error();
   return fresh.id;
@@ -47,6 +53,9 @@ Result<KeyId> set_key_dates(Key& key, const ChangeKey& change) {
   if (key.person != change.person) return bad_value(name + " belongs to another person or a node");
   if (change.concentrator && !key.concentrator) {
     return bad_value(name + " is not a concentrator's key: generate a new key for that");
+  }
+  if (change.role != Role::none && change.role != key.role) {
+    return bad_value("the role of " + name + " cannot be changed: generate a new key for that");
   }
   key.from = change.from.value_or(key.from);
   key.until = change.until;
@@ -99,7 +108,8 @@ bool has_administrator(const Directory& directory, UtcTime now) {
   }
   std::vector<const Key*> keys;
   for (const Key& key : directory.keys) {
-    if (!key.revoked && administrators.contains(key.person)) keys.push_back(&key);
+    const bool administers = key.role == Role::none || key.role == Role::administrator;
+    if (!key.revoked && administers && administrators.contains(key.person)) keys.push_back(&key);
   }
   if (!now) return !keys.empty();
   for (UtcTime until = now; true; now = until) {  // when one expires, another must be valid
@@ -121,7 +131,8 @@ Result<KeyId> rotate_key(Directory& directory, const RotateKey& change, UtcTime 
   const auto same = std::ranges::find(directory.keys, change.next, &Key::key);
   if (same != directory.keys.end()) {
     const bool is_done = same != old && !same->revoked && same->node == old->node &&
-                         same->person == old->person && same->concentrator == old->concentrator;
+                         same->person == old->person && same->concentrator == old->concentrator &&
+                         same->role == old->role;
     if (is_done) return same->id;
     return bad_value(name_of(*same) + " already has this public key: generate a new key");
   }

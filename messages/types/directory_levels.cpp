@@ -1,0 +1,50 @@
+// The parts of a directory that older nodes do not know. Such a node ignores a field that it cannot
+// decode, and lets a role that it does not know see every patient.
+#include <map>
+
+#include "messages/types/directory.hpp"
+
+namespace vigie {
+
+std::string level_9_feature(const Directory& directory) {
+  if (directory.rules.need_to_know) return "need_to_know";
+  if (directory.rules.keep_closed > 0) return "keep_closed";
+  if (directory.rules.second_factor) return "second_factor";
+  for (const Person& person : directory.people) {
+    if (person.roles.contains(Role::auditor)) return "the role auditor";
+    if (person.roles.contains(Role::board)) return "the role board";
+  }
+  for (const Key& key : directory.keys) {
+    if (key.role != Role::none) return "the role of key " + std::to_string(key.id.value);
+  }
+  return {};
+}
+
+Result<void> check_level(const Directory& directory, Level level) {
+  const std::string feature = level < Level{9} ? level_9_feature(directory) : std::string();
+  if (feature.empty()) return {};
+  return error_of(Errc::level_too_low, Why::needs_level_9, {feature, std::to_string(level.value)});
+}
+
+void drop_level_9_fields(Directory& directory) {
+  directory.rules.need_to_know = directory.rules.second_factor = false;
+  directory.rules.keep_closed = 0;
+  for (Key& key : directory.keys) key.role = Role::none;
+}
+
+void inherit_level_9_fields(const Directory& live, Directory& wanted) {
+  Rules& rules = wanted.rules;
+  rules.need_to_know = rules.need_to_know || live.rules.need_to_know;
+  rules.second_factor = rules.second_factor || live.rules.second_factor;
+  if (rules.keep_closed == 0) rules.keep_closed = live.rules.keep_closed;
+  std::map<PublicKey, Role> limited;
+  for (const Key& key : live.keys) {
+    if (key.role != Role::none) limited.emplace(key.key, key.role);
+  }
+  for (Key& key : wanted.keys) {
+    const auto known = limited.find(key.key);
+    if (known != limited.end() && key.role == Role::none) key.role = known->second;
+  }
+}
+
+}  // namespace vigie
