@@ -6,6 +6,52 @@
 #include <algorithm>
 
 namespace vigie::room {
+namespace {
+
+struct KeyRole {
+  KeyId key;
+  Role role = Role::none;
+  bool operator==(const KeyRole&) const = default;
+};
+/// A directory's fields of level 9.
+struct PrivacyTail {
+  bool need_to_know = false, second_factor = false;
+  std::uint32_t keep_closed = 0;
+  std::vector<KeyRole> keys = {};
+  bool operator==(const PrivacyTail&) const = default;
+};
+template <class F, Is<KeyRole> T>
+void fields(F&& f, T& x) {
+  f(x.key, x.role);
+}
+template <class F, Is<PrivacyTail> T>
+void fields(F&& f, T& x) {
+  f(x.need_to_know, x.second_factor, x.keep_closed, x.keys);
+}
+
+PrivacyTail privacy_tail_of(const Directory& directory) {
+  const Rules& rules = directory.rules;
+  PrivacyTail tail{rules.need_to_know, rules.second_factor, rules.keep_closed};
+  for (const Key& k : directory.keys) {
+    if (k.role != Role::none) tail.keys.push_back({k.id, k.role});
+  }
+  return tail;
+}
+
+bool take_privacy_tail(const PrivacyTail& tail, Directory& directory) {
+  directory.rules.need_to_know = tail.need_to_know;
+  directory.rules.second_factor = tail.second_factor;
+  directory.rules.keep_closed = tail.keep_closed;
+  auto key = directory.keys.begin();  // both are in one order
+  for (const KeyRole& limited : tail.keys) {
+    key = std::ranges::find(key, directory.keys.end(), limited.key, &Key::id);
+    if (key == directory.keys.end()) return false;
+    key->role = limited.role;
+  }
+  return tail != PrivacyTail{} && privacy_tail_of(directory) == tail;
+}
+
+}  // namespace
 
 DirectoryTail tail_of(const Directory& directory) {
   DirectoryTail tail;
@@ -37,6 +83,25 @@ bool take_tail(const DirectoryTail& tail, Directory& directory) {
     place->ae_title = images.ae_title;
   }
   return tail != DirectoryTail{} && tail_of(directory) == tail;
+}
+
+void put_tails(Writer& writer, const Directory& directory) {
+  const DirectoryTail tail = tail_of(directory);
+  const PrivacyTail privacy = privacy_tail_of(directory);
+  const bool has_privacy = privacy != PrivacyTail{};
+  if (has_privacy || tail != DirectoryTail{}) writer.put(tail);
+  if (has_privacy) writer.put(privacy);
+}
+
+bool get_tails(Reader& reader, Directory& directory) {
+  DirectoryTail tail;
+  reader.get(tail);
+  if (!reader.ok()) return false;
+  if (reader.at_end()) return take_tail(tail, directory);
+  if (tail != DirectoryTail{} && !take_tail(tail, directory)) return false;
+  PrivacyTail privacy;
+  reader.get(privacy);
+  return reader.ok() && take_privacy_tail(privacy, directory);
 }
 
 Bits128 hash_of(std::string_view bytes) {

@@ -232,6 +232,13 @@ DirectoryTail tail_of(const Directory& directory);
 /// @param directory Without any of it. @return false: `tail` is not what such a directory has.
 bool take_tail(const DirectoryTail& tail, Directory& directory);
 
+class Writer;
+class Reader;
+/// Writes the tail, and then the fields of level 9 if any is set; nothing if there is neither.
+void put_tails(Writer& writer, const Directory& directory);
+/// @return false: the bytes are not what put_tails() writes.
+bool get_tails(Reader& reader, Directory& directory);
+
 /// What a value takes that always takes as much; 0: another kind of value.
 template <class T>
 struct FixedBytes {
@@ -301,7 +308,7 @@ class Writer {
   /// The last of its bytes: only their end says whether it has a tail.
   void put(const Directory& x) {
     fields(*this, x);
-    if (const DirectoryTail tail = tail_of(x); tail != DirectoryTail{}) put(tail);
+    put_tails(*this, x);
   }
 
  private:
@@ -367,7 +374,7 @@ constexpr AreaKind last_of(AreaKind) { return AreaKind::region; }
 constexpr AgreementKind last_of(AgreementKind) { return AgreementKind::pool; }
 constexpr Band last_of(Band) { return Band::holiday; }
 constexpr Membership last_of(Membership) { return Membership::removed; }
-constexpr Role last_of(Role) { return Role::agency; }
+constexpr Role last_of(Role) { return Role::board; }
 constexpr AcceptMode last_of(AcceptMode) { return AcceptMode::automatic; }
 constexpr ReaderMode last_of(ReaderMode) { return ReaderMode::rest; }
 constexpr Errc last_of(Errc) { return Errc{0xffff}; }
@@ -433,9 +440,7 @@ class Reader {
   void get(Directory& x) {
     fields(*this, x);
     if (!ok_ || at_end()) return;
-    DirectoryTail tail;
-    get(tail);
-    ok_ = ok_ && take_tail(tail, x);
+    ok_ = get_tails(*this, x);
   }
 
  private:

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/core/room/patient_keys.hpp"
+
 namespace vigie::room {
 
 Event& announce(Context& ctx, EventKind kind, std::string text) {
@@ -160,8 +162,9 @@ const Exam* find_exam(const State& state, const ExamRef& ref) {
   if (ref.id) return state.exams().find(ref.id);
   const OrderRecord* order = state.order_of(order_hash(ref.key));
   const Exam* exam = order && !order->closed_at ? state.exams().find(order->exam) : nullptr;
-  const bool is_his = !exam || !levels::keeps_patients(state.scalars().level) ||
-                      !is_another(exam->request.patient_key, ref.patient);
+  const bool is_his =
+      !exam || !levels::keeps_patients(state.scalars().level) ||
+      !is_another(exam->request.patient_key, stored_patient_key(state, ref.patient));
   return is_his ? exam : nullptr;
 }
 

@@ -297,6 +297,12 @@ void raise_critical(Context& ctx, Exam& exam, const Report& report);
 Result<Exam> read_archived(const Context& ctx, ExamId id, const std::string& record);
 /// Puts that exam back in the room as VALIDATED, with the reports that came while it was closed.
 Exam& reopen_exam(Context& ctx, Exam exam, const std::string& reason);
+// forget.cpp
+/// True if an auditor has erased the exam, so that a report for it is dropped instead of parked.
+/// The caller's entry holds such a report, and is marked for erasure from the nodes' logs.
+bool drops_report_of_erased(Context& ctx, ExamId exam);
+/// This entry holds data of an erased exam: the nodes must erase their logs up to it.
+void mark_entry_for_erasure(const Context& ctx);
 // reports.cpp
 Report make_report(const Context& ctx, ReportId id, const Epoch& epoch, const std::string& text);
 // delivery.cpp

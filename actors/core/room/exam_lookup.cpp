@@ -1,6 +1,7 @@
 #include "actors/core/room/exam_lookup.hpp"
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/patient_keys.hpp"
 
 namespace vigie::room {
 namespace {
@@ -14,10 +15,11 @@ Exam closed(const OrderRecord& order, const OrderKey& key) {
   return exam;
 }
 
-/// With the reason that people read.
+/// With the reason that people read, and the patient key that the caller can compute.
 Exam told(const State& state, const Exam& exam) {
   Exam copy = exam;
   copy.reason = reason_of(exam, state.directory());
+  copy.request.patient_key = public_patient_key(state, exam.request.patient_key);
   return copy;
 }
 
@@ -54,7 +56,7 @@ std::vector<std::vector<Exam>> look_up(const State& state, const std::vector<Exa
     } else if (query.everybodys) {
       list = everybodys(state, query.ref.key);
     } else if (query.patient) {
-      for (ExamId id : state.exams_of(query.patient)) {
+      for (ExamId id : state.exams_of(stored_patient_key(state, query.patient))) {
         list.push_back(told(state, *state.exams().find(id)));
       }
     } else if (const Exam* exam = find_exam(state, query.ref)) {

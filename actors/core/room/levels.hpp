@@ -32,6 +32,9 @@ constexpr bool closes_every_task(Level level) { return level >= Level{2}; }
 /// answers it, which knows no more than the number. 0: it is known.
 inline std::uint16_t unknown_before(Level level, const Command& command) {
   if (level >= Level{9}) return 0;
+  if (std::holds_alternative<WitnessAudit>(command)) return 65;
+  if (std::holds_alternative<Forget>(command)) return 66;
+  if (std::holds_alternative<StoreAccount>(command)) return 67;
   if (std::holds_alternative<ChangeKey>(command)) return 63;
   if (std::holds_alternative<MoveSite>(command)) return 64;
   if (std::holds_alternative<AckChange>(command)) return 60;
@@ -168,5 +171,18 @@ constexpr bool lists_most_urgent(Level level) { return level >= Level{9}; }
 constexpr bool opens_phone_task(Level level) { return level >= Level{9}; }
 /// A late report beside another reader's signed one, or for a closed exam, is a settle_late task.
 constexpr bool opens_late_report_task(Level level) { return level >= Level{9}; }
+/// The level of the rules below. A federation whose first directory needs them starts at it.
+inline constexpr Level of_privacy{9};
+/// The roles auditor and board exist, and the directory has need_to_know, keep_closed,
+/// second_factor and keys that are limited to one role.
+constexpr bool knows_privacy_rules(Level level) { return level >= of_privacy; }
+/// A concentrator carries no other person's administrator, auditor or board role.
+constexpr bool limits_concentrators(Level level) { return level >= of_privacy; }
+/// Nodes propose `witness_audit`.
+constexpr bool witnesses_audit(Level level) { return level >= of_privacy; }
+/// The room knows `forget`.
+constexpr bool forgets(Level level) { return level >= of_privacy; }
+/// The room knows `store_account`.
+constexpr bool stores_accounts(Level level) { return level >= of_privacy; }
 
 }  // namespace vigie::room::levels

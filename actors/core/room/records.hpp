@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/core/room/canonical.hpp"
+#include "actors/core/room/forgotten.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/node/member.hpp"
 #include "messages/types/wire.hpp"
@@ -96,6 +97,31 @@ struct ParkedReport {
 template <class F, Is<ParkedReport> T>
 void fields(F&& f, T& x) {
   f(x.id, x.exam, x.report);
+}
+
+/// A person's board account (level 9). Only boards read the blob.
+struct StoredAccount {
+  PublicKey key{};    ///< the person's
+  LogIndex revision;  ///< of the entry that stored the blob
+  UtcTime created;
+  std::string blob;
+};
+template <class F, Is<StoredAccount> T>
+void fields(F&& f, T& x) {
+  f(x.key, x.revision, x.created, x.blob);
+}
+
+template <class F, Is<ForgottenExam> T>
+void fields(F&& f, T& x) {
+  f(x.exam, x.through);
+}
+template <class F, Is<ForgottenHospital> T>
+void fields(F&& f, T& x) {
+  f(x.hospital, x.through);
+}
+template <class F, Is<Forgotten> T>
+void fields(F&& f, T& x) {
+  f(x.through, x.exams, x.hospitals, x.changed);
 }
 
 /// The number of the last exam of each door.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/patient_keys.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
@@ -97,7 +98,12 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
     return refuse(Errc::bad_value, Why::directory_version, {std::to_string(expected)});
   }
   Directory wanted = command.directory;
-  if (!levels::keeps_dates_and_viewers(ctx.level())) drop_dates_and_viewers(wanted);
+  // No older release can write a first directory that needs level 9.
+  const bool founds_with_privacy = expected == 1 && needs_level_9(wanted);
+  const Level level = founds_with_privacy ? levels::of_privacy : ctx.level();
+  if (!levels::keeps_dates_and_viewers(level)) drop_dates_and_viewers(wanted);
+  if (!levels::knows_privacy_rules(level)) drop_level_9_fields(wanted);
+  if (command.is_from_older_client) inherit_level_9_fields(ctx.directory(), wanted);
   auto directory = replace_directory(ctx.directory(), std::move(wanted));
   if (!directory) return refuse(directory.error());
   if (const auto fine = directory->normalise(); !fine) {
@@ -105,6 +111,10 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
   }
   if (const auto horizon = directory->horizon(); horizon && *horizon <= ctx.utc()) {
     return refuse(Errc::bad_value, Why::calendar_short);
+  }
+  if (founds_with_privacy) {
+    on_set_level(ctx, {level});
+    ctx.state.set_patient_secret(command.patient_secret);
   }
   take_directory(ctx, std::move(*directory));
   return {};
@@ -153,6 +163,12 @@ Answer on_rotate_key(Context& ctx, const RotateKey& command) {
 Answer on_tick(Context&, const Tick&) { return {}; }              // has fired what was due
 Answer on_checkpoint(Context&, const Checkpoint&) { return {}; }  // compared by the shell
 
+/// Each node's host writes the head into its own audit trail.
+Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
+  if (command.site != ctx.proposal.door) return refuse(Errc::unauthorised, Why::another_centre);
+  return {};
+}
+
 #define COMMAND(Type, name, needs, ...)                                  \
   Answer obey(Context& ctx, const Type& command) {                       \
     if (const auto no = missing<Needs::needs>(ctx, command)) return *no; \
@@ -190,8 +206,9 @@ Answer Room::execute(Context& ctx) {
   }
   const bool was_lost = session && !session->door && ctx.proposal.door;
   if (was_lost) find_door(ctx, session->id);
-  Answer answer =
-      std::visit([&ctx](const auto& command) { return obey(ctx, command); }, ctx.proposal.command);
+  const auto converted = with_stored_patient_keys(ctx.state, ctx.proposal.command);
+  Answer answer = std::visit([&ctx](const auto& command) { return obey(ctx, command); },
+                             converted ? *converted : ctx.proposal.command);
   if (was_lost) assign_reader(ctx, ctx.proposal.session);
   return answer;
 }

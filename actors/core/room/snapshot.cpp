@@ -4,15 +4,24 @@
 // tables; block 1: scalars; block 2: directory; then the records of exams, sessions, orders, parked
 // reports, each table in the order of its ids; last a seal, the chained hash of all blocks before.
 // All canonical bytes, so equal rooms give equal photographs.
+//
+// Format 8 is written once the room holds any state of level 9. It has a PrivacyBlock after the
+// scalars, and the accounts after the parked reports.
+#include <algorithm>
 #include <array>
+#include <utility>
 
+#include "actors/core/room/blank.hpp"
 #include "actors/core/room/room.hpp"
 
 namespace vigie::room {
 namespace {
 
 constexpr std::uint32_t magic = 0x45494756;  // "VGIE"
-constexpr std::uint32_t format = 7;
+constexpr std::uint32_t format = 7, privacy_format = 8;
+constexpr int table_count = 5;
+/// The sections of a SnapshotLoader after the head, the scalars and the directory.
+constexpr int first_table_section = 3, seal_section = first_table_section + table_count;
 
 struct Head {
   std::uint32_t magic_word = magic;
@@ -23,6 +32,21 @@ struct Head {
 template <class F, Is<Head> T>
 void fields(F&& f, T& x) {
   f(x.magic_word, x.format_number, x.digest, x.counts);
+}
+
+struct PrivacyBlock {
+  Forgotten forgotten;
+  Bits128 patient_secret;
+  std::uint64_t accounts = 0;
+  bool operator==(const PrivacyBlock&) const = default;
+};
+template <class F, Is<PrivacyBlock> T>
+void fields(F&& f, T& x) {
+  f(x.forgotten, x.patient_secret, x.accounts);
+}
+
+bool has_known_format(const Head& head) {
+  return head.format_number == format || head.format_number == privacy_format;
 }
 
 /// What a block adds to the seal.
@@ -49,8 +73,8 @@ Error corrupt(const char* what) { return {Errc::corrupt, what}; }
 
 struct Room::Photograph {
   LogIndex index;
-  std::string head;  ///< blocks 0 to 2, written first
-  int table = 0;     ///< being walked; 4: the seal is due, 5: complete
+  std::string head;  ///< the blocks before the tables, written first
+  int table = 0;     ///< being walked; table_count: the seal is due; beyond: complete
   Bits128 seal;
 };
 
@@ -67,9 +91,12 @@ void Room::begin_snapshot() {
   head.digest = digest();
   head.counts = {state_.exams().size(), state_.sessions().size(), state_.orders().size(),
                  state_.parked().size()};
+  const PrivacyBlock privacy{state_.forgotten(), state_.patient_secret(), state_.accounts().size()};
+  if (privacy != PrivacyBlock{}) head.format_number = privacy_format;
   Writer writer(photograph_->head);
   writer.put(canonical_bytes(head));
   writer.put(canonical_bytes(state_.scalars()));
+  if (head.format_number == privacy_format) writer.put(canonical_bytes(privacy));
   writer.put(canonical_bytes(state_.directory()));
   state_.begin_walk();
 }
@@ -87,16 +114,17 @@ std::string Room::next_snapshot_piece(std::size_t bytes_max) {
   Photograph& p = *photograph_;
   std::string piece = std::move(p.head);
   p.head.clear();
-  while (piece.size() < bytes_max && p.table < 4) {
+  while (piece.size() < bytes_max && p.table < table_count) {
     bool over = false;
     if (p.table == 0) over = state_.exams_for_walk().walk(piece, bytes_max);
     if (p.table == 1) over = state_.sessions_for_walk().walk(piece, bytes_max);
     if (p.table == 2) over = state_.orders_for_walk().walk(piece, bytes_max);
     if (p.table == 3) over = state_.parked_for_walk().walk(piece, bytes_max);
+    if (p.table == 4) over = state_.accounts_for_walk().walk(piece, bytes_max);
     if (over) ++p.table;
   }
   for_each_block(piece, [&](std::string_view block) { return add_to_seal(p.seal, block), true; });
-  if (p.table == 4 && piece.size() < bytes_max) {
+  if (p.table == table_count && piece.size() < bytes_max) {
     Writer(piece).put(canonical_bytes(p.seal));
     ++p.table;
   }
@@ -106,22 +134,26 @@ std::string Room::next_snapshot_piece(std::size_t bytes_max) {
 
 void ArchiveEnd::add(LogIndex index, ExamId exam, std::string_view bytes) {
   ++count;
-  hash = hash_canonical(hash, index, exam, hash_of(bytes));
+  hash = hash_canonical(hash, index, exam, record_hash(bytes));
 }
 
 Result<SnapshotArchive> archive_of_snapshot(std::string_view beginning) {
   Head head;
   Scalars scalars;
+  PrivacyBlock privacy;
   int block_number = 0;
   bool readable = true;
+  const auto blocks_needed = [&] { return head.format_number == privacy_format ? 3 : 2; };
   for_each_block(beginning, [&](std::string_view block) {
     if (block_number == 0) readable = from_canonical(block, head);
     if (block_number == 1) readable = from_canonical(block, scalars);
-    return readable && ++block_number < 2;
+    if (block_number == 2) readable = from_canonical(block, privacy);
+    return readable && ++block_number < blocks_needed();
   });
-  const bool known = head.magic_word == magic && head.format_number == format;
-  if (!readable || !known || block_number < 2) return corrupt("snapshot header");
-  return SnapshotArchive{scalars.index, {scalars.archived, scalars.archive_hash}};
+  const bool known = head.magic_word == magic && has_known_format(head);
+  if (!readable || !known || block_number < blocks_needed()) return corrupt("snapshot header");
+  return SnapshotArchive{
+      scalars.index, {scalars.archived, scalars.archive_hash}, std::move(privacy.forgotten)};
 }
 
 Result<void> SnapshotLoader::feed(std::string_view piece) {
@@ -129,17 +161,27 @@ Result<void> SnapshotLoader::feed(std::string_view piece) {
   Result<void> taken;
   const std::size_t at = for_each_block(pending_, [&](std::string_view block) {
     taken = take_block(block);
-    if (section_ < 8) add_to_seal(seal_, block);
+    if (section_ <= seal_section) add_to_seal(seal_, block);
     return static_cast<bool>(taken);
   });
   pending_.erase(0, at);
   return taken;
 }
 
+Result<void> SnapshotLoader::take_privacy(std::string_view block) {
+  PrivacyBlock privacy;
+  if (!from_canonical(block, privacy) || privacy == PrivacyBlock{}) return corrupt("erasures");
+  room_.state_.set_forgotten(std::move(privacy.forgotten));
+  room_.state_.set_patient_secret(privacy.patient_secret);
+  counts_[4] = privacy.accounts;
+  return {};
+}
+
 Result<void> SnapshotLoader::take_block(std::string_view block) {
   State& state = room_.state_;
   const auto next_section = [&] {
-    while (section_ >= 3 && section_ < 7 && counts_[static_cast<std::size_t>(section_ - 3)] == 0) {
+    while (section_ >= first_table_section && section_ < seal_section &&
+           counts_[static_cast<std::size_t>(section_ - first_table_section)] == 0) {
       ++section_;
     }
   };
@@ -148,9 +190,10 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
       Head head;
       if (!from_canonical(block, head)) return corrupt("head");
       if (head.magic_word != magic) return corrupt("not a snapshot of the waiting room");
-      if (head.format_number != format) return corrupt("unknown format");
+      if (!has_known_format(head)) return corrupt("unknown format");
       digest_ = head.digest;
-      counts_ = head.counts;
+      std::ranges::copy(head.counts, counts_.begin());
+      awaits_privacy_ = head.format_number == privacy_format;
       section_ = 1;
       return {};
     }
@@ -159,6 +202,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
       section_ = 2;
       return {};
     case 2: {
+      if (std::exchange(awaits_privacy_, false)) return take_privacy(block);
       Directory directory;
       if (!from_canonical(block, directory)) return corrupt("directory");
       directory.build_index();
@@ -196,9 +240,18 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
       --counts_[3];
       break;
     }
-    case 7:
+    case 7: {
+      StoredAccount account;
+      if (!from_canonical(block, account) || state.accounts().find(account.key)) {
+        return corrupt("account");
+      }
+      state.insert_account(std::move(account));
+      --counts_[4];
+      break;
+    }
+    case seal_section:
       if (block != canonical_bytes(seal_)) return corrupt("seal");
-      section_ = 8;
+      section_ = seal_section + 1;
       return {};
     default:
       return corrupt("more records than the header declares");
@@ -208,7 +261,7 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
 }
 
 Result<Room> SnapshotLoader::finish() {
-  if (section_ != 8 || !pending_.empty()) return corrupt("incomplete");
+  if (section_ != seal_section + 1 || !pending_.empty()) return corrupt("incomplete");
   room_.state_.settle();
   if (room_.digest() != digest_) return corrupt("digest differs");
   return std::move(room_);

@@ -148,6 +148,16 @@ void State::insert_parked(ParkedReport report) {
   if (!parked_.find(id)) parked_.insert(id, std::move(report));
 }
 
+void State::insert_account(StoredAccount account) {
+  const PublicKey key = account.key;
+  accounts_.insert(key, std::move(account));
+}
+
+void State::set_forgotten(Forgotten forgotten) {
+  forgotten_ = std::move(forgotten);
+  forgotten_hash_ = forgotten_ == Forgotten{} ? Bits128{} : hash_canonical(forgotten_);
+}
+
 OrderRecord& State::edit_order(ExamId exam) {
   const OrderRecord* record = orders_.find(exam);
   if (record && record->closed_at) closed_orders_.erase({record->closed_at, exam});
@@ -206,6 +216,7 @@ void State::settle() {
   sessions_.settle();
   orders_.settle();
   parked_.settle();
+  accounts_.settle();
 }
 
 void State::leave_place(ExamId id, const Indexed& place) {
@@ -413,17 +424,22 @@ const Session* State::session_of(PersonId person, Role role) const {
   return at == by_person_.end() ? nullptr : sessions_.find(at->second);
 }
 
-Bits128 State::singles_digest() const { return plus(hash_canonical(scalars_), directory_hash_); }
+/// The state of level 9 adds 0 while it is empty, so digests below that level are unchanged.
+Bits128 State::singles_digest() const {
+  const Bits128 secret = patient_secret_ ? hash_canonical(patient_secret_) : Bits128{};
+  return plus(plus(hash_canonical(scalars_), directory_hash_), plus(forgotten_hash_, secret));
+}
 
 Bits128 State::digest() const {
-  return plus(plus(exams_.digest(), sessions_.digest()),
-              plus(plus(orders_.digest(), parked_.digest()), singles_digest()));
+  return plus(
+      plus(exams_.digest(), sessions_.digest()),
+      plus(plus(orders_.digest(), parked_.digest()), plus(accounts_.digest(), singles_digest())));
 }
 
 Bits128 State::recomputed_digest() const {
-  return plus(
-      plus(exams_.recomputed_digest(), sessions_.recomputed_digest()),
-      plus(plus(orders_.recomputed_digest(), parked_.recomputed_digest()), singles_digest()));
+  return plus(plus(exams_.recomputed_digest(), sessions_.recomputed_digest()),
+              plus(plus(orders_.recomputed_digest(), parked_.recomputed_digest()),
+                   plus(accounts_.recomputed_digest(), singles_digest())));
 }
 
 void State::begin_walk() {
@@ -431,6 +447,7 @@ void State::begin_walk() {
   sessions_.begin_walk();
   orders_.begin_walk();
   parked_.begin_walk();
+  accounts_.begin_walk();
 }
 
 void State::end_walk() {
@@ -438,6 +455,7 @@ void State::end_walk() {
   sessions_.end_walk();
   orders_.end_walk();
   parked_.end_walk();
+  accounts_.end_walk();
 }
 
 }  // namespace vigie::room

@@ -32,6 +32,11 @@ class State {
   /// By the exam that each order means now.
   const Table<ExamId, OrderRecord>& orders() const { return orders_; }
   const Table<ReportId, ParkedReport>& parked() const { return parked_; }
+  /// By the person's public key. Empty below level 9, like the next two.
+  const Table<PublicKey, StoredAccount>& accounts() const { return accounts_; }
+  const Forgotten& forgotten() const { return forgotten_; }
+  /// See patient_keys.hpp. 0: patient keys are stored as they arrive.
+  const Bits128& patient_secret() const { return patient_secret_; }
   const Scalars& scalars() const { return scalars_; }
   const Directory& directory() const { return directory_; }
 
@@ -62,6 +67,12 @@ class State {
   void insert_parked(ParkedReport report);
   ParkedReport& edit_parked(ReportId report) { return parked_.edit(report); }
   void erase_parked(ReportId report) { parked_.erase(report); }
+  void insert_account(StoredAccount account);
+  StoredAccount& edit_account(const PublicKey& key) { return accounts_.edit(key); }
+  void erase_account(const PublicKey& key) { accounts_.erase(key); }
+  /// Cost: linear in its lists.
+  void set_forgotten(Forgotten forgotten);
+  void set_patient_secret(const Bits128& secret) { patient_secret_ = secret; }
   Scalars& edit_scalars() { return scalars_; }
   /// Cost: linear in the exams when the rules or the protocols changed.
   void set_directory(Directory directory);
@@ -131,6 +142,7 @@ class State {
   Table<SessionId, Session>& sessions_for_walk() { return sessions_; }
   Table<ExamId, OrderRecord>& orders_for_walk() { return orders_; }
   Table<ReportId, ParkedReport>& parked_for_walk() { return parked_; }
+  Table<PublicKey, StoredAccount>& accounts_for_walk() { return accounts_; }
 
   /// Sum of what every record alone says: equals digest() unless something is broken.
   Bits128 recomputed_digest() const;
@@ -178,6 +190,10 @@ class State {
   Table<SessionId, Session> sessions_;
   Table<ExamId, OrderRecord> orders_;
   Table<ReportId, ParkedReport> parked_;
+  Table<PublicKey, StoredAccount> accounts_;
+  Forgotten forgotten_;
+  Bits128 forgotten_hash_;  ///< 0 while nothing is forgotten
+  Bits128 patient_secret_;
   Scalars scalars_;
   Directory directory_;
   Bits128 directory_hash_;

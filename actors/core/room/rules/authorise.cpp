@@ -27,6 +27,9 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     if (session->key != proposal.key) return Errc::unauthorised;
     const Person* person = state.directory().person(session->person);
     if (!person || !person->roles.contains(session->role)) return Errc::unauthorised;
+    const bool is_limited = levels::limits_concentrators(state.scalars().level) &&
+                            !roles_through(*key, *person).contains(session->role);
+    if (is_limited) return Errc::unauthorised;
     role = session->role;
     // Of all who hold the role, one has the duty and its rights (R3).
     const bool takes_it = std::holds_alternative<TakeDuty>(proposal.command);

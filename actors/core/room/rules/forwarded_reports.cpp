@@ -83,7 +83,9 @@ Answer on_file_report(Context& ctx, const FileReport& command) {
   if (!is_done()) {
     const Exam* exam = ctx.state.exams().find(id);
     Report kept = late_report(theirs, command);
-    if (!exam) {
+    if (drops_report_of_erased(ctx, id)) {
+      answer = refuse(Errc::erased);
+    } else if (!exam) {
       park_report(theirs, id, std::move(kept));
     } else {
       answer = keep_late(theirs, ctx.state.edit_exam(id), std::move(kept));

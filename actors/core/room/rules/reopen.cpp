@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/core/room/blank.hpp"
 #include "actors/core/room/context.hpp"
 
 namespace vigie::room {
@@ -30,9 +31,23 @@ void take_parked_in(Context& ctx, Exam& exam) {
   }
 }
 
+/// Without an order record the exam's index is unknown, but its listing or its blank still counts.
+bool is_erased(const Context& ctx, ExamId id, const std::string& record) {
+  if (!levels::forgets(ctx.level())) return false;
+  const Forgotten& forgotten = ctx.state.forgotten();
+  if (forgotten.listed_through(id) || is_blank(record)) return true;
+  const OrderRecord* order = ctx.state.orders().find(id);
+  return forgotten.changed && order && order->closed_at &&
+         is_covered(forgotten, order->archived_at, id, record);
+}
+
 }  // namespace
 
 Result<Exam> read_archived(const Context& ctx, ExamId id, const std::string& record) {
+  if (is_erased(ctx, id, record)) {
+    if (!record.empty() && !is_blank(record)) mark_entry_for_erasure(ctx);
+    return error_of(Errc::erased, Why::none);
+  }
   const OrderRecord* order = ctx.state.orders().find(id);
   if (!order || !order->closed_at) return error_of(Errc::unknown_exam, Why::none);
   if (order->unread) return error_of(Errc::wrong_state, Why::never_read);

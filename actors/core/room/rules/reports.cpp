@@ -181,6 +181,7 @@ Answer on_sign(Context& ctx, const Sign& command) {
   report.critical = command.critical;
   const Exam* found = ctx.state.exams().find(command.exam);
   if (!found) {
+    if (drops_report_of_erased(ctx, command.exam)) return refuse(Errc::erased);
     park_report(ctx, command.exam, std::move(report));
     Answer answer = refuse(Errc::unknown_exam, Why::report_parked);
     answer.exam = command.exam;

@@ -25,9 +25,18 @@ Result<PersonId> person_for(const Context& ctx, const Attach& command) {
   if (wanted != owner->id && !(key->concentrator && owner->site == person->site)) {
     return error_of(Errc::unauthorised, Why::key_of_another);
   }
-  if (command.role == Role::none || command.role == Role::node ||
+  const bool is_known = command.role <= Role::agency || levels::knows_privacy_rules(ctx.level());
+  if (command.role == Role::none || command.role == Role::node || !is_known ||
       !person->roles.contains(command.role)) {
     return error_of(Errc::unauthorised, Why::role_not_held);
+  }
+  if (key->role != Role::none && key->role != command.role) {
+    return error_of(Errc::unauthorised, Why::key_limited, {std::string(name_of(key->role))});
+  }
+  const bool is_carried = roles_through(*key, *person).contains(command.role);
+  if (!is_carried && levels::limits_concentrators(ctx.level())) {
+    return error_of(Errc::unauthorised, Why::role_not_carried,
+                    {std::string(name_of(command.role))});
   }
   return wanted;
 }

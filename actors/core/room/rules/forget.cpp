@@ -1,0 +1,149 @@
+// Erasure (level 9). The room decides which archive records are to be erased and drops the parked
+// reports that it holds for them. Each node then erases its own files. Order records stay: they
+// hold only hashes, and keep a repeated order from creating the exam again.
+#include <algorithm>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "actors/core/room/context.hpp"
+
+namespace vigie::room {
+namespace {
+
+template <class Predicate>
+void erase_parked_if(Context& ctx, Predicate is_erased) {
+  std::vector<ReportId> reports;
+  for (const auto& [id, slot] : ctx.state.parked().slots()) {
+    if (is_erased(slot.record)) reports.push_back(id);
+  }
+  for (const ReportId id : reports) ctx.state.erase_parked(id);
+}
+
+void store_forgotten(const Context& ctx, Forgotten forgotten) {
+  forgotten.changed = ctx.index;
+  ctx.state.set_forgotten(std::move(forgotten));
+}
+
+/// The retention period. An unsettled late report stays until the duty head has seen it.
+Answer forget_through(Context& ctx, const Forget& command) {
+  const LogIndex through = command.through;
+  if (!through || through >= ctx.index || !command.exams.empty() || command.hospital) {
+    return refuse(Errc::bad_value, Why::forget_scope);
+  }
+  if (command.keep_days == 0 || command.keep_days != ctx.rules().keep_closed) {
+    return refuse(Errc::bad_value, Why::retention_changed, {std::to_string(command.keep_days)});
+  }
+  if (through <= ctx.state.forgotten().through) return {};
+  Forgotten forgotten = ctx.state.forgotten();
+  forgotten.through = through;
+  const auto is_included = [&](const auto& listed) { return listed.through <= through; };
+  std::erase_if(forgotten.exams, is_included);
+  std::erase_if(forgotten.hospitals, is_included);
+  store_forgotten(ctx, std::move(forgotten));
+  erase_parked_if(ctx, [&](const ParkedReport& parked) {
+    const OrderRecord* order = ctx.state.orders().find(parked.exam);
+    return parked.report.settled && parked.report.index <= through &&
+           !ctx.state.exams().find(parked.exam) && (!order || order->archived_at <= through);
+  });
+  return {};
+}
+
+Answer refuse_erasure(const Context& ctx, Errc code, Why why, ExamId exam) {
+  Answer answer = refuse(code, why, {exam_number(ctx.directory(), exam)});
+  answer.exam = exam;
+  return answer;
+}
+
+/// Listing a number that is not issued yet would drop the late reports of a future exam.
+bool was_issued(const State& state, ExamId exam) {
+  const auto& counters = state.scalars().doors;
+  const auto counter = std::ranges::find(counters, door_of(exam), &DoorCounter::door);
+  return counter != counters.end() && exam == make_exam_id(counter->door, sequence_of(exam)) &&
+         sequence_of(exam) > 0 && sequence_of(exam) <= counter->last;
+}
+
+std::optional<Answer> why_not_erasable(const Context& ctx, const std::set<ExamId>& exams,
+                                       LogIndex as_of) {
+  for (const ExamId exam : exams) {
+    if (!was_issued(ctx.state, exam)) {
+      return refuse_erasure(ctx, Errc::unknown_exam, Why::none, exam);
+    }
+    if (ctx.state.exams().find(exam)) {
+      return refuse_erasure(ctx, Errc::wrong_state, Why::exam_not_closed, exam);
+    }
+    const OrderRecord* order = ctx.state.orders().find(exam);
+    if (as_of && order && order->archived_at > as_of) {
+      return refuse_erasure(ctx, Errc::stale, Why::closed_again, exam);
+    }
+  }
+  for (const auto& [id, slot] : ctx.state.parked().slots()) {
+    const ParkedReport& parked = slot.record;
+    if (parked.report.settled || !exams.contains(parked.exam)) continue;
+    return refuse_erasure(ctx, Errc::wrong_state, Why::late_report_open, parked.exam);
+  }
+  return std::nullopt;
+}
+
+std::optional<Answer> why_not_erasable(const Context& ctx, EstablishmentId hospital) {
+  if (!hospital) return std::nullopt;
+  if (!ctx.directory().establishment(hospital)) return refuse(Errc::unknown_establishment);
+  for (const auto& [id, slot] : ctx.state.exams().slots()) {
+    if (slot.record.request.establishment != hospital) continue;
+    return refuse_erasure(ctx, Errc::wrong_state, Why::exam_not_closed, id);
+  }
+  return std::nullopt;
+}
+
+/// Inserts or replaces `item` in a list that is sorted by `id`.
+template <class Item, class Id>
+void list_forgotten(std::vector<Item>& sorted, Id Item::*id, const Item& item) {
+  const auto at = std::ranges::lower_bound(sorted, item.*id, {}, id);
+  if (at != sorted.end() && (*at).*id == item.*id) {
+    *at = item;
+  } else {
+    sorted.insert(at, item);
+  }
+}
+
+Answer forget_listed(Context& ctx, const Forget& command) {
+  if (command.through || (command.exams.empty() && !command.hospital)) {
+    return refuse(Errc::bad_value, Why::forget_scope);
+  }
+  if (!is_reason(command.reason)) return refuse_reason();
+  const std::set<ExamId> exams(command.exams.begin(), command.exams.end());
+  if (auto refusal = why_not_erasable(ctx, exams, command.as_of)) return *refusal;
+  if (auto refusal = why_not_erasable(ctx, command.hospital)) return *refusal;
+  Forgotten forgotten = ctx.state.forgotten();
+  for (const ExamId exam : exams) {
+    list_forgotten(forgotten.exams, &ForgottenExam::exam, {exam, ctx.index});
+  }
+  if (command.hospital) {
+    list_forgotten(forgotten.hospitals, &ForgottenHospital::hospital,
+                   {command.hospital, ctx.index});
+  }
+  if (forgotten.exams.size() > limits::forgotten_exams_count ||
+      forgotten.hospitals.size() > limits::forgotten_hospitals_count) {
+    return refuse(Errc::limit_reached, Why::forgotten_full);
+  }
+  store_forgotten(ctx, std::move(forgotten));
+  erase_parked_if(ctx, [&](const ParkedReport& parked) { return exams.contains(parked.exam); });
+  return {};
+}
+
+}  // namespace
+
+Answer on_forget(Context& ctx, const Forget& command) {
+  return ctx.role == Role::node ? forget_through(ctx, command) : forget_listed(ctx, command);
+}
+
+void mark_entry_for_erasure(const Context& ctx) { store_forgotten(ctx, ctx.state.forgotten()); }
+
+bool drops_report_of_erased(Context& ctx, ExamId exam) {
+  if (!ctx.state.forgotten().listed_through(exam)) return false;
+  mark_entry_for_erasure(ctx);
+  return true;
+}
+
+}  // namespace vigie::room
