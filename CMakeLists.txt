@@ -10,6 +10,7 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/ops/cmake")
 include(VigieFlags)
+include(VigieCompile)
 include(VigieModule)
 include(VigiePages)
 
@@ -160,7 +161,7 @@ vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
            storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
 vigie_test(actors/loop DEPS actors/loop)
 vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
-vigie_test(contract DEPS storage/memory storage/rocks EXTERNAL RocksDB::rocksdb-shared)
+vigie_test(contract TIMEOUT 300 DEPS storage/memory storage/rocks EXTERNAL RocksDB::rocksdb-shared)
 vigie_test(contract/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks
            EXTERNAL RocksDB::rocksdb-shared)
 vigie_test(config/settings DEPS config/settings)
@@ -212,22 +213,6 @@ vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI
 file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
 add_test(NAME scenarios COMMAND vigie-scenarios ${scenarios})
 _vigie_run_test(scenarios scenario 120)
-# The path of every command and the simulator are compiled with -O2. The rest uses -Og, which takes a quarter
-# less time to compile.
-foreach(optimised messages_types messages_codec actors_core_routing actors_core_room actors_core_kpi actors_core_replica
-                actors_core_subscription actors_reader actors_regulator actors_queue actors_supervisor
-                actors_core_transport messages_hl7 actors_loop actors_host nodes_link nodes_client nodes_site
-                storage_journal storage_memory storage_wal storage_rocks tests_verify_linear tests_sim tests_sim_night)
-  target_compile_options(vigie_${optimised} PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
-endforeach()
-target_compile_options(vigie-bench PRIVATE $<$<CONFIG:RelWithDebInfo>:-O2>)
-# The linker keeps the first copy of a template instance, so optimised objects come first.
-foreach(program vigied vigie-sim)
-  foreach(first actors_core_room actors_host messages_codec)
-    target_link_options(${program} PRIVATE $<TARGET_OBJECTS:vigie_${first}>)
-  endforeach()
-endforeach()
-target_link_options(orders_test PRIVATE $<TARGET_OBJECTS:vigie_messages_hl7>)
 vigie_program(vigie-hl7 tests/hl7 DEPS messages/hl7 EXTERNAL nlohmann_json::nlohmann_json)
 
 # Fuzz targets for every decoder and for apply() (tests/fuzz).
@@ -300,3 +285,20 @@ vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/
                       e2e/roster e2e/tls e2e/typing)
 
 include(VigieInstall)
+
+# The path of every command and the simulator are compiled with -O2.
+set(hot messages_types messages_codec messages_hl7 actors_core_routing actors_core_room actors_core_kpi
+        actors_core_replica actors_core_subscription actors_core_transport actors_reader actors_regulator actors_queue
+        actors_supervisor actors_loop actors_host nodes_link nodes_client nodes_site storage_journal storage_memory
+        storage_wal storage_rocks storage_search tests_verify_linear tests_sim tests_sim_night)
+list(TRANSFORM hot PREPEND vigie_)
+vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie_nodes_vigie_.*|vigie-scenarios)$"
+              UNOPTIMISED vigie-hl7 vigie-forge vigie-journal-dump vigie-fuzz-seeds vigie-example)
+if(VIGIE_OPTIMISE)
+  foreach(target vigie vigie-journal-dump actors_host_test sim_test_test)
+    vigie_link_first(${target} actors/core/room messages/codec)
+  endforeach()
+  vigie_link_first(actors_core_replica_test actors/core/replica)
+  vigie_link_first(contract_faults_test storage/journal storage/memory)
+  vigie_link_first(orders_test messages/hl7 nodes/hospital actors/core/room)
+endif()

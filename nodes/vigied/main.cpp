@@ -51,8 +51,8 @@ std::string advice_for(vigie::Errc code) {
   return std::string(info.text) + ": " + std::string(info.advice);
 }
 
-int refuse(const vigie::Error& error,
-           vigie::telemetry::LogFormat format = vigie::telemetry::LogFormat::text) {
+int exit_refusing(const vigie::Error& error,
+                  vigie::telemetry::LogFormat format = vigie::telemetry::LogFormat::text) {
   const std::string advice = advice_for(error.code);
   if (format == vigie::telemetry::LogFormat::json) {
     vigie::telemetry::log_error("start_failed",
@@ -200,7 +200,7 @@ int main(int argc, char** argv) {
   }
 
   auto settings = vigie::settings::load_site(path);
-  if (!settings) return refuse(settings.error());
+  if (!settings) return exit_refusing(settings.error());
   if (check) {
     warn_of_certificates(*settings);
     return check_recipients(*settings) ? 0 : exit_code(vigie::Errc::bad_configuration);
@@ -212,7 +212,7 @@ int main(int argc, char** argv) {
   vigie::telemetry::start_log(level, settings->site, format);
 
   auto site = start_site(*settings, std::chrono::seconds(address_wait_s), signals);
-  if (!site) return refuse(site.error(), format);
+  if (!site) return exit_refusing(site.error(), format);
   if (!*site) return 0;
   vigie::telemetry::log_info("node_started", {{"version", version}});
   const int signal = attend(**site, signals);

@@ -3,30 +3,34 @@
 add_library(vigie_flags INTERFACE)
 target_compile_features(vigie_flags INTERFACE cxx_std_20)
 target_compile_options(vigie_flags INTERFACE
-  -Wall -Wextra -Wconversion -Wshadow -Wnon-virtual-dtor -Werror -fno-omit-frame-pointer)
+  -Wall -Wextra -Wconversion -Wshadow -Wnon-virtual-dtor -Werror -fno-omit-frame-pointer -pthread)
 if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   # Of what a source keeps to itself its neighbours know nothing: these two would have them care. The
   # preset dev, where each source is a unit of its own, has them on.
   target_compile_options(vigie_flags INTERFACE -Wno-subobject-linkage -Wno-shadow -Wshadow=local)
 endif()
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-  # It looks for garbage only beyond a gigabyte: a tenth of its time is saved.
-  target_compile_options(vigie_flags INTERFACE --param=ggc-min-heapsize=1000000)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  # GCC's -Wconversion leaves sign conversions out, and both compilers must accept the same code.
+  target_compile_options(vigie_flags INTERFACE -Wno-sign-conversion)
+  if(CMAKE_UNITY_BUILD)
+    target_compile_options(vigie_flags INTERFACE -Wno-shadow)
+  endif()
 endif()
 
 if(VIGIE_SANITIZE)
   # CAF 0.17 binds references to null in its own headers on every spawn: not ours to report.
-  add_compile_options(-fsanitize=${VIGIE_SANITIZE} -fno-sanitize-recover=all)
-  add_link_options(-fsanitize=${VIGIE_SANITIZE})
+  set(VIGIE_SANITIZER_FLAGS -fsanitize=${VIGIE_SANITIZE} -fno-sanitize-recover=all)
   if(VIGIE_SANITIZE MATCHES undefined)
-    add_compile_options(-fno-sanitize=null,vptr)
+    list(APPEND VIGIE_SANITIZER_FLAGS -fno-sanitize=null,vptr)
   endif()
+  add_compile_options(${VIGIE_SANITIZER_FLAGS})
+  add_link_options(-fsanitize=${VIGIE_SANITIZE})
 endif()
 
 find_program(VIGIE_CCACHE ccache)
 if(VIGIE_CCACHE)
-  set(CMAKE_CXX_COMPILER_LAUNCHER "${VIGIE_CCACHE}")
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros "${VIGIE_CCACHE}")
 endif()
 find_program(VIGIE_MOLD mold)
 if(VIGIE_MOLD)

@@ -1,0 +1,84 @@
+// The headers that nearly every unit includes, compiled once (ops/cmake/VigieCompile.cmake).
+// Sources must still include what they use; `ops/check units` compiles them without this file.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <charconv>
+#include <chrono>
+#include <condition_variable>
+#include <deque>
+#include <filesystem>
+#include <fstream>
+#include <functional>
+#include <iomanip>
+#include <iostream>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <nlohmann/json.hpp>
+#include <numeric>
+#include <optional>
+#include <random>
+#include <set>
+#include <span>
+#include <sstream>
+#include <string>
+#include <thread>
+#include <variant>
+#include <vector>
+
+#include "messages/types/directory.hpp"
+#include "messages/types/result.hpp"
+#include "messages/types/wire.hpp"
+
+// The functions below are never called. They instantiate the largest templates, so that units
+// find the instances ready.
+namespace vigie::precompiled {
+
+template <typename Value>
+bool use_value(Value& first, Value& second) {
+  Value copy = first;
+  first = second;
+  second = std::move(copy);
+  std::vector<Value> list;
+  list.push_back(first);
+  list.push_back(Value{});
+  const Result<Value> result{std::move(second)};
+  return std::optional<Value>{first}.has_value() && result;
+}
+
+template <typename... Values>
+bool use_values(Values&... values) {
+  return (use_value(values, values) && ...);
+}
+
+inline bool use_messages(Command& command, Proposal& proposal, Event& event, Exam& exam,
+                         Directory& directory, ClientMessage& request, NodeMessage& reply,
+                         std::string& text) {
+  return use_values(command, proposal, event, exam, directory, request, reply, text) &&
+         Command{command} == command;
+}
+
+template <typename Json>
+std::string use_json(const std::string& text) {
+  Json json = Json::parse(text, nullptr, false);
+  json[text] = {{"text", text}, {"number", 1}, {"count", text.size()}, {"flag", true}};
+  json["list"] = Json::array();
+  json["list"].push_back(Json::object());
+  json["texts"] = std::vector<std::string>{};
+  json["name"] = std::string_view{text};
+  json.erase(text);
+  for (const auto& item : json.items()) json[item.key()] = item.value().at(0) == json.at("list");
+  if (json.contains("flag") && json.value("flag", false)) return json.value("text", "");
+  json["number"] = json.value("number", 0) + json["count"].template get<std::int64_t>();
+  json["count"] = json["count"].template get<std::uint64_t>();
+  return json.dump() + json.template get<std::string>();
+}
+
+inline std::string use_json_types(const std::string& text) {
+  return use_json<nlohmann::json>(text) + use_json<nlohmann::ordered_json>(text);
+}
+
+}  // namespace vigie::precompiled
