@@ -33,6 +33,9 @@ pkg_check_modules(systemd REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(tcmalloc REQUIRED IMPORTED_TARGET libtcmalloc_minimal)
 pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(httplib REQUIRED IMPORTED_TARGET cpp-httplib)
+pkg_check_modules(curl REQUIRED IMPORTED_TARGET libcurl>=7.87)
+pkg_check_modules(qrencode REQUIRED IMPORTED_TARGET libqrencode)
+find_path(JWT_INCLUDE_DIR jwt/algorithm.hpp REQUIRED)
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
@@ -138,7 +141,9 @@ vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calen
              actors/core/presentation PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
 vigie_module(nodes/board/store DEPS nodes/board/json nodes/link)
 vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital)
-vigie_program(vigie-board nodes/board DEPS nodes/board/http nodes/board/exams config/settings nodes/client
+vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
+             OpenSSL::Crypto)
+vigie_program(vigie-board nodes/board DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings nodes/client
               ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd ZLIB::ZLIB)
 vigie_pages(vigie-board nodes/board/pages ${REACT} ${REACT_DOM} ${VIGIE_SCHEMA_COMMENTS})
 
@@ -181,7 +186,7 @@ vigie_test(nodes/vigie WORDS_OF actors/core/room DEPS nodes/vigie/query nodes/vi
 if(TARGET nodes_vigie_test)
   add_dependencies(nodes_vigie_test vigie)  # it runs the program
 endif()
-vigie_test(nodes/board DEPS nodes/board/exams nodes/board/http)
+vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
 
