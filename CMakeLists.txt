@@ -61,6 +61,8 @@ vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/presentation DEPS messages/types PRIVATE_DEPS messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
+vigie_module(actors/core/search DEPS messages/types actors/core/room actors/core/views
+             PRIVATE_DEPS messages/calendar messages/hl7 EXTERNAL PkgConfig::utf8proc)
 vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
 vigie_module(actors/core/transport DEPS messages/types)
 vigie_module(actors/core/subscription DEPS messages/types)
@@ -72,6 +74,8 @@ vigie_module(storage/journal DEPS messages/types EXTERNAL PkgConfig::sodium)
 vigie_module(storage/memory DEPS storage/journal)
 vigie_module(storage/wal DEPS storage/journal EXTERNAL RocksDB::rocksdb-shared)
 vigie_module(storage/rocks DEPS storage/journal storage/wal EXTERNAL RocksDB::rocksdb-shared)
+vigie_module(storage/search DEPS storage/journal actors/core/search PRIVATE_DEPS storage/wal
+             EXTERNAL RocksDB::rocksdb-shared Threads::Threads)
 
 # Logs and metrics.
 vigie_module(ops/telemetry DEPS messages/types EXTERNAL spdlog::spdlog)
@@ -87,7 +91,7 @@ vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::d
 vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
 vigie_module(actors/host FOLDERS base cluster storage clients
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
-             actors/core/replica actors/core/transport storage/journal ops/telemetry PRIVATE_DEPS actors/loop
+             actors/core/search actors/core/replica actors/core/transport storage/journal ops/telemetry PRIVATE_DEPS actors/loop
              EXTERNAL PkgConfig::sodium Threads::Threads
              PUBLIC_EXTERNAL caf_core)
 
@@ -114,7 +118,7 @@ vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE
 vigie_module(nodes/site DEPS config/settings
              PRIVATE_DEPS messages/codec messages/hl7 actors/core/room actors/core/kpi
                           actors/loop actors/host actors/supervisor nodes/hospital
-                          storage/rocks nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
+                          storage/rocks storage/search nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 if(NOT VIGIE_SANITIZE)
   target_link_libraries(vigied PRIVATE PkgConfig::tcmalloc)  # a tenth less processor time under load
@@ -157,7 +161,8 @@ vigie_test(messages/calendar DEPS messages/calendar)
 vigie_test(actors/core/routing DEPS actors/core/routing)
 vigie_test(actors/core/room DEPS actors/core/room)
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
-vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room)
+vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
+           actors/core/search messages/hl7)
 vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" DEPS messages/hl7)
 vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
 vigie_test(actors/core/delivery DEPS actors/core/delivery)
@@ -166,7 +171,8 @@ vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
            storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
 vigie_test(actors/loop DEPS actors/loop)
 vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
-vigie_test(contract TIMEOUT 300 DEPS storage/memory storage/rocks EXTERNAL RocksDB::rocksdb-shared)
+vigie_test(contract TIMEOUT 300 DEPS storage/memory storage/rocks storage/search messages/hl7
+           EXTERNAL RocksDB::rocksdb-shared)
 vigie_test(contract/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks
            EXTERNAL RocksDB::rocksdb-shared)
 vigie_test(config/settings DEPS config/settings)
@@ -188,6 +194,7 @@ if(TARGET nodes_vigie_test)
 endif()
 vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
+              storage/search messages/hl7
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # The independent checker (ops/verify) shares only the message types and the codec with the product. Its dump
