@@ -15,7 +15,9 @@
 #include "config/settings/settings.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/query/machine_checks.hpp"
+#include "nodes/vigie/query/privacy_checks.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 #include "nodes/vigie/query/status_source.hpp"
 
@@ -37,6 +39,8 @@ UtcTime utc_of_machine() {
 struct Findings {
   std::vector<std::string> fine;
   std::vector<StatusProblem> troubles, warnings;
+  std::vector<fs::path> site_files;    ///< of the centres on this machine
+  std::optional<Directory> directory;  ///< the federation's, if a centre has answered
 
   void judge(bool is_fine, const std::string& good, StatusProblem bad) {
     is_fine ? fine.push_back(good) : troubles.push_back(std::move(bad));
@@ -61,6 +65,16 @@ void look_at_disk(Findings& out, const settings::SiteSettings& site) {
       std::to_string(percent) + " % free for " + fs::absolute(site.data_dir).string();
   out.judge(percent >= free_percent_min, "disk: writable, " + words,
             {"the disk is almost full: " + words, "ops/docs/runbook-disk-full.md"});
+}
+
+void look_at_encryption(Findings& out, const settings::SiteSettings& site) {
+  std::error_code error;
+  const fs::path folder = fs::canonical(site.data_dir, error);
+  if (error) return;  // look_at_disk() has reported it
+  if (const auto warning = encryption_warning(folder, encryption_of(folder))) {
+    return out.warnings.push_back(*warning);
+  }
+  out.fine.push_back("encryption: " + folder.string() + " is on an encrypted device");
 }
 
 void look_at_clock(Findings& out) {
@@ -98,8 +112,11 @@ void look_at_recipients_nearby(Findings& out, const Globals& globals) {
   const auto place = open_place(globals);
   if (!place) return;
   for (const settings::Centre& centre : place->client.centres) {
-    const auto site = settings::load_site(place->folder() / centre.site / "site.toml");
-    if (site) look_at_recipients(out, *site);
+    const fs::path file = place->folder() / centre.site / "site.toml";
+    const auto site = settings::load_site(file);
+    if (!site) continue;
+    out.site_files.push_back(file);
+    look_at_recipients(out, *site);
   }
 }
 
@@ -111,10 +128,12 @@ std::optional<settings::SiteSettings> look_at_machine(Findings& out, const fs::p
     return std::nullopt;
   }
   out.fine.push_back("settings: " + file.string() + ", centre " + site->site);
+  out.site_files.push_back(file);
   const std::string fault = settings::file_fault(site->key_file, settings::FileKind::secret);
   out.judge(fault.empty(), "key file: " + site->key_file.string() + " is readable and private",
             {site->key_file.string() + ": " + fault, "ops/docs/install.md"});
   look_at_disk(out, *site);
+  look_at_encryption(out, *site);
   const auto ending = settings::expiries(site->feeds, utc_of_machine());
   for (const settings::Expiry& e : ending) {
     out.troubles.push_back({e.words, "ops/docs/runbook-alerts.md#vigiecertificateends"});
@@ -176,8 +195,35 @@ int look_at_federation(Findings& out, const Globals& globals,
   }
   const auto seen = troubles(status);
   out.troubles.insert(out.troubles.end(), seen.begin(), seen.end());
-  out.warnings = warnings(status);
+  for (StatusProblem& warning : warnings(status)) out.warnings.push_back(std::move(warning));
+  auto directory = fetch_directory(globals, *source->client, false);
+  if (directory) {
+    out.directory = std::move(*directory);
+  } else if (is_in_service(status)) {
+    out.warnings.push_back({"cannot check the privacy settings: the directory could not be read (" +
+                                std::string(errc_name(directory.error().code)) + ')',
+                            "ops/docs/security.md"});
+  }
   return is_in_service(status) ? int{Exit::ok} : int{unavailable};
+}
+
+/// A centre's board.toml is beside its site.toml.
+void look_at_privacy(Findings& out) {
+  const Directory* directory = out.directory ? &*out.directory : nullptr;
+  if (directory) {
+    const auto unset = privacy_rule_warnings(directory->rules);
+    out.warnings.insert(out.warnings.end(), unset.begin(), unset.end());
+    if (unset.empty()) {
+      out.fine.push_back("privacy: need-to-know access, a second factor, closed exams kept for " +
+                         std::to_string(directory->rules.keep_closed) + " days");
+    }
+  }
+  for (const fs::path& site_file : out.site_files) {
+    const fs::path board = site_file.parent_path() / "board.toml";
+    if (std::error_code error; !fs::exists(board, error)) continue;
+    const auto warning = board_key_warning(board, directory, utc_of_machine());
+    if (warning) out.warnings.push_back(*warning);
+  }
 }
 
 /// Appends `problems` to `text`, each with the path of its page. @return The same as JSON.
@@ -198,6 +244,7 @@ int examine(const Globals& globals, std::string file) {
   if (file.empty()) look_at_recipients_nearby(out, globals);
   const int code =
       look_at_federation(out, globals, file.empty() ? std::nullopt : look_at_machine(out, file));
+  look_at_privacy(out);
   std::string text;
   for (const std::string& what : out.fine) text += "ok       " + what + '\n';
   Json answer = {{"ok", out.troubles.empty()}, {"fine", out.fine}};
@@ -216,7 +263,8 @@ void add_doctor(CLI::App& app, Globals& globals, int& code) {
       "doctor",
       "check the federation, and name the runbook for each problem\nOn a centre's machine, also "
       "checks its settings, key, data directory, clock, certificates, recipients and backup. "
-      "Changes nothing. Exits 0 if healthy, 75 if there is a problem, 69 without service.");
+      "Warns of each protection of patient data that is off. Changes nothing. Exits 0 if healthy, "
+      "75 if there is a problem, 69 without service.");
   verb->fallthrough();
   verb->add_option(
       "SITE.toml", *file,
