@@ -12,6 +12,8 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 Value = TypeVar("Value")
+#: People of `vigie init`. The assistant may see every exam, unlike the administrator of client.toml.
+ASSISTANT, AUDITOR = 404, 408
 
 
 class Trouble(RuntimeError):
@@ -111,6 +113,31 @@ class Federation:
             if not found:
                 raise Trouble(f"nothing in {path} is like {pattern}", path)
         Path(path).write_text(text, "utf-8")
+
+    def set_rules(self, **rules: str | int | None) -> None:
+        """Changes [rules] in directory.toml. A rule that is None is removed."""
+        path = Path(self.path("directory.toml"))
+        text = path.read_text("utf-8")
+        for name, value in rules.items():
+            text = re.sub(rf"(?m)^{name} = .*\n", "", text)
+            if value is not None:
+                text = text.replace("[rules]\n", f"[rules]\n{name} = {json.dumps(value)}\n")
+        path.write_text(text, "utf-8")
+
+    def as_earlier_release(self) -> None:
+        """Removes from the files of `vigie init` what releases below level 9 do not know."""
+        self.set_rules(need_to_know=None, keep_closed=None, second_factor=None)
+        names = [person["name"] for person in self.toml("directory.toml")["person"]
+                 if {"auditor", "board"} & set(person["roles"])]
+        for name in names:
+            table = rf'(?m)^\[\[(person|key)\]\]\n(.+\n)*?(name|person) = "{name}".*\n(.+\n)*'
+            self.edit("directory.toml", (table, ""))
+        for site in self.sites:
+            self.edit(os.path.join(site, "board.toml"), (r"(?m)^key_file = .*\n", ""))
+
+    def person(self, number: int) -> str:
+        """That person's client file."""
+        return str(next(Path(self.path("people")).glob(f"{number}-*.toml")))
 
     def port(self, site: str, key: str) -> int:
         """client_listen, peer_listen, http_listen; or the name of a feed."""

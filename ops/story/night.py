@@ -22,7 +22,7 @@ import generator  # noqa: E402
 import hospital  # noqa: E402
 from clients import Client, HeldReader  # noqa: E402
 from demonstration import SUSPENDED, TIMEOUT, Demonstration  # noqa: E402
-from federation import Trouble, launch, wait_until  # noqa: E402
+from federation import ASSISTANT, Trouble, launch, wait_until  # noqa: E402
 
 Row = dict[str, Any]
 GUEST_HOSPITAL = generator.STAR
@@ -147,7 +147,7 @@ class Night:
             self.regulate(exam, f"accepter {self.protocol_for(exam)}", "accepted")
 
     def protocol_for(self, exam: str) -> str:
-        detail = self.federation.ask("exam", exam)
+        detail = self.federation.ask("exam", exam, config=self.federation.person(ASSISTANT))
         return str(max(self.protocols, key=lambda one: (
             one["modality"] == detail["modality"], one["region"] == detail["region"], not one.get("vital")
         ))["code"])

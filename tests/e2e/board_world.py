@@ -84,7 +84,7 @@ class World:
         return self.logins[person]
 
     def exam(self, number):
-        return self.api(OBSERVER).ask("exams/" + number)
+        return self.api(ASSISTANT).ask("exams/" + number)
 
     def accept(self, exam, protocol="CRANE-TDM v2", urgency="p2"):
         self.api(REGULATOR).do("claim", exam=exam)

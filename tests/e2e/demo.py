@@ -11,7 +11,7 @@ from pathlib import Path
 OPS = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "ops")
 sys.path.insert(0, OPS)
 
-from federation import Federation, Trouble, kill, stop, wait_until  # noqa: E402, F401
+from federation import ASSISTANT, Federation, Trouble, kill, stop, wait_until  # noqa: E402, F401
 from federation.desk import Desk  # noqa: E402
 from federation.ports import free_base  # noqa: E402
 
@@ -23,6 +23,12 @@ class Nodes(Federation):
     def __init__(self, *sites, more=()):
         super().__init__(tempfile.mkdtemp(prefix="vigie-e2e-"), BIN, sites)
         self.make(free_base(len(sites)), *more)
+
+    def vigie(self, *words, **more):
+        """Without `config`, the administrator runs it, and the assistant if it shows patient data."""
+        if words[0] in ("exam", "why", "watch") and "config" not in more:
+            more["config"] = self.person(ASSISTANT)
+        return super().vigie(*words, **more)
 
     def text(self, site):
         return Path(self.settings(site)).read_text("utf-8")

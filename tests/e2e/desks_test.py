@@ -148,7 +148,7 @@ class Desks(demo.Case):
     def technologist(self):
         folder = self.nodes.path("people")
         return next(name.split("-")[0] for name in sorted(os.listdir(folder))
-                    if "manipulateurs-ch-gap" in name)
+                    if "manipulateur-ch-gap" in name)
 
     # domain R8, F4
     def test_2_a_technologist_knows_the_protocol_and_invents_no_images(self):

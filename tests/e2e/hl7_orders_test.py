@@ -74,7 +74,7 @@ class Line(demo.Case):
         return console
 
     def technologist(self):
-        key = min(name for name in os.listdir(self.nodes.path("people")) if "manipulateurs-ch-gap" in name)
+        key = min(name for name in os.listdir(self.nodes.path("people")) if "manipulateur-ch-gap" in name)
         return self.console("acquire", "--person", key.split("-")[0])
 
 

@@ -12,8 +12,10 @@ namespace {
 // Ids of what is added. The sample's own are lower.
 constexpr std::uint32_t added_hospital = 100;       // + site
 constexpr std::uint32_t concentrator_person = 600;  // + site
+constexpr std::uint32_t board_person = 650;         // + site
 constexpr std::uint32_t added_reader = 700;         // + 10 x site + number
 constexpr std::uint32_t added_technologist = 900;   // + site
+constexpr std::uint32_t gateway_person = 2000;      // + hospital
 
 std::string free_code(const Directory& directory, const std::string& name) {
   static const std::map<std::string, std::string> known = {
@@ -42,6 +44,7 @@ class DirectoryAdapter {
       : d_(directory), sample_(directory), wish_(wish) {}
 
   void adapt() {
+    std::erase_if(d_.people, [](const Person& one) { return one.roles.contains(Role::board); });
     replace_sites();
     replace_groups();
     for (Establishment& place : d_.establishments) {
@@ -58,9 +61,12 @@ class DirectoryAdapter {
         add_readers(site, models_[i]);
       }
       if (wish_.sites[i].is_overseas) move_overseas(site);
-      add_concentrator(site);
+      add_program({concentrator_person + site.id.value}, "concentrateur " + site.name,
+                  Role::gateway, site.id);
+      add_program({board_person + site.id.value}, "board " + site.name, Role::board, site.id);
       add_load_readers(site);
     }
+    for (const Establishment& place : d_.establishments) add_gateway(place);
   }
 
  private:
@@ -113,7 +119,7 @@ class DirectoryAdapter {
     d_.entities.push_back({place.legal_entity, place.name, EntityKind::public_});
     Person& technologist = d_.people.emplace_back();
     technologist.id = {added_technologist + site.id.value};
-    technologist.name = "manipulateurs " + place.name;
+    technologist.name = "manipulateur " + place.name;
     technologist.roles.add(Role::technologist);
     technologist.site = site.id;
     technologist.establishment = place.id;
@@ -145,12 +151,24 @@ class DirectoryAdapter {
     }
   }
 
-  void add_concentrator(const Site& site) {
-    Person& concentrator = d_.people.emplace_back();
-    concentrator.id = PersonId{concentrator_person + site.id.value};
-    concentrator.name = "concentrateur " + site.name;
-    concentrator.roles.add(Role::gateway);
-    concentrator.site = site.id;
+  Person& add_program(PersonId id, std::string name, Role role, SiteId site) {
+    Person& program = d_.people.emplace_back();
+    program.id = id;
+    program.name = std::move(name);
+    program.roles.add(role);
+    program.site = site;
+    return program;
+  }
+
+  /// `vigie submit` must read an exam to merge a change into it, which a centre's gateway may not.
+  void add_gateway(const Establishment& place) {
+    const auto is_requester = [&](const Person& person) {
+      return person.establishment == place.id && person.roles.contains(Role::requester);
+    };
+    if (std::ranges::any_of(d_.people, is_requester)) return;
+    Person& gateway = add_program({gateway_person + place.id.value}, "passerelle " + place.name,
+                                  Role::gateway, place.doors.front());
+    gateway.establishment = place.id;
   }
 
   void add_load_readers(Site& site) {

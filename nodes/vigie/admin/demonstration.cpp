@@ -19,6 +19,7 @@ namespace fs = std::filesystem;
 namespace {
 
 constexpr std::uint32_t person_key = 1000;  // + person; nodes: the site's id
+constexpr const char* board_key_file = "board-node.key";
 
 Result<void> write_file(const fs::path& path, const std::string& text) {
   std::ofstream out(path, std::ios::binary | std::ios::trunc);
@@ -114,6 +115,7 @@ Result<void> Demonstration::read_sample() {
 
 Result<void> Demonstration::adapt_sample() {
   adapt_directory(directory_, wish_);
+  directory_.rules.second_factor = wish_.second_factor;
   return {};
 }
 
@@ -142,13 +144,16 @@ Result<void> Demonstration::draw_keys() {
   for (const Person& person : directory_.people) {
     if (person.id.value >= first_load_reader) continue;
     const auto file = std::to_string(person.id.value) + "-" + slug(person.name) + ".key";
-    const auto key = draw(wish_.folder / "keys" / file);
+    const bool is_board = person.roles.contains(Role::board);
+    const auto key =
+        draw(is_board ? wish_.folder / directory_.site(person.site)->name / board_key_file
+                      : wish_.folder / "keys" / file);
     if (!key) return key.error();
     Key entry;
     entry.id = KeyId{person_key + person.id.value};
     entry.key = *key;
     entry.person = person.id;
-    entry.concentrator = person.roles.contains(Role::gateway);
+    entry.concentrator = person.roles.contains(Role::gateway) && !person.establishment;
     directory_.keys.push_back(entry);
   }
   if (const auto fine = directory_.normalise(); !fine) return fine;
@@ -254,6 +259,7 @@ Result<void> Demonstration::write_boards() {
     board.site = own.name;
     board.listen = {"127.0.0.1", door(i, 3).port};
     board.data = "board";
+    board.key_file = board_key_file;
     board.centres = client(own.id).centres;
     const fs::path file = wish_.folder / own.name / "board.toml";
     if (const auto done = write_file(file, settings::write_board(board)); !done) return done;
@@ -265,13 +271,13 @@ Result<void> Demonstration::write_clients() {
   const auto role_of_person = [](const Person& person) {
     for (const Role role :
          {Role::reader, Role::regulator, Role::technologist, Role::requester, Role::administrator,
-          Role::gateway, Role::assistant, Role::support, Role::agency}) {
+          Role::gateway, Role::assistant, Role::support, Role::agency, Role::auditor}) {
       if (person.roles.contains(role)) return role;
     }
     return Role::observer;
   };
   for (const Person& person : directory_.people) {
-    if (person.id.value >= first_load_reader) continue;
+    if (person.id.value >= first_load_reader || person.roles.contains(Role::board)) continue;
     const std::string stem = std::to_string(person.id.value) + "-" + slug(person.name);
     settings::ClientSettings settings = client(person.site);
     settings.key_file = "../keys/" + stem + ".key";
@@ -281,6 +287,9 @@ Result<void> Demonstration::write_clients() {
     const fs::path file = wish_.folder / "people" / (stem + ".toml");
     if (const auto done = write_file(file, settings::write_client(settings)); !done) return done;
     ++made_.people;
+    if (settings.role == Role::requester && made_.requester_file.empty())
+      made_.requester_file = file;
+    if (settings.role == Role::auditor && made_.auditor_file.empty()) made_.auditor_file = file;
     if (settings.role != Role::administrator) continue;
     settings::ClientSettings console = client({});
     console.key_file = "keys/" + stem + ".key";

@@ -27,11 +27,13 @@ struct DemoWish {
   settings::Endpoint reports;  ///< where every hospital listens for reports
   int extra_readers = 0;       ///< of each centre, without keys of their own: for load
   std::string profile = "lan";
-  bool training = false;  ///< test messages are accepted
+  bool training = false;       ///< test messages are accepted
+  bool second_factor = false;  ///< the boards require one
 };
 
 struct DemoMade {
   std::filesystem::path client_file;
+  std::filesystem::path requester_file, auditor_file;  ///< of the first person with that role
   std::vector<std::filesystem::path> site_files;
   std::size_t people = 0, feeds = 0;
 };

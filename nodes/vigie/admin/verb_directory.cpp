@@ -36,7 +36,7 @@ std::string summary(const Directory& d) {
          std::to_string(d.agreements.size()) + " agreements, " + std::to_string(d.people.size()) +
          " people, " + std::to_string(d.keys.size()) + " keys, " +
          std::to_string((request_bytes(d) + 1023) / 1024) + " KiB" +
-         (level > Level{1} ? " (this size needs level " + std::to_string(level.value) + ')' : "");
+         (level > Level{1} ? " (needs level " + std::to_string(level.value) + ')' : "");
 }
 
 /// Tells what is wrong, and what may be. @return The exit code.

@@ -17,6 +17,7 @@ struct InitFlags {
   int extra_readers = 0;
   std::string profile;  ///< empty: lan, or wan if a centre is overseas
   bool training = false;
+  bool second_factor = false;
 };
 
 /// "lyon" or "bordeaux=10.0.0.2:7400".
@@ -72,11 +73,15 @@ std::string next_steps(const DemoWish& wish, const DemoMade& made) {
       "Created a demonstration federation in " + wish.folder.string() + ".\nStart its nodes:\n";
   for (const auto& file : made.site_files) text += "  vigied " + file.string() + " &\n";
   text += "Check that every centre is in service:\n" + vigie + " status --check\n";
-  text += "Send an order, regulate it, read it, and show its report:\n";
+  text += "Send an order, regulate it and read it:\n";
   for (const char* step : {"submit -e ch-gap -o A1 --images-complete", "regulate --auto --count 1",
-                           "read --auto --count 1 --read-seconds 0", "exam A1"}) {
+                           "read --auto --count 1 --read-seconds 0"}) {
     text += vigie + ' ' + step + '\n';
   }
+  text += "Show its report as the hospital, since the administrator sees no patient:\n  vigie -C " +
+          made.requester_file.string() + " exam A1\n";
+  text += "The auditor can see who opened it:\n  vigie -C " + made.auditor_file.string() +
+          " audit --help\n";
   return text + "The exam stays VALIDATED until an MLLP listener at " +
          settings::text_of(wish.reports) +
          " accepts the report.\nOne command shows the whole path, from an HL7 order to the "
@@ -91,6 +96,7 @@ int init(const Globals& globals, const InitFlags& flags) {
   wish.extra_readers = flags.extra_readers;
   wish.profile = !flags.profile.empty() ? flags.profile : flags.overseas.empty() ? "lan" : "wan";
   wish.training = flags.training;
+  wish.second_factor = flags.second_factor;
   wish.reports = {"127.0.0.1", static_cast<std::uint16_t>(flags.base_port + 99)};
   if (!flags.reports.empty()) {
     const auto address = settings::parse_connect(flags.reports);
@@ -157,6 +163,8 @@ void add_init(CLI::App& app, Globals& globals, int& code) {
       ->check(CLI::IsMember({"lan", "wan", "overseas"}));
   verb->add_flag("--training", flags->training,
                  "create a training federation, which accepts test messages (MSH-11 T or D)");
+  verb->add_flag("--second-factor", flags->second_factor,
+                 "require a second factor at the web boards, as a real installation should");
   verb->callback([&, flags] { code = init(globals, *flags); });
 }
 

@@ -36,7 +36,7 @@ bool may_speak(const Place& who, const SubmitFlags& flags, const Establishment& 
 }
 
 /// Who hands in: whom the command line names, or whose client file it is; else the hospital's
-/// requester, else the gateway of its home centre.
+/// requester, else its gateway, else the gateway of its home centre.
 /// @errors unauthorised: the client file is of somebody who does not speak for the hospital.
 Result<Place> sender(const Globals& globals, const SubmitFlags& flags,
                      const Establishment& establishment) {
@@ -53,9 +53,10 @@ Result<Place> sender(const Globals& globals, const SubmitFlags& flags,
     if (!assistants) return assistants.error();
     return std::move(assistants->front());
   }
-  const auto requesters = places_with(globals, Role::requester);
-  if (requesters) {
-    for (const Place& place : *requesters) {
+  for (const Role role : {Role::requester, Role::gateway}) {
+    const auto places = places_with(globals, role);
+    if (!places) continue;
+    for (const Place& place : *places) {
       const Person* p = place.directory ? place.directory->person(place.client.person) : nullptr;
       if (p && p->establishment == establishment.id) return place;
     }

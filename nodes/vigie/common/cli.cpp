@@ -201,7 +201,14 @@ Result<std::vector<Place>> places_with(const Globals& globals, Role role) {
 }
 
 Result<std::vector<Place>> concentrators(const Globals& globals) {
-  return places_with(globals, Role::gateway);
+  auto gateways = places_with(globals, Role::gateway);
+  if (!gateways) return gateways;
+  std::erase_if(*gateways, [](const Place& place) {
+    const Person* person = place.directory ? place.directory->person(place.client.person) : nullptr;
+    return person && person->establishment;
+  });
+  if (!gateways->empty()) return gateways;
+  return Error{Errc::not_found, "no client file of a centre's gateway; pass one with -C"};
 }
 
 Result<std::unique_ptr<client::Client>> make_client(const Globals& globals, const Place& place) {

@@ -31,6 +31,7 @@ std::size_t request_bytes(const Directory& directory) {
 }
 
 Level level_needed(const Directory& directory) {
+  if (needs_level_9(directory)) return Level{9};
   return request_bytes(directory) > limits::directory_frame_bytes ? large_directory_level
                                                                   : Level{1};
 }
@@ -92,6 +93,9 @@ Result<void> may_be_sent(const Directory& wanted, Level level, const std::string
     return Error{Errc::bad_value, what +
                                       ": no administrator has a key that stays valid, so the "
                                       "directory could never be changed again"};
+  }
+  if (const auto supported = check_level(wanted, level); !supported) {
+    return Error{supported.error().code, what + ": " + supported.error().what};
   }
   if (level >= level_needed(wanted)) return {};
   return Error{Errc::level_too_low, what + ": " + std::to_string(request_bytes(wanted) / 1024) +

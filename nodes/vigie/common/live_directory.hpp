@@ -27,7 +27,7 @@ std::string diff_text(const settings::DirectoryDiff& diff);
 
 /// The size of the request that applies `directory`.
 std::size_t request_bytes(const Directory& directory);
-/// The lowest level at which a federation takes a directory of this size.
+/// The lowest level at which a federation takes this directory.
 Level level_needed(const Directory& directory);
 /// Can `wanted` replace the directory of a federation at `level`? @param what Begins the error.
 Result<void> may_be_sent(const Directory& wanted, Level level, const std::string& what);

@@ -136,6 +136,23 @@ int count_of(const Directory& d, Role role) {
   return count;
 }
 
+/// The default timeouts, with every protection of patient data turned on.
+Rules sample_rules() {
+  Rules rules;
+  rules.need_to_know = rules.second_factor = true;
+  rules.keep_closed = 90;
+  return rules;
+}
+
+TEST_F(Samples, EachFederationProtectsPatientData) {
+  for (const char* name : {"federation-3", "federation-8", "federation-9"}) {
+    const auto d = good(load_directory(samples / name / "directory.toml"));
+    EXPECT_EQ(d.rules, sample_rules()) << name;
+    EXPECT_EQ(count_of(d, Role::auditor), 1) << name;
+    EXPECT_EQ(count_of(d, Role::board), std::ssize(d.sites)) << name;
+  }
+}
+
 TEST_F(Samples, TheFederationOfThreeIsComplete) {
   const auto d = good(load_directory(samples / "federation-3/directory.toml"));
   ASSERT_EQ(d.sites.size(), 3u);
@@ -149,7 +166,6 @@ TEST_F(Samples, TheFederationOfThreeIsComplete) {
   EXPECT_EQ(count_of(d, Role::site_lead), 1);
   EXPECT_EQ(count_of(d, Role::regulator), 6) << "four, and the duty heads";
   EXPECT_EQ(count_of(d, Role::technologist), 14);
-  EXPECT_EQ(d.rules, Rules{}) << "shown are the defaults";
   EXPECT_LE(d.queue_keys(), limits::queue_keys_count);
   for (const Establishment& place : d.establishments) {
     EXPECT_TRUE(d.agreement(place.id, Modality::ct, today)) << place.name;
@@ -237,7 +253,6 @@ TEST_F(Schemes, TheFederationOfEightIsComplete) {
   EXPECT_EQ(d.entities.size(), 99u) << "one of them has two sites";
   EXPECT_EQ(count_of(d, Role::reader), 360);
   EXPECT_EQ(count_of(d, Role::technologist), 100);
-  EXPECT_EQ(d.rules, Rules{});
   EXPECT_LE(d.queue_keys(), limits::queue_keys_count);
 }
 

@@ -146,7 +146,8 @@ TEST_F(CommandLine, InitGivesEveryPersonAKeyOfTheDirectory) {
     EXPECT_EQ(known->person, client->person);
     EXPECT_EQ(client->centres.size(), 3u);
     EXPECT_EQ(client->centres.front().site, client->site) << "his own centre first";
-    EXPECT_EQ(known->concentrator, client->role == Role::gateway);
+    EXPECT_EQ(known->concentrator,
+              client->role == Role::gateway && !directory->person(client->person)->establishment);
     readers += client->role == Role::reader ? 1 : 0;
   }
   EXPECT_GE(readers, 3);
