@@ -82,6 +82,7 @@ int exit_code(Errc code) {
     case Errc::foreign_folder:
       return configuration;
     case Errc::unauthorised:
+    case Errc::reason_required:
     case Errc::unknown_key:
       return no_permission;
     case Errc::unreachable:
@@ -245,9 +246,13 @@ Result<std::unique_ptr<client::Client>> connect(const Globals& globals, const Pl
 
 Result<Json> ask(const Globals& globals, client::Client& client, QueryKind kind,
                  const std::string& argument, bool linearizable) {
+  return ask(globals, client, Query{0, kind, argument, {}, linearizable});
+}
+
+Result<Json> ask(const Globals& globals, client::Client& client, const Query& query) {
+  const std::string& argument = query.argument;
   std::optional<QueryReply> got;
-  client.query(
-      kind, argument, [&](const QueryReply& reply) { got = reply; }, linearizable);
+  client.send_query(query, [&](const QueryReply& reply) { got = reply; });
   if (!client.poll_until([&] { return got.has_value(); }, Millis{1000} * globals.patience_s)) {
     return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
   }

@@ -91,6 +91,8 @@ Result<std::unique_ptr<client::Client>> make_client(const Globals& globals, cons
 /// Asks and waits. @errors the reply's code; timeout.
 Result<Json> ask(const Globals& globals, client::Client& client, QueryKind kind,
                  const std::string& argument, bool linearizable = false);
+/// The same for a query with a reason.
+Result<Json> ask(const Globals& globals, client::Client& client, const Query& query);
 /// Opens a session and waits until it is attached. @errors the answer's code.
 Result<client::Session*> attach(const Globals& globals, client::Client& client,
                                 client::SessionWish wish, client::SessionHandler handler = {});

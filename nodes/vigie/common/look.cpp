@@ -23,16 +23,21 @@ std::string exam_number_in(const Place& place, const std::string& typed) {
   return id ? place.exam(*id) : number;
 }
 
-Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed) {
+Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed,
+                          const std::string& reason) {
   const auto place = open_place(globals);
   if (!place) return place.error();
   const auto client = connect(globals, *place);
   if (!client) return client.error();
-  auto found = ask(globals, **client, kind, typed);
+  Query query{0, kind, typed, {}};
+  query.reason = reason;
+  auto found = ask(globals, **client, query);
   const std::string number = exam_number_in(*place, typed);
   if (found || found.error().code != Errc::unknown_exam || number == typed) return found;
-  auto by_number = ask(globals, **client, kind, number);
-  return by_number ? by_number : found;  // whose error names what was typed
+  query.argument = number;
+  auto by_number = ask(globals, **client, query);
+  const bool is_unknown = !by_number && by_number.error().code == Errc::unknown_exam;
+  return is_unknown ? found : by_number;  // whose error names what was typed
 }
 
 std::string text_of(const Json& value) {

@@ -12,8 +12,9 @@ namespace vigie::cli {
 Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind,
                   const std::string& argument);
 /// Asks about an exam. @param typed Its hospital's order number, or its own as people and events
-/// have it (as_exam_number()).
-Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed);
+/// have it (as_exam_number()). @param reason Query::reason.
+Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed,
+                          const std::string& reason = {});
 /// The exam's number that `typed` stands for, as every node knows it.
 std::string exam_number_in(const Place& place, const std::string& typed);
 
