@@ -124,6 +124,9 @@ void Node::open() {
   }
   s.raft.log_bytes_max = cluster_.options.log_bytes_max;
   for (SiteId site : founders) s.raft.members.push_back({site, true, 0, 0});
+  for (SiteId site : cluster_.also_listed) {
+    if (site != site_) s.raft.members.push_back({site, true, 0, 0});
+  }
   if (site_.value > founders.size()) s.raft.members.push_back({site_, false, 0, 0});
   if (cluster_.options.founded && site_.value <= founders.size()) s.founding = directory();
   s.founding.calendars = cluster_.options.calendars;

@@ -205,6 +205,8 @@ class Cluster {
   std::string machine_boot = "boot 1";  ///< identity of the machines' run, for nodes that start
   /// Frames to and from these lose what nodes without a transport neither send nor understand.
   std::set<SiteId> old_release;
+  /// Voters that the site file of a node that starts lists beside the three founders.
+  std::vector<SiteId> also_listed;
   /// May change what is about to be handed to a node.
   std::function<void(SiteId from, SiteId to, codec::PeerFrame& frame)> on_delivery;
   /// What a process' end does to its disk.
