@@ -209,7 +209,7 @@ class ReaderScreen(board_test.Web):
         page.press("Signer et envoyer")
         page.reads_in("reports", "Dissection aortique, à adresser", "EN ATTENTE")
         self.api(HOSPITAL).do("ack_critical", exam=first)
-        page.reads_in("reports", "Accusé de réception : urgences ch-gap")
+        page.reads_in("reports", "Accusé de réception : urgentiste ch-gap")
         page.element("summary").click()
         page.snapshot("exam-dialog")
         self.assertEqual(re.findall(r"[A-Z][a-z]+[A-Z]\w+|undefined", page.shown()), [])

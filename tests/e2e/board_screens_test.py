@@ -25,7 +25,7 @@ SECONDS = 90
 ESCAPE = "\ue00c"
 #: What must never be on a French screen: unfilled values, directory identifiers, event and task codes.
 CODES = re.compile(r"undefined|\bNaN\b|\bnull\b|\[object|\{\d\}|\b[A-Z][a-z]+(?:[A-Z][a-z]+)+\b"
-                   r"|\b[a-z]+_[a-z_]+\b|\b(?:CT|MR|CH-GAP)\b|(?<!urgences )(?<!manipulateurs )\bch-gap"
+                   r"|\b[a-z]+_[a-z_]+\b|\b(?:CT|MR|CH-GAP)\b|(?<!urgentiste )(?<!manipulateur )\bch-gap"
                    r"|\b1 (?:autres|lisent|libres|examens)\b")
 
 
