@@ -11,9 +11,16 @@
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/store/drafts.hpp"
+#include "ops/telemetry/log.hpp"
 
 namespace vigie::board {
 namespace {
+
+/// The roles whose screens have a text field that is saved.
+constexpr auto drafting_roles =
+    Set<Role>::of(Role::requester, Role::technologist, Role::regulator, Role::assistant,
+                  Role::reader, Role::duty_head, Role::support);
+constexpr Millis draft_expiry_interval{3'600'000};
 
 struct DraftRequest {
   DraftKey key;
@@ -74,7 +81,13 @@ void Board::get_draft(const Call& call) {
   disk_->ask<WebAnswer>(get, call.reply);
 }
 
+/// Only storing depends on the role: a person who has lost theirs can still read and delete.
 void Board::put_draft(const Call& call) {
+  const bool knows_roles = names_.directory()->version != 0;
+  if (knows_roles && (roles_of(call.user).bits & drafting_roles.bits) == 0) {
+    return call.reply(refusal(call.request, 403, "unauthorised", "your roles have no drafts",
+                              "vos rôles n'ont pas de brouillons"));
+  }
   const auto wanted = draft_request(call.request, call.rest);
   if (!wanted) return call.refuse(wanted.error());
   const auto put = [this, author = call.user.keys, draft = *wanted, content = call.body,
@@ -97,6 +110,19 @@ void Board::delete_draft(const Call& call) {
     return good({{"code", "ok"}, {"revision", 0}});
   };
   disk_->ask<WebAnswer>(remove, call.reply);
+}
+
+void Board::expire_drafts() {
+  const BootTime now = client::boot_now();
+  if (drafts_expired_ && now - drafts_expired_ < draft_expiry_interval) return;
+  drafts_expired_ = now;
+  disk_->ask<Result<std::size_t>>(
+      [this] { return drafts_.expire(utc_now()); },
+      [](const Result<std::size_t>& count) {
+        if (!count)
+          return telemetry::log_error("drafts_not_expired", {{"why", count.error().what}});
+        if (*count > 0) telemetry::log_info("drafts_expired", {{"count", *count}});
+      });
 }
 
 }  // namespace vigie::board
