@@ -1,10 +1,12 @@
 // The frame around the screens: login state, the choice of role, and the top bar.
 
+import {AccountDialog, FallbackBanner} from './account/account.js';
+import {returnFromProvider} from './account/second_factor.js';
 import {notificationPermission, setScreenTitle, useAlarm, useWakefulTab} from './common/alarms.js';
 import {flushDrafts, restoreDrafts} from './common/drafts.js';
 import {keySettings, knownKeys} from './common/keys.js';
-import {language, loadCatalogue, placeName, setLanguage, tr} from './common/labels.js';
-import {actAs, call, Link, onAccessDenied} from './common/link.js';
+import {hasText, language, loadCatalogue, placeName, setLanguage, tr} from './common/labels.js';
+import {actAs, call, Link, onAccessChanged} from './common/link.js';
 import {ServiceBanner, ServiceIndicator} from './common/service_banner.js';
 import {useIsSoundBlocked} from './common/sound.js';
 import {Button, clock, Dialog, h, Trouble, useAction, useTicks} from './common/ui.js';
@@ -56,8 +58,17 @@ class Guarded extends React.Component {
   }
 }
 
-/** @param {{me: Me}} props */
-function Desk({me}) {
+/**
+ * What to use instead, for a person whose roles have no screen.
+ * @param {Me} me
+ */
+function noScreenText(me) {
+  const keys = me.roles.map((role) => 'no_screen_' + role).filter(hasText);
+  return keys.map((key) => tr(key)).join(' ') || tr('no_roles');
+}
+
+/** @param {{me: Me, onAccountChanged: () => void}} props */
+function Desk({me, onAccountChanged}) {
   const mine = screens.filter(([role]) => me.roles.includes(role));
   const wanted = location.hash.slice(1);
   const [role, setRole] =
@@ -81,23 +92,25 @@ function Desk({me}) {
   const isThere = !!screen && screen.role === role && !!link && link.role === role;
   return h(
       React.Fragment, null, h('a', {className: 'skip', href: '#screen'}, tr('screen_' + role)),
-      h(Bar, {me, link, role, roles: mine.map(([one]) => one), onRole: setRole}),
+      h(Bar, {me, link, role, roles: mine.map(([one]) => one), onRole: setRole, onAccountChanged}),
       h('main', {id: 'screen', tabIndex: -1},
         isThere && screen ? h(Guarded, {key: role}, h(screen.part, {me, link})) :
-                            h('p', {className: 'empty'}, tr(role ? 'loading' : 'no_roles'))));
+                            h('p', {className: 'empty'}, role ? tr('loading') : noScreenText(me))));
 }
 
 /**
  * @param {{me: Me, link: Link | null, role: string, roles: string[], onRole: (role: string) =>
- *     void}} props
+ *     void, onAccountChanged: () => void}} props
  */
-function Bar({me, link, role, roles, onRole}) {
+function Bar({me, link, role, roles, onRole, onAccountChanged}) {
   useTicks();
-  const [isOpen, setIsOpen] = React.useState(false);
+  const [dialog, setDialog] = React.useState('');
+  const onClose = () => setDialog('');
+  const onAccount = () => setDialog('account');
   return h(
       React.Fragment, null,
       h('header', {className: 'bar'},
-        h('h1', null, 'VIGIE ', roles.length < 2 && tr('screen_' + role)),
+        h('h1', null, 'VIGIE ', roles.length === 1 && tr('screen_' + role)),
         roles.length > 1 && roles.map((one) => h(Button, {
                                         key: one,
                                         label: tr('screen_' + one),
@@ -108,9 +121,10 @@ function Bar({me, link, role, roles, onRole}) {
           [me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')),
         h('span', {className: 'end'}, link && h(ServiceIndicator, {link}), h(NotificationSwitch),
           h('time', null, clock(link ? link.now() : Date.now())),
-          h(Button, {label: tr('menu'), onClick: () => setIsOpen(true)}))),
-      link && h(ServiceBanner, {link, site: me.site}),
-      isOpen && h(Menu, {onClose: () => setIsOpen(false)}));
+          h(Button, {label: tr('menu'), onClick: () => setDialog('menu')}))),
+      link && h(ServiceBanner, {link, site: me.site}), h(FallbackBanner, {me, onOpen: onAccount}),
+      dialog === 'menu' && h(Menu, {onClose, onAccount}),
+      dialog === 'account' && h(AccountDialog, {me, onChanged: onAccountChanged, onClose}));
 }
 
 function NotificationSwitch() {
@@ -128,8 +142,8 @@ function SoundBanner() {
         tr('sound_blocked'));
 }
 
-/** @param {{onClose: () => void}} props */
-function Menu({onClose}) {
+/** @param {{onClose: () => void, onAccount: () => void}} props */
+function Menu({onClose, onAccount}) {
   const [all] = React.useState(() => knownKeys().slice());
   const [isSingle, setIsSingle] = React.useState(keySettings.areSingle());
   const change = () => {
@@ -137,11 +151,6 @@ function Menu({onClose}) {
     setIsSingle(!isSingle);
   };
   const [state, run] = useAction();
-  const leave = () => run(async () => {
-    await flushDrafts();
-    await call('logout', {});
-    startAfresh();
-  });
   const otherLanguage = () => {
     setLanguage(language() === 'fr' ? 'en' : 'fr');
     location.reload();
@@ -149,8 +158,9 @@ function Menu({onClose}) {
   const lock = () => { call('lock', {}).then(() => call('me')).then(onClose, onClose); };
   const actions = [
     h(Button, {key: 'lock', label: tr('lock'), onClick: lock}),
+    h(Button, {key: 'account', label: tr('account'), onClick: onAccount}),
     h(Button, {key: 'language', label: tr('language'), onClick: otherLanguage}),
-    h(Button, {key: 'leave', label: tr('log_out'), onClick: leave})
+    h(Button, {key: 'leave', label: tr('log_out'), onClick: () => run(logOut)})
   ];
   return h(
       Dialog, {title: tr('menu'), onClose, actions}, h('h3', null, tr('keys')),
@@ -164,6 +174,12 @@ function Menu({onClose}) {
       h('label', null, h('input', {type: 'checkbox', checked: isSingle, onChange: change}), ' ',
         tr('keys_single')),
       h(Trouble, {text: state.text}));
+}
+
+async function logOut() {
+  await flushDrafts();
+  await call('logout', {});
+  startAfresh();
 }
 
 /** Reloads the page, which discards every component and all module state. */
@@ -196,20 +212,30 @@ async function identify() {
  */
 function Board() {
   const [me, setMe] = React.useState(/** @type {Me | null} */ (null));
-  const [access, setAccess] = React.useState({code: 'loading'});
-  const deny = (/** @type {string} */ code) => {
+  const [access, setAccess] =
+      React.useState(/** @type {{code: string, pending?: any}} */ ({code: 'loading'}));
+  const [problem, setProblem] = React.useState('');  // for the login page
+  /** @type {(code: string, why?: string, pending?: Json) => void} */
+  const deny = (code, why, pending) => {
     if (code === 'log_in') setMe(null);
-    setAccess({code});
+    if (why === 'key_revoked') setProblem(tr('login_revoked'));
+    setAccess({code, pending});
   };
   const look = () => {
-    identify().then((found) => {
-      setMe(found);
-      setAccess({code: ''});
-    }, (error) => deny(error.code || 'unreachable'));
+    identify().then(
+        (found) => {
+          setMe(found);
+          setProblem('');
+          setAccess({code: ''});
+        },
+        ({code, body = {}}) => {
+          if (code === 'second_factor') return deny('log_in', '', body);
+          deny(code || 'unreachable', body.why);
+        });
   };
   React.useEffect(() => {
-    onAccessDenied(deny);
-    look();
+    onAccessChanged((code, why) => code === 'unlocked' ? look() : deny(code, why));
+    returnFromProvider().then(setProblem).then(look);
   }, []);
   const {code} = access;
   const hasFailed = !['', 'loading', 'log_in', 'locked'].includes(code);
@@ -224,8 +250,9 @@ function Board() {
   }, [me]);
   useAlarm(code === 'log_in' && pagePerson ? tr('logged_out') : '', 'once');
   return h(
-      React.Fragment, null, me && h('div', {hidden: !!code}, h(Desk, {me})),
-      code === 'log_in' && h(LogIn, {onIn: look}), code === 'locked' && h(Locked, {onOpen: look}),
+      React.Fragment, null, me && h('div', {hidden: !!code}, h(Desk, {me, onAccountChanged: look})),
+      code === 'log_in' && h(LogIn, {onIn: look, pending: access.pending, problem}),
+      code === 'locked' && h(Locked, {name: me ? me.name : '', onOpen: look, onLeave: logOut}),
       (hasFailed || code === 'loading') &&
           h('p', {className: 'empty'}, tr(hasFailed ? 'unreachable' : 'loading')),
       me && h(SoundBanner));

@@ -27,12 +27,13 @@ export class Refused extends Error {
 }
 
 /**
- * Told when the board knows this browser no longer (`log_in`), or wants the password (`locked`).
+ * Called when the login has ended (`log_in`, with the cause if the board gives one), and when it is
+ * `locked` or `unlocked`.
+ * @type {(code: string, why?: string) => void}
  */
-/** @type {(code: string) => void} */
-let denyAccess = () => {};
-/** @param {(code: string) => void} tell */
-export function onAccessDenied(tell) { denyAccess = tell; }
+let changeAccess = () => {};
+/** @param {(code: string, why?: string) => void} listener */
+export function onAccessChanged(listener) { changeAccess = listener; }
 
 /**
  * The person for whom this page acts. Tabs share the cookie, so each request names the person, and
@@ -74,8 +75,10 @@ export async function call(path, body, method, person = login.person) {
   } catch (error) {
     throw new Refused('unreachable', '');
   }
-  const code = json.code === 'other_person' ? 'log_in' : json.code;
-  if (sentIn === login && (code === 'log_in' || code === 'locked')) denyAccess(code);
+  // Without a person the request is part of a login, and its caller handles the refusal.
+  const code = ['other_person', 'second_factor'].includes(json.code) ? 'log_in' : json.code;
+  if (person && sentIn === login && (code === 'log_in' || code === 'locked'))
+    changeAccess(code, json.why);
   if (!answer.ok) throw new Refused(json.code, json.text, json);
   return json;
 }
@@ -205,11 +208,12 @@ export class Link {
       this.ahead = Date.parse(message.now) - Date.now();
       const held = message.holds_ms === undefined ? 0 : message.mark + message.holds_ms;
       this.set({up: true, heard, heldUntil: held});
-      if (message.locked) denyAccess('locked');
+      if (message.locked) changeAccess('locked');
       return;
     }
     if (message.op === 'ask') return this.beat();
-    if (message.op === 'logged_out') denyAccess('log_in');
+    if (message.op === 'logged_out') changeAccess('log_in', message.why);
+    if (message.op === 'locked' || message.op === 'unlocked') return changeAccess(message.op);
     if (message.op === 'attached')
       this.set({centre: message.site, centreUp: true, isAttached: true, lost: ''});
     if (message.op === 'centre')

@@ -71,12 +71,13 @@ export interface Exam extends Row {
 /** What a board's socket says. */
 export type Message =
   | { op: 'beat'; mark: number; now: string; locked: boolean; holds_ms?: number }
-  | { op: 'view' | 'events'; cursor: number; mode?: string; events: Event[] }
+  | { op: 'view' | 'events'; cursor: number; mode?: string; locked?: boolean; events: Event[] }
   | { op: 'attached'; site: string }
   | { op: 'centre'; site: string; up: boolean; text: string }
   | { op: 'majority'; has_leader: boolean; since: number | null }
   | { op: 'lost'; code: string; text?: string }
-  | { op: 'lease_over' | 'logged_out' | 'ask' };
+  | { op: 'logged_out'; why?: string }
+  | { op: 'lease_over' | 'ask' | 'locked' | 'unlocked' };
 
 export interface LinkState {
   up: boolean;        // the board answers
@@ -93,6 +94,8 @@ export interface LinkState {
 export interface Me {
   name: string; person: string; roles: string[]; establishment: string; site: string;
   federation: string; lock_after_ms: number; now: string; draft_key?: string;
+  second_factor: { required: boolean; totp: boolean; oidc: boolean };
+  accounts: { state: string; text: string };
 }
 
 export interface Directory {
