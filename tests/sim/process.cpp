@@ -257,8 +257,8 @@ void Process::second_passed() {
 
 void Process::members_changed() { network_.tell_again(site_); }
 
-void Process::subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) {
-  supervised_.subscribe(connection, wish, hospital);
+void Process::subscribe(Connection connection, Subscribe wish, const Viewer& viewer) {
+  supervised_.subscribe(connection, wish, viewer);
 }
 
 }  // namespace vigie::sim
