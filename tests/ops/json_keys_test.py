@@ -21,6 +21,7 @@ SECTIONS = {
     'actors/core/views/queries.cpp': ('exams', 'kept'),
     'actors/core/views/roster_view.cpp': ('roster', 'readers'),
     'actors/core/views/why_view.cpp': ('why',),
+    'actors/core/views/withholding.cpp': ('exams', 'exam'),
     'nodes/vigie/common/live_directory.cpp': ('directory',),
     'nodes/vigie/admin/verb_directory.cpp': ('directory',),
     'nodes/site/readiness.cpp': ('/readyz',),

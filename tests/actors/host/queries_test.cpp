@@ -3,7 +3,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "actors/core/room/visibility.hpp"
 #include "messages/codec/directory_codec.hpp"
 #include "messages/types/exam_number.hpp"
 #include "tests/actors/host/stories.hpp"
@@ -168,25 +167,6 @@ TEST(Queries, SupportSeesIncidentsAndNoClinicalText) {
   c.say(lyon, 16, p_support, Subscribe{1, Desk::all, {}, {}});
   c.require([&] { return !c.heard<Complaint>(16).empty(); });
   EXPECT_EQ(c.heard<Complaint>(16).back().second.code, Errc::unauthorised) << "it shows requests";
-}
-
-TEST(Sight, OfSeveralLimitedRolesTheNarrowestCounts) {
-  using room::Visibility;
-  Directory d = directory();
-  const auto sight = [&](Set<Role> roles, EstablishmentId hospital) {
-    d.people[0].roles = roles;
-    d.people[0].establishment = hospital;
-    return room::sight_of(d, key_of(d.people[0].id));
-  };
-  constexpr EstablishmentId timone{301};
-  EXPECT_EQ(sight(Set<Role>::of(Role::requester), timone), Visibility::own);
-  EXPECT_EQ(sight(Set<Role>::of(Role::gateway, Role::technologist), timone), Visibility::own);
-  EXPECT_EQ(sight(Set<Role>::of(Role::gateway), {}), Visibility::all);
-  EXPECT_EQ(sight(Set<Role>::of(Role::support, Role::requester), timone), Visibility::unclinical);
-  EXPECT_EQ(sight(Set<Role>::of(Role::agency, Role::technologist), timone), Visibility::figures);
-  EXPECT_EQ(sight(Set<Role>::of(Role::support, Role::reader), {}), Visibility::all);
-  EXPECT_EQ(room::sight_of(d, d.sites[0].node_key), Visibility::all);
-  EXPECT_EQ(room::sight_of(d, PublicKey{}), Visibility::nothing);
 }
 
 // domain R9

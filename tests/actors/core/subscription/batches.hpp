@@ -13,6 +13,15 @@ namespace vigie::subscription {
 inline constexpr Connection anna = 7, ben = 8;
 inline constexpr SessionId annas{70}, bens{80};
 
+/// Sees every exam, or only those of `hospital`.
+inline Viewer seeing(EstablishmentId hospital = {}) {
+  Viewer viewer;
+  viewer.hospital = hospital;
+  viewer.of_hospital = Disclosure::clinical;
+  if (!hospital) viewer.of_others = Disclosure::clinical;
+  return viewer;
+}
+
 inline Event event_at(std::uint64_t index, EventKind kind, SessionId session, std::uint64_t exam) {
   Event event;
   event.kind = kind;

@@ -9,7 +9,7 @@ TEST(Publisher, ANewSubscriberGetsTheView) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
   publisher.apply(batch(0, 1, {event_at(1, EventKind::read_offered, annas, 5)}), output.messages);
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   ASSERT_EQ(output.messages.size(), 1u);
   EXPECT_EQ(output.gap(0).to, LogIndex{1});
   ASSERT_EQ(output.gap(0).view.size(), 1u);
@@ -19,7 +19,7 @@ TEST(Publisher, ANewSubscriberGetsTheView) {
 TEST(Publisher, CoversFollowEachOtherWithoutAGap) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   output.messages.clear();
   publisher.apply(batch(0, 3, {event_at(2, EventKind::read_offered, annas, 5)}), output.messages);
   publisher.apply(batch(3, 9, {}), output.messages);
@@ -35,7 +35,7 @@ TEST(Publisher, CoversFollowEachOtherWithoutAGap) {
 TEST(Publisher, AHeartbeatAdvancesAnIdleCursor) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   publisher.apply(batch(0, 4, {}), output.messages);
   output.messages.clear();
   publisher.heartbeat(output.messages);
@@ -56,11 +56,11 @@ TEST(Publisher, ACursorOlderThanTheHistoryGetsAGap) {
     publisher.apply(batch(index, index + 1, std::move(many)), output.messages);
     if (++index > 4000) break;
   }
-  publisher.subscribe({{anna, 1}, {}, {}, {1}}, output.messages);
+  publisher.subscribe({{anna, 1}, {}, seeing(), {1}}, output.messages);
   ASSERT_EQ(output.messages.size(), 1u);
   EXPECT_EQ(output.gap(0).to, LogIndex{index});
   output.messages.clear();
-  publisher.subscribe({{anna, 1}, {}, {}, {index - 1}}, output.messages);
+  publisher.subscribe({{anna, 1}, {}, seeing(), {index - 1}}, output.messages);
   EXPECT_EQ(output.cover(0).events.size(), 64u);
 }
 
@@ -82,7 +82,7 @@ TEST(Publisher, CardsCountAgainstTheHistorysSize) {
 TEST(Publisher, SendsNothingAfterUnsubscribing) {
   Publisher publisher(std::make_unique<actors::QueueView>());
   Output output;
-  publisher.subscribe({{anna, 1}, {}, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, {}, seeing(), {}}, output.messages);
   publisher.unsubscribe({anna, 1});
   output.messages.clear();
   publisher.apply(batch(0, 1, {event_at(1, EventKind::exam_ready, {}, 1)}), output.messages);
@@ -122,7 +122,7 @@ TEST(Publisher, ResumingFromACursorSkipsAndRepeatsNothing) {
         publisher.unsubscribe({anna, 1});
         here = false;
       } else if (what < 9 && !here) {
-        publisher.subscribe({{anna, 1}, annas, {}, {cursor}}, out);
+        publisher.subscribe({{anna, 1}, annas, seeing(), {cursor}}, out);
         here = true;
       } else {
         publisher.heartbeat(out);
@@ -140,7 +140,7 @@ TEST(Publisher, ResumingFromACursorSkipsAndRepeatsNothing) {
       }
     }
     ClientMessages last;
-    if (!here) publisher.subscribe({{anna, 1}, annas, {}, {cursor}}, last);
+    if (!here) publisher.subscribe({{anna, 1}, annas, seeing(), {cursor}}, last);
     for (const auto& [connection, message] : last) {
       if (const auto* cover = std::get_if<Cover>(&message)) {
         for (const Event& event : cover->events) seen.push_back(event.index.value);
@@ -154,7 +154,7 @@ TEST(Publisher, RestoredSubscribersGetAGapThatAClientTakesAsComplete) {
   for (const std::uint64_t cursor : {0u, 3u, 5u}) {
     Publisher publisher(std::make_unique<actors::ReaderView>());
     Output output;
-    publisher.restore({{{anna, 1}, annas, {}, {cursor}}},
+    publisher.restore({{{anna, 1}, annas, seeing(), {cursor}}},
                       *fresh(5, {event_at(5, EventKind::read_offered, annas, 6)}), output.messages);
     ASSERT_EQ(output.messages.size(), 1u);
     EXPECT_GT(output.gap(0).from, LogIndex{0}) << "it counts as a gap, not as a first view";

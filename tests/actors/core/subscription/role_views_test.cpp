@@ -14,8 +14,8 @@ TEST(QueueView, SendsAHospitalOnlyItsOwnExams) {
   };
   Publisher publisher(std::make_unique<actors::QueueView>());
   Output output;
-  publisher.subscribe({{anna, 1}, {}, gap, {}}, output.messages);
-  publisher.subscribe({{ben, 1}, {}, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, {}, seeing(gap), {}}, output.messages);
+  publisher.subscribe({{ben, 1}, {}, seeing(), {}}, output.messages);
   output.messages.clear();
   publisher.apply(batch(0, 3, {of(gap, 1), of(pau, 2), event_at(3, EventKind::duty_taken, {}, 0)}),
                   output.messages);
@@ -25,7 +25,7 @@ TEST(QueueView, SendsAHospitalOnlyItsOwnExams) {
   EXPECT_EQ(output.cover(0).events[0].exam, ExamId{1});
   EXPECT_EQ(output.cover(1).events.size(), 3u);
   output.messages.clear();
-  publisher.subscribe({{anna, 1}, {}, pau, {1}}, output.messages);
+  publisher.subscribe({{anna, 1}, {}, seeing(pau), {1}}, output.messages);
   ASSERT_EQ(output.cover(0).events.size(), 2u) << "resumed, the same";
   EXPECT_EQ(output.cover(0).events[0].exam, ExamId{2});
   output.messages.clear();
@@ -47,20 +47,20 @@ TEST(QueueView, ShowsTheOpenExams) {
                             event_at(1, EventKind::request_submitted, {}, 6)}),
                   output.messages);
   publisher.apply(batch(1, 3, {reads, over}), output.messages);
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   ASSERT_EQ(output.gap(0).view.size(), 1u);
   EXPECT_EQ(output.gap(0).view[0].kind, EventKind::request_submitted);
   EXPECT_EQ(output.gap(0).view[0].exam, ExamId{5});
   EXPECT_EQ(output.gap(0).view[0].state, ExamState::reading);
-  publisher.subscribe({{anna, 2}, {}, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 2}, {}, seeing(), {}}, output.messages);
   EXPECT_TRUE(output.gap(1).view.empty()) << "a client of the first release";
 }
 
 TEST(ReaderView, SendsOnlyTheEventsOfTheReadersSession) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
-  publisher.subscribe({{ben, 1}, bens, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
+  publisher.subscribe({{ben, 1}, bens, seeing(), {}}, output.messages);
   output.messages.clear();
   publisher.apply(batch(0, 2,
                         {event_at(1, EventKind::read_offered, annas, 5),
@@ -79,7 +79,7 @@ TEST(ReaderView, DropsASignedExam) {
                         {event_at(1, EventKind::read_offered, annas, 5),
                          event_at(2, EventKind::report_validated, annas, 5)}),
                   output.messages);
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   EXPECT_TRUE(output.gap(0).view.empty());
 }
 
@@ -90,13 +90,13 @@ TEST(ReaderView, SendsEveryEventThatTakesAnExamAway) {
     if (!is_taken_away(kind)) continue;
     Publisher publisher(std::make_unique<actors::ReaderView>());
     Output output;
-    publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+    publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
     publisher.apply(batch(0, 1, {event_at(1, EventKind::read_offered, annas, 5)}), output.messages);
     output.messages.clear();
     publisher.apply(batch(1, 2, {event_at(2, kind, annas, 5)}), output.messages);
     ASSERT_EQ(output.messages.size(), 1u) << name_of(kind);
     EXPECT_EQ(output.cover(0).events.size(), 1u) << name_of(kind);
-    publisher.subscribe({{anna, 2}, annas, {}, {}}, output.messages);
+    publisher.subscribe({{anna, 2}, annas, seeing(), {}}, output.messages);
     EXPECT_TRUE(output.gap(1).view.empty()) << name_of(kind);
   }
 }
@@ -107,7 +107,7 @@ TEST(ReaderView, ShowsTheReadersMode) {
   Event away = event_at(1, EventKind::reader_changed, annas, 0);
   away.mode = ReaderMode::away;
   publisher.apply(batch(0, 1, {away}), output.messages);
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   EXPECT_EQ(output.gap(0).mode, ReaderMode::away);
   EXPECT_TRUE(output.gap(0).view.empty()) << "nothing is in hand";
 }
@@ -115,8 +115,8 @@ TEST(ReaderView, ShowsTheReadersMode) {
 TEST(ReaderView, AnOpenOfferGetsHeartbeatsEvenWhenIdle) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
-  publisher.subscribe({{ben, 1}, bens, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
+  publisher.subscribe({{ben, 1}, bens, seeing(), {}}, output.messages);
   publisher.apply(batch(0, 1, {event_at(1, EventKind::read_offered, annas, 5)}), output.messages);
   publisher.heartbeat(output.messages);
   output.messages.clear();
@@ -129,7 +129,7 @@ TEST(ReaderView, AnOpenOfferGetsHeartbeatsEvenWhenIdle) {
 TEST(ReaderView, ASubscriberWithoutASessionGetsNoReadersEvents) {
   Publisher publisher(std::make_unique<actors::ReaderView>());
   Output output;
-  publisher.subscribe({{anna, 1}, {}, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, {}, seeing(), {}}, output.messages);
   output.messages.clear();
   publisher.apply(batch(0, 1, {event_at(1, EventKind::read_offered, bens, 5)}), output.messages);
   EXPECT_TRUE(output.messages.empty());
@@ -144,10 +144,10 @@ TEST(RegulatorView, DropsAnExamWhileItIsOnHold) {
   resumed.state = ExamState::requested;
   publisher.apply(batch(0, 1, {event_at(1, EventKind::request_submitted, {}, 5)}), output.messages);
   publisher.apply(batch(1, 2, {held}), output.messages);
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   EXPECT_TRUE(output.gap(0).view.empty());
   publisher.apply(batch(2, 3, {resumed}), output.messages);
-  publisher.subscribe({{anna, 2}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 2}, annas, seeing(), {}}, output.messages);
   EXPECT_EQ(output.gap(2).view.size(), 1u);
 }
 
@@ -160,7 +160,7 @@ TEST(RegulatorView, ShowsTheExamsThatWaitForRegulation) {
                         {event_at(1, EventKind::request_submitted, {}, 5),
                          event_at(2, EventKind::request_submitted, {}, 6), accepted}),
                   output.messages);
-  publisher.subscribe({{anna, 1}, annas, {}, {}}, output.messages);
+  publisher.subscribe({{anna, 1}, annas, seeing(), {}}, output.messages);
   ASSERT_EQ(output.gap(0).view.size(), 1u);
   EXPECT_EQ(output.gap(0).view[0].exam, ExamId{6});
 }
