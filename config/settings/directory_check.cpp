@@ -54,6 +54,7 @@ class DirectoryChecker {
     const bool centres = s_.sites.is_sound && s_.people.is_sound;
     if (centres) check_posts();
     if (centres && s_.shifts.is_sound) check_roster(s_, warnings_);
+    if (s_.people.is_sound) check_hospital_staff();
     if (s_.people.is_sound && today_) check_dates();
     if (centres && s_.keys.is_sound) check_keys();
     if (s_.keys.is_sound && today_) check_keys_dates();
@@ -101,6 +102,21 @@ class DirectoryChecker {
     }
     for (std::size_t i = 0; i < d_.people.size(); ++i) {
       check(s_.people, "person", i, "rpps", d_.people[i].rpps);
+    }
+  }
+
+  void check_hospital_staff() const {
+    for (std::size_t i = 0; i < d_.people.size(); ++i) {
+      const Person& person = d_.people[i];
+      const bool requests = person.roles.contains(Role::requester);
+      if (person.establishment || !(requests || person.roles.contains(Role::technologist)))
+        continue;
+      warnings_.add(s_.people.line(i, "name"), key_of("person", i, "establishment"),
+                    in_quotes(person.name) + (requests ? ", a requester" : ", a technologist") +
+                        " without an establishment",
+                    d_.rules.need_to_know
+                        ? "their hospital: without one they act for all, and see no patient"
+                        : "their hospital: without one they see the patients of all");
     }
   }
 

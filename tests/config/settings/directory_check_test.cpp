@@ -379,6 +379,19 @@ TEST_F(DirectoryCheckFile, AnEstablishmentThatNoAgreementCoversIsAWarning) {
             Said{"24: establishment[2].name: got \"ch-dax\", which no agreement covers"});
 }
 
+TEST_F(DirectoryCheckFile, HospitalStaffWithoutAnEstablishmentIsAWarning) {
+  for (const std::string role : {"requester", "technologist"}) {
+    const std::string text =
+        checked_base + its_key + "[[person]]\nid = 90\nname = \"x\"\nroles = [\"" + role + "\"]\n";
+    const auto found = check(text);
+    EXPECT_FALSE(found.problems.any());
+    ASSERT_EQ(said(found.warnings).size(), 1u);
+    EXPECT_NE(said(found.warnings)[0].find("a " + role + " without an establishment"),
+              std::string::npos);
+    EXPECT_EQ(said(check(text + "establishment = \"ch-gap\"\n").warnings), Said{});
+  }
+}
+
 TEST_F(DirectoryCheckFile, TheSamplesHaveNoProblem) {
   for (const char* name : {"federation-3", "federation-8", "federation-9"}) {
     const auto found = check_directory(std::string("config/samples/") + name + "/directory.toml");
