@@ -337,6 +337,7 @@ class Table<Id, Record, open_max>::Slots {
   explicit Slots(const Cells& cells) : cells_(&cells) {}
   Iterator begin() const { return Iterator(cells_->begin()); }
   Iterator end() const { return Iterator(cells_->end()); }
+  Iterator lower_bound(const Id& id) const { return Iterator(cells_->lower_bound(id)); }
   std::size_t size() const { return cells_->size(); }
   bool empty() const { return cells_->empty(); }
 
