@@ -36,6 +36,8 @@ pkg_check_modules(httplib REQUIRED IMPORTED_TARGET cpp-httplib)
 pkg_check_modules(curl REQUIRED IMPORTED_TARGET libcurl>=7.87)
 pkg_check_modules(qrencode REQUIRED IMPORTED_TARGET libqrencode)
 find_path(JWT_INCLUDE_DIR jwt/algorithm.hpp REQUIRED)
+pkg_check_modules(oath REQUIRED IMPORTED_TARGET liboath)
+find_library(ZXCVBN_LIBRARY zxcvbn REQUIRED)
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
@@ -144,7 +146,8 @@ vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes
 vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL)
 vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calendar messages/hl7 actors/core/views
              actors/core/presentation PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
-vigie_module(nodes/board/store DEPS nodes/board/json nodes/link)
+vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link PRIVATE_DEPS ops/telemetry
+             EXTERNAL PkgConfig::oath ${ZXCVBN_LIBRARY})
 vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
@@ -281,6 +284,7 @@ vigie_script_test(e2e/rejoin tests/e2e/rejoin_test.py LABEL e2e TIMEOUT 180 ARGS
 vigie_script_test(e2e/bad_input tests/e2e/bad_input_test.py LABEL e2e TIMEOUT 180
                   ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board tests/e2e/board_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/login tests/e2e/login_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_proxy tests/e2e/board_proxy_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_people tests/e2e/board_people_test.py LABEL e2e TIMEOUT 240
                   ARGS "${CMAKE_BINARY_DIR}")
@@ -295,7 +299,7 @@ vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE 
 vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(system/wide_area tests/system/wide_area_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
-vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/notify e2e/rejoin
+vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/login e2e/notify e2e/rejoin
                       e2e/roster e2e/tls e2e/typing)
 
 include(VigieInstall)
