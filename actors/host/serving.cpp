@@ -141,7 +141,8 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
     return shell_.outbox.tell(in.connection,
                               QueryReply{query.query, code, room().applied(), true, {}});
   }
-  if (query.kind == QueryKind::record) return auditing_.record_login(in.connection, in.key, query);
+  if (query.kind == QueryKind::record) return auditing_.record_logins(in.connection, in.key, query);
+  if (query.kind == QueryKind::audit) return auditing_.answer(in.connection, in.key, query);
   if (query.kind == QueryKind::search)
     return archive_queries_.answer(now, {in.connection, in.key, query});
 }

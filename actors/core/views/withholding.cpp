@@ -9,7 +9,7 @@ namespace {
 
 // clang-format off
 constexpr std::string_view tracked_of_exam[] = {
-    "exam", "id", "establishment", "placer_order", "order_authority", "accession", "accessions",
+    "exam", "id", "establishment", "placer_order", "accession", "accessions",
     "modality", "urgency", "asked_urgency", "state", "origin_site", "reading_site", "reader", "epoch",
     "received_at", "ready_at", "deadline_at", "wait_ms", "parent", "purpose", "tasks", "flags",
     "agreement", "generation", "message_id", "images", "protocol_version", "protocol_acked",
@@ -35,6 +35,7 @@ void mark_withheld(Json& reply, const Viewer& viewer) {
 void withhold(Json& exam, const Viewer& viewer, const Directory& directory) {
   const bool keeps_keys = directory.rules.need_to_know;
   keep_only(exam, tracked_of_exam, keeps_keys);
+  exam["order_authority"] = "";  // it can hold a hash of the patient's identity
   if (const auto reports = exam.find("reports"); reports != exam.end()) {
     for (Json& report : *reports) keep_only(report, tracked_of_report, keeps_keys);
   }

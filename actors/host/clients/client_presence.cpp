@@ -56,6 +56,8 @@ Welcome ClientPresence::welcome_for(const Key& key, NodeMode mode) const {
   welcome.key = key.id;
   welcome.person = key.person;
   welcome.concentrator = key.concentrator;
+  welcome.key_role = key.role;
+  welcome.key_until = key.until;
   welcome.centres = centre_keys(directory());
   return welcome;
 }

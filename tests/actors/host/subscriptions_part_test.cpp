@@ -46,6 +46,22 @@ TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyHasEnded) {
   EXPECT_EQ(std::get<Complaint>(rig.told().at(0).second).code, Errc::unauthorised);
 }
 
+TEST(Subscriptions, OfARegulatorEndWithTheQualification) {
+  PartRig rig;
+  Directory& founding = rig.shell.settings.founding;
+  founding.rules.need_to_know = true;
+  std::ranges::find(founding.people, p_regulator, &Person::id)->qualifications[0].until =
+      rig.shell.keys_at + 1_s;
+  Subscriptions followers(rig.shell);
+  followers.subscribe(4, key_of(p_regulator), all_events);
+  followers.check_qualifications();
+  EXPECT_EQ(rig.subscribed.size(), 1u);
+  rig.shell.keys_at = rig.shell.keys_at + 1_s;
+  followers.check_qualifications();
+  ASSERT_EQ(rig.subscribed.size(), 2u);
+  EXPECT_EQ(rig.subscribed[1].second.desk, Desk::none);
+}
+
 TEST(Subscriptions, AreLimitedPerConnection) {
   PartRig rig;
   Subscriptions subscriptions(rig.shell);

@@ -98,7 +98,9 @@ class Rig final : Intake, ReportSender {
 
   void subscribe(Connection connection, Desk desk) {
     screens[connection].desk = desk;
-    actors.subscribe(connection, {1, desk, session, {}}, {});
+    Viewer viewer;
+    viewer.of_others = Disclosure::clinical;
+    actors.subscribe(connection, {1, desk, session, {}}, viewer);
   }
   /// Applies the next entry. With `owed`, that exam's report becomes a pending delivery.
   void apply(ExamId owed = {}) {
