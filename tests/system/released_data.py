@@ -1,0 +1,108 @@
+"""For `ops/check upgrade`: data that the older release writes, and that must open after the upgrade."""
+import json
+import pathlib
+import shlex
+
+import demo
+import hl7_sender
+from federation.board import Board, Refused
+
+SITE, PATIENT = "lyon", "TEMOIN"
+ADMINISTRATOR, OTHER_READER = "client.toml", 109
+#: Today's board would refuse this as a new password.
+ACCOUNT = {"name": "lecteur thorax Lyon", "password": "1234567890"}
+DRAFT = {"text": "Épanchement pleural gauche."}
+PRIVACY_RULES = "[rules]\nneed_to_know = true\nkeep_closed = 90\n"
+
+
+def require(is_true: object, otherwise: str) -> None:
+    if not is_true:
+        raise demo.Trouble(otherwise)
+
+
+class ReleasedData:
+    """A closed exam, a backup, and a board account with a draft. Each method runs the programs in
+    `nodes.bin`, so create it while those are the older ones."""
+
+    def __init__(self, nodes: demo.Nodes) -> None:
+        self.nodes = nodes
+        number, sender = hl7_sender.new_number(), hl7_sender.Sender(nodes, SITE)
+        (self.exam,) = sender.send(PATIENT, hl7_sender.order(number))
+        sender.send(PATIENT, hl7_sender.cancellation(number))
+        demo.wait_until("an exam to be archived", lambda: not nodes.ask("exams")["exams"], 60, every=0.5)
+        nodes.vigie("key", "new", nodes.path("safe.key"), config=None)
+        nodes.vigie("backup", nodes.path(SITE), nodes.path("old.backup"), "--to", nodes.path("safe.key"),
+                    config=None)
+        self.backup_index = self.restore("by-older")
+        board = self.start_board()
+        nodes.vigie(*shlex.split(board.ask("enrol", ACCOUNT)["command"])[1:])
+        self.log_in(board).ask(f"drafts/{self.exam}", DRAFT, "PUT")
+        nodes.stop("board")
+
+    def start_board(self) -> Board:
+        nodes = self.nodes
+        nodes.run("board", [nodes.program("vigie-board"), nodes.path(SITE, "board.toml")])
+        board = Board("http://" + nodes.toml(SITE, "board.toml")["listen"])
+
+        def answers() -> bool:
+            try:
+                return bool(board.opener.open(board.address, timeout=10).read())
+            except OSError:
+                return False
+        demo.wait_until("the board", answers, 60, nodes.log_file("board"))
+        return board
+
+    def log_in(self, board: Board) -> Board:
+        def logged_in() -> Board | None:
+            try:
+                board.ask("login", ACCOUNT)
+            except Refused as refused:
+                require(refused.status == 503 or refused.code == "unconfirmed", f"login: {refused}")
+                return None
+            return board
+        return demo.wait_until("a login", logged_in, 60, every=0.5)
+
+    def restore(self, folder: str) -> int:
+        """@return The log index of the restored backup."""
+        path = self.nodes.path
+        restored = self.nodes.ask("restore", path("old.backup"), path(folder), "--key", path("safe.key"),
+                                  config=None)
+        self.nodes.vigie("journal", "verify", path(folder), config=None)
+        return int(restored["index"])
+
+    def sees_patient(self, config: str) -> bool:
+        return PATIENT in self.nodes.vigie("exam", self.exam, "--json", config=config, code=None)
+
+    def apply_privacy_rules(self, code: int | None) -> None:
+        """Not in directory.toml, which the older clients read and would refuse."""
+        file = pathlib.Path(self.nodes.path("private.toml"))
+        file.write_text(self.nodes.vigie("directory", "show").replace("[rules]\n", PRIVACY_RULES), "utf-8")
+        self.nodes.vigie("directory", "apply", str(file), code=code)
+
+    def has_need_to_know(self) -> bool:
+        return "need_to_know = true" in self.nodes.vigie("directory", "show")
+
+    def check_while_mixed(self) -> None:
+        self.apply_privacy_rules(None)
+        require(not self.has_need_to_know(), "need_to_know was accepted while an older node was running")
+
+    def check_after_upgrade(self) -> None:
+        """Everything opens, everybody has the access of before, and no exam is erased."""
+        nodes = self.nodes
+        for config in (*map(nodes.only, nodes.sites), nodes.person(OTHER_READER)):
+            require(self.sees_patient(config), f"the closed exam {self.exam} is not shown with {config}")
+        warnings = json.dumps(nodes.ask("doctor", code=None)["warnings"])
+        for setting in ("need_to_know", "keep_closed", "second_factor", "key_file"):
+            require(setting in warnings, f"vigie doctor does not warn of {setting}: {warnings}")
+        require(self.restore("by-newer") == self.backup_index, "the older backup restores to another index")
+        draft = self.log_in(self.start_board()).ask(f"drafts/{self.exam}")
+        require(draft["content"] == DRAFT, f"the older board's draft is now {draft}")
+        nodes.stop("board")
+
+    def turn_on_privacy(self) -> None:
+        self.apply_privacy_rules(0)
+        self.nodes.catch_up()
+        for config in (ADMINISTRATOR, self.nodes.person(OTHER_READER)):
+            require(not self.sees_patient(config), f"{config} sees the patient despite need_to_know")
+        require(self.sees_patient(self.nodes.person(demo.ASSISTANT)),
+                "an exam within the retention period is gone")
