@@ -2,6 +2,7 @@
 #include <CLI/CLI.hpp>
 #include <iostream>
 
+#include "nodes/vigie/admin/verb_token.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/completion.hpp"
 #include "nodes/vigie/common/help_page.hpp"
@@ -25,6 +26,7 @@ int main(int argc, char** argv) {
   add_demo(app, globals, code);
   add_init(app, globals, code);
   add_key(app, globals, code);
+  add_token(app, globals, code);
   add_look(app, globals, code);
   add_doctor(app, globals, code);
   add_submit(app, globals, code);
