@@ -1,0 +1,96 @@
+#include "actors/core/views/accounts_view.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace vigie::views {
+namespace {
+
+std::string account_hex(std::string_view bytes) {
+  std::string out;
+  for (const char c : bytes) {
+    const auto byte = static_cast<unsigned char>(c);
+    out += "0123456789abcdef"[byte >> 4];
+    out += "0123456789abcdef"[byte & 15];
+  }
+  return out;
+}
+
+std::string account_hex(const PublicKey& key) {
+  return account_hex(std::string(key.begin(), key.end()));
+}
+
+/// FNV-1a. Most new directory versions change the roster only, and leave this as it was.
+std::string people_keys_digest(const View& view) {
+  std::uint64_t hash = 0xcbf29ce484222325;
+  const auto add = [&](std::uint64_t value) { hash = (hash ^ value) * 0x100000001b3; };
+  for (const Key& key : view.directory.keys) {
+    if (!key.person) continue;
+    for (const std::uint8_t byte : key.key) add(byte);
+    for (const char c : view.person(key.person)) add(static_cast<unsigned char>(c));
+    add(key.person.value);
+    add(key.revoked ? 1 : 0);
+  }
+  return std::to_string(hash);
+}
+
+Json people_keys(const View& view) {
+  Json rows = Json::array();
+  for (const Key& key : view.directory.keys) {
+    if (!key.person) continue;
+    Json& row = rows.emplace_back(Json::object());
+    row["public"] = account_hex(key.key);
+    row["id"] = key.id.value;
+    row["person"] = key.person.value;
+    row["name"] = view.person(key.person);
+    row["revoked"] = key.revoked;
+    row["has_account"] = view.state.accounts().find(key.key) != nullptr;
+  }
+  return rows;
+}
+
+void add_changed_accounts(Json& reply, const View& view, LogIndex after) {
+  std::vector<const room::StoredAccount*> changed;
+  for (const auto& [key, slot] : view.state.accounts().slots()) {
+    if (slot.record.revision > after) changed.push_back(&slot.record);
+  }
+  std::ranges::sort(changed, {}, &room::StoredAccount::revision);
+  reply["more"] = changed.size() > accounts_per_reply;
+  changed.resize(std::min(changed.size(), accounts_per_reply));
+  Json rows = Json::array();
+  for (const room::StoredAccount* account : changed) {
+    Json& row = rows.emplace_back(Json::object());
+    row["public"] = account_hex(account->key);
+    row["revision"] = account->revision.value;
+    row["blob"] = account_hex(account->blob);
+  }
+  reply["accounts"] = std::move(rows);
+}
+
+}  // namespace
+
+Result<Json> accounts(const View& view, const std::string& argument) {
+  const Json asked = Json::parse(argument.empty() ? "{}" : argument, nullptr, false);
+  const auto is_number = [&](const char* key) {
+    return !asked.contains(key) || asked[key].is_number_unsigned();
+  };
+  if (!asked.is_object() || !is_number("after") || !is_number("directory") ||
+      (asked.contains("keys_digest") && !asked["keys_digest"].is_string())) {
+    return bad_value("accounts: an object with the numbers after and directory, and keys_digest");
+  }
+  const std::string known = asked.value("keys_digest", "");
+  const bool is_current =
+      !known.empty() && asked.value("directory", std::uint64_t{0}) == view.directory.version;
+  const std::string digest = is_current ? known : people_keys_digest(view);
+  Json reply = Json::object();
+  reply["directory"] = view.directory.version;
+  reply["second_factor"] = view.directory.rules.second_factor;
+  reply["keys_digest"] = digest;
+  if (digest != known) reply["keys"] = people_keys(view);
+  add_changed_accounts(reply, view, {asked.value("after", std::uint64_t{0})});
+  return reply;
+}
+
+}  // namespace vigie::views
