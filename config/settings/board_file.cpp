@@ -57,6 +57,7 @@ void read_board(TableReader& reader, BoardSettings& board) {
   });
   reader.duration("lock_after", board.lock_after, Millis{60'000}, Millis{12 * 3'600'000});
   reader.duration("login_lasts", board.login_lasts, Millis{600'000}, Millis{24 * 3'600'000});
+  read_oidc(reader, board.oidc);
   read_centres(reader, board.centres);
   if (!board.site.empty()) check_site(reader, board.site, board.centres);
 }
@@ -85,6 +86,7 @@ std::string write_board(const BoardSettings& board) {
   out.text("data", board.data.string(), "users' encrypted keys and drafts; mode 0700");
   out.text_if("key_file", board.key_file.string());
   if (board.log_format != "text") out.text("log_format", board.log_format);
+  write_oidc(out, board.oidc);
   write_centres(out, board.centres);
   return out.str();
 }

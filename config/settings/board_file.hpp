@@ -3,10 +3,12 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "config/settings/client_file.hpp"
+#include "config/settings/oidc_settings.hpp"
 #include "config/settings/values.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
@@ -29,6 +31,7 @@ struct BoardSettings {
   std::vector<Network> trusted_proxies;  ///< whose X-Forwarded-For header is believed
   std::string log_format = "text";       ///< text, json
   std::vector<Centre> centres;           ///< in failover order, its own first
+  std::optional<OidcSettings> oidc;
   bool operator==(const BoardSettings&) const = default;
 };
 
