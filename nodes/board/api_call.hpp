@@ -5,14 +5,9 @@
 #include <string>
 
 #include "nodes/board/board.hpp"
+#include "nodes/board/refusal.hpp"
 
 namespace vigie::board {
-
-/// Invalid UTF-8, which a request's path may contain, becomes U+FFFD.
-inline std::string dumped(const Json& body) {
-  return body.dump(-1, ' ', false, Json::error_handler_t::replace);
-}
-inline WebAnswer good(const Json& body) { return {200, "application/json", dumped(body), {}}; }
 
 struct Board::Call {
   std::shared_ptr<const WebRequest> kept;  ///< keeps `request` alive until the reply

@@ -1,10 +1,13 @@
 #include "nodes/board/board.hpp"
 
+#include <algorithm>
+#include <functional>
 #include <optional>
 #include <utility>
 
 #include "actors/core/presentation/service.hpp"
 #include "actors/core/views/view.hpp"
+#include "messages/types/access.hpp"
 #include "nodes/board/api_call.hpp"
 #include "nodes/board/exams/allowed_actions.hpp"
 #include "nodes/board/exams/annotations.hpp"
@@ -48,12 +51,10 @@ WebAnswer gzip_answer(std::string json) {
   return answer;
 }
 
-/// Browsers write cacheable responses to disk, where patient data would outlive the login.
 /// The connection is released with the response: timeouts and unanswered queries hold copies of
 /// this function for much longer, and would use up the server's limit of connections.
 Reply api_reply(Reply reply) {
   return [pending = std::make_shared<Reply>(std::move(reply))](WebAnswer answer) {
-    answer.headers.emplace_back("Cache-Control", "no-store");
     if (const Reply send = std::exchange(*pending, nullptr)) send(std::move(answer));
   };
 }
@@ -84,10 +85,13 @@ const std::vector<Board::Route>& Board::routes() {
        "a list, most urgent first: of=open, late, left, mine, tasks, a state, an urgency, a "
        "hospital or a number",
        {"of", "sort", "page", "size", "role"}},
-      {"GET", "exams/{name}", &Board::ask, "the full record of one exam", {"role"}},
-      {"POST", "exams/{name}/read-back", &Board::read_back,
-       "text: returns it as the hospital will read it, with warnings"},
-      {"GET", "why/{name}", &Board::ask, "why an exam was routed as it was"},
+      {"GET", "exams/{name}", &Board::ask, "the full record of one exam", {"role", "reason"}},
+      {"POST",
+       "exams/{name}/read-back",
+       &Board::read_back,
+       "text: returns it as the hospital will read it, with warnings",
+       {"reason"}},
+      {"GET", "why/{name}", &Board::ask, "why an exam was routed as it was", {"reason"}},
       {"GET", "readers", &Board::ask, "the connected readers; of=a person's number", {"of"}},
       {"GET", "roster", &Board::ask, "the shifts of the next days; of=DAYS", {"of"}},
       {"GET", "incidents", &Board::ask, "current faults"},
@@ -108,9 +112,11 @@ const std::vector<Board::Route>& Board::routes() {
   return all;
 }
 
-Board::Board(settings::BoardSettings settings, Accounts people)
+Board::Board(settings::BoardSettings settings, Accounts people,
+             std::optional<link::KeyPair> own_key)
     : settings_(std::move(settings)),
       accounts_(std::move(people)),
+      own_key_(std::move(own_key)),
       drafts_(settings_.data / "drafts") {}
 
 Board::~Board() = default;
@@ -122,31 +128,32 @@ WebSettings Board::web_settings() {
   web.certificate = settings_.certificate.string();
   web.private_key = settings_.private_key.string();
   web.trusted_proxies = settings_.trusted_proxies;
+  web.is_https = is_https(settings_);
   web.on_request = [this](const WebRequest& request, const Reply& reply) { take(request, reply); };
   web.may_open = [this](const WebRequest& request) {
     const bool is_ours = request.path == std::string(api) + "events";
     // A locked screen goes on hearing: an exam may be offered, and one in hand is held.
     return is_ours && is_same_origin(request, settings_) &&
-           login_service_->login(request) != nullptr;
+           (bearer_token(request) || login_service_->login(request));
   };
   web.on_socket = [this](const WebRequest& request, const std::shared_ptr<WebSocket>& socket) {
-    screens_->open(request, socket);
+    open_socket(request, socket);
   };
   return web;
 }
 
 void Board::begin(Web& web) {
   web_ = &web;
-  const auto site = [this] {
-    const Site* own = names_.directory()->site_named(settings_.site);
-    return own ? own->id : SiteId{};
-  };
   login_service_ =
-      std::make_unique<LoginService>(settings_, accounts_, web, schema_, site,
-                                     [this](User& user, const std::function<void()>& then) {
-                                       names_.fetch(*user.connection, then);
-                                     });
+      std::make_unique<LoginService>(settings_, accounts_, own_key_, web, schema_, names_);
+  provider_login_ = std::make_unique<ProviderLogin>(settings_, web, *login_service_, names_);
+  open_routes_ = login_routes(*login_service_);
+  open_routes_.push_back({"oidc/begin", "for a pending login: returns the provider's url",
+                          std::bind_front(&ProviderLogin::begin, provider_login_.get())});
+  open_routes_.push_back({"oidc/finish", "code, state, iss: completes the pending login",
+                          std::bind_front(&ProviderLogin::finish, provider_login_.get())});
   screens_ = std::make_unique<Screens>(*login_service_, names_);
+  login_service_->on_change = [this] { screens_->review_logins(); };
   disk_ = std::make_unique<Worker>(web);
   sweeping_ = web.after(1_s, [this] { sweep(); });
 }
@@ -157,11 +164,26 @@ void Board::take(const WebRequest& request, const Reply& reply) {
   if (!request.path.starts_with("/api/")) return serve_page(request, reply);
   const Reply respond = api_reply(reply);
   if (!request.path.starts_with(api)) return serve_page(request, respond);
-  try {
-    handle_api_call(request, respond);
-  } catch (const Json::exception& wrong) {  // a text where a number is wanted, for example
-    respond(refusal(request, bad_value(wrong.what())));
-  }
+  const auto handle = [this, respond](const WebRequest& admitted) {
+    try {
+      handle_api_call(admitted, respond);
+    } catch (const Json::exception& wrong) {  // a text where a number is wanted, for example
+      respond(refusal(admitted, bad_value(wrong.what())));
+    }
+  };
+  if (!bearer_token(request)) return handle(request);
+  login_service_->admit(request, respond, [handle, request] { handle(request); });
+}
+
+void Board::open_socket(const WebRequest& request, const std::shared_ptr<WebSocket>& socket) {
+  const auto refuse = [socket](const WebAnswer& answer) {
+    Json message = Json::parse(answer.body);
+    message["op"] = "logged_out";
+    socket->send(dumped(message));
+    socket->close();
+  };
+  login_service_->admit(request, refuse,
+                        [this, request, socket] { screens_->open(request, socket); });
 }
 
 void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
@@ -178,12 +200,30 @@ void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
     return reply(refusal(request, bad_value("the body is not a JSON object")));
   }
   const std::string path = request.path.substr(api.size());
-  if (path != "login" && path != "enrol" && login_service_->is_for_other_person(request)) {
+  if (!ignores_login(path) && login_service_->is_for_other_person(request)) {
     return reply(refusal(
         request, 401, "other_person", "another person has logged in on this browser: log in again",
         "une autre personne s'est connectée sur ce navigateur : reconnectez-vous"));
   }
-  if (handle_login_route(request, body, reply)) return;
+  const auto open = std::ranges::find(open_routes_, path, &OpenRoute::path);
+  if (open == open_routes_.end() || request.method != "POST") {
+    return dispatch(request, std::move(body), reply);
+  }
+  if (!bearer_token(request)) return open->handle(request, body, reply);
+  reply(refusal(request, 403, "unauthorised", "this route is for people, and refuses a token",
+                "ce chemin est réservé aux personnes et refuse un jeton"));
+}
+
+/// A reply that was still on its way when the login locked or ended is withheld.
+Reply Board::while_logged_in(std::shared_ptr<const WebRequest> request, Reply reply) {
+  return [this, request = std::move(request), reply = std::move(reply)](WebAnswer answer) {
+    WebAnswer why;
+    reply(login_service_->authenticate(*request, why) ? std::move(answer) : std::move(why));
+  };
+}
+
+void Board::dispatch(const WebRequest& request, Json body, const Reply& reply) {
+  const std::string path = request.path.substr(api.size());
   WebAnswer why;
   User* user = login_service_->authenticate(request, why);
   if (!user) return reply(why);
@@ -194,31 +234,13 @@ void Board::handle_api_call(const WebRequest& request, const Reply& reply) {
     if (!name || route.method != request.method) continue;
     auto kept = std::make_shared<WebRequest>(request);
     kept->body.clear();
-    return (this->*route.handler)({kept, *kept, reply, *user, std::move(body), std::move(*name)});
+    const Reply guarded = request.method == "GET" ? while_logged_in(kept, reply) : reply;
+    return (this->*route.handler)({kept, *kept, guarded, *user, std::move(body), std::move(*name)});
   }
   reply(is_path ? refusal(request, 405, "bad_method", "this path does not accept this method",
                           "ce chemin n'accepte pas cette méthode")
                 : refusal(request, 404, "not_found", "no such path: see /api/v1/openapi.json",
                           "chemin inconnu : voir /api/v1/openapi.json"));
-}
-
-bool Board::handle_login_route(const WebRequest& request, const Json& body, const Reply& reply) {
-  if (request.method != "POST") return false;
-  const std::string path = request.path.substr(api.size());
-  if (path == "login") {
-    login_service_->log_in(request, body, reply);
-  } else if (path == "enrol") {
-    login_service_->enrol(request, body, reply);
-  } else if (path == "lock") {
-    login_service_->lock(request, reply);
-  } else if (path == "unlock") {
-    login_service_->unlock(request, body, reply);
-  } else if (path == "logout") {
-    login_service_->log_out(request, reply);
-  } else {
-    return false;
-  }
-  return true;
 }
 
 void Board::serve_page(const WebRequest& request, const Reply& reply) const {
@@ -235,7 +257,6 @@ void Board::serve_page(const WebRequest& request, const Reply& reply) const {
       {"Content-Security-Policy",
        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src "
        "'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"},
-      {"X-Content-Type-Options", "nosniff"},
       {"Referrer-Policy", "no-referrer"},
       {"Vary", "Accept-Encoding"}};
   if (request.header("if-none-match") == shown->tag) {
@@ -252,7 +273,7 @@ void Board::serve_page(const WebRequest& request, const Reply& reply) const {
 
 std::string Board::name_of(const User& user) const {
   const Person* person = names_.directory()->person(user.person);
-  return person ? person->name : user.account;
+  return person ? person->name : user.name;
 }
 
 void Board::get_me(const Call& call) {
@@ -268,20 +289,41 @@ void Board::get_me(const Call& call) {
   Json roles = Json::array();
   for (int i = 1; person && i < role_count; ++i) {
     const auto role = static_cast<Role>(i);
-    if (person->roles.contains(role)) roles.push_back(vigie::name_of(role));
+    if (roles_of(call.user).contains(role)) roles.push_back(vigie::name_of(role));
   }
-  call.answer({{"name", name_of(call.user)},
-               {"person", std::to_string(call.user.person.value)},
-               {"roles", std::move(roles)},
-               {"establishment", hospital ? hospital->name : std::string()},
-               {"site", settings_.site},
-               {"federation", settings_.federation},
-               {"lock_after_ms", settings_.lock_after.value},
-               {"draft_key", browser_key(call.user.keys.secret_key)},
-               {"now", views::iso_utc(utc_now())}});
+  Json me = {{"name", name_of(call.user)},
+             {"person", std::to_string(call.user.person.value)},
+             {"roles", std::move(roles)},
+             {"establishment", hospital ? hospital->name : std::string()},
+             {"site", settings_.site},
+             {"federation", settings_.federation},
+             {"lock_after_ms", settings_.lock_after.value},
+             {"draft_key", browser_key(call.user.keys.secret_key)},
+             {"now", views::iso_utc(utc_now())}};
+  add_login_state(me, call);
+  call.answer(me);
+}
+
+void Board::add_login_state(Json& me, const Call& call) const {
+  const Login* login = login_service_->login(call.request);
+  const KnownAccount* known = login ? login_service_->account_of(*login) : nullptr;
+  const SyncState& state = login_service_->sync().state();
+  const bool is_french = language_of(call.request) == Language::french;
+  me["has_account"] = known != nullptr;
+  me["second_factor"] = {{"required", login_service_->requires_second_factor()},
+                         {"totp", known && !known->account.totp.empty()},
+                         {"oidc", known && known->account.uses_provider}};
+  me["accounts"] = {{"state", state.name}, {"text", is_french ? state.french : state.english}};
 }
 
 void Board::get_directory(const Call& call) {
+  const Directory& directory = *names_.directory();
+  const Person* person = directory.person(call.user.person);
+  const Viewer viewer =
+      person ? viewer_of(directory, *person, roles_of(call.user), utc_now()) : Viewer{};
+  if (directory.version && !viewer.may_ask(QueryKind::directory)) {
+    return call.refuse({Errc::unauthorised, {}});  // as the node would
+  }
   const std::string of = call.request.value("of");
   if (!of.empty() && of != "screens")
     return call.refuse(bad_value("of: " + of + ": must be screens, or omitted"));
@@ -299,13 +341,9 @@ void Board::get_labels(const Call& call) {
 }
 
 void Board::get_openapi(const Call& call) {
-  std::vector<DescribedRoute> all = {
-      {"POST", "login", "name, password: returns a session cookie"},
-      {"POST", "enrol", "name, password: generates a key, which an administrator must confirm"},
-      {"POST", "lock", "locks this login until the password is entered again"},
-      {"POST", "unlock", "password"},
-      {"POST", "logout", "ends this login"},
-      {"GET", "events", "a WebSocket (nodes/board/README.md)", {"role", "from"}}};
+  std::vector<DescribedRoute> all;
+  for (const OpenRoute& route : open_routes_) all.push_back({"POST", route.path, route.does});
+  all.push_back({"GET", "events", "a WebSocket (nodes/board/README.md)", {"role", "from"}});
   for (const Route& route : routes()) {
     if (route.handler == &Board::run_command) continue;  // described one by one, from the schema
     all.push_back({route.method, route.path, route.does, route.parameters});
@@ -328,10 +366,11 @@ void Board::ask(const Call& call) {
   if (kind == QueryKind::exams && !call.rest.empty()) kind = QueryKind::exam;
   const std::string argument = call.rest.empty() ? call.request.value("of") : call.rest;
   const auto request = call.kept;
+  Query query{0, kind, argument, {}};
+  query.reason = call.request.value("reason");
   call.user.connection->ask(
-      kind, argument,
-      [this, kind, request, reply = call.reply,
-       account = call.user.account](const QueryReply& told) {
+      std::move(query), [this, kind, request, reply = call.reply,
+                         account = call.user.account](const QueryReply& told) {
         if (told.code != Errc::ok) return reply(refusal(*request, Error{told.code, told.json}));
         Json json = Json::parse(told.json, nullptr, false);
         if (!json.is_object())
@@ -351,7 +390,7 @@ void Board::ask(const Call& call) {
 Result<void> Board::complete(Json& reply, const Call& call, QueryKind kind) const {
   reply["now"] = views::iso_utc(utc_now());
   const std::string wanted = call.request.value("role"), name = name_of(call.user);
-  Set<Role> roles = names_.roles_of(call.user.person);
+  Set<Role> roles = roles_of(call.user);
   Role role = Role::none;
   if (!wanted.empty() && role_of(wanted, role)) {
     roles = roles.contains(role) ? Set<Role>::of(role) : Set<Role>{};
@@ -383,9 +422,10 @@ void Board::sweep() {
   sweeping_ = web_->after(1_s, [this] { sweep(); });
   screens_->sweep();
   login_service_->sweep();
-  User* user = login_service_->any_connected_user();
+  expire_drafts();
+  UserConnection* connection = login_service_->any_connection();
   const bool is_old = client::boot_now() - names_.fetched() >= directory_lasts;
-  if (user && is_old) names_.fetch(*user->connection, [] {});
+  if (connection && is_old) names_.fetch(*connection, [] {});
 }
 
 }  // namespace vigie::board

@@ -18,6 +18,7 @@
 #include "nodes/board/board.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/pages.hpp"
+#include "nodes/board/store/password_strength.hpp"
 #include "ops/telemetry/log.hpp"
 #include "ops/telemetry/version.hpp"
 
@@ -209,6 +210,17 @@ int main(int argc, char** argv) {
   auto format = vigie::telemetry::LogFormat::text;
   vigie::telemetry::log_format_of(log_format.empty() ? settings->log_format : log_format, format);
   vigie::telemetry::start_log(vigie::telemetry::LogLevel::info, settings->site, format);
+  std::optional<vigie::link::KeyPair> own_key;
+  if (!settings->key_file.empty()) {
+    const auto keys = vigie::link::read_key_file(settings->key_file.string());
+    if (!keys) return complain(keys.error());
+    own_key = *keys;
+  }
+  if (::access(vigie::board::french_words_file, R_OK) != 0) {
+    vigie::telemetry::log_warning(
+        "french_words_missing",
+        {{"what", "a French word is accepted as a password: install the package wfrench"}});
+  }
   if (is_check) {
     warn_of(vigie::settings::certificate_in(settings->certificate));
     return 0;
@@ -226,7 +238,7 @@ int main(int argc, char** argv) {
   const std::filesystem::path certificate = settings->certificate, key = settings->private_key;
   const std::string state = vigie::settings::state_of({certificate, key});
   std::unique_ptr<vigie::board::Web> web;  // it ends last: what the board still does is done on it
-  vigie::board::Board board(std::move(*settings), std::move(*people));
+  vigie::board::Board board(std::move(*settings), std::move(*people), own_key);
   auto made = listen_when_possible(board.web_settings(), address_wait_s);
   if (!made) return complain(made.error());
   if (!*made) return 0;

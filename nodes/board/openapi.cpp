@@ -9,6 +9,7 @@
 
 #include "messages/types/command.hpp"
 #include "nodes/board/json/schema_parts.hpp"
+#include "nodes/board/login_routes.hpp"
 #include "nodes/board/pages.hpp"
 #include "ops/telemetry/version.hpp"
 
@@ -116,6 +117,7 @@ Json query_parameter(std::string_view name) {
       {"kind", "The kind of draft; default: report. In a list, `all` selects every kind."},
       {"of", "What to select."},
       {"page", "From 1."},
+      {"reason", "Why you open an exam that is not yours; at most 200 bytes. It is recorded."},
       {"revision", "The revision that you last saw, 0 for none: 409 if another is stored."},
       {"role", "Which of your roles to act in."},
       {"size", "Rows per page."},
@@ -133,7 +135,7 @@ Json parameters_of(const DescribedRoute& route) {
         {{"name", "name"}, {"in", "path"}, {"required", true}, {"schema", {{"type", "string"}}}});
   }
   for (const std::string_view name : route.parameters) all.push_back(query_parameter(name));
-  if (route.path != "login" && route.path != "enrol") all.push_back(query_parameter("as"));
+  if (!ignores_login(route.path)) all.push_back(query_parameter("as"));
   return all;
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
+#include "nodes/board/exams/locked_events.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 
@@ -20,35 +21,78 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
     web_socket->send(Json{{"op", "logged_out"}}.dump());
     return web_socket->close();
   }
-  const Login* login = login_service_.login(request);
+  Login* login = login_service_.login(request);
   User* user = login ? login_service_.user_of(*login) : nullptr;
   Role role{};
   const bool has_role =
       user && role_of(request.value("role"), role) &&
-      (names_.roles_of(user->person).contains(role) || !names_.directory()->version);
+      (login_service_.roles_of(*user).contains(role) || !names_.directory()->version);
   if (!has_role) {
     web_socket->send(Json{{"op", "lost"}, {"code", "unauthorised"}}.dump());
     return web_socket->close();
   }
   const std::uint64_t number = next_++;
   Screen& screen = screens_[number];
-  screen = {web_socket, user->account, role, 0, client::boot_now(), request};
+  login_service_.look(*login);
+  screen = {web_socket, user->account, role, 0, client::boot_now(), request, login->is_locked};
   web_socket->on_text = [this, number](std::string_view text) { hear(number, text); };
-  web_socket->on_close = [this, number] {
-    const auto at = screens_.find(number);
-    if (at == screens_.end()) return;
-    User* mine = login_service_.user_named(at->second.account);
-    if (mine) mine->connection->leave(at->second.listener);
-    screens_.erase(at);
+  web_socket->on_close = [this, number] { close(number); };
+  if (screen.is_locked) web_socket->send(Json{{"op", "locked"}}.dump());
+  screen.listener = listen(screen, *user, LogIndex{number_in(request.value("from"), 0)});
+}
+
+std::uint64_t Screens::listen(const Screen& screen, User& user, LogIndex from) {
+  const auto request = std::make_shared<const WebRequest>(screen.request);
+  const auto tell = [this, request, there = std::weak_ptr(screen.web)](const Json& what) {
+    const auto here = there.lock();
+    Login* login = login_service_.login(*request);
+    if (!here || !login) return;
+    login_service_.look(*login);
+    here->send(login->is_locked ? dumped(without_patient_data(what)) : dumped(what));
   };
-  const std::weak_ptr<WebSocket> there = web_socket;
-  const auto tell = [there](const Json& what) {
-    if (const auto here = there.lock()) {
-      here->send(what.dump(-1, ' ', false, Json::error_handler_t::replace));
+  return user.connection->listen({screen.role, tell}, from);
+}
+
+void Screens::close(std::uint64_t number) {
+  const auto closed = screens_.extract(number);
+  if (!closed) return;
+  const Screen& screen = closed.mapped();
+  if (User* user = login_service_.user_named(screen.account)) {
+    user->connection->leave(screen.listener);
+  }
+  screen.web->close();
+}
+
+void Screens::log_out(std::uint64_t number) {
+  const Screen& screen = screens_.at(number);
+  Json message = {{"op", "logged_out"}};
+  const std::string cause = login_service_.cause_of_end(screen.request);
+  if (!cause.empty()) message["why"] = cause;
+  screen.web->send(message.dump());
+  close(number);
+}
+
+std::vector<std::uint64_t> Screens::numbers() const {
+  std::vector<std::uint64_t> all;
+  for (const auto& [number, screen] : screens_) all.push_back(number);
+  return all;
+}
+
+void Screens::review_logins() {
+  for (const std::uint64_t number : numbers()) {
+    Screen& screen = screens_.at(number);
+    const Login* login = login_service_.login(screen.request);
+    User* user = login ? login_service_.user_of(*login) : nullptr;
+    if (!user) {
+      log_out(number);
+    } else if (std::exchange(screen.is_locked, login->is_locked) != login->is_locked) {
+      screen.web->send(Json{{"op", screen.is_locked ? "locked" : "unlocked"}}.dump());
+      // A new view brings the cards that were withheld.
+      if (!screen.is_locked) {
+        user->connection->leave(std::exchange(screen.listener, listen(screen, *user, {})));
+      }
     }
-  };
-  const LogIndex from{number_in(request.value("from"), 0)};
-  screen.listener = user->connection->listen({role, tell}, from);
+  }
 }
 
 /// A browser's sign of life. It counts its lease from when it sent that.
@@ -61,10 +105,7 @@ void Screens::hear(std::uint64_t number, std::string_view text) {
   screen.heard = now;
   Login* login = login_service_.login(screen.request);
   User* user = login ? login_service_.user_of(*login) : nullptr;
-  if (!user) {
-    screen.web->send(Json{{"op", "logged_out"}}.dump());
-    return screen.web->close();
-  }
+  if (!user) return log_out(number);
   const auto active = beat.find("active"), mark = beat.find("mark");
   if (active != beat.end() && *active == true && !login->is_locked) login->active = now;
   login_service_.look(*login);
@@ -78,12 +119,11 @@ void Screens::hear(std::uint64_t number, std::string_view text) {
 
 void Screens::sweep() {
   const BootTime now = client::boot_now();
-  for (const auto& [number, screen] : screens_) {
-    if (!login_service_.login(screen.request)) {
-      screen.web->send(Json{{"op", "logged_out"}}.dump());
-      screen.web->close();
-    } else if (now - screen.heard >= beats_max) {
-      screen.web->close();
+  review_logins();
+  for (const std::uint64_t number : numbers()) {
+    const Screen& screen = screens_.at(number);
+    if (now - screen.heard >= beats_max) {
+      close(number);
     } else if (now - screen.heard >= beat_every) {
       screen.web->send(Json{{"op", "ask"}}.dump());  // pages in the background have slow clocks
     }

@@ -1,5 +1,5 @@
 // The open WebSockets. Each sends one user the events of one role, and receives the browser's
-// heartbeats.
+// heartbeats. The login is checked for every message: a locked one gets no patient data.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "nodes/board/directory_cache.hpp"
 #include "nodes/board/http/web.hpp"
@@ -22,6 +23,8 @@ class Screens {
   void open(const WebRequest& request, const std::shared_ptr<WebSocket>& web_socket);
   /// Once a second: who is silent is asked, and in the end let go.
   void sweep();
+  /// Closes the sockets of logins that have ended, and announces locks and unlocks.
+  void review_logins();
 
  private:
   struct Screen {
@@ -30,8 +33,13 @@ class Screens {
     Role role = Role::none;
     std::uint64_t listener = 0;
     BootTime heard;
-    WebRequest request;  ///< it came with: whose cookie it was
+    WebRequest request;      ///< it came with: whose cookie it was
+    bool is_locked = false;  ///< as last announced
   };
+  std::uint64_t listen(const Screen& screen, User& user, LogIndex from);
+  void log_out(std::uint64_t number);
+  void close(std::uint64_t number);
+  std::vector<std::uint64_t> numbers() const;
   void hear(std::uint64_t number, std::string_view text);
 
   LoginService& login_service_;

@@ -238,7 +238,7 @@ class Api(demo.Case):
         self.assertEqual({route for route in documented if "commands/" not in route},
                          {f"{method} {path}" for method, path, _ in self.described()
                           if "commands/" not in path})
-        for name, role in (("urgences ch-gap", "requester"), ("régulateur 3", "regulator")):
+        for name, role in (("urgentiste ch-gap", "requester"), ("régulateur 3", "regulator")):
             self.account(name)
             exam, browser = self.request(self.at(HOSPITAL)), Board(self.address)
             for row in rows:
@@ -255,7 +255,7 @@ class Api(demo.Case):
             self.refused(401, "log_in", browser, "GET me")
 
     def test_07_the_readme_programs_and_commands(self):
-        environment = {**os.environ, "BOARD": self.address, "NAME": "urgences ch-gap", "PASSWORD": PASSWORD}
+        environment = {**os.environ, "BOARD": self.address, "NAME": "urgentiste ch-gap", "PASSWORD": PASSWORD}
         interpreters = {"python": [sys.executable, "-"], "javascript": ["node", "--input-type=module", "-"]}
         blocks = dict(re.findall(r"(?ms)^```(\w*)\n(.*?)^```$", README))
         self.assertEqual((set(blocks), README.count("```")), ({"", "toml", "haproxy", *interpreters}, 10))

@@ -1,71 +1,202 @@
 #include "nodes/board/store/accounts.hpp"
 
-#include <chrono>
-#include <system_error>
+#include <sys/stat.h>
 
+#include <algorithm>
+#include <system_error>
+#include <utility>
+
+#include "messages/types/limits.hpp"
 #include "nodes/board/store/files.hpp"
+#include "ops/telemetry/log.hpp"
 
 namespace vigie::board {
 namespace fs = std::filesystem;
 namespace {
 
-constexpr std::chrono::hours unconfirmed_lasts{7 * 24};  // then the name is free again
+std::string account_file_text(const KnownAccount& known) {
+  Json json = account_json(known.account);
+  json["confirmed"] = known.state != KeyState::candidate;
+  json["refused"] = known.state == KeyState::refused;
+  json["revoked"] = known.state == KeyState::revoked;
+  json["enrolled_from"] = known.enrolled_from;
+  json["person"] = known.person.value;
+  json["key"] = known.key_id.value;
+  json["person_name"] = known.person_name;
+  return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+/// A file of the first release has only a name, the encrypted key and `confirmed`.
+std::optional<KnownAccount> read_account_file(const fs::path& path) try {
+  const Json json = Json::parse(read_whole(path).value_or(""));
+  auto account = account_from(json);
+  if (!account) return std::nullopt;
+  KnownAccount known{std::move(*account)};
+  known.state = json.value("revoked", false)     ? KeyState::revoked
+                : json.value("refused", false)   ? KeyState::refused
+                : json.value("confirmed", false) ? KeyState::confirmed
+                                                 : KeyState::candidate;
+  known.enrolled_from = json.value("enrolled_from", "unknown");
+  known.person.value = json.value("person", known.person.value);
+  known.key_id.value = json.value("key", known.key_id.value);
+  known.person_name = json.value("person_name", "");
+  struct stat status {};
+  if (!json.contains("created") && ::stat(path.c_str(), &status) == 0) {
+    known.account.created = {std::int64_t{status.st_mtime} * 1000};
+  }
+  return known;
+} catch (const Json::exception&) {
+  return std::nullopt;
+}
+
+bool is_older_account(const KnownAccount* a, const KnownAccount* b) {
+  return a->account.created < b->account.created;
+}
 
 }  // namespace
+
+bool KnownAccount::has_lapsed(UtcTime now) const {
+  return state == KeyState::candidate &&
+         now - account.created > 24_h * limits::account_candidate_days;
+}
+
+bool KnownAccount::is_owner_of(std::string_view name) const {
+  return person_name.empty() ||
+         canonical_name(person_name).find(canonical_name(name)) != std::string::npos;
+}
 
 Result<Accounts> Accounts::open(const fs::path& folder) {
   for (const char* part : {"", "people", "drafts"}) {
     if (const auto made = make_folder(folder / part); !made) return made.error();
   }
-  return Accounts(folder);
-}
-
-std::string Accounts::plain(std::string_view name) {
-  std::string out;
-  for (const char c : name) {
-    const bool is_blank = c == ' ' || c == '\t';
-    if (is_blank && (out.empty() || out.back() == ' ')) continue;
-    out += c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : c;
-  }
-  while (!out.empty() && out.back() == ' ') out.pop_back();
-  return out;
-}
-
-std::optional<Account> Accounts::find(std::string_view name) const {
-  const fs::path path = folder_ / "people" / (hash_name(plain(name)) + ".json");
-  const auto text = read_whole(path);
-  const Json row = text ? Json::parse(*text, nullptr, false) : Json();
-  if (!row.is_object()) return std::nullopt;
+  Accounts accounts(folder / "people");
   std::error_code error;
-  const auto age = fs::file_time_type::clock::now() - fs::last_write_time(path, error);
-  if (!row.value("confirmed", false) && !error && age > unconfirmed_lasts) return std::nullopt;
-  Account account;
-  account.name = row.value("name", "");
-  account.is_confirmed = row.value("confirmed", false);
-  SealedKey& key = account.key;
-  const auto known = link::from_z85(row.value("public", ""));
-  if (!known) return std::nullopt;
-  key.public_key = *known;
-  key.salt = from_hex(row.value("salt", ""));
-  key.nonce = from_hex(row.value("nonce", ""));
-  key.secret = from_hex(row.value("secret", ""));
-  key.operations = row.value("argon2id_operations", std::uint64_t{0});
-  key.memory = row.value("argon2id_bytes", std::uint64_t{0});
-  return account;
+  for (fs::directory_iterator at(accounts.folder_, error), end; !error && at != end;
+       at.increment(error)) {
+    if (at->path().extension() != ".json") continue;
+    if (const auto known = read_account_file(at->path())) {
+      accounts.store(*known).file = at->path();
+    } else {
+      telemetry::log_error("account_unreadable", {{"file", at->path().string()}});
+    }
+  }
+  if (error) return Error{Errc::io_error, accounts.folder_.string() + ": " + error.message()};
+  return accounts;
 }
 
-Result<void> Accounts::keep(const Account& account) const {
-  const SealedKey& key = account.key;
-  const Json row = {{"name", account.name},
-                    {"confirmed", account.is_confirmed},
-                    {"public", link::to_z85(key.public_key)},
-                    {"salt", to_hex(key.salt)},
-                    {"nonce", to_hex(key.nonce)},
-                    {"secret", to_hex(key.secret)},
-                    {"argon2id_operations", key.operations},
-                    {"argon2id_bytes", key.memory}};
-  return write_whole(folder_ / "people" / (hash_name(plain(account.name)) + ".json"),
-                     row.dump(2, ' ', false, Json::error_handler_t::replace) + "\n");
+const KnownAccount* Accounts::find(const PublicKey& key) const {
+  const auto at = entries_.find(key);
+  return at == entries_.end() ? nullptr : &at->second.known;
+}
+
+std::vector<KnownAccount> Accounts::named(std::string_view name, UtcTime now) const {
+  const std::string wanted = canonical_name(name);
+  std::vector<KnownAccount> found;
+  for (const auto& [key, entry] : entries_) {
+    const bool matches =
+        entry.typed_name == wanted || (!wanted.empty() && entry.directory_name == wanted);
+    if (matches && !entry.known.has_lapsed(now)) found.push_back(entry.known);
+  }
+  std::ranges::sort(found, [](const KnownAccount& a, const KnownAccount& b) {
+    return a.state != b.state ? a.state < b.state : is_older_account(&b, &a);
+  });
+  return found;
+}
+
+std::vector<PublicKey> Accounts::keys() const {
+  std::vector<PublicKey> all;
+  for (const auto& [key, entry] : entries_) all.push_back(key);
+  return all;
+}
+
+Accounts::Entry& Accounts::store(const KnownAccount& known) {
+  Entry& entry = entries_[known.account.id()];
+  entry.known = known;
+  entry.typed_name = canonical_name(known.account.name);
+  entry.directory_name = canonical_name(known.person_name);
+  return entry;
+}
+
+void Accounts::put(const KnownAccount& known, UtcTime now) {
+  const PublicKey key = known.account.id();
+  const KnownAccount* before = find(key);
+  if (before && *before == known) return;
+  if (!before && known.state == KeyState::candidate) prune_candidates(now);
+  Entry& entry = store(known);
+  // An existing file keeps its path, so that no copy under an old password remains.
+  if (entry.file.empty()) entry.file = folder_ / (hash_name(link::to_z85(key)) + ".json");
+  if (known.state != KeyState::candidate) entry.known.enrolled_from.clear();
+  changed_.insert(key);
+}
+
+void Accounts::remove(PublicKey key) {
+  removed_.push_back(entries_.at(key).file);
+  entries_.erase(key);
+  changed_.erase(key);
+}
+
+void Accounts::prune_candidates(UtcTime now) {
+  std::vector<PublicKey> unwanted;
+  std::vector<const KnownAccount*> foreign;
+  for (const auto& [key, entry] : entries_) {
+    if (entry.known.has_lapsed(now)) {
+      unwanted.push_back(key);
+    } else if (entry.known.state == KeyState::candidate && entry.known.enrolled_from.empty()) {
+      foreign.push_back(&entry.known);
+    }
+  }
+  if (foreign.size() >= limits::account_candidates_count) {
+    unwanted.push_back((*std::ranges::min_element(foreign, is_older_account))->account.id());
+  }
+  for (const PublicKey& key : unwanted) remove(key);
+}
+
+bool Accounts::admit_candidate(const std::string& address, UtcTime now) {
+  std::map<std::string, std::vector<const KnownAccount*>> by_address;
+  std::size_t count = 0;
+  for (const auto& [key, entry] : entries_) {
+    const KnownAccount& known = entry.known;
+    if (known.state != KeyState::candidate || known.enrolled_from.empty()) continue;
+    if (known.has_lapsed(now)) continue;
+    by_address[known.enrolled_from].push_back(&known);
+    ++count;
+  }
+  if (count < own_candidates_max) return true;
+  const auto* most = &by_address[address];
+  for (const auto& [from, candidates] : by_address) {
+    if (candidates.size() > most->size()) most = &candidates;
+  }
+  if (most == &by_address[address]) return false;
+  remove((*std::ranges::min_element(*most, is_older_account))->account.id());
+  return true;
+}
+
+Accounts::Writes Accounts::take_writes() {
+  Writes writes;
+  for (const fs::path& file : std::exchange(removed_, {})) writes.files[file] = std::nullopt;
+  for (const PublicKey& key : std::exchange(changed_, {})) {
+    const Entry& entry = entries_.at(key);
+    writes.files[entry.file] = account_file_text(entry.known);
+    writes.keys.push_back(key);
+  }
+  return writes;
+}
+
+void Accounts::retry(const Writes& writes) {
+  for (const PublicKey& key : writes.keys) {
+    if (entries_.contains(key)) changed_.insert(key);
+  }
+}
+
+Result<void> Accounts::Writes::run() const {
+  Result<void> outcome;
+  for (const auto& [path, text] : files) {
+    std::error_code ignored;
+    if (!text && !fs::exists(path, ignored)) continue;
+    const Result<void> done = text ? write_whole(path, *text) : remove_file(path);
+    if (outcome && !done) outcome = done;
+  }
+  return outcome;
 }
 
 }  // namespace vigie::board

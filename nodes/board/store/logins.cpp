@@ -1,20 +1,35 @@
 #include "nodes/board/store/logins.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace vigie::board {
 
-void Logins::add(const std::string& token, const std::string& person, BootTime now) {
-  all_[token] = {person, now, now, false};
+Login& Logins::add(const std::string& token, Login login, BootTime now) {
+  login.begun = login.active = now;
+  ended_.erase(token);
+  return all_[token] = std::move(login);
+}
+
+bool Logins::has_expired(const Login& login, BootTime now) const {
+  if (login.kind == LoginKind::token) return now - login.active >= lasts_;
+  return now - login.begun >= (login.is_pending ? pending_lasts : lasts_);
 }
 
 Login* Logins::find(const std::string& token, BootTime now) {
   const auto at = all_.find(token);
-  if (at == all_.end() || now - at->second.begun >= lasts_) return nullptr;
-  return &at->second;
+  return at == all_.end() || has_expired(at->second, now) ? nullptr : &at->second;
+}
+
+Login* Logins::with_id(const std::string& id, BootTime now) {
+  for (auto& [token, login] : all_) {
+    if (login.id == id && !has_expired(login, now)) return &login;
+  }
+  return nullptr;
 }
 
 bool Logins::look(Login& login, BootTime now) const {
+  if (login.kind != LoginKind::password || login.is_pending) return false;
   if (login.is_locked || now - login.active < lock_after_) return false;
   login.is_locked = true;
   return true;
@@ -25,14 +40,38 @@ bool Logins::has(const std::string& person) const {
                      [&](const auto& entry) { return entry.second.person == person; });
 }
 
-void Logins::sweep(BootTime now) {
-  std::erase_if(all_, [&](const auto& entry) { return now - entry.second.begun >= lasts_; });
+void Logins::for_each(const std::function<void(Login&)>& visit) {
+  for (auto& [token, login] : all_) visit(login);
+}
+
+std::vector<Login> Logins::end(const Choice& choice, const std::string& cause) {
+  std::vector<Login> ended;
+  for (auto at = all_.begin(); at != all_.end();) {
+    if (!choice(at->second)) {
+      ++at;
+      continue;
+    }
+    ended_[at->first] = {cause, at->second.begun};
+    ended.push_back(std::move(at->second));
+    at = all_.erase(at);
+  }
+  return ended;
+}
+
+std::string Logins::cause_of_end(const std::string& token) const {
+  const auto at = ended_.find(token);
+  return at == ended_.end() ? std::string() : at->second.cause;
+}
+
+std::vector<Login> Logins::sweep(BootTime now) {
+  std::erase_if(ended_, [&](const auto& entry) { return now - entry.second.begun >= lasts_; });
+  return end([&](const Login& login) { return has_expired(login, now); }, "expired");
 }
 
 Millis LoginThrottle::wait(const std::string& who, BootTime now) const {
   const auto at = all_.find(who);
   if (at == all_.end()) return {};
-  const Millis pause = std::min(Millis{250} * (1ll << std::min(at->second.count, 10)), wait_max);
+  const Millis pause = std::min(Millis{250} * (1 << std::min(at->second.count, 10)), wait_max);
   return std::max(at->second.last + pause - now, Millis{0});
 }
 

@@ -1,36 +1,68 @@
 // The current logins, and the delay after wrong passwords. Pure: the time is an argument.
 #pragma once
 
+#include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "messages/types/time.hpp"
+#include "nodes/board/store/account.hpp"
 
 namespace vigie::board {
 
+/// Only a login by password ever locks: the others have no password to unlock with.
+enum class LoginKind : std::uint8_t { password, link, token };
+
 struct Login {
-  std::string person;  ///< of the account
+  std::string person;  ///< User::account
   BootTime begun, active;
-  bool is_locked = false;  ///< nothing of a patient is shown until the password is typed again
+  bool is_locked = false;   ///< nothing of a patient is shown until the password is typed again
+  bool is_pending = false;  ///< the second factor is missing, so the login gives no access yet
+  LoginKind kind = LoginKind::password;
+  std::string id = {};  ///< names the login without being its cookie
+  /// Shared by the logins of one person that replaced each other's cookie. An older one still
+  /// serves the sockets of other tabs, so they lock, unlock and log out together.
+  std::string browser = {};
+  std::string address = {}, post = {};
+  Credentials credentials = {};
+  std::string new_totp = {};  ///< a secret that awaits its first code
 };
 
 class Logins {
  public:
+  static constexpr Millis pending_lasts{10 * 60'000};
+  using Choice = std::function<bool(const Login&)>;
+
   Logins(Millis lock_after, Millis lasts) : lock_after_(lock_after), lasts_(lasts) {}
 
-  void add(const std::string& token, const std::string& person, BootTime now);
+  Login& add(const std::string& token, Login login, BootTime now);
   /// Null: nobody, or no longer.
   Login* find(const std::string& token, BootTime now);
-  void drop(const std::string& token) { all_.erase(token); }
+  Login* with_id(const std::string& id, BootTime now);
   /// Locks who has not touched their screen for long. @return Does it lock now?
   bool look(Login& login, BootTime now) const;
   bool has(const std::string& person) const;
-  /// Ends those whose time is over.
-  void sweep(BootTime now);
+  void for_each(const std::function<void(Login&)>& visit);
+
+  /// @return The logins that have ended.
+  std::vector<Login> end(const Choice& choice, const std::string& cause);
+  /// The cause that end() was given for this token; empty: unknown.
+  std::string cause_of_end(const std::string& token) const;
+  /// Ends and returns those whose time is over.
+  std::vector<Login> sweep(BootTime now);
 
  private:
+  struct Ended {
+    std::string cause;
+    BootTime begun;
+  };
+  bool has_expired(const Login& login, BootTime now) const;
+
   Millis lock_after_, lasts_;
-  std::map<std::string, Login> all_;  ///< by token
+  std::map<std::string, Login> all_;    ///< by token
+  std::map<std::string, Ended> ended_;  ///< by token, for as long as its cookie lasts
 };
 
 /// Each wrong password doubles the wait before the next is looked at, up to a quarter of a minute.

@@ -4,6 +4,9 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <tuple>
+#include <utility>
 
 namespace vigie::board {
 namespace {
@@ -59,13 +62,37 @@ SymmetricKey derived_key(const link::SecretKey& secret, std::string_view what) {
 }
 
 SymmetricKey text_key(const link::SecretKey& secret) { return derived_key(secret, "vigie draft"); }
+SymmetricKey totp_key(const link::SecretKey& secret) { return derived_key(secret, "vigie totp"); }
+
+std::string seal_with(const SymmetricKey& key, std::string_view text) {
+  const std::string nonce = random(crypto_secretbox_NONCEBYTES);
+  return nonce + close_box(text, nonce, key);
+}
+
+std::optional<std::string> open_with(const SymmetricKey& key, std::string_view sealed) {
+  if (sealed.size() < crypto_secretbox_NONCEBYTES) return std::nullopt;
+  return open_box(sealed.substr(crypto_secretbox_NONCEBYTES),
+                  sealed.substr(0, crypto_secretbox_NONCEBYTES), key);
+}
+
+/// The secret must belong to the public key: another board could have paired them wrongly.
+std::optional<link::KeyPair> open_pair(const SealedKey& sealed, const SymmetricKey& key) {
+  const auto secret = open_box(sealed.secret, sealed.nonce, key);
+  link::KeyPair keys;
+  if (!secret || secret->size() != keys.secret_key.size()) return std::nullopt;
+  std::copy(secret->begin(), secret->end(), keys.secret_key.begin());
+  keys.public_key = link::public_key_of(keys.secret_key);
+  if (keys.public_key != sealed.public_key) return std::nullopt;
+  return keys;
+}
 
 }  // namespace
 
-SealedKey seal_key(const link::KeyPair& keys, std::string_view password) {
+SealedKey seal_key(const link::KeyPair& keys, std::string_view password, std::string salt) {
   SealedKey out;
   out.public_key = keys.public_key;
-  out.salt = random(crypto_pwhash_SALTBYTES);
+  out.salt =
+      salt.size() == crypto_pwhash_SALTBYTES ? std::move(salt) : random(crypto_pwhash_SALTBYTES);
   out.nonce = random(crypto_secretbox_NONCEBYTES);
   out.operations = operations;
   out.memory = memory;
@@ -78,24 +105,38 @@ SealedKey seal_key(const link::KeyPair& keys, std::string_view password) {
 
 std::optional<link::KeyPair> open_key(const SealedKey& sealed, std::string_view password) {
   const auto key = key_of(password, sealed);
-  if (!key) return std::nullopt;
-  const auto secret = open_box(sealed.secret, sealed.nonce, *key);
-  link::KeyPair keys;
-  if (!secret || secret->size() != keys.secret_key.size()) return std::nullopt;
-  std::copy(secret->begin(), secret->end(), keys.secret_key.begin());
-  keys.public_key = link::public_key_of(keys.secret_key);
-  return keys;
+  return key ? open_pair(sealed, *key) : std::nullopt;
+}
+
+std::vector<link::KeyPair> open_keys(const std::vector<SealedKey>& sealed,
+                                     std::string_view password) {
+  if (sealed.empty()) (void)seal_key({}, password);
+  std::map<std::tuple<std::string, std::uint64_t, std::uint64_t>, std::optional<SymmetricKey>> made;
+  std::vector<link::KeyPair> opened;
+  for (const SealedKey& one : sealed) {
+    const std::tuple cost{one.salt, one.operations, one.memory};
+    if (!made.contains(cost) && made.size() == salts_tried_max) continue;
+    if (!made.contains(cost)) made[cost] = key_of(password, one);
+    const auto keys = made[cost] ? open_pair(one, *made[cost]) : std::nullopt;
+    if (keys) opened.push_back(*keys);
+  }
+  return opened;
+}
+
+std::string seal_totp(const link::SecretKey& key, std::string_view secret) {
+  return seal_with(totp_key(key), secret);
+}
+
+std::optional<std::string> open_totp(const link::SecretKey& key, std::string_view sealed) {
+  return open_with(totp_key(key), sealed);
 }
 
 std::string seal_text(const link::SecretKey& key, std::string_view text) {
-  const std::string nonce = random(crypto_secretbox_NONCEBYTES);
-  return nonce + close_box(text, nonce, text_key(key));
+  return seal_with(text_key(key), text);
 }
 
 std::optional<std::string> open_text(const link::SecretKey& key, std::string_view sealed) {
-  if (sealed.size() < crypto_secretbox_NONCEBYTES) return std::nullopt;
-  return open_box(sealed.substr(crypto_secretbox_NONCEBYTES),
-                  sealed.substr(0, crypto_secretbox_NONCEBYTES), text_key(key));
+  return open_with(text_key(key), sealed);
 }
 
 std::string browser_key(const link::SecretKey& key) {

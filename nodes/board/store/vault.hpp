@@ -1,11 +1,12 @@
-// Encryption at rest (libsodium): a user's key under their password, and their drafts under that
-// key. The board's disk alone reveals neither.
+// Encryption at rest (libsodium): a user's key under their password, and their drafts and TOTP
+// secret under that key. The board's disk alone reveals none of them.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "nodes/link/curve.hpp"
 
@@ -16,10 +17,22 @@ struct SealedKey {
   PublicKey public_key{};
   std::string salt, nonce, secret;  ///< bytes
   std::uint64_t operations = 0, memory = 0;
+  bool operator==(const SealedKey&) const = default;
 };
-SealedKey seal_key(const link::KeyPair& keys, std::string_view password);
+/// @param salt Of another key, so that open_keys() tries both for the cost of one. Default: random.
+SealedKey seal_key(const link::KeyPair& keys, std::string_view password, std::string salt = {});
 /// Nothing: another password.
 std::optional<link::KeyPair> open_key(const SealedKey& sealed, std::string_view password);
+
+inline constexpr std::size_t salts_tried_max = 6;
+/// Every key that `password` opens, in order. It runs Argon2id once for each of the first
+/// salts_tried_max salts, and once if `sealed` is empty, so an unknown name takes as long.
+std::vector<link::KeyPair> open_keys(const std::vector<SealedKey>& sealed,
+                                     std::string_view password);
+
+std::string seal_totp(const link::SecretKey& key, std::string_view secret);
+/// Nothing: it is not of that key, or damaged.
+std::optional<std::string> open_totp(const link::SecretKey& key, std::string_view sealed);
 
 std::string seal_text(const link::SecretKey& key, std::string_view text);
 /// Nothing: it is not of that key, or damaged.

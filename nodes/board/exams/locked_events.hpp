@@ -1,0 +1,13 @@
+// What a locked screen still receives of its events: enough to keep its lists and to sound its
+// alarms, and nothing about a patient.
+#pragma once
+
+#include "nodes/board/json/schema_json.hpp"
+
+namespace vigie::board {
+
+/// Reduces the `events` of a WebSocket message to an allow-list of members, so that a new member
+/// is withheld by default, and sets `locked`. A message without events stays as it is.
+Json without_patient_data(Json message);
+
+}  // namespace vigie::board
