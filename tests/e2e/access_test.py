@@ -194,12 +194,13 @@ class Access(demo.Case):
         own = Path(self.nodes.person(601))
         for person, expected in ((101, {GAP}), (102, NONE), (403, NONE), (405, NONE)):  # 405 is at Bordeaux
             file = own.with_name("carried.toml")
-            file.write_text(re.sub(r"(?m)^person = \d+", f"person = {person}", own.read_text("utf-8")), "utf-8")
+            text = re.sub(r"(?m)^person = \d+", f"person = {person}", own.read_text("utf-8"))
+            file.write_text(text, "utf-8")
             shown = self.nodes.vigie("exam", signed, "--json", config=str(file), code=None)
             file.unlink()
             self.assertEqual(marked(shown), expected, person)
         # Marseille's concentrator carries the technologist of ch-gap, who must see what to scan.
-        self.boards[501].do("provide_info", exam=waiting, answer="oui")
+        self.boards[501].do("provide_info", exam=waiting, text="oui")
         self.boards[201].do("claim", exam=waiting)
         self.boards[201].do("accept", exam=waiting, relevance="yes", protocol="CRANE-TDM v2", urgency="p1")
         console = self.desk(self.nodes, "acquire", "--person", "603")

@@ -29,7 +29,7 @@ SECTIONS = {
     'nodes/vigie/query/verb_incidents.cpp': ('incidents',),
 }
 SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for folder, verbs in {
-    'admin': ('demo', 'feed', 'finding', 'init', 'key', 'level', 'resend', 'site', 'submit'),
+    'admin': ('demo', 'feed', 'finding', 'init', 'key', 'level', 'resend', 'site', 'submit', 'token'),
     'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
     'query': ('doctor', 'watch')}.items() for verb in verbs}
 #: Words of people, not of programs; names; and figures that have their own page.
