@@ -91,6 +91,7 @@ struct Site::Parts {
   Front front;
   door::MllpDoor hospitals;
   std::unique_ptr<Disk> disk;
+  std::unique_ptr<QueryThread> queries;  ///< reads the journal, which `disk` owns
   GuardKeeper guard_keeper;
   BlackBoxFile black_box;  ///< outlives the room
   std::unique_ptr<link::Link> link;
@@ -225,6 +226,11 @@ Result<void> Site::Parts::start_room() {
   host.black_box = &black_box.box();
   host.build = build_number(version);
   host.site_unreachable = settings.timing.site_unreachable_after;
+  const auto complete = [this](actors::QueryCompletion done) {
+    room.post_one(actors::Ask{[done = std::move(done)](Host&, Now now) { done(now); }});
+  };
+  queries = std::make_unique<QueryThread>(settings.data_dir, **journal, complete);
+  ports.connect(*queries);
   disk = std::make_unique<Disk>(std::move(*journal), metrics, [this](actors::DiskDone done) {
     front.on_disk(std::move(done), ports.awaits_write());
   });
@@ -360,6 +366,7 @@ void Site::stop() {
   p.stopped = true;
   if (p.http) p.http->stop();
   p.hospitals.stop();
+  if (p.queries) p.queries->stop();
   p.room.stop();  // answers who waits, through the link; until then it publishes to those below
   p.supervised.stop();
   p.ports.disconnect_link();

@@ -81,6 +81,28 @@ void SitePorts::await_write(bool is_awaited) {
   if (link && is_awaited && !was_awaited) link->hurry();  // the disk may have left word already
 }
 
+/// Through the disk thread, which first stores the closed exams that it holds back.
+void SitePorts::run_query(actors::QueryJob job) {
+  update_index_target();
+  disk_->post(actors::disk_job(actors::AfterArchive{
+      [queries = queries_, job = std::move(job)]() mutable { queries->post(std::move(job)); }}));
+}
+
+/// The room has passed all closed exams to write() when this is called.
+void SitePorts::update_index_target() {
+  if (!host_ || host_->is_quarantined()) return;
+  const room::Forgotten& forgotten = host_->room().state().forgotten();
+  storage::IndexTarget target{host_->room().archive_end().count, index_target_.forgotten,
+                              reserve_.intake_open()};
+  if (!target.forgotten || target.forgotten->changed != forgotten.changed) {
+    target.forgotten = std::make_shared<const room::Forgotten>(forgotten);
+  }
+  if (target == index_target_) return;
+  index_target_ = target;
+  disk_->post(actors::disk_job(
+      actors::AfterArchive{[queries = queries_, target] { queries->aim_at(target); }}));
+}
+
 void SitePorts::publish(AppliedBatchPtr batch) {
   commit_times_.committed(batch->to, CommitTimes::Clock::now());
   if (door_) door_->clock_is(batch->utc_offset);
@@ -144,6 +166,7 @@ void SitePorts::second_passed() {
     has_served_ = true;
     members_changed();
   }
+  update_index_target();
   supervised_.heartbeat();
   if (door_) door_->second_passed();
 }

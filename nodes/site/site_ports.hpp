@@ -18,6 +18,7 @@
 #include "nodes/site/commit_times.hpp"
 #include "nodes/site/disk_reserve.hpp"
 #include "nodes/site/guard_file.hpp"
+#include "nodes/site/query_thread.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::site {
@@ -29,6 +30,7 @@ class SitePorts final : public actors::Ports {
 
   // Before the room starts.
   void connect(actors::Disk& disk) { disk_ = &disk; }
+  void connect(QueryThread& queries) { queries_ = &queries; }
   /// A quarantined node's guard file stays as it is.
   void connect(GuardKeeper& keeper) { keeper_ = &keeper; }
   void connect(door::MllpDoor& door) { door_ = &door; }
@@ -47,6 +49,11 @@ class SitePorts final : public actors::Ports {
   void await_write(bool is_awaited) override;
   /// Any thread.
   const std::atomic<bool>& awaits_write() const { return awaits_write_; }
+  bool has_query_thread() const override { return true; }
+  void run_query(actors::QueryJob job) override;
+  bool is_index_erased(const room::Forgotten& erased) override {
+    return queries_->erased() >= erased.changed;
+  }
   void publish(AppliedBatchPtr batch) override;
   void subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) override;
   void directory_changed(std::shared_ptr<const Directory> directory) override;
@@ -62,6 +69,7 @@ class SitePorts final : public actors::Ports {
  private:
   void say(std::vector<std::pair<Connection, NodeMessage>> messages);
   void watch_own_key();
+  void update_index_target();
   std::vector<link::PeerAddress> current_peers() const;
 
   const settings::SiteSettings& settings_;
@@ -71,6 +79,8 @@ class SitePorts final : public actors::Ports {
   DiskReserve reserve_;
   door::MllpDoor* door_ = nullptr;
   actors::Disk* disk_ = nullptr;
+  QueryThread* queries_ = nullptr;
+  storage::IndexTarget index_target_;  ///< as last sent to the query thread
   GuardKeeper* keeper_ = nullptr;
   const actors::Host* host_ = nullptr;  ///< once the link is there; its thread only
   PublicKey own_key_{};

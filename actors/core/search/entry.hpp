@@ -35,8 +35,8 @@ struct Entry {
   Position position() const { return {exam.received_at, exam.id}; }
 };
 
-/// A copy of what entry_of() needs, cheap enough for the dispatch thread: it leaves out the texts
-/// of reports, notes and answers, and does not parse the patient payload.
+/// A copy of what a row of results shows and of what room::visibility reads. It is cheap enough for
+/// the dispatch thread: it leaves out reports' texts and does not parse the patient payload.
 Exam summary_of(const Exam& exam);
 /// @param summary From summary_of().
 Entry entry_of(Exam summary, LogIndex archived_at);
@@ -46,6 +46,7 @@ std::optional<Entry> decode_entry(std::string_view bytes);
 
 /// One letter that names the field, then the normalised value. It contains no zero byte.
 using Term = std::string;
+inline constexpr std::size_t term_bytes_max = 200;  ///< of the value; a longer one is cut
 /// Sorted, without duplicates.
 std::vector<Term> terms_of(const Entry& entry);
 
@@ -58,8 +59,10 @@ Term order_term(std::string_view number);
 Term hospital_term(EstablishmentId hospital);
 /// The exam's reader, and the authors of its reports.
 Term reader_term(PersonId reader);
-/// Every person that the exam's record names, in any capacity.
+/// Every person who has acted on the exam or was offered it.
 Term involved_term(PersonId person);
+/// Only an exam with a parent or a child has this term.
+Term relative_term(ExamId exam);
 Term patient_key_term(const PatientKey& key);
 
 }  // namespace vigie::search

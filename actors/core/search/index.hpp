@@ -29,6 +29,9 @@ class Index {
   /// @errors Errc::corrupt, Errc::io_error: the index rebuilds itself.
   virtual Result<void> find(const Selection& selection,
                             const std::function<bool(const Entry&)>& visit) = 0;
+  /// Visits the closed exams with this order number, newest first, erased ones included.
+  virtual Result<void> find_order(std::string_view number,
+                                  const std::function<bool(ExamId, EstablishmentId)>& visit) = 0;
   virtual Progress progress() const = 0;
 };
 

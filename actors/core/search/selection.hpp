@@ -23,7 +23,4 @@ struct Selection {
 
 bool matches(const Selection& selection, const Entry& entry);
 
-/// The exams of a hospital, and with a `number` only those of the patient who has or had it.
-Selection of_patient(EstablishmentId hospital, std::string_view number);
-
 }  // namespace vigie::search

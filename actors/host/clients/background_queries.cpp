@@ -1,6 +1,9 @@
 #include "actors/host/clients/background_queries.hpp"
 
+#include <exception>
 #include <utility>
+
+#include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
 
@@ -13,7 +16,14 @@ void BackgroundQueries::run(AskedQuery asked, Work work) {
   ++steps_of_[asked.connection];
   archives_.write_rest();
   ports_.run_query([this, asked = std::move(asked), work = std::move(work)](QuerySources& sources) {
-    return [this, asked, step = work(sources)](Now now) { finish(now, asked, step); };
+    Finish step;
+    try {
+      step = work(sources);
+    } catch (const std::exception&) {  // its text may quote a patient's data
+      telemetry::log_error("query_failed", {{"kind", static_cast<unsigned>(asked.query.kind)}});
+      step = [this](Now, const AskedQuery& failed) { refuse(failed, Errc::io_error); };
+    }
+    return [this, asked, step = std::move(step)](Now now) { finish(now, asked, step); };
   });
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/blank.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::actors {
@@ -43,7 +44,10 @@ void Reopening::read(Now now, const codec::ArchiveChunk& chunk) {
   for (const codec::ArchivePiece& piece : chunk.pieces) {
     const bool is_it = piece.index == chunk.wish.index && piece.exam == chunk.wish.exam;
     const bool fits = piece.bytes.size() == piece.size && piece.size <= limits::reopened_bytes;
-    if (is_it && fits) *record_field(proposal.command) = piece.bytes;
+    // A record that is not yet blanked must not return to the log after its erasure.
+    if (!is_it || !fits) continue;
+    if (room::is_covered(room_.state().forgotten(), piece.index, piece.exam, piece.bytes)) continue;
+    *record_field(proposal.command) = piece.bytes;
   }
   proposals_.propose(now, std::move(proposal), std::move(pending));
 }

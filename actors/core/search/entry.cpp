@@ -1,0 +1,158 @@
+#include "actors/core/search/entry.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/canonical.hpp"
+#include "actors/core/search/words.hpp"
+#include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/payload/sealed.hpp"
+
+namespace vigie::search {
+
+template <class F, room::Is<Entry> T>
+void fields(F&& f, T& x) {
+  f(x.exam, x.patient.birth_name, x.patient.usual_name, x.patient.given, x.patient.birth_date,
+    x.patient.sex, x.patient.numbers, x.archived_at);
+}
+
+namespace {
+
+Term term_of(char field, std::string_view value) {
+  Term term(1, field);
+  term += value.substr(0, term_bytes_max);
+  std::erase(term, '\0');
+  return term;
+}
+
+/// Hospitals' numbers are compared without case and without the spaces around them.
+Term number_term(char field, std::string_view number) {
+  const std::size_t first = std::min(number.find_first_not_of(' '), number.size());
+  Term term = term_of(field, number.substr(first, number.find_last_not_of(' ') + 1 - first));
+  for (std::size_t i = 1; i < term.size(); ++i) {
+    if (term[i] >= 'a' && term[i] <= 'z') term[i] = static_cast<char>(term[i] - 'a' + 'A');
+  }
+  return term;
+}
+
+Patient patient_of(const hl7::Sealed& sealed) {
+  const hl7::Identity& who = sealed.identity;
+  Patient patient{
+      who.birth_name, who.usual_name, who.given, who.birth_date.substr(0, 8), who.sex, {}};
+  if (!who.ipp.empty()) patient.numbers.push_back(who.ipp);
+  for (hl7::PatientNumber& other : hl7::patient_numbers(sealed)) {
+    if (std::ranges::find(patient.numbers, other.number) != patient.numbers.end()) continue;
+    patient.numbers.push_back(std::move(other.number));
+  }
+  return patient;
+}
+
+/// A name of several words is also found as one word: "Le Gall" as "legall".
+void add_name(std::vector<Term>& terms, std::string_view name) {
+  std::string joined;
+  for (Term& word : name_terms(name)) {
+    joined += word.substr(1);
+    terms.push_back(std::move(word));
+  }
+  terms.push_back(term_of('n', joined));
+}
+
+void add_people(std::vector<Term>& terms, const Exam& exam) {
+  const auto add = [&](PersonId person, bool has_read) {
+    if (person) terms.push_back(involved_term(person));
+    if (person && has_read) terms.push_back(reader_term(person));
+  };
+  add(exam.reader, true);
+  for (const Report& report : exam.reports) add(report.author, true);
+  add(exam.last_reader, false);
+  add(exam.reserved_for, false);
+  for (const TimelineItem& item : exam.timeline) add(item.by, false);
+}
+
+}  // namespace
+
+Exam summary_of(const Exam& exam) {
+  Exam summary;
+  summary.id = exam.id;
+  summary.request = exam.request;
+  summary.request.key.authority.clear();  // may be derived from the patient
+  summary.request.studies.clear();
+  summary.request.priors.clear();
+  summary.request.callback_phone.clear();
+  summary.origin_site = exam.origin_site;
+  summary.state = exam.state;
+  summary.flags = exam.flags;
+  summary.urgency = exam.urgency;
+  summary.regulator = exam.regulator;
+  summary.reader = exam.reader;
+  summary.last_reader = exam.last_reader;
+  summary.reserved_for = exam.reserved_for;
+  summary.reading_site = exam.reading_site;
+  summary.received_at = exam.received_at;
+  summary.signed_at = exam.signed_at;
+  summary.purpose = exam.purpose;
+  summary.parent = exam.parent;
+  summary.children = exam.children;
+  summary.timeline = exam.timeline;
+  for (const Report& report : exam.reports) {
+    Report& kept = summary.reports.emplace_back();
+    kept.kind = report.kind;
+    kept.author = report.author;
+  }
+  return summary;
+}
+
+Entry entry_of(Exam summary, LogIndex archived_at) {
+  Patient patient = patient_of(hl7::unsealed(std::exchange(summary.request.sealed, {})));
+  return {std::move(summary), std::move(patient), archived_at};
+}
+
+std::string encode(const Entry& entry) { return room::canonical_bytes(entry); }
+
+std::optional<Entry> decode_entry(std::string_view bytes) {
+  Entry entry;
+  if (!room::from_canonical(bytes, entry)) return std::nullopt;
+  return entry;
+}
+
+std::vector<Term> terms_of(const Entry& entry) {
+  const Request& request = entry.exam.request;
+  const Patient& patient = entry.patient;
+  std::vector<Term> terms = {hospital_term(request.establishment), order_term(request.key.number),
+                             birth_date_term(patient.birth_date)};
+  if (request.patient_key) terms.push_back(patient_key_term(request.patient_key));
+  if (entry.exam.parent || !entry.exam.children.empty())
+    terms.push_back(relative_term(entry.exam.id));
+  add_name(terms, patient.birth_name);
+  add_name(terms, patient.usual_name);
+  add_name(terms, patient.given);
+  for (const std::string& number : patient.numbers) terms.push_back(patient_number_term(number));
+  for (const std::string& number : request.accessions) terms.push_back(accession_term(number));
+  add_people(terms, entry.exam);
+  std::erase_if(terms, [](const Term& term) { return term.size() == 1; });
+  std::ranges::sort(terms);
+  terms.erase(std::unique(terms.begin(), terms.end()), terms.end());
+  return terms;
+}
+
+std::vector<Term> name_terms(std::string_view name) {
+  std::vector<Term> terms;
+  for (const std::string& word : words_of(name)) terms.push_back(term_of('n', word));
+  return terms;
+}
+
+Term patient_number_term(std::string_view number) { return number_term('p', number); }
+Term birth_date_term(std::string_view yyyymmdd) { return term_of('b', yyyymmdd); }
+Term accession_term(std::string_view number) { return number_term('a', number); }
+Term order_term(std::string_view number) { return number_term('o', number); }
+Term hospital_term(EstablishmentId hospital) {
+  return term_of('h', std::to_string(hospital.value));
+}
+Term reader_term(PersonId reader) { return term_of('r', std::to_string(reader.value)); }
+Term involved_term(PersonId person) { return term_of('i', std::to_string(person.value)); }
+Term relative_term(ExamId exam) { return term_of('x', std::to_string(exam.value)); }
+Term patient_key_term(const PatientKey& key) {
+  return term_of('k', std::to_string(key.high) + '-' + std::to_string(key.low));
+}
+
+}  // namespace vigie::search

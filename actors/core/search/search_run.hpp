@@ -1,0 +1,71 @@
+// One page of a search, from its start to its reply. The room's thread starts it and copies the
+// open exams in slices; the query thread matches them, then reads the index; the room's thread
+// replies. The threads take turns, so a run needs no lock.
+//
+// A criterion that names a patient matches only exams whose patient the asker may see. The reply is
+// therefore the same whether or not other patients have that name.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/core/room/visibility.hpp"
+#include "actors/core/search/index.hpp"
+#include "actors/core/search/request.hpp"
+#include "actors/core/views/view.hpp"
+
+namespace vigie::search {
+
+struct SearchReply {
+  views::Json json;
+  std::vector<AuditedExam> shown;  ///< the rows with patient data; valid as long as the run
+  std::string patient_values;      ///< of the criteria and of those rows
+};
+
+class SearchRun {
+ public:
+  /// @errors bad_value, as selection_of(); unauthorised: the criteria name a patient and the viewer
+  /// sees none; unknown_exam, reason_required: `priors_of` is no open exam that the viewer may
+  /// read.
+  static Result<SearchRun> start(const views::View& view, SearchRequest request, Viewer viewer,
+                                 std::string reason);
+
+  /// Room's thread. Cost: at most `count_max` exams are copied.
+  void copy_open_exams(const room::State& state, std::size_t count_max);
+  bool has_copied_all() const { return !next_open_; }
+
+  /// Query thread, after each copy_open_exams().
+  void match_open_exams();
+  /// Query thread, after the last match_open_exams(). If the index fails, the reply says that it
+  /// is incomplete.
+  void match_closed_exams(Index& index);
+
+  /// Room's thread. Decides again on each row, since access may have changed or an exam been
+  /// erased.
+  SearchReply reply(const views::View& view, const Viewer& viewer) const;
+
+  const SearchRequest& request() const { return request_; }
+
+ private:
+  Result<void> add_priors_clause(const views::View& view);
+  void narrow_to_access();
+  bool is_listed(Disclosure disclosure) const;
+  bool is_wanted(const Entry& entry) const;
+  void keep_newest();
+
+  SearchRequest request_;
+  Selection selection_;
+  Viewer viewer_;
+  std::string reason_;
+  room::Caseload caseload_;
+  ExamId priors_of_;
+  std::optional<ExamId> next_open_ = ExamId{};
+  std::vector<Exam> copied_;
+  std::vector<ExamId> open_;  ///< ascending; the index may have an outdated entry of a reopened one
+  std::vector<Entry> rows_;   ///< newest first; one more than a page shows that there is another
+  Progress progress_;
+  bool has_index_failed_ = false;
+};
+
+}  // namespace vigie::search

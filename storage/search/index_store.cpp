@@ -1,0 +1,184 @@
+#include "storage/search/index_store.hpp"
+
+#include <rocksdb/cache.h>
+#include <rocksdb/db.h>
+#include <rocksdb/table.h>
+#include <rocksdb/utilities/write_batch_with_index.h>
+
+#include "actors/core/room/canonical.hpp"
+#include "storage/search/index_keys.hpp"
+#include "storage/search/postings.hpp"
+#include "storage/wal/rocks_status.hpp"
+
+namespace vigie::storage {
+
+template <class F, room::Is<IndexMark> T>
+void fields(F&& f, T& x) {
+  f(x.format, x.instance, x.generation, x.index, x.exam, x.records, x.erased);
+}
+
+namespace {
+
+/// RocksDB's log quotes keys, which hold patients' names.
+class DiscardedLog final : public rocksdb::Logger {
+ public:
+  using rocksdb::Logger::Logv;
+  void Logv(const char*, va_list) override {}
+};
+
+rocksdb::Options index_options() {
+  constexpr std::size_t mebibyte = 1024 * 1024;
+  rocksdb::BlockBasedTableOptions table;
+  table.block_cache = rocksdb::NewLRUCache(4 * mebibyte, 0);
+  rocksdb::Options options;
+  options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
+  options.create_if_missing = true;
+  options.compression = rocksdb::kLZ4Compression;
+  options.write_buffer_size = 4 * mebibyte;
+  options.arena_block_size = 64 * 1024;
+  options.target_file_size_base = 16 * mebibyte;
+  options.max_bytes_for_level_base = 16 * mebibyte;
+  options.max_open_files = 64;
+  options.allow_fallocate = false;
+  options.bytes_per_sync = mebibyte;  // so that the journal's syncs do not wait behind a whole file
+  options.max_bgerror_resume_count = 0;
+  options.stats_dump_period_sec = options.stats_persist_period_sec = 0;
+  options.info_log = std::make_shared<DiscardedLog>();
+  // The manifest holds each file's first and last key. A new one at each change forgets old files.
+  options.max_manifest_file_size = 1;
+  // The thread pools are shared. The index compacts on one thread, which leaves one to the journal.
+  options.max_background_jobs = 2;
+  options.env->IncBackgroundThreadsIfNeeded(2, rocksdb::Env::Priority::LOW);
+  return options;
+}
+
+/// The keys of all postings of `entry`.
+std::vector<std::string> posting_keys(const search::Entry& entry) {
+  const std::string position = index_key::position(entry.position());
+  std::vector<std::string> keys = {index_key::postings({}) + position};
+  for (const search::Term& term : search::terms_of(entry)) {
+    keys.push_back(index_key::postings(term) + position);
+  }
+  return keys;
+}
+
+Error undecodable(const std::string& what) { return {Errc::corrupt, what + " cannot be decoded"}; }
+
+}  // namespace
+
+Result<std::unique_ptr<IndexStore>> IndexStore::open(const std::filesystem::path& folder) {
+  rocksdb::DB* db = nullptr;
+  const auto status = rocksdb::DB::Open(index_options(), folder.string(), &db);
+  if (!status.ok()) return to_error(status);
+  return std::make_unique<IndexStore>(std::unique_ptr<rocksdb::DB>(db));
+}
+
+IndexStore::IndexStore(std::unique_ptr<rocksdb::DB> db)
+    : db_(std::move(db)), batch_(std::make_unique<rocksdb::WriteBatchWithIndex>()) {}
+
+IndexStore::~IndexStore() {
+  if (!compaction_.valid()) return;
+  db_->DisableManualCompaction();
+  compaction_.wait();
+}
+
+Result<std::optional<IndexMark>> IndexStore::mark() const {
+  std::string bytes;
+  const auto status = db_->Get({}, index_key::mark, &bytes);
+  if (status.IsNotFound()) return std::optional<IndexMark>{};
+  if (!status.ok()) return to_error(status);
+  IndexMark mark;
+  if (!room::from_canonical(bytes, mark)) return undecodable("the mark");
+  return std::optional{mark};
+}
+
+Result<std::optional<search::Entry>> IndexStore::entry(ExamId exam) const {
+  std::string bytes;
+  const auto status = batch_->GetFromBatchAndDB(db_.get(), {}, index_key::entry(exam), &bytes);
+  if (status.IsNotFound()) return std::optional<search::Entry>{};
+  if (!status.ok()) return to_error(status);
+  auto found = search::decode_entry(bytes);
+  if (!found) return undecodable("an entry");
+  return found;
+}
+
+Result<void> IndexStore::put(const search::Entry& added) {
+  const auto earlier = entry(added.exam.id);
+  if (!earlier) return earlier.error();
+  if (*earlier) remove(**earlier);
+  batch_->Put(index_key::entry(added.exam.id), search::encode(added));
+  for (const std::string& key : posting_keys(added)) batch_->Put(key, {});
+  return {};
+}
+
+void IndexStore::remove(const search::Entry& removed) {
+  batch_->Delete(index_key::entry(removed.exam.id));
+  for (const std::string& key : posting_keys(removed)) batch_->Delete(key);
+}
+
+void IndexStore::put_order(std::string_view number, const search::Position& at,
+                           EstablishmentId hospital) {
+  batch_->Put(index_key::orders(number) + index_key::position(at), room::canonical_bytes(hospital));
+}
+
+Result<void> IndexStore::commit(const IndexMark& mark) {
+  batch_->Put(index_key::mark, room::canonical_bytes(mark));
+  rocksdb::WriteOptions options;
+  options.disableWAL = true;
+  const auto status = db_->Write(options, batch_->GetWriteBatch());
+  batch_->Clear();
+  return to_result(status);
+}
+
+Result<void> IndexStore::find(const search::Selection& selection, const Visit& visit) const {
+  Result<void> outcome;
+  const auto intersected = intersect(*db_, selection, [&](ExamId exam) {
+    const auto found = entry(exam);
+    if (found && *found) return visit(**found);
+    outcome = found ? Error{Errc::corrupt, "a posting has no entry"} : found.error();
+    return false;
+  });
+  return intersected ? outcome : intersected;
+}
+
+Result<void> IndexStore::find_order(
+    std::string_view number, const std::function<bool(ExamId, EstablishmentId)>& visit) const {
+  const std::string prefix = index_key::orders(number);
+  const std::unique_ptr<rocksdb::Iterator> it(db_->NewIterator({}));
+  for (it->Seek(prefix); it->Valid() && it->key().starts_with(prefix); it->Next()) {
+    EstablishmentId hospital;
+    if (!room::from_canonical(it->value().ToStringView(), hospital)) return undecodable("an order");
+    if (!visit(index_key::exam_in(it->key().ToStringView()), hospital)) break;
+  }
+  return to_result(it->status());
+}
+
+Result<void> IndexStore::scan(ExamId first, const Visit& visit) const {
+  rocksdb::ReadOptions options;
+  options.fill_cache = false;
+  const std::unique_ptr<rocksdb::Iterator> it(db_->NewIterator(options));
+  it->Seek(index_key::entry(first));
+  for (; it->Valid() && it->key().starts_with(index_key::entries); it->Next()) {
+    const auto found = search::decode_entry(it->value().ToStringView());
+    if (!found) return undecodable("an entry");
+    if (!visit(*found)) break;
+  }
+  return to_result(it->status());
+}
+
+void IndexStore::begin_compaction() {
+  compaction_ = std::async(std::launch::async, [db = db_.get()] {
+    rocksdb::CompactRangeOptions options;
+    options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForce;
+    return to_result(db->CompactRange(options, nullptr, nullptr));
+  });
+}
+
+std::optional<Result<void>> IndexStore::finish_compaction() {
+  if (compaction_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) return {};
+  return compaction_.get();
+}
+
+Result<void> IndexStore::flush() { return to_result(db_->Flush({})); }
+
+}  // namespace vigie::storage

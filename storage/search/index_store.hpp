@@ -1,0 +1,74 @@
+// The search index's own RocksDB database. It has no write-ahead log: each commit() includes the
+// mark, so a crash leaves an earlier consistent state, and the archive supplies the rest.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <future>
+#include <memory>
+#include <optional>
+
+#include "actors/core/search/selection.hpp"
+#include "messages/types/result.hpp"
+
+namespace rocksdb {
+class DB;
+class WriteBatchWithIndex;
+}  // namespace rocksdb
+
+namespace vigie::storage {
+
+/// Change it whenever keys, entries or terms change: every node then rebuilds its index.
+inline constexpr std::uint32_t index_format = 1;
+
+/// Which archive the index is of, and how far it has followed it.
+struct IndexMark {
+  std::uint32_t format = index_format;
+  InstanceId instance;
+  Generation generation;
+  LogIndex index;  ///< the next record is at or after (index, exam)
+  ExamId exam;
+  std::uint64_t records = 0;
+  LogIndex erased;  ///< Forgotten::changed of the last erasure that has left the files
+};
+
+class IndexStore {
+ public:
+  /// Creates the folder if it is missing.
+  static Result<std::unique_ptr<IndexStore>> open(const std::filesystem::path& folder);
+  explicit IndexStore(std::unique_ptr<rocksdb::DB> db);
+  ~IndexStore();
+
+  /// Nothing: the database is new.
+  Result<std::optional<IndexMark>> mark() const;
+
+  // These changes take effect with the next commit().
+  /// Replaces the exam's earlier entry, if there is one.
+  Result<void> put(const search::Entry& entry);
+  void remove(const search::Entry& entry);
+  void put_order(std::string_view number, const search::Position& at, EstablishmentId hospital);
+  Result<void> commit(const IndexMark& mark);
+
+  using Visit = std::function<bool(const search::Entry&)>;
+  Result<void> find(const search::Selection& selection, const Visit& visit) const;
+  Result<void> find_order(std::string_view number,
+                          const std::function<bool(ExamId, EstablishmentId)>& visit) const;
+  /// All entries, by descending exam id, from `first` on.
+  Result<void> scan(ExamId first, const Visit& visit) const;
+
+  /// Starts to rewrite every file without what was removed, on RocksDB's threads.
+  void begin_compaction();
+  /// Nothing while the compaction runs; then its outcome, once.
+  std::optional<Result<void>> finish_compaction();
+  /// Writes what was committed to the disk, and starts a manifest that names only today's files.
+  Result<void> flush();
+
+ private:
+  Result<std::optional<search::Entry>> entry(ExamId exam) const;
+
+  std::unique_ptr<rocksdb::DB> db_;
+  std::unique_ptr<rocksdb::WriteBatchWithIndex> batch_;
+  std::future<Result<void>> compaction_;
+};
+
+}  // namespace vigie::storage

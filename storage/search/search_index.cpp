@@ -1,0 +1,192 @@
+#include "storage/search/search_index.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+#include <vector>
+
+#include "actors/core/room/blank.hpp"
+#include "actors/core/room/canonical.hpp"
+
+namespace vigie::storage {
+namespace {
+
+constexpr std::size_t records_per_step = 256, entries_per_step = 1024;
+
+}  // namespace
+
+SearchIndex::SearchIndex(std::filesystem::path folder, const Journal& archive, Report report)
+    : folder_(std::move(folder)), archive_(archive), report_(std::move(report)) {
+  mark_ = empty_mark();
+}
+
+IndexMark SearchIndex::empty_mark() const {
+  IndexMark mark;
+  mark.instance = archive_.recovered().identity.instance;
+  mark.generation = archive_.recovered().identity.generation;
+  return mark;
+}
+
+void SearchIndex::aim_at(IndexTarget target) { target_ = std::move(target); }
+
+search::Progress SearchIndex::progress() const {
+  if (!target_.forgotten) return {0, 1};
+  return {std::min(mark_.records, target_.records), target_.records};
+}
+
+SearchIndex::Pace SearchIndex::step() {
+  if (!target_.forgotten) return Pace::idle;
+  const auto pace = try_step();
+  if (pace) return *pace;
+  discard(pace.error());
+  return Pace::failing;
+}
+
+Result<SearchIndex::Pace> SearchIndex::try_step() {
+  std::error_code unknown;
+  if (!store_ && !std::filesystem::exists(folder_, unknown)) {
+    mark_.erased = target_.forgotten->changed;  // there is no file that could hold anything
+    if (target_.records == 0 || !target_.may_grow) return Pace::idle;
+  }
+  if (auto opened = open(); !opened) return opened.error();
+  // A room that replays its log knows of fewer erasures for a while, and covered records may be
+  // indexed meanwhile.
+  if (target_.forgotten->changed < mark_.erased) mark_.erased = target_.forgotten->changed;
+  const auto following = follow_archive();
+  if (!following) return following;
+  const auto erasing = erase();
+  return erasing ? std::min(*following, *erasing) : erasing;
+}
+
+/// An index that belongs to something else is replaced at once.
+Result<void> SearchIndex::open() {
+  for (int attempt = 0; !store_; ++attempt) {
+    auto opened = IndexStore::open(folder_);
+    auto found = opened ? (*opened)->mark() : opened.error();
+    const IndexMark ours = empty_mark();
+    if (found && *found) {
+      const IndexMark& mark = **found;
+      const bool is_ours = mark.format == ours.format && mark.instance == ours.instance &&
+                           mark.generation == ours.generation;
+      if (!is_ours) found = Error{Errc::foreign_folder, "it is of another format or journal"};
+    }
+    if (opened) store_ = std::move(*opened);
+    if (!found && attempt > 0) return found.error();
+    if (!found) {
+      discard(found.error());
+    } else if (*found) {
+      mark_ = **found;
+    }
+  }
+  return {};
+}
+
+void SearchIndex::discard(const Error& cause) {
+  report_("search_index_rebuilding", cause);
+  store_.reset();
+  erasure_.reset();
+  mark_ = empty_mark();
+  std::error_code failure;
+  std::filesystem::remove_all(folder_, failure);
+  if (failure) stall({Errc::io_error, folder_.string() + ": " + failure.message()});
+}
+
+SearchIndex::Pace SearchIndex::stall(const Error& cause) {
+  if (!std::exchange(is_stalled_, true)) report_("search_index_stalled", cause);
+  return Pace::failing;
+}
+
+Result<SearchIndex::Pace> SearchIndex::follow_archive() {
+  if (mark_.records >= target_.records || !target_.may_grow) return Pace::idle;
+  // Records beyond the room's count may have been fetched from a peer before earlier ones are
+  // stored.
+  const auto wanted = std::min<std::uint64_t>(records_per_step, target_.records - mark_.records);
+  std::vector<ArchiveRecord> records;
+  const auto read = archive_.scan_archive_from(mark_.index, mark_.exam, [&](const auto& record) {
+    records.push_back(record);
+    return records.size() < wanted;
+  });
+  if (records.empty() && !read) return stall(read.error());  // until the scrub has repaired it
+  if (records.empty()) return stall({Errc::not_found, "the archive lacks records of the room"});
+  for (const ArchiveRecord& record : records) {
+    if (auto added = add(record); !added) return added.error();
+  }
+  mark_.index = records.back().index;
+  mark_.exam = ExamId{records.back().exam.value + 1};
+  mark_.records += records.size();
+  if (auto committed = store_->commit(mark_); !committed) return committed.error();
+  is_stalled_ = false;
+  return mark_.records < target_.records ? Pace::busy : Pace::idle;
+}
+
+Result<void> SearchIndex::add(const ArchiveRecord& record) {
+  if (room::is_blank(record.bytes)) {
+    const auto trace = room::trace_of(record.bytes);
+    if (!trace) return {};
+    store_->put_order(trace->order_number, {trace->received_at, record.exam}, trace->hospital);
+    return {};
+  }
+  Exam exam;
+  if (!room::from_canonical(record.bytes, exam) || has(exam.flags, ExamFlag::canary)) return {};
+  const search::Entry entry = search::entry_of(search::summary_of(exam), record.index);
+  store_->put_order(exam.request.key.number, entry.position(), exam.request.establishment);
+  return is_covered(entry) ? Result<void>{} : store_->put(entry);
+}
+
+bool SearchIndex::is_covered(const search::Entry& entry) const {
+  return target_.forgotten->covers(entry.archived_at, entry.exam.id,
+                                   entry.exam.request.establishment);
+}
+
+Result<SearchIndex::Pace> SearchIndex::erase() {
+  if (!erasure_) {
+    if (mark_.erased == target_.forgotten->changed) return Pace::idle;
+    erasure_ = {target_.forgotten->changed, ExamId{std::numeric_limits<std::uint64_t>::max()}};
+  }
+  if (erasure_->next) return remove_covered();
+  const auto compacted = store_->finish_compaction();
+  if (!compacted) return Pace::polling;
+  if (!*compacted) return compacted->error();
+  IndexMark done = mark_;
+  done.erased = std::exchange(erasure_, std::nullopt)->changed;
+  if (auto committed = store_->commit(done); !committed) return committed.error();
+  if (auto flushed = store_->flush(); !flushed) return flushed.error();
+  mark_ = done;
+  return Pace::busy;  // more may have been erased meanwhile
+}
+
+Result<SearchIndex::Pace> SearchIndex::remove_covered() {
+  std::size_t seen = 0;
+  const ExamId first = *std::exchange(erasure_->next, std::nullopt);
+  const auto scanned = store_->scan(first, [&](const search::Entry& entry) {
+    if (++seen > entries_per_step) {
+      erasure_->next = entry.exam.id;
+    } else if (is_covered(entry)) {
+      store_->remove(entry);
+    }
+    return !erasure_->next;
+  });
+  if (!scanned) return scanned.error();
+  if (auto committed = store_->commit(mark_); !committed) return committed.error();
+  if (!erasure_->next) store_->begin_compaction();
+  return Pace::busy;
+}
+
+Result<void> SearchIndex::find(const search::Selection& selection,
+                               const std::function<bool(const search::Entry&)>& visit) {
+  if (!store_) return {};
+  auto found = store_->find(
+      selection, [&](const search::Entry& entry) { return is_covered(entry) || visit(entry); });
+  if (!found) discard(found.error());
+  return found;
+}
+
+Result<void> SearchIndex::find_order(std::string_view number,
+                                     const std::function<bool(ExamId, EstablishmentId)>& visit) {
+  if (!store_) return {};
+  auto found = store_->find_order(number, visit);
+  if (!found) discard(found.error());
+  return found;
+}
+
+}  // namespace vigie::storage
