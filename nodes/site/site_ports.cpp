@@ -109,8 +109,8 @@ void SitePorts::publish(AppliedBatchPtr batch) {
   supervised_.publish(batch);
 }
 
-void SitePorts::subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) {
-  supervised_.subscribe(connection, wish, hospital);
+void SitePorts::subscribe(Connection connection, Subscribe wish, const Viewer& viewer) {
+  supervised_.subscribe(connection, wish, viewer);
 }
 
 void SitePorts::directory_changed(std::shared_ptr<const Directory> directory) {

@@ -55,7 +55,7 @@ class SitePorts final : public actors::Ports {
     return queries_->erased() >= erased.changed;
   }
   void publish(AppliedBatchPtr batch) override;
-  void subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) override;
+  void subscribe(Connection connection, Subscribe wish, const Viewer& viewer) override;
   void directory_changed(std::shared_ptr<const Directory> directory) override;
   void members_changed() override;
   void keys_turned() override;

@@ -15,6 +15,7 @@
 #include "actors/host/base/disk_job.hpp"
 #include "actors/host/base/query_job.hpp"
 #include "messages/codec/peer_codec.hpp"
+#include "messages/types/access.hpp"
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/hospital_trying.hpp"
 #include "messages/types/wire.hpp"
@@ -101,8 +102,7 @@ class Ports {
   virtual bool is_index_erased(const room::Forgotten& /*erased*/) { return true; }
   virtual void publish(AppliedBatchPtr batch) = 0;
   /// Desk::none ends the subscription of that number.
-  /// @param hospital Whose exams' events may be shown, no others; 0: all events.
-  virtual void subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) = 0;
+  virtual void subscribe(Connection connection, Subscribe wish, const Viewer& viewer) = 0;
   virtual void directory_changed(std::shared_ptr<const Directory> directory) = 0;
   /// Host::peers() has other sites than before, or reaches them elsewhere.
   virtual void members_changed() {}
