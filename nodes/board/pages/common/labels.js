@@ -1,5 +1,5 @@
 // Translation: tr(key) returns a text in the user's language. The texts have three sources:
-// - this file, for the login page and the frame;
+// - this file, for the frame;
 // - each screen, which adds its own with addTexts();
 // - the board's catalogue of protocol names (states, tasks, regions...), which the consoles share.
 //   loadCatalogue() adds it under keys such as `state_READY`. No page may define those.
@@ -8,35 +8,6 @@
 
 /** @type {{[key: string]: Word}} */
 const words = {
-  // Login.
-  login: ['Connexion', 'Log in'],
-  name: ['Nom', 'Name'],
-  password: ['Mot de passe', 'Password'],
-  post: ['Poste', 'Workstation'],
-  post_how: [
-    'Où vous êtes assis. Deux régulateurs au même poste forment un binôme.',
-    'Your workstation. Two regulators at the same workstation form a pair.'
-  ],
-  enter: ['Entrer', 'Log in'],
-  first_time: ['Première fois sur ce tableau ?', 'First time on this board?'],
-  enrol: ['Créer ma clé', 'Create my key'],
-  enrol_how: [
-    'Ce tableau crée une clé pour vous, que seul votre mot de passe ouvre. Un administrateur la confirme une fois.',
-    'This board generates a key for you, protected by your password. An administrator confirms it once.'
-  ],
-  confirm_key: ['À donner à un administrateur :', 'Give this command to an administrator:'],
-  copy: ['Copier', 'Copy'],
-  copied: ['copié', 'copied'],
-  locked: ['Écran verrouillé', 'Screen locked'],
-  locked_how: ['Rien de ce que vous avez écrit n’est perdu.', 'Your text is not lost.'],
-  lock: ['Verrouiller l’écran', 'Lock the screen'],
-  unlock: ['Déverrouiller', 'Unlock'],
-  log_out: ['Se déconnecter', 'Log out'],
-  no_roles: [
-    'Votre clé est connue, mais l’annuaire ne vous donne aucun rôle ici.',
-    'Your key is valid, but the directory gives you no role here.'
-  ],
-
   // The connection.
   link_ok: ['liaison ok', 'connected'],
   link_lost: ['LIAISON PERDUE : ce qui s’affiche a {0}', 'CONNECTION LOST: the display is {0} old'],
