@@ -1,0 +1,27 @@
+#include "nodes/client/archive_lookup.hpp"
+
+#include <nlohmann/json.hpp>
+
+namespace vigie::client {
+
+bool may_be_archived(Errc code, std::string_view json) {
+  if (code != Errc::ok) return code == Errc::unknown_exam || code == Errc::reason_required;
+  return json.find(R"("state":"CLOSED")") != std::string_view::npos;
+}
+
+Query archive_query(const Query& query) {
+  nlohmann::json argument;
+  argument[query.kind == QueryKind::why ? "why" : "exam"] = query.argument;
+  Query lookup = query;
+  lookup.kind = QueryKind::search;
+  lookup.argument = argument.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return lookup;
+}
+
+bool is_archive_reply_better(Errc first, Errc second) {
+  const bool says_nothing =
+      second == Errc::unknown_command || second == Errc::unknown_exam || second == Errc::bad_value;
+  return second == Errc::ok || (first == Errc::unknown_exam && !says_nothing);
+}
+
+}  // namespace vigie::client

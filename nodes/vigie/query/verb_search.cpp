@@ -1,0 +1,161 @@
+#include "nodes/vigie/query/verb_search.hpp"
+
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "messages/types/limits.hpp"
+#include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/look.hpp"
+
+namespace vigie::cli {
+namespace {
+
+struct SearchOptions {
+  std::vector<std::string> name;
+  std::map<std::string, std::string> texts;  ///< by the criterion's key
+  std::string from, until, reason;
+  int size = 25;
+};
+
+/// The whole of a day on this machine's clock.
+Result<Hours> whole_day(const char* option, const std::string& day) {
+  const auto hours = hours_in(day, "00:00-00:00", {});
+  if (hours) return hours;
+  return bad_value(std::string(option) + ": must be a day such as 2026-11-23");
+}
+
+Result<Query> search_query(const SearchOptions& options) {
+  Json criteria = {{"size", options.size}};
+  std::string name;
+  for (const std::string& word : options.name) name += (name.empty() ? "" : " ") + word;
+  if (!name.empty()) criteria["name"] = name;
+  for (const auto& [key, value] : options.texts) {
+    if (!value.empty()) criteria[key] = value;
+  }
+  if (!options.from.empty()) {
+    const auto day = whole_day("--from", options.from);
+    if (!day) return day.error();
+    criteria["from"] = day->from.value;
+  }
+  if (!options.until.empty()) {
+    const auto day = whole_day("--until", options.until);
+    if (!day) return day.error();
+    criteria["until"] = day->until.value;
+  }
+  Query query{
+      0, QueryKind::search, criteria.dump(-1, ' ', false, Json::error_handler_t::replace), {}};
+  query.reason = options.reason;
+  if (query.reason.size() > limits::query_reason_bytes) {
+    return bad_value("--reason: at most " + std::to_string(limits::query_reason_bytes) + " bytes");
+  }
+  return query;
+}
+
+/// "DUPONT (MARTIN) Éléonore".
+std::string patient_name(const Json& patient) {
+  const std::string usual = field(patient, "usual_name"), birth = field(patient, "birth_name");
+  const std::string family = usual.empty() || usual == birth ? birth
+                             : birth.empty()                 ? usual
+                                                             : usual + " (" + birth + ')';
+  return on_one_line(family + ' ' + field(patient, "given"));
+}
+
+std::vector<std::string> search_row(const Json& row) {
+  const Json patient = row.value("patient", Json());
+  std::string born = field(patient, "birth_date");
+  if (born.size() == 8) born = born.substr(0, 4) + '-' + born.substr(4, 2) + '-' + born.substr(6);
+  return {field(row, "exam"),
+          with_local_times(field(row, "received_at")).substr(0, 16),
+          patient.is_object() ? patient_name(patient) : "(withheld)",
+          on_one_line(born),
+          on_one_line(field(patient, "number")),
+          field(row, "modality"),
+          patient.is_object() ? field(row, "side") : "(withheld)",
+          field(row, "state"),
+          field(row, "establishment"),
+          on_one_line(field(row, "accession")),
+          field(row, "reader")};
+}
+
+void print_search(const Json& reply) {
+  std::vector<std::vector<std::string>> rows = {{"EXAM", "RECEIVED (" + zone_text(utc_now()) + ')',
+                                                 "PATIENT", "BORN", "NUMBER", "MOD", "SIDE",
+                                                 "STATE", "HOSPITAL", "ACCESSION", "READER"}};
+  for (const Json& row : reply.value("exams", Json::array())) rows.push_back(search_row(row));
+  if (rows.size() > 1) {
+    print_table(rows);
+  } else {
+    std::cout << "no exam found\n";
+  }
+  if (const std::string next = field(reply, "next"); !next.empty()) {
+    std::cout << "there are more: repeat with --page " << next << '\n';
+  }
+  if (reply.value("restricted", false)) {
+    std::cout << "only your own patients are searched and named; for others, add --reason, which "
+                 "is recorded\n";
+  }
+}
+
+Result<Json> ask_search(const Globals& globals, const SearchOptions& options) {
+  const auto query = search_query(options);
+  if (!query) return query.error();
+  const auto place = open_place(globals);
+  if (!place) return place.error();
+  const auto client = connect(globals, *place);
+  if (!client) return client.error();
+  auto reply = ask(globals, **client, *query);
+  if (reply || reply.error().code != Errc::unknown_command) return reply;
+  return Error{Errc::unknown_command, "this centre's release has no search; upgrade it"};
+}
+
+int search_exams(const Globals& globals, const SearchOptions& options) {
+  const auto reply = ask_search(globals, options);
+  if (!reply && reply.error().code == Errc::bad_value) return complain(reply.error()), Exit::usage;
+  if (!reply) return complain(reply.error());
+  if (globals.json) {
+    std::cout << reply->dump(2) << '\n';
+  } else {
+    print_search(*reply);
+  }
+  if (reply->value("complete", false)) return Exit::ok;
+  std::cerr << "vigie: closed exams may be missing: this centre is building its search index ("
+            << field(*reply, "indexed_percent") << " %)\n";
+  return Exit::try_again;
+}
+
+}  // namespace
+
+void add_search(CLI::App& app, Globals& globals, int& code) {
+  auto* verb = app.add_subcommand(
+      "search",
+      "find open and closed exams, newest first\nAn exam must meet all criteria. `vigie exam` "
+      "shows "
+      "one of the results. Exits with 75 if results may be missing, because the centre is building "
+      "its index.");
+  auto options = std::make_shared<SearchOptions>();
+  const auto add_text = [&](const char* flag, const char* key, const char* help) {
+    verb->add_option(flag, options->texts[key], help);
+  };
+  verb->add_option("NAME,--name", options->name,
+                   "words of the patient's names, or their first three letters or more; case and "
+                   "accents are ignored");
+  add_text("--patient-number", "patient_number",
+           "the hospital's patient number, current or former");
+  add_text("--birth-date", "birth_date", "1959-04-03 or 03/04/1959");
+  add_text("--accession", "accession", "accession number");
+  add_text("--order", "order", "the hospital's order number");
+  add_text("--hospital", "hospital", "name, FINESS number or id");
+  add_text("--reader", "reader", "name or id of the radiologist who reads or signed it");
+  add_text("--priors-of", "priors_of", "an open exam: list its patient's other exams");
+  verb->add_option("--from", options->from, "received on or after this day: 2026-11-23");
+  verb->add_option("--until", options->until, "received on or before this day");
+  verb->add_option("--size", options->size, "exams per page, at most 200 (default: 25)");
+  add_text("--page", "page", "continue a search: the value printed below its last page");
+  verb->add_option("--reason", options->reason,
+                   "why a reader searches beyond their own patients; it is recorded");
+  verb->callback([&, options] { code = search_exams(globals, *options); });
+}
+
+}  // namespace vigie::cli
