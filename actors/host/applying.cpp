@@ -89,7 +89,9 @@ void Host::apply_one(Now now, const LogEntry& entry, room::Effects& effects) {
   // What was applied before this start was told then.
   const bool is_told = entry.index > shell_.held.index && concerns_directory(proposal->command);
   const std::optional before = is_told ? std::optional(room.directory()) : std::nullopt;
+  auto subject = auditing_.before(entry.index, *proposal);
   const Answer answer = room.apply(entry.index, payload->at, *proposal, effects);
+  if (subject) auditing_.applied(*proposal, answer, std::move(*subject));
   if (before && room.directory().version != before->version) {
     note_directory(*before, room.directory(), *proposal);
   }
@@ -116,7 +118,9 @@ void Host::leave_to_newer(const LogEntry& entry, const std::string& what) {
 
 /// A snapshot from the leader is on the disk: the room is as it says.
 void Host::install(Now now, const SnapshotMeta& meta) {
+  const LogIndex from = room().applied();
   snapshots_.install(meta);
+  auditing_.skipped(from);
   measures_.begin(room().state());
   halting_.applied_all();
   leases_.note_unknown(now);

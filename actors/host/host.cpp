@@ -261,6 +261,7 @@ codec::SiteStatus Host::own_status() const {
 /// Keys begin and end although nobody changes the directory, also when a clock is put back.
 void Host::turn_keys(Now now) {
   const UtcTime before = std::exchange(shell_.keys_at, shell_.utc(now));
+  subscriptions_.check_qualifications();
   const auto [from, to] = std::minmax(before, shell_.keys_at);
   const UtcTime turn = directory().next_key_turn(from);
   if (!turn || turn > to) return;
@@ -301,6 +302,7 @@ void Host::housekeep(Now now) {
   if (peers_.is_superseded(now)) halting_.leave(exit_begin_anew);
   tell_of_majority(now);
   canary_.work(now);
+  auditing_.witness(now);
   archives_.watch(now);
   leadership_transfer_.yield(now);
   leases_.tidy(now);

@@ -19,6 +19,9 @@
 #include "actors/host/base/halting.hpp"
 #include "actors/host/base/proposals.hpp"
 #include "actors/host/base/shell.hpp"
+#include "actors/host/clients/archive_queries.hpp"
+#include "actors/host/clients/auditing.hpp"
+#include "actors/host/clients/background_queries.hpp"
 #include "actors/host/clients/client_presence.hpp"
 #include "actors/host/clients/directory_query.hpp"
 #include "actors/host/clients/event_batches.hpp"
@@ -196,6 +199,9 @@ class Host {
   Snapshots snapshots_;
   StoreAndForward store_and_forward_;
   Reopening reopening_;
+  BackgroundQueries background_{shell_, archives_};
+  ArchiveQueries archive_queries_{shell_, background_};
+  Auditing auditing_{shell_, background_, local()};
   Leadership leadership_;
   EventBatches batches_;
   Canary canary_;

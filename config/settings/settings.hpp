@@ -40,6 +40,14 @@ struct SiteLimits {
   bool operator==(const SiteLimits&) const = default;
 };
 
+/// The audit trail (ops/docs/audit.md).
+struct AuditSettings {
+  std::filesystem::path dir;  ///< empty: data_dir + ".audit"
+  int keep_days = 365;
+  std::filesystem::path syslog;  ///< a Unix datagram socket; empty: no copy
+  bool operator==(const AuditSettings&) const = default;
+};
+
 /// Another centre's node.
 struct Peer {
   std::string site;
@@ -70,10 +78,14 @@ struct SiteSettings {
   std::string log_level = "info";   ///< debug, info, warning, error
   std::string log_format = "text";  ///< text, json
   SiteLimits limits;
+  AuditSettings audit;
   std::vector<Peer> peers;
   std::vector<FeedSettings> feeds;
   bool operator==(const SiteSettings&) const = default;
 };
+
+/// The folder of the audit trail.
+std::filesystem::path audit_dir(const SiteSettings& site);
 
 /// Reads and checks `path`. Paths in the result that were relative begin at the file's folder.
 /// @errors Errc::not_found: no such file. Errc::bad_configuration: all problems at once, a line

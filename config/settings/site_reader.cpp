@@ -85,6 +85,23 @@ void read_limits(TableReader& reader, SiteLimits& limits) {
   reader.integer("http_threads", limits.http_threads, 1, 64);
 }
 
+void read_audit(TableReader& reader, SiteSettings& site) {
+  constexpr std::size_t socket_path_bytes = 107;  // sockaddr_un
+  AuditSettings& audit = site.audit;
+  if (reader.path("dir", audit.dir)) {
+    const auto within = audit.dir.lexically_relative(site.data_dir);
+    if (!within.empty() && *within.begin() != "..") {
+      reader.problem("dir", in_quotes(audit.dir.string()),
+                     "outside data_dir: the trail must stay when that folder is replaced");
+    }
+  }
+  reader.integer("keep_days", audit.keep_days, 30, 3660, "days");
+  if (reader.path("syslog", audit.syslog) && audit.syslog.native().size() > socket_path_bytes) {
+    reader.problem("syslog", in_quotes(audit.syslog.string()),
+                   "a socket's path of at most 107 bytes");
+  }
+}
+
 void read_peer(TableReader& reader, Peer& peer) {
   reader.name(required("site"), peer.site);
   reader.id(required("id"), peer.id, site_id_max);
@@ -164,6 +181,7 @@ void read_site(TableReader& reader, SiteSettings& site) {
   site.timing = timing_of(site.profile);
   reader.table("timing", [&](TableReader& table) { read_timing(table, site.timing); });
   reader.table("limits", [&](TableReader& table) { read_limits(table, site.limits); });
+  reader.table("audit", [&](TableReader& table) { read_audit(table, site); });
   PeerUses uses;
   uses.sites.add(reader, "site", site.site, "site");
   uses.ids.add(reader, "id", site.id ? std::to_string(site.id.value) : "", "id");
@@ -190,6 +208,12 @@ Timing timing_of(Profile profile) {
       return {250_ms, 3000_ms, 6000_ms, 6_s};
   }
   return {50_ms, 300_ms, 600_ms, 2_s};
+}
+
+std::filesystem::path audit_dir(const SiteSettings& site) {
+  if (!site.audit.dir.empty()) return site.audit.dir;
+  const auto& data = site.data_dir;
+  return (data.has_filename() ? data : data.parent_path()).string() + ".audit";
 }
 
 Result<SiteSettings> load_site(const std::filesystem::path& path) {

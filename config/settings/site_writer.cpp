@@ -57,6 +57,14 @@ void write_limits(TomlWriter& out, const SiteLimits& limits) {
   out.number("actor_threads", limits.actor_threads).number("http_threads", limits.http_threads);
 }
 
+/// Left out by default, because earlier releases refuse the table.
+void write_audit(TomlWriter& out, const AuditSettings& audit) {
+  if (audit == AuditSettings{}) return;
+  out.header("audit");
+  out.text_if("dir", audit.dir.string()).number("keep_days", audit.keep_days);
+  out.text_if("syslog", audit.syslog.string());
+}
+
 void write_peer(TomlWriter& out, const Peer& peer) {
   out.item("peer").text("site", peer.site).number("id", peer.id.value);
   out.text("address", text_of(peer.address)).text("key", text_of(peer.key));
@@ -124,6 +132,7 @@ std::string write_site(const SiteSettings& settings) {
   write_identity(out, settings);
   write_timing(out, settings);
   write_limits(out, settings.limits);
+  write_audit(out, settings.audit);
   for (const Peer& peer : settings.peers) write_peer(out, peer);
   for (const FeedSettings& feed : settings.feeds) write_feed(out, feed);
   return out.str();

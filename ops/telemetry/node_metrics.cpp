@@ -229,7 +229,19 @@ StorageMetrics::StorageMetrics(Metrics& m)
       archive_damaged(m.gauge("vigie_archive_damaged_records",
                               "Damaged archive records for which no peer has an intact copy")),
       archive_file_damaged(m.gauge("vigie_archive_file_damaged",
-                                   "1 if an archive file is damaged and the node must rejoin")) {}
+                                   "1 if an archive file is damaged and the node must rejoin")),
+      erasure_pending(m.gauge("vigie_storage_erasure_pending",
+                              "1 until this node has completed the latest erasure")) {}
+
+AuditMetrics::AuditMetrics(Metrics& m)
+    : lines(m.counter("vigie_audit_lines_total", "Lines written to the audit trail")),
+      failing(m.gauge("vigie_audit_failing", "1 while the audit trail cannot be written")),
+      lost(m.counter("vigie_audit_lost_lines_total",
+                     "Audit lines that were dropped or whose sync failed")),
+      syslog_failing(
+          m.gauge("vigie_audit_syslog_failing", "1 while syslog accepts no audit lines")),
+      syslog_dropped(m.counter("vigie_audit_syslog_dropped_lines_total",
+                               "Audit lines that were not copied to syslog")) {}
 
 RoomMetrics::RoomMetrics(Metrics& m, const NodeLabels&)
     : digest(m.gauge("vigie_state_digest_low48", "Low 48 bits of the state's digest")),
@@ -422,6 +434,7 @@ NodeMetrics::NodeMetrics(Metrics& m, const NodeLabels& labels)
       service(m),
       raft(m, labels),
       storage(m),
+      audit(m),
       room(m, labels),
       guard(m, labels),
       door(m, labels) {

@@ -86,6 +86,17 @@ struct StorageMetrics {
   Counter& repaired;       ///< archive_repaired_total: damaged records replaced by a peer's
   Gauge& archive_damaged;  ///< archive_damaged_records: known ones that no peer has whole
   Gauge& archive_file_damaged;  ///< archive_file_damaged: 1 if the node must rejoin: page
+  Gauge& erasure_pending;  ///< storage_erasure_pending: 1 until the latest erasure is complete here
+};
+
+/// audit_*: the node's audit trail.
+struct AuditMetrics {
+  explicit AuditMetrics(Metrics& metrics);
+  Counter& lines;           ///< audit_lines_total: written
+  Gauge& failing;           ///< audit_failing: 1 while lines wait in memory
+  Counter& lost;            ///< audit_lost_lines_total: dropped, or their sync failed
+  Gauge& syslog_failing;    ///< audit_syslog_failing: 1 while the daemon takes no lines
+  Counter& syslog_dropped;  ///< audit_syslog_dropped_lines_total
 };
 
 /// The replicated state: room, queue, readers, reports.
@@ -201,6 +212,7 @@ struct NodeMetrics {
   ServiceMetrics service;
   RaftMetrics raft;
   StorageMetrics storage;
+  AuditMetrics audit;
   RoomMetrics room;
   GuardMetrics guard;
   DoorMetrics door;

@@ -100,20 +100,21 @@ void Leadership::found(Now now) {
     return;
   }
   const bool is_large = codec::encode_directory(founding).size() > limits::directory_frame_bytes;
-  if (is_large && peers_.common_level(now) < large_directory_level) {
+  const std::string feature = is_large ? "a directory above 256 KiB" : level_9_feature(founding);
+  if (!feature.empty() && peers_.common_level(now) < Level{9}) {
     found_at_ = now.boot + 10_s;
     telemetry::log_error("directory_refused",
                          {{"code", errc_name(Errc::level_too_low)},
-                          {"why",
-                           "a directory above 256 KiB needs level 9, because older nodes cannot "
-                           "decode it: upgrade every founding node"}});
+                          {"why", feature + " needs level 9, because older nodes cannot "
+                                            "decode it: upgrade every founding node"}});
     return;
   }
   proposals_.propose_own(now, ApplyDirectory{std::move(founding)});
 }
 
-/// A federation begins at level 1, which takes the file without keys' dates and hospitals' viewers.
-/// They follow once they count, unless somebody has changed anything meanwhile.
+/// Unless its directory needs level 9, a federation begins at level 1, which takes the file without
+/// keys' dates and hospitals' viewers. They follow once they count, unless somebody has changed
+/// anything meanwhile.
 void Leadership::found_rest(Now now) {
   if (!room::levels::keeps_dates_and_viewers(room_.level()) || now.boot < found_at_) return;
   found_at_ = now.boot + 1_min;  // whatever comes of it, this need not be looked at often

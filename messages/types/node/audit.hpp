@@ -16,13 +16,13 @@
 namespace vigie {
 
 enum class AuditKind : std::uint8_t {
-  read,      ///< patient data was shown or refused; only reads are folded when they repeat
+  read,      ///< patient data was shown or refused; repeats are folded
   command,   ///< a command on an exam, or one that changes rights or erases data
   attach,    ///< a session was opened
   delivery,  ///< a message to a hospital, or its outcome
   login,     ///< reported by a board
-  audit,     ///< an auditor's query
-  witness,   ///< another centre's head
+  audit,     ///< an auditor's query; repeats are folded
+  witness,   ///< a centre's checkpoint
   trail,     ///< about the trail itself
 };
 
@@ -60,9 +60,10 @@ struct Access {
   std::string_view terms = {};   ///< the values that a search asked for; never written
   std::string_view detail = {};  ///< written as it is, so never a patient's data or a search term
   LogIndex entry = {};           ///< the log entry that the line is about, if any
+  std::string_view outcome_text = {};  ///< replaces `outcome` where no Errc fits
 };
 
-/// The last line of a trail.
+/// A line of a trail. Its hash stands for all lines up to it.
 struct AuditHead {
   std::uint64_t trail = 0;  ///< chosen at random when the trail begins
   std::uint64_t sequence = 0;
@@ -70,7 +71,8 @@ struct AuditHead {
   bool operator==(const AuditHead&) const = default;
 };
 
-/// Any thread may call any method. None fails: a trail that cannot be written raises an alert.
+/// Any thread may call any method. Recording never fails: a trail that cannot be written raises an
+/// alert.
 class AuditRecorder {
  public:
   virtual ~AuditRecorder() = default;
@@ -80,8 +82,11 @@ class AuditRecorder {
   virtual void flush() = 0;
   /// The last log entry with a line. A node that replays its log records only later entries.
   virtual LogIndex last_entry() const = 0;
-  /// The last line that is safely on disk, if there is one.
+  /// The last checkpoint line that is synced, for the other centres to witness.
   virtual std::optional<AuditHead> synced_head() const = 0;
+  /// Records an auditor's query and returns one page in JSON. It reads files, so not on the room's
+  /// thread. @errors bad_value, io_error
+  virtual Result<std::string> answer(const Accessor& auditor, std::string_view request) = 0;
 };
 
 /// Records nothing; for the simulator and for tests.

@@ -91,8 +91,8 @@ class Node final : public Ports {
   void send_clients(std::vector<std::pair<Connection, NodeMessage>> messages) override;
   void write(DiskJob job) override { jobs_.push_back(std::move(job)); }
   void publish(AppliedBatchPtr batch) override;
-  void subscribe(Connection connection, Subscribe wish, EstablishmentId hospital) override {
-    subscribed.push_back({connection, wish, hospital, host->room().applied()});
+  void subscribe(Connection connection, Subscribe wish, const Viewer& viewer) override {
+    subscribed.push_back({connection, wish, viewer.only_hospital(), host->room().applied()});
   }
   void directory_changed(std::shared_ptr<const Directory>) override {}
   void keys_turned() override { ++key_turns; }

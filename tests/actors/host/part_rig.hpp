@@ -32,7 +32,7 @@ class PartRig : public Ports {
   }
   void write(DiskJob job) override { jobs.push_back(std::move(job)); }
   void publish(AppliedBatchPtr) override {}
-  void subscribe(Connection connection, Subscribe wish, EstablishmentId) override {
+  void subscribe(Connection connection, Subscribe wish, const Viewer&) override {
     subscribed.emplace_back(connection, wish);
   }
   void directory_changed(std::shared_ptr<const Directory>) override {}
