@@ -124,10 +124,12 @@ TEST_F(Samples, TheBoardLoadsAndItsDefaultsAreTheDefaults) {
   EXPECT_EQ(good(load_board(folder.write("board.toml", with_defaults_said(text)))), plain);
   folder.write("board.pem", "certificate");
   folder.write("board.key", "secret");
-  folder.write("board-node.key", "secret");
+  for (const char* name : {"board-node.key", "oidc.secret", "provider-ca.pem"})
+    folder.write(name, "x");
   const auto full = good(load_board(folder.write("board.toml", with_examples_said(text))));
   EXPECT_EQ(full.certificate, folder.path() / "board.pem");
   EXPECT_EQ(full.key_file, folder.path() / "board-node.key");
+  EXPECT_TRUE(full.oidc);
 }
 
 int count_of(const Directory& d, Role role) {
