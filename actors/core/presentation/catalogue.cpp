@@ -210,6 +210,8 @@ constexpr Label label_rows[] = {
     {Group::role, "administrator", "administrateur", "administrator"},
     {Group::role, "node", "centre", "centre"},
     {Group::role, "agency", "agence régionale de santé", "regional health agency"},
+    {Group::role, "auditor", "auditeur", "auditor"},
+    {Group::role, "board", "tableau web", "web board"},
 
     {Group::skill, "general", "générale", "general"},
     {Group::skill, "neuro", "neuroradiologie", "neuroradiology"},
