@@ -13,12 +13,15 @@ QUIET = ("--headless=new", "--disable-gpu", "--no-first-run", "--disable-backgro
 
 
 class Browser:
-    def __init__(self, width: int = 1280, height: int = 900):
+    def __init__(self, width: int = 1280, height: int = 900, trusted_key: str = ""):
+        """@param trusted_key SHA-256, in base64, of the public key of a test server's certificate."""
         from selenium import webdriver  # python3-selenium
         from selenium.webdriver.chrome.service import Service
         options: Any = webdriver.ChromeOptions()
         for word in QUIET:
             options.add_argument(word)
+        if trusted_key:
+            options.add_argument("--ignore-certificate-errors-spki-list=" + trusted_key)
         if os.geteuid() == 0:
             options.add_argument("--no-sandbox")  # else it does not start as root
         options.binary_location = shutil.which("chromium") or ""
@@ -90,7 +93,7 @@ class Browser:
         except Trouble as trouble:
             raise Trouble(f"{trouble}, and there is:\n{self.shown()}") from None
 
-    def type(self, label: str, text: str) -> None:
+    def type(self, label: str, text: str, replace: bool = False) -> None:
         """Into the field with that label."""
         def found() -> Any:
             return self.run("""
@@ -99,4 +102,6 @@ class Browser:
                     one.checkVisibility() && one.innerText.trim().startsWith(arguments[0]));
                 return label && (label.control || document.getElementById(label.htmlFor));""", label)
         field: Any = self.wait(f"a field {label!r}", found)
+        if replace:
+            self.run("arguments[0].focus(); arguments[0].select()", field)
         field.send_keys(text)

@@ -1,0 +1,143 @@
+#!/usr/bin/python3
+"""OpenID Connect as the second factor, against a mock provider. `ops/check oidc` uses a real one."""
+import concurrent.futures
+import os
+import re
+import sys
+import time
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+import tls_test  # noqa: E402
+from federation.board import Board, Refused  # noqa: E402
+from login_rig import CLIENT_SECRET, TIMEOUT, Centres, totp_code  # noqa: E402
+from mock_provider import MockProvider, SigningKey  # noqa: E402
+
+READER, OTHER_READER = 101, 103
+
+
+class Provider(demo.Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.nodes = Centres("lyon")
+        cls.addClassCleanup(cls.nodes.end)
+        cls.tls = cls.nodes.path("provider.key"), cls.nodes.path("provider.pem")
+        tls_test.draw(*cls.tls)
+        cls.nodes.start()
+        cls.nodes.start_board()
+        cls.nodes.enrol(READER)
+        cls.rpps = cls.nodes.people[READER]["rpps"]
+
+    def setUp(self):
+        self.provider = MockProvider(*self.tls)
+        self.addCleanup(self.provider.end)
+
+    def configure(self, **settings):
+        """@return A browser with a pending login."""
+        self.nodes.start_board(**{"issuer": self.provider.issuer, "ca_file": self.tls[1], **settings})
+        return self.nodes.pending_login(READER)
+
+    def visit(self, browser, **changes):
+        return self.provider.authorize(browser.ask("oidc/begin", {})["url"], self.rpps, **changes)
+
+    def refused(self, browser, path, body, code, cause=""):
+        """@param cause Part of the board's newest log line about the provider."""
+        with self.assertRaises(Refused) as caught:
+            browser.ask(path, body)
+        self.assertEqual(caught.exception.code, code)
+        if cause:
+            demo.wait_until(cause, lambda: cause in "".join(
+                re.findall("oidc_failed.*", self.nodes.log("board-lyon"))[-1:]), TIMEOUT,
+                self.nodes.log_file("board-lyon"))
+            self.refused(browser, "exams", None, "second_factor")
+
+    def test_only_a_valid_token_for_this_person_and_this_login_is_accepted(self):
+        browser = self.configure()
+        key, weak, now = self.provider.keys[0], SigningKey("weak", 1024), int(time.time())
+        self.provider.keys.append(weak)
+        unpublished = SigningKey(key.kid)
+
+        def with_other_payload(claims):
+            header, _, signature = key.sign({**claims, "sub": "someone else"}).split(".")
+            return ".".join((header, key.sign(claims).split(".")[1], signature))
+        for cause, changes in (
+                ("aud:", {"aud": "another-client"}), ("signature:", {"sign": unpublished.sign}),
+                ("iss:", {"iss": "https://another.example"}), ("signature:", {"sign": with_other_payload}),
+                ("nonce:", {"nonce": "another"}), ("signature:", {"sign": weak.sign}),
+                ("exp:", {"exp": now - 120}), ("alg:", {"sign": lambda c: key.sign(c, alg="none")}),
+                ("acr:", {"acr": "0"}), ("alg:", {"sign": lambda c: key.sign(c, alg="HS256")}),
+                ("auth_time:", {"auth_time": now - 3600}),
+                ("alg:", {"sign": lambda c: key.sign(c, alg="RS512")})):
+            with self.subTest(cause, changes=changes):
+                response = self.visit(browser, **changes)
+                self.refused(browser, "oidc/finish", response, "provider_refused", cause)
+        other = self.visit(browser, SubjectNameID="8" + self.nodes.people[OTHER_READER]["rpps"])
+        self.refused(browser, "oidc/finish", other, "other_rpps", "another person")
+
+        for cause, changes in (("state:", {"state": "another"}), ("code:", {"code": ""}),
+                               ("iss:", {"iss": "https://another.example"}),
+                               ("invalid_grant", {"code": "unknown"})):
+            response = self.visit(browser)
+            self.refused(browser, "oidc/finish", {**response, **changes}, "provider_refused", cause)
+            self.refused(browser, "oidc/finish", response, "provider_refused", "no open attempt")
+
+        # The provider rotates its key between two logins.
+        self.provider.keys = [unpublished]
+        unpublished.kid = "second"
+        self.refused(browser, "oidc/finish", self.visit(browser, sign=key.sign), "provider_refused",
+                     "signature:")
+        response = self.visit(browser)
+        self.refused(Board(self.nodes.address()), "oidc/finish", response, "log_in")
+        second = self.nodes.pending_login(READER)
+        self.visit(second)
+        self.refused(second, "oidc/finish", response, "provider_refused", "another login")
+        browser.ask("oidc/finish", response)
+        self.assertEqual(browser.ask("me")["person"], str(READER))
+        self.refused(second, "exams", None, "second_factor")
+        for secret in (CLIENT_SECRET, response["code"], self.rpps):
+            self.assertNotIn(secret, self.nodes.log("board-lyon"))
+
+    def test_totp_lets_in_while_the_provider_hangs_or_is_down(self):
+        self.provider.discovery_path = "/.well-known/wallet-openid-configuration"
+        self.provider.discovery = {"token_endpoint_auth_methods_supported": ["client_secret_basic"]}
+        browser = self.configure(discovery_url=self.provider.issuer + self.provider.discovery_path,
+                                 rpps_claim="rpps", acr="", timeout="20 s")
+        url = browser.ask("oidc/begin", {})["url"]
+        response = self.provider.authorize(url, "", lambda c: self.provider.keys[0].sign(
+            {**c, "rpps": self.rpps}))
+        browser.ask("oidc/finish", response)
+        secret = browser.ask("totp", self.nodes.account(READER))["secret"]
+        browser.ask("totp/confirm", {"code": totp_code(secret)})
+
+        browser = self.nodes.pending_login(READER)
+        for cause, discovery in (("its issuer is not", {"issuer": "https://another.example"}),
+                                 ("not an https address", {"authorization_endpoint": "javascript:0"}),
+                                 ("too long", {"padding": "x" * 300_000})):
+            self.provider.discovery = discovery
+            self.refused(browser, "oidc/begin", {}, "provider_down", cause)
+
+        self.provider.asked.clear()
+        self.provider.may_answer.clear()
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            waiting = pool.submit(self.refused, browser, "oidc/begin", {}, "provider_down")
+            self.assertTrue(self.provider.asked.wait(TIMEOUT))
+            self.refused(browser, "oidc/begin", {}, "busy")
+            browser.ask("second-factor", {"code": totp_code(secret, 1)})
+            self.assertEqual(browser.ask("me")["person"], str(READER))
+            self.provider.end()
+            waiting.result()
+
+    def test_a_provider_that_is_untrusted_late_or_unreachable_is_down(self):
+        stranger = self.nodes.path("stranger.pem")
+        tls_test.draw(self.nodes.path("stranger.key"), stranger)
+        self.refused(self.configure(ca_file=stranger), "oidc/begin", {}, "provider_down", "certificate")
+        self.provider.may_answer.clear()
+        browser = self.configure(timeout="1 s")
+        self.refused(browser, "oidc/begin", {}, "provider_down", "time")
+        self.provider.end()
+        self.refused(browser, "oidc/begin", {}, "provider_down", "connect")
+
+
+if __name__ == "__main__":
+    demo.main()

@@ -1,0 +1,152 @@
+#!/usr/bin/python3
+"""Tokens for the board's API, on two centres that require a second factor of people."""
+import hashlib
+import json
+import os
+import sys
+import time
+import urllib.error
+import urllib.request
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+import websocket  # noqa: E402
+from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PrivateKey  # noqa: E402
+from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat  # noqa: E402
+from login_rig import PASSWORD, TIMEOUT, Centres  # noqa: E402
+
+ADMINISTRATOR_AND_OBSERVER, HOSPITAL = "403", "501"
+FORM = {"establishment": "ch-gap", "modality": "CT", "region": "head", "procedure": "TDM crâne",
+        "patient": {"name": "ROUSSEL", "given": "Anaïs", "birth_date": "1961-08-12", "sex": "F"},
+        "question": "Céphalée brutale", "phone": "04 92 00 00 00"}
+
+
+def day(days_ahead):
+    return time.strftime("%Y-%m-%d", time.gmtime(time.time() + days_ahead * 86400))
+
+
+def public_key(token):
+    secret = X25519PrivateKey.from_private_bytes(hashlib.blake2b(token.encode(), digest_size=32).digest())
+    return secret.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw).hex()
+
+
+class Tokens(demo.Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.nodes = Centres("lyon", "bordeaux")
+        cls.addClassCleanup(cls.nodes.end)
+        cls.nodes.start()
+        for site in cls.nodes.sites:
+            cls.nodes.start_board(site)
+
+    def create(self, person, role):
+        made = self.nodes.ask("token", "create", person, "--role", role, "--until", day(30))
+        self.nodes.catch_up()
+        return made
+
+    def send(self, token, request, body=None, site="lyon"):
+        """@return The status and the JSON. No reply may be cached, or give the program a cookie."""
+        method, path = request.split(" ")
+        data = None if body is None else json.dumps(body).encode()
+        try:
+            answer = urllib.request.urlopen(urllib.request.Request(
+                f"{self.nodes.address(site)}/api/v1/{path}", data, {"Authorization": "Bearer " + token},
+                method=method), timeout=TIMEOUT)
+        except urllib.error.HTTPError as error:
+            answer = error
+        with answer:
+            self.assertEqual([answer.headers.get_all(name) for name in (
+                "Set-Cookie", "Cache-Control", "X-Content-Type-Options", "Strict-Transport-Security")],
+                [None, ["no-store"], ["nosniff"], None], request)
+            return answer.status, json.load(answer)
+
+    def listen(self, token, role, site="lyon"):
+        socket = websocket.create_connection(
+            self.nodes.address(site).replace("http", "ws") + "/api/v1/events?role=" + role,
+            header=["Authorization: Bearer " + token], suppress_origin=True, timeout=TIMEOUT)
+        self.addCleanup(socket.shutdown)
+        return socket
+
+    @staticmethod
+    def hears(socket, op):
+        while (message := json.loads(socket.recv()))["op"] != op:
+            if message["op"] == "ask":
+                socket.send('{"op": "beat"}')
+        return message
+
+    def assert_bad(self, token, site="lyon"):
+        def is_refused():
+            return self.send(token, "GET me", site=site)[1].get("code") == "bad_token"
+        demo.wait_until("the token to be refused", is_refused, TIMEOUT)
+
+    def states(self, *flags):
+        return {row["id"]: row["state"] for row in self.nodes.ask("token", "list", *flags)["tokens"]}
+
+    def test_a_token_works_at_every_board_until_it_is_revoked(self):
+        made = self.create(HOSPITAL, "requester")
+        token = made["token"]
+        events = self.listen(token, "requester", "bordeaux")  # its first use at that board
+        self.hears(events, "view")
+        status, requested = self.send(token, "POST requests", FORM)
+        self.assertEqual(status, 200, requested)
+        self.assertEqual(self.hears(events, "events")["events"][0]["exam"], requested["exam"])
+        self.assertIn("ROUSSEL", str(self.send(token, "GET exams/" + requested["exam"], site="bordeaux")))
+        self.assertEqual(self.send(token, "PUT drafts/new?kind=request", {"text": "x"})[0], 200)
+
+        self.send(token, "POST lock", {})
+        self.assertEqual(self.send(token, "GET exams")[0], 200)
+        for path in ("password", "totp", "totp/confirm", "second-factor", "unlock", "oidc/begin"):
+            status, _ = self.send(token, "POST " + path, {"password": PASSWORD, "new_password": PASSWORD})
+            self.assertIn(status, (401, 403, 404), path)
+
+        self.assertEqual(self.states()[made["id"]], "valid")
+        self.assertNotIn(token, self.nodes.vigie("token", "list"))
+        for path in Path(self.nodes.folder).rglob("*"):
+            if path.is_file() and path.stat().st_size < 2**20:
+                self.assertNotIn(token.encode(), path.read_bytes(), path)
+
+        self.assertEqual(self.nodes.ask("token", "revoke", str(made["id"]))["state"], "revoked")
+        self.hears(events, "logged_out")
+        for site in self.nodes.sites:
+            self.assert_bad(token, site)
+        self.assertNotIn(made["id"], self.states())
+        self.assertEqual(self.states("--all")[made["id"]], "revoked")
+
+    def test_a_token_has_one_role_and_expires(self):
+        made = self.create(ADMINISTRATOR_AND_OBSERVER, "observer")
+        token = made["token"]
+        self.assertEqual(self.send(token, "GET me")[1]["roles"], ["observer"])
+        for query in ("", "?role=administrator"):
+            self.assertEqual(self.send(token, "POST commands/set_level" + query, {"level": 9})[0], 403)
+        self.assertEqual(self.hears(self.listen(token, "administrator"), "lost")["code"], "unauthorised")
+        self.assertEqual(self.send(token, "PUT drafts/any", {"text": "x"})[0], 403)
+
+        self.nodes.vigie("key", "confirm", ADMINISTRATOR_AND_OBSERVER, public_key(token), "--until", day(-1))
+        self.assert_bad(token)
+        self.assertEqual(self.states("--all")[made["id"]], "expired")
+
+    def test_nothing_else_serves_as_a_token(self):
+        unlimited = "vigie_" + "1" * 64
+        key = self.nodes.ask("key", "confirm", HOSPITAL, public_key(unlimited))
+        self.nodes.catch_up()
+        for token in (unlimited, "vigie_", PASSWORD):
+            status, reply = self.send(token, "GET me")
+            self.assertEqual((status, reply["code"]), (401, "bad_token"), token)
+        self.assertNotIn(key["id"], self.states("--all"))
+        self.nodes.vigie("token", "revoke", str(key["id"]), code=65)
+
+    def test_only_an_administrator_creates_one_and_only_with_a_role_and_a_date(self):
+        before = self.states("--all")
+        for role, until in (("reader", day(30)), ("node", day(30)), ("requester", day(-1)),
+                            ("requester", day(800)), ("requester", "soon")):
+            self.nodes.vigie("token", "create", HOSPITAL, "--role", role, "--until", until, code=65)
+        self.nodes.vigie("token", "create", HOSPITAL, "--role", "requester", code=64)
+        self.assertEqual(self.nodes.vigie("token", "create", HOSPITAL, "--role", "requester", "--until",
+                                          day(30), config=self.nodes.person(HOSPITAL), code=77), "")
+        self.assertEqual(self.states("--all"), before)
+
+
+if __name__ == "__main__":
+    demo.main()
