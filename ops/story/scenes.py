@@ -7,10 +7,11 @@ import tomllib
 
 from clients import Client
 from demonstration import TIMEOUT, Demonstration
-from federation import Trouble, wait_until
+from federation import AUDITOR, Trouble, wait_until
 from generator import finess
 
 HOSPITAL = "ch-gap"
+OTHER_READER, STATED_REASON = 109, "avis demandé par téléphone"
 EVENING_AGREEMENT = "compiegne-scanner-garde"
 
 
@@ -120,6 +121,20 @@ class Scenes:
                           "waiting exams")
         self.join_the_order(regulator, exam)
         self.ask_a_colleague(reader, exam, waiting)
+        self.open_with_a_reason(exam)
+
+    def open_with_a_reason(self, exam: str) -> None:
+        """A reader who never had the exam needs a reason to open it, and the auditor finds that reason."""
+        fed = self.federation
+        fed.vigie("exam", exam, config=fed.person(OTHER_READER), code=77)
+        fed.vigie("exam", exam, "--reason", STATED_REASON, config=fed.person(OTHER_READER))
+
+        def recorded() -> dict | None:
+            records = fed.ask("audit", "list", "--exam", exam, config=fed.person(AUDITOR))["records"]
+            return next((record for record in records if record["reason"] == STATED_REASON), None)
+        record = wait_until(f"the audit record of {exam}", recorded, TIMEOUT, every=0.5)
+        self.tell(record["centre"], f"{record['name']} needs a reason to open {exam}; the auditor finds it "
+                                    "in the audit trail")
 
     def join_the_order(self, regulator: Client, exam: str) -> None:
         order = self.order()

@@ -81,7 +81,7 @@ std::string next_steps(const DemoWish& wish, const DemoMade& made) {
   text += "Show its report as the hospital, since the administrator sees no patient:\n  vigie -C " +
           made.requester_file.string() + " exam A1\n";
   text += "The auditor can see who opened it:\n  vigie -C " + made.auditor_file.string() +
-          " audit --help\n";
+          " audit list --order A1\n";
   return text + "The exam stays VALIDATED until an MLLP listener at " +
          settings::text_of(wish.reports) +
          " accepts the report.\nOne command shows the whole path, from an HL7 order to the "
