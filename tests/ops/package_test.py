@@ -68,7 +68,8 @@ class InstallCheck(unittest.TestCase):
         followed = set(re.findall(r'\("([\w-]+\.md)",\s+"([^"]+)"', self.script.read_text(encoding='utf-8')))
         for page, heading in followed:
             self.assertTrue(check['blocks_of'](page, heading))
-        for page in (*check['PAGES'].glob('runbook-*.md'), check['PAGES'] / 'install.md'):
+        manuals = (check['PAGES'] / name for name in ('install.md', 'audit.md', 'login.md'))
+        for page in (*check['PAGES'].glob('runbook-*.md'), *manuals):
             text = re.sub(r'(?s)```(\w*)\n.*?```', r'<\1>', page.read_text(encoding='utf-8'))
             parts = re.split(r'(?m)^#+ (.+)$', text)
             wanted = {(page.name, heading) for heading, body in zip(parts[1::2], parts[2::2])
