@@ -88,6 +88,7 @@ export function ExamHead({exam, children}) {
       h('b', {className: 'number'}, exam.exam),
       exam.parent && h('b', {className: 'purpose'}, tr('purpose_' + exam.purpose)),
       h('span', null, procedureOf(exam)), h(Side, {exam}),
+      exam.withheld && h('span', {className: 'warn'}, tr('exam_side_withheld')),
       exam.establishment && h('span', {className: 'soft'}, placeName(exam.establishment)),
       ...flags.map((flag) => h('span', {className: 'warn'}, '! ' + tr('flag_' + flag))), children);
 }
@@ -241,10 +242,11 @@ export function ExamFacts({exam, details}) {
   const directory = useDirectory();
   const known = /** @type {Card & Partial<Exam>} */ (Object.assign({}, exam, details));
   const {sealed, notes, answers} = known;
+  // Nodes before level 9 do not send `withheld`.
+  const isWithheld = !!(details || exam).withheld || (!!known.timeline && !notes);
   const isCut = !!sealed && !!sealed.cut && itemsOf(sealed, ['cut']).length === 0;
   return h(
-      'div', {'data-exam': known.exam},
-      h('dl', null, h(Patient, {sealed, isWithheld: !!known.timeline && !notes})),
+      'div', {'data-exam': known.exam}, h('dl', null, h(Patient, {sealed, isWithheld})),
       h(Changes, {sealed}), h(Safety, {sealed}),
       isCut && h('p', {className: 'warn'}, tr('exam_cut')),
       h('dl', null, h(NoteLines, {notes, event: 'UrgencySet', label: tr('exam_urgency_reason')}),

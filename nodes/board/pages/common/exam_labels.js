@@ -39,6 +39,22 @@ addTexts({
   adopt: ['Adopter ce texte', 'Adopt this text'],
   keep_mine: ['Garder le mien', 'Keep mine'],
   exam_side: ['côté {0}', 'side {0}'],
+  exam_side_withheld: ['région et côté masqués', 'region and side withheld'],
+  exam_read_only: ['Examen du {0} · consultation seule', 'Exam of {0} · read-only'],
+  exam_archived: ['Examen clos du {0} · archives', 'Closed exam of {0} · archive'],
+  exam_erased: [
+    'Les données de cet examen ont été effacées. L’établissement demandeur conserve le compte rendu.',
+    'This exam’s data has been erased. The requesting hospital keeps the report.'
+  ],
+  access_title: ['Motif d’accès', 'Reason for access'],
+  access_how: [
+    'Vous demandez des données de patients dont vous n’avez pas la charge. L’accès et son motif sont enregistrés. N’écrivez pas de nom de patient.',
+    'You are asking for data of patients who are not in your care. The access and its reason are recorded. Do not write a patient’s name.'
+  ],
+  access_confirm: ['Accéder', 'Continue'],
+  access_opinion: ['Avis demandé par un confrère', 'Opinion requested by a colleague'],
+  access_callback: ['Appel du médecin demandeur', 'Call from the requesting physician'],
+  access_prior: ['Antériorité sous un autre IPP', 'Prior under another patient number'],
   exam_withheld: ['non visible pour votre rôle', 'not visible to your role'],
   exam_visit: ['séjour {0}', 'visit {0}'],
   exam_former: ['anciens IPP {0}', 'former numbers {0}'],

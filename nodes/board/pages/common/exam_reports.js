@@ -77,7 +77,7 @@ function OneText({exam, report, children}) {
     tr('report_' + report.kind), report.version && tr('report_version', report.version),
     report.author, moment(report.at), successor && !isWithdrawn && tr('report_replaced')
   ];
-  const text = report.text !== undefined && h('pre', {className: 'report'}, report.text);
+  const text = !!report.text && h('pre', {className: 'report'}, report.text);
   return h(
       'article', null,
       h('h3', {className: report.kind === 'withdrawal' ? 'bad' : ''},
@@ -202,15 +202,16 @@ function revisionKinds(exam, role) {
 
 /**
  * The texts of an exam, where they went, and what may still be done with them.
- * @param {ExamProps & {revision?: string}} props revision: the kind to open at once
+ * @param {ExamProps & {revision?: string, isReadOnly?: boolean}} props revision: the kind to open
+ *     at once
  */
-export function Reports({exam, link, onDone, revision}) {
+export function Reports({exam, link, onDone, revision, isReadOnly}) {
   const [kind, setKind] = React.useState(revision || '');
   const key = `${exam.exam} ${kind}`;
   return h(
       'div', {className: 'part', 'data-region': 'reports'}, h('h2', null, tr('reports')),
       exam.reports.length === 0 && h('p', {className: 'soft'}, tr('nothing')),
-      h(Texts, {exam, link, onDone}),
+      h(Texts, {exam, link, onDone, isReadOnly}),
       h('div', null, ...exam.deliveries.map((delivery) => h(Delivery, {delivery}))),
       h('div', {className: 'actions'},
         ...revisionKinds(exam, link.role).map((one) => h(Button, {

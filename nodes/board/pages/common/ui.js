@@ -11,6 +11,7 @@ export {useKeys} from './keys.js';
 
 /** @typedef {import('./types').Json} Json */
 /** @typedef {import('./link.js').Link} Link */
+/** @typedef {import('./link.js').Refused} Refused */
 /** @typedef {import('./types').Event} Event */
 /** @typedef {import('./types').Exam} Exam */
 /** @typedef {import('./types').Row} Row */
@@ -44,17 +45,16 @@ export function clock(at) {
 }
 
 /**
- * "25/12 21:14", without the day when it is today's.
+ * "25/12 21:14", without the day when it is today's, and with the year when it is another.
  * @param {string | number} at
  */
 export function moment(at) {
   if (!at) return '';
   const day = new Date(at);
-  const is_today = day.toDateString() === new Date().toDateString();
-  return (is_today ? '' :
-                     `${String(day.getDate()).padStart(2, '0')}/${
-                         String(day.getMonth() + 1).padStart(2, '0')} `) +
-      clock(at);
+  const today = new Date();
+  if (day.toDateString() === today.toDateString()) return clock(at);
+  const date = day.toLocaleDateString('fr-FR');
+  return `${day.getFullYear() === today.getFullYear() ? date.slice(0, 5) : date} ${clock(at)}`;
 }
 
 /**
@@ -100,10 +100,13 @@ export function useMessages(link, hear) {
  * @param {Link} link
  * @param {string} path empty: nothing is asked
  * @param {(event: Event) => boolean} [concerns]
- * @returns {[Json | null, () => void]} null: not there yet; and what asks again
+ * @returns {[Json | null, () => void, Refused | null]} null: not there yet; what asks again; and
+ *     the refusal of the newest question, if asking again would not help
  */
 export function useReply(link, path, concerns) {
   const [reply, setReply] = React.useState(/** @type {{path: string, json: Json} | null} */ (null));
+  const [refusal, setRefusal] =
+      React.useState(/** @type {{path: string, error: Refused} | null} */ (null));
   const work = React.useRef({timer: 0, last: 0, asked: 0, shown: 0, path});
   work.current.path = path;
   /** @type {() => void} */
@@ -119,10 +122,12 @@ export function useReply(link, path, concerns) {
           if (work.current.path !== wanted || number < work.current.shown) return;
           work.current.shown = number;
           setReply({path: wanted, json});
+          setRefusal(null);
         },
         (error) => {
-          const mayRetry = transientCodes.has(error.code) && number === work.current.asked;
-          if (mayRetry && !work.current.timer) work.current.timer = window.setTimeout(ask, 1000);
+          if (number !== work.current.asked) return;
+          if (!transientCodes.has(error.code)) return setRefusal({path: wanted, error});
+          if (!work.current.timer) work.current.timer = window.setTimeout(ask, 1000);
         });
   }, []);
   const soon = React.useCallback(() => {
@@ -141,7 +146,10 @@ export function useReply(link, path, concerns) {
     if (message.op === 'view' || message.op === 'attached') soon();
     if (message.op === 'events' && message.events.some(concerns || (() => true))) soon();
   });
-  return [reply && reply.path === path ? reply.json : null, soon];
+  return [
+    reply && reply.path === path ? reply.json : null, soon,
+    refusal && refusal.path === path ? refusal.error : null
+  ];
 }
 
 /**
@@ -159,12 +167,14 @@ export function usePolling(again) {
  * One exam as it is now.
  * @param {Link} link
  * @param {string} number empty: none
- * @returns {[Exam | null, () => void]}
+ * @param {string} [reason] why a reader opens an exam that is not theirs
+ * @returns {[Exam | null, () => void, Refused | null]}
  */
-export function useExam(link, number) {
-  const path = number && `exams/${number}?role=${link.role}`;
-  const [reply, again] = useReply(link, path, (event) => event.exam === number);
-  return [/** @type {Exam | null} */ (reply), again];
+export function useExam(link, number, reason) {
+  const stated = reason ? '&reason=' + encodeURIComponent(reason) : '';
+  const path = number && `exams/${number}?role=${link.role}${stated}`;
+  const [reply, again, refused] = useReply(link, path, (event) => event.exam === number);
+  return [/** @type {Exam | null} */ (reply), again, refused];
 }
 
 /** @type {Promise<Json> | null} */

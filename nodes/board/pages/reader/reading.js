@@ -9,6 +9,7 @@ import {Texts} from '../common/exam_reports.js';
 import {tr} from '../common/labels.js';
 import {command} from '../common/link.js';
 import {age, AskText, Button, h, Trouble, useAction, useExam, usePolling, useTicks} from '../common/ui.js';
+import {Priors} from '../search/priors.js';
 
 import {Editor} from './report.js';
 
@@ -43,6 +44,7 @@ export function Reading({link, opened, directory, isAssigned, isAsked, tell, onB
   const known = details || opened.card;
   const exam = known || unknown;
   const {epoch} = opened;
+  const patient = details?.sealed?.patient?.number || '';
   return h(
       'div', {
         className: 'columns',
@@ -56,6 +58,7 @@ export function Reading({link, opened, directory, isAssigned, isAsked, tell, onB
         h('div', {className: 'actions'}, h(OpenImages, {exam: details, hint: 'I'})),
         details && h(Colleagues, {link, exam: details, isAssigned, again}),
         h(Steps, {link, opened, exam, details, isAssigned, tell, again}),
+        details && !details.archived && h(Priors, {link, number: opened.exam, patient}),
         !isAssigned &&
             h('div', {className: 'actions'}, h(Button, {label: tr('back'), onClick: onBack}))),
       h(Editor,
