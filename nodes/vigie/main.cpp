@@ -6,6 +6,7 @@
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/completion.hpp"
 #include "nodes/vigie/common/help_page.hpp"
+#include "nodes/vigie/query/verb_search.hpp"
 #include "ops/telemetry/version.hpp"
 
 int main(int argc, char** argv) {
@@ -28,6 +29,7 @@ int main(int argc, char** argv) {
   add_key(app, globals, code);
   add_token(app, globals, code);
   add_look(app, globals, code);
+  add_search(app, globals, code);
   add_doctor(app, globals, code);
   add_submit(app, globals, code);
   add_hospital(app, globals, code);

@@ -256,6 +256,9 @@ Result<Json> ask(const Globals& globals, client::Client& client, const Query& qu
   if (!client.poll_until([&] { return got.has_value(); }, Millis{1000} * globals.patience_s)) {
     return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
   }
+  if (got->code != Errc::ok && has_object_argument(query.kind)) {
+    return Error{got->code, printable(got->json)};  // the argument may name a patient
+  }
   if (got->code != Errc::ok) {
     return Error{got->code, argument.empty()
                                 ? std::string()

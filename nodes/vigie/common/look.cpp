@@ -3,9 +3,23 @@
 #include <nlohmann/json.hpp>
 
 #include "messages/types/exam_number.hpp"
+#include "nodes/client/archive_lookup.hpp"
 #include "nodes/vigie/common/hours.hpp"
 
 namespace vigie::cli {
+namespace {
+
+/// Asks about one exam in the waiting room, then in the archive.
+Result<Json> ask_with_archive(const Globals& globals, client::Client& client, const Query& query) {
+  auto open = ask(globals, client, query);
+  const Errc code = open ? Errc::ok : open.error().code;
+  if (!client::may_be_archived(code, open ? open->dump() : std::string())) return open;
+  auto closed = ask(globals, client, client::archive_query(query));
+  const Errc second = closed ? Errc::ok : closed.error().code;
+  return client::is_archive_reply_better(code, second) ? closed : open;
+}
+
+}  // namespace
 
 Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind,
                   const std::string& argument) {
@@ -31,11 +45,11 @@ Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::str
   if (!client) return client.error();
   Query query{0, kind, typed, {}};
   query.reason = reason;
-  auto found = ask(globals, **client, query);
+  auto found = ask_with_archive(globals, **client, query);
   const std::string number = exam_number_in(*place, typed);
   if (found || found.error().code != Errc::unknown_exam || number == typed) return found;
   query.argument = number;
-  auto by_number = ask(globals, **client, query);
+  auto by_number = ask_with_archive(globals, **client, query);
   const bool is_unknown = !by_number && by_number.error().code == Errc::unknown_exam;
   return is_unknown ? found : by_number;  // whose error names what was typed
 }
