@@ -6,6 +6,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "nodes/board/store/files.hpp"
 #include "nodes/board/store/logins.hpp"
 
 namespace vigie::board {
@@ -30,28 +31,140 @@ struct PeopleOnDisk : ::testing::Test {
   }
   const fs::path folder = fs::path(::testing::TempDir()) / ("board-" + std::to_string(::getpid()));
   const link::KeyPair keys = link::make_key_pair();
+  const UtcTime now{1'766'500'000'000};
+
+  /// Without a password, which would take Argon2id's time.
+  KnownAccount candidate(const std::string& name, const std::string& address,
+                         Millis age = {}) const {
+    return {{name, {link::make_key_pair().public_key, "", "", ""}, now - age},
+            KeyState::candidate,
+            address};
+  }
+  Accounts reopened(Accounts& accounts) const {
+    EXPECT_TRUE(accounts.take_writes().run());
+    return Accounts::open(folder).value();
+  }
 };
 
-TEST_F(PeopleOnDisk, OnlyThePasswordOpensAKey) {
-  const auto people = Accounts::open(folder);
-  ASSERT_TRUE(people) << people.error().what;
-  ASSERT_TRUE(people->keep({"Dr Anne", seal_key(keys, "une longue phrase"), true}));
-  const auto found = people->find(" dr  ANNE ");
-  ASSERT_TRUE(found);
-  EXPECT_EQ(found->name, "Dr Anne");
-  EXPECT_TRUE(found->is_confirmed);
-  EXPECT_EQ(open_key(found->key, "une longue phrase"), keys);
-  EXPECT_FALSE(open_key(found->key, "une longue phrasE"));
-  EXPECT_FALSE(people->find("Dr Bruno"));
-  const std::string secret(keys.secret_key.begin(), keys.secret_key.end());
-  EXPECT_EQ(bytes().find(secret), std::string::npos);
-  EXPECT_EQ(bytes().find(to_hex(secret)), std::string::npos);
+TEST_F(PeopleOnDisk, OnlyThePasswordOpensAKeyAndOnlyTheKeyItsSecondFactor) {
+  Accounts accounts = Accounts::open(folder).value();
+  KnownAccount anne{{"Dr Anne", seal_key(keys, "une longue phrase"), now}, KeyState::confirmed};
+  anne.account.totp = seal_totp(keys.secret_key, "the second factor");
+  accounts.put(anne, now);
+  const auto found = reopened(accounts).named(" dr  ANNE ", now);
+  ASSERT_EQ(found, std::vector{anne});
+  const link::KeyPair other = link::make_key_pair();
+  SealedKey relabelled = anne.account.key;
+  relabelled.public_key = other.public_key;
+  const SealedKey beside = seal_key(other, "une longue phrasE", anne.account.key.salt);
+  EXPECT_EQ(open_keys({beside, relabelled, anne.account.key}, "une longue phrase"),
+            std::vector{keys});
+  EXPECT_EQ(open_totp(keys.secret_key, anne.account.totp), "the second factor");
+  EXPECT_FALSE(open_totp(other.secret_key, anne.account.totp));
+  EXPECT_FALSE(open_text(keys.secret_key, anne.account.totp)) << "it is not a draft";
+  for (const std::string& secret : {std::string(keys.secret_key.begin(), keys.secret_key.end()),
+                                    std::string("the second factor")}) {
+    EXPECT_EQ(bytes().find(secret), std::string::npos);
+    EXPECT_EQ(bytes().find(to_hex(secret)), std::string::npos);
+  }
+}
+
+TEST(AccountNames, SpellingsOfOneNameAreOneName) {
+  for (const char* spelling : {"Dr Éloïse D'ALMEIDA", "docteur eloise d’almeida", "ELOISE DALMEIDA",
+                               " Dr. E\u0301loise  d Almeida ", "Éloïse\u00a0d'Almeida"}) {
+    EXPECT_EQ(canonical_name(spelling), "ELOISEDALMEIDA") << spelling;
+  }
+  EXPECT_NE(canonical_name("Jean Pierre"), canonical_name("Pierre Jean"));
+  EXPECT_NE(canonical_name("régulateur 3"), canonical_name("régulateur 4"));
+  EXPECT_NE(canonical_name("Dr"), canonical_name("Pr"));
+  EXPECT_NE(canonical_name("王伟"), canonical_name("李娜"));
+}
+
+TEST_F(PeopleOnDisk, ANameHasItsConfirmedAccountFirstAndNoLapsedCandidate) {
+  Accounts accounts = Accounts::open(folder).value();
+  KnownAccount confirmed = candidate("martin", "", 24_h * 400), revoked = candidate("Martin", "");
+  confirmed.state = KeyState::confirmed;
+  confirmed.person_name = "Dr Anne MARTIN";
+  revoked.state = KeyState::revoked;
+  const KnownAccount waiting = candidate("Dr MARTIN", "10.0.0.1", 24_h * 6);
+  for (const KnownAccount& one : {revoked, waiting, confirmed}) accounts.put(one, now);
+  EXPECT_EQ(accounts.named("martin", now), (std::vector{confirmed, waiting, revoked}));
+  EXPECT_EQ(accounts.named("martin", now + 24_h * 2), (std::vector{confirmed, revoked}));
+  EXPECT_EQ(accounts.named("anne martin", now), std::vector{confirmed}) << "the directory's name";
+  EXPECT_TRUE(confirmed.is_owner_of("Martin"));
+  EXPECT_FALSE(confirmed.is_owner_of("chef de garde"));
+  accounts.put(candidate("another", "10.0.0.1"), now + 24_h * 2);
+  EXPECT_EQ(reopened(accounts).keys().size(), 3u);
+  EXPECT_FALSE(accounts.find(waiting.account.id()));
+}
+
+TEST_F(PeopleOnDisk, OneAddressThatFillsTheCandidatesDisplacesOnlyItsOwn) {
+  Accounts accounts = Accounts::open(folder).value();
+  const KnownAccount honest = candidate("anne", "10.0.0.1", 1_h);
+  accounts.put(honest, now);
+  std::size_t admitted = 0;
+  while (accounts.admit_candidate("10.0.0.66", now) && ++admitted < 1000) {
+    accounts.put(candidate("anne", "10.0.0.66"), now);
+  }
+  EXPECT_EQ(admitted, Accounts::own_candidates_max - 1);
+  for (int i = 0; i < 20; ++i) {
+    ASSERT_TRUE(accounts.admit_candidate("10.0.0.2", now));
+    accounts.put(candidate("bruno", "10.0.0.2"), now);
+  }
+  EXPECT_EQ(accounts.keys().size(), Accounts::own_candidates_max);
+  EXPECT_TRUE(accounts.find(honest.account.id()));
+}
+
+TEST_F(PeopleOnDisk, AFileOfTheFirstReleaseIsChangedInPlaceAndDamageIsSkipped) {
+  ASSERT_TRUE(Accounts::open(folder));
+  const Json old = {{"name", "Dr Anne"},
+                    {"confirmed", true},
+                    {"public", link::to_z85(keys.public_key)},
+                    {"secret", "0123456789abcdef"}};
+  ASSERT_TRUE(write_whole(folder / "people/old.json", old.dump()));
+  ASSERT_TRUE(write_whole(folder / "people/cut.json", old.dump().substr(0, 20)));
+  Accounts accounts = Accounts::open(folder).value();
+  ASSERT_EQ(accounts.keys(), std::vector{keys.public_key});
+  KnownAccount anne = *accounts.find(keys.public_key);
+  EXPECT_EQ(anne.state, KeyState::confirmed);
+  anne.account.key.secret = "under a new password";
+  accounts.put(anne, now);
+  EXPECT_EQ(reopened(accounts).find(keys.public_key)->account, anne.account);
+  EXPECT_EQ(bytes().find("0123456789abcdef"), std::string::npos);
+}
+
+TEST_F(PeopleOnDisk, AnAccountThatWouldExhaustTheBoardIsNotRead) {
+  const Json good = account_json(candidate("anne", "").account);
+  ASSERT_TRUE(account_from(good));
+  for (const auto& [key, value] :
+       std::vector<std::pair<const char*, Json>>{{"argon2id_bytes", 1ll << 40},
+                                                 {"argon2id_operations", 1'000'000},
+                                                 {"name", "a\nb"},
+                                                 {"public", 7}}) {
+    Json bad = good;
+    bad[key] = value;
+    EXPECT_FALSE(account_from(bad)) << key;
+  }
+}
+
+TEST(LoggedIn, APendingLoginEndsSoonAndATokenNeverLocks) {
+  Logins logins(30_min, 14_h);
+  const BootTime begin{1'000'000};
+  logins.add("pending", {"anne", {}, {}}, begin).is_pending = true;
+  Login& token = logins.add("token", {"viewer", {}, {}}, begin);
+  token.kind = LoginKind::token;
+  EXPECT_FALSE(logins.look(token, begin + 13_h));
+  token.active = begin + 13_h;
+  EXPECT_FALSE(logins.find("pending", begin + Logins::pending_lasts));
+  EXPECT_EQ(logins.sweep(begin + 15_h).size(), 1u);
+  EXPECT_EQ(logins.cause_of_end("pending"), "expired");
+  EXPECT_TRUE(logins.find("token", begin + 15_h));
 }
 
 TEST(LoggedIn, LocksWithoutATouchAndEndsAfterAShift) {
   Logins logins(30_min, 14_h);
   const BootTime begin{1'000'000};
-  logins.add("token", "anne", begin);
+  logins.add("token", {"anne", {}, {}}, begin);
   Login* login = logins.find("token", begin + 29_min);
   ASSERT_TRUE(login);
   EXPECT_FALSE(logins.look(*login, begin + 29_min));
