@@ -31,7 +31,7 @@ SECTIONS = {
 SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for folder, verbs in {
     'admin': ('demo', 'feed', 'finding', 'init', 'key', 'level', 'resend', 'site', 'submit', 'token'),
     'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
-    'query': ('doctor', 'watch')}.items() for verb in verbs}
+    'query': ('doctor', 'search', 'watch')}.items() for verb in verbs}
 #: Words of people, not of programs; names; and figures that have their own page.
 LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
             'words.cpp', 'completion.cpp', 'french_terms.cpp', 'demo_directory.cpp', 'status_problems.cpp'}

@@ -204,7 +204,8 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
   auto argument = std::make_shared<std::string>();
   auto* list = app.add_subcommand(
       "exams",
-      "list the exams in the waiting room, most urgent first\nClosed exams are not listed. At most "
+      "list the exams in the waiting room, most urgent first\nClosed exams are not listed: "
+      "see `vigie search`. At most "
       "1,000 rows are shown; the last line says when there are more.");
   list->add_option(
       "FILTER", *argument,

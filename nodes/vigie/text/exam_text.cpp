@@ -20,6 +20,9 @@ class Page {
 
   std::string text() {
     write_head();
+    if (exam_.value("archived", false)) {
+      out_ << say("closed: read from the archive", "clos : lu dans les archives") << '\n';
+    }
     write_withheld();
     for (const std::string& line : context_lines(context_of(exam_))) out_ << line << '\n';
     out_ << '\n';
