@@ -8,6 +8,7 @@ import glob
 import itertools
 import os
 import re
+import shlex
 import socketserver
 import sys
 import threading
@@ -18,6 +19,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
+from login_rig import PASSWORD  # noqa: E402
 
 HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
 HEAD, DEPUTY, SUPPORT, READER, SECOND_READER = "401", "405", "402", "101", "104"
@@ -306,6 +308,26 @@ class Screens(demo.Case):
         self.become(TECHNOLOGIST)
         self.reads("Venir avec son tuteur", ".hospital-now")
         self.reads("Autres informations de la demande", ".hospital-now")
+
+    def test_a_locked_screen_rings_without_receiving_the_patient(self):
+        account = {"name": self.api(REGULATOR).ask("me")["name"], "password": PASSWORD}
+        address = self.api(REGULATOR).address
+        self.nodes.vigie(*shlex.split(Board(address).ask("enrol", account)["command"])[1:])
+        self.browser.open(address)
+        self.browser.type("Nom", account["name"])
+        self.browser.type("Mot de passe", PASSWORD + "\n")
+        self.reads("liaison ok")
+        self.press("Menu")
+        self.press("Verrouiller")
+        self.reads("Écran verrouillé")
+        exam = self.request("FABRE", urgency="p0")
+        self.rings("")
+        self.api(COLLEAGUE).do("hold", exam=exam, reason="patient FABRE au bloc")
+        self.api(COLLEAGUE).do("resume", exam=exam)
+        self.rings("")
+        self.assertNotIn("FABRE", self.browser.run("return document.body.textContent"))
+        self.browser.type("Mot de passe", PASSWORD + "\n")
+        self.reads("FABRE")
 
     def test_a_request_for_p0_rings_at_the_regulators_and_the_hospital_sees_the_answer(self):
         exam = self.ready("FABRE")

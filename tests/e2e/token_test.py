@@ -95,11 +95,10 @@ class Tokens(demo.Case):
         self.assertIn("ROUSSEL", str(self.send(token, "GET exams/" + requested["exam"], site="bordeaux")))
         self.assertEqual(self.send(token, "PUT drafts/new?kind=request", {"text": "x"})[0], 200)
 
-        self.send(token, "POST lock", {})
+        for path in ("lock", "unlock", "login", "password", "totp", "second-factor", "oidc/begin"):
+            status, reply = self.send(token, "POST " + path, {})
+            self.assertEqual((status, reply["code"]), (403, "unauthorised"), path)
         self.assertEqual(self.send(token, "GET exams")[0], 200)
-        for path in ("password", "totp", "totp/confirm", "second-factor", "unlock", "oidc/begin"):
-            status, _ = self.send(token, "POST " + path, {"password": PASSWORD, "new_password": PASSWORD})
-            self.assertIn(status, (401, 403, 404), path)
 
         self.assertEqual(self.states()[made["id"]], "valid")
         self.assertNotIn(token, self.nodes.vigie("token", "list"))

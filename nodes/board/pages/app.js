@@ -123,7 +123,7 @@ function Bar({me, link, role, roles, onRole, onAccountChanged}) {
           h('time', null, clock(link ? link.now() : Date.now())),
           h(Button, {label: tr('menu'), onClick: () => setDialog('menu')}))),
       link && h(ServiceBanner, {link, site: me.site}), h(FallbackBanner, {me, onOpen: onAccount}),
-      dialog === 'menu' && h(Menu, {onClose, onAccount}),
+      dialog === 'menu' && h(Menu, {onClose, onAccount: me.has_account ? onAccount : null}),
       dialog === 'account' && h(AccountDialog, {me, onChanged: onAccountChanged, onClose}));
 }
 
@@ -142,7 +142,7 @@ function SoundBanner() {
         tr('sound_blocked'));
 }
 
-/** @param {{onClose: () => void, onAccount: () => void}} props */
+/** @param {{onClose: () => void, onAccount: (() => void) | null}} props */
 function Menu({onClose, onAccount}) {
   const [all] = React.useState(() => knownKeys().slice());
   const [isSingle, setIsSingle] = React.useState(keySettings.areSingle());
@@ -158,7 +158,7 @@ function Menu({onClose, onAccount}) {
   const lock = () => { call('lock', {}).then(() => call('me')).then(onClose, onClose); };
   const actions = [
     h(Button, {key: 'lock', label: tr('lock'), onClick: lock}),
-    h(Button, {key: 'account', label: tr('account'), onClick: onAccount}),
+    onAccount && h(Button, {key: 'account', label: tr('account'), onClick: onAccount}),
     h(Button, {key: 'language', label: tr('language'), onClick: otherLanguage}),
     h(Button, {key: 'leave', label: tr('log_out'), onClick: () => run(logOut)})
   ];

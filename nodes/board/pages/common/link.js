@@ -98,6 +98,15 @@ export function randomId() {
   return (BigInt(halves[0]) * BigInt(4294967296) + BigInt(halves[1])).toString();
 }
 
+/**
+ * While the screen is locked, cards come without their clinical members. The screens keep running
+ * in order to ring, so the members that they rely on are filled with empty values.
+ * @param {import('./types').Event} event
+ */
+function completeLockedCard(event) {
+  if (event.card) event.card = Object.assign({modality: '', flags: [], images: 0}, event.card);
+}
+
 /** One desk, as long as its screen is open. */
 export class Link {
   /** @param {string} role */
@@ -222,6 +231,7 @@ export class Link {
       this.set({majority: message.has_leader, since: message.since || 0});
     }
     if (message.op === 'lost') this.set({lost: message.text || message.code, isAttached: false});
+    if ('events' in message && message.locked) message.events.forEach(completeLockedCard);
     if (message.op === 'events' && message.events.some((event) => event.card)) this.beat();
     if (this.listeners.size === 0 || this.early.length > 0) {
       this.early.push(message);

@@ -94,6 +94,7 @@ export interface LinkState {
 export interface Me {
   name: string; person: string; roles: string[]; establishment: string; site: string;
   federation: string; lock_after_ms: number; now: string; draft_key?: string;
+  has_account: boolean;
   second_factor: { required: boolean; totp: boolean; oidc: boolean };
   accounts: { state: string; text: string };
 }
