@@ -286,6 +286,8 @@ vigie_script_test(e2e/bad_input tests/e2e/bad_input_test.py LABEL e2e TIMEOUT 18
                   ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board tests/e2e/board_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/login tests/e2e/login_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/oidc tests/e2e/oidc_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/token tests/e2e/token_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_proxy tests/e2e/board_proxy_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_people tests/e2e/board_people_test.py LABEL e2e TIMEOUT 240
                   ARGS "${CMAKE_BINARY_DIR}")
