@@ -1,0 +1,79 @@
+// Reads a trail for an auditor, one bounded page at a time: the argument and the reply of the
+// `audit` query. The same code reads a copied folder on the auditor's machine.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "nodes/audit/line.hpp"
+
+namespace vigie::audit {
+
+/// Where the next page begins. The default is the start of the trail.
+struct Cursor {
+  std::uint64_t file = 0;  ///< TrailFile::first
+  std::uint64_t offset = 0;
+  bool operator==(const Cursor&) const = default;
+};
+
+struct PageRequest {
+  static constexpr std::size_t exams_max = 64;
+
+  /// Check the chain instead of listing lines. Of the filters only `from` applies, by whole files.
+  bool verifies = false;
+  // A line is listed if it passes every filter that is set.
+  std::vector<ExamId> exams = {};
+  std::string order = {};
+  PersonId person = {};
+  UtcTime from = {}, until = {};  ///< `until` is excluded
+  Cursor cursor = {};
+  bool operator==(const PageRequest&) const = default;
+};
+
+/// A checkpoint line: the trail's own, or one that it witnessed of the centre `site`.
+struct Checkpoint {
+  SiteId site;
+  std::uint64_t trail = 0;  ///< of a witnessed one
+  std::uint64_t sequence = 0;
+  std::string hash;
+  std::string time;  ///< of the line in this trail
+};
+
+struct Page {
+  Cursor next;
+  bool is_last = false;  ///< `next` then leads to the lines that are written later
+  // Of a list.
+  std::vector<std::string> lines;
+  std::uint64_t damaged = 0;  ///< lines that cannot be parsed
+  // Of a verification.
+  std::vector<std::string> problems;
+  std::uint64_t trail = 0;  ///< 0: no line of this page names it
+  std::uint64_t first = 0, last = 0;
+  std::string first_time;
+  std::uint64_t expired_through = 0;
+  std::vector<Checkpoint> own, witnessed;
+};
+
+inline constexpr std::size_t page_bytes_default = 4 * 1024 * 1024;
+inline constexpr std::size_t page_lines_max = 1000;
+
+/// @param written The last line that the node knows it wrote; 0 for a copied folder.
+/// @param page_bytes How much to read; more than the longest line.
+/// @errors io_error
+Result<Page> read_page(const std::filesystem::path& folder, const PageRequest& request,
+                       std::uint64_t written, std::size_t page_bytes = page_bytes_default);
+
+/// The filters, for the line that records the query.
+std::string summary_of(const PageRequest& request);
+
+std::string to_json(const PageRequest& request);
+std::string to_json(const Page& page);
+/// @errors bad_value
+Result<PageRequest> parse_request(std::string_view json);
+/// @errors malformed
+Result<Page> parse_page(std::string_view json);
+
+}  // namespace vigie::audit

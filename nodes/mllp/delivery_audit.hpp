@@ -1,0 +1,21 @@
+// Records messages to hospitals in the audit trail. This happens where they are sent, and not when
+// their result is committed, so that a centre without a quorum records them too.
+#pragma once
+
+#include <functional>
+#include <string>
+
+#include "messages/types/node/audit.hpp"
+#include "messages/types/node/report_sender.hpp"
+
+namespace vigie::door {
+
+using DeliveryDone = std::function<void(SendOutcome, std::string)>;
+
+/// Writes the line for a message that is about to be queued.
+/// @param what A string literal.
+/// @return `done`, preceded by the recording of the outcome. The hospital's words are not recorded.
+DeliveryDone record_delivery(AuditRecorder& audit, std::string_view what, const Exam& exam,
+                             const std::string& feed, ReportVersion version, DeliveryDone done);
+
+}  // namespace vigie::door

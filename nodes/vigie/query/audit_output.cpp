@@ -1,0 +1,176 @@
+#include "nodes/vigie/query/audit_output.hpp"
+
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/common/look.hpp"
+
+namespace vigie::cli {
+namespace {
+
+constexpr const char* audit_columns[] = {
+    "time", "centre", "sequence", "kind", "what",     "outcome", "person", "name",
+    "key",  "role",   "post",     "exam", "hospital", "order",   "reason", "detail"};
+
+/// A spreadsheet runs a cell that begins like a formula; an apostrophe makes it text.
+std::string audit_csv_cell(const std::string& text) {
+  const std::size_t first = text.find_first_not_of(" \t\n");
+  const bool is_formula =
+      first != std::string::npos && std::string_view("=+-@").find(text[first]) != std::string::npos;
+  std::string cell = is_formula ? "\"'" : "\"";
+  for (const char c : text) cell.append(c == '"' ? 2 : 1, c);
+  return cell + '"';
+}
+
+struct FhirEvent {
+  const char* code;  ///< of DICOM's audit event ids
+  const char* display;
+  const char* action;
+};
+
+FhirEvent fhir_event(const audit::Line& line) {
+  if (line.kind == "login" || line.kind == "attach") return {"110114", "User Authentication", "E"};
+  if (line.kind == "audit") return {"110101", "Audit Log Used", "R"};
+  if (line.kind == "delivery") return {"110106", "Export", "R"};
+  if (line.kind == "read") return {"110110", "Patient Record", "R"};
+  if (line.kind != "command") return {"110100", "Application Activity", "E"};
+  if (line.what == "forget") return {"110110", "Patient Record", "D"};
+  if (line.what == "submit") return {"110110", "Patient Record", "C"};
+  return line.exam ? FhirEvent{"110110", "Patient Record", "U"}
+                   : FhirEvent{"110113", "Security Alert", "E"};
+}
+
+Json fhir_reference(const std::string& system, const std::string& value) {
+  return {{"identifier", {{"system", system}, {"value", value}}}};
+}
+
+Json fhir_agent(const std::string& urn, const Json& row, const audit::Line& line) {
+  Json agent{{"requestor", static_cast<bool>(line.person)}};
+  if (!line.role.empty()) agent["role"] = Json::array({Json{{"text", row["role"]}}});
+  agent["who"] = line.person
+                     ? fhir_reference(urn + "person", field(row, "person"))
+                     : Json{{"display", line.kind == "login" ? Json("unknown") : row["centre"]}};
+  if (line.key) agent["altId"] = "key " + field(row, "key");
+  if (!field(row, "name").empty()) agent["name"] = row["name"];
+  if (!line.post.empty()) agent["location"] = Json{{"display", row["post"]}};
+  if (const std::string_view address = line.detail_of("address"); !address.empty()) {
+    agent["network"] = {{"address", audit::unescaped(address)}, {"type", "2"}};
+  }
+  return agent;
+}
+
+/// An AuditEvent of FHIR R4. FHIR allows no empty string, list or object.
+Json fhir_audit_event(const std::string& federation, const Json& row, const audit::Line& line) {
+  const std::string urn = "urn:vigie:" + federation + ':';
+  const FhirEvent event = fhir_event(line);
+  Json resource{{"resourceType", "AuditEvent"},
+                {"type",
+                 {{"system", "http://dicom.nema.org/resources/ontology/DCM"},
+                  {"code", event.code},
+                  {"display", event.display}}},
+                {"subtype", Json::array({Json{{"system", "urn:vigie:audit:" + field(row, "kind")},
+                                              {"code", row["what"]}}})},
+                {"action", event.action},
+                {"recorded", row["time"]},
+                {"outcome", line.outcome == "ok" || line.outcome == "queued" ? "0" : "4"},
+                {"outcomeDesc", row["outcome"]},
+                {"agent", Json::array({fhir_agent(urn, row, line)})},
+                {"source",
+                 {{"site", row["centre"]},
+                  {"observer", fhir_reference(urn + "centre", field(row, "centre"))}}}};
+  if (!line.reason.empty())
+    resource["purposeOfEvent"] = Json::array({Json{{"text", row["reason"]}}});
+  Json entity = Json::object();
+  if (line.exam) entity["what"] = fhir_reference(urn + "exam", field(row, "exam"));
+  for (const char* name : {"sequence", "hospital", "order", "detail"}) {
+    const std::string value = field(row, name);
+    if (!value.empty()) entity["detail"].push_back(Json{{"type", name}, {"valueString", value}});
+  }
+  resource["entity"] = Json::array({entity});
+  return resource;
+}
+
+std::string audit_dump(const Json& json) {
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace
+
+AuditOutput::AuditOutput(std::ostream& out, AuditFormat format, std::string federation,
+                         const Directory& directory)
+    : out_(out), format_(format), federation_(std::move(federation)), directory_(directory) {
+  if (format_ == AuditFormat::json) out_ << R"({"records":[)";
+  if (format_ == AuditFormat::fhir) out_ << R"({"resourceType":"Bundle","type":"collection")";
+  if (format_ != AuditFormat::csv) return;
+  const char* separator = "";
+  for (const char* column : audit_columns) out_ << std::exchange(separator, ",") << column;
+  out_ << "\r\n";
+}
+
+Json AuditOutput::row_of(const std::string& centre, const audit::Line& line) const {
+  using audit::unescaped;
+  const Person* person = directory_.person(line.person);
+  const Establishment* hospital = directory_.establishment(line.hospital);
+  const std::string hospital_id = line.hospital ? std::to_string(line.hospital.value) : "";
+  return {{"time", line.time},
+          {"centre", centre},
+          {"sequence", line.sequence},
+          {"kind", line.kind},
+          {"what", unescaped(line.what)},
+          {"outcome", unescaped(line.outcome)},
+          {"person", line.person ? Json(line.person.value) : Json()},
+          {"name", person ? person->name : ""},
+          {"key", line.key ? Json(line.key.value) : Json()},
+          {"role", line.role},
+          {"post", unescaped(line.post)},
+          {"exam", line.exam ? exam_number(directory_, line.exam) : ""},
+          {"hospital", hospital ? hospital->name : hospital_id},
+          {"order", unescaped(line.order)},
+          {"reason", unescaped(line.reason)},
+          {"detail", unescaped(line.detail)}};
+}
+
+void AuditOutput::add_element(const Json& element) {
+  if (is_empty_ && format_ == AuditFormat::fhir) out_ << R"(,"entry":[)";
+  out_ << (std::exchange(is_empty_, false) ? "\n" : ",\n") << audit_dump(element);
+}
+
+void AuditOutput::add(const std::string& centre, const audit::Line& line) {
+  const Json row = row_of(centre, line);
+  if (format_ == AuditFormat::json) return add_element(row);
+  if (format_ == AuditFormat::fhir) {
+    return add_element(Json{{"resource", fhir_audit_event(federation_, row, line)}});
+  }
+  if (format_ == AuditFormat::csv) {
+    const char* separator = "";
+    for (const char* column : audit_columns) {
+      out_ << std::exchange(separator, ",") << audit_csv_cell(field(row, column));
+    }
+    out_ << "\r\n";
+    return;
+  }
+  std::vector<std::string>& cells = table_.emplace_back();
+  for (const char* column : {"time", "centre", "person", "name", "role", "kind", "what", "exam",
+                             "outcome", "reason", "detail"}) {
+    cells.push_back(on_one_line(field(row, column)));
+  }
+}
+
+void AuditOutput::finish(const std::vector<std::string>& missing, bool has_more) {
+  if (format_ == AuditFormat::json) {
+    out_ << R"(],"missing":)" << audit_dump(missing) << R"(,"more":)" << audit_dump(has_more)
+         << "}\n";
+  } else if (format_ == AuditFormat::fhir) {
+    out_ << (is_empty_ ? "}\n" : "]}\n");
+  } else if (format_ == AuditFormat::table && table_.empty()) {
+    out_ << "no records\n";
+  } else if (format_ == AuditFormat::table) {
+    table_.insert(table_.begin(), {"TIME (UTC)", "CENTRE", "PERSON", "NAME", "ROLE", "KIND", "WHAT",
+                                   "EXAM", "OUTCOME", "REASON", "DETAIL"});
+    write_table(out_, table_);
+  }
+  out_.flush();
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,326 @@
+#include "nodes/vigie/query/verb_audit.hpp"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <iostream>
+#include <nlohmann/json.hpp>
+#include <optional>
+
+#include "messages/calendar/civil.hpp"
+#include "messages/types/exam_number.hpp"
+#include "nodes/vigie/common/text_input.hpp"
+#include "nodes/vigie/query/audit_output.hpp"
+#include "nodes/vigie/query/audit_sources.hpp"
+
+namespace vigie::cli {
+namespace {
+
+constexpr std::size_t audit_table_rows = 100;
+
+struct AuditOptions {
+  std::string exam, order, person, from, until, format;
+  std::vector<std::string> folders;
+  std::size_t limit = 0, page = 1;
+};
+
+/// "2026-11-23" or "2026-11-23T17:00", in UTC; empty gives 0.
+/// @param day_offset Added to a day that is given without a time.
+Result<UtcTime> audit_time(const std::string& typed, Millis day_offset) {
+  if (typed.empty()) return UtcTime{};
+  const bool is_day = typed.size() == audit::day_bytes;
+  const std::string full = typed + (is_day ? "T00:00:00.000Z" : ":00.000Z");
+  const auto number = [&](std::size_t at, std::size_t size) {
+    const auto digits = std::string_view(full).substr(std::min(at, full.size()), size);
+    return static_cast<int>(audit::number_in(digits).value_or(0));
+  };
+  const auto day = calendar::day_number(number(0, 4), number(5, 2), number(8, 2));
+  const UtcTime at =
+      UtcTime{} + 24_h * day.value_or(0) + 1_h * number(11, 2) + 1_min * number(14, 2);
+  if (at.value <= 0 || number(0, 4) > 9000 || audit::timestamp(at) != full) {
+    return bad_value('"' + typed +
+                     "\" is not a day (2026-11-23) or a time (2026-11-23T17:00, UTC)");
+  }
+  return is_day ? at + day_offset : at;
+}
+
+/// Any id is accepted, since the trail also names people who have left the directory.
+Result<PersonId> audited_person(const Directory& directory, const std::string& typed) {
+  if (const auto id = audit::number_in(typed); id && *id != 0 && *id <= UINT32_MAX) {
+    return PersonId{static_cast<PersonId::rep>(*id)};
+  }
+  std::vector<PersonId> found;
+  std::string ids;
+  for (const Person& person : directory.people) {
+    if (slug(person.name) != slug(typed)) continue;
+    found.push_back(person.id);
+    ids += ' ' + std::to_string(person.id.value);
+  }
+  if (found.size() == 1) return found.front();
+  return bad_value(found.empty()
+                       ? "nobody in the directory is named \"" + typed +
+                             "\"; pass the whole name or the id"
+                       : "several people are named \"" + typed + "\"; pass one of the ids" + ids);
+}
+
+/// One centre's matching lines, fetched page by page.
+class TrailLines {
+ public:
+  TrailLines(const audit::Source& source, audit::PageRequest request)
+      : source_(source), request_(std::move(request)) {}
+
+  /// Valid until the call after the next pop(). Nothing: the end, or error().
+  std::optional<audit::Line> front() {
+    while (!error_) {
+      for (; next_ < page_.lines.size(); ++next_) {
+        if (const auto line = audit::parse_line(page_.lines[next_])) return line;
+      }
+      if (page_.is_last) break;
+      fetch();
+    }
+    return std::nullopt;
+  }
+  void pop() { ++next_; }
+  const std::string& centre() const { return source_.name; }
+  std::optional<Error> error() const {
+    if (error_ || damaged_ == 0) return error_;
+    return Error{Errc::corrupt, "some of its lines are damaged: run `vigie audit verify`"};
+  }
+
+ private:
+  void fetch() {
+    auto page = source_.read(request_);
+    if (page && !page->is_last && page->next == request_.cursor) {
+      page = Error{Errc::malformed, "its pages do not advance"};
+    }
+    if (!page) {
+      error_ = page.error();
+      return;
+    }
+    page_ = std::move(*page);
+    request_.cursor = page_.next;
+    damaged_ += page_.damaged;
+    next_ = 0;
+  }
+
+  const audit::Source& source_;
+  audit::PageRequest request_;
+  audit::Page page_;
+  std::size_t next_ = 0;
+  std::uint64_t damaged_ = 0;
+  std::optional<Error> error_;
+};
+
+/// Not every line has the order number, so the search is by the exams that had it at any time.
+Result<std::vector<ExamId>> exams_of_order(const AuditSources& sources, const std::string& order) {
+  std::vector<ExamId> exams;
+  for (const audit::Source& source : sources.trails) {
+    TrailLines lines(source, {.order = order});
+    for (; const auto line = lines.front(); lines.pop()) {
+      if (line->exam && std::ranges::find(exams, line->exam) == exams.end())
+        exams.push_back(line->exam);
+    }
+  }
+  if (exams.size() <= audit::PageRequest::exams_max) return exams;
+  return bad_value("too many exams have had this order number; use --exam");
+}
+
+Result<audit::PageRequest> audit_request(const AuditSources& sources, const AuditOptions& options,
+                                         audit::PageRequest request) {
+  if (!options.person.empty()) {
+    const auto person = audited_person(sources.directory, options.person);
+    if (!person) return person.error();
+    request.person = *person;
+  }
+  if (!options.exam.empty()) {
+    const auto exam = typed_exam_number(sources.directory, options.exam);
+    if (!exam) {
+      return bad_value('"' + options.exam + "\": " + exam.error().what +
+                       ". For a hospital's order number, use --order");
+    }
+    request.exams = {*exam};
+  }
+  if (!options.order.empty()) {
+    auto exams = exams_of_order(sources, options.order);
+    if (!exams) return exams.error();
+    request.exams = std::move(*exams);
+    if (request.exams.empty()) request.order = options.order;
+  }
+  return request;
+}
+
+bool is_forbidden(const std::optional<Error>& error) {
+  return error && error->code == Errc::unauthorised;
+}
+
+int refuse_non_auditor() {
+  return complain(
+      {Errc::unauthorised,
+       "only an auditor may read the audit trail: pass an auditor's client file with -C"});
+}
+
+void warn_missing(const std::string& centre, const Error& why) {
+  std::cerr << "vigie: INCOMPLETE: records of " << centre << " are missing: " << printable(why.what)
+            << '\n';
+}
+
+/// Passes the lines of all centres to `output`, oldest first. @return Whether more lines follow.
+bool merge_trails(std::vector<TrailLines>& trails, std::size_t skipped, std::size_t limit,
+                  AuditOutput& output) {
+  for (std::size_t count = 0;; ++count) {
+    TrailLines* from = nullptr;
+    std::optional<audit::Line> oldest;
+    for (TrailLines& trail : trails) {
+      const auto line = trail.front();
+      if (!line || (oldest && oldest->time <= line->time)) continue;
+      oldest = line;
+      from = &trail;
+    }
+    if (!from) return false;
+    if (limit != 0 && count == skipped + limit) return true;
+    if (count >= skipped) output.add(from->centre(), *oldest);
+    from->pop();
+  }
+}
+
+AuditFormat audit_format(const Globals& globals, const AuditOptions& options) {
+  if (options.format.empty()) return globals.json ? AuditFormat::json : AuditFormat::table;
+  return options.format == "csv" ? AuditFormat::csv : AuditFormat::fhir;
+}
+
+int list_audit(const Globals& globals, const AuditOptions& options) {
+  const auto from = audit_time(options.from, {});
+  const auto until = audit_time(options.until, 24_h);
+  if (!from || !until) return complain((from ? until : from).error()), Exit::usage;
+  if (*until && *until <= *from)
+    return complain(bad_value("--until is before --from")), Exit::usage;
+  const auto sources = open_audit_sources(globals, options.folders);
+  if (!sources) return complain(sources.error());
+  const auto request = audit_request(*sources, options, {.from = *from, .until = *until});
+  if (!request) return complain(request.error()), Exit::usage;
+
+  std::vector<TrailLines> trails;
+  for (const audit::Source& source : sources->trails) trails.emplace_back(source, *request);
+  for (TrailLines& trail : trails) {
+    if (!trail.front() && is_forbidden(trail.error())) return refuse_non_auditor();
+  }
+  const AuditFormat format = audit_format(globals, options);
+  const bool is_paged = format == AuditFormat::table || options.page > 1;
+  const std::size_t limit = options.limit == 0 && is_paged ? audit_table_rows : options.limit;
+  AuditOutput output(std::cout, format, sources->federation, sources->directory);
+  const bool has_more = merge_trails(trails, (options.page - 1) * limit, limit, output);
+  std::vector<std::string> missing;
+  for (const TrailLines& trail : trails) {
+    if (trail.error()) missing.push_back(trail.centre());
+  }
+  output.finish(missing, has_more);
+  if (has_more)
+    std::cerr << "vigie: there are more records: use --page " << options.page + 1 << '\n';
+  for (const TrailLines& trail : trails) {
+    if (const auto error = trail.error()) warn_missing(trail.centre(), *error);
+  }
+  if (!std::cout) return complain({Errc::io_error, "the output could not be written"});
+  return missing.empty() ? Exit::ok : Exit::try_again;
+}
+
+Json verdict_json(const audit::Verdict& verdict) {
+  return {{"centre", verdict.centre},
+          {"first", verdict.first},
+          {"last", verdict.last},
+          {"since", verdict.first_time},
+          {"witnessed_through", verdict.witnessed_through},
+          {"missing", verdict.unread ? Json(verdict.unread->what) : Json()},
+          {"problems", verdict.problems}};
+}
+
+void print_verdict(const audit::Verdict& verdict) {
+  const char* state = !verdict.problems.empty() ? "NOT INTACT"
+                      : verdict.unread          ? "NOT VERIFIED"
+                                                : "intact";
+  std::cout << verdict.centre << ": " << state;
+  if (verdict.first != 0) {
+    std::cout << ", lines " << verdict.first << " to " << verdict.last << " since "
+              << on_one_line(verdict.first_time)
+              << (verdict.witnessed_through == 0
+                      ? ", none confirmed by another centre"
+                      : ", witnessed through line " + std::to_string(verdict.witnessed_through));
+  } else if (!verdict.unread) {
+    std::cout << ", no lines";
+  }
+  std::cout << '\n';
+  for (const std::string& problem : verdict.problems)
+    std::cout << "  " << on_one_line(problem) << '\n';
+}
+
+int verify_audit(const Globals& globals, const AuditOptions& options) {
+  const auto from = audit_time(options.from, {});
+  if (!from) return complain(from.error()), Exit::usage;
+  const auto sources = open_audit_sources(globals, options.folders);
+  if (!sources) return complain(sources.error());
+  const std::vector<audit::Verdict> verdicts = audit::verify(sources->trails, *from);
+  if (std::ranges::any_of(verdicts, is_forbidden, &audit::Verdict::unread))
+    return refuse_non_auditor();
+  Json rows = Json::array();
+  int code = Exit::ok;
+  for (const audit::Verdict& verdict : verdicts) {
+    rows.push_back(verdict_json(verdict));
+    if (!globals.json) print_verdict(verdict);
+    if (verdict.unread) warn_missing(verdict.centre, *verdict.unread);
+    if (verdict.unread && code == Exit::ok) code = Exit::try_again;
+    if (!verdict.problems.empty()) code = Exit::refused;
+  }
+  if (globals.json) {
+    std::cout << Json{{"centres", rows}}.dump(2, ' ', false, Json::error_handler_t::replace)
+              << '\n';
+  }
+  return code;
+}
+
+void add_audit_files(CLI::App& verb, AuditOptions& options) {
+  verb.add_option("--files", options.folders,
+                  "CENTRE=FOLDER: read a copy of that centre's files instead of asking its node");
+}
+
+}  // namespace
+
+void add_audit(CLI::App& app, Globals& globals, int& code) {
+  auto* verb = app.add_subcommand("audit",
+                                  "list, export or verify the audit trail of all centres\nFor "
+                                  "auditors. Each query is recorded too.");
+  verb->require_subcommand(1)->fallthrough();  // the subcommands inherit it
+  auto options = std::make_shared<AuditOptions>();
+
+  auto* list = verb->add_subcommand("list",
+                                    "show who saw or changed which exam, oldest first\nExits with "
+                                    "75 if the records of a centre are missing.");
+  auto* exam = list->add_option("--exam", options->exam, "only this exam, by its number");
+  list->add_option("--order", options->order, "only the exams with this order number of a hospital")
+      ->excludes(exam)
+      ->check([](const std::string& order) {
+        return order.size() > audit::field_bytes_max ? "no order number is so long" : "";
+      });
+  list->add_option("--person", options->person, "only what this person saw or did: id or name");
+  list->add_option("--from", options->from,
+                   "first day or time, in UTC: 2026-11-23 or 2026-11-23T17:00");
+  list->add_option("--until", options->until, "last day (included) or time (excluded), in UTC");
+  list->add_option("--format", options->format,
+                   "export as csv, or as fhir (a Bundle of R4 AuditEvents)")
+      ->check(CLI::IsMember({"csv", "fhir"}));
+  list->add_option("--limit", options->limit,
+                   "records on a page (default: 100 in a table, otherwise all)")
+      ->check(CLI::Range(1, 1'000'000));
+  list->add_option("--page", options->page, "which page to show (default: 1)")
+      ->check(CLI::Range(1, 1'000'000));
+  add_audit_files(*list, *options);
+  list->callback([&, options] { code = list_audit(globals, *options); });
+
+  auto* verify =
+      verb->add_subcommand("verify",
+                           "check each centre's hash chain, and compare it with what the others "
+                           "witnessed\nExits with 65 "
+                           "if a trail is not intact, and with 75 if a centre is missing.");
+  verify->add_option("--from", options->from, "skip the files before this day: 2026-11-23");
+  add_audit_files(*verify, *options);
+  verify->callback([&, options] { code = verify_audit(globals, *options); });
+}
+
+}  // namespace vigie::cli
