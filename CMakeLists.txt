@@ -109,6 +109,9 @@ vigie_module(actors/supervisor DEPS messages/types actors/delivery
 
 # Network adapters and programs.
 vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::sodium)
+# The audit trail's files: the node writes them, and the command line reads and verifies them.
+vigie_module(nodes/audit DEPS messages/types ops/telemetry PRIVATE_DEPS messages/calendar messages/hl7
+             actors/core/search EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json Threads::Threads)
 # From HL7 messages to commands, and the MLLP sockets that carry them.
 vigie_module(nodes/hospital FOLDERS plan intake
              DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
@@ -120,7 +123,7 @@ vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE
 
 vigie_module(nodes/site DEPS config/settings
              PRIVATE_DEPS messages/codec messages/hl7 actors/core/room actors/core/kpi
-                          actors/loop actors/host actors/supervisor nodes/hospital
+                          actors/loop actors/host actors/supervisor nodes/hospital nodes/audit
                           storage/rocks storage/search nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 if(NOT VIGIE_SANITIZE)
@@ -135,7 +138,8 @@ vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::ed
 vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room
              actors/core/presentation PRIVATE_DEPS actors/core/views)
 vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
-vigie_module(nodes/vigie/query DEPS nodes/vigie/text PRIVATE_DEPS storage/rocks nodes/mllp)
+vigie_module(nodes/vigie/query DEPS nodes/vigie/text nodes/audit
+             PRIVATE_DEPS messages/calendar storage/rocks nodes/mllp)
 vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital PRIVATE_DEPS nodes/mllp)
 include(VigieSamples)
 vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors/core/kpi actors/core/replica
@@ -183,6 +187,7 @@ vigie_test(config/settings DEPS config/settings)
 vigie_test(config/zones DEPS config/zones)
 vigie_test(ops/telemetry DEPS ops/telemetry)
 vigie_test(ops/exporter DEPS ops/exporter EXTERNAL PkgConfig::httplib)
+vigie_test(nodes/audit DEPS nodes/audit messages/hl7)
 vigie_test(nodes/link DEPS nodes/link EXTERNAL cppzmq libzmq)
 vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
 # HL7 orders applied to a waiting room, without sockets.
@@ -274,6 +279,7 @@ vigie_script_test(e2e/desks tests/e2e/desks_test.py LABEL e2e TIMEOUT 180 ARGS "
 vigie_script_test(e2e/typing tests/e2e/typing_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/roster tests/e2e/roster_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/bench tests/e2e/bench_test.py LABEL e2e TIMEOUT 240 ALONE ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/audit tests/e2e/audit_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/journal tests/e2e/journal_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/backup tests/e2e/backup_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/released tests/e2e/released_test.py LABEL e2e TIMEOUT 60 ARGS "${CMAKE_BINARY_DIR}")
@@ -310,7 +316,7 @@ include(VigieInstall)
 # The path of every command and the simulator are compiled with -O2.
 set(hot messages_types messages_codec messages_hl7 actors_core_routing actors_core_room actors_core_kpi
         actors_core_replica actors_core_subscription actors_core_transport actors_reader actors_regulator actors_queue
-        actors_supervisor actors_loop actors_host nodes_link nodes_client nodes_site storage_journal storage_memory
+        actors_supervisor actors_loop actors_host nodes_audit nodes_link nodes_client nodes_site storage_journal storage_memory
         storage_wal storage_rocks storage_search tests_verify_linear tests_sim tests_sim_night)
 list(TRANSFORM hot PREPEND vigie_)
 vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie_nodes_vigie_.*|vigie-scenarios)$"
