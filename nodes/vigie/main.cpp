@@ -6,6 +6,7 @@
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/completion.hpp"
 #include "nodes/vigie/common/help_page.hpp"
+#include "nodes/vigie/query/verb_audit.hpp"
 #include "nodes/vigie/query/verb_search.hpp"
 #include "ops/telemetry/version.hpp"
 
@@ -45,6 +46,7 @@ int main(int argc, char** argv) {
   add_figures(app, globals, code);
   add_finding(app, globals, code);
   add_watch(app, globals, code);
+  add_audit(app, globals, code);
   add_journal(app, globals, code);
   add_site(app, globals, code);
   add_level(app, globals, code);
