@@ -3,8 +3,11 @@
 import concurrent.futures
 import os
 import re
+import socket
+import subprocess
 import sys
 import time
+from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
@@ -137,6 +140,29 @@ class Provider(demo.Case):
         self.refused(browser, "oidc/begin", {}, "provider_down", "time")
         self.provider.end()
         self.refused(browser, "oidc/begin", {}, "provider_down", "connect")
+
+    def test_requests_go_through_the_configured_proxy(self):
+        with socket.create_server(("127.0.0.1", 0)) as proxy, concurrent.futures.ThreadPoolExecutor() as pool:
+            proxy.settimeout(TIMEOUT)
+            browser = self.configure(proxy=f"127.0.0.1:{proxy.getsockname()[1]}")
+            waiting = pool.submit(self.refused, browser, "oidc/begin", {}, "provider_down")
+            with proxy.accept()[0] as connection:
+                request = connection.recv(4096).decode()
+            self.assertIn(f"CONNECT 127.0.0.1:{self.provider.server_port} ", request)
+            waiting.result()
+
+    def test_unsafe_settings_are_refused_by_name(self):
+        secret, file = Path(self.nodes.path("lyon", "open.secret")), Path(self.nodes.path("lyon", "bad.toml"))
+        secret.write_text(CLIENT_SECRET)
+        secret.chmod(0o644)
+        wrong = {"issuer": "http://provider.example", "client_id": "", "client_secret_file": secret.name,
+                 "redirect_uri": "http://garde.example.org/", "scope": "scope_all", "timeout": "1 h"}
+        file.write_text(self.nodes.board_files["lyon"] + "[oidc]\n"
+                        + "".join(f'{key} = "{value}"\n' for key, value in wrong.items()), "utf-8")
+        ran = subprocess.run([self.nodes.program("vigie-board"), "--check", file], capture_output=True,
+                             text=True, check=False)
+        self.assertEqual(ran.returncode, 78)
+        self.assertEqual([key for key in wrong if "oidc." + key not in ran.stderr], [], ran.stderr)
 
 
 if __name__ == "__main__":

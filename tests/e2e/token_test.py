@@ -18,6 +18,8 @@ from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat 
 from login_rig import PASSWORD, TIMEOUT, Centres  # noqa: E402
 
 ADMINISTRATOR_AND_OBSERVER, HOSPITAL = "403", "501"
+BEHIND_A_PROXY = 'public_url = "https://garde.example.org"\ntrusted_proxies = ["127.0.0.1"]\n'
+HSTS = {"lyon": None, "bordeaux": ["max-age=31536000"]}
 FORM = {"establishment": "ch-gap", "modality": "CT", "region": "head", "procedure": "TDM crâne",
         "patient": {"name": "ROUSSEL", "given": "Anaïs", "birth_date": "1961-08-12", "sex": "F"},
         "question": "Céphalée brutale", "phone": "04 92 00 00 00"}
@@ -38,6 +40,7 @@ class Tokens(demo.Case):
         cls.nodes = Centres("lyon", "bordeaux")
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start()
+        cls.nodes.board_files["bordeaux"] = BEHIND_A_PROXY + cls.nodes.board_files["bordeaux"]
         for site in cls.nodes.sites:
             cls.nodes.start_board(site)
 
@@ -59,7 +62,7 @@ class Tokens(demo.Case):
         with answer:
             self.assertEqual([answer.headers.get_all(name) for name in (
                 "Set-Cookie", "Cache-Control", "X-Content-Type-Options", "Strict-Transport-Security")],
-                [None, ["no-store"], ["nosniff"], None], request)
+                [None, ["no-store"], ["nosniff"], HSTS[site]], request)
             return answer.status, json.load(answer)
 
     def listen(self, token, role, site="lyon"):
@@ -88,6 +91,7 @@ class Tokens(demo.Case):
         made = self.create(HOSPITAL, "requester")
         token = made["token"]
         events = self.listen(token, "requester", "bordeaux")  # its first use at that board
+        self.assertEqual([events.headers["strict-transport-security"]], HSTS["bordeaux"])
         self.hears(events, "view")
         status, requested = self.send(token, "POST requests", FORM)
         self.assertEqual(status, 200, requested)
