@@ -18,6 +18,7 @@
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/openapi.hpp"
 #include "nodes/board/pages.hpp"
+#include "nodes/board/search_route.hpp"
 #include "nodes/board/store/vault.hpp"
 
 namespace vigie::board {
@@ -92,6 +93,9 @@ const std::vector<Board::Route>& Board::routes() {
        "text: returns it as the hospital will read it, with warnings",
        {"reason"}},
       {"GET", "why/{name}", &Board::ask, "why an exam was routed as it was", {"reason"}},
+      {"POST", "search", &Board::search,
+       "finds open and closed exams by name, patient_number, birth_date, accession, order, "
+       "hospital, reader, priors_of, from, until; also page, size, reason"},
       {"GET", "readers", &Board::ask, "the connected readers; of=a person's number", {"of"}},
       {"GET", "roster", &Board::ask, "the shifts of the next days; of=DAYS", {"of"}},
       {"GET", "incidents", &Board::ask, "current faults"},
@@ -368,9 +372,10 @@ void Board::ask(const Call& call) {
   const auto request = call.kept;
   Query query{0, kind, argument, {}};
   query.reason = call.request.value("reason");
-  call.user.connection->ask(
-      std::move(query), [this, kind, request, reply = call.reply,
-                         account = call.user.account](const QueryReply& told) {
+  ask_with_archive(
+      *call.user.connection, query,
+      [this, kind, request, reply = call.reply,
+       account = call.user.account](const QueryReply& told) {
         if (told.code != Errc::ok) return reply(refusal(*request, Error{told.code, told.json}));
         Json json = Json::parse(told.json, nullptr, false);
         if (!json.is_object())

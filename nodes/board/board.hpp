@@ -60,6 +60,7 @@ class Board {
   void ask(const Call& call);
   void run_command(const Call& call);
   void request_exam(const Call& call);
+  void search(const Call& call);
   void read_back(const Call& call);
   void list_drafts(const Call& call);
   void get_draft(const Call& call);
