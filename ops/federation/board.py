@@ -1,13 +1,22 @@
 """A client of a centre's web board: its API with a cookie, and its events over a WebSocket."""
 import http.cookiejar
 import json
+import subprocess
 import threading
+import time
 import urllib.error
 import urllib.parse
 import urllib.request
 from typing import Any
 
 from . import wait_until
+
+
+def totp_code(secret: str, seconds: float | None = None) -> str:
+    """The code that an authenticator shows at that Unix time, by default now."""
+    at = time.time() if seconds is None else seconds
+    return subprocess.check_output(["oathtool", "--totp", "--base32", f"--now=@{at:.0f}", secret],
+                                   text=True).strip()
 
 
 class Refused(RuntimeError):

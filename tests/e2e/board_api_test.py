@@ -23,10 +23,12 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from federation.board import Board  # noqa: E402
+from federation.board import Board, totp_code  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
 README = (ROOT / "nodes/board/README.md").read_text("utf-8")
+ROUTE_ROW = r"(?m)^\| `((?:GET|POST|PUT|DELETE) \S+)` \| (?:`(.*?)` )?\|"
+ACCOUNT_ROWS = re.findall(ROUTE_ROW, README.partition("### Account routes")[2].partition("###")[0])
 RELEASED = ROOT / "tests/released/board-cd5ae5e"
 PASSWORD = "une phrase assez longue"
 RELEASED_PASSWORD = "password of the released sample"
@@ -233,11 +235,12 @@ class Api(demo.Case):
             self.refused(400, "bad_value", head, "GET exams?" + query)
 
     def test_06_the_readme_table(self):
-        rows = re.findall(r"(?m)^\| `((?:GET|POST|PUT|DELETE) \S+)` \| (?:`(.*?)` )?\|", README)
+        rows = re.findall(ROUTE_ROW, README)
         documented = {re.sub(r"LYS-7K2Q", "{name}", request.partition("?")[0]) for request, _ in rows}
         self.assertEqual({route for route in documented if "commands/" not in route},
                          {f"{method} {path}" for method, path, _ in self.described()
                           if "commands/" not in path})
+        rows = [row for row in rows if row not in ACCOUNT_ROWS]
         for name, role in (("urgentiste ch-gap", "requester"), ("régulateur 3", "regulator")):
             self.account(name)
             exam, browser = self.request(self.at(HOSPITAL)), Board(self.address)
@@ -253,6 +256,18 @@ class Api(demo.Case):
                     if "size=20" in request:
                         self.assertEqual((len(reply["exams"]), reply["total"] >= 50), (20, True))
             self.refused(401, "log_in", browser, "GET me")
+
+    def test_06_the_readme_table_of_account_routes(self):
+        login, browser = self.account("support technique"), Board(self.address)
+        self.ok(browser, "POST login", login)
+        values = {"NAME": login["name"], "PASSWORD": PASSWORD, "NEW": "falaise tambour orange velours"}
+        for request, example in ACCOUNT_ROWS:
+            body = {key: values.get(value, value) for key, value in json.loads(example or "{}").items()}
+            if "oidc" in request:
+                self.refused(404, "not_found", browser, request, body)  # this board has no provider
+            elif secret := self.ok(browser, request, body).get("secret"):
+                values["CODE"] = totp_code(secret)
+        self.assertTrue(self.ok(browser, "GET me")["second_factor"]["totp"])
 
     def test_07_the_readme_programs_and_commands(self):
         environment = {**os.environ, "BOARD": self.address, "NAME": "urgentiste ch-gap", "PASSWORD": PASSWORD}
@@ -531,6 +546,10 @@ class Api(demo.Case):
         for role, may_claim in (("regulator", True), ("reader", False)):
             (row,) = self.ok(regulator, f"GET exams?of=REQUESTED&size=1&role={role}")["exams"]
             self.assertEqual("claim" in row["allows"], may_claim)
+        exam = row["exam"]
+        for request in (f"GET exams/{exam}", f"GET why/{exam}", f"POST exams/{exam}/read-back"):
+            self.refused(403, "reason_required", self.at(READER), request, {"text": "x"})
+            self.ok(self.at(READER), request + "?reason=avis", {"text": "x"})
         self.assertEqual(set(self.described()) - self.exercised, set())
         self.stop_board()
 

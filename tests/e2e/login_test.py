@@ -8,7 +8,6 @@ import json
 import os
 import shlex
 import shutil
-import subprocess
 import sys
 import time
 from pathlib import Path
@@ -16,7 +15,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from federation.board import Board, Refused  # noqa: E402
+from federation.board import Board, Refused, totp_code  # noqa: E402
 
 RELEASED = Path(__file__).resolve().parents[1] / "released/board-cd5ae5e"
 RELEASED_LOGIN = {"name": "lecteur thorax Lyon", "password": "password of the released sample"}
@@ -24,11 +23,6 @@ NAME, PERSON, HOSPITAL, AUDITOR = "régulateur 3", 203, 501, 408
 FIRST, SECOND = "falaise tambour orange velours", "brume citron marteau horizon"
 OTHER = "cerise volcan pupitre mouette"
 PATIENCE = 60  # seconds
-
-
-def code_at(secret, seconds):
-    return subprocess.check_output(["oathtool", "--totp", "--base32", f"--now=@{seconds:.0f}", secret],
-                                   text=True).strip()
 
 
 class Logins(demo.Case):
@@ -145,8 +139,9 @@ class Logins(demo.Case):
     def test_06_a_code_works_once_in_the_whole_federation(self):
         offer, now = self.lyon.ask("totp", {"password": SECOND}), time.time()
         self.assertRegex(offer["uri"], rf"^otpauth://totp/.*\?secret={offer['secret']}&")
-        self.assertTrue(self.lyon.ask("totp/confirm", {"code": code_at(offer["secret"], now)})["replicated"])
-        browser, code = self.at("bordeaux"), code_at(offer["secret"], now + 30)
+        confirmed = self.lyon.ask("totp/confirm", {"code": totp_code(offer["secret"], now)})
+        self.assertTrue(confirmed["replicated"])
+        browser, code = self.at("bordeaux"), totp_code(offer["secret"], now + 30)
         asked = self.refused("second_factor", browser.ask, "login", {"name": NAME, "password": SECOND})
         self.assertEqual((asked["methods"], asked["setup"]), (["totp"], False))
         for path, body in (("exams", None), ("totp", {"password": SECOND}), ("unlock", {"password": SECOND})):
@@ -210,7 +205,7 @@ class Logins(demo.Case):
 
     def test_11_the_rule_leads_an_account_without_a_factor_to_set_one_up(self):
         live = self.nodes.path("directory.toml")
-        Path(live).write_text(self.nodes.vigie("directory", "export", patience=PATIENCE), "utf-8")
+        Path(live).write_text(self.nodes.vigie("directory", "show", patience=PATIENCE), "utf-8")
         self.nodes.set_rules(second_factor=True)
         self.administer(f"vigie directory apply {shlex.quote(live)}")
         browser = self.at("bordeaux")
@@ -218,7 +213,7 @@ class Logins(demo.Case):
         self.assertEqual((asked["methods"], asked["setup"]), ([], True))
         secret = browser.ask("totp", {})["secret"]
         self.refused("second_factor", browser.ask, "me")
-        browser.ask("totp/confirm", {"code": code_at(secret, time.time())})
+        browser.ask("totp/confirm", {"code": totp_code(secret)})
         self.assertEqual(browser.ask("me")["second_factor"], {"required": True, "totp": True, "oidc": False})
 
 
