@@ -1,10 +1,7 @@
 """A federation that requires a second factor, with its boards: the rig of the token and provider tests."""
-import base64
-import hmac
 import json
 import os
 import shlex
-import time
 from pathlib import Path
 
 import demo
@@ -13,14 +10,6 @@ from federation.board import Board, Refused
 PASSWORD = "girafe tabouret violon nuage ficelle"
 CLIENT_ID, CLIENT_SECRET = "vigie-test", "secret+with/signs&="
 TIMEOUT = 90  # seconds; only a hang reaches it
-
-
-def totp_code(secret, steps_ahead=0):
-    """RFC 6238. A code works once, so a second login within 30 seconds takes the next step's."""
-    counter = int(time.time()) // 30 + steps_ahead
-    digest = hmac.digest(base64.b32decode(secret), counter.to_bytes(8, "big"), "sha1")
-    number = int.from_bytes(digest[digest[-1] & 15:][:4], "big") & 0x7fffffff
-    return f"{number % 10**6:06}"
 
 
 class Centres(demo.Nodes):

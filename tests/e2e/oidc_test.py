@@ -13,8 +13,8 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 import tls_test  # noqa: E402
-from federation.board import Board, Refused  # noqa: E402
-from login_rig import CLIENT_SECRET, TIMEOUT, Centres, totp_code  # noqa: E402
+from federation.board import Board, Refused, totp_code  # noqa: E402
+from login_rig import CLIENT_SECRET, TIMEOUT, Centres  # noqa: E402
 from mock_provider import MockProvider, SigningKey  # noqa: E402
 
 READER, OTHER_READER = 101, 103
@@ -126,7 +126,7 @@ class Provider(demo.Case):
             waiting = pool.submit(self.refused, browser, "oidc/begin", {}, "provider_down")
             self.assertTrue(self.provider.asked.wait(TIMEOUT))
             self.refused(browser, "oidc/begin", {}, "busy")
-            browser.ask("second-factor", {"code": totp_code(secret, 1)})
+            browser.ask("second-factor", {"code": totp_code(secret, time.time() + 30)})
             self.assertEqual(browser.ask("me")["person"], str(READER))
             self.provider.end()
             waiting.result()
