@@ -24,8 +24,7 @@ Caller::Caller(World& world, Network& network, Records& records, std::string nam
       doors_(std::move(doors)),
       key_(key),
       chance_(chance),
-      machine_(world.now() - static_cast<Time>(chance_.below(100 * second)),
-               chance_.between(1'000'000 - drift, 1'000'000 + drift)) {
+      machine_(Machine::drawn(chance_, world.now(), drift)) {
   world.join(*this);
 }
 

@@ -20,9 +20,7 @@ Centre::Centre(World& world, Network& network, const Options& options, const Dir
       founding_(founding),
       watch_(watch),
       chance_(chance),
-      machine_(
-          -static_cast<Time>(chance_.below(100 * second)),
-          chance_.between(1'000'000 - options.profile.drift, 1'000'000 + options.profile.drift)) {
+      machine_(Machine::drawn(chance_, 0, options.profile.drift)) {
   world.join(*this);
   network.connect(site, *this);
   failpoint_hook = &Centre::reach;

@@ -1,5 +1,6 @@
 // Chance of our own, so that a seed means the same run on every machine and with every standard
 // library: splitmix64 spreads the seed, xoshiro256** draws. Integers only.
+// Never draw in two arguments of one call: g++ and Clang evaluate them in opposite orders.
 #pragma once
 
 #include <array>

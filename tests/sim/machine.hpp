@@ -14,6 +14,12 @@ class Machine {
  public:
   /// @param rate Ticks per million of true ones.
   Machine(Time booted, std::int64_t rate) : booted_(booted), rate_(rate) {}
+  /// Booted up to 100 s before `now`, with a rate within `drift`. The two draws are statements
+  /// because compilers evaluate a call's arguments in different orders.
+  static Machine drawn(Chance& chance, Time now, std::int64_t drift) {
+    const std::int64_t rate = chance.between(1'000'000 - drift, 1'000'000 + drift);
+    return {now - static_cast<Time>(chance.below(100 * second)), rate};
+  }
 
   BootTime boot(Time now) const { return {(now - booted_) * rate_ / 1'000'000 / ms + at_boot}; }
   /// The first true moment at which boot() says `local` or more.

@@ -158,8 +158,9 @@ class Staff final : public Person {
     } else if (roll < 68) {
       ask_read(any(is_signed), Purpose::second_opinion);
     } else if (roll < 70) {
+      const PersonId reader = chance_.percent(50) ? some_reader() : PersonId{};
       ask_read(any([](const Row& row) { return row.state == S::ready || is_read(row); }),
-               Purpose::recourse, chance_.percent(50) ? some_reader() : PersonId{});
+               Purpose::recourse, reader);
     }
   }
 

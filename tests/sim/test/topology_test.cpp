@@ -81,7 +81,8 @@ TEST(Topology, NoCentreIsExpectedBothInAndOutOfService) {
   for (int run = 0; run < 2000; ++run) {
     Topology topology = mesh(5, 1);
     for (std::uint64_t n = chance.below(20); n > 0; --n) {
-      break_link(topology, 1 + chance.below(6), 1 + chance.below(6));
+      const std::uint64_t to = 1 + chance.below(6);
+      break_link(topology, 1 + chance.below(6), to);
     }
     topology.running.reset(chance.below(12));
     const Expectations expected = expectations_of(topology);
