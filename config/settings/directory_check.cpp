@@ -57,6 +57,7 @@ class DirectoryChecker {
     if (s_.people.is_sound) check_hospital_staff();
     if (s_.people.is_sound && today_) check_dates();
     if (centres && s_.keys.is_sound) check_keys();
+    if (s_.people.is_sound && s_.keys.is_sound) check_key_roles();
     if (s_.keys.is_sound && today_) check_keys_dates();
     collect_modalities();
     if (centres && s_.groups.is_sound) check_groups();
@@ -159,6 +160,28 @@ class DirectoryChecker {
       problems_.add(s_.people.line(i, "name"), key_of("person", i, "name"),
                     in_quotes(person.name) + ", a reader without a [[key]]",
                     "a personal key, or a concentrator key at the reader's site");
+    }
+  }
+
+  /// Keys that can do nothing, and concentrators whose own person has a sensitive role.
+  void check_key_roles() const {
+    std::map<PersonId, const Person*> people;
+    for (const Person& person : d_.people) people.emplace(person.id, &person);
+    for (std::size_t i = 0; i < d_.keys.size(); ++i) {
+      const vigie::Key& key = d_.keys[i];
+      if (!key.person || key.revoked) continue;
+      const Person& owner = *people.at(key.person);
+      if (key.role != Role::none && !owner.roles.contains(key.role)) {
+        warnings_.add(s_.keys.line(i, "role"), key_of("key", i, "role"),
+                      in_quotes(name_of(key.role)) + ", which " + in_quotes(owner.name) + " is not",
+                      "one of that person's roles, or revoked = true: the key can do nothing");
+      }
+      if (key.concentrator && meet(owner.roles, uncarried_roles)) {
+        warnings_.add(s_.keys.line(i, "concentrator"), key_of("key", i, "concentrator"),
+                      "a concentrator's key of " + in_quotes(owner.name) +
+                          ", who is an administrator, auditor or board",
+                      "a person without these roles: the concentrator's machine can act in them");
+      }
     }
   }
 

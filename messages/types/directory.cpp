@@ -250,10 +250,9 @@ std::size_t Directory::queue_keys() const {
 }
 
 Set<Role> roles_through(const Key& key, const Person& person) {
-  constexpr auto personal = Set<Role>::of(Role::administrator, Role::auditor, Role::board);
   std::uint16_t bits = person.roles.bits;
   if (key.role != Role::none) bits &= Set<Role>::of(key.role).bits;
-  if (key.person != person.id) bits &= static_cast<std::uint16_t>(~personal.bits);
+  if (key.person != person.id) bits &= static_cast<std::uint16_t>(~uncarried_roles.bits);
   return {bits};
 }
 

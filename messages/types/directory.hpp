@@ -185,8 +185,11 @@ struct Key {
   bool is_good(UtcTime now) const { return !revoked && has_begun(now) && !has_ended(now); }
 };
 
-/// The roles in which `key` acts for `person`, who is its owner or a person whom its concentrator
-/// carries. A concentrator never carries another person's administrator, auditor or board role.
+/// A concentrator never acts for another person in these roles.
+inline constexpr auto uncarried_roles =
+    Set<Role>::of(Role::administrator, Role::auditor, Role::board);
+/// The roles in which `key` acts for `person`: its owner, or a person whom its concentrator
+/// carries.
 Set<Role> roles_through(const Key& key, const Person& person);
 
 /// Why a key that is not revoked is not good at that moment; none: it is, or is revoked.

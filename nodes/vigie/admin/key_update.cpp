@@ -48,6 +48,7 @@ Result<KeyOutcome> apply_key_change(const Globals& globals, Live& live, const Ch
     outcome.key = *id;
     if (outcome.directory.version == live.directory.version) return outcome;
     if (level >= Level{9}) return send_key_change(globals, live, change, std::move(outcome));
+    if (const auto known = check_level(outcome.directory, level); !known) return known.error();
     if (const auto good = may_be_sent(outcome.directory, level, "directory"); !good) {
       return good.error();
     }

@@ -1,4 +1,4 @@
-// vigie finding: the result of an AI engine about an exam, as its centre's gateway.
+// vigie finding: the result of an AI engine about an exam, sent as a gateway.
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
@@ -16,9 +16,7 @@ Result<Place> gateway(const Globals& globals, const Flags& flags) {
   auto who = who_acts(globals, flags.person, Role::gateway);
   if (!who) return who.error();
   if (*who) return std::move(**who);
-  auto all = concentrators(globals);
-  if (!all) return all.error();
-  return std::move(all->front());
+  return open_place(globals);  // never a concentrator's key that lies beside it
 }
 
 int finding(const Globals& globals, const Flags& flags) {
@@ -26,7 +24,8 @@ int finding(const Globals& globals, const Flags& flags) {
   if (!place) return complain(place.error());
   if (place->client.role != Role::gateway) {
     return complain({Errc::unauthorised,
-                     place->name + " is not a gateway: only a gateway may submit findings"});
+                     place->name + " is not a gateway, and only a gateway may submit findings: "
+                                   "pass its client file with -C, or name it with --person"});
   }
   if (!place->directory) {
     return complain({Errc::not_found, "no directory.toml beside " + place->file.string()});
@@ -75,8 +74,7 @@ void add_finding(CLI::App& app, Globals& globals, int& code) {
   verb->add_option("version", flags->version, "the engine's version")->required();
   verb->add_option("finding", flags->finding, "the finding's code; omit it if nothing was found");
   verb->add_option("--person", flags->person,
-                   "act as this person, by id or name (default: the owner of the -C file, else a "
-                   "centre's gateway)");
+                   "act as this person, by id or name (default: the owner of the -C file)");
   verb->callback([&, flags] { code = finding(globals, *flags); });
 }
 

@@ -53,7 +53,7 @@ Result<PublicKey> public_key(const std::string& typed) {
 }
 
 struct ConfirmFlags {
-  std::string person, key, from, until;
+  std::string person, key, from, until, role;
   bool concentrator = false;
 };
 
@@ -81,6 +81,10 @@ Result<ChangeKey> change_of(const ConfirmFlags& flags) {
   if (!key) return key.error();
   wish.key = *key;
   wish.concentrator = flags.concentrator;
+  if (!flags.role.empty() && (!role_of(flags.role, wish.role) || wish.role == Role::none)) {
+    return bad_value("--role " + flags.role +
+                     ": no such role; `vigie directory show` lists each person's");
+  }
   std::optional<UtcTime> until = in_a_year();
   if (auto read = read_date("--from", flags.from, wish.from); !read) return read.error();
   if (auto read = read_date("--until", flags.until, until); !read) return read.error();
@@ -95,6 +99,7 @@ Json row_of(const Directory& directory, const Key& key) {
   return {{"id", key.id.value},
           {"public", link::to_z85(key.key)},
           {"person", person ? person->name : ""},
+          {"role", key.role == Role::none ? std::string_view() : vigie::name_of(key.role)},
           {"from", when(key.from)},
           {"until", when(key.until)},
           {"revoked", key.revoked}};
@@ -353,8 +358,13 @@ void add_confirm(CLI::App& key, Globals& globals, int& code) {
                    "expiry: a date (midnight UTC), or a time such as "
                    "2027-06-30T12:00+02:00 (default: in one year, at noon UTC)");
   verb->add_option("--from", flags->from, "start of validity (default: immediately)");
-  verb->add_flag("--concentrator", flags->concentrator,
-                 "the key may open sessions for any person of that person's centre");
+  auto* concentrator =
+      verb->add_flag("--concentrator", flags->concentrator,
+                     "the key may open sessions for any person of that person's centre, except as "
+                     "administrator, auditor or board");
+  verb->add_option("--role", flags->role,
+                   "limit a new key to this one of the person's roles, permanently; needs level 9")
+      ->excludes(concentrator);
   verb->callback([&globals, &code, flags] { code = confirm(globals, *flags); });
 }
 

@@ -392,6 +392,19 @@ TEST_F(DirectoryCheckFile, HospitalStaffWithoutAnEstablishmentIsAWarning) {
   }
 }
 
+TEST_F(DirectoryCheckFile, AKeyWithoutAUsableRoleAndAnAdministratorsConcentratorAreWarnings) {
+  const auto warning = [&](const std::string& keys) {
+    const Said all = said(check(checked_base + keys).warnings);
+    return all.size() == 1 ? all[0] : std::to_string(all.size());
+  };
+  EXPECT_EQ(warning(its_key + "role = \"reader\"\n"), "0");
+  EXPECT_NE(warning(its_key + "role = \"auditor\"\n").find("which \"lecteur\" is not"),
+            std::string::npos);
+  const std::string hub =
+      administrator + "concentrator = true\n" + its_key.substr(administrator.size());
+  EXPECT_NE(warning(hub).find("a concentrator's key of"), std::string::npos);
+}
+
 TEST_F(DirectoryCheckFile, TheSamplesHaveNoProblem) {
   for (const char* name : {"federation-3", "federation-8", "federation-9"}) {
     const auto found = check_directory(std::string("config/samples/") + name + "/directory.toml");

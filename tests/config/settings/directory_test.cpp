@@ -162,6 +162,22 @@ TEST_F(DirectoryFile, WhatIsWrittenIsReadBack) {
   EXPECT_EQ(*again, *first);
 }
 
+TEST_F(DirectoryFile, ThePrivacyRulesAndAKeysRoleAreWrittenOnlyWhereSet) {
+  const std::string key =
+      "[[key]]\nid = 1\nkey = \"" + key_a + "\"\nperson = \"lecteur neuro\"\nrole = \"reader\"\n";
+  const auto first =
+      load(directory_base + "need_to_know = true\nkeep_closed = 90\nsecond_factor = true\n" + key);
+  ASSERT_TRUE(first) << first.error().what;
+  EXPECT_TRUE(first->rules.need_to_know && first->rules.second_factor);
+  EXPECT_EQ(first->rules.keep_closed, 90u);
+  EXPECT_EQ(first->keys.at(0).role, Role::reader);
+  EXPECT_EQ(*load(write_directory(*first)), *first);
+  EXPECT_EQ(write_directory(*load(directory_base)).find("need_to_know"), std::string::npos);
+  EXPECT_NE(said(directory_base + "keep_closed = 0\n").find("1 to 36500"), std::string::npos);
+  EXPECT_NE(said(directory_base + key + "concentrator = true\n").find("no role on the key"),
+            std::string::npos);
+}
+
 TEST_F(DirectoryFile, ASiteThatWasRemovedIsWrittenWithAWordAboutIt) {
   auto directory = load(directory_base);
   ASSERT_TRUE(directory);
@@ -196,7 +212,8 @@ TEST_F(DirectoryFile, EachBadValueSaysWhatIsAllowed) {
   EXPECT_EQ(
       said_with("\"regulator\"]", "\"king\"]"),
       "person[1].roles: got \"king\"; allowed: requester, technologist, regulator, assistant, "
-      "reader, duty_head, site_lead, support, observer, gateway, administrator, agency");
+      "reader, duty_head, site_lead, support, observer, gateway, administrator, agency, auditor, "
+      "board");
   EXPECT_EQ(
       said_with("\"20 s\"", "\"20 days\""),
       "rules.offer_timeout: got \"20 days\"; allowed: \"100 ms\" to \"10 min\" (a whole number "
