@@ -327,10 +327,17 @@ class Proposals {
         return node_command();
     }
   }
-  /// Mostly an unknown command. Taking three of its numbers leaves the corpus its meaning.
+  /// Mostly an unknown command. Taking some of its numbers leaves the corpus its meaning.
   Command numbered_command(std::uint16_t number) {
     if (number == Command(SkipExamNumbers{}).index()) return SkipExamNumbers{in_.number(1000)};
     if (number == Command(MoveSite{}).index()) return MoveSite{text(), text()};
+    if (number == Command(Forget{}).index()) {
+      if (in_.chance(30)) return Forget{{in_.number(room_.applied().value)}, 1};
+      return Forget{{}, 0, {exam()}, {in_.byte()}, {in_.number(100)}, reason()};
+    }
+    if (number == Command(StoreAccount{}).index()) {
+      return StoreAccount{PublicKey{in_.byte()}, {in_.number(2)}, text()};
+    }
     if (number != Command(ChangeKey{}).index()) return UnknownCommand{number};
     const UtcTime until{static_cast<std::int64_t>(in_.number(1000))};
     return ChangeKey{PublicKey{in_.byte()}, person(), {}, until, in_.chance(20), in_.chance(40)};

@@ -250,12 +250,37 @@ TEST(ClientFrame, UnderstandsTheRequestOfACommandWithoutBody) {
 }
 
 TEST(ClientFrame, CarriesAQueryOfEachKind) {
-  for (int kind = 1; kind <= static_cast<int>(QueryKind::directory); ++kind) {
+  for (int kind = 1; kind <= static_cast<int>(QueryKind::record); ++kind) {
     const Query query{4, static_cast<QueryKind>(kind), "32768", {7}, true};
     const auto got = decode_client(encode_client({query}));
     ASSERT_TRUE(got);
     EXPECT_EQ(std::get<Query>(got->at(0)), query) << kind;
   }
+}
+
+TEST(ClientFrame, BoundsAQuerysArgumentByItsKindAndItsReason) {
+  const auto refusal = [](QueryKind kind, std::size_t argument, std::size_t reason) {
+    Query query{4, kind, std::string(argument, 'a'), {}};
+    query.reason.assign(reason, 'r');
+    return std::get<Query>(decode_client(encode_client({query}))->at(0)).refused;
+  };
+  EXPECT_EQ(refusal(QueryKind::search, 4096, 200), Errc::ok);
+  EXPECT_EQ(refusal(QueryKind::search, 4097, 0), Errc::too_large);
+  EXPECT_EQ(refusal(QueryKind::exam, 129, 0), Errc::too_large);
+  EXPECT_EQ(refusal(QueryKind::exam, 8, 201), Errc::too_large);
+}
+
+TEST(ClientFrame, MarksADirectoryFromAnOlderClientAndCarriesAFoundersSecret) {
+  capnp::MallocMessageBuilder message;
+  auto request = message.initRoot<schema::ClientFrame>().initMessages(1)[0].getBody().initRequest();
+  request.initCommand().initApplyDirectory().setVersion(2);
+  const auto older = decode_client(frame_of(message));
+  ASSERT_TRUE(older);
+  EXPECT_TRUE(
+      std::get<ApplyDirectory>(std::get<ClientRequest>(older->at(0)).command).is_from_older_client);
+  const Command founding = ApplyDirectory{{}, false, {1, 2}};
+  const auto back = decode_client(encode_client({samples::client_request(founding)}));
+  EXPECT_TRUE(std::get<ClientRequest>(back->at(0)).command == founding);
 }
 
 TEST(ClientFrame, AReportWithoutTextIsRefusedUnderItsNumber) {

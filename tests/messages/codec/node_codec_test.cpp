@@ -27,7 +27,10 @@ TEST(NodeFrame, KeepsEveryField) {
                         {41},
                         {31},
                         true,
-                        {{"lyon", {PublicKey{1}, PublicKey{2}}}, {"nice", {}}}};
+                        {{"lyon", {PublicKey{1}, PublicKey{2}}}, {"nice", {}}},
+                        Role::board,
+                        {60'000},
+                        {11}};
   EXPECT_TRUE(there_and_back(welcome) == welcome);
   const ClientAnswer answer{{0xabcdef}, {3}, samples::answer()};
   EXPECT_TRUE(there_and_back(answer) == answer);

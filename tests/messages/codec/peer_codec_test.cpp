@@ -55,6 +55,7 @@ PeerFrame sample_frame() {
   f.proposal_checksums = {11, 12};
   f.status->service_problem = 2;
   f.status->via = {3};
+  f.status->erased = {99};
   f.status->hears_you = true;
   for (std::uint16_t site = 1; site <= limits::sites_count; ++site) {
     f.status->reaches.push_back({site});

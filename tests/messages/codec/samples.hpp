@@ -231,8 +231,11 @@ inline std::vector<Command> commands() {
       AckChange{exam_ref(), Modality::mr, Side::right, "IRM^Genou^L"},
       ResendReport{exam, {2}, "non reçu", std::string("\xff\x00", 2)},
       SkipExamNumbers{987'654'321},
-      ChangeKey{{7, 0, 9}, {31}, UtcTime{60'000}, {1'767'225'600'000}, true, true},
+      ChangeKey{{7, 0, 9}, {31}, UtcTime{60'000}, {1'767'225'600'000}, true, true, Role::board},
       MoveSite{"lyon", "[2001:db8::1]:7401"},
+      WitnessAudit{{2}, 77, {9, 8, 7}, 0xfeedface},
+      Forget{{9001}, 90, {{5}, {6}}, {812}, {9002}, "demande 12"},
+      StoreAccount{{7, 0, 9}, {9003}, std::string("\xff\x00", 2)},
   };
 }
 
@@ -248,8 +251,8 @@ inline std::vector<ClientMessage> client_messages() {
   return {Hello{"vigie-demo", 1, 2, "vigie 0.1"},
           client_request(Claim{{5}}),
           Renew{{0xabcdef}, {3}, 123456789},
-          Subscribe{4, Desk::regulator, {0xabcdef}, {8000}},
-          Query{6, QueryKind::why, "LYS-7K2Q", {8999}, true},
+          Subscribe{4, Desk::regulator, {0xabcdef}, {8000}, {31}},
+          Query{6, QueryKind::why, "LYS-7K2Q", {8999}, true, Errc::ok, "avis", {31}},
           UploadPart{77, 300'000, 16'384, std::string("\xff\x00", 2)}};
 }
 

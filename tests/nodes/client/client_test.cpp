@@ -13,6 +13,7 @@
 #include <mutex>
 
 #include "messages/codec/client_codec.hpp"
+#include "messages/types/limits.hpp"
 #include "nodes/link/link.hpp"
 
 namespace vigie::client {
@@ -63,7 +64,7 @@ class FakeNode : public link::Handler {
 
   std::atomic<bool> answers_hello{true}, answers_requests{true}, has_leader{true};
   std::atomic<bool> times_out{false};
-  std::atomic<bool> knows_uploads{true};
+  std::atomic<bool> knows_uploads{true}, knows_level_9{true};
   std::atomic<std::size_t> uploaded_bytes{0};
   std::vector<CentreKeys> centres;  ///< told to whoever comes
   /// To whom it heard last.
@@ -97,9 +98,13 @@ class FakeNode : public link::Handler {
       Welcome welcome;
       welcome.site_name = name_;
       welcome.centres = centres;
+      if (!knows_level_9) welcome.node_level = {};
       welcome.mode = NodeMode::connected;
       send(to, {welcome});
     } else if (const auto* q = std::get_if<Query>(&message)) {
+      if (!knows_level_9 && q->argument.size() > limits::name_bytes) {
+        return send(to, {QueryReply{q->query, Errc::too_large, LogIndex{9}, true, {}}});
+      }
       const auto half = reply_json.size() / 2;
       send(to, {QueryReply{q->query, Errc::ok, LogIndex{9}, false, reply_json.substr(0, half)},
                 QueryReply{q->query, Errc::ok, LogIndex{9}, true, reply_json.substr(half)}});
@@ -431,6 +436,44 @@ TEST_F(Clients, JoinThePiecesOfAReply) {
   ASSERT_TRUE(pump(*client, [&] { return got.has_value(); }));
   EXPECT_EQ(got->json, lyon.reply_json);
   EXPECT_EQ(client->seen(), LogIndex{9});
+}
+
+TEST_F(Clients, SendAWholeQueryForTheirPersonAndKeepItsTextOutOfTheHistory) {
+  FakeNode lyon("lyon", {keys_.public_key});
+  ClientOptions wanted = options({&lyon});
+  wanted.person = {31};
+  wanted.history = ::testing::TempDir() + "history-" + std::to_string(::getpid());
+  Query query{0, QueryKind::search, R"({"name":"MARKED"})", {}};
+  query.reason = "MARKED";
+  bool is_answered = false;
+  auto client = make(wanted);
+  client->send_query(query, [&](const QueryReply&) { is_answered = true; });
+  ASSERT_TRUE(pump(*client, [&] { return is_answered; }));
+  query.query = 1;
+  query.person = {31};
+  EXPECT_TRUE(pump(*client, [&] {
+    return std::ranges::any_of(lyon.got(), [&](const ClientMessage& m) {
+      return std::holds_alternative<Query>(m) && std::get<Query>(m) == query;
+    });
+  }));
+  std::string history;
+  std::getline(std::ifstream(wanted.history), history, '\0');
+  std::filesystem::remove(wanted.history);
+  EXPECT_NE(history.find("search"), std::string::npos);
+  EXPECT_EQ(history.find("MARKED"), std::string::npos);
+}
+
+TEST_F(Clients, ReportThatAnOlderNodeDoesNotKnowAQuery) {
+  FakeNode lyon("lyon", {keys_.public_key});
+  lyon.knows_level_9 = false;
+  auto client = make(options({&lyon}));
+  std::vector<Errc> codes;
+  for (const QueryKind kind : {QueryKind::search, QueryKind::exams}) {
+    client->query(kind, std::string(200, 'x'),
+                  [&](const QueryReply& r) { codes.push_back(r.code); });
+  }
+  ASSERT_TRUE(pump(*client, [&] { return codes.size() == 2; }));
+  EXPECT_EQ(codes, (std::vector{Errc::unknown_command, Errc::too_large}));
 }
 
 TEST_F(Clients, AskACentreThatIsBehindWhatItKeeps) {

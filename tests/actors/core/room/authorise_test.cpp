@@ -1,6 +1,6 @@
 // Who may send what, written by hand and compared cell by cell (design D10). A denied command gets
 // unauthorised and nothing else; an allowed one may be refused for any other reason.
-#include "tests/actors/core/room/night.hpp"
+#include "tests/actors/core/room/privacy_night.hpp"
 
 namespace vigie::room::test {
 namespace {
@@ -12,20 +12,21 @@ struct Row {
 };
 
 // q requester, t technologist, r regulator, a assistant, R reader, h duty head, l site lead,
-// s support, o observer, g gateway, A administrator, N node
+// s support, o observer, g gateway, A administrator, u auditor, b board, N node
 const std::vector<std::pair<char, std::pair<PersonId, Role>>> people = {
     {'q', {p_requester, Role::requester}}, {'t', {p_technologist, Role::technologist}},
     {'r', {p_regulator, Role::regulator}}, {'a', {p_assistant, Role::assistant}},
     {'R', {p_anne, Role::reader}},         {'h', {p_head, Role::duty_head}},
     {'l', {p_lead, Role::site_lead}},      {'s', {p_support, Role::support}},
     {'o', {p_observer, Role::observer}},   {'g', {p_gateway, Role::gateway}},
-    {'A', {p_admin, Role::administrator}}};
+    {'A', {p_admin, Role::administrator}}, {'u', {p_auditor, Role::auditor}},
+    {'b', {p_board, Role::board}}};
 
 std::vector<Row> table() {
   const ExamId none{1};
   Directory empty;
   return {
-      {"UnknownCommand", UnknownCommand{9}, "qtraRhlsogAN"},
+      {"UnknownCommand", UnknownCommand{9}, "qtraRhlsogAubN"},
       {"Submit", Submit{}, "qtragN"},
       {"Amend", Amend{}, "qtragN"},
       {"Cancel", Cancel{}, "qrhgN"},
@@ -63,13 +64,16 @@ std::vector<Row> table() {
       {"AddFinding", AddFinding{}, "gN"},
       {"SetSite", SetSite{}, "lh"},
       {"SetAway", SetAway{}, "lh"},
-      {"RotateKey", RotateKey{}, "qtraRhlsogA"},
+      {"RotateKey", RotateKey{}, "qtraRhlsogAub"},
+      {"WitnessAudit", WitnessAudit{lyon}, "N"},
+      {"Forget", Forget{}, "uN"},
+      {"StoreAccount", StoreAccount{}, "b"},
   };
 }
 
 // domain R1, R10
 TEST(Authorisation, EveryCellOfTheTableHolds) {
-  Night night;
+  Night night(with_privacy());
   for (const Row& row : table()) {
     const std::string allowed = row.allowed;
     for (const auto& [letter, who] : people) {

@@ -4,7 +4,7 @@
 #include <set>
 #include <sstream>
 
-#include "tests/actors/core/room/night.hpp"
+#include "tests/actors/core/room/privacy_night.hpp"
 
 namespace vigie::room::test {
 namespace {
@@ -67,6 +67,7 @@ const std::map<std::string, Someone>& roles() {
       {"observer", {p_observer, Role::observer, lyon}},
       {"gateway", {p_gateway, Role::gateway, marseille}},
       {"administrator", {p_admin, Role::administrator, lyon}},
+      {"auditor", {p_auditor, Role::auditor, lyon}},
       {"node", {{}, Role::node, marseille}}};
   return all;
 }
@@ -74,7 +75,7 @@ const std::map<std::string, Someone>& roles() {
 /// Protocols are acknowledged at the Timone, an engine is known, and the guard ends there a second
 /// after the night's beginning.
 Directory busy_timone() {
-  Directory d = three_centres();
+  Directory d = with_privacy();
   Calendar c;
   c.id = {1};
   c.name = "timone";
@@ -338,6 +339,7 @@ const std::map<std::string, Make>& commands() {
        [](Scene& s) {
          return AddFinding{{s.exam, {}}, "aidoc", "3.1", "haemorrhage"};
        }},
+      {"forget", [](Scene& s) { return Forget{{}, 0, {s.exam}, {}, {}, "request"}; }},
       {"close_phone_task",
        [](Scene& s) {
          return CloseTask{s.exam, TaskKind::phone_hospital, "called"};
@@ -438,28 +440,12 @@ TEST(Cells, EveryStateAndEveryCommandAboutAnExamIsWalked) {
     walked.insert(std::string(name_of(make(scene))));
   }
   // About sessions, centres, time, the directory: no exam is named.
-  const std::set<std::string> other = {"unknown",
-                                       "attach",
-                                       "detach",
-                                       "set_reader",
-                                       "expire_session",
-                                       "site_contact",
-                                       "tick",
-                                       "checkpoint",
-                                       "clock_correction",
-                                       "set_level",
-                                       "apply_directory",
-                                       "change_site",
-                                       "take_duty",
-                                       "offer_duty",
-                                       "set_site",
-                                       "set_away",
-                                       "set_shift",
-                                       "reader_contact",
-                                       "rotate_key",
-                                       "change_key",
-                                       "move_site",
-                                       "skip_exam_numbers"};
+  const std::set<std::string> other = {
+      "unknown",         "attach",        "detach",         "set_reader",       "expire_session",
+      "site_contact",    "tick",          "checkpoint",     "clock_correction", "set_level",
+      "apply_directory", "change_site",   "take_duty",      "offer_duty",       "set_site",
+      "set_away",        "set_shift",     "reader_contact", "rotate_key",       "change_key",
+      "move_site",       "witness_audit", "store_account",  "skip_exam_numbers"};
   EXPECT_EQ(walked.size() + other.size(), std::variant_size_v<Command>);
 }
 

@@ -1,0 +1,95 @@
+// I22: board accounts.
+#include "tests/actors/core/room/large_directory.hpp"
+#include "tests/actors/core/room/privacy_night.hpp"
+
+namespace vigie::room::test {
+namespace {
+
+struct Accounts : ::testing::Test {
+  Answer store(std::uint32_t key, LogIndex revision = {}, std::string blob = "blob") {
+    return night.actor(p_board, Role::board, lyon)
+        .say(StoreAccount{added_key(key), revision, std::move(blob)});
+  }
+  void confirm(std::uint32_t key, bool revoke = false) {
+    const ChangeKey change{added_key(key), p_anne, {}, {}, false, revoke};
+    ASSERT_EQ(night.actor(p_admin, Role::administrator, lyon).say(change).code, Errc::ok);
+  }
+  const StoredAccount* find(std::uint32_t key) {
+    return night.room.state().accounts().find(added_key(key));
+  }
+
+  Night night{with_privacy()};
+};
+
+TEST_F(Accounts, AWriteReplacesOnlyTheRevisionThatItNames) {
+  EXPECT_EQ(store(1, {7}).code, Errc::stale);
+  const Answer first = store(1, {}, "first");
+  ASSERT_EQ(first.code, Errc::ok);
+  EXPECT_EQ(store(1, {}, "other").code, Errc::stale);
+  const Answer second = store(1, first.index, "second");
+  ASSERT_EQ(second.code, Errc::ok);
+  EXPECT_EQ(store(1, first.index, "other").code, Errc::stale);
+  EXPECT_EQ(find(1)->blob, "second");
+  EXPECT_EQ(find(1)->revision, second.index);
+  EXPECT_TRUE(night.out.events.empty());
+}
+
+TEST_F(Accounts, NeedABoundedBlobAndAKeyThatIsNotRevoked) {
+  EXPECT_EQ(store(1, {}, "").code, Errc::bad_value);
+  EXPECT_EQ(store(1, {}, std::string(limits::account_bytes + 1, 'x')).code, Errc::bad_value);
+  EXPECT_EQ(night.actor(p_board, Role::board, lyon).say(StoreAccount{{}, {}, "x"}).code,
+            Errc::bad_value);
+  confirm(1), confirm(1, true);
+  EXPECT_EQ(store(1).code, Errc::wrong_state);
+  EXPECT_EQ(night.room.state().accounts().size(), 0u);
+}
+
+TEST_F(Accounts, ANewCandidateRemovesRevokedAccountsAndOldCandidates) {
+  store(1), store(2), store(3);
+  confirm(1), confirm(2), confirm(2, true);
+  night.pass(24_h * limits::account_candidate_days);
+  store(4);
+  EXPECT_FALSE(find(2));
+  EXPECT_TRUE(find(3));
+  night.pass(1_ms);
+  store(5);
+  EXPECT_FALSE(find(3));
+  EXPECT_TRUE(find(1) && find(4) && find(5));
+}
+
+TEST_F(Accounts, AFloodOfCandidatesDisplacesOnlyTheOldestCandidates) {
+  night.is_checked = false;
+  store(1);
+  confirm(1);
+  constexpr auto last = static_cast<std::uint32_t>(limits::account_candidates_count + 2);
+  for (std::uint32_t key = 2; key <= last; ++key) {
+    night.pass(1_ms);
+    ASSERT_EQ(store(key).code, Errc::ok);
+  }
+  EXPECT_EQ(night.room.state().accounts().size(), limits::account_candidates_count + 1);
+  EXPECT_FALSE(find(2));
+  EXPECT_TRUE(find(1) && find(3) && find(last));
+}
+
+TEST_F(Accounts, ASnapshotShowsThemAsTheyWereWhenItBegan) {
+  const Answer first = store(1, {}, "first");
+  const Bits128 digest = night.room.digest();
+  night.room.begin_snapshot();
+  store(1, first.index, "second"), store(2);
+  const auto loaded = load_room(
+      [&](std::uint32_t) -> Result<std::string> { return night.room.next_snapshot_piece(64); });
+  ASSERT_TRUE(loaded) << loaded.error().what;
+  EXPECT_EQ(loaded->digest(), digest);
+  ASSERT_EQ(loaded->state().accounts().size(), 1u);
+  EXPECT_EQ(loaded->state().accounts().find(added_key(1))->blob, "first");
+}
+
+TEST(AccountsInTheDigest, CountWithTheirBlob) {
+  State one, other;
+  one.insert_account({added_key(1), {5}, {}, "a"});
+  other.insert_account({added_key(1), {5}, {}, "b"});
+  EXPECT_NE(one.digest(), other.digest());
+}
+
+}  // namespace
+}  // namespace vigie::room::test
