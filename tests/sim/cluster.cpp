@@ -7,6 +7,8 @@ namespace {
 
 Directory founding_directory(const Options& options) {
   Directory directory = town_directory(options.sites, options.profile.close_after);
+  // The other runs start at level 1 and raise it.
+  if (options.seed % 3 == 0 && options.directed.empty()) add_privacy(directory);
   const auto sound = directory.normalise();
   VIGIE_ASSERT(static_cast<bool>(sound));
   return directory;

@@ -101,7 +101,8 @@ constexpr std::uint64_t steered_min = 10;
 /// A node's own, which nobody is answered.
 constexpr bool is_answered(std::size_t command) {
   return command != Command(FileReport{}).index() && command != Command(ReaderContact{}).index() &&
-         command != Command(SkipExamNumbers{}).index();
+         command != Command(SkipExamNumbers{}).index() &&
+         command != Command(WitnessAudit{}).index();
 }
 
 std::uint64_t at(const std::array<std::uint64_t, event_kinds>& events, EventKind kind) {
@@ -127,6 +128,7 @@ void Floors::add(const Outcome& r) {
   guard_.add(r.guard);
   service_.add(r.service);
   installs_ += r.installs;
+  blanks_ += r.blanks;
   in_order_ += r.in_order;
   by_deadline_ += r.by_deadline;
 }
@@ -162,6 +164,7 @@ std::string Floors::table() const {
           " slow_disks=" + std::to_string(service_.slow_disks) +
           " outages=" + std::to_string(service_.outages);
   return text + "\nsnapshots installed: " + std::to_string(installs_) +
+         ", records erased: " + std::to_string(blanks_) +
          ", assignments that overtook others: " + std::to_string(in_order_) +
          ", by deadline: " + std::to_string(by_deadline_) + "\n";
 }
@@ -194,6 +197,7 @@ std::vector<std::string> Floors::missing() const {
   if (service_.slow_disks == 0) all.push_back("commit on very slow disks");
   if (service_.outages == 0) all.push_back("centre reported as out of service");
   if (installs_ == 0) all.push_back("snapshot installed");
+  if (blanks_ == 0) all.push_back("archive record erased");
   if (in_order_ == 0) all.push_back("assignment that overtook others");
   if (by_deadline_ == 0) all.push_back("assignment by deadline");
   return all;

@@ -26,7 +26,7 @@ class Floors {
   Records::Done done_{};
   GuardRules::Counts guard_;
   ServiceCheck::Counts service_;
-  std::uint64_t installs_ = 0, in_order_ = 0, by_deadline_ = 0;
+  std::uint64_t installs_ = 0, blanks_ = 0, in_order_ = 0, by_deadline_ = 0;
 };
 
 }  // namespace vigie::sim

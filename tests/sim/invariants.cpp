@@ -21,7 +21,8 @@ Invariants::Invariants(World& world, Findings& findings, Records& records, int s
       records_(records),
       nodes_(static_cast<std::size_t>(sites + 2)),
       exams_(findings, records),
-      guard_(findings, exams_.board()) {
+      guard_(findings, exams_.board()),
+      privacy_(world, findings) {
   for (std::uint16_t i = 1; i <= sites; ++i) members_.push_back({{i}, i <= voters_of(sites), 0, 0});
 }
 
@@ -194,6 +195,7 @@ void Invariants::applied(SiteId site, const actors::Host& host, const AppliedBat
     return gone;
   });
   guard_.look(site, host.room().state());
+  privacy_.look(site, host.room().state());
   check_room(site, host);
 }
 
@@ -289,9 +291,10 @@ void Invariants::peer_frame(SiteId from, SiteId to, const codec::PeerFrame& fram
             {}, from);
       }
     } else if (const auto* ack = std::get_if<replica::AppendAnswer>(&m.body)) {
-      // A newer leader may have truncated those entries in the same group commit. It was elected
-      // by a majority that lacks them, so the acknowledgement can commit nothing.
-      const bool is_superseded = promise.term > m.term;
+      // A newer leader may have overwritten those entries in the same group commit. Its voters are
+      // a majority that never acknowledged them, so they cannot commit in the older term; I6 checks
+      // that. A newer term alone is no excuse: the node may only have voted in it.
+      const bool is_superseded = promise.written_in > m.term;
       if (ack->ok && ack->index > promise.last && !is_superseded) {
         findings_.add("I4", "acknowledged with " + std::to_string(promise.last.value) + " synced",
                       ack->index, {}, from);
@@ -350,6 +353,7 @@ void Invariants::check_end(SiteId site, const actors::Host& host, const storage:
     if (i.value < 64) break;
   }
   check_reports(site, host, journal);
+  privacy_.check_end(site, host, journal);
 }
 
 /// I11, I8: what somebody was told is kept, is there; and hospitals have what they are owed.
@@ -371,7 +375,9 @@ void Invariants::check_reports(SiteId site, const actors::Host& host,
       const Report& kept = open->reports[i];
       found = found || (kept.id == report && kept.kind != ReportKind::preliminary);
     }
-    if (!found && !open) found = is_archived(exam, journal, report);
+    if (!found && !open) {
+      found = is_archived(exam, journal, report) || privacy_.is_forgotten(exam, journal);
+    }
     if (!found && !is_just_closed(exam))
       findings_.add("I11", "an acknowledged report is lost", index, exam, site);
   }

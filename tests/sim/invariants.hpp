@@ -1,4 +1,4 @@
-// The invariants of the catalogue (faults I1 to I20), each under its number, checked as the world
+// The invariants of the catalogue (faults I1 to I22), each under its number, checked as the world
 // runs: what an event changed, never all there is. Where one is checked:
 //
 //   I1   equal logs                        applied(): every entry against the first node's
@@ -25,6 +25,8 @@
 //   I19  bounded tables                    applied()
 //   R3.. the guard's own rules            GuardRules
 //   I20  no patient in logs                program: canaries in what was logged
+//   I21  erasure                           PrivacyRules
+//   I22  accounts                          PrivacyRules
 #pragma once
 
 #include <array>
@@ -37,6 +39,7 @@
 #include "tests/sim/exam_tracks.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/sim/guard_rules.hpp"
+#include "tests/sim/privacy_rules.hpp"
 #include "tests/sim/records.hpp"
 #include "tests/sim/watch.hpp"
 
@@ -67,6 +70,7 @@ class Invariants final : public Watch {
 
   ExamTracks& exams() { return exams_; }
   const GuardRules& guard() const { return guard_; }
+  PrivacyRules& privacy() { return privacy_; }
   LogIndex committed() const { return {log_.size()}; }
   /// By the committed log.
   const std::vector<Member>& members() const { return members_; }
@@ -119,6 +123,7 @@ class Invariants final : public Watch {
   std::map<ExamId, Time> closed_at_;
   ExamTracks exams_;
   GuardRules guard_;
+  PrivacyRules privacy_;
   Commands commands_{};
   std::vector<Member> members_;                                ///< by the committed log
   std::map<std::pair<Term, SiteId>, std::set<SiteId>> votes_;  ///< synced: for whom, by whom

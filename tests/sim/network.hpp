@@ -34,6 +34,7 @@ struct Promise {
   Term term;
   SiteId vote;
   LogIndex last;
+  Term written_in = {};  ///< the synced term when its log was last written
 };
 
 /// A centre, as the wires see it.

@@ -101,6 +101,7 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
   s.peers_mark = std::move(recovered.peers_mark);
   s.quarantine = std::move(quarantine);
   s.founding = birth.founding;
+  s.patient_secret = {birth.seed, birth.instance.high};
   s.site_unreachable = profile.site_unreachable;
   s.snapshot_log_bytes = profile.snapshot_log_bytes;
   s.trailing_bytes = profile.trailing_bytes;
@@ -208,6 +209,7 @@ void Process::disk_finish() {
     if (mark.hard) promise_.term = mark.hard->term, promise_.vote = mark.hard->vote;
     if (mark.installed) promise_.last = mark.installed->index;
     if (!mark.entries.empty()) promise_.last = mark.entries.back().index;
+    if (mark.installed || !mark.entries.empty()) promise_.written_in = promise_.term;
     watch_.synced(site_, mark);
   }
 }

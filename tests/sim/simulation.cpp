@@ -71,6 +71,11 @@ void Simulation::populate() {
   for (std::uint16_t i = 1; i <= options_.sites; ++i) {
     people_.push_back(make_staff(town_, Role::site_lead, person_site_lead + i, {i}));
   }
+  if (!needs_level_9(cluster_.founding)) return;
+  people_.push_back(make_auditor(town_));
+  for (std::uint16_t i = 1; i <= boards; ++i) {
+    people_.push_back(make_board(town_, invariants_.privacy(), person_board + i - 1, {i}));
+  }
 }
 
 /// What only the whole history can tell.
@@ -153,6 +158,7 @@ Outcome outcome_of(Cluster& cluster, const ServiceCheck& service) {
   out.commands = invariants.commands();
   out.done = cluster.records.done();
   out.installs = invariants.installs();
+  out.blanks = invariants.privacy().blanks();
   out.gaps = invariants.gaps();
   return out;
 }

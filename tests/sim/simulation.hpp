@@ -36,6 +36,7 @@ struct Outcome {
   Invariants::Commands commands{};  ///< committed
   Records::Done done{};             ///< answered OK
   std::uint64_t installs = 0;       ///< snapshots taken over from a leader
+  std::uint64_t blanks = 0;         ///< erased records in the archives at the end
   std::vector<Time> gaps;
   std::string measured;  ///< by a directed run: "key=value ..."
 

@@ -112,6 +112,14 @@ std::vector<SiteId> doors_from(SiteId home, int sites) {
   return doors;
 }
 
+void add_privacy(Directory& directory) {
+  directory.rules.keep_closed = keep_closed_days;
+  add_person(directory, person_auditor, Role::auditor, {}, {}, false);
+  for (std::uint32_t n = 0; n < boards; ++n) {
+    add_person(directory, person_board + n, Role::board, {}, {}, false);
+  }
+}
+
 void enlarge(Directory& directory, std::uint32_t hospitals, std::uint32_t readers) {
   constexpr std::uint32_t first = 10'000;
   Establishment added = directory.establishments.front();

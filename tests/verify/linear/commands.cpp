@@ -69,6 +69,8 @@ std::vector<Role> roles_for(const Command& command) {
   if (name == "settle_late") return {R::reader, R::duty_head};
   if (name == "change_site" || name == "set_level" || name == "apply_directory")
     return {R::administrator};
+  if (name == "forget") return {R::auditor};
+  if (name == "store_account") return {R::board};
   if (name == "attach" || name == "detach" || name == "unknown") return {};
   return {R::node};
 }
@@ -272,6 +274,7 @@ void Commands::operator()(const Attach& c) {
   if (m.directory_.version != 0) {
     must(person, {E::unknown_person, E::unauthorised, E::unknown_key, E::bad_value});
     must(!person || person->roles.contains(c.role), {E::unauthorised});
+    may(key && key->role != Role::none && key->role != c.role, {E::unauthorised});
     const bool own = m.is_good(key) == Model::Sure::yes && key->person == who;
     may(!own && !m.directory_.keys.empty(), {E::unauthorised, E::unknown_key});
   }
@@ -395,7 +398,11 @@ void Commands::operator()(const ApplyDirectory& c) {
   must(!m.directory_followed_ || c.directory.version == m.directory_.version + 1,
        {E::bad_value, E::stale});
   Directory brought = c.directory;
-  if (m.level_ < Level{6}) drop_dates_and_viewers(brought);
+  const bool is_first = m.directory_.version == 0 && brought.version == 1;
+  const Level level = is_first && needs_level_9(brought) ? Level{9} : m.level_;
+  if (level < Level{6}) drop_dates_and_viewers(brought);
+  if (level < Level{9}) drop_level_9_fields(brought);
+  if (c.is_from_older_client) inherit_level_9_fields(m.directory_, brought);
   must(static_cast<bool>(brought.normalise()), {E::bad_value});
   const auto horizon = brought.horizon();
   const auto now = m.utc(m.at_);
@@ -403,7 +410,15 @@ void Commands::operator()(const ApplyDirectory& c) {
   may(horizon && !now, {E::bad_value});
   may(true, {E::limit_reached});
   m.directory_followed_ &= !undecided();
-  if (done()) m.take_directory(std::move(brought));
+  if (!done()) return;
+  m.level_ = level;
+  m.take_directory(std::move(brought));
+}
+
+/// Changes no exam of the room. A later report for an erased exam is refused.
+void Commands::operator()(const Forget& c) {
+  out.predicted = false;
+  m.maybe_erased_.insert(c.exams.begin(), c.exams.end());
 }
 
 void Commands::operator()(const ClockCorrection& c) {

@@ -94,6 +94,9 @@ struct Commands {
   void operator()(const ChangeSite& c);
   void operator()(const ChangeKey& c);
   void operator()(const MoveSite& c);
+  void operator()(const Forget& c);
+  void operator()(const WitnessAudit&) { out.predicted = false; }
+  void operator()(const StoreAccount&) { out.predicted = false; }
 
  private:
   using Codes = std::initializer_list<Errc>;

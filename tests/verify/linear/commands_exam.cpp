@@ -263,6 +263,7 @@ void Commands::finish(ExamId id, Exam& exam, ReportId report) {
 
 /// T16, T16b. A report is kept whatever its epoch; only one becomes the exam's.
 void Commands::operator()(const Sign& c) {
+  may(m.maybe_erased_.contains(c.exam), {E::erased});
   Exam* exam = named(c.exam);
   if (!exam) return;
   const PersonId who = this->who();

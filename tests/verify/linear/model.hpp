@@ -277,7 +277,8 @@ class Model {
   std::vector<Fault>& faults_;
   LogIndex index_;
   FedTime at_;
-  Level level_{1};  ///< of the rules
+  Level level_{1};                 ///< of the rules
+  std::set<ExamId> maybe_erased_;  ///< named by a Forget, whatever its answer
   Directory directory_;
   bool directory_followed_ = true;  ///< false: a command changed it that is not modelled
   std::optional<Millis> utc_offset_ = Millis{};
