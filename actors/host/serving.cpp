@@ -64,6 +64,10 @@ void Host::handle(Now now, ClientInput& in, ClientRequest& request) {
     return refuse_early({Errc::no_leader, {}});
   }
   if (auto* apply = std::get_if<ApplyDirectory>(&request.command)) {
+    // apply() cannot refuse it: below level 9 it must do what older nodes do.
+    if (const auto known = check_level(apply->directory, room().level()); !known) {
+      return refuse_early(known.error());
+    }
     const room::Session* session = room().state().sessions().find(request.session);
     const bool may = session && session->key == key->id && session->role == Role::administrator;
     const auto done =
