@@ -62,9 +62,10 @@ class Duty(demo.Case):
     # domain A1, A2
     def test_an_engines_finding_raises_an_exam_and_is_kept(self):
         exam = self.ready("D2")
-        self.nodes.vigie("finding", exam, "aidoc", "3.1", "haemorrhage")
-        self.nodes.vigie("finding", exam, "aidoc", "3.1", "haemorrhage")
-        self.nodes.vigie("finding", exam, "nobody", "1", "x", code=65)
+        self.nodes.vigie("finding", exam, "aidoc", "3.1", "haemorrhage", code=77)  # borrows no key
+        self.nodes.vigie("finding", exam, "aidoc", "3.1", "haemorrhage", "--person", "601")
+        self.nodes.vigie("finding", exam, "aidoc", "3.1", "haemorrhage", "--person", "601")
+        self.nodes.vigie("finding", exam, "nobody", "1", "x", "--person", "601", code=65)
         self.assertIn("aidoc 3.1: haemorrhage, urgency raised", self.nodes.vigie("exam", exam))
         row = json.loads(self.nodes.vigie("exams", "D2", "--json"))["exams"][0]
         self.assertEqual(row["urgency"], "p1")
