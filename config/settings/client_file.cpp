@@ -1,6 +1,7 @@
 #include "config/settings/client_file.hpp"
 
 #include "config/settings/centres.hpp"
+#include "config/settings/directory_tables.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::settings {
@@ -10,16 +11,7 @@ void read_client(TableReader& reader, ClientSettings& client) {
   reader.name(required("federation"), client.federation);
   reader.file(required("key_file"), client.key_file, FileKind::secret);
   read_centres(reader, client.centres);
-  reader.parsed("role", client.role,
-                "requester, technologist, regulator, assistant, reader, duty_head, site_lead, "
-                "support, observer, gateway, administrator, agency",
-                [](std::string_view text) -> std::optional<Role> {
-                  Role role{};
-                  if (!role_of(text, role) || role == Role::none || role == Role::node) {
-                    return std::nullopt;
-                  }
-                  return role;
-                });
+  reader.parsed("role", client.role, roles_allowed, personal_role);
   reader.id("person", client.person);
   if (reader.name("site", client.site)) check_site(reader, client.site, client.centres);
   reader.text("post", client.post, 0, limits::name_bytes);

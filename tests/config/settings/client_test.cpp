@@ -36,7 +36,8 @@ TEST_F(ClientFile, BadValuesAreRefused) {
   EXPECT_EQ(
       said("role = \"king\"\n" + client_base),
       "client.toml:1: role: got \"king\"; allowed: requester, technologist, regulator, "
-      "assistant, reader, duty_head, site_lead, support, observer, gateway, administrator, agency");
+      "assistant, reader, duty_head, site_lead, support, observer, gateway, administrator, agency, "
+      "auditor, board");
   EXPECT_EQ(said("site = \"nice\"\n" + client_base),
             "client.toml:1: site: got \"nice\"; allowed: the site of a [[centre]]");
   EXPECT_EQ(said(client_base + client_base.substr(client_base.find("[["))),
