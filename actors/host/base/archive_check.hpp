@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <memory>
 
 #include "actors/core/room/archive.hpp"
 #include "messages/types/ids.hpp"
@@ -17,6 +18,7 @@ struct ArchiveCheck {
   room::ArchiveEnd wanted;  ///< what the room said of the archive there
   LogIndex read;            ///< records of indexes up to here are counted in `found`
   room::ArchiveEnd found;
+  std::shared_ptr<const room::Forgotten> forgotten;  ///< the room's; null: nothing is
   bool over = false;
   bool is_unreadable = false;
 
@@ -24,7 +26,7 @@ struct ArchiveCheck {
 };
 
 /// Reads on, about `bytes_max` bytes (but whole indexes).
-/// @errors as Journal::scan_archive().
+/// @errors as Journal::scan_archive(); Errc::corrupt also for a blank that is not covered.
 Result<void> go_on(const storage::Journal& journal, ArchiveCheck& check, std::size_t bytes_max);
 
 }  // namespace vigie::actors

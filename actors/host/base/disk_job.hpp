@@ -3,12 +3,15 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "actors/host/base/archive_check.hpp"
+#include "actors/host/base/retention_jobs.hpp"
 #include "messages/codec/peer_codec.hpp"
 #include "messages/types/node/entry.hpp"
 #include "messages/types/node/raft.hpp"
@@ -67,6 +70,11 @@ struct ArchiveRead {
 };
 /// ArchiveCheck: read on; and how far it is read then.
 
+/// Called on the disk thread, once the archive records of all earlier jobs can be read.
+struct AfterArchive {
+  std::function<void()> call;
+};
+
 /// A damaged record of the archive, as a peer has it.
 struct ArchiveRepair {
   storage::ArchiveRecord record;
@@ -76,6 +84,10 @@ struct ArchiveRepair {
 /// The next slice of a reading of all that is stored.
 struct Scrub {
   storage::ScrubPlace from;
+  /// Must cover every blank with an index up to `snapshot`. Later blanks came with a snapshot that
+  /// is not installed yet.
+  std::shared_ptr<const room::Forgotten> forgotten = {};
+  LogIndex snapshot = {};
 };
 struct Scrubbed {
   storage::ScrubPlace place;
@@ -88,7 +100,7 @@ struct DiskJob {
   storage::WriteBatch batch;
   std::variant<std::monostate, ReceiveSnapshot, WriteOwnChunk, FinishOwnSnapshot, CompactLog,
                ReadSnapshotChunk, DropStagedArchive, StageArchive, PromoteArchive, ReadArchive,
-               ArchiveCheck, ArchiveRepair, Scrub>
+               ArchiveCheck, ArchiveRepair, Scrub, ErasureJob, ExpiryScan, AfterArchive>
       then;
 };
 
@@ -101,7 +113,7 @@ struct DiskDone {
   /// FinishOwnSnapshot: not yet, ask again.
   std::variant<std::monostate, SnapshotInstalled, OwnSnapshotFinished, FinishOwnSnapshot,
                SnapshotChunkRead, ArchivePromoted, ArchiveRead, ArchiveCheck, ArchiveRepair,
-               Scrubbed>
+               Scrubbed, ErasureJob, ExpiryScan>
       then;
 };
 

@@ -2,13 +2,19 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
+#include "actors/core/room/blank.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::actors {
 
 ArchiveFetch::ArchiveFetch(LogIndex from, room::ArchiveEnd held, room::SnapshotArchive wanted)
-    : wanted_(wanted), kept_{from, held}, kept_at_{next(from), {}}, at_(kept_at_), reached_(held) {}
+    : wanted_(std::move(wanted)),
+      kept_{from, held},
+      kept_at_{next(from), {}},
+      at_(kept_at_),
+      reached_(held) {}
 
 void ArchiveFetch::aim_at(room::SnapshotArchive wanted) {
   const bool is_earlier = wanted.index < wanted_.index;
@@ -33,15 +39,29 @@ bool ArchiveFetch::follows(const codec::ArchivePiece& piece) const {
 
 Result<std::vector<storage::ArchiveRecord>> ArchiveFetch::take(codec::ArchiveChunk chunk) {
   std::vector<storage::ArchiveRecord> whole;
+  was_blank_refused_ = false;
   if (chunk.wish != wish()) return whole;
   const auto refused = [](const char* what) { return Error{Errc::corrupt, what}; };
+  // The record begun may be a blank by now, or whole at this peer and a blank at the last one.
+  const bool is_replaced = !partial_.bytes.empty() && !chunk.pieces.empty() &&
+                           chunk.pieces.front().size != partial_size_;
+  if (is_replaced) {
+    partial_ = {};
+    return whole;
+  }
   for (codec::ArchivePiece& piece : chunk.pieces) {
     if (!follows(piece)) return refused("a piece out of order");
     at_ = {piece.index, piece.exam};
     partial_.index = piece.index;
     partial_.exam = piece.exam;
     partial_.bytes += piece.bytes;
+    partial_size_ = piece.size;
     if (partial_.bytes.size() < piece.size) continue;  // its rest is the next chunk's
+    if (room::is_stray_blank(wanted_.forgotten, piece.index, piece.exam, partial_.bytes)) {
+      was_blank_refused_ = true;
+      partial_ = {};
+      return whole;
+    }
     reached_.add(partial_.index, partial_.exam, partial_.bytes);
     if (reached_.count > wanted_.end.count) return refused("more records than were archived");
     whole.push_back(std::move(partial_));

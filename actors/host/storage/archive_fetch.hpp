@@ -34,6 +34,9 @@ class ArchiveFetch {
   /// @return the records that are whole now, to be staged.
   /// @errors Errc::corrupt: this is not what the federation archived: start_over(), ask another.
   Result<std::vector<storage::ArchiveRecord>> take(codec::ArchiveChunk chunk);
+  /// The last take() stopped at a blank that the snapshot does not cover: ask another peer. That
+  /// one may only have applied a later erasure, which the leader's next snapshot will contain.
+  bool was_blank_refused() const { return was_blank_refused_; }
   /// is_complete(): what was staged becomes part of the archive, and is never asked for again.
   void keep();
   /// Forgets everything since the last keep(); what was staged since must be dropped.
@@ -52,6 +55,8 @@ class ArchiveFetch {
   Position kept_at_, at_;
   room::ArchiveEnd reached_;
   storage::ArchiveRecord partial_;  ///< bytes empty: between records
+  std::uint32_t partial_size_ = 0;  ///< of the whole record
+  bool was_blank_refused_ = false;
 };
 
 /// The answer to `wish` from `journal`, whose archive is complete through `wish.through`.

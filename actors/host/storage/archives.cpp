@@ -105,6 +105,11 @@ void Archives::take(Now now, SiteId from, codec::ArchiveChunk chunk) {
     return another();
   }
   if (!records->empty()) ports_.write(disk_job(StageArchive{std::move(*records)}));
+  if (gap_->fetch.was_blank_refused()) {
+    telemetry::log_warning("archive_blank_refused",
+                           {{"peer", from}, {"index", gap_->fetch.wish().index}});
+    return another();
+  }
   close_gap(now);
 }
 
@@ -193,6 +198,7 @@ void Archives::check() {
   check_.emplace();
   check_->through = room_.applied();
   check_->wanted = room_.archive_end();
+  check_->forgotten = std::make_shared<const room::Forgotten>(room_.state().forgotten());
   DiskJob job;
   add_to(job);
   job.then = *check_;
@@ -202,7 +208,9 @@ void Archives::check() {
 void Archives::checked(const ArchiveCheck& check) {
   check_ = check;
   if (!check.over) {
-    return ports_.write(disk_job(check));
+    // An erasure may have begun since the last slice.
+    check_->forgotten = std::make_shared<const room::Forgotten>(room_.state().forgotten());
+    return ports_.write(disk_job(*check_));
   }
   if (check.is_right()) {
     telemetry::log_info("archive_checked",

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/core/replica/checksum.hpp"
+#include "actors/core/room/blank.hpp"
 #include "actors/host/storage/archive_fetch.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
@@ -226,6 +227,16 @@ void DiskWork::carry_out(ArchiveRepair& repair, DiskDone& done) {
   done.then = std::move(repair);
 }
 
+void DiskWork::carry_out(ErasureJob& job, DiskDone& done) {
+  must(go_on(journal_, job, archive_slice / 4), "erase");
+  done.then = std::move(job);
+}
+
+void DiskWork::carry_out(ExpiryScan& scan, DiskDone& done) {
+  go_on(journal_, scan, archive_slice);
+  done.then = std::move(scan);
+}
+
 void DiskWork::carry_out(const ReadArchive& read, DiskDone& done) {
   done.then = ArchiveRead{read.to, archived(read.wish)};
 }
@@ -245,7 +256,9 @@ void DiskWork::carry_out(const Scrub& scrub, DiskDone& done) {
   constexpr std::size_t slice = 256 * 1024;
   using Part = storage::ScrubPlace::Part;
   storage::ScrubPlace place = scrub.from;
-  auto damage = journal_.scrub(place, slice);
+  auto damage = journal_.scrub(place, slice, [&](LogIndex index, ExamId exam, auto bytes) {
+    return index > scrub.snapshot || !room::is_stray_blank(*scrub.forgotten, index, exam, bytes);
+  });
   telemetry::StorageMetrics& disk = metrics_.storage;
   const bool is_damaged = !damage && damage.error().code == Errc::corrupt;
   if (is_damaged && place.part == Part::log) disk.checksum_errors.of("log").add();

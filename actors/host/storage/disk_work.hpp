@@ -50,6 +50,9 @@ class DiskWork {
   void carry_out(ArchiveCheck& check, DiskDone& done);
   void carry_out(ArchiveRepair& repair, DiskDone& done);
   void carry_out(const Scrub& scrub, DiskDone& done);
+  void carry_out(ErasureJob& job, DiskDone& done);
+  void carry_out(ExpiryScan& scan, DiskDone& done);
+  void carry_out(const AfterArchive& after, DiskDone&) { after.call(); }
   codec::ArchiveChunk archived(const codec::ArchiveWish& wish);
   template <class T>
   void must(const Result<T>& result, const char* operation) const;

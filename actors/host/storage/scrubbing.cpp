@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/blank.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
@@ -34,7 +35,8 @@ void Scrubbing::work(Now now, bool is_busy) {
   if (place_.records == 0) unrepaired_.clear();  // each reading finds them anew
   DiskJob job;
   archives_.add_to(job);
-  job.then = Scrub{place_};
+  job.then = Scrub{place_, std::make_shared<const room::Forgotten>(room_.state().forgotten()),
+                   replica_.snapshot().index};
   ports_.write(std::move(job));
 }
 
@@ -65,12 +67,27 @@ void Scrubbing::scrubbed(Now now, Scrubbed slice) {
     return;
   }
   repair_ = Repair{};
+  if (room::is_blank(found.bytes)) repair_->known_hash = room::record_hash(found.bytes);
   repair_->record = {found.index, found.exam, std::move(found.bytes)};
-  found.is_whole ? write(false) : ask(now);
+  found.is_whole ? write(true) : ask(now);
 }
 
+/// A peer's record is complete.
+void Scrubbing::received(Now now) {
+  const storage::ArchiveRecord& record = repair_->record;
+  if (room::is_stray_blank(room_.state().forgotten(), record.index, record.exam, record.bytes)) {
+    return ask(now);
+  }
+  write(repair_->known_hash == room::record_hash(record.bytes));
+}
+
+/// A peer may be behind with an erasure, and must not bring the exam back.
 void Scrubbing::write(bool is_agreed) {
   repair_->is_writing = true;
+  storage::ArchiveRecord& record = repair_->record;
+  if (room::is_covered(room_.state().forgotten(), record.index, record.exam, record.bytes)) {
+    record.bytes = room::blank_of(record.bytes);
+  }
   ports_.write(disk_job(ArchiveRepair{repair_->record, is_agreed, false}));
 }
 
@@ -101,7 +118,7 @@ void Scrubbing::take(Now now, codec::ArchiveChunk chunk) {
   if (record.bytes.size() > std::min<std::size_t>(piece.size, codec::archive_record_bytes)) {
     return ask(now);
   }
-  if (record.bytes.size() == piece.size) return write(record.bytes == repair_->first_answer);
+  if (record.bytes.size() == piece.size) return received(now);
   repair_->asked = now.boot;
   outbox_.to(repair_->peer, codec::peer_archive_wish_bytes).archive_wish = repair_->wish();
 }
@@ -110,7 +127,7 @@ void Scrubbing::repaired(Now now, const ArchiveRepair& repair) {
   if (!repair_) return;
   repair_->is_writing = false;
   if (!repair.is_done) {  // what is left here does not say that it is the right one
-    repair_->first_answer = repair.record.bytes;
+    repair_->known_hash = room::record_hash(repair.record.bytes);
     return ask(now);
   }
   telemetry::log_info("archive_record_repaired",

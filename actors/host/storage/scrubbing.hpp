@@ -33,7 +33,8 @@ class Scrubbing : Part {
     storage::ArchiveRecord record;  ///< `bytes`: as far as they have come
     SiteId peer;                    ///< is asked; peers before it were
     BootTime asked;
-    std::string first_answer;  ///< another peer's, which nothing here confirmed
+    /// The record's hash according to another peer, or to a blank that lay here uncovered.
+    std::optional<Bits128> known_hash;
     bool is_writing = false;
     codec::ArchiveWish wish() const {
       return {record.index, record.index, record.exam,
@@ -43,6 +44,7 @@ class Scrubbing : Part {
   bool is_overdue(Now now) const;
   void ask(Now now);
   void give_up();
+  void received(Now now);
   void write(bool is_agreed);
   void count_damaged();
 

@@ -1,0 +1,36 @@
+// The retention period (the rule `keep_closed`). Once a day the leader finds the index up to which
+// every archived exam has outlived it, and proposes to forget those. Without a period, or below
+// level 9, it does nothing.
+#pragma once
+
+#include <cstdint>
+
+#include "actors/host/base/retention_jobs.hpp"
+#include "actors/host/base/shell.hpp"
+#include "actors/host/cluster/peers.hpp"
+#include "actors/host/storage/archives.hpp"
+
+namespace vigie::actors {
+
+class Expiry : Part {
+ public:
+  Expiry(Shell& shell, const Peers& peers, Archives& archives, Local local)
+      : Part(shell), peers_(peers), archives_(archives), local_(std::move(local)) {}
+
+  /// Once a second.
+  void work(Now now);
+  /// The disk thread has read a slice.
+  void scanned(Now now, ExpiryScan scan);
+
+ private:
+  bool is_clock_confirmed(Now now) const;
+
+  const Peers& peers_;
+  Archives& archives_;
+  Local local_;
+  bool is_scanning_ = false;
+  std::uint32_t keep_days_ = 0;  ///< of the last scan; another period starts one at once
+  BootTime next_at_;
+};
+
+}  // namespace vigie::actors
