@@ -196,7 +196,9 @@ int restore(const Globals& globals, const RestoreFlags& flags) {
            (verdict.is_verified ? verdict.text + '\n' : "") +
            "No node can use it yet. If every centre has lost its data, run `vigie recover " +
            place.string() +
-           "`.\nIf a majority is still running, do not: see ops/docs/runbook-rejoin.md.");
+           "`.\nIf a majority is still running, do not: see ops/docs/runbook-rejoin.md.\n"
+           "After a recovery, repeat every erasure made since the backup: see "
+           "ops/docs/runbook-erasure.md.");
   return Exit::ok;
 }
 

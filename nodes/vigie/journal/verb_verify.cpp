@@ -5,6 +5,7 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "actors/core/room/blank.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 
@@ -43,6 +44,8 @@ class Verification {
   }
   const std::vector<Item>& items() const { return items_; }
   std::uint64_t archived() const { return end_.count; }
+  /// How many of them are blanks.
+  std::uint64_t erased() const { return erased_; }
   /// Digests of the log that were compared with the room's, and those that differ: `replay` says
   /// more.
   std::uint64_t compared() const { return compared_; }
@@ -90,8 +93,17 @@ class Verification {
   /// The records of exams that closed after the snapshot may not be there yet, the last ones first:
   /// up to the log's end, they end where the room's archive did at some entry.
   void compare_archive(const Replayed& replayed, Item& item) {
+    const room::Forgotten& forgotten = replayed.room.state().forgotten();
+    // A later blank was fetched for a snapshot that is not installed yet.
+    const LogIndex snapshot = journal_.snapshot().value_or(SnapshotMeta{}).index;
     const auto scanned = journal_.scan_archive({}, [&](const storage::ArchiveRecord& r) {
-      if (r.index <= journal_.last_index()) end_.add(r.index, r.exam, r.bytes);
+      if (r.index > journal_.last_index()) return true;
+      end_.add(r.index, r.exam, r.bytes);
+      erased_ += room::is_blank(r.bytes);
+      if (r.index <= snapshot && room::is_stray_blank(forgotten, r.index, r.exam, r.bytes)) {
+        item.wrong.push_back(
+            text_of({r.index, r.exam, "erased, but no erasure covers it", false, {}}));
+      }
       return true;
     });
     if (!scanned) return item.wrong.push_back(scanned.error().what);
@@ -106,7 +118,7 @@ class Verification {
   const storage::Journal& journal_;
   std::vector<Item> items_;
   room::ArchiveEnd end_;
-  std::uint64_t compared_ = 0, differing_ = 0;
+  std::uint64_t erased_ = 0, compared_ = 0, differing_ = 0;
 };
 
 Json json_of(const std::vector<Item>& items) {
@@ -150,6 +162,7 @@ int verify(const Globals& globals, const std::string& dir) {
                {"last_term", last_term(**journal).value},
                {"snapshot_index", snapshot},
                {"archived", all.archived()},
+               {"erased", all.erased()},
                {"term", found.hard.term.value},
                {"chain", chain ? to_hex(*chain) : ""},
                {"checkpoints", all.compared()},
@@ -164,7 +177,9 @@ int verify(const Globals& globals, const std::string& dir) {
        found.identity.site + (all.is_sound() ? ": intact" : ": DAMAGED") + "; entries " +
            std::to_string(found.first_index.value) + " to " +
            std::to_string(found.last_index.value) + ", snapshot at " + std::to_string(snapshot) +
-           ", " + std::to_string(all.archived()) + " exams archived" + text_of(all.items()));
+           ", " + std::to_string(all.archived()) + " exams archived" +
+           (all.erased() ? ", of which " + std::to_string(all.erased()) + " erased" : "") +
+           text_of(all.items()));
   if (all.is_sound()) return Exit::ok;
   return complain({Errc::corrupt, json["what"].get<std::string>()});
 }
