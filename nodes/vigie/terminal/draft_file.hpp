@@ -14,7 +14,7 @@ class DraftFile {
   /// @param name Of the file: one for each person of a federation.
   explicit DraftFile(const std::string& name);
 
-  /// Empty: none, or they are older than a week, and are erased.
+  /// Without those that have not changed for a week, which are erased.
   Drafts read() const;
   /// @return false: they are not on the disk
   bool write(const Drafts& drafts) const;
@@ -22,5 +22,8 @@ class DraftFile {
  private:
   std::filesystem::path file_;  ///< empty: there is no folder for it
 };
+
+/// Erases every draft of this user that has not changed for a week, whichever console wrote it.
+void remove_old_drafts();
 
 }  // namespace vigie::cli

@@ -1,12 +1,15 @@
 #include "nodes/vigie/terminal/editor.hpp"
 
 #include <spawn.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
+#include <ctime>
+#include <filesystem>
 #include <fstream>
 #include <iterator>
 
@@ -33,6 +36,22 @@ int start_editor(pid_t& process, const std::string& file) {
   return failed;
 }
 
+/// A console that is killed while its editor is open leaves the report's file behind.
+void remove_old_editor_files(const std::string& folder) {
+  constexpr std::time_t week = 7 * 24 * 3600;
+  constexpr std::string_view pattern = "vigie-XXXXXX.txt";
+  std::error_code failed;
+  for (std::filesystem::directory_iterator file{folder, failed}, end; !failed && file != end;
+       file.increment(failed)) {
+    const std::string name = file->path().filename();
+    struct stat info {};
+    const bool is_ours = name.size() == pattern.size() && name.starts_with("vigie-") &&
+                         name.ends_with(".txt") && ::lstat(file->path().c_str(), &info) == 0 &&
+                         info.st_uid == ::getuid() && info.st_mode == (S_IFREG | 0600);
+    if (is_ours && std::time(nullptr) - info.st_mtime > week) ::unlink(file->path().c_str());
+  }
+}
+
 }  // namespace
 
 Result<std::unique_ptr<Editor>> Editor::open(const std::string& text) {
@@ -41,7 +60,9 @@ Result<std::unique_ptr<Editor>> Editor::open(const std::string& text) {
   ignore.sa_handler = SIG_IGN;  // it is the editor's
   ::sigaction(SIGINT, &ignore, &editor->interrupt_);
   const char* own = std::getenv("XDG_RUNTIME_DIR");  // in memory, mostly
-  std::string name = std::string(own && *own ? own : "/tmp") + "/vigie-XXXXXX.txt";
+  const std::string folder = own && *own ? own : "/tmp";
+  remove_old_editor_files(folder);
+  std::string name = folder + "/vigie-XXXXXX.txt";
   const int file = ::mkstemps(name.data(), 4);
   if (file < 0) return Error{Errc::io_error, name + " : " + std::strerror(errno)};
   editor->file_ = name;
