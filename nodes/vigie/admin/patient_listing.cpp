@@ -1,0 +1,136 @@
+#include "nodes/vigie/admin/patient_listing.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <utility>
+
+#include "messages/hl7/orders/same_patient.hpp"
+#include "messages/types/exam_number.hpp"
+#include "messages/types/limits.hpp"
+#include "messages/types/utf8.hpp"
+#include "nodes/vigie/common/look.hpp"
+
+namespace vigie::cli {
+namespace {
+
+constexpr std::size_t selected_exams_max = 128;
+
+Result<Json> patient_argument(const Live& live, const PatientSelection& selection, bool is_export) {
+  const auto hospital = selected_hospital(live, selection);
+  if (!hospital) return hospital.error();
+  if (!selection.is_whole_hospital && selection.number.empty() && selection.exams.empty()) {
+    return Error{Errc::bad_value, "give a patient number, --exam, or --all for the whole hospital"};
+  }
+  if (selection.reason.size() > limits::name_bytes ||
+      selection.number.size() > limits::name_bytes || !is_utf8(selection.reason) ||
+      !is_utf8(selection.number)) {
+    return Error{Errc::bad_value,
+                 "the patient number and --reason take at most 128 bytes of UTF-8"};
+  }
+  if (selection.exams.size() > selected_exams_max) {
+    return Error{Errc::bad_value, "--exam: at most 128 exams at a time"};
+  }
+  Json argument = {{"hospital", hospital->value}, {"export", is_export}};
+  if (!selection.number.empty()) argument["patient"] = selection.number;
+  for (const std::string& typed : selection.exams) {
+    const auto exam = typed_exam_number(live.directory, typed);
+    if (!exam) return Error{Errc::bad_value, "--exam: " + typed + " is not an exam number"};
+    argument["exams"].push_back(exam->value);
+  }
+  return argument;
+}
+
+Result<Json> ask_for_page(const Globals& globals, client::Client& client, Query query) {
+  const auto got = std::make_shared<std::optional<QueryReply>>();
+  client.send_query(std::move(query), [got](const QueryReply& reply) { *got = reply; });
+  const auto has_ended = [&] { return got->has_value() || is_stopped(); };
+  client.poll_until(has_ended, Millis{1000} * globals.patience_s);
+  if (is_stopped()) return Error{Errc::stopping, "interrupted"};
+  if (!*got)
+    return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
+  Json json = Json::parse((*got)->json, nullptr, false);
+  const Errc code = (*got)->code;
+  if (code == Errc::unauthorised) return Error{code, "only an auditor may run `vigie patient`"};
+  if (code != Errc::ok) return Error{code, json.is_object() ? field(json, "error") : ""};
+  if (!json.is_object() || !json["exams"].is_array()) {
+    return Error{Errc::malformed, "the reply is not a list of exams"};
+  }
+  return json;
+}
+
+hl7::Identity identity_in_row(const Json& exam) {
+  const Json who = exam.value("patient", Json::object());
+  hl7::Identity identity;
+  identity.birth_name = field(who, "birth_name");
+  identity.usual_name = field(who, "usual_name");
+  identity.given = field(who, "given");
+  identity.birth_date = field(who, "birth_date");
+  return identity;
+}
+
+}  // namespace
+
+Result<Live> connect_as_auditor(const Globals& globals) {
+  auto own = who_acts(globals, "", Role::auditor);
+  if (!own) return own.error();
+  if (!*own) {
+    auto all = places_with(globals, Role::auditor);
+    if (!all) return all.error();
+    *own = std::move(all->front());
+  }
+  auto client = connect(globals, **own);
+  if (!client) return client.error();
+  auto directory = fetch_directory(globals, **client, true);
+  if (!directory) return directory.error();
+  return Live{std::move(**own), std::move(*client), std::move(*directory)};
+}
+
+Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelection& selection) {
+  const Establishment* hospital = live.directory.establishment_named(selection.hospital);
+  if (hospital) return hospital->id;
+  return Error{Errc::bad_value, "the directory has no hospital named " + selection.hospital};
+}
+
+Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
+                                     const PatientSelection& selection, bool is_export,
+                                     const std::function<void(Json exam)>& visit) {
+  auto argument = patient_argument(live, selection, is_export);
+  if (!argument) return argument.error();
+  LogIndex begun_at;
+  while (true) {
+    Query query;
+    query.kind = QueryKind::patient;
+    query.argument = argument->dump();
+    query.reason = selection.reason;
+    query.linearizable = !begun_at;
+    auto page = ask_for_page(globals, *live.client, std::move(query));
+    if (!page) return page.error();
+    if (!begun_at) begun_at = {page->value("as_of", std::uint64_t{0})};
+    for (Json& exam : (*page)["exams"]) visit(std::move(exam));
+    if ((*page)["next"].is_null()) return begun_at;
+    (*argument)["from"] = (*page)["next"];
+  }
+}
+
+std::string patient_text(const Json& exam, const std::string& born) {
+  const hl7::Identity who = identity_in_row(exam);
+  std::string text = who.birth_name.empty() ? who.usual_name : who.birth_name;
+  if (!who.given.empty()) text += " " + who.given;
+  if (!who.birth_date.empty()) text += ", " + born + " " + who.birth_date;
+  return on_one_line(text);
+}
+
+bool are_several_people(const std::vector<Json>& exams) {
+  std::vector<hl7::Identity> seen;
+  for (const Json& exam : exams) {
+    const hl7::Identity who = identity_in_row(exam);
+    const auto is_another = [&](const hl7::Identity& one) { return hl7::are_two_people(one, who); };
+    if (std::ranges::any_of(seen, is_another)) return true;
+    if (std::ranges::find(seen, who) == seen.end()) seen.push_back(who);
+  }
+  return false;
+}
+
+}  // namespace vigie::cli

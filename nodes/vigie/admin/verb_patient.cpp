@@ -1,0 +1,309 @@
+#include "nodes/vigie/admin/verb_patient.hpp"
+
+#include <CLI/CLI.hpp>
+#include <iostream>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <sstream>
+#include <utility>
+
+#include "messages/types/exam_number.hpp"
+#include "messages/types/limits.hpp"
+#include "nodes/vigie/admin/erasure_status.hpp"
+#include "nodes/vigie/admin/patient_listing.hpp"
+#include "nodes/vigie/common/atomic_file.hpp"
+#include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/text/exam_text.hpp"
+
+namespace vigie::cli {
+namespace {
+
+struct PatientFlags {
+  PatientSelection selection;
+  std::string file;
+  bool as_text = false, is_confirmed = false;
+  int forget_wait_s = 120, status_wait_s = 0;
+};
+
+struct PatientExams {
+  LogIndex as_of;
+  std::vector<Json> rows;  ///< one for each exam
+};
+
+/// @param wanted Rows for which it is false are not kept: a hospital can have very many.
+Result<PatientExams> list_patient_exams(const Globals& globals, Live& live,
+                                        const PatientSelection& selection,
+                                        const std::function<bool(const Json&)>& wanted) {
+  std::map<std::string, std::size_t> positions;
+  PatientExams found;
+  const auto as_of = visit_patient_exams(globals, live, selection, false, [&](Json exam) {
+    const std::string id = field(exam, "id");
+    const bool is_wanted = wanted(exam);
+    if (const auto known = positions.find(id); known != positions.end()) {
+      found.rows[known->second] = std::move(exam);
+    } else if (is_wanted) {
+      positions[id] = found.rows.size();
+      found.rows.push_back(std::move(exam));
+    }
+  });
+  if (!as_of) return as_of.error();
+  found.as_of = *as_of;
+  return found;
+}
+
+std::string patient_table(const std::vector<Json>& exams) {
+  std::vector<std::vector<std::string>> rows = {
+      {"EXAM", "ORDER", "RECEIVED", "STATUS", "MODALITY", "PATIENT"}};
+  for (const Json& exam : exams) {
+    rows.push_back({field(exam, "exam"), on_one_line(field(exam, "placer_order")),
+                    field(exam, "received_at").substr(0, 10), field(exam, "status"),
+                    field(exam, "modality"), patient_text(exam, "born")});
+  }
+  std::ostringstream out;
+  write_table(out, rows);
+  return out.str();
+}
+
+std::string counted_exams(std::size_t count) {
+  return std::to_string(count) + (count == 1 ? " exam" : " exams");
+}
+
+int find_patient(const Globals& globals, const PatientFlags& flags) {
+  auto live = connect_as_auditor(globals);
+  if (!live) return complain(live.error());
+  const auto found =
+      list_patient_exams(globals, *live, flags.selection, [](const Json&) { return true; });
+  if (!found) return complain(found.error());
+  tell(globals, {{"as_of", found->as_of.value}, {"exams", found->rows}},
+       (found->rows.empty() ? "" : patient_table(found->rows)) + counted_exams(found->rows.size()));
+  return Exit::ok;
+}
+
+// Export
+
+std::string exported_text(const Json& exam) {
+  if (field(exam, "status") == "erased") {
+    return field(exam, "exam") + " (" + field(exam, "placer_order") + ") : effacé\n";
+  }
+  std::string text =
+      patient_text(exam, "né(e) le") + '\n' + exam_text(exam, Language::french) + '\n';
+  for (const Json& late : exam.at("late_reports")) {
+    text += "compte rendu tardif de " + field(late, "author") + ", " + field(late, "at") + " :\n" +
+            field(late, "text") + '\n';
+  }
+  return printable(text);
+}
+
+Error several_people(const char* outcome) {
+  return {Errc::bad_value,
+          std::string("this patient number was used for different people, so nothing was ") +
+              outcome + ". List them with `vigie patient find`, then choose with --exam"};
+}
+
+/// A whole hospital's export mixes people by design, and with --exam the auditor has chosen.
+bool must_be_one_person(const PatientSelection& selection) {
+  return !selection.is_whole_hospital && selection.exams.empty();
+}
+
+int export_patient(const Globals& globals, const PatientFlags& flags) {
+  catch_signals();
+  auto live = connect_as_auditor(globals);
+  if (!live) return complain(live.error());
+  AtomicFile file;
+  if (const auto begun = file.begin(flags.file); !begun) return complain(begun.error());
+  std::set<std::string> written;
+  std::vector<Json> identities;
+  const auto as_of = visit_patient_exams(globals, *live, flags.selection, true, [&](Json exam) {
+    written.insert(field(exam, "id"));
+    if (exam.contains("sealed")) exam["context"] = context_json(context_of(exam));
+    if (must_be_one_person(flags.selection)) identities.push_back({{"patient", exam["patient"]}});
+    file.out() << (flags.as_text ? exported_text(exam)
+                                 : exam.dump(-1, ' ', false, Json::error_handler_t::replace))
+               << '\n';
+  });
+  if (!as_of) return complain(as_of.error());
+  if (written.empty()) return complain({Errc::not_found, "no exam matches; no file was written"});
+  if (are_several_people(identities)) return complain(several_people("exported"));
+  if (const auto kept = file.keep(); !kept) return complain(kept.error());
+  tell(globals, {{"file", flags.file}, {"exams", written.size()}, {"as_of", as_of->value}},
+       flags.file + ": " + counted_exams(written.size()) +
+           ". The file holds patient data and is not encrypted.");
+  return Exit::ok;
+}
+
+// Forget
+
+bool is_open_row(const Json& exam) { return field(exam, "status") == "open"; }
+bool has_late_reports(const Json& exam) { return !exam.at("late_reports").empty(); }
+bool is_erasable(const Json& exam) {
+  return field(exam, "status") != "erased" || has_late_reports(exam);
+}
+
+/// The room checks the same; this names every obstacle before the auditor is asked to confirm.
+Result<void> check_erasable(const std::vector<Json>& exams) {
+  std::string obstacles;
+  for (const Json& exam : exams) {
+    const std::string number = "\n  " + field(exam, "exam");
+    if (is_open_row(exam)) obstacles += number + " is still open (" + field(exam, "state") + ")";
+    for (const Json& late : exam.at("late_reports")) {
+      if (!late.value("settled", false)) obstacles += number + " has an unsettled late report";
+    }
+  }
+  if (obstacles.empty()) return {};
+  return Error{Errc::wrong_state, "nothing was erased:" + obstacles +
+                                      "\nOnly closed exams can be erased. A delivered exam closes "
+                                      "after `close_after`; the duty head settles late reports."};
+}
+
+/// A hospital's exams are erased by its id. The room does not know whose a late report is, so the
+/// exams that have one are listed too.
+Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSelection& selection,
+                            std::size_t& count) {
+  std::set<std::string> erasable;
+  auto found = list_patient_exams(globals, live, selection, [&](const Json& exam) {
+    if (!is_erasable(exam)) return false;
+    erasable.insert(field(exam, "id"));
+    return !selection.is_whole_hospital || is_open_row(exam) || has_late_reports(exam);
+  });
+  if (!found) return found.error();
+  count = erasable.size();
+  if (count == 0) return Error{Errc::not_found, "no stored exam matches; nothing was erased"};
+  if (auto fine = check_erasable(found->rows); !fine) return fine.error();
+  if (must_be_one_person(selection) && are_several_people(found->rows)) {
+    return several_people("erased");
+  }
+  if (found->rows.size() > limits::forget_exams_count) {
+    return Error{Errc::limit_reached, "more than 1024 exams match; erase some first, with --exam"};
+  }
+  Forget forget;
+  forget.as_of = found->as_of;
+  forget.reason = selection.reason;
+  for (const Json& exam : found->rows) {
+    const auto id = parse_exam_number(live.directory, field(exam, "id"));
+    if (!id) return id.error();
+    forget.exams.push_back(*id);
+  }
+  if (selection.is_whole_hospital) forget.hospital = selected_hospital(live, selection).value();
+  std::cerr << (forget.hospital ? "Every exam of " + selection.hospital + ":\n"
+                                : printable(patient_table(found->rows)))
+            << counted_exams(count) << " will be erased at every centre. This cannot be undone.\n";
+  return forget;
+}
+
+bool is_erasure_confirmed(std::size_t count) {
+  std::cerr << "To confirm, type the number of exams: " << std::flush;
+  std::string typed;
+  return std::getline(std::cin, typed) && typed == std::to_string(count);
+}
+
+Result<LogIndex> send_forget(const Globals& globals, Live& live, Forget forget) {
+  client::SessionWish wish;
+  wish.person = live.place.client.person;
+  wish.role = Role::auditor;
+  const auto session = attach(globals, *live.client, wish);
+  if (!session) return session.error();
+  const auto answer = send(globals, *live.client, **session, std::move(forget));
+  if (!answer) {
+    return Error{answer.error().code,
+                 "no reply: the exams may have been erased. Check with `vigie patient find`"};
+  }
+  (void)send(globals, *live.client, **session, Detach{});
+  if (answer->code == Errc::ok) return answer->index;
+  if (answer->code == Errc::wrong_state || answer->code == Errc::stale) {
+    const std::string exam = answer->exam ? exam_number(live.directory, answer->exam) : "an exam";
+    return Error{answer->code, "nothing was erased: " + exam +
+                                   " has changed since it was listed. Run this again"};
+  }
+  return Error{answer->code, "nothing was erased: " + std::string(errc_info(answer->code).text) +
+                                 (answer->text.empty() ? "" : " (" + answer->text + ')')};
+}
+
+int forget_patient(const Globals& globals, const PatientFlags& flags) {
+  auto live = connect_as_auditor(globals);
+  if (!live) return complain(live.error());
+  std::size_t count = 0;
+  auto forget = plan_erasure(globals, *live, flags.selection, count);
+  if (!forget) return complain(forget.error());
+  if (!flags.is_confirmed && !is_erasure_confirmed(count)) {
+    return complain({Errc::bad_value, "not confirmed; nothing was erased"});
+  }
+  Json numbers = Json::array();
+  for (const ExamId id : forget->exams) numbers.push_back(exam_number(live->directory, id));
+  const auto index = send_forget(globals, *live, std::move(*forget));
+  if (!index) return complain(index.error());
+  tell(globals, {{"index", index->value}, {"erased", count}, {"exams", numbers}},
+       counted_exams(count) + " erased at index " + std::to_string(index->value) +
+           ". Each centre now removes the data from its files.");
+  catch_signals();
+  return report_erasure(globals, *live->client, flags.forget_wait_s);
+}
+
+int show_erasure(const Globals& globals, const PatientFlags& flags) {
+  const auto place = open_place(globals);
+  if (!place) return complain(place.error());
+  const auto client = connect(globals, *place);
+  if (!client) return complain(client.error());
+  return report_erasure(globals, **client, flags.status_wait_s);
+}
+
+void add_patient_selection(CLI::App& verb, PatientSelection& selection) {
+  verb.add_option("HOSPITAL", selection.hospital, "the hospital's name in the directory")
+      ->required();
+  auto* number = verb.add_option("NUMBER", selection.number,
+                                 "the patient's number (IPP) at that hospital, current or former");
+  auto* exams = verb.add_option("--exam", selection.exams,
+                                "only this exam and its child exams; may be repeated")
+                    ->allow_extra_args(false);
+  verb.add_flag("--all", selection.is_whole_hospital, "every exam of the hospital")
+      ->excludes(number)
+      ->excludes(exams);
+  verb.add_option("--reason", selection.reason,
+                  "the request's reference, such as DPO-2026-014, for the audit trail")
+      ->required();
+}
+
+}  // namespace
+
+void add_patient(CLI::App& app, Globals& globals, int& code) {
+  auto* patient = app.add_subcommand(
+      "patient",
+      "find, export or erase a patient's or a hospital's exams\nFor the auditor. Every use is "
+      "recorded in the audit trail. See ops/docs/runbook-erasure.md.");
+  patient->require_subcommand(1);
+  auto flags = std::make_shared<PatientFlags>();
+  const auto add = [&](const char* name, const char* help, auto run) {
+    auto* verb = patient->add_subcommand(name, help)->fallthrough();
+    verb->callback([&globals, &code, flags, run] { code = run(globals, *flags); });
+    return verb;
+  };
+  add_patient_selection(*add("find", "list the open and closed exams", find_patient),
+                        flags->selection);
+
+  auto* to_file =
+      add("export",
+          "write the exams and their reports to a file\nOne JSON object per line. If an "
+          "exam closes during the export it has two lines, and the later one counts.",
+          export_patient);
+  add_patient_selection(*to_file, flags->selection);
+  to_file->add_option("--to", flags->file, "file to create (exit 73 if it exists)")->required();
+  to_file->add_flag("--text", flags->as_text, "write French text instead, for a patient to read");
+
+  auto* forget = add("forget",
+                     "erase closed exams at every centre, for good\nShows the exams and asks for "
+                     "confirmation. Erases nothing if one of them is open. Exit code 75: the exams "
+                     "are erased, but a centre has not yet removed them from its files.",
+                     forget_patient);
+  add_patient_selection(*forget, flags->selection);
+  forget->add_flag("--yes", flags->is_confirmed, "do not ask for confirmation");
+  forget
+      ->add_option("--wait", flags->forget_wait_s, "seconds to wait for the centres (default 120)")
+      ->check(CLI::Range(0, 86'400));
+
+  add("status", "show which centres have completed the latest erasure\nExit code 75: not all have.",
+      show_erasure)
+      ->add_option("--wait", flags->status_wait_s, "seconds to wait for the centres (default 0)")
+      ->check(CLI::Range(0, 86'400));
+}
+
+}  // namespace vigie::cli
