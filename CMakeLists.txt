@@ -175,7 +175,7 @@ vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" DEPS messages/hl7)
 vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
 vigie_test(actors/core/delivery DEPS actors/core/delivery)
 vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
-           DEPS actors/host actors/core/room actors/core/replica messages/codec
+           DEPS actors/host actors/core/room actors/core/replica messages/codec messages/hl7
            storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
 vigie_test(actors/loop DEPS actors/loop)
 vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
@@ -282,6 +282,7 @@ vigie_script_test(e2e/bench tests/e2e/bench_test.py LABEL e2e TIMEOUT 240 ALONE 
 vigie_script_test(e2e/audit tests/e2e/audit_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/journal tests/e2e/journal_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/backup tests/e2e/backup_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/erasure tests/e2e/erasure_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/released tests/e2e/released_test.py LABEL e2e TIMEOUT 60 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/measures tests/e2e/measures_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/members tests/e2e/members_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
@@ -308,7 +309,7 @@ vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE 
 vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(system/wide_area tests/system/wide_area_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
-vigie_tests_that_wait(contract/faults ops/readme e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/login e2e/notify e2e/rejoin
+vigie_tests_that_wait(contract/faults ops/readme e2e/erasure e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/login e2e/notify e2e/rejoin
                       e2e/roster e2e/tls e2e/typing)
 
 include(VigieInstall)
