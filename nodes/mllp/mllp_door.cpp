@@ -21,6 +21,7 @@
 #include "nodes/hospital/silence.hpp"
 #include "nodes/hospital/steady_time.hpp"
 #include "nodes/mllp/certificates.hpp"
+#include "nodes/mllp/delivery_audit.hpp"
 #include "nodes/mllp/feed_files.hpp"
 #include "nodes/mllp/feed_warnings.hpp"
 #include "nodes/mllp/mllp_client.hpp"
@@ -56,8 +57,10 @@ bool concerns_feeds(const Directory& before, const Directory& after) {
 
 }  // namespace
 
-DoorSettings door_settings(const settings::SiteSettings& site) {
-  return {site.id, site.site, site.federation, site.mode, site.feeds, {}, site.data_dir};
+DoorSettings door_settings(const settings::SiteSettings& site, AuditRecorder& audit) {
+  DoorSettings door{site.id, site.site, site.federation, site.mode, site.feeds, {}, site.data_dir};
+  door.audit = &audit;
+  return door;
 }
 
 struct MllpDoor::Implementation {
@@ -223,6 +226,8 @@ void MllpDoor::Implementation::send(const DeliveryJob& job, MllpClient::Done don
   }
   const auto key = std::tuple(job.exam, job.version, job.recipient);
   jobs[key] = {client, message->id};
+  done = record_delivery(*settings.audit, job.version ? "report" : "ending", job.record, job.feed,
+                         job.version, std::move(done));
   client->enqueue(message->id, job.exam, std::move(message->bytes),
                   [this, key, id = message->id, done = std::move(done)](SendOutcome outcome,
                                                                         std::string detail) {
@@ -263,12 +268,17 @@ void MllpDoor::Implementation::tell(hospital::LiveFeed& feed, const hospital::No
   if (client->has(message->id)) return;
   const auto key = std::pair(notice.exam.id, message->id);
   if (!is_ending && !tries) notices[key] = client;
-  const auto done = [this, key, number, name = feed.settings.name](SendOutcome outcome,
-                                                                   const std::string&) {
+  MllpClient::Done done = [this, key, number, name = feed.settings.name](SendOutcome outcome,
+                                                                         const std::string&) {
     notices.erase(key);
     if (outcome != SendOutcome::failed) return;
     telemetry::log_warning("notice_failed", {{"feed", name}, {"exam", number}});
   };
+  if (!tries) {  // the exams of a feed in trial are not the federation's
+    const bool is_preliminary = notice.event == hl7::ReportEvent::preliminary;
+    done = record_delivery(*settings.audit, is_preliminary ? "preliminary" : "notice", notice.exam,
+                           feed.settings.name, {}, std::move(done));
+  }
   client->enqueue(message->id, notice.exam.id, std::move(message->bytes), done, true);
 }
 

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "config/settings/settings.hpp"
+#include "messages/types/node/audit.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 #include "messages/types/node/hospital_trying.hpp"
 #include "messages/types/node/intake.hpp"
@@ -35,9 +36,10 @@ struct DoorSettings {
   DoorTimes times;
   std::filesystem::path data_dir = {};  ///< for FeedFiles; empty: nothing is stored
   NameResolver::Lookup name_lookup = NameResolver::system_lookup;
+  AuditRecorder* audit = &no_audit();  ///< must outlive the door
 };
 /// The part of a site's settings that the door needs.
-DoorSettings door_settings(const settings::SiteSettings& site);
+DoorSettings door_settings(const settings::SiteSettings& site, AuditRecorder& audit = no_audit());
 
 class MllpDoor : public ReportSender {
  public:
