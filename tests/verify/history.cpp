@@ -52,9 +52,10 @@ const Names& kinds() {
   return names;
 }
 const Names& questions() {
-  static const Names names = {{"status", 1},     {"exams", 2},     {"exam", 3},   {"why", 4},
-                              {"readers", 5},    {"directory", 6}, {"roster", 7}, {"incidents", 8},
-                              {"aggregates", 9}, {"kept", 10}};
+  static const Names names = {{"status", 1},     {"exams", 2},     {"exam", 3},    {"why", 4},
+                              {"readers", 5},    {"directory", 6}, {"roster", 7},  {"incidents", 8},
+                              {"aggregates", 9}, {"kept", 10},     {"search", 11}, {"audit", 12},
+                              {"patient", 13},   {"accounts", 14}, {"record", 15}};
   return names;
 }
 const Names& states() {

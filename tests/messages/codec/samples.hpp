@@ -110,8 +110,17 @@ inline Directory directory() {
   p.area = {11};
   p.home_hours = 39;
   d.people = {p};
-  d.keys = {
-      {{41}, public_key(77), {31}, {2}, true, true, {1'767'225'600'000}, {1'798'761'600'000}}};
+  d.keys = {{{41},
+             public_key(77),
+             {31},
+             {2},
+             true,
+             true,
+             {1'767'225'600'000},
+             {1'798'761'600'000},
+             Role::auditor}};
+  d.rules.need_to_know = d.rules.second_factor = true;
+  d.rules.keep_closed = 90;
   d.protocols = {{"AVC v3", "AVC", Modality::ct, Region::head, Skill::neuro, 17, true, 90_s, true}};
   std::int64_t ms = 1001;
   for (Millis* rule : {&d.rules.offer_timeout,
