@@ -2,16 +2,19 @@
 #include <CLI/CLI.hpp>
 #include <iostream>
 
+#include "nodes/vigie/admin/verb_patient.hpp"
 #include "nodes/vigie/admin/verb_token.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/completion.hpp"
 #include "nodes/vigie/common/help_page.hpp"
 #include "nodes/vigie/query/verb_audit.hpp"
 #include "nodes/vigie/query/verb_search.hpp"
+#include "nodes/vigie/terminal/draft_file.hpp"
 #include "ops/telemetry/version.hpp"
 
 int main(int argc, char** argv) {
   using namespace vigie::cli;
+  remove_old_drafts();
   CLI::App app{
       "Command line for Vigie, the shared waiting room of teleradiology guard centres.\n"
       "To see it work, run `vigie demo`.",
@@ -47,6 +50,7 @@ int main(int argc, char** argv) {
   add_finding(app, globals, code);
   add_watch(app, globals, code);
   add_audit(app, globals, code);
+  add_patient(app, globals, code);
   add_journal(app, globals, code);
   add_site(app, globals, code);
   add_level(app, globals, code);
