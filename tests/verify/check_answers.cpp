@@ -82,6 +82,7 @@ class Answers {
     }
     for (std::size_t i = 0; i < exams.size(); ++i) {
       const ExamRecord& record = *journals_.record(exams[i]);
+      if (record.is_erased) continue;
       const bool of_order =
           sent.command != "submit" || i >= sent.orders.size() || record.order == sent.orders[i];
       if (!of_order) return lose(a, "but exam " + number(exams[i]) + " is of another order");

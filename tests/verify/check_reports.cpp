@@ -237,6 +237,8 @@ class HospitalSide {
 
   void owed(ExamId exam, const std::string& why, LogIndex index) {
     if (!reports_.kept || !has_recipient(exam) || is_child(exam)) return;
+    const ExamRecord* record = journals_.record(exam);
+    if (record && record->is_erased) return;  // no text is left to compare its report with
     if (!missing_.insert({exam, index}).second) return;
     verdict_.add("undelivered", "exam " + std::to_string(exam.value) + ", " + why + " at " +
                                     std::to_string(index.value) + ": its report did not arrive");

@@ -9,8 +9,10 @@
 //   d  JSON {version, establishments: [[id, number of recipients], ...]}: the snapshot's directory
 //   x  JSON of one exam of the snapshot or the archive: {exam, order: [legal entity, authority,
 //      number], establishment, state, closed, timeline: [index, ...], reports: [{id, kind, version,
-//      index, text}], acked: [version, ...]}; closed 0: open at the snapshot
-//   a  an archive record: u64 index, u64 exam, bytes
+//      index, text}], acked: [version, ...]}; closed 0: open at the snapshot. With `erased: true`
+//      only exam, number, establishment and closed are known
+//   a  an archive record: u64 index, u64 exam, its blank (which has its hash, so that a node
+//      that has erased it compares equal to one that has not yet)
 //   z  the end: u64 number of frames before it
 #pragma once
 

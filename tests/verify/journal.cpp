@@ -111,6 +111,7 @@ void Journals::remember_records() {
   for (const AckedDelivery& d : acked_) acked.emplace(d.exam, d.version);
   for (const ExamId exam : recorded()) {
     const ExamRecord& r = *record(exam);
+    if (r.is_erased) continue;
     orders_.try_emplace(r.order, Order{r.number, r.establishment});
     for (const RecordedReport& report : r.reports) {
       if (entry(report.index)) continue;

@@ -55,6 +55,7 @@ Result<void> Records::take_exam(const std::string& body) {
     record.establishment = {static_cast<std::uint32_t>(whole(said.at("establishment")))};
     record.state = static_cast<ExamState>(whole(said.at("state")));
     record.closed = {whole(said.at("closed"))};
+    record.is_erased = said.value("erased", false);
     for (const json& index : said.at("timeline")) record.timeline.push_back({whole(index)});
     record.timeline_complete = record.timeline.size() < limits::timeline_count;
     for (const json& r : said.at("reports")) {

@@ -32,6 +32,7 @@ struct ExamRecord {
   ExamState state = ExamState::none;
   LogIndex closed;                 ///< 0: open at the snapshot
   std::vector<LogIndex> timeline;  ///< log indexes that changed it
+  bool is_erased = false;          ///< only exam, number, establishment and closed are known
   bool timeline_complete = true;   ///< false: it was cut for its length
   std::vector<RecordedReport> reports;
   std::vector<ReportVersion> acked;  ///< versions that some recipient acknowledged

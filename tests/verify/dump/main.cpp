@@ -8,6 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "actors/core/room/blank.hpp"
 #include "actors/core/room/room.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 #include "tests/verify/dump_format.hpp"
@@ -119,7 +120,7 @@ class Dumper {
     }
     const auto room = loader_.finish();
     if (!room) return room.error();
-    room_end_ = {room->applied(), room->archive_end()};
+    room_end_ = {room->applied(), room->archive_end(), room->state().forgotten()};
     json establishments = json::array();
     for (const Establishment& e : room->directory().establishments) {
       establishments.push_back({e.id.value, e.recipients.size()});
@@ -135,8 +136,12 @@ class Dumper {
     room::ArchiveEnd end;
     Result<void> readable;
     const auto scanned = journal_.scan_archive({}, [&](const storage::ArchiveRecord& r) {
-      frame('a', number(r.index.value) + number(r.exam.value) + r.bytes);
+      frame('a', number(r.index.value) + number(r.exam.value) + room::blank_of(r.bytes));
       if (r.index <= room_end_.index) end.add(r.index, r.exam, r.bytes);
+      if (room::is_blank(r.bytes)) {
+        readable = blank(r);
+        return static_cast<bool>(readable);
+      }
       Exam record;
       if (!room::from_canonical(r.bytes, record) || record.id != r.exam) {
         readable = Error{Errc::corrupt, "archive of exam " + std::to_string(r.exam.value)};
@@ -152,6 +157,28 @@ class Dumper {
                                     " (" + std::to_string(end.count) +
                                     " exams) is not what the snapshot says was archived (" +
                                     std::to_string(room_end_.end.count) + ")"};
+  }
+
+  /// A blank beyond the snapshot was fetched for a later one, which is not installed yet.
+  Result<void> blank(const storage::ArchiveRecord& r) {
+    const auto trace = room::trace_of(r.bytes);
+    const bool is_stray = r.index <= room_end_.index &&
+                          room::is_stray_blank(room_end_.forgotten, r.index, r.exam, r.bytes);
+    if (!trace || is_stray) {
+      return Error{Errc::corrupt, "archive of exam " + std::to_string(r.exam.value) +
+                                      ": erased, but no erasure covers it"};
+    }
+    frame('x', json{{"exam", r.exam.value},
+                    {"order", json::array({0, "", trace->order_number})},
+                    {"establishment", trace->hospital.value},
+                    {"state", 0},
+                    {"closed", r.index.value},
+                    {"timeline", json::array()},
+                    {"reports", json::array()},
+                    {"acked", json::array()},
+                    {"erased", true}}
+                   .dump(-1, ' ', false, json::error_handler_t::replace));
+    return {};
   }
 
   void exam(const Exam& e, LogIndex closed) {
