@@ -10,6 +10,7 @@
 #include "tests/bench/floor.hpp"
 #include "tests/bench/footprint.hpp"
 #include "tests/bench/load.hpp"
+#include "tests/bench/search.hpp"
 #include "tests/bench/traffic.hpp"
 
 namespace {
@@ -19,7 +20,7 @@ using namespace vigie::bench;
 using Json = nlohmann::ordered_json;
 
 struct Options {
-  int nodes = 3, outstanding = 64, backlog = 0, rounds = 20;
+  int nodes = 3, outstanding = 64, backlog = 0, rounds = 20, exams = 365'000;
   double seconds = 5, warm_up = 1, every_ms = 15;
   std::string dir = "/var/tmp", history, directory;
   bool json = false;
@@ -252,6 +253,24 @@ int traffic(TrafficSettings settings) {
   return ran ? 0 : fail(ran.error().what);
 }
 
+void add_search(CLI::App& app, Options& o, int& code) {
+  auto* verb = app.add_subcommand(
+      "search", "latency of searches among closed exams, and the time to build their index");
+  verb->add_option("--exams", o.exams, "closed exams")
+      ->check(CLI::Range(1000, 10'000'000))
+      ->capture_default_str();
+  verb->add_option("--rounds", o.rounds, "searches of each kind")
+      ->check(CLI::Range(1, 10'000))
+      ->capture_default_str();
+  verb->add_option("--dir", o.dir, "folder on a real disk");
+  verb->add_flag("--json", o.json, "one JSON object on standard output");
+  verb->callback([&] {
+    const auto row = measure_search(o.dir, o.exams, o.rounds);
+    if (row) return print(o, *row);
+    code = fail(text_of(row.error(), Language::english));
+  });
+}
+
 void add_load(CLI::App& app, TrafficSettings& t, int& code) {
   auto* verb = app.add_subcommand(
       "load",
@@ -332,6 +351,7 @@ int main(int argc, char** argv) {
   auto* z = common(app.add_subcommand("freeze", "the same with SIGSTOP"));
   z->add_option("--rounds", o.rounds, "number of freezes");
   z->callback([&] { code = failover(o, SIGSTOP); });
+  add_search(app, o, code);
   TrafficSettings load;
   add_load(app, load, code);
   try {

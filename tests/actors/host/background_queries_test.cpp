@@ -1,0 +1,103 @@
+#include "actors/host/clients/background_queries.hpp"
+
+#include <gtest/gtest.h>
+
+#include <deque>
+#include <stdexcept>
+
+#include "actors/core/search/index.hpp"
+#include "actors/host/cluster/peers.hpp"
+#include "tests/actors/host/part_rig.hpp"
+
+namespace vigie::actors::test {
+namespace {
+
+/// A query thread whose jobs run when the test says so.
+class BackgroundQueriesTest : public PartRig, public ::testing::Test, search::Index {
+ protected:
+  bool has_query_thread() const override { return has_thread; }
+  void run_query(QueryJob job) override { queued.push_back(std::move(job)); }
+
+  void ask(Connection connection, std::string json = "{}", PublicKey key = key_of(p_head)) {
+    background.run({connection, key, {}}, [this, json](QuerySources&) {
+      if (json.empty()) throw std::runtime_error("a failed job");
+      return [this, json](Now, const AskedQuery& asked) { background.reply(asked, json); };
+    });
+  }
+  void run_all() {
+    QuerySources sources{*journal, *this};
+    for (; !queued.empty(); queued.pop_front()) queued.front()(sources)(now);
+  }
+  std::vector<Errc> codes() {
+    std::vector<Errc> all;
+    for (const auto& [to, message] : told()) all.push_back(std::get<QueryReply>(message).code);
+    return all;
+  }
+
+  bool has_thread = true;
+  std::deque<QueryJob> queued;
+  storage::MemoryDisk disk;
+  std::unique_ptr<storage::Journal> journal =
+      *storage::open_memory(disk, storage::OpenMode::write, {"test", "here", {1, 2}, {}});
+  Peers peers{shell};
+  Archives archives{shell, peers};
+  BackgroundQueries background{shell, archives};
+
+ private:
+  Result<void> find(const search::Selection&,
+                    const std::function<bool(const search::Entry&)>&) override {
+    return {};
+  }
+  Result<void> find_order(std::string_view,
+                          const std::function<bool(ExamId, EstablishmentId)>&) override {
+    return {};
+  }
+  search::Progress progress() const override { return {}; }
+};
+
+TEST_F(BackgroundQueriesTest, TheQueueIsBoundedForEachConnectionAndInAll) {
+  constexpr std::size_t each = BackgroundQueries::steps_per_connection_max;
+  for (Connection connection = 1; queued.size() < BackgroundQueries::steps_max; ++connection) {
+    for (std::size_t i = 0; i <= each; ++i) ask(connection);
+    ASSERT_EQ(codes(), std::vector{Errc::busy});
+  }
+  ask(99);
+  EXPECT_EQ(codes(), std::vector{Errc::busy});
+  run_all();
+  EXPECT_EQ(codes(), std::vector(BackgroundQueries::steps_max, Errc::ok));
+  ask(1);
+  EXPECT_EQ(queued.size(), 1u);
+}
+
+TEST_F(BackgroundQueriesTest, AnExamThatHasJustClosedGoesToTheDiskFirst) {
+  archives.take({{ExamId{7}, LogIndex{3}, "record"}});
+  ask(1);
+  ASSERT_EQ(jobs.size(), 1u);
+  EXPECT_EQ(jobs.front().batch.archive.at(0).exam, ExamId{7});
+}
+
+TEST_F(BackgroundQueriesTest, ALongReplyComesInPieces) {
+  const std::string json(100'000, 'x');
+  ask(1, json);
+  run_all();
+  std::string whole;
+  for (const auto& [to, message] : told()) {
+    const auto& piece = std::get<QueryReply>(message);
+    whole += piece.json;
+    EXPECT_LT(piece.json.size(), json.size());
+    EXPECT_EQ(piece.last, whole.size() == json.size());
+  }
+  EXPECT_EQ(whole, json);
+}
+
+TEST_F(BackgroundQueriesTest, EveryFailureIsAnswered) {
+  ask(1, "{}", PublicKey{9, 9, 9});
+  ask(1, "");
+  run_all();
+  has_thread = false;
+  ask(1);
+  EXPECT_EQ(codes(), (std::vector{Errc::unknown_key, Errc::io_error, Errc::unknown_command}));
+}
+
+}  // namespace
+}  // namespace vigie::actors::test
