@@ -12,6 +12,7 @@
 #include "actors/supervisor/supervised_actors.hpp"
 #include "config/zones/zones.hpp"
 #include "messages/hl7/orders/match.hpp"
+#include "nodes/audit/trail.hpp"
 #include "nodes/site/black_box_file.hpp"
 #include "nodes/site/build_number.hpp"
 #include "nodes/site/founding.hpp"
@@ -82,6 +83,7 @@ struct Site::Parts {
   Directory founding;
   exporter::PrometheusMetrics registry;
   telemetry::NodeMetrics metrics;
+  audit::Trail trail;  ///< outlives every thread that records
   ActorConfig config;
   caf::actor_system system;
   actors::SupervisedActors supervised;
@@ -117,11 +119,12 @@ struct Site::Parts {
         version(v),
         registry(s.site),
         metrics(registry, labels(s, v)),
+        trail({settings::audit_dir(s), s.audit.keep_days, s.audit.syslog, s.site}, metrics.audit),
         config(s.limits.actor_threads),
         system(config),
-        ports(settings, supervised, metrics),
+        ports(settings, supervised, metrics, trail),
         front(system, room, supervised, metrics),
-        hospitals(door::door_settings(s), room, lookup, metrics.door) {}
+        hospitals(door::door_settings(s, trail), room, lookup, metrics.door) {}
 
   Result<void> start();
   void start_supervised();
@@ -164,6 +167,7 @@ Result<void> Site::Parts::start_room() {
   auto journal = storage::open_rocks(settings.data_dir.string(), storage::OpenMode::write, wanted);
   if (!journal) return journal.error();
   ports.reserve().look();
+  trail.start();  // once the journal's lock shows that no other process is this node
   auto recovered = recover(**journal);
   if (!recovered) return recovered.error();
   const storage::Recovered found = (*journal)->recovered();
@@ -215,6 +219,7 @@ Result<void> Site::Parts::start_room() {
   host.kept_mark = recovered->kept_mark;
   host.raft = raft_config(settings);
   host.founding = founding;
+  host.patient_secret = {random_number(), random_number()};
   host.expand_calendars = zones::expand_calendars;
   host.join_texts = hl7::joined;
   host.snapshot_log_entries = settings.limits.snapshot_every;
@@ -240,7 +245,8 @@ Result<void> Site::Parts::start_room() {
       system,
       [this, host, node] {
         return std::make_unique<Host>(host, std::move(node->start), std::move(node->room),
-                                      random_number(), actors::read_clocks(), ports, metrics);
+                                      random_number(), actors::read_clocks(), ports, metrics,
+                                      trail);
       },
       [this](BootTime due) { front.wake_at(due); });
   return {};
@@ -302,6 +308,7 @@ void Site::Parts::start_supervised() {
   setup.post_to_room = [this](actors::SupervisedActors::RoomTask task) {
     room.post_one(actors::Ask{[task](Host& host, Now) { task(host.fresh_batch()); }});
   };
+  setup.audit = &trail;
   setup.clock = [] { return actors::read_clocks().boot; };
   setup.exit_process = [this](int code) { ports.leave(code); };
   const auto wants_notices = [](const settings::FeedSettings& feed) {

@@ -13,10 +13,11 @@
 namespace vigie::site {
 
 SitePorts::SitePorts(const settings::SiteSettings& settings, actors::SupervisedActors& supervised,
-                     telemetry::NodeMetrics& metrics)
+                     telemetry::NodeMetrics& metrics, AuditRecorder& audit)
     : settings_(settings),
       supervised_(supervised),
       metrics_(metrics),
+      audit_(audit),
       commit_times_(metrics.raft.commit_seconds),
       reserve_(settings.data_dir, settings.limits.intake_reserve_bytes) {}
 
@@ -48,6 +49,7 @@ void SitePorts::send_clients(std::vector<std::pair<Connection, NodeMessage>> mes
 void SitePorts::say(std::vector<std::pair<Connection, NodeMessage>> messages) {
   link::Link* link = link_.load();
   if (!link) return;
+  audit_.flush();  // no reply leaves before its audit lines are in the file
   std::map<Connection, std::vector<NodeMessage>> by_connection;
   for (auto& [connection, message] : messages) {
     if (const auto* complaint = std::get_if<Complaint>(&message)) {

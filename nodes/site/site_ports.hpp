@@ -26,7 +26,7 @@ namespace vigie::site {
 class SitePorts final : public actors::Ports {
  public:
   SitePorts(const settings::SiteSettings& settings, actors::SupervisedActors& supervised,
-            telemetry::NodeMetrics& metrics);
+            telemetry::NodeMetrics& metrics, AuditRecorder& audit);
 
   // Before the room starts.
   void connect(actors::Disk& disk) { disk_ = &disk; }
@@ -75,6 +75,7 @@ class SitePorts final : public actors::Ports {
   const settings::SiteSettings& settings_;
   actors::SupervisedActors& supervised_;
   telemetry::NodeMetrics& metrics_;
+  AuditRecorder& audit_;
   CommitTimes commit_times_;
   DiskReserve reserve_;
   door::MllpDoor* door_ = nullptr;
