@@ -59,6 +59,51 @@ tests:
         eval_time: 4m
         exp_samples: [{labels: '{team="both"}', value: 1}]
   # Lyon knows a leader, but nothing that it proposes commits.
+  - name: VigieErasurePending
+    interval: 5m
+    input_series:
+      - {series: 'vigie_storage_erasure_pending{site="lyon"}', values: '0 1x15'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieErasurePending",alertstate="firing"})', eval_time: 60m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieErasurePending",alertstate="firing"})'
+        eval_time: 70m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: VigieAuditFailing
+    interval: 30s
+    input_series:
+      - {series: 'vigie_audit_failing{site="lyon"}', values: '0x4 1x10'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieAuditFailing",alertstate="firing"})', eval_time: 3m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieAuditFailing",alertstate="firing"})'
+        eval_time: 4m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: VigieAuditLinesLost
+    interval: 30s
+    input_series:
+      - {series: 'vigie_audit_lost_lines_total{site="lyon"}', values: '0x4 7x10'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieAuditLinesLost",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieAuditLinesLost",alertstate="firing"})'
+        eval_time: 3m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: VigieAuditSyslogFailing
+    interval: 5m
+    input_series:
+      - {series: 'vigie_audit_syslog_failing{site="lyon"}', values: '0 1x5'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieAuditSyslogFailing",alertstate="firing"})', eval_time: 10m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieAuditSyslogFailing",alertstate="firing"})'
+        eval_time: 20m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: VigieAuditSyslogFailing
+    interval: 5m
+    input_series:
+      - {series: 'vigie_audit_syslog_dropped_lines_total{site="lyon"}', values: '0 9x5'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieAuditSyslogFailing",alertstate="firing"})', eval_time: 10m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieAuditSyslogFailing",alertstate="firing"})'
+        eval_time: 20m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
   - name: VigieCutOff
     interval: 30s
     input_series:

@@ -309,6 +309,38 @@ groups:
             An archive file at {{ $labels.site }} is damaged. The node can fail at its next compaction or restart, and
             must rejoin now.
           runbook: ops/docs/runbook-alerts.md#vigiearchivedamaged
+      - alert: VigieErasurePending
+        expr: vigie_storage_erasure_pending == 1
+        for: 1h
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} has not completed an erasure for an hour. Erased patient data is still on its disk.
+          runbook: ops/docs/runbook-alerts.md#vigieerasurepending
+      - alert: VigieAuditFailing
+        expr: vigie_audit_failing == 1
+        for: 1m
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} cannot write its audit trail. Care goes on, but the records are only in memory: do not
+            restart the node.
+          runbook: ops/docs/runbook-alerts.md#vigieauditfailing
+      - alert: VigieAuditLinesLost
+        expr: increase(vigie_audit_lost_lines_total[1h]) > 0
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} has lost lines of its audit trail. Tell the data protection officer.
+          runbook: ops/docs/runbook-alerts.md#vigieauditlineslost
+      - alert: VigieAuditSyslogFailing
+        expr: vigie_audit_syslog_failing == 1 or increase(vigie_audit_syslog_dropped_lines_total[1h]) > 0
+        for: 10m
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} cannot copy its audit trail to syslog. Its own files are complete.
+          runbook: ops/docs/runbook-alerts.md#vigieauditsyslogfailing
 
   - name: vigie-doors
     rules:

@@ -1,12 +1,14 @@
 """All drills, by the federation in which they are played. Federations are played side by side."""
 from centres import FIVE, LOST, WATCHED
-from machines import CANARY, DATA, DISKS
+from machines import AUDIT, CANARY, DATA, DISKS
 from people import DOORS, FIGURES, HOSPITALS, OFFERS, REQUESTS, URGENT, WAITS
 
 SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, DOORS, URGENT, REQUESTS, WAITS, FIGURES, OFFERS,
-          HOSPITALS)
+          HOSPITALS, AUDIT)
 #: Alerts that nobody can set off on one machine, and why.
 NOT_HERE = {
+    "VigieAuditLinesLost": "it needs a failing sync, or 16 MiB of waiting lines",
+    "VigieErasurePending": "it needs a disk that fails only during an erasure",
     "VigieReaderInterrupted": "only a bug can interrupt a reader, and none is known",
     "VigieCalendarsEnd": "calendars reach a year ahead, and federation time cannot jump",
     "VigieCanarySlow": "the rule looks back three days"}

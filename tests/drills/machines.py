@@ -218,3 +218,41 @@ DATA = Scene("data", ("lyon", "bordeaux", "marseille"), (
         At("bordeaux", "journalctl -u vigied | grep digest_"), At("marseille", "systemctl start vigied"),
         it_is_outvoted, At("bordeaux", "systemctl status vigied"), At("bordeaux", "systemctl start vigied")),
         shorter={"[15m]": "[3m]"}, lasts=180, ends=CHECK),)))
+
+
+# --- the audit trail --------------------------------------------------------------------------------
+
+
+def audit_folder_is_replaced(stage: Stage) -> None:
+    """A file takes the place of a centre's audit folder."""
+    folder = Path(stage.path("lyon", "data.audit"))
+    folder.rename(folder.with_suffix(".away"))
+    folder.touch()
+
+
+def audit_folder_is_back(stage: Stage) -> None:
+    """The folder is put back."""
+    folder = Path(stage.path("lyon", "data.audit"))
+    folder.unlink()
+    folder.with_suffix(".away").rename(folder)
+    wait_until("the trail", lambda: not stage.nodes["lyon"].metrics()["vigie_audit_failing"])
+
+
+def syslog_is_absent(stage: Stage) -> None:
+    """A node is told to copy its audit trail to a socket that does not exist."""
+    stage.edit("lyon/site.toml", (r"\Z", '\n[audit]\nsyslog = "absent"\n'))
+    stage.type("lyon", "systemctl restart vigied")
+
+
+def syslog_is_unset(stage: Stage) -> None:
+    """The setting is removed."""
+    stage.edit("lyon/site.toml", ('syslog = "absent"\n', ""))
+
+
+AUDIT = Scene("audit", ("lyon",), (
+    (Drill("VigieAuditFailing", audit_folder_is_replaced, (
+        At("lyon", "journalctl -u vigied | grep audit_failing"), audit_folder_is_back,
+        At("lyon", "journalctl -u vigied | grep audit_resumed")), {"site": "lyon"}),),
+    (Drill("VigieAuditSyslogFailing", syslog_is_absent, (
+        At("lyon", "journalctl -u vigied | grep audit_syslog"), syslog_is_unset,
+        At("lyon", "systemctl restart vigied")), {"site": "lyon"}, shorter={"10m": "1m"}),)))

@@ -109,7 +109,8 @@ void Leadership::found(Now now) {
                                             "decode it: upgrade every founding node"}});
     return;
   }
-  proposals_.propose_own(now, ApplyDirectory{std::move(founding)});
+  const Bits128 secret = needs_level_9(founding) ? settings_.patient_secret : Bits128{};
+  proposals_.propose_own(now, ApplyDirectory{std::move(founding), false, secret});
 }
 
 /// Unless its directory needs level 9, a federation begins at level 1, which takes the file without

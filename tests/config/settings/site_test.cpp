@@ -118,7 +118,7 @@ TEST_F(SiteFile, WhatIsWrittenIsReadBack) {
   SiteSettings site = good(
       "mode = \"training\"\nprofile = \"overseas\"\nlog_level = \"debug\"\nlog_format = \"json\"\n"
       "[timing]\nheartbeat = \"200 ms\"\n[limits]\nintake_reserve = \"64 MiB\"\nhttp_threads = "
-      "2\n" +
+      "2\n[audit]\ndir = \"trail\"\nkeep_days = 200\nsyslog = \"log\"\n" +
       two_peers + feed +
       "results = \"mllp://localhost:6663\"\nsilent_after = \"night: 6 h\"\n"
       "[feed.identifiers]\nch-gap = [\"CHGAP\", \"050000116\"]\n"
@@ -131,7 +131,7 @@ TEST_F(SiteFile, WhatIsWrittenIsReadBack) {
 TEST_F(SiteFile, AnUnknownKeyIsRefusedWithItsLineAndWhatIsAllowed) {
   EXPECT_EQ(
       said_of("lisen = 1\n"),
-      "site.toml:7: lisen: got an unknown key; allowed: client_listen, data_dir, directory, "
+      "site.toml:7: lisen: got an unknown key; allowed: audit, client_listen, data_dir, directory, "
       "federation, feed, guard_file, http_listen, id, key_file, limits, log_format, log_level, "
       "mode, peer, peer_listen, priority, profile, role, site, timing");
   EXPECT_EQ(said_of("[timing]\nbeat = 1\n"),
@@ -142,6 +142,14 @@ TEST_F(SiteFile, AnUnknownKeyIsRefusedWithItsLineAndWhatIsAllowed) {
 TEST_F(SiteFile, TheGuardFileIsBesideTheDataFolderAndNeverInIt) {
   EXPECT_EQ(good("").guard_file, good("").data_dir.string() + ".guard");
   EXPECT_NE(said_of("guard_file = \"data/guard\"\n").find("outside data_dir"), std::string::npos);
+}
+
+TEST_F(SiteFile, TheAuditTrailIsBesideTheDataFolderAndNeverInIt) {
+  EXPECT_EQ(audit_dir(good("")), folder.path() / "data.audit");
+  EXPECT_EQ(audit_dir(*load(replaced(site_base, "\"data\"", "\"data/\""))),
+            folder.path() / "data.audit");
+  EXPECT_NE(said_of("[audit]\ndir = \"data/trail\"\n").find("outside data_dir"), std::string::npos);
+  EXPECT_NE(said_of("[audit]\nkeep_days = 1\n").find("30 to 3660"), std::string::npos);
 }
 
 TEST_F(SiteFile, AMissingKeyIsRefused) {
