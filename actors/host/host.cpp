@@ -240,6 +240,7 @@ codec::SiteStatus Host::own_status() const {
   status.version = shell_.settings.version;
   status.intake_stopped = !shell_.ports.intake_open();
   status.archive_complete = archives_.is_complete();
+  status.erased = erasure_.completed();
   status.archive_checked = archives_.is_checked();
   if (is_halted()) status.halted_at = halted_at();
   status.disk_slow = leadership_transfer_.is_disk_slow();
@@ -314,6 +315,8 @@ void Host::housekeep(Now now) {
   leadership_.tell_of_founding(now);
   peers_.remember();
   archives_.check();
+  expiry_.work(now);
+  erasure_.work(now);
   scrubbing_.work(now, !archives_.is_complete() || snapshots_.is_busy());
   shell_.ports.second_passed();
   peers_.tell_status(now, own_status());

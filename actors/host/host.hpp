@@ -40,6 +40,9 @@
 #include "actors/host/event_counts.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/checkpoints.hpp"
+#include "actors/host/storage/erasure.hpp"
+#include "actors/host/storage/expiry.hpp"
+#include "actors/host/storage/patient_queries.hpp"
 #include "actors/host/storage/scrubbing.hpp"
 #include "actors/host/storage/snapshots.hpp"
 #include "messages/types/node/intake.hpp"
@@ -160,6 +163,8 @@ class Host {
   void handle(Now now, ArchiveCheck& done);
   void handle(Now now, ArchiveRepair& done);
   void handle(Now now, Scrubbed& done);
+  void handle(Now now, ErasureJob& done) { erasure_.stepped(now, std::move(done)); }
+  void handle(Now now, ExpiryScan& done) { expiry_.scanned(now, std::move(done)); }
 
   // serving.cpp: what clients ask for
   void handle(Now now, ClientInput& in, Hello& hello);
@@ -201,6 +206,9 @@ class Host {
   Reopening reopening_;
   BackgroundQueries background_{shell_, archives_};
   ArchiveQueries archive_queries_{shell_, background_};
+  PatientQueries patient_queries_{shell_, archives_, background_};
+  Erasure erasure_{shell_, archives_};
+  Expiry expiry_{shell_, peers_, archives_, local()};
   Auditing auditing_{shell_, background_, local()};
   Leadership leadership_;
   EventBatches batches_;

@@ -56,6 +56,7 @@ Json status_row(const Host& host, const View& v, const codec::SiteStatus& s, Sit
   row["undelivered"] = s.undelivered;
   row["oldest_undelivered_ms"] = room::oldest_owed(state, site, v.now).value;
   row["archive_complete"] = s.archive_complete;
+  row["erased_index"] = s.erased.value;
   row["intake_stopped"] = s.intake_stopped;
   row["version"] = s.version;
   row["level"] = state.scalars().level.value;
@@ -154,6 +155,7 @@ Json node_status(const Host& host, Now now) {
           {"served_by", host.settings().site_name},
           {"has_leader", static_cast<bool>(host.replica().leader())},
           {"in_service", host.is_in_service()},
+          {"erasure_index", v.state.forgotten().changed.value},
           {"members_wait", host.members_wait()},
           {"calendars_days", days_left(v)},
           {"keys_ending", ending_keys(v)},
