@@ -269,6 +269,7 @@ vigie_script_test(e2e/settings tests/e2e/settings_test.py LABEL e2e TIMEOUT 60 A
 vigie_script_test(e2e/start tests/e2e/start_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/tls tests/e2e/tls_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/notify tests/e2e/notify_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/search tests/e2e/search_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/look tests/e2e/look_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/access tests/e2e/access_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/privacy_defaults tests/e2e/privacy_defaults_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
