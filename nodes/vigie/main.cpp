@@ -1,4 +1,6 @@
 // `vigie`: the command line of a federation.
+#include <sys/resource.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
 
@@ -14,6 +16,8 @@
 
 int main(int argc, char** argv) {
   using namespace vigie::cli;
+  const rlimit no_core_dump{};  // memory holds patient data and keys
+  ::setrlimit(RLIMIT_CORE, &no_core_dump);
   remove_old_drafts();
   CLI::App app{
       "Command line for Vigie, the shared waiting room of teleradiology guard centres.\n"

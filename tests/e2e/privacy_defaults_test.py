@@ -2,6 +2,7 @@
 """A new federation protects patient data from its first entry on. One with a directory of an earlier release
 keeps its access and its data, and `vigie doctor` says what to turn on."""
 import os
+import resource
 import sys
 
 sys.dont_write_bytecode = True
@@ -62,9 +63,12 @@ class PrivacyDefaults(demo.Case):
             self.assertFalse(self.sees_patient(nodes, exam, config))
         self.assertEqual(set(self.warnings(nodes)), {BOARD_KEY})
 
-    def test_the_doctor_says_whether_the_data_directory_is_encrypted(self) -> None:
+    def test_unencrypted_copies_on_the_machine_are_reported_or_prevented(self) -> None:
         nodes = self.federation("lyon")
         nodes.start()
+        console = self.desk(nodes, "regulate", "--person", "201")
+        console.hears("attached")
+        self.assertEqual(resource.prlimit(console.process.pid, resource.RLIMIT_CORE), (0, 0))
         said = nodes.ask("doctor", nodes.settings("lyon"), code=75)  # there is no backup yet
         lines = said["fine"] + [row["what"] for row in said["warnings"]]
         (line,) = (line for line in lines if "an encrypted device" in line)
