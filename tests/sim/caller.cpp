@@ -81,7 +81,7 @@ void Caller::leave() {
   const std::size_t rounds = ++failures_ / doors_.size();
   connect_at_ = now();
   if (failures_ % doors_.size() == 0) {
-    const Millis pause = backoff_min * (1ll << std::min<std::size_t>(rounds - 1, 10));
+    const Millis pause = backoff_min * (std::int64_t{1} << std::min<std::size_t>(rounds - 1, 10));
     connect_at_ = connect_at_ + std::min(pause, backoff_max);
   }
   arm();
