@@ -289,6 +289,7 @@ vigie_script_test(e2e/measures tests/e2e/measures_test.py LABEL e2e TIMEOUT 120 
 vigie_script_test(e2e/members tests/e2e/members_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/directory tests/e2e/directory_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/keys tests/e2e/keys_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/key_roles tests/e2e/key_roles_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/rejoin tests/e2e/rejoin_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/bad_input tests/e2e/bad_input_test.py LABEL e2e TIMEOUT 180
                   ARGS "${CMAKE_BINARY_DIR}")
