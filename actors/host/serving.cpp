@@ -145,10 +145,16 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
     return shell_.outbox.tell(in.connection,
                               QueryReply{query.query, code, room().applied(), true, {}});
   }
-  if (query.kind == QueryKind::record) return auditing_.record_logins(in.connection, in.key, query);
-  if (query.kind == QueryKind::audit) return auditing_.answer(in.connection, in.key, query);
-  if (query.kind == QueryKind::search)
-    return archive_queries_.answer(now, {in.connection, in.key, query});
+  switch (query.kind) {
+    case QueryKind::record:
+      return auditing_.record_logins(in.connection, in.key, query);
+    case QueryKind::audit:
+      return auditing_.answer(in.connection, in.key, query);
+    case QueryKind::patient:
+      return patient_queries_.ask(now, {in.connection, in.key, query});
+    default:
+      return archive_queries_.answer(now, {in.connection, in.key, query});
+  }
 }
 
 void Host::handle(Now now, ClientInput& in, UploadPart& part) {
