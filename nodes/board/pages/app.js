@@ -11,6 +11,7 @@ import {ServiceBanner, ServiceIndicator} from './common/service_banner.js';
 import {useIsSoundBlocked} from './common/sound.js';
 import {Button, clock, Dialog, h, Trouble, useAction, useTicks} from './common/ui.js';
 import {Locked, LogIn} from './login.js';
+import {SearchButton} from './search/search.js';
 
 
 
@@ -120,6 +121,7 @@ function Bar({me, link, role, roles, onRole, onAccountChanged}) {
         h('span', {className: 'who'},
           [me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')),
         h('span', {className: 'end'}, link && h(ServiceIndicator, {link}), h(NotificationSwitch),
+          link && h(SearchButton, {key: role, link}),
           h('time', null, clock(link ? link.now() : Date.now())),
           h(Button, {label: tr('menu'), onClick: () => setDialog('menu')}))),
       link && h(ServiceBanner, {link, site: me.site}), h(FallbackBanner, {me, onOpen: onAccount}),

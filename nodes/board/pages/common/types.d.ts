@@ -31,7 +31,7 @@ export interface Card {
   procedure?: string; protocol?: string; studies?: string[]; images: number; received_at?: string;
   ready_at?: string; deadline?: string; offered_until?: string; callback_phone?: string;
   sealed?: Sealed; parent?: string; purpose?: string; priors?: string[]; answers?: string[];
-  side?: string; alert?: Alert; protocols?: ProtocolAdvice;
+  side?: string; alert?: Alert; protocols?: ProtocolAdvice; withheld?: string;
 }
 export interface Event {
   kind: string; said: string; urgency: string; state?: string; index?: string; at: string; exam?: string;
@@ -45,6 +45,7 @@ export interface Row {
   reading_site: string; reader: string; epoch: Epoch; received_at: string; ready_at: string;
   deadline_at: string; wait_ms: number; parent: string; purpose: string; tasks: Task[];
   flags: string[]; allows: string[]; side: string; region: string; procedure: string; alert?: Alert;
+  withheld?: string;
 }
 export interface Report {
   report: string; version: number; kind: string; author: string; site: string; at: string;
@@ -65,7 +66,7 @@ export interface Exam extends Row {
   reports: Report[];
   deliveries: { recipient: string; version: number; owner: string; state: string; since: string; detail: string }[];
   timeline: { index: number; at: string; event: string; said?: string; by: string; site: string }[];
-  signed_at: string; delivered_at: string; protocols?: ProtocolAdvice;
+  signed_at: string; delivered_at: string; protocols?: ProtocolAdvice; archived?: boolean;
 }
 
 /** What a board's socket says. */
