@@ -126,8 +126,8 @@ class Site {
     }
   }
   Message message() {
-    const Role role = replica_.role();
-    const bool asks = role == Role::pre_candidate;
+    const replica::Role role = replica_.role();
+    const bool asks = role == replica::Role::pre_candidate;
     return {{1}, asks && in_.chance(60) ? next(replica_.term()) : term(), body()};
   }
 
