@@ -26,6 +26,7 @@ if(VIGIE_SANITIZE)
   endif()
   add_compile_options(${VIGIE_SANITIZER_FLAGS})
   add_link_options(-fsanitize=${VIGIE_SANITIZE})
+  add_compile_definitions(VIGIE_SANITIZED)
 endif()
 
 find_program(VIGIE_CCACHE ccache)

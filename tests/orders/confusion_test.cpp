@@ -213,7 +213,7 @@ class Confusion {
   std::string log_, problem_;
 };
 
-#ifdef __SANITIZE_ADDRESS__
+#ifdef VIGIE_SANITIZED
 constexpr int seeds = 50;  // a second each
 #else
 constexpr int seeds = 1000;

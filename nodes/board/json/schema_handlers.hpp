@@ -52,7 +52,7 @@ T number_in(const std::string& text, const char* what) {
 #pragma GCC diagnostic ignored "-Wnon-virtual-dtor"
 
 /// An enumerator's name as the other replies have it.
-class EnumWords : public JsonCodec::Handler<capnp::DynamicEnum> {
+class EnumWords final : public JsonCodec::Handler<capnp::DynamicEnum> {
  public:
   explicit EnumWords(capnp::EnumSchema schema) : schema_(schema), words_(board::words_of(schema)) {}
 
@@ -85,7 +85,7 @@ class EnumWords : public JsonCodec::Handler<capnp::DynamicEnum> {
 
 /// A number that people know by a text.
 template <class T>
-class Named : public JsonCodec::Handler<T> {
+class Named final : public JsonCodec::Handler<T> {
  public:
   using To = std::function<std::string(T)>;
   using From = std::function<T(const std::string&)>;
@@ -100,7 +100,7 @@ class Named : public JsonCodec::Handler<T> {
   const From from_;
 };
 
-class NamedList : public JsonCodec::Handler<capnp::List<std::uint64_t>> {
+class NamedList final : public JsonCodec::Handler<capnp::List<std::uint64_t>> {
  public:
   explicit NamedList(const Named<std::uint64_t>& one) : one_(one) {}
   void encode(const JsonCodec&, capnp::List<std::uint64_t>::Reader input,
@@ -127,7 +127,7 @@ inline capnp::Data::Reader bytes(const std::string& text) {
 inline std::string text_of(capnp::Data::Reader data) {
   return {reinterpret_cast<const char*>(data.begin()), data.size()};
 }
-class Words : public JsonCodec::Handler<capnp::Data> {
+class Words final : public JsonCodec::Handler<capnp::Data> {
  public:
   void encode(const JsonCodec&, capnp::Data::Reader input, JsonText::Builder out) const override {
     out.setString(clean(text_of(input)).c_str());
@@ -138,7 +138,7 @@ class Words : public JsonCodec::Handler<capnp::Data> {
   }
 };
 
-class WordsList : public JsonCodec::Handler<capnp::List<capnp::Data>> {
+class WordsList final : public JsonCodec::Handler<capnp::List<capnp::Data>> {
  public:
   void encode(const JsonCodec&, capnp::List<capnp::Data>::Reader input,
               JsonText::Builder output) const override {
@@ -157,7 +157,7 @@ class WordsList : public JsonCodec::Handler<capnp::List<capnp::Data>> {
 
 /// What is sealed goes out opened, as text that events() puts in its place. It does not come in:
 /// who asks for an exam says it in a form.
-class SealedWords : public JsonCodec::Handler<capnp::Data> {
+class SealedWords final : public JsonCodec::Handler<capnp::Data> {
  public:
   void encode(const JsonCodec&, capnp::Data::Reader input, JsonText::Builder out) const override {
     out.setString(clean(text_of(input)).c_str());
@@ -169,7 +169,7 @@ class SealedWords : public JsonCodec::Handler<capnp::Data> {
 };
 
 /// Bytes that mean nothing to people: keys, records.
-class Bare : public JsonCodec::Handler<capnp::Data> {
+class Bare final : public JsonCodec::Handler<capnp::Data> {
  public:
   void encode(const JsonCodec&, capnp::Data::Reader, JsonText::Builder out) const override {
     out.setString("");
@@ -182,7 +182,7 @@ class Bare : public JsonCodec::Handler<capnp::Data> {
 };
 
 /// An exam's number; or {legal_entity, authority, number} of its hospital's order.
-class ExamWords : public JsonCodec::Handler<s::ExamRef> {
+class ExamWords final : public JsonCodec::Handler<s::ExamRef> {
  public:
   explicit ExamWords(const Named<std::uint64_t>& exam) : exam_(exam) {}
   void encode(const JsonCodec&, s::ExamRef::Reader input, JsonText::Builder out) const override {

@@ -349,7 +349,8 @@ TEST_F(Faults, AFlippedBitIsFoundOrHarmless) {
   std::uint64_t found = 0, harmless = 0, tail = 0;
   std::mt19937_64 random(7);
   for (std::uint64_t i = 0; i < flips; ++i) {
-    const auto& [name, size] = files[i % files.size()];
+    const fs::path& name = files[i % files.size()].first;
+    const auto size = files[i % files.size()].second;
     const std::uint64_t at = random() % size;
     const int bit = static_cast<int>(random() % 8);
     *told_ = {};

@@ -21,7 +21,7 @@ class Screen final : public sim::Believer {
   ExamId believes() const override;
   PersonId person() const override { return person_; }
   /// The session that its client counts on still, by the lease that it was promised.
-  std::pair<SessionId, Incarnation> counts_on() const;
+  std::pair<SessionId, Incarnation> counts_on() const override;
   Role role() const { return role_; }
   const std::string& name() const { return name_; }
   sim::Caller& caller() { return caller_; }
