@@ -17,10 +17,10 @@ function(vigie_pages target folder)
     string(APPEND list "PAGE(${number}, \"${name}\")\n")
     math(EXPR number "${number} + 1")
   endforeach()
-  file(CONFIGURE OUTPUT "${out}/pages.s" @ONLY
+  file(CONFIGURE OUTPUT "${out}/pages.S" @ONLY
        CONTENT ".section .rodata\n${assembler}.section .note.GNU-stack,\"\",%progbits\n")
   file(CONFIGURE OUTPUT "${out}/pages.inc" CONTENT "${list}" @ONLY)
-  set_source_files_properties("${out}/pages.s" PROPERTIES OBJECT_DEPENDS "${pages};${ARGN}" LANGUAGE ASM)
-  target_sources(${target} PRIVATE "${out}/pages.s")
+  set_source_files_properties("${out}/pages.S" PROPERTIES OBJECT_DEPENDS "${pages};${ARGN}" LANGUAGE ASM)
+  target_sources(${target} PRIVATE "${out}/pages.S")
   target_include_directories(${target} PRIVATE "${out}")
 endfunction()
