@@ -21,7 +21,7 @@ class Checker:
 
     def begin(self, log: str, has_boards: bool) -> None:
         """Builds it, on what the story leaves of the processors. What the compiler says is in `log`."""
-        command = ["nice", "-n", "19", os.path.join(OPS, "check.d", "built"), "release", "verify",
+        command = ["nice", "-n", "19", os.path.join(OPS, "check.d", "built"), "quick", "verify",
                    *(["vigie-board"] if has_boards else [])]
         with open(log, "wb") as file:
             self.build = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file,

@@ -1,6 +1,6 @@
 """A progress bar for a build: reads the build's output and shows how far it is.
 
-    ops/check.d/built release vigied 2>&1 | python3 ops/story/progress.py TITLE
+    ops/check.d/built quick vigied 2>&1 | python3 ops/story/progress.py TITLE
 
 On a terminal the bar is redrawn in place; elsewhere a line is printed for each fifth of the work.
 Compiler messages are printed only if the build fails.
