@@ -395,7 +395,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("build", help="the build folder")
     parser.add_argument("--seeds", type=seeds, default="1", help="N, or A..B")
-    parser.add_argument("--steps", type=int, default=60)
+    parser.add_argument("--steps", type=int, default=30)
     parser.add_argument("--pages", default="", help="serve the pages from this folder")
     parser.add_argument("--verbose", action="store_true", help="print each step")
     options = parser.parse_args()

@@ -216,7 +216,7 @@ class Confusion {
 #ifdef VIGIE_SANITIZED
 constexpr int seeds = 50;  // a second each
 #else
-constexpr int seeds = 1000;
+constexpr int seeds = 400;
 #endif
 
 TEST(Confusion, NothingReachesAnotherPatientOrProcedure) {

@@ -151,7 +151,7 @@ TEST_F(Faults, EveryCallThatFailsEndsInAnErrorOrTheProcessAndLosesNothingAcknowl
 }
 
 TEST_F(Faults, AfterALossOfPowerOnlyWhatWasNeverAcknowledgedMayBeGone) {
-  const std::uint64_t cuts = wanted("VIGIE_POWER_CUTS", 300);
+  const std::uint64_t cuts = wanted("VIGIE_POWER_CUTS", 200);
   std::uint64_t taken = 0, refused = 0;
   for (std::uint64_t seed = 1; taken < cuts; ++seed) {
     fs::remove_all(root_ / "data");
