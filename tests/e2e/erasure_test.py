@@ -26,7 +26,7 @@ class Case(guard.Guard):
     def federation(self, *sites):
         made = demo.Nodes(*sites, more=self.more)
         self.addCleanup(made.end)
-        made.set_rules(close_after="100 ms")
+        made.set_rules(close_after="1 s")
         return made
 
     def order(self, number, patient, name, control="NW", born="19710305"):

@@ -36,7 +36,7 @@ class Erasing : public ::testing::Test {
   }
   LogIndex forget(Forget command) {
     Client auditor(c_, p_eraser, Role::auditor);
-    auditor.incarnation = {++attachments_};
+    auditor.incarnation = {attachments_++};
     EXPECT_TRUE(auditor.attach(c_.leader()));
     command.reason = "DPO-1";
     const Answer answer = auditor.ask(command);
