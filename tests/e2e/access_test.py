@@ -185,9 +185,9 @@ class Access(demo.Case):
         self.assertEqual(marked(console.said), NONE)
         console.type(f"voir {exam} --reason second avis")
         self.assertEqual(marked(console.hears("seen")), {PAU})
-        trail = self.at_terminal(408, "access", "--exam", exam)
-        for reason in ("appel du service", "avis oral", "second avis"):
-            self.assertIn(reason, trail)
+        trail = self.at_terminal(408, "audit", "list", "--exam", exam, code=0)
+        for recorded in ("appel du service", "avis oral", "second avis", "reason_required", '"card"'):
+            self.assertIn(recorded, trail)
         self.assertEqual(marked(trail), NONE)
 
     def check_concentrator(self, signed, waiting):
