@@ -38,7 +38,7 @@ bool may_speak(const Place& who, const SubmitFlags& flags, const Establishment& 
 /// Who hands in: whom the command line names, or whose client file it is; else the hospital's
 /// requester, else its gateway, else the gateway of its home centre.
 /// @errors unauthorised: the client file is of somebody who does not speak for the hospital.
-Result<Place> sender(const Globals& globals, const SubmitFlags& flags,
+Result<Place> sender(const Globals& globals, const SubmitFlags& flags, const Directory& directory,
                      const Establishment& establishment) {
   auto who = who_acts(globals, flags.person, flags.phoned ? Role::assistant : Role::requester);
   if (!who) return who.error();
@@ -53,13 +53,17 @@ Result<Place> sender(const Globals& globals, const SubmitFlags& flags,
     if (!assistants) return assistants.error();
     return std::move(assistants->front());
   }
-  for (const Role role : {Role::requester, Role::gateway}) {
-    const auto places = places_with(globals, role);
-    if (!places) continue;
-    for (const Place& place : *places) {
+  const auto requesters = places_with(globals, Role::requester);
+  if (requesters) {
+    for (const Place& place : *requesters) {
       const Person* p = place.directory ? place.directory->person(place.client.person) : nullptr;
       if (p && p->establishment == establishment.id) return place;
     }
+  }
+  for (const Person& person : directory.people) {
+    if (person.establishment != establishment.id || !person.roles.contains(Role::gateway)) continue;
+    auto place = place_of(globals, std::to_string(person.id.value));
+    if (place && place->client.person == person.id) return place;
   }
   auto gateways = concentrators(globals);
   if (!gateways) return gateways.error();
@@ -99,7 +103,7 @@ class Senders {
   /// @return one for each request.
   Result<std::vector<Sent>> send(const Establishment& establishment, Submit submit) {
     if (!file_of_.contains(establishment.id)) {
-      auto place = sender(globals_, flags_, establishment);
+      auto place = sender(globals_, flags_, *directory_, establishment);
       if (!place) return place.error();
       const std::string file = place->file.string();
       if (!open_.contains(file)) {

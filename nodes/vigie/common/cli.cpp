@@ -192,6 +192,8 @@ Result<std::vector<Place>> places_with(const Globals& globals, Role role) {
     const Person* person = here->directory ? here->directory->person(theirs->person) : nullptr;
     const bool holds = person && person->roles.contains(role);
     if (theirs->role != role && !holds) continue;
+    // A hospital's gateway is no concentrator, and acts only when it is named.
+    if (role == Role::gateway && person && person->establishment) continue;
     theirs->role = role;
     places.push_back(place_at(file, std::move(*theirs), here->directory));
   }
@@ -202,14 +204,7 @@ Result<std::vector<Place>> places_with(const Globals& globals, Role role) {
 }
 
 Result<std::vector<Place>> concentrators(const Globals& globals) {
-  auto gateways = places_with(globals, Role::gateway);
-  if (!gateways) return gateways;
-  std::erase_if(*gateways, [](const Place& place) {
-    const Person* person = place.directory ? place.directory->person(place.client.person) : nullptr;
-    return person && person->establishment;
-  });
-  if (!gateways->empty()) return gateways;
-  return Error{Errc::not_found, "no client file of a centre's gateway; pass one with -C"};
+  return places_with(globals, Role::gateway);
 }
 
 Result<std::unique_ptr<client::Client>> make_client(const Globals& globals, const Place& place) {
