@@ -86,8 +86,9 @@ std::string exported_text(const Json& exam) {
   if (field(exam, "status") == "erased") {
     return field(exam, "exam") + " (" + field(exam, "placer_order") + ") : effacé\n";
   }
-  std::string text =
-      patient_text(exam, "né(e) le") + '\n' + exam_text(exam, Language::french) + '\n';
+  std::string text = patient_text(exam, "né(e) le") + " ; demande du " +
+                     field(exam, "received_at").substr(0, 10) + " (UTC)\n" +
+                     exam_text(exam, Language::french) + '\n';
   for (const Json& late : exam.at("late_reports")) {
     text += "compte rendu tardif de " + field(late, "author") + ", " + field(late, "at") + " :\n" +
             field(late, "text") + '\n';
