@@ -9,7 +9,6 @@
 #include "actors/core/room/canonical.hpp"
 #include "actors/core/search/closed_exam.hpp"
 #include "actors/core/search/search_run.hpp"
-#include "messages/calendar/civil.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
 #include "storage/rocks/rocks_journal.hpp"
@@ -46,7 +45,7 @@ hl7::Identity patient_of(std::uint64_t number) {
   who.birth_name = name_of_rank(random, 60'000);
   who.given = name_of_rank(random, 2'000);
   const auto digits = [&](std::uint64_t first, std::uint64_t count) {
-    return calendar::digits(static_cast<std::int64_t>(first + random() % count), 2);
+    return std::to_string(100 + first + random() % count).substr(1);
   };
   who.birth_date = "19" + digits(20, 80);
   who.birth_date += digits(1, 12);
