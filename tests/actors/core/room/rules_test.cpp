@@ -43,7 +43,8 @@ constexpr std::array other_rules = {
     OtherRule{"no_show", &Rules::no_show, 2_s},
     OtherRule{"overflow_open", &Rules::overflow_open, 11_min},
     OtherRule{"overflow_close", &Rules::overflow_close, 1_min}};
-static_assert(other_rules.size() * sizeof(Millis) == sizeof(Rules), "each rule has its line");
+static_assert(other_rules.size() * sizeof(Millis) == offsetof(Rules, need_to_know),
+              "each time has its line");
 
 constexpr std::uint64_t rule_nights_max = 200;
 
