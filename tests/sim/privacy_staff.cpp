@@ -51,6 +51,9 @@ class Auditor final : public PeriodicCaller {
  private:
   void act(const room::Room& room) override {
     indexes_.push_back(room.applied());
+    // A simulated node has no audit files, so it proposes no head by itself.
+    const WitnessAudit head{caller_.door(), indexes_.size()};
+    town_.centre(head.site).propose(head, [](const Answer&) {});
     const std::uint64_t roll = chance_.below(100);
     if (roll < 20) return expire();
     Forget command;
