@@ -61,7 +61,7 @@ class Logins(demo.Case):
         browser.ask("login", {"name": name, "password": password, **more})
         return browser
 
-    def refused(self, code, call, *arguments, **more):
+    def refused(self, code, call, /, *arguments, **more):
         with self.assertRaises(Refused) as refusal:
             call(*arguments, **more)
         self.assertEqual(refusal.exception.code, code)
@@ -116,7 +116,7 @@ class Logins(demo.Case):
         exam = self.at("lyon").enter(link).ask("requests", {
             "modality": "CT", "urgency": "p0", "order": "MARKED-1", "procedure": "MARKED",
             "patient": {"name": "MARKED"}, "question": "MARKED"})["exam"]
-        self.assertEqual(older_tab.hears("RequestSubmitted", PATIENCE, exam=exam)["alert"], "alarm")
+        self.assertEqual(older_tab.hears("RequestSubmitted", PATIENCE, exam=exam)["card"]["alert"], "alarm")
         new_tab = self.listen(self.lyon)
         self.assertIn(exam, json.dumps(new_tab.heard))
         self.assertNotIn("MARKED", json.dumps(older_tab.heard + new_tab.heard))
