@@ -120,7 +120,7 @@ Board::Board(settings::BoardSettings settings, Accounts people,
              std::optional<link::KeyPair> own_key)
     : settings_(std::move(settings)),
       accounts_(std::move(people)),
-      own_key_(std::move(own_key)),
+      own_key_(own_key),
       drafts_(settings_.data / "drafts") {}
 
 Board::~Board() = default;

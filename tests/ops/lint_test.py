@@ -73,9 +73,9 @@ class Lint(unittest.TestCase):
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
         return done.returncode, done.stdout
 
-    def assert_refused(self, path: str, text: str, why: str) -> None:
+    def assert_refused(self, path: str, text: str, why: str, *options: str) -> None:
         self.write(path, text)
-        code, said = self.lint("--since", "HEAD")
+        code, said = self.lint("--since", "HEAD", *options)
         os.remove(os.path.join(self.tree, path))
         self.assertEqual(code, 1, said)
         self.assertIn(path, said)
@@ -89,7 +89,7 @@ class Lint(unittest.TestCase):
         self.assert_refused("tests/new/new.go", UNFORMATTED, "gofmt")
         self.assert_refused("tests/new/new.go", MISPRINTED, "wrong type")
         self.assert_refused("messages/types/new.cpp", MOVED, "bugprone-use-after-move")
-        self.assert_refused("messages/types/new.cpp", FOLLOWED, "core.NullDereference")
+        self.assert_refused("messages/types/new.cpp", FOLLOWED, "core.NullDereference", "--paths")
         self.write("messages/types/new.cpp", '#include "messages/types/new.hpp"\n')
         self.assert_refused("messages/types/new.hpp", MOVED, "bugprone-use-after-move")
         os.remove(os.path.join(self.tree, "messages/types/new.cpp"))

@@ -74,7 +74,7 @@ Request OrderRequests::request_of(std::size_t i, ExamFlag mark) const {
     request.sealed = of_patient(named->request.sealed, request.sealed);
   }
   const PatientKey known = found.exam ? found.exam->request.patient_key : PatientKey{};
-  if (known && known != order.request.patient_key) {
+  if (found.exam && known && known != order.request.patient_key) {
     request.patient_key = known;
     // A message that lists the exam's patient number beside its own has the newer identity.
     const bool is_older = key_in_record(order, *found.exam, orders_.around().federation) != known;
