@@ -75,9 +75,9 @@ class ThreeCentres(Audited):
         self.hospital.about("A1")
         stranger = self.at("bordeaux", STRANGER)
         self.nodes.catch_up()
-        self.assertNotIn("ZQXMARK", self.nodes.vigie("exam", exam, config=stranger, code=None))
+        self.assertNotIn("ZQXMARK", self.nodes.vigie("exam", "--json", exam, config=stranger, code=None))
         for _ in range(2):
-            shown = self.nodes.vigie("exam", exam, "--reason", '=1+1 "avis" Anais zqxmark 05/03/1971',
+            shown = self.nodes.vigie("exam", "--json", exam, "--reason", '=1+1 "avis" Anais zqxmark 05/03/1971',
                                      config=stranger)
             self.assertIn("ZQXMARK", shown)
         self.assertIn("ZQXMARK", self.nodes.vigie("search", "--name", "zqxmark",
@@ -123,7 +123,7 @@ class ThreeCentres(Audited):
         demo.wait_until("bordeaux to be cut off", lambda: not self.nodes.is_ready("bordeaux"), PATIENCE)
         alone = self.audit("list", "--exam", exam, code=75)
         self.assertRegex(alone.stderr, "(?s)records of lyon are missing.*records of marseille are missing")
-        self.assertIn("ZQXMARK", self.nodes.vigie("exam", exam, "--reason", "isolé",
+        self.assertIn("ZQXMARK", self.nodes.vigie("exam", "--json", exam, "--reason", "isolé",
                                                   config=self.at("bordeaux", STRANGER)))
         self.kill("bordeaux")
         self.nodes.start()
@@ -168,7 +168,7 @@ class OneCentre(Audited):
         obstacle.touch()
         nodes.start()
         exam = self.send(order("A1", name=NAME))
-        self.assertIn("ZQXMARK", nodes.vigie("exam", exam))
+        self.assertIn("ZQXMARK", nodes.vigie("exam", "--json", exam))
         self.assertEqual(nodes.metric("lyon", "vigie_audit_failing"), 1)
         self.assertIn("records of lyon are missing", self.audit("list", code=75).stderr)
         obstacle.unlink()
@@ -195,7 +195,7 @@ class OneCentre(Audited):
             try:
                 board.ask("login", {"name": "zqxmark", "password": "not the password"})
             except Refused as refused:
-                return refused.status == 401
+                return refused.code == "wrong_password"
             except OSError:
                 pass  # the board is not listening yet
             return False
