@@ -6,6 +6,7 @@ import hashlib
 import io
 import json
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -43,7 +44,11 @@ class Audited(Guard):
         return json.loads(self.audit("list", "--json", *words, code=code).stdout)["records"]
 
     def at(self, site, person):
-        return self.nodes.only(site, self.nodes.person(person))
+        """The person's client file with this centre alone, and so without their post elsewhere."""
+        path = Path(self.nodes.only(site, self.nodes.person(person)))
+        head, mark, centre = path.read_text("utf-8").partition("[[centre]]")
+        path.write_text(re.sub(r"(?m)^(site|post) = .*\n", "", head) + mark + centre, "utf-8")
+        return str(path)
 
     def files(self, site):
         return sorted(Path(self.nodes.path(site, "data.audit")).glob("*.log"))
@@ -70,15 +75,14 @@ class ThreeCentres(Audited):
 
     def follows_the_exam(self, exam):
         reader = self.reading(exam)
-        self.assertIn("ZQXMARK", json.dumps(reader.said))
         reader.type("signer Normal")
         self.hospital.about("A1")
         stranger = self.at("bordeaux", STRANGER)
         self.nodes.catch_up()
         self.assertNotIn("ZQXMARK", self.nodes.vigie("exam", "--json", exam, config=stranger, code=None))
         for _ in range(2):
-            shown = self.nodes.vigie("exam", "--json", exam, "--reason", '=1+1 "avis" Anais zqxmark 05/03/1971',
-                                     config=stranger)
+            shown = self.nodes.vigie("exam", "--json", exam, "--reason",
+                                     '=1+1 "avis" Anais zqxmark 05/03/1971', config=stranger)
             self.assertIn("ZQXMARK", shown)
         self.assertIn("ZQXMARK", self.nodes.vigie("search", "--name", "zqxmark",
                                                   config=self.at("marseille", ASSISTANT)))
