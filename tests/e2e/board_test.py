@@ -248,7 +248,8 @@ class Web(demo.Case):
         reader = self.at("marseille", "109")
 
         def warnings():
-            return reader.ask(f"exams/{exam}/read-back", {"text": "Hématome frontal droit."})["warnings"]
+            route = f"exams/{exam}/read-back?reason=avis"  # the exam is not this reader's
+            return reader.ask(route, {"text": "Hématome frontal droit."})["warnings"]
         demo.kill(self.nodes.running.pop("lyon"), self.nodes.running.pop("bordeaux"))
         demo.wait_until("no leader", lambda: not reader.ask("status")["has_leader"], 60)
         self.assertEqual(warnings(), ["opposite_side"])
