@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Tokens for the board's API, on two centres that require a second factor of people."""
+"""Tokens for the board's API, at two boards of a federation that requires a second factor of people."""
 import hashlib
 import json
 import os
@@ -19,7 +19,7 @@ from login_rig import PASSWORD, TIMEOUT, Centres  # noqa: E402
 
 ADMINISTRATOR_AND_OBSERVER, HOSPITAL = "403", "501"
 BEHIND_A_PROXY = 'public_url = "https://garde.example.org"\ntrusted_proxies = ["127.0.0.1"]\n'
-HSTS = {"lyon": None, "bordeaux": ["max-age=31536000"]}
+HSTS = {"lyon": None, "bordeaux": ["max-age=31536000"]}  # by board
 FORM = {"establishment": "ch-gap", "modality": "CT", "region": "head", "procedure": "TDM crâne",
         "patient": {"name": "ROUSSEL", "given": "Anaïs", "birth_date": "1961-08-12", "sex": "F"},
         "question": "Céphalée brutale", "phone": "04 92 00 00 00"}
@@ -37,11 +37,11 @@ def public_key(token):
 class Tokens(demo.Case):
     @classmethod
     def setUpClass(cls):
-        cls.nodes = Centres("lyon", "bordeaux")
+        cls.nodes = Centres("lyon", "bordeaux", "marseille")
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start()
         cls.nodes.board_files["bordeaux"] = BEHIND_A_PROXY + cls.nodes.board_files["bordeaux"]
-        for site in cls.nodes.sites:
+        for site in HSTS:
             cls.nodes.start_board(site)
 
     def create(self, person, role):
@@ -112,7 +112,7 @@ class Tokens(demo.Case):
 
         self.assertEqual(self.nodes.ask("token", "revoke", str(made["id"]))["state"], "revoked")
         self.hears(events, "logged_out")
-        for site in self.nodes.sites:
+        for site in HSTS:
             self.assert_bad(token, site)
         self.assertNotIn(made["id"], self.states())
         self.assertEqual(self.states("--all")[made["id"]], "revoked")
