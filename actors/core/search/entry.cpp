@@ -1,9 +1,11 @@
 #include "actors/core/search/entry.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "actors/core/room/canonical.hpp"
+#include "actors/core/search/field_terms.hpp"
 #include "actors/core/search/words.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/payload/sealed.hpp"
@@ -66,7 +68,10 @@ void add_people(std::vector<Term>& terms, const Exam& exam) {
   for (const Report& report : exam.reports) add(report.author, true);
   add(exam.last_reader, false);
   add(exam.reserved_for, false);
-  for (const TimelineItem& item : exam.timeline) add(item.by, false);
+  PersonId last;
+  for (const TimelineItem& item : exam.timeline) {
+    if (std::exchange(last, item.by) != item.by) add(item.by, false);
+  }
 }
 
 }  // namespace
@@ -115,20 +120,30 @@ std::optional<Entry> decode_entry(std::string_view bytes) {
   return entry;
 }
 
-std::vector<Term> terms_of(const Entry& entry) {
-  const Request& request = entry.exam.request;
+std::vector<Term> terms_of(const Entry& entry) { return terms_in_fields(entry, "abhiknoprx"); }
+
+std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
+  const auto wants = [&](char field) { return fields.find(field) != std::string_view::npos; };
+  const Exam& exam = entry.exam;
   const Patient& patient = entry.patient;
-  std::vector<Term> terms = {hospital_term(request.establishment), order_term(request.key.number),
-                             birth_date_term(patient.birth_date)};
-  if (request.patient_key) terms.push_back(patient_key_term(request.patient_key));
-  if (entry.exam.parent || !entry.exam.children.empty())
-    terms.push_back(relative_term(entry.exam.id));
-  add_name(terms, patient.birth_name);
-  add_name(terms, patient.usual_name);
-  add_name(terms, patient.given);
-  for (const std::string& number : patient.numbers) terms.push_back(patient_number_term(number));
-  for (const std::string& number : request.accessions) terms.push_back(accession_term(number));
-  add_people(terms, entry.exam);
+  std::vector<Term> terms;
+  if (wants('h')) terms.push_back(hospital_term(exam.request.establishment));
+  if (wants('o')) terms.push_back(order_term(exam.request.key.number));
+  if (wants('b')) terms.push_back(birth_date_term(patient.birth_date));
+  if (wants('k') && exam.request.patient_key)
+    terms.push_back(patient_key_term(exam.request.patient_key));
+  if (wants('x') && (exam.parent || !exam.children.empty()))
+    terms.push_back(relative_term(exam.id));
+  if (wants('n')) {
+    add_name(terms, patient.birth_name);
+    add_name(terms, patient.usual_name);
+    add_name(terms, patient.given);
+  }
+  if (wants('p'))
+    std::ranges::transform(patient.numbers, std::back_inserter(terms), patient_number_term);
+  if (wants('a'))
+    std::ranges::transform(exam.request.accessions, std::back_inserter(terms), accession_term);
+  if (wants('i') || wants('r')) add_people(terms, exam);
   std::erase_if(terms, [](const Term& term) { return term.size() == 1; });
   std::ranges::sort(terms);
   terms.erase(std::unique(terms.begin(), terms.end()), terms.end());

@@ -127,8 +127,11 @@ void SearchRun::copy_open_exams(const room::State& state, std::size_t count_max)
 void SearchRun::match_open_exams() {
   for (Exam& exam : std::exchange(copied_, {})) {
     open_.push_back(exam.id);
-    Entry entry = entry_of(std::move(exam), {});
-    if (matches(selection_, entry) && is_wanted(entry)) rows_.push_back(std::move(entry));
+    // Parsing the patient payload costs most, so it waits until a criterion or a row needs it.
+    const bool is_parsed = request_.names_patient();
+    Entry entry = is_parsed ? entry_of(std::move(exam), {}) : Entry{std::move(exam), {}, {}};
+    if (!matches(selection_, entry) || !is_wanted(entry)) continue;
+    rows_.push_back(is_parsed ? std::move(entry) : entry_of(std::move(entry.exam), {}));
   }
   keep_newest();
 }
