@@ -22,7 +22,7 @@ import traceback
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from board_world import ASSISTANT, OBSERVER, TIMEOUT, World  # noqa: E402
+from board_world import ASSISTANT, TIMEOUT, World  # noqa: E402
 from federation.board import Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 from walk_oracle import Oracle  # noqa: E402
@@ -296,7 +296,7 @@ class Walk(User):
             self.try_as(person, command, exam=row["exam"], **fields)
 
     def rows(self):
-        rows = self.world.api(OBSERVER).ask("exams")["exams"]
+        rows = self.world.api(ASSISTANT).ask("exams")["exams"]
         for row in sorted(rows, key=lambda one: one["received_at"]):
             self.oracle.know(row)
         return rows
