@@ -303,8 +303,6 @@ class Technologists : public Console {
 int acquire(const Globals& globals, const ConsoleFlags& flags) {
   const bool all = flags.automatic && flags.people.empty();
   auto people = choose_people(globals, flags, all ? Role::gateway : Role::technologist);
-  // Of several gateways, only the centres' can carry technologists; a hospital's own cannot.
-  if (all && people && people->size() > 1) people = concentrators(globals);
   if (!people) return complain(people.error());
   return run_all(flags, flags.automatic ? acquiring_robots(globals, flags, std::move(*people))
                                         : workers_of<Technologists>(globals, flags, *people));
