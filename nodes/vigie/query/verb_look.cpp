@@ -143,16 +143,21 @@ void add_reason_option(CLI::App& verb, std::string& reason) {
       ->check(check);
 }
 
+int complain_of_exam(Error error) {
+  if (error.code == Errc::reason_required) error.what += "; add --reason TEXT, which is recorded";
+  return complain(error);
+}
+
 int exam(const Globals& globals, const std::string& id, const std::string& reason) {
   const auto got = look_at_exam(globals, QueryKind::exam, id, reason);
-  if (!got) return complain(got.error());
+  if (!got) return complain_of_exam(got.error());
   std::cout << (globals.json ? got->dump(2) : exam_text(*got, Language::english)) << '\n';
   return Exit::ok;
 }
 
 int why(const Globals& globals, const std::string& id, const std::string& reason) {
   const auto got = look_at_exam(globals, QueryKind::why, id, reason);
-  if (!got) return complain(got.error());
+  if (!got) return complain_of_exam(got.error());
   if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
   std::cout << with_local_times(field(*got, "text")) << '\n';
   for (const Json& d : got->value("decisions", Json::array())) {
