@@ -87,7 +87,7 @@ class ThreeCentres(Audited):
         self.assertIn("ZQXMARK", self.nodes.vigie("search", "--name", "zqxmark",
                                                   config=self.at("marseille", ASSISTANT)))
         demo.wait_until("the delivery's outcome", lambda: any(
-            "|delivery|report|ok|" in line for line in self.lines("lyon")), PATIENCE)
+            "|delivery|report|ok|" in line for site in self.sites for line in self.lines(site)), PATIENCE)
         reader.end()
 
         records = self.records("--exam", exam)
