@@ -318,9 +318,10 @@ include(VigieInstall)
 
 # The path of every command and the simulator are compiled with -O2.
 set(hot messages_types messages_codec messages_hl7 actors_core_routing actors_core_room actors_core_kpi
-        actors_core_replica actors_core_subscription actors_core_transport actors_reader actors_regulator actors_queue
-        actors_supervisor actors_loop actors_host nodes_audit nodes_link nodes_client nodes_site storage_journal storage_memory
-        storage_wal storage_rocks storage_search tests_verify_linear tests_sim tests_sim_night)
+        actors_core_search actors_core_replica actors_core_subscription actors_core_transport actors_reader
+        actors_regulator actors_queue actors_supervisor actors_loop actors_host nodes_audit nodes_link nodes_client
+        nodes_site storage_journal storage_memory storage_wal storage_rocks storage_search tests_verify_linear tests_sim
+        tests_sim_night)
 list(TRANSFORM hot PREPEND vigie_)
 vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie_nodes_vigie_.*|vigie-scenarios)$"
               UNOPTIMISED vigie-hl7 vigie-forge vigie-journal-dump vigie-fuzz-seeds vigie-example)
