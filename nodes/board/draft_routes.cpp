@@ -113,6 +113,8 @@ void Board::delete_draft(const Call& call) {
 }
 
 void Board::expire_drafts() {
+  // An upgrade deletes nothing until an administrator sets a retention period.
+  if (names_.directory()->rules.keep_closed == 0) return;
   const BootTime now = client::boot_now();
   if (drafts_expired_ && now - drafts_expired_ < draft_expiry_interval) return;
   drafts_expired_ = now;

@@ -48,7 +48,7 @@ struct DraftQuota {
 
 /// Counted from a draft's last change.
 inline constexpr Millis draft_lifetime{7 * 24 * 3'600'000};
-/// For the drafts that an earlier release stored, counted from the upgrade.
+/// For the drafts from before expiry began, counted from that moment.
 inline constexpr Millis upgraded_draft_lifetime{30ll * 24 * 3'600'000};
 
 class Drafts {
@@ -70,7 +70,7 @@ class Drafts {
   Result<void> remove(const link::KeyPair& author, const DraftKey& key,
                       std::optional<std::uint64_t> expected);
   /// Deletes every author's expired drafts. It goes by the files' modification times, because a
-  /// draft cannot be decrypted without its author. The first call records the time of the upgrade.
+  /// draft cannot be decrypted without its author. The first call records when expiry began.
   /// @return How many were deleted. @errors io_error: the first failure; the others are deleted.
   Result<std::size_t> expire(UtcTime now);
 
