@@ -57,11 +57,15 @@ class PrivacyDefaults(demo.Case):
             self.assertTrue(self.sees_patient(nodes, exam, config))
         self.assertEqual(set(self.warnings(nodes)), {NEED_TO_KNOW, RETENTION, SECOND_FACTOR, BOARD_KEY})
 
+        console = self.desk(nodes, "acquire", "--auto", "--acquire-seconds", "0")
+        console.hears("attached")
         nodes.set_rules(need_to_know=True, keep_closed=90, second_factor=True)
         nodes.vigie("directory", "apply", nodes.path("directory.toml"))
         for config in (ADMINISTRATOR, nodes.person(READER)):
             self.assertFalse(self.sees_patient(nodes, exam, config))
         self.assertEqual(set(self.warnings(nodes)), {BOARD_KEY})
+        nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
+        console.hears("images_complete", exam=exam)  # its subscription outlives the change
 
     def test_unencrypted_copies_on_the_machine_are_reported_or_prevented(self) -> None:
         nodes = self.federation("lyon")
