@@ -82,6 +82,12 @@ bool Subscriptions::end_if_access_changed(const Address& address, const Follower
     const bool still_reads =
         follower.wish.desk == Desk::reader && reads(*viewer) && reads(follower.viewer);
     if (still_reads || gets_same_events(*viewer, follower.viewer)) return false;
+    // Clients do not repeat a subscription that was live, so it continues here with a fresh view.
+    Follower& changed = all_.at(address);
+    changed.wish.from = {};
+    changed.viewer = *viewer;
+    ports_.subscribe(address.first, changed.wish, changed.viewer);
+    return false;
   }
   end(address);
   outbox_.tell(address.first, Complaint{Errc::unauthorised, "subscribe"});

@@ -36,7 +36,7 @@ class Subscriptions : Part {
   bool is_full(const Address& address, Desk desk) const;
   /// @errors unauthorised, no_session.
   Result<Viewer> viewer_for(const PublicKey& key, const Subscribe& wish) const;
-  /// If so, ends the subscription and tells the client, which subscribes again.
+  /// Restarts the subscription if its access has changed. @return true: it has none, and is ended.
   bool end_if_access_changed(const Address& address, const Follower& follower);
   void end(const Address& address);
 

@@ -46,7 +46,7 @@ TEST(Subscriptions, MaySeeNothingMoreOnceTheirKeyHasEnded) {
   EXPECT_EQ(std::get<Complaint>(rig.told().at(0).second).code, Errc::unauthorised);
 }
 
-TEST(Subscriptions, OfARegulatorEndWithTheQualification) {
+TEST(Subscriptions, OfARegulatorStartAgainWhenTheQualificationEnds) {
   PartRig rig;
   Directory& founding = rig.shell.settings.founding;
   founding.rules.need_to_know = true;
@@ -59,7 +59,11 @@ TEST(Subscriptions, OfARegulatorEndWithTheQualification) {
   rig.shell.keys_at = rig.shell.keys_at + 1_s;
   followers.check_qualifications();
   ASSERT_EQ(rig.subscribed.size(), 2u);
-  EXPECT_EQ(rig.subscribed[1].second.desk, Desk::none);
+  EXPECT_EQ(rig.subscribed[1].second.desk, Desk::all);
+  EXPECT_FALSE(rig.subscribed[1].second.from) << "with a fresh view";
+  EXPECT_TRUE(rig.told().empty());
+  followers.check_qualifications();
+  EXPECT_EQ(rig.subscribed.size(), 2u) << "the new access is remembered";
 }
 
 TEST(Subscriptions, AreLimitedPerConnection) {
