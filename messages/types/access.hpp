@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "messages/types/audit.hpp"
 #include "messages/types/directory.hpp"
-#include "messages/types/node/audit.hpp"
 #include "messages/types/wire.hpp"
 
 namespace vigie {

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/node/audit.hpp"
+#include "messages/types/audit.hpp"
 
 namespace vigie::audit {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "messages/types/node/audit.hpp"
+#include "messages/types/audit.hpp"
 
 namespace vigie::audit {
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "messages/types/node/audit.hpp"
+#include "messages/types/audit.hpp"
 
 namespace vigie::audit {
 

@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "messages/types/node/audit.hpp"
+#include "messages/types/audit.hpp"
 #include "messages/types/node/report_sender.hpp"
 
 namespace vigie::door {

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "config/settings/settings.hpp"
-#include "messages/types/node/audit.hpp"
+#include "messages/types/audit.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 #include "messages/types/node/hospital_trying.hpp"
 #include "messages/types/node/intake.hpp"

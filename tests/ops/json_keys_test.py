@@ -33,7 +33,7 @@ SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for
     'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
     'query': ('doctor', 'search', 'watch')}.items() for verb in verbs}
 SECTIONS |= {f'{name}.cpp': ('Other subcommands',) for name in (
-    'actors/host/storage/patient_queries', 'nodes/vigie/admin/erasure_status',
+    'actors/host/clients/patient_queries', 'nodes/vigie/admin/erasure_status',
     'nodes/vigie/admin/patient_listing', 'nodes/vigie/admin/verb_patient')}
 #: Words of people, not of programs; names; and figures that have their own page.
 LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',

@@ -1,4 +1,4 @@
-// Part of an entry's terms. Each search matches every open exam, and most ask for one or two fields.
+// Part of an entry's terms. A search matches every open exam, and most ask for one or two fields.
 #pragma once
 
 #include <string_view>

@@ -12,7 +12,7 @@
 #include "actors/host/base/federation_clock.hpp"
 #include "actors/host/base/outbox.hpp"
 #include "actors/host/base/ports.hpp"
-#include "messages/types/node/audit.hpp"
+#include "messages/types/audit.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::actors {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "messages/types/node/audit.hpp"
+#include "messages/types/audit.hpp"
 
 namespace vigie::actors {
 

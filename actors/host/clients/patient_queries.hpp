@@ -6,8 +6,8 @@
 
 #include "actors/host/base/shell.hpp"
 #include "actors/host/clients/background_queries.hpp"
+#include "actors/host/clients/patient_scan.hpp"
 #include "actors/host/storage/archives.hpp"
-#include "actors/host/storage/patient_scan.hpp"
 
 namespace vigie::actors {
 

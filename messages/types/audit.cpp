@@ -1,4 +1,4 @@
-#include "messages/types/node/audit.hpp"
+#include "messages/types/audit.hpp"
 
 namespace vigie {
 

@@ -1,4 +1,4 @@
-#include "actors/host/storage/patient_queries.hpp"
+#include "actors/host/clients/patient_queries.hpp"
 
 #include <deque>
 #include <utility>

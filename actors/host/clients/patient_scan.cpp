@@ -1,4 +1,4 @@
-#include "actors/host/storage/patient_scan.hpp"
+#include "actors/host/clients/patient_scan.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
