@@ -6,6 +6,7 @@
 #include "actors/core/views/hospitals_view.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/host/node_status.hpp"
+#include "messages/types/exam_number.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -33,12 +34,25 @@ std::string_view audited_name(QueryKind kind) {
   return names[static_cast<std::size_t>(kind)];
 }
 
+/// Adds the exam that a refused query named, although the reply does not admit that it exists.
+void add_refused_exam(const views::View& view, const Query& query, Errc outcome,
+                      views::Concerned& concerned) {
+  if (query.kind != QueryKind::exam && query.kind != QueryKind::why) return;
+  if (const Exam* open = views::find_named(view, query.argument, {})) {
+    concerned.exams.push_back(audited(*open));
+  } else if (outcome == Errc::unauthorised) {  // after unknown_exam, clients ask the archive
+    const auto id = typed_exam_number(view.directory, query.argument);
+    if (id) concerned.exams.push_back({*id});
+  }
+}
+
 /// views::look(), with a record of the exams that it shows, or of the refusal.
 Result<Json> audited_look(const Host& host, const views::View& view, const Query& query,
                           const PublicKey& by) {
   views::Concerned concerned;
   Result<Json> reply = views::look(view, query, by, &concerned);
   const Errc outcome = reply ? Errc::ok : reply.error().code;
+  if (!reply && concerned.exams.empty()) add_refused_exam(view, query, outcome, concerned);
   if (concerned.exams.empty() && outcome != Errc::unauthorised) return reply;
   auto viewer = views::viewer_of(view, query, by);
   // A concentrator that named a person of another centre is recorded as itself.

@@ -52,8 +52,11 @@ std::string without_numbers(std::string_view text) {
 std::set<std::string> private_words(const Access& access) {
   std::set<std::string> words;
   const auto add = [&](std::string_view text) {
-    for (std::string& word : search::words_of(text)) {
-      if (word.size() > 1) words.insert(std::move(word));
+    std::string previous;
+    for (const std::string& word : search::words_of(text)) {
+      if (word.size() > 1) words.insert(word);
+      if (!previous.empty()) words.insert(previous + word);  // "Legall" for LE GALL
+      previous = word;
     }
   };
   add(access.terms);

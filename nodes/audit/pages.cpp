@@ -6,6 +6,12 @@
 namespace vigie::audit {
 namespace {
 
+/// Ignores case, as the search does.
+bool is_same_order(std::string_view one, std::string_view other) {
+  const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
+  return std::ranges::equal(one, other, {}, lower, lower);
+}
+
 constexpr std::size_t problems_max = 100;
 constexpr std::uint64_t line_bytes_max = 16 * 1024;
 
@@ -101,7 +107,7 @@ class PageReader {
     const auto& exams = request_.exams;
     return (exams.empty() || std::ranges::find(exams, line.exam) != exams.end()) &&
            (!request_.person || line.person == request_.person) &&
-           (request_.order.empty() || unescaped(line.order) == request_.order) &&
+           (request_.order.empty() || is_same_order(unescaped(line.order), request_.order)) &&
            line.time >= from_ && line.time < until_;
   }
 

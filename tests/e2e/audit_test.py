@@ -22,6 +22,7 @@ from hl7_results_test import PATIENCE, Guard, order  # noqa: E402
 
 NAME = "ZQXMARK^Anaïs"
 STRANGER = 102  # a reader who is offered nothing
+OTHER_HOSPITAL, AGENCY = 502, 407
 
 
 def chained(lines):
@@ -105,7 +106,11 @@ class ThreeCentres(Audited):
                           ("bordeaux", exam, "ok", '=1+1 "avis" *** *** ***')])
         signer = next(r for r in records if r["what"] == "sign")
         self.assertIn("attach", [r["kind"] for r in self.records("--person", signer["name"])])
-        self.assertEqual(self.records("--order", "A1", "--limit", "3", "--page", "2"), records[3:6])
+        self.assertEqual(self.records("--order", "a1", "--limit", "3", "--page", "2"), records[3:6])
+        for outsider in (OTHER_HOSPITAL, AGENCY):
+            self.nodes.vigie("exam", exam, config=self.at("lyon", outsider), code=None)
+            self.assertIn(("exam", exam), [(r["what"], r["exam"]) for r in
+                                           self.records("--person", str(outsider)) if r["outcome"] != "ok"])
 
     def exports(self, exam):
         theirs = ("list", "--person", str(STRANGER), "--format")

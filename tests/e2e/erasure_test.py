@@ -143,8 +143,9 @@ class Commands(Case):
         self.all_close()
         still_open = self.order("C4", "2001", ERASED)
         self.assertEqual(self.find("2001"), {read: "closed", still_open: "open"})
-        self.assertIn("only an auditor", self.patient("find", HOSPITAL, "2001", *REASON, code=77,
-                                                      config=nodes.person(demo.ASSISTANT)))
+        for config in (nodes.person(demo.ASSISTANT), nodes.path("client.toml")):
+            self.assertIn("only an auditor",
+                          self.patient("find", HOSPITAL, "2001", *REASON, code=77, config=config))
         for selection in (("2001",), ("--all",)):
             self.assertIn(f"{still_open} is still open",
                           self.patient("forget", HOSPITAL, *selection, *REASON, "--yes", code=65))
@@ -159,7 +160,8 @@ class Commands(Case):
         self.assertIn("Nothing has been erased", self.patient("status"))
 
         self.patient("export", HOSPITAL, "2001", *REASON, "--to", file + ".txt", "--text")
-        self.assertRegex(Path(file + ".txt").read_text("utf-8"), f"(?s){ERASED} Zoe.*{FINDING}")
+        self.assertRegex(Path(file + ".txt").read_text("utf-8"),
+                         f"(?s){ERASED} Zoe.*patient : 2001.*{FINDING}")
         self.order("C4", "2001", ERASED, "CA")
         self.all_close()
         self.patient("export", HOSPITAL, "--all", *REASON, "--to", file)

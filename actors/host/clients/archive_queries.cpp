@@ -121,7 +121,11 @@ void ArchiveQueries::reply_to_lookup(Now now, const AskedQuery& asked, const Loo
         asked, *viewer,
         {error.code, "this centre cannot read the exam's archive record; ask another centre"});
   }
-  refuse(asked, *viewer, error);
+  const AuditedExam named{lookup.found ? lookup.found->exam : lookup.name.loose};
+  shell_.audit.record(accessor_of(*viewer), {.what = lookup.kind == QueryKind::why ? "why" : "exam",
+                                             .exams = {&named, 1},
+                                             .outcome = error.code});
+  background_.refuse(asked, error.code, error.what);
 }
 
 void ArchiveQueries::show(Now now, const AskedQuery& asked, const Viewer& viewer, QueryKind kind,

@@ -75,10 +75,10 @@ hl7::Identity identity_in_row(const Json& exam) {
 Result<Live> connect_as_auditor(const Globals& globals) {
   auto own = who_acts(globals, "", Role::auditor);
   if (!own) return own.error();
-  if (!*own) {
-    auto all = places_with(globals, Role::auditor);
-    if (!all) return all.error();
-    *own = std::move(all->front());
+  if (!*own) {  // never another person's key: the trail must name who asked
+    auto here = open_place(globals);
+    if (!here) return here.error();
+    *own = std::move(*here);
   }
   auto client = connect(globals, **own);
   if (!client) return client.error();

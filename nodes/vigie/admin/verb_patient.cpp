@@ -8,6 +8,7 @@
 #include <sstream>
 #include <utility>
 
+#include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/admin/erasure_status.hpp"
@@ -76,11 +77,25 @@ int find_patient(const Globals& globals, const PatientFlags& flags) {
       list_patient_exams(globals, *live, flags.selection, [](const Json&) { return true; });
   if (!found) return complain(found.error());
   tell(globals, {{"as_of", found->as_of.value}, {"exams", found->rows}},
-       (found->rows.empty() ? "" : patient_table(found->rows)) + counted_exams(found->rows.size()));
+       found->rows.empty()
+           ? "0 exams. NUMBER is the patient's number exactly as the hospital sends it, not a name."
+           : patient_table(found->rows) + counted_exams(found->rows.size()));
   return Exit::ok;
 }
 
 // Export
+
+/// The segment is printed whole because it also holds the address and the phone numbers.
+std::string stored_identity_text(const Json& exam) {
+  const hl7::Sealed payload = hl7::unsealed(exam.value("sealed", ""));
+  std::string text;
+  for (const auto& [label, value] : {std::pair{"numéro de patient", &payload.identity.ipp},
+                                     {"INS", &payload.identity.ins},
+                                     {"identité transmise par l'hôpital (HL7)", &payload.pid}}) {
+    if (!value->empty()) text += std::string(label) + " : " + on_one_line(*value) + '\n';
+  }
+  return text;
+}
 
 std::string exported_text(const Json& exam) {
   if (field(exam, "status") == "erased") {
@@ -88,7 +103,7 @@ std::string exported_text(const Json& exam) {
   }
   std::string text = patient_text(exam, "né(e) le") + " ; demande du " +
                      field(exam, "received_at").substr(0, 10) + " (UTC)\n" +
-                     exam_text(exam, Language::french) + '\n';
+                     stored_identity_text(exam) + exam_text(exam, Language::french) + '\n';
   for (const Json& late : exam.at("late_reports")) {
     text += "compte rendu tardif de " + field(late, "author") + ", " + field(late, "at") + " :\n" +
             field(late, "text") + '\n';

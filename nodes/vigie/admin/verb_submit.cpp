@@ -405,7 +405,8 @@ void add_submit(CLI::App& app, Globals& globals, int& code) {
   verb->add_flag("--instead-of-ultrasound", f->instead_of_ultrasound,
                  "an ultrasound would have been the first choice, and cannot be done")
       ->excludes(hl7);
-  verb->add_flag("--images-complete", f->images_complete, "all images have arrived");
+  verb->add_flag("--images-complete", f->images_complete,
+                 "all images have arrived (ignored with --hl7)");
   verb->add_option("--images", f->images, "number of images");
   verb->add_option("--phone", f->phone, "call-back phone number");
   verb->add_flag("--phoned", f->phoned,

@@ -252,7 +252,9 @@ Result<Json> ask(const Globals& globals, client::Client& client, const Query& qu
     return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
   }
   if (got->code != Errc::ok && has_object_argument(query.kind)) {
-    return Error{got->code, printable(got->json)};  // the argument may name a patient
+    // The argument is not repeated, since it may name a patient.
+    return Error{got->code,
+                 got->json.empty() ? std::string(errc_info(got->code).text) : printable(got->json)};
   }
   if (got->code != Errc::ok) {
     return Error{got->code, argument.empty()

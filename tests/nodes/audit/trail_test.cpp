@@ -75,6 +75,7 @@ TEST(Masking, ThePatientsNamesAndNumbersLeaveAReason) {
             "avis d'un confrère pour *** ***, *** (***)");
   EXPECT_EQ(masked("née le 05/03/1971, lit 12, tel 06 12 34 56 78."),
             "née le ***, lit 12, tel ***.");
+  EXPECT_EQ(masked("Mme Deon"), "Mme ***");
   EXPECT_EQ(masked("frère de Müller", "MULLER"), "frère de ***");
   EXPECT_EQ(masked_reason({.reason = "demande Dupont DPO-2026-014 19710305"}),
             "*** *** DPO-2026-014 ***");
