@@ -107,7 +107,6 @@ class Feeds(demo.Case):
     def test_a_cancel_ends_the_exam_of_who_had_no_name_yet(self):
         nodes = self.federation("lyon")
         nodes.start()
-        demo.wait_until("the newest rules", lambda: "level_raised" in nodes.log("lyon"))
         exams = []
         with socket.create_connection(("127.0.0.1", nodes.port("lyon", "mesa-xyz-ris")), 10) as mllp:
             for control, patient in (("NW", "T1^^^X^PI||INCONNU^X"), ("CA", "77^^^X^PI||LUNE^Basile")):
@@ -127,7 +126,6 @@ class Feeds(demo.Case):
     def test_what_follows_an_order_means_its_exam(self):
         nodes = self.federation("lyon")
         nodes.start()
-        demo.wait_until("the newest rules", lambda: "level_raised" in nodes.log("lyon"))
         mllp = socket.create_connection(("127.0.0.1", nodes.port("lyon", "mesa-xyz-ris")), 10)
         self.addCleanup(mllp.close)
         sent = iter(range(1, 100))
