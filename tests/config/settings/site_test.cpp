@@ -146,7 +146,7 @@ TEST_F(SiteFile, TheGuardFileIsBesideTheDataFolderAndNeverInIt) {
 
 TEST_F(SiteFile, TheAuditTrailIsBesideTheDataFolderAndNeverInIt) {
   EXPECT_EQ(audit_dir(good("")), folder.path() / "data.audit");
-  EXPECT_EQ(audit_dir(*load(replaced(site_base, "\"data\"", "\"data/\""))),
+  EXPECT_EQ(audit_dir(*load(replaced(site_base, "\"data\"", "\"data/\"\nguard_file = \"g\""))),
             folder.path() / "data.audit");
   EXPECT_NE(said_of("[audit]\ndir = \"data/trail\"\n").find("outside data_dir"), std::string::npos);
   EXPECT_NE(said_of("[audit]\nkeep_days = 1\n").find("30 to 3660"), std::string::npos);

@@ -102,7 +102,8 @@ class FakeNode : public link::Handler {
       welcome.mode = NodeMode::connected;
       send(to, {welcome});
     } else if (const auto* q = std::get_if<Query>(&message)) {
-      if (!knows_level_9 && q->argument.size() > limits::name_bytes) {
+      const bool is_long = q->refused == Errc::too_large || q->argument.size() > limits::name_bytes;
+      if (!knows_level_9 && is_long) {
         return send(to, {QueryReply{q->query, Errc::too_large, LogIndex{9}, true, {}}});
       }
       const auto half = reply_json.size() / 2;
