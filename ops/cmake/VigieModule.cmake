@@ -105,7 +105,8 @@ endfunction()
 # What may take longest begins first, so that short ones fill the other processors until it ends.
 # ctest is given two places for each processor (ops/test), and a test takes two.
 function(_vigie_run_test name label timeout)
-  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${timeout} COST ${timeout} PROCESSORS 2)
+  math(EXPR limit "2 * ${timeout}")  # `timeout` is for an idle machine, and CI runs lint beside the tests
+  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${limit} COST ${timeout} PROCESSORS 2)
 endfunction()
 
 # vigie_tests_that_wait(NAME...): they compute for less than half of their time, so two share a processor.

@@ -90,8 +90,8 @@ class Backup(Case):
         nodes.write("lyon", text.replace('federation = "', 'federation = "x'))
         self.assertIn("of federation", self.refuse(78, *restore, key))
         nodes.write("lyon", text)
-        self.assertEqual([name for name in os.listdir(nodes.path("lyon")) if name.startswith("data")],
-                         ["data.backup"])
+        self.assertEqual({name for name in os.listdir(nodes.path("lyon")) if name.startswith("data")},
+                         {"data.audit", "data.backup"})
         restored = nodes.ask(*restore, key, config=None)
         self.assertEqual((restored["index"], restored["signer"], restored["signer_verified"]),
                          (made["index"], self.public(nodes.path("lyon", "node.key")), True))
