@@ -228,6 +228,7 @@ def audit_folder_is_replaced(stage: Stage) -> None:
     folder = Path(stage.path("lyon", "data.audit"))
     folder.rename(folder.with_suffix(".away"))
     folder.touch()
+    stage.type("lyon", "systemctl restart vigied")  # an idle node writes a line only every five minutes
 
 
 def audit_folder_is_back(stage: Stage) -> None:
@@ -235,7 +236,8 @@ def audit_folder_is_back(stage: Stage) -> None:
     folder = Path(stage.path("lyon", "data.audit"))
     folder.unlink()
     folder.with_suffix(".away").rename(folder)
-    wait_until("the trail", lambda: not stage.nodes["lyon"].metrics()["vigie_audit_failing"])
+    log = Path(stage.path("lyon", "vigied.log"))
+    wait_until("the trail", lambda: "audit_resumed" in log.read_text("utf-8"))
 
 
 def syslog_is_absent(stage: Stage) -> None:
