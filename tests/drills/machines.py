@@ -241,7 +241,7 @@ def audit_folder_is_back(stage: Stage) -> None:
 
 
 def syslog_is_absent(stage: Stage) -> None:
-    """A node is told to copy its audit trail to a socket that does not exist."""
+    """A node is configured to copy its audit trail to a socket that does not exist."""
     stage.edit("lyon/site.toml", (r"\Z", '\n[audit]\nsyslog = "absent"\n'))
     stage.type("lyon", "systemctl restart vigied")
 
