@@ -77,7 +77,8 @@ void Measures::count(const room::State& state, std::span<const Event> entry, con
   const bool of_exam =
       event.kind == EventKind::request_submitted || event.kind == EventKind::order_linked ||
       event.kind == EventKind::regulation_claimed || event.kind == EventKind::protocol_assigned ||
-      event.kind == EventKind::report_validated || event.kind == EventKind::exam_delivered;
+      event.kind == EventKind::report_validated || event.kind == EventKind::exam_delivered ||
+      (event.kind == EventKind::read_accepted && !is_resumed(event));
   const Exam* exam = of_exam ? state.exams().find(event.exam) : nullptr;
   if (!exam || exam->parent) return;  // a reading once more is not its hospital's
   switch (event.kind) {
@@ -89,6 +90,9 @@ void Measures::count(const room::State& state, std::span<const Event> entry, con
       return touched(*exam, event);
     case EventKind::protocol_assigned:
       return protocolled(*exam, event);
+    case EventKind::read_accepted:
+      return recent_reads_.add(
+          {event.at, {exam->origin_site, exam->reading_site}, exam->urgency, false});
     case EventKind::report_validated:
       return read(*exam);
     default:
@@ -150,6 +154,7 @@ void Measures::protocolled(const Exam& exam, const Event& event) {
 
 void Measures::read(const Exam& exam) {
   ++figures_.flows[{exam.origin_site, exam.reading_site}];
+  recent_reads_.add({exam.signed_at, {exam.origin_site, exam.reading_site}, exam.urgency, true});
   ++figures_.establishments[exam.request.establishment].reports;
   auto at = figures_.agreements.find(exam.agreement);
   if (at == figures_.agreements.end()) at = figures_.agreements.emplace(exam.agreement, 0).first;

@@ -4,13 +4,14 @@
 // The same code in the running node and in `vigie journal replay --kpi`, fed entry by entry, so
 // that both come to the same figures. It only looks: the room knows nothing of it, and no decision
 // depends on it. Memory: by establishment, agreement, pair of centres, live reader, and exam that
-// is delivered and not yet closed; nothing by event.
+// is delivered and not yet closed; of events, only the last few readings.
 #pragma once
 
 #include <map>
 #include <set>
 #include <span>
 
+#include "actors/core/kpi/activity.hpp"
 #include "actors/core/kpi/figures.hpp"
 #include "actors/core/room/state.hpp"
 #include "messages/types/event.hpp"
@@ -33,6 +34,7 @@ class Measures {
   const Totals& totals() const { return figures_.totals; }
   const std::map<Flow, std::uint64_t>& flows() const { return figures_.flows; }
   std::map<SiteId, Presence> presence(FedTime now) const;
+  const RecentReads& recent_reads() const { return recent_reads_; }
   std::vector<Slow> slow() const { return slow_establishments(figures_); }
 
   /// A reader at his post, as last seen.
@@ -60,6 +62,7 @@ class Measures {
   void add(Span span, Urgency urgency, Millis value);
 
   Figures figures_;
+  RecentReads recent_reads_;
   std::map<SessionId, Seat> seats_;  ///< of live readers
   std::set<ExamId> delivered_;       ///< and not yet closed: each counts once, whatever is added
 };

@@ -1,0 +1,93 @@
+#include "actors/core/kpi/statistics.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+namespace vigie::kpi {
+namespace {
+
+/// The smallest value that at least `percent` of `values` do not exceed. Reorders them.
+std::uint32_t nearest_rank(std::vector<std::uint32_t>& values, std::size_t percent) {
+  if (values.empty()) return 0;
+  const std::size_t rank = (values.size() * percent + 99) / 100;
+  const auto at = values.begin() + static_cast<std::ptrdiff_t>(rank - 1);
+  std::nth_element(values.begin(), at, values.end());
+  return *at;
+}
+
+void set_percentiles(Turnaround& row, std::vector<std::uint32_t> seconds) {
+  row.median_seconds = nearest_rank(seconds, 50);
+  row.p90_seconds = nearest_rank(seconds, 90);
+}
+
+std::uint32_t turnaround_seconds(const Outcome& outcome) {
+  const std::int64_t seconds = (outcome.signed_at - outcome.first_image_at).value / 1000;
+  return static_cast<std::uint32_t>(
+      std::clamp<std::int64_t>(seconds, 0, std::numeric_limits<std::uint32_t>::max()));
+}
+
+}  // namespace
+
+Millis Period::ahead_at(UtcTime at) const {
+  Millis ahead = offsets.empty() ? 0_ms : offsets.front().ahead;
+  for (const ZoneOffset& offset : offsets) {
+    if (offset.from <= at) ahead = offset.ahead;
+  }
+  return ahead;
+}
+
+StatisticsCounter::StatisticsCounter(Period period, Millis utc_offset, FedTime now)
+    : period_(std::move(period)), utc_offset_(utc_offset), now_(now) {
+  counted_.by_day.resize(period_.days);
+}
+
+void StatisticsCounter::add(const Outcome& outcome) {
+  const UtcTime received{(outcome.received_at + utc_offset_).value};
+  const Millis local =
+      received + period_.ahead_at(received) - (UtcTime{} + 24_h * period_.first_day);
+  if (local < 0_ms) return;
+  const auto hour = static_cast<std::size_t>(local.value / (1_h).value);
+  const auto urgency = static_cast<std::size_t>(outcome.urgency);
+  if (hour / 24 >= period_.days || urgency >= urgency_count) return;
+  ++counted_.by_hour[hour % 24][urgency];
+  ++counted_.by_day[hour / 24][urgency];
+  count_end(counted_.all, outcome);
+  count_end(counted_.by_urgency[urgency], outcome);
+  if (outcome.end != Outcome::End::signed_) return;
+  ++counted_.flows[{outcome.origin, outcome.reading}];
+  seconds_[urgency].push_back(turnaround_seconds(outcome));
+}
+
+void StatisticsCounter::count_end(Turnaround& row, const Outcome& outcome) const {
+  ++row.requests;
+  switch (outcome.end) {
+    case Outcome::End::open:
+      ++row.open;
+      if (outcome.deadline && outcome.deadline < now_) ++row.overdue;
+      break;
+    case Outcome::End::signed_:
+      ++row.reported;
+      if (outcome.deadline && outcome.deadline < outcome.signed_at) ++row.late;
+      break;
+    case Outcome::End::refused:
+      ++row.refused;
+      break;
+    case Outcome::End::cancelled:
+      ++row.cancelled;
+      break;
+  }
+}
+
+Statistics StatisticsCounter::result() const {
+  Statistics result = counted_;
+  std::vector<std::uint32_t> all;
+  for (std::size_t urgency = 0; urgency < seconds_.size(); ++urgency) {
+    set_percentiles(result.by_urgency[urgency], seconds_[urgency]);
+    all.insert(all.end(), seconds_[urgency].begin(), seconds_[urgency].end());
+  }
+  set_percentiles(result.all, std::move(all));
+  return result;
+}
+
+}  // namespace vigie::kpi
