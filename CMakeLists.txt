@@ -41,9 +41,6 @@ find_library(ZXCVBN_LIBRARY zxcvbn REQUIRED)
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
-# React for browsers, as Debian has it (node-react, node-react-dom).
-find_file(REACT react.production.min.js PATHS /usr/share/nodejs/react/umd REQUIRED)
-find_file(REACT_DOM react-dom.production.min.js PATHS /usr/share/nodejs/react-dom/umd REQUIRED)
 enable_testing()
 
 # Messages: value types, the wire format, calendars and HL7. None of them does I/O.
@@ -157,7 +154,7 @@ vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL P
              OpenSSL::Crypto)
 vigie_program(vigie-board nodes/board DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings nodes/client
               ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd ZLIB::ZLIB)
-vigie_pages(vigie-board nodes/board/pages ${REACT} ${REACT_DOM} ${VIGIE_SCHEMA_COMMENTS})
+vigie_pages(vigie-board nodes/board/pages ${VIGIE_SCHEMA_COMMENTS})
 
 # Tests.
 vigie_test(messages/types DEPS messages/types)
@@ -249,6 +246,7 @@ vigie_fuzz(replica DEPS actors/core/replica)
 vigie_fuzz_seeds(DEPS messages/codec messages/hl7 actors/core/room storage/journal config/settings)
 
 # Tests of the scripts in ops/, and tests with real processes.
+vigie_script_test(nodes/board/pages tests/nodes/board/pages/run LABEL unit TIMEOUT 120)
 vigie_script_test(ops/layers tests/ops/layers_test LABEL e2e TIMEOUT 300)
 vigie_script_test(ops/lint tests/ops/lint_test.py LABEL e2e TIMEOUT 120)
 vigie_script_test(ops/metrics_set tests/ops/telemetry/metrics_set_test.py LABEL unit TIMEOUT 60)

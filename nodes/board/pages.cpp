@@ -23,6 +23,7 @@ std::string type_of(std::string_view name) {
   if (kind == "html") return "text/html; charset=utf-8";
   if (kind == "css") return "text/css; charset=utf-8";
   if (kind == "svg") return "image/svg+xml";
+  if (kind == "ttf") return "font/ttf";
   if (kind == "schema") return "application/octet-stream";
   return "text/javascript; charset=utf-8";
 }

@@ -1,17 +1,22 @@
-# vigie_pages(TARGET FOLDER FILE...): embeds the pages below FOLDER, named by their relative paths, and the
-# other files, named without their folders. nodes/board/pages.cpp finds them through the generated "pages.inc".
+# vigie_pages(TARGET FOLDER FILE...): compiles the TypeScript pages in FOLDER into the build's `pages` folder,
+# and embeds the result and the other files in TARGET. nodes/board/pages.cpp finds them through the generated
+# "pages.inc".
+find_program(ESBUILD esbuild REQUIRED)
+
 function(vigie_pages target folder)
   set(folder "${CMAKE_SOURCE_DIR}/${folder}")
-  file(GLOB_RECURSE pages CONFIGURE_DEPENDS "${folder}/*.html" "${folder}/*.css" "${folder}/*.js" "${folder}/*.svg")
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${folder}/*.html" "${folder}/*.css" "${folder}/*.ts" "${folder}/*.tsx"
+       "${folder}/*.svg")
+  set(pages index.html app.js app.css vigie.svg inter.ttf)
+  list(TRANSFORM pages PREPEND "${CMAKE_BINARY_DIR}/pages/")
+  add_custom_command(OUTPUT ${pages} DEPENDS ${sources} "${folder}/compile" VERBATIM COMMENT "Compiling the pages"
+                     COMMAND "${folder}/compile" "${CMAKE_BINARY_DIR}/pages")
   set(out "${CMAKE_BINARY_DIR}/generated/pages")
   set(assembler "")
   set(list "")
   set(number 0)
   foreach(file IN LISTS pages ARGN)
     get_filename_component(name "${file}" NAME)
-    if(file IN_LIST pages)
-      file(RELATIVE_PATH name "${folder}" "${file}")
-    endif()
     string(APPEND assembler ".global vigie_page_${number}, vigie_page_end_${number}\n"
            "vigie_page_${number}: .incbin \"${file}\"\nvigie_page_end_${number}: .byte 0\n")
     string(APPEND list "PAGE(${number}, \"${name}\")\n")

@@ -1,0 +1,80 @@
+// The parts that the login page, the lock screen and the account dialog share.
+
+import './labels';
+
+import {useState, type ReactNode} from 'react';
+
+import {tr} from '../common/labels';
+import {call, Refused} from '../common/link';
+import type {Json} from '../common/types';
+import {Field, Trouble, useAction} from '../design/controls';
+
+/**
+ * A request that is part of a login. It names no person, because the page may still act for the
+ * previous one.
+ */
+export function loginCall(path: string, body: Json) {
+  return call(path, body, 'POST', '');
+}
+
+/** Enter submits it, and a refusal is shown above its buttons. */
+export function Form({
+  label,
+  onSubmit,
+  actions,
+  children,
+}: {
+  label: string;
+  onSubmit: () => Promise<any>;
+  actions?: ReactNode;
+  children?: ReactNode;
+}) {
+  const [state, run] = useAction();
+  const submit = (event: any) => {
+    event.preventDefault();
+    run(onSubmit);
+  };
+  return (
+    <form onSubmit={submit}>
+      {children}
+      <Trouble text={state.text} />
+      <div className="actions">
+        <button className="button main" type="submit" disabled={state.isBusy}>
+          {label}
+        </button>
+        {actions}
+      </div>
+    </form>
+  );
+}
+
+/** @returns the field, and what was typed */
+export function usePassword(
+  label: string,
+  options?: {isFirst?: boolean; hint?: string; autoComplete?: string},
+): [any, string] {
+  const [value, onChange] = useState('');
+  const props = {label, value, onChange, type: 'password', isWanted: true, autoComplete: 'current-password'};
+  return [<Field {...props} {...options} />, value];
+}
+
+/**
+ * A new password, which is typed twice.
+ * @returns the fields, and a getter that throws if they differ
+ */
+export function useNewPassword(label: string): [any, () => string] {
+  const autoComplete = 'new-password';
+  const [first, password] = usePassword(label, {autoComplete, hint: tr('password_how')});
+  const [second, repeated] = usePassword(tr('password_again'), {autoComplete});
+  const typed = () => {
+    if (password !== repeated) throw new Refused('bad_value', tr('password_differs'));
+    return password;
+  };
+  return [
+    <>
+      {first}
+      {second}
+    </>,
+    typed,
+  ];
+}

@@ -1,0 +1,205 @@
+// The login page, with enrolment and reset, and the lock screen.
+
+import './account.css';
+
+import {useEffect, useRef, useState} from 'react';
+
+import {useAlarmTitles} from '../common/alarms';
+import {useKeys} from '../common/keys';
+import {language, setLanguage, tr} from '../common/labels';
+import {call} from '../common/link';
+import type {Json} from '../common/types';
+import {Button, Field, Trouble, useAction} from '../design/controls';
+import {Form, loginCall, useNewPassword, usePassword} from './forms';
+import {SecondFactor, type Pending} from './second_factor';
+
+export interface Step {
+  /** also the key of its title */
+  page: 'login' | 'enrol' | 'reset' | 'second_factor';
+  pending?: Pending;
+  /** the reply that has the administrator's command */
+  unconfirmed?: Json;
+  problem?: string;
+}
+
+function PasswordForm({
+  nameField,
+  name,
+  onIn,
+  onStep,
+}: {
+  nameField: any;
+  name: string;
+  onIn: () => void;
+  onStep: (step: Step) => void;
+}) {
+  const [field, password] = usePassword(tr('password'));
+  const [post, setPost] = useState(localStorage.getItem('vigie.post') || '');
+  const send = () => {
+    localStorage.setItem('vigie.post', post);
+    return loginCall('login', {name, password, post}).then(onIn, (error) => {
+      if (error.code === 'second_factor') return onStep({page: 'second_factor', pending: error.body});
+      onStep({page: 'login', unconfirmed: error.body.command && error.body});
+      throw error;
+    });
+  };
+  return (
+    <Form label={tr('enter')} onSubmit={send}>
+      {nameField}
+      {field}
+      <Field label={tr('post')} value={post} onChange={setPost} hint={tr('post_how')} />
+    </Form>
+  );
+}
+
+function NewAccountForm({
+  nameField,
+  name,
+  path,
+  onStep,
+}: {
+  nameField: any;
+  name: string;
+  path: string;
+  onStep: (step: Step) => void;
+}) {
+  const [fields, typed] = useNewPassword(tr(path === 'reset' ? 'password_new' : 'password'));
+  const send = async () =>
+    onStep({page: 'login', unconfirmed: await loginCall(path, {name, password: typed()})});
+  return (
+    <Form label={tr(path)} onSubmit={send}>
+      <p>{tr(path + '_how')}</p>
+      {nameField}
+      {fields}
+    </Form>
+  );
+}
+
+function AdminCommand({reply}: {reply: Json}) {
+  return (
+    <div role="status">
+      <p>{tr('confirm_key')}</p>
+      <code className="admin-command">{reply.command}</code>
+      {reply.replicated === false && <p className="soft">{tr('account_local')}</p>}
+    </div>
+  );
+}
+
+/** The other pages to which each one leads, with the keys of their buttons. */
+const links: {[page: string]: [Step['page'], string][]} = {
+  login: [
+    ['enrol', 'first_time'],
+    ['reset', 'forgotten'],
+  ],
+  enrol: [['login', 'back']],
+  reset: [['login', 'back']],
+  second_factor: [
+    ['login', 'back'],
+    ['reset', 'factor_lost'],
+  ],
+};
+
+/** @param props pending: the password was accepted before this page was loaded */
+export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pending; problem?: string}) {
+  const [step, setStep] = useState<Step>({page: pending ? 'second_factor' : 'login', pending, problem});
+  const [name, setName] = useState('');
+  useEffect(() => {
+    if (problem) setStep((before) => Object.assign({}, before, {problem}));
+  }, [problem]);
+  useKeys([], true);
+  const {page} = step;
+  const nameField = (
+    <Field
+      label={tr('name')}
+      hint={page === 'login' ? '' : tr('name_how')}
+      value={name}
+      onChange={setName}
+      isFirst
+      isWanted
+      autoComplete="username"
+    />
+  );
+  const form = () => {
+    if (page === 'login')
+      return <PasswordForm nameField={nameField} name={name} onIn={onIn} onStep={setStep} />;
+    if (!step.pending)
+      return <NewAccountForm nameField={nameField} name={name} path={page} onStep={setStep} />;
+    return (
+      <SecondFactor
+        pending={step.pending}
+        onIn={onIn}
+        onTry={() => setStep({page, pending: step.pending})}
+        onExpired={() => setStep({page: 'login', problem: tr('login_expired')})}
+      />
+    );
+  };
+  const otherLanguage = () => {
+    setLanguage(language() === 'fr' ? 'en' : 'fr');
+    setStep(Object.assign({}, step));
+  };
+  return (
+    <main className="card-dialog">
+      <div className="panel">
+        <h1>
+          {'VIGIE · '}
+          {tr(page)}
+        </h1>
+        <Trouble text={step.problem || ''} />
+        {step.unconfirmed && <AdminCommand reply={step.unconfirmed} />}
+        {form()}
+      </div>
+      <div className="login-links">
+        {links[page].map(([next, key]) => (
+          <Button key={key} label={tr(key)} onClick={() => setStep({page: next})} />
+        ))}
+        <Button label={tr('language')} onClick={otherLanguage} />
+      </div>
+    </main>
+  );
+}
+
+/** Covers the screen, which keeps running behind it. */
+export function Locked({
+  name,
+  onOpen,
+  onLeave,
+}: {
+  name: string;
+  onOpen: () => void;
+  onLeave: () => Promise<void>;
+}) {
+  const [field, password] = usePassword(tr('password'), {isFirst: true});
+  const [state, run] = useAction();
+  useKeys([], true);
+  const alarms = useAlarmTitles();
+  const box = useRef<HTMLDialogElement | null>(null);
+  // Only the newest modal dialog takes input, even if it is hidden: this one has to be the newest.
+  const raise = () => {
+    if (!box.current) return;
+    box.current.close();
+    box.current.showModal();
+  };
+  useEffect(() => {
+    raise();
+    addEventListener('vigie-dialog', raise);
+    return () => removeEventListener('vigie-dialog', raise);
+  }, []);
+  const onClose = () => box.current && !box.current.open && raise();
+  const onSubmit = () => call('unlock', {password}).then(onOpen);
+  const actions = <Button label={tr('log_out')} onClick={() => run(onLeave)} />;
+  return (
+    <dialog ref={box} className="veil" aria-label={tr('locked')} onClose={onClose}>
+      <div className="card-dialog panel">
+        <h1>{[tr('locked'), name].filter(Boolean).join(' · ')}</h1>
+        <p className="warn" role="status">
+          {alarms.join(' · ')}
+        </p>
+        <p>{tr('locked_how')}</p>
+        <Form label={tr('unlock')} onSubmit={onSubmit} actions={actions}>
+          {field}
+        </Form>
+        <Trouble text={state.text} />
+      </div>
+    </dialog>
+  );
+}

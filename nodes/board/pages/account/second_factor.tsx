@@ -1,0 +1,82 @@
+// The second step of a login: a one-time code, or a visit to the OpenID Connect provider.
+
+import {useState} from 'react';
+
+import {tr} from '../common/labels';
+import type {Json} from '../common/types';
+import {Button, Trouble, useAction} from '../design/controls';
+import {loginCall} from './forms';
+import {CodeForm, TotpSetup} from './totp';
+
+/** The body of the refusal `second_factor`. */
+export type Pending = {methods: string[]; setup: boolean; provider?: string};
+
+/**
+ * Completes the login if the provider has just sent the browser back to this page.
+ * @returns why it failed; empty otherwise
+ */
+export async function returnFromProvider(): Promise<string> {
+  const query = new URLSearchParams(location.search);
+  if (!query.has('state')) return '';
+  history.replaceState(null, '', '/');
+  const response: Json = {};
+  for (const name of ['code', 'state', 'iss']) response[name] = query.get(name) || '';
+  return loginCall('oidc/finish', response).then(
+    () => '',
+    (error) => {
+      if (error.code === 'log_in') return tr('login_expired');
+      return error.message || tr('unreachable');
+    },
+  );
+}
+
+export function SecondFactor({
+  pending,
+  onIn,
+  onExpired,
+  onTry,
+}: {
+  pending: Pending;
+  onIn: () => void;
+  onExpired: () => void;
+  onTry: () => void;
+}) {
+  const [offer, setOffer] = useState<any>(null);
+  const [state, run] = useAction();
+  const step: typeof loginCall = (path, body) => {
+    onTry();
+    return loginCall(path, body).catch((error) => {
+      if (error.code === 'log_in') onExpired();
+      throw error;
+    });
+  };
+  const sendTo = (path: string) => (code: string) => step(path, {code}).then(onIn);
+  if (offer) return <TotpSetup offer={offer} onCode={sendTo('totp/confirm')} />;
+  const hasCode = pending.methods.includes('totp');
+  const hasProvider = pending.methods.includes('oidc');
+  const toProvider = () => run(() => step('oidc/begin', {}).then(({url}) => location.assign(url)));
+  return (
+    <>
+      {!hasCode && <p>{tr(hasProvider || pending.setup ? 'factor_required' : 'factor_none')}</p>}
+      <div className="factor-choices">
+        {hasProvider && (
+          <Button
+            label={tr('factor_provider', pending.provider || '')}
+            kind="main"
+            disabled={state.isBusy}
+            onClick={toProvider}
+          />
+        )}
+        {pending.setup && (
+          <Button
+            label={tr('totp_set_up')}
+            kind={hasProvider ? 'plain' : 'main'}
+            onClick={() => run(() => step('totp', {}).then(setOffer))}
+          />
+        )}
+      </div>
+      <Trouble text={state.text} />
+      {hasCode && <CodeForm onCode={sendTo('second-factor')} />}
+    </>
+  );
+}

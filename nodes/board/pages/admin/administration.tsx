@@ -1,0 +1,5 @@
+import type {SectionProps} from '../shell/sections';
+
+export function Administration(_: SectionProps) {
+  return null;
+}

@@ -1,0 +1,205 @@
+// Translation: tr(key) returns a text in the user's language. The texts have three sources:
+// - this file, for the frame;
+// - each screen, which adds its own with addTexts();
+// - the board's catalogue of protocol names (states, tasks, regions...), which the consoles share.
+//   loadCatalogue() adds it under keys such as `state_READY`. No page may define those.
+
+import type {Catalogue} from './types';
+
+/** French, English */
+export type Word = [string, string];
+
+const words: {[key: string]: Word} = {
+  // The connection.
+  link_ok: ['liaison ok', 'connected'],
+  link_lost: ['LIAISON PERDUE : ce qui s’affiche a {0}', 'CONNECTION LOST: the display is {0} old'],
+  link_down: ['HORS SERVICE', 'OUT OF SERVICE'],
+  link_pending: ['connexion…', 'connecting…'],
+  centre_lost: [
+    'Le centre ne répond pas : rien n’est enregistré pour l’instant. Reconnexion en cours…',
+    'The centre is not responding: nothing is being recorded. Reconnecting…',
+  ],
+  cut_off: [
+    'CENTRE COUPÉ DES AUTRES depuis {0} : l’affichage date de ce moment, rien n’est enregistré.',
+    'CENTRE CUT OFF from the others for {0}: the display is that old, and nothing is being recorded.',
+  ],
+  cut_off_reports: [
+    'Un compte rendu signé est gardé ici, et transmis au retour du service.',
+    'A signed report is stored here, and forwarded when service resumes.',
+  ],
+  phone_instead: [
+    'Vos demandes n’arrivent pas à la garde : TÉLÉPHONEZ',
+    'Your requests are not reaching the on-call service: PHONE',
+  ],
+  hospital_trying: [
+    '{0} ESSAIE D’ENVOYER une demande depuis {1} : téléphonez',
+    '{0} HAS BEEN TRYING TO SEND a request for {1}: phone',
+  ],
+  hospital_trying_alarm: [
+    'Un hôpital essaie d’envoyer une demande',
+    'A hospital is trying to send a request',
+  ],
+  desk_lost: ['Ce poste est ouvert ailleurs : {0}', 'This session is open elsewhere: {0}'],
+  take_back: ['Reprendre ici', 'Continue here'],
+  unreachable: ['Le tableau ne répond pas. Réessayez.', 'The board is not responding. Try again.'],
+
+  // Alarms.
+  sound_blocked: [
+    'LE SON EST BLOQUÉ par le navigateur : rien ne sonnera. Cliquez sur la page pour l’activer.',
+    'SOUND IS BLOCKED by the browser: nothing will ring. Click on the page to enable it.',
+  ],
+  notifications_default: ['Activer les notifications', 'Enable notifications'],
+  notifications_denied: ['notifications bloquées', 'notifications blocked'],
+  logged_out: ['Session terminée : reconnectez-vous', 'Session ended: log in again'],
+
+  // Drafts.
+  saved: ['enregistré {0}', 'saved {0}'],
+  saving: ['enregistrement…', 'saving…'],
+  unsaved: ['PAS ENREGISTRÉ : {0}', 'NOT SAVED: {0}'],
+  too_long: ['Texte trop long de {0} caractères', 'The text is {0} characters too long'],
+  too_long_one: ['Texte trop long d’un caractère', 'The text is one character too long'],
+  other_version: [
+    'Un autre onglet a écrit cette version. Elle est conservée, mais ne sera pas envoyée.',
+    'Another tab wrote this version. It is kept, but will not be sent.',
+  ],
+  other_append: ['Ajouter à mon texte', 'Append to my text'],
+  other_swap: ['Reprendre cette version', 'Switch to this version'],
+  other_dismiss: ['Supprimer cette version', 'Delete this version'],
+
+  // The title of each role's screen.
+  screen_reader: ['Lecture', 'Reading'],
+  screen_regulator: ['Régulation', 'Regulation'],
+  screen_assistant: ['Assistant', 'Assistant'],
+  screen_duty_head: ['Chef de garde', 'Duty head'],
+  screen_site_lead: ['Chef de site', 'Site lead'],
+  screen_requester: ['Hôpital', 'Hospital'],
+  screen_technologist: ['Manipulateur', 'Technologist'],
+  screen_support: ['Support', 'Support'],
+  screen_observer: ['Observation', 'Observer'],
+  screen_administrator: ['Supervision', 'Supervision'],
+  screen_auditor: ['Audit', 'Audit'],
+  screen_agency: ['Agence', 'Agency'],
+
+  // Everywhere.
+  cancel: ['Annuler', 'Cancel'],
+  close: ['Fermer', 'Close'],
+  back: ['Retour', 'Back'],
+  yes: ['Oui', 'Yes'],
+  no: ['Non', 'No'],
+  broken: [
+    'Cet écran ne s’affiche plus. Rien de ce qui est enregistré n’est perdu.',
+    'This screen cannot be displayed. Saved text is not lost.',
+  ],
+  reload: ['Recharger', 'Reload'],
+  menu: ['Menu', 'Menu'],
+  keys: ['Raccourcis', 'Shortcuts'],
+  keys_single: ['Touches seules (sans Alt)', 'Single keys (without Alt)'],
+  keys_how: [
+    'Alt et la lettre, toujours ; la lettre seule quand aucun texte n’est en cours.',
+    'Alt plus the letter always works. The letter alone works when you are not typing.',
+  ],
+  nothing: ['rien', 'nothing'],
+  unknown: ['inconnu', 'unknown'],
+  reason: ['Motif', 'Reason'],
+  phone: ['Téléphone', 'Phone'],
+  language: ['English', 'Français'],
+  loading: ['Chargement…', 'Loading…'],
+  done: ['fait', 'done'],
+
+  // Patients.
+  sex_F: ['F', 'F'],
+  sex_M: ['H', 'M'],
+  years: ['{0} ans', '{0} years'],
+  days: ['{0} j', '{0} d'],
+  months: ['{0} mois', '{0} months'],
+  identity_validated: ['identité VALIDÉE', 'identity VALIDATED'],
+  identity_provisional: ['identité PROVISOIRE', 'identity PROVISIONAL'],
+};
+
+/** Adds the texts of one screen. */
+export function addTexts(more: {[key: string]: Word}) {
+  Object.assign(words, more);
+}
+
+let catalogue: Catalogue = {};
+/** The pages show these groups as headings, or at the start of a line. */
+const capitalised = ['context', 'modality', 'progress', 'purpose', 'task'];
+
+/** @param labels the reply to `GET labels` */
+export function loadCatalogue(labels: Catalogue) {
+  catalogue = labels;
+  for (const [group, names] of Object.entries(labels)) {
+    const typeset = (text: string) => {
+      const first = capitalised.includes(group) ? text.charAt(0).toUpperCase() : text.charAt(0);
+      return (first + text.slice(1)).replace(/'/g, '’');
+    };
+    for (const [name, {fr, en}] of Object.entries(names))
+      words[`${group}_${name}`] = [typeset(fr), typeset(en)];
+  }
+}
+
+/** The names of a group that the catalogue marks as a warning, or as a safety item. */
+export function emphasised(group: string, emphasis: 'warning' | 'safety') {
+  const names = catalogue[group] || {};
+  return Object.keys(names).filter((name) => names[name].emphasis === emphasis);
+}
+
+export function language(): 'fr' | 'en' {
+  return globalThis.localStorage?.getItem('vigie.language') === 'en' ? 'en' : 'fr';
+}
+
+export function setLanguage(wanted: 'fr' | 'en') {
+  localStorage.setItem('vigie.language', wanted);
+  document.documentElement.lang = wanted;
+}
+
+/** @param about fills {0}, {1}... */
+export function tr(key: string, ...about: (string | number)[]) {
+  const word = words[key];
+  if (!word) return key.replace(/^[a-z]+_/, '').replace(/_/g, ' ');
+  return word[language() === 'en' ? 1 : 0].replace(/\{(\d)\}/g, (_, i) => String(about[Number(i)]));
+}
+
+/** Whether the key has a text. */
+export function hasText(key: string) {
+  return key in words;
+}
+
+/**
+ * A word with a number, which fills {0}. The singular is the word `KEY_one`.
+ * @param about fills {1}...
+ */
+export function trCount(key: string, count: number, ...about: (string | number)[]) {
+  const isOne = count === 1 || (count === 0 && language() === 'fr');
+  return tr(isOne && hasText(key + '_one') ? key + '_one' : key, count, ...about);
+}
+
+/** @param code as in DICOM: "CT" */
+export function modalityText(code: string | undefined) {
+  return hasText('modality_' + code) ? tr('modality_' + code) : code || '';
+}
+
+const displayNames = new Map<string, string>();
+
+export function setPlaceNames(places: {name: string; display_name?: string}[]) {
+  for (const place of places) if (place.display_name) displayNames.set(place.name, place.display_name);
+}
+
+/** A hospital's or centre's display name. Without one in the directory, "ch-gap" is "CH Gap". */
+export function placeName(name: string | undefined) {
+  const given = displayNames.get(name ?? '');
+  if (given) return given;
+  if (!name || name !== name.toLowerCase()) return name || '';
+  const spell = (word: string, i: number) => {
+    if (/^(ch|chu|chr|chru|chi|chs|ghu?|ght|hia|hcl|ap|hp|hm|ris|dpi|pacs)$/.test(word))
+      return word.toUpperCase();
+    if (i > 0 && /^(de|du|des|la|le|les|sur|en|et)$/.test(word)) return word;
+    return word === 'hopital' ? 'Hôpital' : word.charAt(0).toUpperCase() + word.slice(1);
+  };
+  return name.split('-').map(spell).join(' ');
+}
+
+/** The name of an event, or of an item of an exam's timeline or notes. */
+export function eventLabel(event: {kind?: string; event?: string}) {
+  return tr('event_' + (event.kind || event.event));
+}

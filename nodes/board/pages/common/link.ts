@@ -1,0 +1,241 @@
+// The page's connection to its board: queries and commands over HTTP, events over a WebSocket.
+//
+// The page's heartbeat keeps its session alive. An assigned exam is reserved until `heldUntil`,
+// counted on a monotonic clock from when the heartbeat was sent.
+
+import {language} from './labels';
+import type {Event, Json, LinkState, Message} from './types';
+
+const beatEvery = 2000;
+const silence = 4500; // then the screen says that nothing new comes
+
+/** What a board or a centre refused, in words for people. */
+export class Refused extends Error {
+  constructor(
+    readonly code: string,
+    text: string,
+    readonly body: Json = {},
+  ) {
+    super(text);
+  }
+}
+
+/**
+ * Called when the login has ended (`log_in`, with the cause if the board gives one), and when it is
+ * `locked` or `unlocked`.
+ */
+let changeAccess: (code: string, why?: string) => void = () => {};
+export function onAccessChanged(listener: (code: string, why?: string) => void) {
+  changeAccess = listener;
+}
+
+/**
+ * The person for whom this page acts. Tabs share the cookie, so each request names the person, and
+ * the board refuses it once another has logged in. Each login is a new object.
+ */
+let login = {person: ''};
+export function actAs(person: string) {
+  login = {person};
+}
+
+/** A localStorage key of the logged-in person. */
+export function personalKey(name: string) {
+  return `${name}.${login.person}`;
+}
+
+/**
+ * Asks the board. Rejects with `Refused`; `unreachable` when it does not answer.
+ * @param path behind /api/v1/
+ * @param body makes it a POST
+ * @param person empty: whoever is logged in
+ */
+export async function call(
+  path: string,
+  body?: Json,
+  method?: string,
+  person: string = login.person,
+): Promise<Json> {
+  const sentIn = login;
+  const headers = {'Accept-Language': language(), 'Content-Type': 'application/json'};
+  let answer: Response;
+  let json: Json;
+  try {
+    answer = await fetch('/api/v1/' + path, {
+      method: method || (body ? 'POST' : 'GET'),
+      headers: person ? Object.assign({'X-Vigie-Person': person}, headers) : headers,
+      cache: 'no-store',
+      body: body && JSON.stringify(body),
+    });
+    json = await answer.json();
+  } catch (error) {
+    throw new Refused('unreachable', '');
+  }
+  // Without a person the request is part of a login, and its caller handles the refusal.
+  const code = ['other_person', 'second_factor'].includes(json.code) ? 'log_in' : json.code;
+  if (person && sentIn === login && (code === 'log_in' || code === 'locked')) changeAccess(code, json.why);
+  if (!answer.ok) throw new Refused(json.code, json.text, json);
+  return json;
+}
+
+/** @param name of the command, as in /api/v1/openapi.json */
+export function command(name: string, role: string, fields: Json) {
+  return call(`commands/${name}?role=${role}`, fields);
+}
+
+/** A 64-bit number as text: names a report, so that signing it twice is one report. */
+export function randomId() {
+  const halves = crypto.getRandomValues(new Uint32Array(2));
+  return (BigInt(halves[0]) * BigInt(4294967296) + BigInt(halves[1])).toString();
+}
+
+/**
+ * While the screen is locked, cards come without their clinical members. The screens keep running
+ * in order to ring, so the members that they rely on are filled with empty values.
+ */
+function completeLockedCard(event: Event) {
+  if (event.card) event.card = Object.assign({modality: '', flags: [], images: 0}, event.card);
+}
+
+/** The page's session in one role: its WebSocket, heartbeat and state. */
+export class Link {
+  /** False for the roles that may not subscribe to events. Their socket carries only heartbeats. */
+  readonly hasEvents: boolean;
+  state: LinkState = {
+    up: false,
+    heard: performance.now(),
+    centre: '',
+    centreUp: true,
+    isAttached: false,
+    majority: true,
+    since: 0,
+    heldUntil: 0,
+    lost: '',
+  };
+  private readonly listeners = new Set<(message: Message) => void>();
+  /** Messages that arrived before the screen's first listener. */
+  private readonly early: Message[] = [];
+  private readonly watchers = new Set<() => void>();
+  /** How far the board's clock is ahead of this machine's, in milliseconds. */
+  private ahead = 0;
+  private touched = true;
+  private socket: WebSocket | null = null;
+  private isOver = false;
+  private readonly timer = setInterval(() => this.beat(), beatEvery);
+  private readonly touch = () => {
+    this.touched = true;
+  };
+
+  constructor(readonly role: string) {
+    this.hasEvents = !['agency', 'auditor'].includes(role);
+    for (const kind of ['keydown', 'pointerdown', 'pointermove']) addEventListener(kind, this.touch);
+    this.open();
+  }
+
+  /** Now, by the board's clock. */
+  now() {
+    return Date.now() + this.ahead;
+  }
+
+  /** @returns ends it */
+  listen(hear: (message: Message) => void): () => void {
+    const isFirst = this.listeners.size === 0;
+    this.listeners.add(hear);
+    if (isFirst) setTimeout(() => this.early.splice(0).forEach((message) => this.tell(message)));
+    return () => {
+      this.listeners.delete(hear);
+    };
+  }
+
+  /**
+   * @param tell when `state` has changed
+   * @returns ends it
+   */
+  watch(tell: () => void): () => void {
+    this.watchers.add(tell);
+    return () => {
+      this.watchers.delete(tell);
+    };
+  }
+
+  set(changes: Partial<LinkState>) {
+    this.state = Object.assign({}, this.state, changes);
+    this.watchers.forEach((tell) => tell());
+  }
+
+  open() {
+    if (this.isOver) return;
+    const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
+    const query = `role=${this.role}&as=${login.person}`;
+    const socket = new WebSocket(`${scheme}://${location.host}/api/v1/events?${query}`);
+    this.socket = socket;
+    socket.onopen = () => this.beat();
+    socket.onmessage = (event) => this.hear(JSON.parse(event.data));
+    socket.onclose = () => this.closed(socket);
+  }
+
+  closed(socket: WebSocket) {
+    if (this.socket !== socket || this.isOver) return;
+    this.socket = null;
+    this.set({up: false, isAttached: false});
+    // A restarted board has no logins. `me` then fails, which opens the login page.
+    call('me').catch(() => {});
+    // Whoever took this desk elsewhere keeps it, until somebody here wants it back.
+    setTimeout(() => {
+      if (!this.socket && !this.state.lost) this.open();
+    }, 1000);
+  }
+
+  beat() {
+    const now = performance.now();
+    if (this.state.up && now - this.state.heard > silence) {
+      this.set({up: false});
+      if (this.socket) this.socket.close(); // it may take long to find out by itself
+    }
+    if (!this.socket || this.socket.readyState !== WebSocket.OPEN) return;
+    this.socket.send(JSON.stringify({op: 'beat', mark: now, active: this.touched}));
+    this.touched = false;
+  }
+
+  hear(message: Message) {
+    if (this.isOver) return;
+    const heard = performance.now();
+    if (message.op === 'beat') {
+      this.ahead = Date.parse(message.now) - Date.now();
+      const held = message.holds_ms === undefined ? 0 : message.mark + message.holds_ms;
+      this.set({up: true, heard, heldUntil: held});
+      if (message.locked) changeAccess('locked');
+      return;
+    }
+    if (message.op === 'ask') return this.beat();
+    if (message.op === 'logged_out') changeAccess('log_in', message.why);
+    if (message.op === 'locked' || message.op === 'unlocked') return changeAccess(message.op);
+    if (message.op === 'attached')
+      this.set({centre: message.site, centreUp: true, isAttached: true, lost: ''});
+    if (message.op === 'centre') this.set({centre: message.site, centreUp: message.up, isAttached: false});
+    if (message.op === 'majority') {
+      this.set({majority: message.has_leader, since: message.since || 0});
+    }
+    if (message.op === 'lost' && this.hasEvents)
+      this.set({lost: message.text || message.code, isAttached: false});
+    if ('events' in message && message.locked) message.events.forEach(completeLockedCard);
+    if (message.op === 'events' && message.events.some((event) => event.card)) this.beat();
+    if (this.listeners.size === 0 || this.early.length > 0) {
+      this.early.push(message);
+    } else {
+      this.tell(message);
+    }
+  }
+
+  tell(message: Message) {
+    this.listeners.forEach((tell) => tell(message));
+  }
+
+  close() {
+    this.isOver = true;
+    clearInterval(this.timer);
+    for (const kind of ['keydown', 'pointerdown', 'pointermove']) {
+      removeEventListener(kind, this.touch);
+    }
+    if (this.socket) this.socket.close();
+  }
+}

@@ -1,0 +1,149 @@
+// Hooks that query the board and keep the reply up to date.
+
+import {useCallback, useEffect, useRef, useState} from 'react';
+
+import {setPlaceNames} from './labels';
+import {call, type Link, type Refused} from './link';
+import type {Directory, Event, Exam, Json, Message} from './types';
+
+/** Renders the component again at this interval. */
+export function useTicks(ms: number = 1000) {
+  const [, set] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => set((n) => n + 1), ms);
+    return () => clearInterval(timer);
+  }, [ms]);
+}
+
+const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy']);
+
+/** Calls `hear` with each message of the link. */
+export function useMessages(link: Link, hear: (message: Message) => void) {
+  const latest = useRef(hear);
+  latest.current = hear;
+  useEffect(() => link.listen((message) => latest.current(message)), [link]);
+}
+
+/**
+ * The board's reply to a question; asked again at most once a second when `concerns` says that
+ * something of it has happened, and after each view.
+ * @param path empty: nothing is asked
+ * @returns null: not there yet; what asks again; and the refusal of the newest question, if asking
+ *   again would not help
+ */
+export function useReply(
+  link: Link,
+  path: string,
+  concerns?: (event: Event) => boolean,
+): [Json | null, () => void, Refused | null] {
+  const [reply, setReply] = useState<{path: string; json: Json} | null>(null);
+  const [refusal, setRefusal] = useState<{path: string; error: Refused} | null>(null);
+  const work = useRef({timer: 0, last: 0, asked: 0, shown: 0, path});
+  work.current.path = path;
+  const ask: () => void = useCallback(() => {
+    const wanted = work.current.path;
+    const number = ++work.current.asked;
+    work.current.last = performance.now();
+    clearTimeout(work.current.timer);
+    work.current.timer = 0;
+    if (!wanted) return;
+    call(wanted).then(
+      (json) => {
+        if (work.current.path !== wanted || number < work.current.shown) return;
+        work.current.shown = number;
+        setReply({path: wanted, json});
+        setRefusal(null);
+      },
+      (error) => {
+        if (number !== work.current.asked) return;
+        if (!transientCodes.has(error.code)) return setRefusal({path: wanted, error});
+        if (!work.current.timer) work.current.timer = window.setTimeout(ask, 1000);
+      },
+    );
+  }, []);
+  const soon = useCallback(() => {
+    if (work.current.timer) return;
+    const wait = Math.max(50, work.current.last + 1000 - performance.now());
+    work.current.timer = window.setTimeout(ask, wait);
+  }, [ask]);
+  useEffect(() => {
+    ask();
+    return () => {
+      clearTimeout(work.current.timer);
+      work.current.asked++;
+    };
+  }, [path, ask]);
+  useMessages(link, (message) => {
+    if (message.op === 'view' || message.op === 'attached') soon();
+    if (message.op === 'events' && message.events.some(concerns || (() => true))) soon();
+  });
+  return [
+    reply && reply.path === path ? reply.json : null,
+    soon,
+    refusal && refusal.path === path ? refusal.error : null,
+  ];
+}
+
+/** Asks again every few seconds, for what changes without an event for this role. */
+export function usePolling(again: () => void) {
+  useEffect(() => {
+    const timer = setInterval(again, 5000);
+    return () => clearInterval(timer);
+  }, [again]);
+}
+
+/**
+ * One exam as it is now.
+ * @param number empty: none
+ * @param reason why a reader opens an exam that is not theirs
+ */
+export function useExam(
+  link: Link,
+  number: string,
+  reason?: string,
+): [Exam | null, () => void, Refused | null] {
+  const stated = reason ? '&reason=' + encodeURIComponent(reason) : '';
+  const path = number && `exams/${number}?role=${link.role}${stated}`;
+  const [reply, again, refused] = useReply(link, path, (event) => event.exam === number);
+  return [reply as Exam | null, again, refused];
+}
+
+let directoryRequest: Promise<Directory> | null = null;
+let directory: Directory | null = null;
+
+/** Fetches the directory once, and gives its display names to placeName(). */
+export function loadDirectory() {
+  directoryRequest ??= call('directory?of=screens').then(
+    (json) => {
+      directory = json as Directory;
+      setPlaceNames([...directory.sites, ...directory.establishments]);
+      return directory;
+    },
+    (error) => {
+      directoryRequest = null;
+      throw error;
+    },
+  );
+  return directoryRequest;
+}
+
+export function useDirectory(): Directory | null {
+  const [known, setKnown] = useState(directory);
+  useEffect(() => {
+    let timer = 0;
+    let isMounted = true;
+    const load = () =>
+      loadDirectory().then(
+        (loaded) => isMounted && setKnown(loaded),
+        () => {
+          if (isMounted) timer = window.setTimeout(load, 1000);
+        },
+      );
+    load();
+    return () => {
+      isMounted = false;
+      clearTimeout(timer);
+    };
+  }, []);
+  return known;
+}

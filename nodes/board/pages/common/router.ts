@@ -1,0 +1,21 @@
+// The current address, as React state.
+
+import {useMemo, useSyncExternalStore} from 'react';
+
+import {parseAddress} from './address';
+
+function subscribe(onChange: () => void) {
+  addEventListener('hashchange', onChange);
+  return () => removeEventListener('hashchange', onChange);
+}
+
+export function useAddress() {
+  const hash = useSyncExternalStore(subscribe, () => location.hash);
+  return useMemo(() => parseAddress(hash), [hash]);
+}
+
+/** @param isReplacement The browser's Back button skips the current address. */
+export function navigate(hash: string, isReplacement = false) {
+  if (isReplacement) location.replace(hash);
+  else location.hash = hash;
+}

@@ -1,0 +1,25 @@
+// Connects state that lives outside React to the components that show it.
+
+import {useSyncExternalStore} from 'react';
+
+export class Signal {
+  private readonly listeners = new Set<() => void>();
+  count = 0;
+
+  readonly subscribe = (listener: () => void) => {
+    this.listeners.add(listener);
+    return () => {
+      this.listeners.delete(listener);
+    };
+  };
+
+  emit() {
+    this.count++;
+    this.listeners.forEach((listener) => listener());
+  }
+}
+
+/** Renders the component again at each emit(). */
+export function useSignal(signal: Signal) {
+  return useSyncExternalStore(signal.subscribe, () => signal.count);
+}

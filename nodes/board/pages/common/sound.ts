@@ -1,0 +1,66 @@
+// Alarm sounds. The P0 sound is unlike the others. Browsers block sound until the user has clicked
+// or typed on the page, also after a reload; the frame shows a banner meanwhile.
+
+import {Signal, useSignal} from './signal';
+
+const audio = new AudioContext();
+const stateChanged = new Signal();
+let timer = 0;
+
+const isBlocked = () => audio.state !== 'running';
+audio.onstatechange = () => stateChanged.emit();
+for (const kind of ['keydown', 'click']) {
+  addEventListener(
+    kind,
+    () => {
+      if (isBlocked()) audio.resume();
+    },
+    true,
+  );
+}
+
+export function useIsSoundBlocked() {
+  useSignal(stateChanged);
+  return isBlocked();
+}
+
+/**
+ * @param pitch Hz
+ * @param at seconds from now
+ */
+function tone(pitch: number, at: number, length: number) {
+  if (isBlocked()) return; // queued tones would all play at once later
+  const wave = audio.createOscillator();
+  const volume = audio.createGain();
+  const begin = audio.currentTime + at;
+  wave.frequency.value = pitch;
+  volume.gain.setValueAtTime(0.0001, begin);
+  volume.gain.exponentialRampToValueAtTime(0.25, begin + 0.02);
+  volume.gain.exponentialRampToValueAtTime(0.0001, begin + length);
+  wave.connect(volume).connect(audio.destination);
+  wave.start(begin);
+  wave.stop(begin + length);
+}
+
+export function chime() {
+  tone(587, 0, 0.3);
+  tone(784, 0.25, 0.4);
+}
+
+function vitalChime() {
+  [0, 0.18, 0.36].forEach((at) => tone(880, at, 0.15));
+  tone(1175, 0.54, 0.3);
+}
+
+/** Goes on until silence(). */
+export function ring(urgency: string) {
+  silence();
+  const play = urgency === 'p0' ? vitalChime : chime;
+  play();
+  timer = window.setInterval(play, urgency === 'p0' ? 1500 : 5000);
+}
+
+export function silence() {
+  clearInterval(timer);
+  timer = 0;
+}

@@ -1,0 +1,10 @@
+// The role's screen keeps running while another section is shown, so that it keeps its session, its
+// alarms and its unsent texts. Its shortcuts and dialogs are suspended meanwhile.
+
+import {createContext, useContext} from 'react';
+
+export const VisibilityContext = createContext(true);
+
+export function useIsVisible() {
+  return useContext(VisibilityContext);
+}

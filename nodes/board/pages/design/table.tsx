@@ -1,0 +1,80 @@
+// A dense table with sortable headings.
+
+import type {ReactNode} from 'react';
+
+import {Icon} from './icons';
+
+export interface Column<T> {
+  title: string;
+  cell: (row: T) => ReactNode;
+  /** Makes the heading a button that sorts by this key. */
+  sortKey?: string;
+  isNumeric?: boolean;
+  /** The column is left out on a narrower window than a tablet's, or a laptop's. */
+  from?: 'tablet' | 'laptop';
+}
+
+interface TableProps<T> {
+  /** For screen readers. */
+  caption: string;
+  columns: Column<T>[];
+  rows: T[];
+  keyOf: (row: T) => string;
+  /** A sort key, after `-` if the order is descending. */
+  sort?: string;
+  onSort?: (sort: string) => void;
+  /** Makes the whole row clickable. One cell must hold the same link, for the keyboard. */
+  hrefOf?: (row: T) => string;
+}
+
+function classOf<T>({isNumeric, from}: Column<T>) {
+  return [isNumeric && 'numeric', from && 'from-' + from].filter(Boolean).join(' ') || undefined;
+}
+
+function Heading<T>({column, sort, onSort}: {column: Column<T>} & Pick<TableProps<T>, 'sort' | 'onSort'>) {
+  const {title, sortKey} = column;
+  const order = sort === sortKey ? 'ascending' : sort === '-' + sortKey ? 'descending' : undefined;
+  return (
+    <th scope="col" className={classOf(column)} aria-sort={sortKey ? order : undefined}>
+      {sortKey && onSort ? (
+        <button type="button" onClick={() => onSort(order === 'ascending' ? '-' + sortKey : sortKey)}>
+          {title}
+          {order && <Icon name={order === 'ascending' ? 'up' : 'down'} />}
+        </button>
+      ) : (
+        title
+      )}
+    </th>
+  );
+}
+
+export function Table<T>({caption, columns, rows, keyOf, sort, onSort, hrefOf}: TableProps<T>) {
+  const open = (row: T, target: EventTarget) => {
+    const isOwnControl = (target as Element).closest('a, button, input, label');
+    if (hrefOf && !isOwnControl && !String(getSelection() ?? '')) location.hash = hrefOf(row);
+  };
+  return (
+    <div className="table-frame" role="group" aria-label={caption} tabIndex={0}>
+      <table className={hrefOf ? 'data clickable' : 'data'}>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <Heading key={column.title} column={column} sort={sort} onSort={onSort} />
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr key={keyOf(row)} data-key={keyOf(row)} onClick={(event) => open(row, event.target)}>
+              {columns.map((column) => (
+                <td key={column.title} className={classOf(column)}>
+                  {column.cell(row)}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

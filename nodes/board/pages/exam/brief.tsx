@@ -1,0 +1,140 @@
+// Short views of an exam for list rows and confirmation dialogs.
+
+import {createElement} from 'react';
+
+import {addTexts, hasText, modalityText, placeName, tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {patientAge, patientName} from '../common/patient';
+import {useExam} from '../common/queries';
+import {moment} from '../common/time';
+import type {Card, Exam, Report, Row} from '../common/types';
+import {Changes, criticalText, examText, Side} from './facts';
+import {ExamNotes} from './history';
+
+addTexts({
+  brief_phoned: ['Déjà dit au téléphone', 'Already given by phone'],
+  brief_quote: ['« {0} »', '“{0}”'],
+});
+
+/** "TDM membre". */
+export function kindText({modality, region}: {modality: string; region?: string}) {
+  const isKnown = region !== 'unknown' && hasText('region_' + region);
+  return [modalityText(modality), isKnown && tr('region_' + region)].filter(Boolean).join(' ');
+}
+
+/** The notes of one kind of event, oldest first. Support sees no notes. */
+export const notesOf = (exam: Exam, event: string) => (exam.notes || []).filter((one) => one.event === event);
+
+/**
+ * The texts that make up the current report: the last whole one and its addenda, oldest first. A
+ * withdrawal stands alone.
+ */
+export function reportsInForce(exam: Exam) {
+  const sent = (exam.reports || []).filter((one) => one.kind !== 'late');
+  const lastWhole = sent.map((one) => one.kind !== 'addendum').lastIndexOf(true);
+  return sent.slice(Math.max(lastWhole, 0));
+}
+
+/** Each text in full, under its kind and author. */
+export function ReportTexts({reports}: {reports: Report[]}) {
+  return (
+    <>
+      {reports.map((one) => (
+        <div key={one.report}>
+          <p className="soft">
+            {[tr('report_' + one.kind), one.author, moment(one.at)].filter(Boolean).join(' · ')}
+            {one.critical && <span className="bad">{' ' + criticalText(one.critical)}</span>}
+          </p>
+          {one.text && <pre className="report">{one.text}</pre>}
+        </div>
+      ))}
+    </>
+  );
+}
+
+/** A note with its author and time. */
+function Quote({note}: {note: Exam['notes'][0]}) {
+  return (
+    <p>
+      <b>{tr('brief_quote', note.text)}</b> <span className="soft">{`${note.by} ${moment(note.at)}`}</span>
+    </p>
+  );
+}
+
+export function PhonedResults({exam}: {exam: Exam}) {
+  const told = notesOf(exam, 'ResultTold');
+  if (!told.length) return null;
+  return (
+    <section>
+      <h3 className="warn">{tr('brief_phoned')}</h3>
+      {told.map((note, i) => (
+        <Quote key={i} note={note} />
+      ))}
+    </section>
+  );
+}
+
+/** Patient, examination, side and hospital in one line. */
+export function ExamLine({exam}: {exam: Row | Exam | Card}) {
+  const {sealed} = exam as Exam;
+  return (
+    <p>
+      <b>{patientName(sealed)}</b>{' '}
+      {[patientAge(sealed), kindText(exam), placeName(exam.establishment)].filter(Boolean).join(' · ')}{' '}
+      <Side exam={exam} />
+    </p>
+  );
+}
+
+/**
+ * Says in a dialog which patient it is about.
+ * @param props more: drawn below, once the details are loaded
+ */
+export function ExamBrief({link, row, more}: {link: Link; row: Row; more?: (props: {exam: Exam}) => any}) {
+  const [exam] = useExam(link, row.exam);
+  return (
+    <>
+      <ExamLine exam={exam || row} />
+      {exam && more && createElement(more, {exam})}
+    </>
+  );
+}
+
+/** Old and new values. The room notes those that changed after the protocol, whatever the source. */
+export function ChangedValues({exam}: {exam: Exam}) {
+  const notes = notesOf(exam, 'ProcedureChanged');
+  if (!notes.length) return <Changes exam={exam} />;
+  return (
+    <div className="callout changed-values" data-region="changes">
+      <b>{examText(exam)}</b>
+      <ExamNotes exam={Object.assign({}, exam, {notes})} />
+    </div>
+  );
+}
+
+/** Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn. */
+const reasons: {[task: string]: (props: {exam: Exam}) => any} = {
+  urgency_asked: ({exam}) =>
+    notesOf(exam, 'UrgencySet')
+      .slice(-1)
+      .map((note) => <Quote key={0} note={note} />),
+  review_change: ChangedValues,
+  ack_change: ChangedValues,
+  phone_hospital: ({exam}) => <p>{exam.protocol}</p>,
+  new_report: ({exam}) => <ReportTexts reports={reportsInForce(exam)} />,
+  critical_result: ({exam}) => (exam.critical ? <p className="bad">{criticalText(exam.critical)}</p> : null),
+};
+
+/** The patient and the reason of a task; nothing for a task whose name says it all. */
+export function TaskReason({link, row, task}: {link: Link; row: Row; task: string}) {
+  const [exam] = useExam(link, reasons[task] ? row.exam : '');
+  if (!exam || !exam.sealed) return null;
+  return (
+    <div className="task-reason">
+      <p>
+        <b>{patientName(exam.sealed)}</b> {patientAge(exam.sealed)}
+      </p>
+      {createElement(reasons[task], {exam})}
+    </div>
+  );
+}

@@ -1,0 +1,148 @@
+// What happened to an exam since its request: changes to acknowledge, opinions, notes, timeline.
+
+import {eventLabel, hasText, modalityText, placeName, tr} from '../common/labels';
+import {command, type Link} from '../common/link';
+import {procedureText} from '../common/patient';
+import {moment} from '../common/time';
+import type {Exam, Note} from '../common/types';
+import {Button, Trouble, useAction} from '../design/controls';
+import {examText} from './facts';
+
+/** Whether the logged-in person has a changed order to acknowledge. */
+export function owesAck(exam: Exam | null) {
+  return !!exam && exam.flags.includes('unacked_change') && exam.allows.includes('ack_change');
+}
+
+/** The question of a child exam. The room asks for some readings itself, with a code. */
+function questionText(question: string) {
+  return hasText('question_' + question) ? tr('question_' + question) : question;
+}
+
+function valueText(attribute: string, value: string) {
+  if (['', 'none', 'unknown'].includes(value)) return tr('change_none');
+  if (attribute === 'modality') return modalityText(value);
+  if (attribute === 'procedure') return procedureText(value);
+  return tr(`${attribute}_${value}`);
+}
+
+/** A note's text; the room's own "side: left -> right" in words. */
+function noteText({event, text}: Note) {
+  if (event === 'ReadAsked') return questionText(text);
+  const change = event === 'ProcedureChanged' && /^(\w+): ?(.*?) ?-> ?(.*)$/s.exec(text);
+  if (!change) return text;
+  const [, what, before, after] = change;
+  return `${tr('change_' + what)} : ${valueText(what, before)} → ${valueText(what, after)}`;
+}
+
+/**
+ * Shown while a change awaits acknowledgement. The command carries the values on the screen, and is
+ * refused if the hospital has changed them again.
+ */
+export function AckChange({exam, link, onDone}: {exam: Exam | null; link: Link; onDone: () => void}) {
+  const [state, run] = useAction();
+  if (!exam || !exam.flags.includes('unacked_change')) return null;
+  const {modality, side, procedure} = exam;
+  const acknowledge = () =>
+    run(() => command('ack_change', link.role, {exam: exam.exam, modality, side, procedure})).then(onDone);
+  const changes = (exam.notes || []).filter((note) => note.event === 'ProcedureChanged');
+  return (
+    <div className="callout alert" role="alert" data-region="ack-change">
+      <p>
+        {tr('change_now')} <strong>{examText(exam)}</strong>
+      </p>
+      {changes.map((note, index) => (
+        <p key={index}>{`${moment(note.at)} ${noteText(note)}`}</p>
+      ))}
+      {owesAck(exam) && (
+        <Button label={tr('change_ack')} kind="main" disabled={state.isBusy} onClick={acknowledge} />
+      )}
+      {state.text && <Trouble text={state.text} />}
+    </div>
+  );
+}
+
+/** What a child exam (an opinion, a second reading) is asked, and by whom. */
+export function Question({exam}: {exam: Exam | null}) {
+  if (!exam || !exam.parent) return null;
+  const note = (exam.notes || []).find((one) => one.event === 'ReadAsked');
+  const heading = [
+    tr('purpose_' + exam.purpose),
+    exam.parent,
+    note && note.by && tr('opinion_asked_by', note.by),
+  ];
+  return (
+    <div className="callout calm" data-region="question">
+      <b>{heading.filter(Boolean).join(' · ')}</b>
+      {note && <pre>{noteText(note)}</pre>}
+    </div>
+  );
+}
+
+function Opinion({opinion}: {opinion: import('../common/types').Opinion}) {
+  const {purpose, asked_by, question, reader, text, at, state} = opinion;
+  const heading = [tr('purpose_' + purpose), asked_by && tr('opinion_asked_by', asked_by)];
+  const isOver = /CANCELLED|REFUSED/.test(state);
+  return (
+    <article>
+      <h3>{heading.filter(Boolean).join(' · ')}</h3>
+      <pre>{questionText(question)}</pre>
+      <p className={text ? 'good' : 'soft'}>
+        {text
+          ? tr('opinion_answer', reader, moment(at))
+          : tr(isOver ? 'opinion_ended' : 'opinion_none', tr('state_' + state))}
+      </p>
+      {text && <pre className="report">{text}</pre>}
+    </article>
+  );
+}
+
+/** The other readings of an exam, each with its question and answer. */
+export function Opinions({exam}: {exam: Exam}) {
+  const opinions = exam.opinions || [];
+  if (opinions.length === 0) return null;
+  return (
+    <div className="part" data-region="opinions">
+      <h2>{tr('opinions_title')}</h2>
+      {opinions.map((opinion, index) => (
+        <Opinion key={index} opinion={opinion} />
+      ))}
+    </div>
+  );
+}
+
+/**
+ * Why people did what needs a reason.
+ * @param props without: events whose notes are shown elsewhere
+ */
+export function ExamNotes({exam, without}: {exam: Exam; without?: string[]}) {
+  const notes = (exam.notes || []).filter((note) => !(without || []).includes(note.event));
+  if (notes.length === 0) return null;
+  return (
+    <div className="part" data-region="notes">
+      <h2>{tr('notes')}</h2>
+      {notes.map((note, index) => (
+        <pre key={index}>
+          <span className="soft">
+            {[moment(note.at), note.by, eventLabel(note)].filter(Boolean).join(' · ') + ' : '}
+          </span>
+          {noteText(note)}
+        </pre>
+      ))}
+    </div>
+  );
+}
+
+export function Timeline({exam}: {exam: Exam}) {
+  return (
+    <details className="part">
+      <summary>{tr('story')}</summary>
+      <ol>
+        {exam.timeline.map((one, index) => (
+          <li key={index}>
+            {[moment(one.at), eventLabel(one), one.by, placeName(one.site)].filter(Boolean).join(' · ')}
+          </li>
+        ))}
+      </ol>
+    </details>
+  );
+}

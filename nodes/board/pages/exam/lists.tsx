@@ -1,0 +1,102 @@
+// Lists of exams from the API. A node sends at most 1,000 rows, so a screen takes its counts from
+// the reply's `counts` and says when rows are missing.
+
+import {useMemo} from 'react';
+
+import {addTexts, tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {useReply} from '../common/queries';
+import type {Event, Row} from '../common/types';
+
+export type Counts = {[urgency: string]: {[state: string]: number}};
+
+/** `matching` is 0 if the list is cut and the node, of an older release, gives no total. */
+export type ExamList = {
+  rows: Row[];
+  isLoaded: boolean;
+  isCut: boolean;
+  matching: number;
+  counts: Counts;
+  reload: () => void;
+};
+
+addTexts({
+  list_cut: [
+    'LISTE INCOMPLÈTE : {0} examens affichés sur {1}, les plus urgents d’abord.',
+    'INCOMPLETE LIST: {0} of {1} exams are shown, the most urgent first.',
+  ],
+  list_cut_uncounted: [
+    'LISTE INCOMPLÈTE : seuls {0} examens sont affichés et comptés.',
+    'INCOMPLETE LIST: only {0} exams are shown and counted.',
+  ],
+});
+
+const finished = ['VALIDATED', 'DELIVERED', 'CLOSED', 'REFUSED', 'CANCELLED'];
+
+export const isFinished = (row: Row) => finished.includes(row.state);
+
+/** Most urgent first, then by arrival. */
+export function byUrgency(a: Row, b: Row) {
+  return a.urgency.localeCompare(b.urgency) || (a.received_at || '').localeCompare(b.received_at || '');
+}
+
+function countRows(rows: Row[]): Counts {
+  const counts: Counts = {};
+  for (const {urgency, state} of rows) {
+    counts[urgency] = counts[urgency] || {};
+    counts[urgency][state] = (counts[urgency][state] || 0) + 1;
+  }
+  return counts;
+}
+
+/** How many exams match, listed or not. */
+export function countOf(list: ExamList, {urgency, states}: {urgency?: string; states?: string[]}) {
+  return Object.entries(list.counts)
+    .filter(([one]) => !urgency || one === urgency)
+    .flatMap(([, byState]) => Object.entries(byState))
+    .filter(([state]) => !states || states.includes(state))
+    .reduce((sum, [, count]) => sum + count, 0);
+}
+
+/** How many of the matching exams have no report yet, listed or not. */
+export const countUnfinished = (list: ExamList) => countOf(list, {}) - countOf(list, {states: finished});
+
+/**
+ * A list that follows the events, most urgent first.
+ * @param filter the API's `of`; empty: nothing is asked
+ * @param concerns the events that reload it
+ */
+export function useExamList(link: Link, filter: string, concerns?: (event: Event) => boolean): ExamList {
+  const path = (of: string) => `exams?of=${encodeURIComponent(of)}&role=${link.role}`;
+  const [reply, reload] = useReply(link, filter && path(filter), concerns);
+  // A node of an older release cuts by age and may leave out a new P0.
+  const isCutByAge = !!reply && reply.complete === false && !reply.counts && filter === 'open';
+  const [vital] = useReply(link, isCutByAge ? path('p0') : '', concerns);
+  return useMemo(() => {
+    const listed = (reply ? reply.exams : []) as Row[];
+    const missing = ((vital ? vital.exams : []) as Row[]).filter(
+      (row) => !isFinished(row) && !listed.some((one) => one.exam === row.exam),
+    );
+    const rows = listed.concat(missing).sort(byUrgency);
+    const isCut = !!reply && reply.complete === false;
+    return {
+      rows,
+      isLoaded: !!reply,
+      isCut,
+      matching: (reply && reply.matching) || (isCut ? 0 : rows.length),
+      counts: (reply && reply.counts) || countRows(rows),
+      reload,
+    };
+  }, [reply, vital, reload]);
+}
+
+/** Says that a list lacks rows; nothing if all are complete. */
+export function CutNote({lists}: {lists: ExamList[]}) {
+  const list = lists.find((one) => one.isCut);
+  if (!list) return null;
+  return (
+    <p className="warn" data-region="list-cut">
+      {tr(list.matching ? 'list_cut' : 'list_cut_uncounted', list.rows.length, list.matching)}
+    </p>
+  );
+}

@@ -1,0 +1,63 @@
+// The patient banner. It has the same layout on every screen, and stays in view while the page scrolls.
+
+import type {ReactNode} from 'react';
+
+import {addTexts, placeName, tr} from '../common/labels';
+import {patientAge, patientName} from '../common/patient';
+import type {Card, Exam} from '../common/types';
+import {Icon} from '../design/icons';
+import {Urgency} from './context';
+import {cautionsOf, procedureOf, Side} from './facts';
+
+addTexts({
+  banner_number: ['IPP {0}', 'Patient no. {0}'],
+  banner_no_number: ['sans IPP', 'no patient number'],
+  banner_allergy: ['Allergie : {0}', 'Allergy: {0}'],
+  banner_allergy_none: ['Pas d’allergie connue', 'No known allergy'],
+  banner_allergy_unknown: ['Allergies non renseignées', 'Allergies not stated'],
+});
+
+function Allergies({exam: {sealed}}: {exam: Card | Exam}) {
+  const known = cautionsOf(sealed).filter((one) => one.code === 'allergy');
+  const isStated = sealed?.context?.some((one) => one.code === 'allergy');
+  if (known.length === 0)
+    return <span className="soft">{tr(isStated ? 'banner_allergy_none' : 'banner_allergy_unknown')}</span>;
+  return (
+    <span className="badge tone-bad banner-allergy">
+      <Icon name="alert" />
+      {tr('banner_allergy', known.map((one) => one.text).join(' ; '))}
+    </span>
+  );
+}
+
+/** @param props children: what stands at the end of the banner, such as a deadline or a button. */
+export function PatientBanner({exam, children}: {exam: Card | Exam; children?: ReactNode}) {
+  const {sealed, withheld} = exam;
+  const number = sealed?.patient?.number;
+  return (
+    <div className="patient-banner" data-region="patient-banner" data-exam={exam.exam}>
+      <div className="banner-lines">
+        <div>
+          <b className="banner-name">
+            {withheld ? tr('exam_withheld') : patientName(sealed) || tr('unknown')}
+          </b>
+          {!withheld && (
+            <>
+              <span className="number">{patientAge(sealed)}</span>
+              <span className="number">{number ? tr('banner_number', number) : tr('banner_no_number')}</span>
+              <Side exam={exam} />
+              <Allergies exam={exam} />
+            </>
+          )}
+        </div>
+        <div>
+          <Urgency value={exam.urgency} />
+          <b className="number">{exam.exam}</b>
+          <span>{procedureOf(exam)}</span>
+          <span className="soft">{placeName(exam.establishment)}</span>
+        </div>
+      </div>
+      {children && <div className="page-actions">{children}</div>}
+    </div>
+  );
+}

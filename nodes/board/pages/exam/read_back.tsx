@@ -1,0 +1,278 @@
+// The last look at a text before it is signed: the patient and the side, the text exactly as the
+// hospital will decode it, and whatever the board found suspect in it.
+
+import {useEffect, useMemo, useState} from 'react';
+
+import {addTexts, placeName, tr} from '../common/labels';
+import {call, type Link} from '../common/link';
+import {useExam} from '../common/queries';
+import type {Card, Exam} from '../common/types';
+import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
+import {Line} from '../design/layout';
+import type {DraftHandle} from '../drafts/drafts';
+import {criticalCode, ExamHead, NoteLines, patientLine} from './facts';
+import {AckChange, owesAck} from './history';
+
+export type Decoded = {text: string; altered: boolean; warnings: string[]};
+
+addTexts({
+  back_title: ['Relecture avant signature', 'Read back before signing'],
+  sign_now: ['Signer et envoyer', 'Sign and send'],
+  preliminary_now: ['Envoyer en préliminaire', 'Send as preliminary'],
+  is_critical: [
+    'Résultat critique : l’hôpital doit en accuser réception',
+    'Critical result: the hospital must acknowledge it',
+  ],
+  critical_code: ['Lequel (AVC, EP, HSA…)', 'Finding (stroke, PE, SAH…)'],
+  back_text_of: ['Texte de {0}', 'Text by {0}'],
+  back_altered: [
+    'Certains caractères sont transcrits pour le système de l’hôpital. Voici ce qu’il recevra.',
+    'Some characters are spelled differently for the hospital’s system. This is what it will receive.',
+  ],
+  confirm_opposite_side: [
+    'Ce texte ne cite que le CÔTÉ OPPOSÉ à celui de la demande. Je confirme le côté.',
+    'This text names only the side OPPOSITE to the request’s. I confirm the side.',
+  ],
+  confirm_empty_conclusion: [
+    'La CONCLUSION est vide. Je signe sans conclusion.',
+    'The CONCLUSION is empty. I sign without one.',
+  ],
+  confirm_changed: [
+    'L’hôpital a modifié cet examen. Mon texte en tient compte.',
+    'The hospital has changed this exam. My text takes that into account.',
+  ],
+  confirm_other_version: [
+    'La version écrite dans un autre onglet n’est pas dans ce texte. Je signe sans elle.',
+    'The version written in another tab is not in this text. I sign without it.',
+  ],
+  goes_final: [
+    'Ce texte devient le compte rendu et part à {0}. Il pourra être complété ou rectifié, jamais effacé.',
+    'This text becomes the report and is sent to {0}. It can be amended or corrected, but never deleted.',
+  ],
+  goes_late: [
+    'Cet examen ne vous est plus attribué. Votre texte est conservé ; il devient le compte rendu si personne d’autre ne lit.',
+    'This exam is no longer assigned to you. Your text is stored, and becomes the report if no other reader has the exam.',
+  ],
+  goes_preliminary: [
+    '{0} voit ce texte sur son tableau comme résultat préliminaire. Le compte rendu reste à signer.',
+    '{0} sees this text on its board as a preliminary result. You still have to sign the report.',
+  ],
+  goes_addendum: [
+    'Cet addendum s’ajoute au compte rendu et part à {0}.',
+    'This addendum is added to the report and goes to {0}.',
+  ],
+  goes_correction: [
+    'Ce texte REMPLACE TOUT le compte rendu et part à {0}.',
+    'This text REPLACES THE WHOLE report and goes to {0}.',
+  ],
+  goes_replacement: [
+    'Ce texte remplace le compte rendu retiré de {1} et part à {0}.',
+    'This text replaces the withdrawn report of {1} and goes to {0}.',
+  ],
+  goes_opinion: [
+    'Votre réponse s’affiche dans l’examen {1}, où le demandeur la lit. Elle ne devient pas le compte rendu et n’est pas envoyée au système de {0}.',
+    'Your answer is shown in exam {1} to the person who asked. It does not become the report and is not sent to {0}.',
+  ],
+});
+
+export const reportBytes = 32768;
+const criticalBytes = 128;
+
+/** Whether a text signed for this exam is an answer to a question, and not a report. */
+export function isOpinion(exam: Card | Exam) {
+  return !!exam.parent && exam.purpose !== 'replacement';
+}
+
+function destination(exam: Card | Exam, kind: string) {
+  const child = isOpinion(exam) ? 'opinion' : 'replacement';
+  const word = exam.parent && kind === 'final' ? child : kind;
+  return tr('goes_' + word, placeName(exam.establishment), exam.parent || '');
+}
+
+/** The board's read-back of a text, asked again if the exam's side changes. */
+function useDecoded(exam: Card | Exam, text: string): {decoded?: Decoded; error?: string} {
+  const question = useMemo(() => ({text}), [exam.exam, exam.side, text]);
+  const [reply, setReply] = useState<any>({});
+  useEffect(() => {
+    let timer = 0;
+    let isWanted = true;
+    const ask = () =>
+      call(`exams/${exam.exam}/read-back`, question).then(
+        (decoded) => isWanted && setReply({question, decoded}),
+        (error) => {
+          if (!isWanted) return;
+          setReply({question, error: error.message || tr('unreachable')});
+          if (error.code !== 'bad_value') timer = window.setTimeout(ask, 1000);
+        },
+      );
+    ask();
+    return () => {
+      isWanted = false;
+      clearTimeout(timer);
+    };
+  }, [question]);
+  return reply.question === question ? reply : {};
+}
+
+function Check({
+  label,
+  isOn,
+  onChange,
+  confirm,
+}: {
+  label: string;
+  isOn: boolean;
+  onChange: () => void;
+  confirm?: string;
+}) {
+  return (
+    <label className={confirm ? 'check warn' : 'check'}>
+      <input type="checkbox" checked={isOn} onChange={onChange} data-confirm={confirm} /> {label}
+    </label>
+  );
+}
+
+/** Phoned results and other readers' texts, which the new text must not contradict unknowingly. */
+function AlreadySaid({exam}: {exam: Exam}) {
+  const texts = exam.reports.filter(
+    ({kind, author, settled}) =>
+      author !== exam.reader && (kind === 'late' ? !settled : kind === 'preliminary' && !exam.signed_at),
+  );
+  return (
+    <dl>
+      <NoteLines notes={exam.notes} event="ResultTold" label={tr('exam_phoned')} />
+      {texts.map((one, index) => (
+        <Line key={index} label={tr('back_text_of', one.author)}>
+          <span className="warn">{one.text}</span>
+        </Line>
+      ))}
+    </dl>
+  );
+}
+
+export interface ReadBackProps {
+  exam: Card | Exam;
+  link: Link;
+  /** final, late, preliminary, addendum or correction */
+  kind: string;
+  /** as typed; it does not change while the dialog is open */
+  text: string;
+  /** another tab wrote something else */
+  hasOtherVersion?: boolean;
+  /** another reader's text, which is adopted as it is */
+  isSigned?: boolean;
+  onSend: (critical: string) => Promise<any>;
+  onClose: () => void;
+}
+
+export function ReadBack(props: ReadBackProps) {
+  const {link, kind, text} = props;
+  const [details, again] = useExam(link, props.exam.exam);
+  const exam = details || props.exam;
+  const {decoded, error} = useDecoded(exam, text);
+  const [isCritical, setIsCritical] = useState(false);
+  const [code, setCode] = useState('');
+  const [confirmed, setConfirmed] = useState<string[]>([]);
+  useEffect(() => setConfirmed([]), [exam.side, exam.procedure, exam.modality]);
+  const [state, run] = useAction();
+
+  const isChanged = (exam.flags || []).includes('unacked_change');
+  const warnings = [
+    ...(decoded ? decoded.warnings : []),
+    ...(isChanged && details && !owesAck(details) ? ['changed'] : []),
+    ...(props.hasOtherVersion ? ['other_version'] : []),
+  ];
+  const isReady =
+    !!decoded &&
+    !(isChanged && (!details || owesAck(details))) &&
+    warnings.every((one) => confirmed.includes(one)) &&
+    !(isCritical && excessBytes(code, criticalBytes));
+  const toggle = (warning: string) =>
+    setConfirmed((all) => (all.includes(warning) ? all.filter((one) => one !== warning) : [...all, warning]));
+  // Beside the button, and not under a text that may be longer than the screen.
+  const checks = (
+    <div className="checks">
+      {!props.isSigned && (
+        <Check label={tr('is_critical')} isOn={isCritical} onChange={() => setIsCritical(!isCritical)} />
+      )}
+      {isCritical && (
+        <Field label={tr('critical_code')} value={code} onChange={setCode} maxBytes={criticalBytes} />
+      )}
+      {warnings.map((one) => (
+        <Check
+          key={one}
+          label={tr('confirm_' + one)}
+          isOn={confirmed.includes(one)}
+          onChange={() => toggle(one)}
+          confirm={one}
+        />
+      ))}
+      {state.text && <Trouble text={state.text} />}
+    </div>
+  );
+  const button = (
+    <Button
+      label={tr(kind === 'preliminary' ? 'preliminary_now' : 'sign_now')}
+      kind="main"
+      disabled={!isReady || state.isBusy}
+      onClick={() => run(() => props.onSend(isCritical ? code.trim() || criticalCode : ''))}
+    />
+  );
+  const actions = (
+    <>
+      {checks}
+      {button}
+    </>
+  );
+  // An opinion is read on the board, as it was typed.
+  const shown = decoded && (isOpinion(exam) ? text : decoded.text);
+  return (
+    <Dialog
+      title={tr('back_title')}
+      exam={exam.exam}
+      region="read-back"
+      isWide
+      onClose={props.onClose}
+      actions={actions}>
+      <p className="patient">{patientLine(exam)}</p>
+      <ExamHead exam={exam} />
+      <AckChange exam={details} link={link} onDone={again} />
+      {details && !props.isSigned && <AlreadySaid exam={details} />}
+      <p className={kind === 'late' || kind === 'correction' ? 'warn' : ''}>{destination(exam, kind)}</p>
+      {decoded && shown !== text && <p className="warn">{tr('back_altered')}</p>}
+      <div tabIndex={0} data-first={true}>
+        {decoded ? <pre className="report">{shown}</pre> : error ? <Trouble text={error} /> : tr('loading')}
+      </div>
+    </Dialog>
+  );
+}
+
+export type Snapshot = {
+  kind: string;
+  text: string;
+  report: string;
+  hasOtherVersion: boolean;
+  forget: () => void;
+};
+
+/**
+ * Fixes what is read back and signed: the draft itself may still change, from another tab.
+ * @param draft with content
+ * @returns forget() deletes the draft unless it has changed since
+ */
+export function snapshotOf({source}: DraftHandle<string>, kind: string, text: string): Snapshot {
+  const {report, others} = source.content || {};
+  const forget = () => {
+    if (source.content && source.content.report === report) source.clear();
+  };
+  return {kind, text, report: report || '', hasOtherVersion: !!others && others.length > 0, forget};
+}
+
+/** Deletes a draft that the exam already has as a version: the reply to its signature was lost. */
+export function useForgetSigned({source}: DraftHandle<string>, exam: Exam | null) {
+  const id = source.content && source.content.report;
+  const isSigned = !!exam && exam.reports.some((one) => one.report === id && one.version > 0);
+  useEffect(() => {
+    if (isSigned) source.clear();
+  }, [isSigned, source]);
+}

@@ -1,0 +1,260 @@
+// The texts of an exam and their deliveries, and the author's addendum, correction and withdrawal.
+
+import {createElement, useRef, useState, type ReactNode} from 'react';
+
+import {placeName, tr} from '../common/labels';
+import {command, randomId, type Link} from '../common/link';
+import {moment} from '../common/time';
+import type {Exam, Report} from '../common/types';
+import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
+import {AskText, DraftStatus} from '../drafts/ask_text';
+import {useDraft} from '../drafts/drafts';
+import {criticalText, examText, patientLine} from './facts';
+import {ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from './read_back';
+
+export type ExamProps = {exam: Exam; link: Link; onDone: () => void};
+
+function versionsOf(exam: Exam) {
+  return exam.reports.filter((one) => one.version > 0).sort((a, b) => a.version - b.version);
+}
+
+/** The report as it stands: the newest whole text and the addenda since. Empty once withdrawn. */
+function currentText(exam: Exam) {
+  return versionsOf(exam).reduce((before, {kind, text = ''}) => {
+    if (kind === 'addendum') return `${before}\n\nADDENDUM :\n${text}`.trim();
+    return kind === 'withdrawal' ? '' : text;
+  }, '');
+}
+
+/** The later version that ended this one's validity, if any. */
+function successorOf(exam: Exam, report: Report) {
+  if (!report.version || report.kind === 'withdrawal') return undefined;
+  return versionsOf(exam).find((one) => one.version > report.version && one.kind !== 'addendum');
+}
+
+function Acknowledgement({exam, report}: {exam: Exam; report: Report}) {
+  const ack = exam.timeline.find((one) => one.event === 'CriticalAcked' && one.index > (report.index || 0));
+  if (ack) return <p className="good">{tr('critical_acked', ack.by, moment(ack.at))}</p>;
+  return exam.flags.includes('critical') ? <p className="warn">{tr('critical_waits')}</p> : null;
+}
+
+function SettleLate({exam, link, onDone, report}: ExamProps & {report: Report}) {
+  const [state, run] = useAction();
+  const [isAdopting, setIsAdopting] = useState(false);
+  const settle = (adopt: boolean) =>
+    command('settle_late', link.role, {exam: exam.exam, report: report.report, adopt}).then(onDone);
+  return (
+    <div className="actions">
+      {/READING|PRELIMINARY/.test(exam.state) && (
+        <Button label={tr('adopt')} onClick={() => setIsAdopting(true)} />
+      )}
+      <Button label={tr('keep_mine')} onClick={() => run(() => settle(false))} disabled={state.isBusy} />
+      <Trouble text={state.text} />
+      {isAdopting && (
+        <ReadBack
+          exam={exam}
+          link={link}
+          kind="final"
+          text={report.text || ''}
+          isSigned
+          onSend={() => settle(true)}
+          onClose={() => setIsAdopting(false)}
+        />
+      )}
+    </div>
+  );
+}
+
+function OneText({exam, report, children}: {exam: Exam; report: Report; children?: ReactNode}) {
+  const successor = successorOf(exam, report);
+  const isWithdrawn = !!successor && successor.kind === 'withdrawal';
+  const heading = [
+    tr('report_' + report.kind),
+    report.version && tr('report_version', report.version),
+    report.author,
+    moment(report.at),
+    successor && !isWithdrawn && tr('report_replaced'),
+  ];
+  const text = !!report.text && <pre className="report">{report.text}</pre>;
+  return (
+    <article>
+      <h3 className={report.kind === 'withdrawal' ? 'bad' : ''}>
+        {heading.filter(Boolean).join(' · ')}
+        {report.critical && <span className="bad">{' ' + criticalText(report.critical)}</span>}
+      </h3>
+      {report.critical && report.kind !== 'late' && <Acknowledgement exam={exam} report={report} />}
+      {isWithdrawn ? (
+        <details>
+          <summary className="bad">{tr('report_withdrawn')}</summary>
+          {text}
+        </details>
+      ) : (
+        text
+      )}
+      {children}
+    </article>
+  );
+}
+
+/** Every text of an exam, the newest first. */
+export function Texts({exam, link, onDone, isReadOnly}: ExamProps & {isReadOnly?: boolean}) {
+  const maySettle = !isReadOnly && (link.role === 'reader' || link.role === 'duty_head');
+  return (
+    <>
+      {exam.reports
+        .slice()
+        .reverse()
+        .map((report) => (
+          <OneText key={report.report + report.kind} exam={exam} report={report}>
+            {maySettle && report.kind === 'late' && !report.settled && (
+              <SettleLate exam={exam} link={link} onDone={onDone} report={report} />
+            )}
+          </OneText>
+        ))}
+    </>
+  );
+}
+
+function Delivery({delivery}: {delivery: Exam['deliveries'][0]}) {
+  const {version, state, since, detail} = delivery;
+  const to = placeName(delivery.recipient);
+  const what = version ? tr('delivery_version', version, to) : tr('delivery_notice', to);
+  return (
+    <p className={state === 'failed' ? 'bad' : 'soft'}>
+      {`${what} : ${tr('delivery_' + state)} ${moment(since)}`}
+      {state !== 'acked' && detail && ` (${detail})`}
+    </p>
+  );
+}
+
+/** Writes an addendum, or a correction, which starts from the current report. */
+function Revision({exam, link, onDone, kind, onClose}: ExamProps & {kind: string; onClose: () => void}) {
+  const isCorrection = kind === 'correction';
+  const start = isCorrection ? currentText(exam) : '';
+  const newest = versionsOf(exam).length;
+  const draft = useDraft(exam.exam, kind, '');
+  useForgetSigned(draft, exam);
+  const {text = start, basis = newest} = draft.source.content || {};
+  const [asked, setAsked] = useState<Snapshot | null>(null);
+  const isReady = !!text.trim() && text.trim() !== start.trim() && !excessBytes(text, reportBytes);
+  const send = async (critical: string) => {
+    if (!asked) return;
+    await command('revise_report', link.role, {
+      exam: exam.exam,
+      report: asked.report,
+      kind,
+      text: asked.text,
+      critical,
+    });
+    asked.forget();
+    onClose();
+    onDone();
+  };
+  const actions = (
+    <Button
+      label={tr('revise_review')}
+      kind="main"
+      disabled={!isReady}
+      onClick={() => setAsked(snapshotOf(draft, kind, text.trim()))}
+    />
+  );
+  return (
+    <Dialog title={tr('add_' + kind)} exam={exam.exam} isWide onClose={onClose} actions={actions}>
+      <p className="patient">{`${patientLine(exam)} · ${examText(exam)}`}</p>
+      <p>{tr('revise_' + kind)}</p>
+      {isCorrection && basis !== newest && (
+        <div className="callout">
+          <p className="warn">{tr('revise_outdated')}</p>
+          <pre className="report">{start}</pre>
+        </div>
+      )}
+      <Field
+        label={tr('text')}
+        value={text}
+        onChange={(typed: string) => draft.source.edit(typed, {about: patientLine(exam), basis})}
+        isLong
+        isFirst
+        rows={isCorrection ? 14 : 6}
+        maxBytes={reportBytes}
+        purpose={kind}
+      />
+      <DraftStatus draft={Object.assign({}, draft, {value: text})} />
+      {asked && <ReadBack exam={exam} link={link} onSend={send} onClose={() => setAsked(null)} {...asked} />}
+    </Dialog>
+  );
+}
+
+function Withdrawal({exam, link, onDone, onClose}: ExamProps & {onClose: () => void}) {
+  const report = useRef(randomId()).current;
+  const kind = 'withdrawal';
+  return (
+    <AskText
+      title={tr('add_withdrawal')}
+      label={tr('reason')}
+      text={tr('revise_withdrawal')}
+      exam={exam.exam}
+      purpose={kind}
+      isLong
+      confirm={tr('add_withdrawal')}
+      kind="danger"
+      onConfirm={(text: string) =>
+        command('revise_report', link.role, {exam: exam.exam, report, kind, text}).then(onDone)
+      }
+      patient={patientLine(exam)}
+      onClose={onClose}
+    />
+  );
+}
+
+function revisionKinds(exam: Exam, role: string) {
+  if (exam.parent || !exam.allows.includes('revise_report')) return [];
+  const isWithdrawn = !currentText(exam);
+  if (role !== 'reader') return isWithdrawn ? [] : ['withdrawal'];
+  return isWithdrawn ? ['correction'] : ['addendum', 'correction', 'withdrawal'];
+}
+
+/**
+ * The texts of an exam, where they went, and what may still be done with them.
+ * @param props revision: the kind to open at once
+ */
+export function Reports({
+  exam,
+  link,
+  onDone,
+  revision,
+  isReadOnly,
+}: ExamProps & {revision?: string; isReadOnly?: boolean}) {
+  const [kind, setKind] = useState(revision || '');
+  const key = `${exam.exam} ${kind}`;
+  return (
+    <div className="part" data-region="reports">
+      <h2>{tr('reports')}</h2>
+      {exam.reports.length === 0 && <p className="soft">{tr('nothing')}</p>}
+      <Texts exam={exam} link={link} onDone={onDone} isReadOnly={isReadOnly} />
+      <div>
+        {exam.deliveries.map((delivery, index) => (
+          <Delivery key={index} delivery={delivery} />
+        ))}
+      </div>
+      <div className="actions">
+        {revisionKinds(exam, link.role).map((one) => (
+          <Button
+            key={one}
+            label={tr('add_' + one)}
+            kind={one === 'withdrawal' ? 'danger' : 'plain'}
+            onClick={() => setKind(one)}
+          />
+        ))}
+      </div>
+      {kind &&
+        createElement(kind === 'withdrawal' ? Withdrawal : Revision, {
+          key,
+          exam,
+          link,
+          onDone,
+          kind,
+          onClose: () => setKind(''),
+        })}
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+// What the hospital's request form and the regulator's phone form have in common.
+
+import {addTexts, tr} from '../common/labels';
+import type {Exam} from '../common/types';
+
+export type Form = {[key: string]: string};
+
+addTexts({
+  request_side: ['Côté', 'Side'],
+  request_side_: ['sans objet', 'not applicable'],
+  request_side_left: ['gauche', 'left'],
+  request_side_right: ['droit', 'right'],
+  request_side_both: ['les deux', 'both'],
+  request_unit: ['Unité de la créatinine', 'Creatinine unit'],
+  request_unit_unknown: ['inconnue', 'unknown'],
+  request_implant: ['Implant, pacemaker', 'Implant, pacemaker'],
+});
+
+const units = ['µmol/L', 'mg/L', 'mg/dL'];
+const texts = ['question', 'history', 'allergy', 'pregnancy', 'implant', 'precaution', 'weight'];
+
+export const sideOptions = (): [string, string][] =>
+  ['', 'left', 'right', 'both'].map((one) => [one, tr('request_side_' + one)]);
+
+export const unitOptions = (): [string, string][] =>
+  units.concat('').map((one) => [one, one || tr('request_unit_unknown')]);
+
+export const unitOf = (form: Form) => (form.creatinine_unit === undefined ? units[0] : form.creatinine_unit);
+
+/** The clinical fields as `POST requests` takes them. */
+export function clinicalFields(form: Form): Form {
+  const fields = Object.fromEntries(
+    texts.concat('side', 'creatinine').map((key) => [key, (form[key] || '').trim()]),
+  );
+  const isBareNumber = /^[<>~]?\s*\d+([.,]\d+)?$/.test(fields.creatinine);
+  return Object.assign(fields, isBareNumber && {creatinine_unit: unitOf(form)});
+}
+
+/** The clinical fields of an exam, to start a form from. */
+export function clinicalFieldsOf(exam: Exam): Form {
+  const context = (exam.sealed && exam.sealed.context) || [];
+  const textOf = (code: string) =>
+    context
+      .filter((one) => one.code === code)
+      .map((one) => one.text)
+      .join(code === 'question' ? '\n' : ' ; ');
+  const form = Object.fromEntries(texts.concat('creatinine').map((code) => [code, textOf(code)]));
+  const measured = /^(\S+) (\S+|\(.*\))$/.exec(form.creatinine);
+  const unit = measured && units.find((one) => one.toLowerCase() === measured[2].toLowerCase());
+  if (measured && (unit || /^\(unit/.test(measured[2]))) {
+    Object.assign(form, {creatinine: measured[1], creatinine_unit: unit || ''});
+  } else if (form.creatinine) {
+    form.creatinine_unit = '';
+  }
+  return Object.assign(form, {side: exam.side || ''});
+}

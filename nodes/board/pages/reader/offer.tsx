@@ -1,0 +1,107 @@
+// An offered exam, and the request to set an exam aside for a P0. Neither takes the focus.
+
+import {useState} from 'react';
+
+import {useAlarm} from '../common/alarms';
+import {useKeys} from '../common/keys';
+import {tr} from '../common/labels';
+import {command, type Link} from '../common/link';
+import {useExam, useTicks} from '../common/queries';
+import {Button, Dialog, Trouble, useAction} from '../design/controls';
+import {ExamFacts, ExamHead} from '../exam/facts';
+import {Question} from '../exam/history';
+import type {Assignment} from './events';
+
+/** @param props isCompact: another exam is open, and two patients must not share the screen */
+export function Offer({
+  link,
+  offer,
+  isCompact,
+  onAccept,
+}: {
+  link: Link;
+  offer: Assignment;
+  isCompact: boolean;
+  onAccept: () => void;
+}) {
+  useTicks(500);
+  const [state, run] = useAction();
+  const [isDeclining, setIsDeclining] = useState(false);
+  const [details] = useExam(link, offer.exam);
+  const exam = details || offer.card;
+  const urgency = exam ? exam.urgency : 'p2';
+  useAlarm(`${tr('offered')} ${urgency.toUpperCase()}`, urgency, offer.exam);
+  const base = {exam: offer.exam, epoch: offer.epoch};
+  const accept = () => {
+    onAccept();
+    run(() => command('accept_offer', 'reader', base));
+  };
+  const decline = (reason: string) =>
+    run(() => command('decline_offer', 'reader', Object.assign({reason}, base)));
+  useKeys([
+    {key: 'a', label: tr('accept'), run: accept, isUnasked: true},
+    {key: 'd', label: tr('decline'), run: () => setIsDeclining(true), isUnasked: true},
+  ]);
+  const left = offer.until ? Math.max(0, Math.ceil((offer.until - performance.now()) / 1000)) : 0;
+  const reasons = ['images', 'skill', 'conflict', 'other'].map((one) => (
+    <Button key={one} label={tr('decline_' + one)} onClick={() => decline(one)} />
+  ));
+  return (
+    <section
+      className={'panel rings offer' + (isCompact ? ' compact' : '')}
+      aria-label={tr('offered')}
+      data-region="offer"
+      data-exam={offer.exam}>
+      <div role="alert">
+        <h2>{tr('offered')}</h2>
+      </div>
+      {exam && <ExamHead exam={exam} />}
+      {!isCompact && <Question exam={details} />}
+      {!isCompact && exam && <ExamFacts exam={exam} />}
+      <div className="actions">
+        <button type="button" className="button main big" onClick={accept} disabled={state.isBusy}>
+          {tr('accept')}
+          <kbd>A</kbd>
+        </button>
+        <Button label={tr('decline')} hint="d" onClick={() => setIsDeclining(true)} />
+        {left > 0 && <span className="soft number">{tr('offered_left', left)}</span>}
+        <Trouble text={state.text} />
+      </div>
+      {isDeclining && (
+        <Dialog
+          title={tr('decline')}
+          exam={offer.exam}
+          onClose={() => setIsDeclining(false)}
+          actions={reasons}>
+          <p>{tr('decline_how')}</p>
+          <Trouble text={state.text} />
+        </Dialog>
+      )}
+    </section>
+  );
+}
+
+/** The duty head has a P0 for a reader who is busy. */
+export function AsideRequest({
+  link,
+  held,
+  urgent,
+  onDone,
+}: {
+  link: Link;
+  held: Assignment;
+  urgent: string;
+  onDone: () => void;
+}) {
+  const [state, run] = useAction();
+  useAlarm(tr('reader_aside_alarm'), 'p0', urgent);
+  const suspend = () =>
+    run(() => command('suspend', link.role, {exam: held.exam, epoch: held.epoch}).then(onDone));
+  return (
+    <div className="banner sticky" role="alert">
+      {tr('aside_asked', urgent)} <Button label={tr('aside')} onClick={suspend} disabled={state.isBusy} />
+      <Button label={tr('close')} onClick={onDone} />
+      <Trouble text={state.text} />
+    </div>
+  );
+}

@@ -1,0 +1,96 @@
+// The entry point. It shows the login page, the lock screen or the workspace.
+
+import '../design/tokens.css';
+import '../design/base.css';
+import '../design/controls.css';
+import '../design/layout.css';
+import '../design/print.css';
+import './shell.css';
+
+import {useEffect, useState} from 'react';
+
+import {Locked, LogIn} from '../account/login';
+import {returnFromProvider} from '../account/second_factor';
+import {setScreenTitle, useAlarm} from '../common/alarms';
+import {language, setLanguage, tr} from '../common/labels';
+import {onAccessChanged} from '../common/link';
+import {useIsSoundBlocked} from '../common/sound';
+import type {Json, Me} from '../common/types';
+import {applyTheme} from '../design/theme';
+import {identify, logOut, pagePerson, root, startAfresh} from './session';
+import {Workspace} from './workspace';
+
+/** It floats and lets clicks through: the click that removes it must not move the page. */
+function SoundBanner() {
+  if (!useIsSoundBlocked()) return null;
+  return (
+    <div className="banner floating" role="alert" data-region="sound-blocked">
+      {tr('sound_blocked')}
+    </div>
+  );
+}
+
+/**
+ * A locked screen is hidden and keeps running, so that it still rings. When the login ends the
+ * screen is removed; unsaved drafts wait for their author's next login.
+ */
+function Board() {
+  const [me, setMe] = useState<Me | null>(null);
+  const [access, setAccess] = useState<{code: string; pending?: any}>({code: 'loading'});
+  const [problem, setProblem] = useState(''); // for the login page
+  const deny: (code: string, why?: string, pending?: Json) => void = (code, why, pending) => {
+    if (code === 'log_in') setMe(null);
+    if (why === 'key_revoked') setProblem(tr('login_revoked'));
+    setAccess({code, pending});
+  };
+  const look = () => {
+    identify().then(
+      (found) => {
+        setMe(found);
+        setProblem('');
+        setAccess({code: ''});
+      },
+      ({code, body = {}}) => {
+        if (code === 'second_factor') return deny('log_in', '', body);
+        deny(code || 'unreachable', body.why);
+      },
+    );
+  };
+  useEffect(() => {
+    onAccessChanged((code, why) => (code === 'unlocked' ? look() : deny(code, why)));
+    returnFromProvider().then(setProblem).then(look);
+  }, []);
+  const {code} = access;
+  const hasFailed = !['', 'loading', 'log_in', 'locked'].includes(code);
+  useEffect(() => {
+    if (!hasFailed) return undefined;
+    const timer = setTimeout(look, 1000);
+    return () => clearTimeout(timer);
+  }, [access]);
+  useEffect(() => {
+    document.body.dataset.person = me ? me.name : '';
+    if (!me) setScreenTitle('Vigie');
+  }, [me]);
+  useAlarm(code === 'log_in' && pagePerson ? tr('logged_out') : '', 'once');
+  return (
+    <>
+      {me && (
+        <div hidden={!!code}>
+          <Workspace me={me} onAccountChanged={look} />
+        </div>
+      )}
+      {code === 'log_in' && <LogIn onIn={look} pending={access.pending} problem={problem} />}
+      {code === 'locked' && <Locked name={me ? me.name : ''} onOpen={look} onLeave={logOut} />}
+      {(hasFailed || code === 'loading') && (
+        <p className="empty">{tr(hasFailed ? 'unreachable' : 'loading')}</p>
+      )}
+      {me && <SoundBanner />}
+    </>
+  );
+}
+
+// The browser's Back button must not revive a page that was left, with what it showed.
+addEventListener('pageshow', (event) => event.persisted && startAfresh());
+setLanguage(language());
+applyTheme();
+root.render(<Board />);

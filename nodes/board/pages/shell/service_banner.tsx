@@ -1,0 +1,129 @@
+// Shows whether the board and its centre are in service. During an outage it tells a hospital to
+// phone, and tells everyone else which hospitals are trying to send an order.
+import {useEffect, useState} from 'react';
+
+import {useAlarm} from '../common/alarms';
+import {placeName, tr} from '../common/labels';
+import {call, type Link} from '../common/link';
+import {useDirectory} from '../common/queries';
+import {age} from '../common/time';
+import type {HospitalTrying} from '../common/types';
+import {Button} from '../design/controls';
+
+const openingMs = 2500; // a socket that is not open yet is no outage
+const statusEveryMs = 2000;
+const hospitalRoles = ['requester', 'technologist'];
+
+function useLinkState(link: Link) {
+  const [, draw] = useState(0);
+  useEffect(() => link.watch(() => draw((n) => n + 1)), [link]);
+  return link.state;
+}
+
+/** Green only while a session is open at a centre that is in service. */
+export function ServiceIndicator({link}: {link: Link}) {
+  const state = useLinkState(link);
+  if (!state.majority) return <span className="service-state bad">{tr('link_down')}</span>;
+  if (!state.up || (link.hasEvents && !state.isAttached))
+    return <span className="service-state">{tr('link_pending')}</span>;
+  const text = state.centre ? `${tr('link_ok')} (${placeName(state.centre)})` : tr('link_ok');
+  return (
+    <span className="service-state ok" title={text}>
+      <span>{text}</span>
+    </span>
+  );
+}
+
+function PhoneLink({number}: {number?: string}) {
+  return number ? <a href={'tel:' + number.replace(/[^+\d]/g, '')}>{number}</a> : null;
+}
+
+/** @param props site: the board's centre */
+function PhoneAdvice({site}: {site: string}) {
+  const directory = useDirectory();
+  const centre = directory && directory.sites.find((one) => one.name === site);
+  return (
+    <p data-region="phone-instead">
+      {tr('phone_instead')} {centre && <PhoneLink number={centre.phone} />}
+    </p>
+  );
+}
+
+/** A cut-off centre has no events, so its status is polled. */
+function HospitalsTrying() {
+  const directory = useDirectory();
+  const [rows, setRows] = useState<HospitalTrying[]>([]);
+  useEffect(() => {
+    let timer = 0;
+    let isMounted = true;
+    const poll = () =>
+      call('status')
+        .then(
+          (status) => isMounted && setRows(status.hospitals_trying || []),
+          () => {},
+        )
+        .then(() => {
+          if (isMounted) timer = window.setTimeout(poll, statusEveryMs);
+        });
+    poll();
+    return () => {
+      isMounted = false;
+      clearTimeout(timer);
+    };
+  }, []);
+  const nameOf = (row: HospitalTrying) => row.establishment || row.feed;
+  useAlarm(rows.length > 0 ? tr('hospital_trying_alarm') : '', 'once', rows.map(nameOf).join());
+  if (rows.length === 0) return null;
+  return (
+    <ul data-region="hospitals-trying">
+      {rows.map((row) => {
+        const hospital = directory && directory.establishments.find((one) => one.name === row.establishment);
+        return (
+          <li>
+            {tr('hospital_trying', placeName(nameOf(row)), age(row.first_ms))}{' '}
+            {hospital && <PhoneLink number={hospital.phone} />}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/**
+ * Draws nothing while all is well.
+ * @param props site: the board's centre
+ */
+export function ServiceBanner({link, site}: {link: Link; site: string}) {
+  const state = useLinkState(link);
+  const silentMs = performance.now() - state.heard;
+  const isAtHospital = hospitalRoles.includes(link.role);
+  const advice = isAtHospital && <PhoneAdvice site={site} />;
+  const banner = (...parts: any[]) => (
+    <div className="banner" role="alert" data-region="service">
+      {parts}
+    </div>
+  );
+  if (!state.up && silentMs >= openingMs) return banner(tr('link_lost', age(silentMs)), advice);
+  if (state.lost) {
+    return banner(
+      tr('desk_lost', state.lost),
+      ' ',
+      <Button label={tr('take_back')} onClick={() => location.reload()} />,
+    );
+  }
+  if (!state.majority) {
+    return banner(
+      tr('cut_off', state.since ? age(link.now() - state.since) : '?'),
+      ' ',
+      link.role === 'reader' && tr('cut_off_reports'),
+      advice || <HospitalsTrying />,
+    );
+  }
+  if (state.centreUp) return null;
+  return (
+    <div className="banner calm" role="status" data-region="service">
+      {tr('centre_lost')}
+      {advice}
+    </div>
+  );
+}

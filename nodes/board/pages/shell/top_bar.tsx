@@ -1,0 +1,113 @@
+// The top bar: navigation, the state of the service, notices and the menu.
+
+import {useState} from 'react';
+
+import {AccountDialog, FallbackBanner} from '../account/account';
+import {href} from '../common/address';
+import {notificationPermission} from '../common/alarms';
+import {addTexts, placeName, tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {useTicks} from '../common/queries';
+import {clock} from '../common/time';
+import type {Me} from '../common/types';
+import {Button} from '../design/controls';
+import {Icon, type IconName} from '../design/icons';
+import {NoticeButton} from '../design/notices';
+import {applyTheme, useTheme} from '../design/theme';
+import {Menu} from './menu';
+import {screens, sections} from './sections';
+import {ServiceBanner, ServiceIndicator} from './service_banner';
+
+addTexts({
+  section_exams: ['Examens', 'Exams'],
+  section_exam: ['Examen', 'Exam'],
+  section_statistics: ['Statistiques', 'Statistics'],
+  section_admin: ['Administration', 'Administration'],
+  section_federation: ['Fédération', 'Federation'],
+  shell_navigation: ['Navigation principale', 'Main navigation'],
+  shell_light: ['Thème clair', 'Light theme'],
+  shell_dark: ['Thème sombre', 'Dark theme'],
+});
+
+interface TopBarProps {
+  me: Me;
+  link: Link | null;
+  roles: string[];
+  /** The address of the role's screen, or of its first section. */
+  home: string;
+  /** The role or section that is shown. */
+  current: string;
+  onAccountChanged: () => void;
+}
+
+function Navigation({roles, current}: Pick<TopBarProps, 'roles' | 'current'>) {
+  const item = (name: string, icon: IconName, label: string) => (
+    <a key={name} href={href(name)} aria-current={name === current ? 'page' : undefined}>
+      <Icon name={icon} />
+      {label}
+    </a>
+  );
+  return (
+    <nav className="navigation" aria-label={tr('shell_navigation')}>
+      {roles.map((role) => screens.get(role) && item(role, 'screen', tr('screen_' + role)))}
+      {sections.map(
+        ({name, icon, roles: allowed}) =>
+          icon && allowed.some((role) => roles.includes(role)) && item(name, icon, tr('section_' + name)),
+      )}
+    </nav>
+  );
+}
+
+function ThemeSwitch() {
+  const other = useTheme() === 'dark' ? 'light' : 'dark';
+  return (
+    <Button
+      label={tr('shell_' + other)}
+      icon={other === 'dark' ? 'moon' : 'sun'}
+      kind="quiet"
+      isIconOnly
+      onClick={() => applyTheme(other)}
+    />
+  );
+}
+
+function NotificationSwitch() {
+  const permission = notificationPermission();
+  const label = tr('notifications_' + permission);
+  if (permission === 'default')
+    return <Button label={label} kind="quiet" onClick={() => Notification.requestPermission()} />;
+  return permission === 'denied' ? <small>{label}</small> : null;
+}
+
+export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBarProps) {
+  useTicks();
+  const [dialog, setDialog] = useState('');
+  const onClose = () => setDialog('');
+  const onAccount = () => setDialog('account');
+  return (
+    <>
+      <header className="bar">
+        <h1>
+          <img src="vigie.svg" alt="" />
+          Vigie
+        </h1>
+        <Navigation roles={roles} current={current} />
+        <div className="end">
+          <span className="bar-extra">{link?.hasEvents && <NotificationSwitch />}</span>
+          {link && <ServiceIndicator link={link} />}
+          <span className="who">
+            {[me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')}
+          </span>
+          <time>{clock(link ? link.now() : Date.now())}</time>
+          <NoticeButton home={home} />
+          <ThemeSwitch />
+          <Button label={tr('menu')} icon="menu" kind="quiet" onClick={() => setDialog('menu')} />
+        </div>
+      </header>
+      {link && <ServiceBanner link={link} site={me.site} />}
+      <FallbackBanner me={me} onOpen={onAccount} />
+      {dialog === 'menu' && <Menu onClose={onClose} onAccount={me.has_account ? onAccount : null} />}
+      {dialog === 'account' && <AccountDialog me={me} onChanged={onAccountChanged} onClose={onClose} />}
+    </>
+  );
+}

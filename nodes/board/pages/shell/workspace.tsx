@@ -1,0 +1,138 @@
+// What a logged-in user sees: the top bar, their role's screen, and the section that the address names.
+
+import {Component, useEffect, useRef, useState, type ReactNode} from 'react';
+
+import {href} from '../common/address';
+import {setScreenTitle, useAlarmTitles, useWakefulTab} from '../common/alarms';
+import {addTexts, hasText, tr} from '../common/labels';
+import {Link, personalKey} from '../common/link';
+import {navigate, useAddress} from '../common/router';
+import type {Me} from '../common/types';
+import {VisibilityContext} from '../common/visibility';
+import {Button} from '../design/controls';
+import {Empty} from '../design/layout';
+import {screens, sections} from './sections';
+import {TopBar} from './top_bar';
+
+addTexts({
+  shell_skip: ['Aller au contenu', 'Skip to content'],
+  shell_return: ['Revenir à l’écran « {0} »', 'Return to the {0} screen'],
+  shell_no_page: [
+    'Cette page n’existe pas, ou votre rôle n’y donne pas accès.',
+    'This page does not exist, or your role has no access to it.',
+  ],
+});
+
+/** When a screen fails, the top bar remains, and the user is offered a reload. */
+class ErrorBoundary extends Component<{children: ReactNode}, {text: string}> {
+  state = {text: ''};
+  static getDerivedStateFromError(error: Error) {
+    return {text: String(error)};
+  }
+  render() {
+    if (!this.state.text) return this.props.children;
+    return (
+      <div className="panel" role="alert">
+        <Empty icon="alert" title={tr('broken')}>
+          <p>{this.state.text}</p>
+          <Button label={tr('reload')} kind="main" onClick={() => location.reload()} />
+        </Empty>
+      </div>
+    );
+  }
+}
+
+/** The address chooses the role if it names one. Otherwise the tab keeps the role that it had. */
+function useRole(roles: string[], section: string) {
+  const key = personalKey('vigie.role');
+  const allowed = sections.find((one) => one.name === section)?.roles ?? roles;
+  const candidates = [section, sessionStorage.getItem(key) ?? '', ...roles].filter((one) =>
+    roles.includes(one),
+  );
+  const role = candidates.find((one) => allowed.includes(one)) ?? candidates[0] ?? '';
+  useEffect(() => sessionStorage.setItem(key, role), [key, role]);
+  return role;
+}
+
+function useLink(role: string) {
+  const [link, setLink] = useState<Link | null>(null);
+  useEffect(() => {
+    if (!role) return undefined;
+    const fresh = new Link(role);
+    setLink(fresh);
+    return () => fresh.close();
+  }, [role]);
+  return link?.role === role ? link : null;
+}
+
+/** Shows the alarms of the role's screen while a section hides it. */
+function AlarmBanner({role}: {role: string}) {
+  const titles = useAlarmTitles();
+  if (titles.length === 0) return null;
+  return (
+    <div className="banner sticky" role="alert" data-region="hidden-alarms">
+      {titles.join(' · ')} <a href={href(role)}>{tr('shell_return', tr('screen_' + role))}</a>
+    </div>
+  );
+}
+
+/** What to use instead, for a person whose roles have no screen. */
+function noScreenText(me: Me) {
+  const keys = me.roles.map((role) => 'no_screen_' + role).filter(hasText);
+  return keys.map((key) => tr(key)).join(' ') || tr('no_roles');
+}
+
+export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () => void}) {
+  const address = useAddress();
+  const roles = [...screens.keys()].filter((one) => me.roles.includes(one));
+  const role = useRole(roles, address.section);
+  const link = useLink(role);
+  const main = useRef<HTMLElement>(null);
+  const Screen = screens.get(role);
+  const allowed = sections.filter((one) => one.roles.includes(role));
+  const section = allowed.find((one) => one.name === address.section);
+  const home = href(Screen || !role ? role : allowed[0].name);
+  // An address may name another person's role: it stays in the tab after their logout or expiry.
+  const isHome = !address.section || screens.has(address.section);
+  useEffect(() => {
+    if (role && isHome && href(address.section) !== home) navigate(home, true);
+  }, [role, isHome, address.section, home]);
+  const title = role ? tr(section ? 'section_' + section.name : 'screen_' + role) : '';
+  useEffect(() => setScreenTitle([title, 'Vigie'].filter(Boolean).join(' · ')), [title]);
+  useEffect(() => window.scrollTo(0, 0), [address.section, address.item]);
+  useWakefulTab();
+  return (
+    <>
+      <button type="button" className="skip" onClick={() => main.current?.focus()}>
+        {tr('shell_skip')}
+      </button>
+      <TopBar
+        me={me}
+        link={link}
+        roles={roles}
+        home={home}
+        current={isHome ? role : address.section}
+        onAccountChanged={onAccountChanged}
+      />
+      {!isHome && Screen && <AlarmBanner role={role} />}
+      <main ref={main} tabIndex={-1}>
+        {!role && <Empty icon="user" title={noScreenText(me)} />}
+        {link && Screen && (
+          <div hidden={!isHome}>
+            <VisibilityContext.Provider value={isHome}>
+              <ErrorBoundary key={role}>
+                <Screen me={me} link={link} />
+              </ErrorBoundary>
+            </VisibilityContext.Provider>
+          </div>
+        )}
+        {link && section && (
+          <ErrorBoundary key={role + section.name}>
+            <section.Page me={me} link={link} address={address} />
+          </ErrorBoundary>
+        )}
+        {role && !isHome && !section && <Empty icon="alert" title={tr('shell_no_page')} />}
+      </main>
+    </>
+  );
+}

@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {placeName, setPlaceNames, trCount} from 'pages/common/labels';
+import {patientAge, patientName} from 'pages/common/patient';
+import {age} from 'pages/common/time';
+
+test('a duration has the precision that its size needs', () => {
+  assert.deepEqual([-5, 48e3, 720e3, 11100e3].map(age), ['0:00', '0:48', '12 min', '3 h 05']);
+});
+
+test('a name shows the birth name only if it differs', () => {
+  assert.equal(patientName({patient: {usual_name: 'A', birth_name: 'B', given: 'c'}}), 'A (B) c');
+  assert.equal(patientName({patient: {usual_name: 'A', birth_name: 'A'}}), 'A');
+});
+
+test('a birth date that is not a date is shown as the hospital wrote it', () => {
+  assert.match(patientAge({patient: {sex: 'F', birth_date: '19590403'}}), /^F \d+ ans · 03\/04\/1959$/);
+  assert.equal(patientAge({patient: {birth_date: 'environ 40 ans'}}), 'environ 40 ans');
+});
+
+test("the directory's display name comes before a guessed one", () => {
+  setPlaceNames([{name: 'ch-exemple', display_name: 'Centre hospitalier d’Exemple'}]);
+  assert.equal(placeName('ch-exemple'), 'Centre hospitalier d’Exemple');
+  assert.equal(placeName('hopital-de-test'), 'Hôpital de Test');
+});
+
+test('French counts of one take the singular', () => {
+  assert.equal(trCount('too_long', 1), 'Texte trop long d’un caractère');
+});
