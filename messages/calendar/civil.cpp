@@ -22,6 +22,17 @@ std::optional<std::int64_t> day_number(int year, int month, int day) {
   return date::sys_days(civil).time_since_epoch().count();
 }
 
+std::optional<std::int64_t> parse_iso_day(std::string_view text) {
+  if (text.size() != 10 || text[4] != '-' || text[7] != '-') return std::nullopt;
+  int number = 0;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (i == 4 || i == 7) continue;
+    if (text[i] < '0' || text[i] > '9') return std::nullopt;
+    number = number * 10 + (text[i] - '0');
+  }
+  return day_number(number / 10'000, number / 100 % 100, number % 100);
+}
+
 CivilTime civil_time(UtcTime at, Millis ahead) {
   const date::sys_days day = day_of(at + ahead);
   const date::year_month_day civil{day};

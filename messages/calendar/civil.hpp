@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "messages/types/time.hpp"
 
@@ -11,6 +12,8 @@ namespace vigie::calendar {
 
 /// Days since 1970-01-01; nothing: there is no such day.
 std::optional<std::int64_t> day_number(int year, int month, int day);
+/// The same for "2026-03-01"; nothing also for any other format.
+std::optional<std::int64_t> parse_iso_day(std::string_view text);
 
 struct CivilTime {
   int year = 0, month = 0, day = 0;

@@ -29,6 +29,7 @@ class Window {
   std::size_t in_flight() const { return sent_ - settled_; }
   /// The round-trip time of the idle line; 0 until measured.
   Millis round_trip() const { return base_; }
+  bool is_measured() const { return !is_first_sample_; }
 
   /// When `bytes` more may be sent; nothing: not before an acknowledgement.
   std::optional<BootTime> admits_at(BootTime now, std::size_t bytes) const;
