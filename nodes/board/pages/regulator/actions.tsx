@@ -255,14 +255,14 @@ export function ExamActs({
   only,
   onDone,
 }: {
-  exam: Row & Partial<Exam>;
+  exam: Row | Exam;
   link: Link;
   open: OpenDialog;
   only?: string[];
   onDone: (act: string) => void;
 }) {
   const [state, run] = useAction();
-  const all = possible(exam).filter((one) => !only || only.includes(one.name));
+  const all = possible(exam as Exam).filter((one) => !only || only.includes(one.name));
   const onClose = () => open(null);
   const done = (name: string) => () => {
     onClose();
@@ -272,9 +272,9 @@ export function ExamActs({
     const asks = one.fields.length > 0 || hasText(`reg_act_${one.name}_how`);
     if (asks)
       return open(() => (
-        <ActDialog act={one} exam={exam} link={link} onClose={onClose} onDone={done(one.name)} />
+        <ActDialog act={one} exam={exam as Exam} link={link} onClose={onClose} onDone={done(one.name)} />
       ));
-    const fields = Object.assign({exam: exam.exam}, one.make ? one.make(exam) : {});
+    const fields = Object.assign({exam: exam.exam}, one.make ? one.make(exam as Exam) : {});
     run(() => command(one.command, link.role, fields).then(() => onDone(one.name)));
     return undefined;
   };
