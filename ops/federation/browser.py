@@ -30,8 +30,22 @@ class Browser:
         self.driver: Any = webdriver.Chrome(service=service, options=options)
         self.driver.set_page_load_timeout(90)
         self.driver.set_script_timeout(60)
+        self.resize(width, height)
+
+    def resize(self, width: int, height: int) -> None:
         self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
             "width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 500})
+
+    def touch(self) -> None:
+        """Clicks in the window's corner, after which the browser allows sound."""
+        for kind in ("mousePressed", "mouseReleased"):
+            self.driver.execute_cdp_cmd("Input.dispatchMouseEvent",
+                                        {"type": kind, "button": "left", "clickCount": 1, "x": 1, "y": 1})
+
+    def set_theme(self, theme: str) -> None:
+        """@param theme "dark" or "light". It works while a dialog covers the switch, too."""
+        self.run("localStorage.setItem('vigie.theme', arguments[0]);"
+                 "dispatchEvent(new StorageEvent('storage', {key: 'vigie.theme'}))", theme)
 
     def __enter__(self) -> "Browser":
         return self
@@ -69,13 +83,13 @@ class Browser:
             const isShown = (one) => one.checkVisibility() && !one.closest('[inert]');
             const all = [...document.querySelectorAll(kind)].filter(isShown);
             const top = [...document.querySelectorAll('dialog[open]')].pop();
-            return all.find((one) => one.innerText.trim().startsWith(text) && (!top || top.contains(one)))
-                || null;""", text, kind)
+            const name = (one) => one.innerText.trim() || one.getAttribute('aria-label') || '';
+            return all.find((one) => name(one).startsWith(text) && (!top || top.contains(one))) || null;""", text, kind)
 
     def press(self, text: str, seconds: float = 20) -> None:
-        """Presses the button, or the choice, on which that is written, once it is there."""
+        """Waits for the button, choice or link whose name begins with this text, and clicks it."""
         def found() -> Any:
-            return self.find(text, "button:enabled") or self.find(text, "label")
+            return self.find(text, "button:enabled") or self.find(text, "label, a[href], summary")
         button: Any = self.wait(f"a button {text!r}", found, seconds)
         button.click()
 

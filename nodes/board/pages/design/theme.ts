@@ -16,6 +16,12 @@ export function applyTheme(wanted = theme()) {
   changed.emit();
 }
 
+/** Applies the stored theme, now and whenever another tab changes it. */
+export function followTheme() {
+  applyTheme();
+  addEventListener('storage', (event) => event.key === 'vigie.theme' && applyTheme());
+}
+
 export function useTheme() {
   useSignal(changed);
   return theme();

@@ -16,7 +16,7 @@ import {language, setLanguage, tr} from '../common/labels';
 import {onAccessChanged} from '../common/link';
 import {useIsSoundBlocked} from '../common/sound';
 import type {Json, Me} from '../common/types';
-import {applyTheme} from '../design/theme';
+import {followTheme} from '../design/theme';
 import {identify, logOut, pagePerson, root, startAfresh} from './session';
 import {Workspace} from './workspace';
 
@@ -92,5 +92,5 @@ function Board() {
 // The browser's Back button must not revive a page that was left, with what it showed.
 addEventListener('pageshow', (event) => event.persisted && startAfresh());
 setLanguage(language());
-applyTheme();
+followTheme();
 root.render(<Board />);
