@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
-#include "nodes/board/directory_cache.hpp"
+#include "nodes/board/connection/directory_cache.hpp"
 #include "nodes/board/http/web.hpp"
-#include "nodes/board/login_service.hpp"
+#include "nodes/board/login/login_service.hpp"
 
 namespace vigie::board {
 

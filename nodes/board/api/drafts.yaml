@@ -1,0 +1,105 @@
+paths:
+  /exams/{name}/read-back:
+    post:
+      operationId: readBack
+      tags: [Exams]
+      summary: A report's text as the hospital will decode it, with warnings
+      description: >-
+        Show the reply's `text` to the radiologist, then sign the text as typed. RTF gets 400. The route works at a centre
+        that is cut off and, while no node answers at all, for the last 32 exams that you opened.
+      parameters: [{$ref: exam}, {$ref: reason}]
+      x-body:
+        type: object
+        x-optional: []
+        properties:
+          text: {type: string}
+      x-reply: {$ref: ReadBack}
+      x-errors: [409]
+  /drafts:
+    get:
+      operationId: listDrafts
+      tags: [Drafts]
+      summary: Your drafts, newest first
+      parameters: [{$ref: draftKind}]
+      x-reply: {$ref: DraftList}
+  /drafts/{name}:
+    get:
+      operationId: getDraft
+      tags: [Drafts]
+      summary: One draft and its revision
+      parameters: [{$ref: draftName}, {$ref: draftKind}]
+      x-reply: {$ref: Draft}
+    put:
+      operationId: putDraft
+      tags: [Drafts]
+      summary: Stores the body as the draft, durably
+      description: >-
+        Any JSON object of up to 512 KiB. Without `revision` the write is unconditional, except that a numeric `version`
+        in the content must increase.
+      parameters: [{$ref: draftName}, {$ref: draftKind}, {$ref: draftRevision}]
+      x-body: {type: object, additionalProperties: true}
+      x-reply: {$ref: DraftChange}
+      x-errors: [409]
+    delete:
+      operationId: deleteDraft
+      tags: [Drafts]
+      summary: Deletes the draft
+      parameters: [{$ref: draftName}, {$ref: draftKind}, {$ref: draftRevision}]
+      x-reply: {$ref: DraftChange}
+      x-errors: [409]
+components:
+  parameters:
+    draftName:
+      name: name
+      in: path
+      required: true
+      description: An exam's number, or up to 128 bytes of your choice for a text that has no exam yet.
+      schema: {type: string}
+    draftKind:
+      name: kind
+      in: query
+      description: Up to 64 characters from `a-z0-9_.:-`. In a list, `all` selects every kind.
+      schema: {type: string, default: report}
+    draftRevision:
+      name: revision
+      in: query
+      description: >-
+        The revision that you last saw; 0 for none. If another window has changed or deleted the draft since, the board
+        changes nothing and answers 409 `stale` with the current `draft`. Repeating a success is no conflict.
+      schema: {type: integer, format: int64}
+  schemas:
+    ReadBack:
+      type: object
+      x-optional: []
+      properties:
+        text: {type: string}
+        altered: {type: boolean, description: It differs from the text as typed.}
+        warnings:
+          type: array
+          description: "`opposite_side`: the report names only the side that was not ordered."
+          items: {type: string, enum: [opposite_side, empty_conclusion]}
+    Draft:
+      type: object
+      x-optional: []
+      properties:
+        exam: {type: string, description: The draft's name.}
+        kind: {type: string}
+        revision: {type: integer, format: int64, description: 0 if there is no draft.}
+        content: {type: object, additionalProperties: true, nullable: true}
+        kept_at: {$ref: Timestamp, nullable: true}
+    DraftList:
+      type: object
+      x-optional: []
+      properties:
+        drafts: {type: array, items: {$ref: Draft}}
+    DraftChange:
+      allOf:
+        - $ref: Done
+        - x-optional: [kept_at]
+          properties:
+            revision: {type: integer, format: int64}
+            kept_at: {$ref: Timestamp}
+x-additions:
+  Refusal:
+    properties:
+      draft: {$ref: Draft, description: "With `stale`, for a draft: the one that is stored."}

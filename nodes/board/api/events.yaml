@@ -1,0 +1,122 @@
+paths:
+  /events:
+    get:
+      operationId: openEvents
+      tags: [Events]
+      summary: A WebSocket that opens a session in one of your roles, and carries its events
+      description: >-
+        Each message from the board is an `EventMessage`. Send a `Heartbeat` every few seconds: after 12 seconds without
+        one the board closes the socket. Without a socket your offers go to others after a few seconds, and the exam that
+        you hold when its lease ends. A request that is no WebSocket upgrade gets 404.
+      parameters:
+        - {name: role, in: query, required: true, description: One of your roles., schema: {$ref: Role}}
+        - name: from
+          in: query
+          description: The cursor to resume after. Without it the events begin with a `view`.
+          schema: {$ref: LogIndex}
+      x-client-messages: {$ref: Heartbeat}
+      responses:
+        101:
+          description: The socket is open.
+          content: {application/json: {schema: {$ref: EventMessage}}}
+      x-errors: [404]
+components:
+  schemas:
+    Heartbeat:
+      type: object
+      x-optional: [active]
+      properties:
+        op: {type: string, enum: [beat]}
+        mark: {type: number, description: "Your own clock, in milliseconds."}
+        active: {type: boolean, description: "The user has touched the screen, which delays the lock."}
+    EventMessage:
+      oneOf:
+        - $ref: EventBatch
+        - $ref: HeartbeatReply
+        - $ref: SessionOpened
+        - $ref: CentreConnection
+        - $ref: CentreService
+        - $ref: SessionLost
+        - $ref: LoggedOut
+        - $ref: SocketSignal
+    EventBatch:
+      type: object
+      description: A `view` is the current state, and replaces all that is displayed. `events` follow their commit.
+      x-optional: [mode, locked]
+      properties:
+        op: {type: string, enum: [view, events]}
+        cursor: {$ref: LogIndex}
+        events: {type: array, items: {$ref: Event}}
+        mode: {$ref: ReaderMode}
+        locked: {type: boolean, description: "The login is locked: events keep their alerts, but no patient data or text."}
+    HeartbeatReply:
+      type: object
+      x-optional: [holds_ms]
+      properties:
+        op: {type: string, enum: [beat]}
+        mark: {type: number}
+        now: {$ref: Timestamp}
+        locked: {type: boolean}
+        holds_ms: {type: integer, description: The exam that you hold goes to no other person before `mark + holds_ms`.}
+    SessionOpened:
+      type: object
+      x-optional: []
+      properties:
+        op: {type: string, enum: [attached]}
+        site: {type: string, description: The centre that carries the session.}
+    CentreConnection:
+      type: object
+      description: The board's connection to a centre was lost or is back.
+      x-optional: []
+      properties:
+        op: {type: string, enum: [centre]}
+        site: {type: string}
+        up: {type: boolean}
+        text: {type: string}
+    CentreService:
+      type: object
+      description: Whether the centre is in service. Sent first, and at each change.
+      x-optional: []
+      properties:
+        op: {type: string, enum: [majority]}
+        has_leader: {type: boolean}
+        since: {type: integer, format: int64, nullable: true, description: "Since when it is not: Unix time in ms."}
+    SessionLost:
+      type: object
+      description: The session ended, for example because another program took it over.
+      x-optional: [text]
+      properties:
+        op: {type: string, enum: [lost]}
+        code: {type: string}
+        text: {type: string}
+    LoggedOut:
+      type: object
+      description: The login has ended, or is another person's. The socket closes.
+      required: [op]
+      properties:
+        op: {type: string, enum: [logged_out]}
+        why: {type: string}
+        code: {type: string}
+        text: {type: string}
+    SocketSignal:
+      type: object
+      description: >-
+        `lease_over`: the exam that you hold may now be given to another person. `ask`: send a heartbeat now. `locked`:
+        the login is locked. `unlocked`: a complete `view` follows.
+      x-optional: []
+      properties:
+        op: {type: string, enum: [lease_over, ask, locked, unlocked]}
+x-additions:
+  Event:
+    description: Something that happened in the waiting room. Empty keys are left out.
+    required: [kind, said, urgency, at, mode]
+    properties:
+      said: {type: string, description: The kind's French label.}
+      alert: {$ref: Alert}
+  ExamCard:
+    required: [exam, state, urgency, flags, images]
+    properties:
+      flags: {type: array, items: {type: string, example: critical}}
+      alert: {$ref: Alert, description: "For a regulator: `alarm` if the request is P0 or was asked as such."}
+      protocols: {$ref: ProtocolAdvice, description: For a regulator.}
+      withheld: {$ref: Withheld}

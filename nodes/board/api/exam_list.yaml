@@ -1,0 +1,41 @@
+paths:
+  /exams:
+    get:
+      operationId: listExams
+      tags: [Exams]
+      summary: The exams in the waiting room
+      description: >-
+        Without `sort`, and among equal values, exams that are open or have a task come first, ordered by urgency,
+        deadline and arrival. **A node returns at most 1,000 exams**, and keeps the most urgent open ones. `sort` and
+        `page` then apply to those only.
+      parameters:
+        - name: of
+          in: query
+          description: >-
+            `open`, `late`, `tasks`, `mine` (news about your reports), `left` (exams that you lost), a state, an
+            urgency, a hospital, or an exam or order number. Default: all.
+          schema: {type: string}
+        - name: sort
+          in: query
+          description: A key of the rows, or `-KEY` for descending order. Rows without a value come last.
+          schema: {type: string}
+        - {name: page, in: query, description: From 1., schema: {type: integer}}
+        - {name: size, in: query, description: "Rows per page. Default: all.", schema: {type: integer}}
+        - $ref: role
+      x-reply: {$ref: ExamList}
+components:
+  schemas:
+    ExamList:
+      type: object
+      x-optional: [matching, counts]
+      properties:
+        as_of: {$ref: LogIndex}
+        now: {$ref: Timestamp}
+        complete: {type: boolean, description: "False if more than 1,000 exams match."}
+        total: {type: integer, description: The number of rows before paging.}
+        matching: {type: integer, description: "The number of exams that match, listed or not."}
+        counts:
+          type: object
+          description: Their numbers by urgency, then by state.
+          additionalProperties: {type: object, additionalProperties: {type: integer}}
+        exams: {type: array, items: {$ref: ExamRow}}

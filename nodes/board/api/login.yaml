@@ -1,0 +1,170 @@
+paths:
+  /login:
+    post:
+      operationId: logIn
+      tags: [Login]
+      summary: Logs in, and sets the cookie for all other requests
+      description: With a second factor, the right password gives 401 `second_factor` and the cookie of a pending login.
+      security: []
+      x-body:
+        type: object
+        required: [name, password]
+        properties:
+          name: {type: string}
+          password: {type: string, format: password}
+          code: {type: string, description: "The authenticator's code, to pass the second factor at once."}
+          post: {type: string, description: "The workstation's name, for a reader at a centre that lists its posts."}
+      x-reply: {$ref: Done}
+  /second-factor:
+    post:
+      operationId: passSecondFactor
+      tags: [Login]
+      summary: Completes a pending login with the authenticator's code
+      security: [cookie: []]
+      x-body: {$ref: OneTimeCode}
+      x-reply: {$ref: Done}
+  /oidc/begin:
+    post:
+      operationId: beginProviderLogin
+      tags: [Login]
+      summary: For a pending login, returns the address of the OpenID Connect provider
+      security: [cookie: []]
+      x-reply:
+        allOf: [{$ref: Done}, {required: [url], properties: {url: {type: string}}}]
+      x-errors: [404]
+  /oidc/finish:
+    post:
+      operationId: finishProviderLogin
+      tags: [Login]
+      summary: Completes a pending login with the provider's response
+      security: [cookie: []]
+      x-body:
+        type: object
+        required: [state]
+        properties:
+          code: {type: string, description: Absent if the user cancelled.}
+          state: {type: string}
+          iss: {type: string}
+      x-reply: {$ref: Done}
+      x-errors: [404]
+  /enrol:
+    post:
+      operationId: enrol
+      tags: [Login]
+      summary: Generates a key, which an administrator must confirm
+      description: Repeating it returns the same key. A name that has an account gets 409 `known`.
+      security: []
+      x-body: {$ref: NewAccount}
+      x-reply: {$ref: Enrolment}
+      x-errors: [409]
+  /reset:
+    post:
+      operationId: requestReset
+      tags: [Login]
+      summary: Generates a key to replace an account whose password or second factor is lost
+      security: []
+      x-body: {$ref: NewAccount}
+      x-reply: {$ref: Enrolment}
+  /password:
+    post:
+      operationId: changePassword
+      tags: [Login]
+      summary: Changes the password; the key, and so the drafts, stay
+      security: [cookie: []]
+      x-body:
+        type: object
+        x-optional: []
+        properties:
+          password: {type: string, format: password}
+          new_password: {type: string, format: password, minLength: 10}
+      x-reply: {$ref: AccountChange}
+  /totp:
+    post:
+      operationId: generateTotpSecret
+      tags: [Login]
+      summary: Generates a secret for an authenticator
+      security: [cookie: []]
+      x-body:
+        type: object
+        properties:
+          password: {type: string, format: password, description: A pending login sends none.}
+      x-reply: {$ref: TotpSecret}
+  /totp/confirm:
+    post:
+      operationId: confirmTotpSecret
+      tags: [Login]
+      summary: Makes that secret the second factor, in place of any earlier one
+      security: [cookie: []]
+      x-body: {$ref: OneTimeCode}
+      x-reply: {$ref: AccountChange}
+      x-errors: [409]
+  /lock:
+    post:
+      operationId: lock
+      tags: [Login]
+      summary: Locks this login until the password is entered again
+      security: [cookie: []]
+      x-reply: {$ref: Done}
+  /unlock:
+    post:
+      operationId: unlock
+      tags: [Login]
+      summary: Unlocks this login
+      security: [cookie: []]
+      x-body:
+        type: object
+        x-optional: []
+        properties:
+          password: {type: string, format: password}
+      x-reply: {$ref: Done}
+  /logout:
+    post:
+      operationId: logOut
+      tags: [Login]
+      summary: Ends this login, and clears the browser's cache
+      security: [cookie: []]
+      x-reply: {$ref: Done}
+components:
+  schemas:
+    OneTimeCode:
+      type: object
+      x-optional: []
+      properties:
+        code: {type: string, example: "123456"}
+    NewAccount:
+      type: object
+      x-optional: []
+      properties:
+        name: {type: string, description: As in the directory.}
+        password: {type: string, format: password, minLength: 10, description: "If it is easy to guess: 400 `weak_password`."}
+    AccountChange:
+      allOf:
+        - $ref: Done
+        - x-optional: []
+          properties:
+            replicated: {type: boolean, description: Whether the other boards can know of the change yet.}
+    Enrolment:
+      allOf:
+        - $ref: AccountChange
+        - x-optional: []
+          properties:
+            public: {type: string, description: The new public key.}
+            command: {type: string, description: The shell command with which an administrator confirms it.}
+    TotpSecret:
+      allOf:
+        - $ref: Done
+        - x-optional: []
+          properties:
+            secret: {type: string, description: Base32.}
+            uri: {type: string, description: The same as an otpauth URI.}
+            qr: {type: array, items: {type: string}, description: "The rows of the URI's QR code; `1` is a dark module."}
+x-additions:
+  Refusal:
+    properties:
+      command: {type: string, description: "With `unconfirmed`: the command that confirms the key."}
+      methods:
+        type: array
+        description: "With `second_factor`: what completes the login."
+        items: {type: string, enum: [totp, oidc]}
+      setup: {type: boolean, description: "With `second_factor`: the account has none yet, and may set one up."}
+      provider: {type: string, description: "With `second_factor`: the OpenID Connect provider's name."}

@@ -1,0 +1,77 @@
+paths:
+  /openapi.json:
+    get:
+      operationId: getOpenApi
+      tags: [Reference]
+      summary: This document
+      security: []
+      x-reply: {type: object}
+  /me:
+    get:
+      operationId: getMe
+      tags: [Reference]
+      summary: The logged-in user and their roles
+      x-reply: {$ref: Me}
+  /directory:
+    get:
+      operationId: getDirectory
+      tags: [Reference]
+      summary: Centres, hospitals, people and protocols, without keys and calendars
+      parameters:
+        - name: of
+          in: query
+          description: "`screens`: without agreements and shifts and, of the people, only readers and duty heads."
+          schema: {type: string, enum: [screens]}
+      x-reply: {$ref: Directory}
+  /labels:
+    get:
+      operationId: getLabels
+      tags: [Reference]
+      summary: The French and English labels of states, tasks, regions, events and other names
+      x-reply: {$ref: Labels}
+components:
+  schemas:
+    Me:
+      type: object
+      x-optional: [draft_key]
+      properties:
+        name: {type: string}
+        person: {type: string, description: The id in the directory.}
+        roles: {type: array, items: {$ref: Role}}
+        establishment: {$ref: DirectoryName}
+        site: {type: string, description: The board's centre.}
+        federation: {type: string}
+        lock_after_ms: {type: integer, format: int64}
+        draft_key:
+          type: string
+          description: Derived from your key. The pages encrypt with it what they hold while the board is unreachable.
+        now: {$ref: Timestamp}
+        has_account: {type: boolean, description: False for a token or a demonstration link.}
+        second_factor:
+          type: object
+          x-optional: []
+          properties: {required: {type: boolean}, totp: {type: boolean}, oidc: {type: boolean}}
+        accounts:
+          type: object
+          description: Whether this board shares its accounts with the other centres.
+          x-optional: []
+          properties:
+            state: {type: string, enum: [replicated, no_key, key_refused, no_node]}
+            text: {type: string}
+    Label:
+      type: object
+      x-optional: [emphasis]
+      properties:
+        fr: {type: string}
+        en: {type: string}
+        emphasis: {type: string, enum: [warning, safety], description: For what must stand out.}
+    Labels:
+      type: object
+      description: By group, such as `state`, then by name.
+      additionalProperties: {type: object, additionalProperties: {$ref: Label}}
+x-additions:
+  Directory: {required: [version, federation, sites, establishments, people, protocols]}
+  Site: {required: [id, name, code, phone]}
+  Establishment: {required: [id, name, phone]}
+  Person: {required: [id, name, roles]}
+  Protocol: {required: [code, name, modality, region, skill, vital, expected_minutes]}

@@ -1,0 +1,55 @@
+#include "nodes/board/connection/directory_cache.hpp"
+
+#include <utility>
+
+#include "messages/codec/directory_codec.hpp"
+
+namespace vigie::board {
+
+void DirectoryCache::fetch(UserConnection& connection, std::function<void()> then) {
+  waiting_.push_back(std::move(then));
+  if (parts_) return;
+  parts_ = std::make_shared<client::DirectoryParts>(content_);
+  ask(connection);
+}
+
+void DirectoryCache::ask(UserConnection& connection) {
+  connection.ask(
+      QueryKind::directory, parts_->argument(), [this, &connection](const QueryReply& reply) {
+        if (!parts_) return;
+        const Json part = Json::parse(reply.json, nullptr, false);
+        if (reply.code != Errc::ok && reply.code != Errc::bad_value) return end();
+        const auto taken =
+            reply.code == Errc::ok && part.is_object()
+                ? parts_->take({part.value("version", 0u), part.value("bytes", std::size_t{0}),
+                                part.value("offset", std::size_t{0}), part.value("part", ""),
+                                part.value("content", "")})
+                : parts_->begin_anew();
+        if (!taken) return end();
+        if (parts_->is_unchanged()) {
+          fetched_ = client::boot_now();
+          // With the same content, a new version has changed only keys.
+          if (parts_->version() != directory_->version) keep(*directory_);
+          return end();
+        }
+        if (!parts_->is_whole()) return ask(connection);
+        if (auto read = codec::decode_directory(parts_->bytes())) keep(std::move(*read));
+        end();
+      });
+}
+
+void DirectoryCache::keep(Directory directory) {
+  directory.version = parts_->version();
+  directory.keys.clear();  // the board does not use them, and does not refresh them
+  directory_ = std::make_shared<const Directory>(std::move(directory));
+  content_ = parts_->content();
+  schema_.know(directory_);
+  fetched_ = client::boot_now();
+}
+
+void DirectoryCache::end() {
+  parts_.reset();
+  for (const auto& then : std::exchange(waiting_, {})) then();
+}
+
+}  // namespace vigie::board

@@ -1,0 +1,100 @@
+#include "nodes/board/connection/users.hpp"
+
+#include <sodium.h>
+
+#include <utility>
+
+namespace vigie::board {
+namespace {
+
+constexpr Millis rest_after{15'000};  ///< without a browser and without a question
+
+}  // namespace
+
+std::unique_ptr<UserConnection> Users::make_connection(const link::KeyPair& keys) const {
+  client::ClientOptions options;
+  options.name = "board " + settings_.site;
+  options.federation = settings_.federation;
+  options.keys = keys;
+  options.carrier = carrier_;
+  for (const settings::Centre& centre : settings_.centres) {
+    options.endpoints.push_back(
+        {centre.site, "tcp://" + settings::text_of(centre.address), centre.key});
+  }
+  const auto site = [this] {
+    const Site* own = names_.directory()->site_named(settings_.site);
+    return own ? own->id : SiteId{};
+  };
+  return std::make_unique<UserConnection>(loop_, schema_, std::move(options), site, "");
+}
+
+User& Users::open(const std::string& account, const std::string& name, const link::KeyPair& keys) {
+  User& user = users_[account];
+  user.used = client::boot_now();
+  if (user.connection) return user;
+  user.account = account;
+  user.name = name;
+  user.keys = keys;
+  user.connection = make_connection(keys);
+  user.connection->on_key_refused = [this, &user] { on_key_refused(user); };
+  return user;
+}
+
+User* Users::find(const std::string& account) {
+  const auto at = users_.find(account);
+  return at == users_.end() ? nullptr : &at->second;
+}
+
+void Users::connect(User& user, Millis timeout, std::function<void(Result<User*>)> then) {
+  // Posted, so that `then` may close the connection that calls back.
+  const auto finish = [this, account = user.account, then = std::move(then)](Result<void> outcome) {
+    loop_.post([this, account, then, outcome] {
+      if (!outcome) return then(outcome.error());
+      User* found = find(account);
+      if (!found) return then(Error{Errc::stopping, ""});
+      then(found);
+    });
+  };
+  user.used = client::boot_now();
+  user.connection->connect(timeout, [this, &user, finish](Result<PersonId> person) {
+    if (!person) return finish(person.error());
+    const Welcome& welcome = user.connection->client()->welcome();
+    user.person = *person;
+    user.key_id = welcome.key;
+    user.only_role = welcome.key_role;
+    user.used = client::boot_now();
+    names_.fetch(*user.connection, [finish] { finish({}); });
+  });
+}
+
+User* Users::most_recent() {
+  User* found = nullptr;
+  for (auto& [account, user] : users_) {
+    if (user.connection->is_up() && (!found || user.used > found->used)) found = &user;
+  }
+  return found;
+}
+
+void Users::sweep(const std::function<bool(const User&)>& has_login) {
+  const BootTime now = client::boot_now();
+  for (auto at = users_.begin(); at != users_.end();) {
+    User& user = at->second;
+    const bool is_logged_in = has_login(user);
+    if (user.connection->has_listeners() || now - user.used < rest_after) {
+      user.is_resting = false;
+    } else if (!user.is_resting || !is_logged_in) {
+      user.is_resting = user.connection->rest();
+    }
+    if (is_logged_in && !user.connection->client()) {
+      user.connection->connect(1_s, [](const Result<PersonId>&) {});
+    }
+    if (!user.is_resting || is_logged_in || user.has_login_link) {
+      ++at;
+      continue;
+    }
+    sodium_memzero(user.keys.secret_key.data(), user.keys.secret_key.size());
+    at = users_.erase(at);
+  }
+}
+
+}  // namespace vigie::board

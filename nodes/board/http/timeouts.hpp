@@ -1,0 +1,33 @@
+// Timers that no caller holds: each lasts until it fires or this object is destroyed.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include "nodes/board/http/loop.hpp"
+
+namespace vigie::board {
+
+class Timeouts {
+ public:
+  explicit Timeouts(Loop& loop) : loop_(loop) {}
+  Timeouts(const Timeouts&) = delete;
+  Timeouts& operator=(const Timeouts&) = delete;
+
+  void start(Millis delay, std::function<void()> work) {
+    const std::uint64_t number = next_++;
+    timers_[number] = loop_.after(delay, [this, number, work = std::move(work)] {
+      work();
+      timers_.erase(number);
+    });
+  }
+
+ private:
+  Loop& loop_;
+  std::map<std::uint64_t, Waiting> timers_;
+  std::uint64_t next_ = 1;
+};
+
+}  // namespace vigie::board

@@ -1,0 +1,83 @@
+// Writes changed accounts to the board's disk, and exchanges them with the waiting room over the
+// board's own connection. Without that connection, or without a quorum, a change applies at this
+// board at once and reaches the others later.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+
+#include "nodes/board/connection/user_connection.hpp"
+#include "nodes/board/http/worker.hpp"
+#include "nodes/board/store/account_replica.hpp"
+
+namespace vigie::board {
+
+struct SyncState {
+  const char* name;  ///< "replicated", "no_key", "key_refused" or "no_node"
+  const char* english;
+  const char* french;
+};
+
+class AccountSync {
+ public:
+  struct Saved {
+    Result<void> on_disk;
+    bool is_replicated = false;
+  };
+
+  /// @param connection Under the board's own key; null: it has none.
+  AccountSync(Accounts& accounts, Loop& loop, Worker& disk, UserConnection* connection);
+
+  /// Fetches the other boards' changes. `then` runs afterwards, within a second in any case.
+  void refresh(std::function<void()> then);
+  /// Changes the account in memory at once. `then` runs when it is on disk and, if the node has a
+  /// leader, in the waiting room, for which it waits five seconds.
+  void save(const KnownAccount& known, std::function<void(const Saved&)> then = {});
+  /// Once a second.
+  void sweep();
+
+  const SyncState& state() const;
+  bool requires_second_factor() const { return replica_.requires_second_factor(); }
+  /// Accounts may have changed.
+  std::function<void()> on_change;
+
+ private:
+  struct Refreshing {
+    std::uint64_t query = 0;  ///< the first that was sent after the request
+    std::function<void()> then;
+    Waiting timer;
+  };
+  struct Saving {
+    PublicKey key{};
+    std::function<void(const Saved&)> then;
+    std::optional<Result<void>> on_disk;
+    Waiting timer;  ///< null: it no longer waits for the room
+  };
+  bool is_up() const { return connection_ && connection_->is_up(); }
+  bool has_node_changed();
+  void query();
+  void take_reply(const QueryReply& reply);
+  void end_refresh(std::uint64_t number);
+  void send_next();
+  void write_files(std::uint64_t saving);
+  void settle();
+  void log_state();
+
+  Accounts& accounts_;
+  Loop& loop_;
+  Worker& disk_;
+  UserConnection* connection_;
+  AccountReplica replica_{accounts_};
+  std::string node_;  ///< which process replica_ has read from
+  std::map<std::uint64_t, Refreshing> refreshing_;
+  std::map<std::uint64_t, Saving> saving_;
+  std::uint64_t next_number_ = 1, queries_ = 0;
+  bool is_querying_ = false, is_sending_ = false, is_refused_ = false, has_disk_failed_ = false;
+  const SyncState* logged_ = nullptr;
+  BootTime started_ = client::boot_now();
+};
+
+}  // namespace vigie::board

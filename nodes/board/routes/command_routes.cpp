@@ -1,0 +1,123 @@
+// The routes that change the waiting room: commands and the request form.
+#include <memory>
+#include <utility>
+#include <variant>
+
+#include "messages/hl7/reports/read_back.hpp"
+#include "nodes/board/exams/form.hpp"
+#include "nodes/board/json/timestamps.hpp"
+#include "nodes/board/routes/command_reply.hpp"
+#include "nodes/hospital/order_submission.hpp"
+
+namespace vigie::board {
+namespace {
+
+std::string report_text(const Json& fields) {
+  const auto text = fields.find("text");
+  return text != fields.end() && text->is_string() ? text->get<std::string>() : std::string();
+}
+
+/// Carries out the next step of `order`, and the following ones as their results arrive.
+void submit_order(const std::shared_ptr<hospital::OrderSubmission>& order,
+                  UserConnection& connection, Role role, const client::Done& done) {
+  using Submission = hospital::OrderSubmission;
+  const auto go_on = [order, &connection, role, done] {
+    submit_order(order, connection, role, done);
+  };
+  const Submission::Step step = order->next();
+  if (const auto* lookup = std::get_if<Submission::Lookup>(&step)) {
+    connection.ask(lookup->kind, lookup->argument, [order, go_on](const QueryReply& reply) {
+      order->on_reply(reply.code, reply.json);
+      go_on();
+    });
+  } else if (const auto* command = std::get_if<Command>(&step)) {
+    connection.send(role, *command, [order, go_on](const Answer& answer) {
+      order->on_answer(answer);
+      go_on();
+    });
+  } else {
+    done(std::get<Submission::Finished>(step).answers.front());
+  }
+}
+
+Result<Role> role_for(const Call& call, std::string_view command) {
+  const std::string wanted = call.request.value("role");
+  const Set<Role> mine = call.roles();
+  if (!wanted.empty()) {
+    Role role{};
+    if (!role_of(wanted, role)) return bad_value("role: " + wanted);
+    if (!mine.contains(role)) return error_of(Errc::unauthorised, Why::role_not_held);
+    return role;
+  }
+  for (std::size_t i = 1; i < std::variant_size_v<Command>; ++i) {
+    const CommandInfo& info = command_info(i);
+    if (info.name != command) continue;
+    for (int r = 1; r < role_count; ++r) {
+      const auto role = static_cast<Role>(r);
+      if (mine.contains(role) && info.is_for(role)) return role;
+    }
+  }
+  return error_of(Errc::unauthorised, Why::role_not_held);
+}
+
+void run_command(const Call& call) {
+  if (call.rest == "attach" || call.rest == "detach") {  // desks are this board's to open and close
+    return call.refuse({Errc::unknown_command, call.rest});
+  }
+  const auto role = role_for(call, call.rest);
+  Json fields = call.body;
+  // What scripts need not care for: which assignment, and which text is which.
+  const bool names_report =
+      call.rest == "sign" || call.rest == "preliminary" || call.rest == "revise_report";
+  if (names_report && !fields.contains("report")) {
+    fields["report"] = std::to_string(client::draw_id());
+  }
+  auto command = call.board.schema.command(call.rest, fields);
+  if (!command) return call.refuse(command.error());
+  if (!role) return call.refuse(role.error());
+  if (names_report && hl7::is_rtf(report_text(fields))) {
+    return call.refuse(error_of(Errc::bad_value, Why::rich_text));
+  }
+  if (!fields.contains("epoch")) {
+    const auto [exam, epoch] = call.user.connection->in_hand(*role);
+    std::visit(
+        [&, exam = exam, epoch = epoch](auto& c) {
+          if constexpr (requires {
+                          c.epoch = epoch;
+                          c.exam == exam;
+                        }) {
+            if (c.exam == exam) c.epoch = epoch;
+          }
+        },
+        *command);
+  }
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>& kept) {
+    call.user.connection->send(*role, std::move(*command), done, kept);
+  });
+}
+
+void request_exam(const Call& call) {
+  Json form = call.body;
+  const Person* person = call.directory().person(call.user.person);
+  const Establishment* own =
+      person ? call.directory().establishment(person->establishment) : nullptr;
+  if (own && !form.contains("establishment")) form["establishment"] = own->name;
+  auto submit = request_in(form, call.directory(), utc_now(), language_of(call.request));
+  if (!submit) return call.reply(field_refusal(call.request, submit.error()));
+  const auto role = role_for(call, "submit");
+  if (!role) return call.refuse(role.error());
+  const auto order = std::make_shared<hospital::OrderSubmission>(
+      std::move(*submit), call.board.names.directory(), utc_now());
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
+    submit_order(order, *call.user.connection, *role, done);
+  });
+}
+
+}  // namespace
+
+void add_command_routes(Routes& routes, Services&) {
+  routes.add("POST", "commands/{name}", run_command);
+  routes.add("POST", "requests", request_exam);
+}
+
+}  // namespace vigie::board

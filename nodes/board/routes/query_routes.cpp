@@ -1,0 +1,109 @@
+// The user, the directory, the labels, and the node's queries that the board only passes on.
+#include <memory>
+#include <utility>
+
+#include "actors/core/presentation/labels.hpp"
+#include "actors/core/presentation/service.hpp"
+#include "actors/core/views/view.hpp"
+#include "messages/types/access.hpp"
+#include "nodes/board/http/gzip.hpp"
+#include "nodes/board/json/directory_json.hpp"
+#include "nodes/board/json/timestamps.hpp"
+#include "nodes/board/routes/route.hpp"
+#include "nodes/board/store/vault.hpp"
+
+namespace vigie::board {
+namespace {
+
+void add_login_state(Json& me, const Call& call) {
+  const Login* login = call.board.logins.login(call.request);
+  const KnownAccount* known = login ? call.board.logins.account_of(*login) : nullptr;
+  const SyncState& state = call.board.logins.sync().state();
+  const bool is_french = language_of(call.request) == Language::french;
+  me["has_account"] = known != nullptr;
+  me["second_factor"] = {{"required", call.board.logins.requires_second_factor()},
+                         {"totp", known && !known->account.totp.empty()},
+                         {"oidc", known && known->account.uses_provider}};
+  me["accounts"] = {{"state", state.name}, {"text", is_french ? state.french : state.english}};
+}
+
+void get_me(const Call& call) {
+  const Directory& directory = call.directory();
+  if (!directory.version) {
+    return call.board.names.fetch(*call.user.connection, [call] {
+      if (call.board.names.directory()->version) return get_me(call);
+      call.refuse({Errc::no_leader, ""});
+    });
+  }
+  const Person* person = directory.person(call.user.person);
+  const Establishment* hospital = person ? directory.establishment(person->establishment) : nullptr;
+  Json roles = Json::array();
+  for (int i = 1; person && i < role_count; ++i) {
+    const auto role = static_cast<Role>(i);
+    if (call.roles().contains(role)) roles.push_back(vigie::name_of(role));
+  }
+  Json me = {{"name", call.user_name()},
+             {"person", std::to_string(call.user.person.value)},
+             {"roles", std::move(roles)},
+             {"establishment", hospital ? hospital->name : std::string()},
+             {"site", call.board.settings.site},
+             {"federation", call.board.settings.federation},
+             {"lock_after_ms", call.board.settings.lock_after.value},
+             {"draft_key", browser_key(call.user.keys.secret_key)},
+             {"now", views::iso_utc(utc_now())}};
+  add_login_state(me, call);
+  call.answer(me);
+}
+
+void get_directory(DirectoryJson& texts, const Call& call) {
+  const Directory& directory = call.directory();
+  const Person* person = directory.person(call.user.person);
+  const Viewer viewer = person ? viewer_of(directory, *person, call.roles(), utc_now()) : Viewer{};
+  if (directory.version && !viewer.may_ask(QueryKind::directory)) {
+    return call.refuse({Errc::unauthorised, {}});  // as the node would
+  }
+  const std::string of = call.request.value("of");
+  if (!of.empty() && of != "screens")
+    return call.refuse(bad_value("of: " + of + ": must be screens, or omitted"));
+  DirectoryJson::Text& text = texts.text(
+      call.board.names.directory(), of.empty() ? DirectoryForm::whole : DirectoryForm::screens);
+  if (!accepts_gzip(call.request)) return call.reply({200, "application/json", text.plain, {}});
+  if (text.gzip.empty()) text.gzip = gzipped(text.plain);
+  call.reply(gzip_answer(text.gzip));
+}
+
+void get_labels(const Call& call) {
+  static const std::string plain = dumped(presentation::labels_json()), gzip = gzipped(plain);
+  call.reply(accepts_gzip(call.request) ? gzip_answer(gzip)
+                                        : WebAnswer{200, "application/json", plain, {}});
+}
+
+void get_status(const Call& call) {
+  call.ask({0, QueryKind::status, {}, {}}, [](const Call& resumed, Json& status) {
+    status["now"] = views::iso_utc(utc_now());
+    presentation::add_missing_service_keys(status);
+    resumed.answer(status);
+  });
+}
+
+}  // namespace
+
+void add_query_routes(Routes& routes, Services& board) {
+  const auto texts = std::make_shared<DirectoryJson>(board.schema);
+  routes.add("GET", "me", get_me);
+  routes.add("GET", "directory", [texts](const Call& call) { get_directory(*texts, call); });
+  routes.add("GET", "labels", get_labels);
+  routes.add("GET", "status", get_status);
+  routes.add("GET", "why/{name}", [](const Call& call) { call.relay(QueryKind::why, call.rest); });
+  const auto add_relay = [&](std::string_view path, QueryKind kind) {
+    routes.add("GET", path,
+               [kind](const Call& call) { call.relay(kind, call.request.value("of")); });
+  };
+  add_relay("readers", QueryKind::readers);
+  add_relay("roster", QueryKind::roster);
+  add_relay("incidents", QueryKind::incidents);
+  add_relay("figures", QueryKind::aggregates);
+  add_relay("kept", QueryKind::kept);
+}
+
+}  // namespace vigie::board

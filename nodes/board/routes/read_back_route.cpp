@@ -1,0 +1,55 @@
+// POST exams/NUMBER/read-back: a report as the hospital will decode it, before it is signed.
+// It needs only a query, which a centre answers from its own state even when it is cut off.
+#include "messages/hl7/reports/read_back.hpp"
+#include "nodes/board/exams/recent_exams.hpp"
+#include "nodes/board/routes/route.hpp"
+
+namespace vigie::board {
+namespace {
+
+bool is_passing(Errc code) { return code >= Errc::no_leader && code <= Errc::unreachable; }
+
+WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& exam,
+                           const std::string& text) {
+  const auto read = hl7::read_back(exam.sealed, side_of(exam.side), text);
+  if (!read) return refusal(request, read.error());
+  Json warnings = Json::array();
+  if (read->names_only_opposite_side) warnings.push_back("opposite_side");
+  if (read->has_empty_conclusion) warnings.push_back("empty_conclusion");
+  return good({{"text", read->text}, {"altered", read->is_altered}, {"warnings", warnings}});
+}
+
+void read_report_back(const Call& call) {
+  const auto typed = call.body.find("text");
+  if (typed == call.body.end() || !typed->is_string()) {
+    return call.refuse(bad_value("text: the report, as a string"));
+  }
+  const RecentExams::Entry* recent = call.user.recent.find(call.rest);
+  if (recent && !call.user.connection->is_up() && call.user.connection->client()) {
+    return call.reply(read_back_answer(call.request, *recent, typed->get<std::string>()));
+  }
+  const auto respond = [&logins = call.board.logins, request = call.kept, reply = call.reply,
+                        exam = call.rest,
+                        text = typed->get<std::string>()](const QueryReply& found) {
+    WebAnswer why;
+    User* user = logins.authenticate(*request, why);
+    if (!user) return reply(why);
+    const bool is_found = found.code == Errc::ok;
+    const RecentExams::Entry* known = nullptr;
+    if (is_found) known = user->recent.remember(Json::parse(found.json, nullptr, false));
+    if (is_passing(found.code)) known = user->recent.find(exam);
+    if (known) return reply(read_back_answer(*request, *known, text));
+    reply(refusal(*request, Error{is_found ? Errc::unauthorised : found.code, {}}));
+  };
+  Query query{0, QueryKind::exam, call.rest, {}};
+  query.reason = call.request.value("reason");
+  call.user.connection->ask(std::move(query), respond);
+}
+
+}  // namespace
+
+void add_read_back_route(Routes& routes, Services&) {
+  routes.add("POST", "exams/{name}/read-back", read_report_back);
+}
+
+}  // namespace vigie::board

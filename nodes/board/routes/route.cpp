@@ -1,0 +1,92 @@
+#include "nodes/board/routes/route.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/views/view.hpp"
+#include "nodes/board/http/gzip.hpp"
+#include "nodes/board/json/timestamps.hpp"
+#include "nodes/client/archive_lookup.hpp"
+
+namespace vigie::board {
+namespace {
+
+constexpr std::size_t gzip_bytes_min = 16 * 1024;
+
+void ask_with_archive(UserConnection& connection, const Query& query,
+                      const std::function<void(const QueryReply&)>& then) {
+  if (query.kind != QueryKind::exam && query.kind != QueryKind::why) {
+    return connection.ask(query, then);
+  }
+  // Only the connection calls this function, so it is still there.
+  connection.ask(query, [&connection, query, then](const QueryReply& first) {
+    if (!client::may_be_archived(first.code, first.json)) return then(first);
+    connection.ask(client::archive_query(query), [first, then](const QueryReply& second) {
+      then(client::is_archive_reply_better(first.code, second.code) ? second : first);
+    });
+  });
+}
+
+}  // namespace
+
+std::string Call::user_name() const {
+  const Person* person = directory().person(user.person);
+  return person ? person->name : user.name;
+}
+
+void Call::answer(const Json& json) const { answer_text(dumped(json)); }
+
+void Call::answer_text(std::string json) const {
+  if (json.size() >= gzip_bytes_min && accepts_gzip(request))
+    return reply(gzip_answer(gzipped(json)));
+  reply({200, "application/json", std::move(json), {}});
+}
+
+void Call::ask_raw(const Query& query,
+                   std::function<void(const Call&, const QueryReply&)> then) const {
+  const auto resume = [call = *this, account = user.account,
+                       then = std::move(then)](const QueryReply& found) {
+    WebAnswer why;
+    User* current = call.board.logins.authenticate(call.request, why);
+    if (!current || current->account != account) return call.reply(why);
+    then({call.board, call.kept, call.request, call.reply, *current, call.body, call.rest}, found);
+  };
+  ask_with_archive(*user.connection, query, resume);
+}
+
+void Call::ask(const Query& query, std::function<void(const Call&, Json&)> then) const {
+  ask_raw(query, [then = std::move(then)](const Call& call, const QueryReply& found) {
+    if (found.code != Errc::ok) return call.refuse({found.code, found.json});
+    Json json = Json::parse(found.json, nullptr, false);
+    if (!json.is_object()) return call.refuse({Errc::malformed, "the node's reply"});
+    then(call, json);
+  });
+}
+
+void Call::relay(QueryKind kind, const std::string& argument) const {
+  Query query{0, kind, argument, {}};
+  query.reason = request.value("reason");
+  ask(query, [](const Call& call, Json& json) {
+    json["now"] = views::iso_utc(utc_now());
+    call.answer(json);
+  });
+}
+
+Routes all_routes(Services& board) {
+  Routes routes;
+  add_admin_routes(routes, board);
+  add_command_routes(routes, board);
+  add_draft_routes(routes, board);
+  add_exam_routes(routes, board);
+  add_overview_routes(routes, board);
+  add_query_routes(routes, board);
+  add_read_back_route(routes, board);
+  add_report_routes(routes, board);
+  add_search_route(routes, board);
+  // The first match wins, and exams/{name} also matches exams/{name}/report.pdf.
+  std::ranges::stable_sort(routes.table, std::greater{},
+                           [](const Route& route) { return route.path.size(); });
+  return routes;
+}
+
+}  // namespace vigie::board

@@ -1,0 +1,89 @@
+// What a route handler receives, and the table of handlers. Each source in this folder serves one
+// subject; a fragment in nodes/board/api describes its routes.
+//
+// Handlers run on the HTTP thread, and only for a valid, unlocked login. The routes that need none
+// are in nodes/board/login.
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "nodes/board/http/timeouts.hpp"
+#include "nodes/board/json/refusal.hpp"
+#include "nodes/board/login/login_service.hpp"
+
+namespace vigie::board {
+
+/// The parts of the board that routes use. They outlive every call.
+struct Services {
+  const settings::BoardSettings& settings;
+  Loop& loop;
+  LoginService& logins;
+  DirectoryCache& names;
+  const SchemaJson& schema;
+  Worker& disk;  ///< for file access, in order
+  Timeouts timeouts{loop};
+};
+
+/// An authenticated request. A copy can reply later.
+struct Call {
+  Services& board;
+  std::shared_ptr<const WebRequest> kept;  ///< keeps `request` alive until the reply
+  const WebRequest& request;
+  Reply reply;  ///< for a GET, withholds the reply if the login has locked or ended meanwhile
+  User& user;   ///< may be gone by the time that a callback runs: use the call that ask() passes
+  Json body;    ///< without the fields that the API description lacks
+  std::string rest;  ///< what the path has for the route's {name}
+
+  const Directory& directory() const { return *board.names.directory(); }
+  Set<Role> roles() const { return board.logins.roles_of(user); }
+  std::string user_name() const;
+
+  /// Replies with 200. A large reply is compressed.
+  void answer(const Json& json) const;
+  void answer_text(std::string json) const;
+  void refuse(const Error& error) const { reply(refusal(request, error)); }
+
+  /// Sends the query under the user's key; a query for one exam falls back to the archive. `then`
+  /// runs only if the login is still valid and the node has replied with a JSON object. Otherwise
+  /// the request is refused.
+  void ask(const Query& query, std::function<void(const Call&, Json& reply)> then) const;
+  /// The same, but `then` gets the node's reply as it is, also a refusal.
+  void ask_raw(const Query& query, std::function<void(const Call&, const QueryReply&)> then) const;
+  /// Replies with the node's reply and the key `now`.
+  void relay(QueryKind kind, const std::string& argument) const;
+};
+
+struct Route {
+  std::string_view method;
+  std::string_view path;  ///< below /api/v1/; {name} becomes Call::rest
+  std::function<void(const Call&)> handle;
+};
+
+struct Routes {
+  std::vector<Route> table;
+  std::vector<std::function<void()>> every_second;
+
+  void add(std::string_view method, std::string_view path,
+           std::function<void(const Call&)> handle) {
+    table.push_back({method, path, std::move(handle)});
+  }
+};
+
+// One function for each source. A subject with state captures it in its handlers.
+void add_admin_routes(Routes& routes, Services& board);
+void add_command_routes(Routes& routes, Services& board);
+void add_draft_routes(Routes& routes, Services& board);
+void add_exam_routes(Routes& routes, Services& board);
+void add_overview_routes(Routes& routes, Services& board);
+void add_query_routes(Routes& routes, Services& board);
+void add_read_back_route(Routes& routes, Services& board);
+void add_report_routes(Routes& routes, Services& board);
+void add_search_route(Routes& routes, Services& board);
+
+Routes all_routes(Services& board);
+
+}  // namespace vigie::board
