@@ -144,17 +144,20 @@ vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors
 vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/admin nodes/vigie/journal)
 
 # The web board: a client of the nodes that serves browsers.
-vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL)
+vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL ZLIB::ZLIB)
 vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calendar messages/hl7 actors/core/views
-             actors/core/presentation PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
+             actors/core/presentation nodes/board/http
+             PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
 vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link PRIVATE_DEPS ops/telemetry
              EXTERNAL PkgConfig::oath ${ZXCVBN_LIBRARY})
 vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
-vigie_program(vigie-board nodes/board DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings nodes/client
-              ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd ZLIB::ZLIB)
-vigie_pages(vigie-board nodes/board/pages ${VIGIE_SCHEMA_COMMENTS})
+vigie_program(vigie-board nodes/board FOLDERS connection login routes
+              DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings nodes/client nodes/audit
+              ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
+vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
+vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")
 
 # Tests.
 vigie_test(messages/types DEPS messages/types)

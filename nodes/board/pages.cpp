@@ -1,13 +1,11 @@
 #include "nodes/board/pages.hpp"
 
-#include <zlib.h>
-
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <map>
 
-#include "messages/types/assert.hpp"
+#include "nodes/board/http/gzip.hpp"
 #include "nodes/board/store/vault.hpp"
 
 // One object a file: `begin` and `end` are the assembler's (ops/cmake/VigiePages.cmake).
@@ -24,7 +22,7 @@ std::string type_of(std::string_view name) {
   if (kind == "css") return "text/css; charset=utf-8";
   if (kind == "svg") return "image/svg+xml";
   if (kind == "ttf") return "font/ttf";
-  if (kind == "schema") return "application/octet-stream";
+  if (kind == "json") return "application/json";
   return "text/javascript; charset=utf-8";
 }
 
@@ -44,7 +42,7 @@ const Page* read_page(const std::string& path) {
   std::ifstream in(own_folder() + path, std::ios::binary);
   if (!in) return nullptr;
   text.assign(std::istreambuf_iterator<char>(in), {});
-  page = {type_of(path), '"' + hash_name(text) + '"', text, packed(text)};
+  page = {type_of(path), '"' + hash_name(text) + '"', text, gzipped(text)};
   return &page;
 }
 
@@ -52,7 +50,8 @@ std::map<std::string, Page, std::less<>> all_pages() {
   std::map<std::string, Page, std::less<>> all;
   const auto add = [&](const char* name, const char* begin, const char* end) {
     const std::string_view body(begin, static_cast<std::size_t>(end - begin));
-    all["/" + std::string(name)] = {type_of(name), '"' + hash_name(body) + '"', body, packed(body)};
+    all["/" + std::string(name)] = {type_of(name), '"' + hash_name(body) + '"', body,
+                                    gzipped(body)};
   };
 #define PAGE(number, name) add(name, vigie_page_##number, vigie_page_end_##number);
 #include "pages.inc"
@@ -70,21 +69,6 @@ const Page* page(std::string_view path) {
   if (const Page* fresh = read_page(std::string(path))) return fresh;
   const auto at = all.find(path);
   return at == all.end() ? nullptr : &at->second;
-}
-
-std::string packed(std::string_view text) {
-  z_stream stream{};
-  constexpr int gzip_window = 15 + 16;
-  VIGIE_ASSERT(deflateInit2(&stream, 6, Z_DEFLATED, gzip_window, 8, Z_DEFAULT_STRATEGY) == Z_OK);
-  std::string out(deflateBound(&stream, text.size()), '\0');
-  stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(text.data()));
-  stream.avail_in = static_cast<uInt>(text.size());
-  stream.next_out = reinterpret_cast<Bytef*>(out.data());
-  stream.avail_out = static_cast<uInt>(out.size());
-  VIGIE_ASSERT(deflate(&stream, Z_FINISH) == Z_STREAM_END);
-  out.resize(stream.total_out);
-  deflateEnd(&stream);
-  return out;
 }
 
 }  // namespace vigie::board

@@ -17,7 +17,5 @@ struct Page {
 void read_pages_from(std::string folder);
 /// By its path: "/", "/board.js"... nullptr: there is none.
 const Page* page(std::string_view path);
-/// gzip, as browsers take it.
-std::string packed(std::string_view text);
 
 }  // namespace vigie::board

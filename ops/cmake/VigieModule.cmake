@@ -76,11 +76,12 @@ function(vigie_module folder)
   set_property(GLOBAL APPEND PROPERTY VIGIE_MODULES "${folder}")
 endfunction()
 
-# vigie_program(NAME FOLDER [DEPS ...] [EXTERNAL ...]): FOLDER/main.cpp and its neighbours, as
-# build/<preset>/bin/NAME.
+# vigie_program(NAME FOLDER [FOLDERS subfolder...] [DEPS ...] [EXTERNAL ...]): FOLDER/main.cpp and its
+# neighbours, as build/<preset>/bin/NAME.
 function(vigie_program name folder)
-  cmake_parse_arguments(M "" "" "DEPS;EXTERNAL" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp")
+  cmake_parse_arguments(M "" "" "FOLDERS;DEPS;EXTERNAL" ${ARGN})
+  list(TRANSFORM M_FOLDERS REPLACE ".+" "${CMAKE_SOURCE_DIR}/${folder}/\\0/*.cpp")
+  file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/${folder}/*.cpp" ${M_FOLDERS})
   if(NOT sources)
     return()
   endif()

@@ -29,3 +29,12 @@ function(vigie_pages target folder)
   target_sources(${target} PRIVATE "${out}/pages.S")
   target_include_directories(${target} PRIVATE "${out}")
 endfunction()
+
+# vigie_api_description(FOLDER FILE): builds the OpenAPI document FILE from the fragments in FOLDER and the protocol.
+function(vigie_api_description folder output)
+  set(folder "${CMAKE_SOURCE_DIR}/${folder}")
+  file(GLOB sources CONFIGURE_DEPENDS "${folder}/*.yaml" "${folder}/*.py")
+  add_custom_command(OUTPUT "${output}" VERBATIM COMMENT "Building the API description"
+                     DEPENDS ${sources} messages/schema/vigie.capnp messages/types/commands.inc
+                     COMMAND "${folder}/generate.py" --openapi "${output}")
+endfunction()

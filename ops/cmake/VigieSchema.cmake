@@ -11,11 +11,6 @@ if(EXISTS "${_schema_src}")
             "${_schema_src}"
     DEPENDS "${_schema_src}"
     VERBATIM)
-  # With its comments, which the C++ does not have: the board's reference is made of them.
-  set(VIGIE_SCHEMA_COMMENTS "${_schema_out}/vigie.schema")
-  add_custom_command(OUTPUT "${VIGIE_SCHEMA_COMMENTS}" DEPENDS "${_schema_src}" VERBATIM
-                     COMMAND sh -c "capnp compile -o- \"$1\" > \"$2\"" sh "${_schema_src}"
-                             "${VIGIE_SCHEMA_COMMENTS}")
   add_library(vigie_messages_schema STATIC "${_schema_out}/vigie.capnp.c++")
   target_include_directories(vigie_messages_schema SYSTEM PUBLIC "${_schema_root}")
   target_link_libraries(vigie_messages_schema PUBLIC CapnProto::capnp)
