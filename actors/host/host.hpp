@@ -39,6 +39,7 @@
 #include "actors/host/cluster/peers.hpp"
 #include "actors/host/cluster/service.hpp"
 #include "actors/host/event_counts.hpp"
+#include "actors/host/exam_lists.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/checkpoints.hpp"
 #include "actors/host/storage/erasure.hpp"
@@ -206,6 +207,7 @@ class Host {
   Reopening reopening_;
   BackgroundQueries background_{shell_, archives_};
   ArchiveQueries archive_queries_{shell_, background_};
+  ExamLists exam_lists_{shell_, background_};
   PatientQueries patient_queries_{shell_, archives_, background_};
   Erasure erasure_{shell_, archives_};
   Expiry expiry_{shell_, peers_, archives_, local()};

@@ -135,6 +135,9 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
   if (query.seen > room().applied() && query.kind != QueryKind::record) {
     return reads_.defer(now, {in.connection, in.key, query}, query.seen);
   }
+  if (query.kind == QueryKind::exams && exam_lists_.answer(now, {in.connection, in.key, query})) {
+    return;
+  }
   if (!has_object_argument(query.kind) || query.kind == QueryKind::accounts) {
     for (QueryReply& reply : answer_query(*this, query, now, in.key)) {
       shell_.outbox.tell(in.connection, std::move(reply));

@@ -8,22 +8,24 @@
 
 namespace vigie::room {
 
-bool awaits_report(const Exam& exam) {
-  return is_open(exam) || has_task(exam, TaskKind::new_report);
+bool is_late(const State& state, const ExamBrief& brief, const Directory& directory, FedTime now) {
+  if (!brief.is_open) return false;
+  if (brief.deadline) return brief.deadline < now;
+  return brief.state == ExamState::requested &&
+         is_late(*state.exams().find(brief.id), directory, now);
 }
 
-Listing list_exams(const State& state, const std::function<bool(const Exam&)>& matches) {
+Listing list_exams(const State& state, const std::function<bool(const ExamBrief&)>& matches) {
   using Rank = std::tuple<bool, Urgency, bool, ExamId>;
   std::vector<Rank> ranks;
   Listing listing;
-  for (const auto& [id, slot] : state.exams().slots()) {
-    const Exam& exam = slot.record;
-    if (!matches(exam)) continue;
+  state.briefs().each([&](const ExamBrief& exam) {
+    if (!matches(exam)) return;
     ++listing.counts[static_cast<std::size_t>(exam.state)][static_cast<std::size_t>(exam.urgency)];
-    const bool is_finished = !is_open(exam) && exam.tasks.empty();
-    const bool needs_person = !exam.tasks.empty() || has(exam.flags, ExamFlag::pinned);
-    ranks.emplace_back(is_finished, exam.urgency, !needs_person, id);
-  }
+    const bool is_finished = !exam.is_open && !exam.has_task;
+    const bool needs_person = exam.has_task || exam.is_pinned;
+    ranks.emplace_back(is_finished, exam.urgency, !needs_person, exam.id);
+  });
   listing.matching = ranks.size();
   const std::size_t listed = std::min(ranks.size(), limits::hand_over_count);
   const auto end = ranks.begin() + static_cast<std::ptrdiff_t>(listed);

@@ -17,11 +17,11 @@ struct Listing {
   ExamCounts counts{};        ///< of all matching exams
 };
 
-/// True if the exam has no report yet, or its report was withdrawn.
-bool awaits_report(const Exam& exam);
+/// As is_late() of the exam, which it reads only if that is a request without a deadline.
+bool is_late(const State& state, const ExamBrief& brief, const Directory& directory, FedTime now);
 
 /// The exams for which `matches` holds, by id. If they are too many, the most urgent ones in order
-/// of urgency; exams that need no more work come last. Cost: one pass over the room.
-Listing list_exams(const State& state, const std::function<bool(const Exam&)>& matches);
+/// of urgency; exams that need no more work come last. Cost: one pass over the briefs.
+Listing list_exams(const State& state, const std::function<bool(const ExamBrief&)>& matches);
 
 }  // namespace vigie::room

@@ -113,10 +113,12 @@ void Found::add_delivery(const View& v, const Undelivered& one) {
   deliveries.push_back(std::move(row));
 }
 
-/// An acquisition of which time has already said that something is wrong.
+bool is_acquisition_overdue(const room::ExamBrief& e) {
+  return e.has_reminder && (e.state == ExamState::protocolled || e.state == ExamState::acquiring);
+}
+
 void Found::look_at_images(const View& v, const Exam& e) {
-  const bool awaits = e.state == ExamState::protocolled || e.state == ExamState::acquiring;
-  if (!awaits || e.reminders == 0 || !has_room(images)) return;
+  if (!has_room(images)) return;
   images.push_back({{"exam", exam_number(v.directory, e.id)},
                     {"establishment", v.establishment(e.request.establishment)},
                     {"state", name_of(e.state)},
@@ -152,17 +154,17 @@ void Found::look_at_tasks(const View& v, const Exam& e) {
 
 Json incidents(const View& v) {
   Found found;
-  const room::Listing late = room::list_exams(
-      v.state, [&](const Exam& exam) { return room::is_late(exam, v.directory, v.now); });
+  const room::Listing late = room::list_exams(v.state, [&](const room::ExamBrief& exam) {
+    return room::is_late(v.state, exam, v.directory, v.now);
+  });
   found.is_complete = late.exams.size() == late.matching;
   for (const ExamId id : late.exams) found.look_at_wait(v, *v.state.exams().find(id));
   std::set<ExamId> unacknowledged;
-  for (const auto& [id, slot] : v.state.exams().slots()) {
-    const auto is_open = [](const Delivery& d) { return d.state != DeliveryState::acked; };
-    if (std::ranges::any_of(slot.record.deliveries, is_open)) unacknowledged.insert(id);
-    found.look_at_images(v, slot.record);
-    found.look_at_tasks(v, slot.record);
-  }
+  v.state.briefs().each([&](const room::ExamBrief& exam) {
+    if (exam.is_undelivered) unacknowledged.insert(exam.id);
+    if (is_acquisition_overdue(exam)) found.look_at_images(v, *v.state.exams().find(exam.id));
+    if (exam.has_task) found.look_at_tasks(v, *v.state.exams().find(exam.id));
+  });
   for (const Undelivered& one : undelivered(v.state, unacknowledged)) found.add_delivery(v, one);
   return {{"as_of", v.as_of().value},
           {"complete", found.is_complete},

@@ -2,105 +2,22 @@
 
 #include <algorithm>
 #include <charconv>
-#include <functional>
 #include <utility>
 
 #include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/listing.hpp"
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/views/accounts_view.hpp"
 #include "actors/core/views/area_statistics.hpp"
+#include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "actors/core/views/roster_view.hpp"
 #include "actors/core/views/why_view.hpp"
 #include "actors/core/views/withholding.hpp"
 #include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 
 namespace vigie::views {
 namespace {
-
-/// A text of his waits beside it, or somebody has given a second opinion of what he signed.
-bool has_news_for(const View& v, const Exam& e, PersonId author) {
-  const bool waits = std::any_of(e.reports.begin(), e.reports.end(), [&](const Report& r) {
-    return r.author == author && r.kind == ReportKind::late && !r.settled;
-  });
-  const bool awaits_acknowledgement =
-      is_final(e.state) && has(e.flags, ExamFlag::unacked_change | ExamFlag::critical) &&
-      std::ranges::any_of(e.reports, [&](const Report& r) { return r.author == author; });
-  return waits || awaits_acknowledgement ||
-         (e.reader == author && std::any_of(e.children.begin(), e.children.end(), [&](ExamId id) {
-            const Exam* child = v.state.exams().find(id);
-            return child && child->purpose == Purpose::second_opinion && is_final(child->state);
-          }));
-}
-
-/// He had it in hand, lost it without a word of his, and nobody has signed it.
-bool was_left_by(PersonId reader, const Exam& e) {
-  const auto& shunned = e.excluded;  // by himself, or by the duty head
-  const bool has_written = std::any_of(e.reports.begin(), e.reports.end(), [&](const Report& r) {
-    return r.author == reader && r.kind != ReportKind::preliminary;
-  });
-  return reader && e.last_reader == reader && e.reader != reader && is_open(e) && !has_written &&
-         std::find(shunned.begin(), shunned.end(), reader) == shunned.end() &&
-         e.state != ExamState::held && e.reserved_for != reader;  // nor sent back by himself
-}
-
-using Choice = std::function<bool(const Exam& exam)>;
-
-/// By what is written of an exam: its state, its urgency, its hospital, its own number or its
-/// order's, which has a digit.
-Choice with_words(const View& v, const std::string& words) {
-  ExamState state = ExamState::none;
-  for (int s = 1; s < exam_state_count; ++s) {
-    if (words == name_of(static_cast<ExamState>(s))) state = static_cast<ExamState>(s);
-  }
-  const Establishment* named = v.directory.establishment_named(words);
-  const EstablishmentId hospital = named ? named->id : EstablishmentId{};
-  const auto typed = parse_exam_number(v.directory, words);
-  const ExamId exam = typed && exam_number(v.directory, *typed) == words ? *typed : ExamId{};
-  const bool has_digit = words.find_first_of("0123456789") != std::string::npos;
-  if (state == ExamState::none && !hospital && !has_digit) return {};
-  return [=](const Exam& e) {
-    return (state != ExamState::none && e.state == state) || words == name_of(e.urgency) ||
-           words == e.request.key.number || (hospital && e.request.establishment == hospital) ||
-           (exam && e.id == exam);
-  };
-}
-
-/// "tasks": what somebody has to do, "open": what has no report yet, "late": and should have one,
-/// "left", "mine": what `asker` wrote of and something came of since. Null: `filter` names nothing
-/// that there is or could be.
-Choice choice_of(const View& v, const std::string& filter, PersonId asker) {
-  if (filter.empty()) return [](const Exam&) { return true; };
-  if (filter == "left") return [asker](const Exam& e) { return was_left_by(asker, e); };
-  if (filter == "mine") {
-    return [&v, asker](const Exam& e) { return asker && has_news_for(v, e, asker); };
-  }
-  if (filter == "open") return room::awaits_report;
-  if (filter == "late") {
-    return [&v](const Exam& e) { return room::is_late(e, v.directory, v.now); };
-  }
-  if (filter == "tasks") {
-    return [](const Exam& e) { return !e.tasks.empty() || has(e.flags, ExamFlag::cancel_asked); };
-  }
-  return with_words(v, filter);
-}
-
-/// By urgency, then by state; states without an exam are left out.
-Json counts_json(const ExamCounts& counts) {
-  Json by_urgency = Json::object();
-  for (std::size_t urgency = 0; urgency < urgency_count; ++urgency) {
-    Json by_state = Json::object();
-    for (std::size_t state = 0; state < counts.size(); ++state) {
-      const std::uint32_t count = counts[state][urgency];
-      if (count > 0) by_state[std::string(name_of(static_cast<ExamState>(state)))] = count;
-    }
-    by_urgency[std::string(name_of(static_cast<Urgency>(urgency)))] = std::move(by_state);
-  }
-  return by_urgency;
-}
 
 bool is_within(const Exam& exam, EstablishmentId hospital) {
   return !hospital || exam.request.establishment == hospital;
@@ -108,32 +25,13 @@ bool is_within(const Exam& exam, EstablishmentId hospital) {
 
 Result<Json> exams(const View& v, const std::string& filter, const Viewer& viewer,
                    Concerned& concerned) {
-  const Choice is_wanted = choice_of(v, filter, viewer.person);
-  if (!is_wanted) return Error{Errc::bad_value, {}};
-  const EstablishmentId hospital = viewer.only_hospital();
-  room::Listing listing = room::list_exams(
-      v.state, [&](const Exam& exam) { return is_within(exam, hospital) && is_wanted(exam); });
-  // Stand-ins for closed exams, listed after the others.
-  const std::vector<Exam> closed =
-      filter == "tasks" && !hospital ? room::closed_exams_with_task(v.state) : std::vector<Exam>{};
-  Json rows = Json::array();
-  const auto add_row = [&](const Exam& exam) {
-    const Disclosure disclosure = room::disclosure_of(viewer, exam, v.state);
-    const bool is_shown = disclosure == Disclosure::clinical && exam.state != ExamState::closed;
-    if (is_shown) concerned.exams.push_back(audited(exam));
-    rows.push_back(exam_row(v, exam, viewer, disclosure));
-  };
-  for (const ExamId id : listing.exams) add_row(*v.state.exams().find(id));
-  for (const Exam& exam : closed) {
-    ++listing.matching;
-    ++listing.counts[static_cast<std::size_t>(exam.state)][static_cast<std::size_t>(exam.urgency)];
-    if (rows.size() < limits::hand_over_count) add_row(exam);
+  const auto list = select_exams(v, filter, viewer);
+  if (!list) return list.error();
+  for (const ListedExam& row : list->rows) {
+    // Of the room's record, because `concerned` outlives the copy.
+    if (row.shows_patient()) concerned.exams.push_back(audited(*v.state.exams().find(row.exam.id)));
   }
-  return Json{{"as_of", v.as_of().value},
-              {"complete", rows.size() == listing.matching},
-              {"matching", listing.matching},
-              {"counts", counts_json(listing.counts)},
-              {"exams", std::move(rows)}};
+  return exam_list_json(v, *list, viewer);
 }
 
 Result<Json> one_exam(const View& v, const Query& query, const Viewer& viewer,
@@ -239,14 +137,14 @@ const Exam* find_named(const View& v, const std::string& name, EstablishmentId h
     const Exam* exam = v.state.exams().find(*id);
     if (exam) return seen(exam);  // else an order may look like one
   }
-  ExamId ordered;  // its hospital may have used the number again
-  for (const auto& [id, slot] : v.state.exams().slots()) {
-    const Exam& exam = slot.record;
-    if (exam.request.key.number != name || !is_within(exam, hospital)) continue;
-    ordered = id;
-    if (exam.state != ExamState::cancelled && exam.state != ExamState::refused) break;
-  }
-  if (ordered) return v.state.exams().find(ordered);
+  const Exam* ordered = nullptr;  // its hospital may have used the number again
+  const std::uint32_t order = room::order_number_hash(name);
+  v.state.briefs().each([&](const room::ExamBrief& brief) {
+    if (brief.order_hash != order || (ordered && !is_ended_unread(ordered->state))) return;
+    const Exam* exam = seen(v.state.exams().find(brief.id));
+    if (exam && exam->request.key.number == name) ordered = exam;
+  });
+  if (ordered) return ordered;
   const auto typed = typed_exam_number(v.directory, name);
   return typed ? seen(v.state.exams().find(*typed)) : nullptr;
 }

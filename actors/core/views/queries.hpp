@@ -21,8 +21,7 @@ struct Concerned {
 /// Who asks, if their key is valid now. @errors as viewer_of().
 Result<Viewer> viewer_of(const View& view, const Query& query, const PublicKey& key);
 
-/// Cost: of a list linear in the exams, and of a row in those that are told, of which there are at
-/// most limits::hand_over_count.
+/// Cost: of a list, see exam_list.hpp.
 /// @return An empty value for a query that is allowed, and that the caller answers itself (status,
 /// directory, and the kinds that read a disk).
 Result<Json> look(const View& view, const Query& query, const PublicKey& asker,
@@ -35,7 +34,8 @@ const Exam* find_named(const View& view, const std::string& name, EstablishmentI
 /// @errors unknown_exam, reason_required: by `disclosure`.
 Result<Json> exam_reply(const View& view, const Exam& exam, QueryKind kind, const Viewer& viewer,
                         Disclosure disclosure);
-/// A row of a list. @param disclosure Not Disclosure::hidden.
+/// A row of a list. Of `view.state` it may read only the scalars: see exam_list.hpp.
+/// @param disclosure Not Disclosure::hidden.
 Json exam_row(const View& view, const Exam& exam, const Viewer& viewer, Disclosure disclosure);
 
 /// `argument`, or `otherwise` when it is empty; nothing: it is no number.

@@ -45,10 +45,11 @@ PersonId holder_at(const Exam& exam, LogIndex index) {
 /// Who read something else when it was decided: as far as those exams are in the room still.
 std::vector<std::string> busy_then(const View& v, const Decision& d) {
   std::set<PersonId> busy;
-  for (const auto& [id, slot] : v.state.exams().slots()) {
-    const PersonId holder = holder_at(slot.record, d.index);
+  v.state.briefs().each([&](const room::ExamBrief& exam) {
+    if (!exam.has_had_reader) return;
+    const PersonId holder = holder_at(*v.state.exams().find(exam.id), d.index);
     if (holder && holder != d.reader) busy.insert(holder);
-  }
+  });
   std::vector<std::string> names;
   for (const PersonId reader : busy) names.push_back(v.person(reader));
   return names;

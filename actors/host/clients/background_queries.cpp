@@ -7,11 +7,15 @@
 
 namespace vigie::actors {
 
+bool BackgroundQueries::can_run(Connection connection) const {
+  const auto own = steps_of_.find(connection);
+  const bool has_too_many = own != steps_of_.end() && own->second >= steps_per_connection_max;
+  return is_available() && steps_ < steps_max && !has_too_many;
+}
+
 void BackgroundQueries::run(AskedQuery asked, Work work) {
   if (!is_available()) return refuse(asked, Errc::unknown_command);
-  const auto own = steps_of_.find(asked.connection);
-  const bool has_too_many = own != steps_of_.end() && own->second >= steps_per_connection_max;
-  if (steps_ >= steps_max || has_too_many) return refuse(asked, Errc::busy);
+  if (!can_run(asked.connection)) return refuse(asked, Errc::busy);
   ++steps_;
   ++steps_of_[asked.connection];
   archives_.write_rest();
@@ -34,14 +38,15 @@ void BackgroundQueries::finish(Now now, const AskedQuery& asked, const Finish& s
   step(now, asked);
 }
 
-void BackgroundQueries::reply(const AskedQuery& asked, const std::string& json) {
+void BackgroundQueries::reply(const AskedQuery& asked, const std::string& json, LogIndex as_of) {
   constexpr std::size_t bytes_max = 48 * 1024;
+  if (!as_of) as_of = room_.applied();
   std::size_t at = 0;
   do {
     std::string piece = json.substr(at, bytes_max);
     at += piece.size();
-    outbox_.tell(asked.connection, QueryReply{asked.query.query, Errc::ok, room_.applied(),
-                                              at == json.size(), std::move(piece)});
+    outbox_.tell(asked.connection, QueryReply{asked.query.query, Errc::ok, as_of, at == json.size(),
+                                              std::move(piece)});
   } while (at < json.size());
 }
 

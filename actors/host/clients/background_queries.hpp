@@ -38,11 +38,14 @@ class BackgroundQueries : Part {
 
   /// False in the simulator, whose nodes have no query thread.
   bool is_available() const { return ports_.has_query_thread(); }
+  /// True if run() would accept a step of this connection.
+  bool can_run(Connection connection) const;
   /// Refuses the query with Errc::busy beyond the limits above, and with Errc::unknown_command
   /// without a query thread.
   void run(AskedQuery asked, Work work);
   /// Sends `json`, in as many pieces as it needs.
-  void reply(const AskedQuery& asked, const std::string& json);
+  /// @param as_of The state that it shows; 0: the present one.
+  void reply(const AskedQuery& asked, const std::string& json, LogIndex as_of = {});
   /// @param json Details for the client, such as {"error": "..."}; never a patient's data.
   void refuse(const AskedQuery& asked, Errc code, std::string json = {});
 

@@ -1,0 +1,144 @@
+#include "actors/core/views/exam_list.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/listing.hpp"
+#include "actors/core/room/visibility.hpp"
+#include "actors/core/views/queries.hpp"
+#include "messages/types/exam_number.hpp"
+#include "messages/types/limits.hpp"
+
+namespace vigie::views {
+namespace {
+
+/// A text of his waits beside it, or somebody has given a second opinion of what he signed.
+bool has_news_for(const View& v, const Exam& e, PersonId author) {
+  const bool waits = std::any_of(e.reports.begin(), e.reports.end(), [&](const Report& r) {
+    return r.author == author && r.kind == ReportKind::late && !r.settled;
+  });
+  const bool awaits_acknowledgement =
+      is_final(e.state) && has(e.flags, ExamFlag::unacked_change | ExamFlag::critical) &&
+      std::ranges::any_of(e.reports, [&](const Report& r) { return r.author == author; });
+  return waits || awaits_acknowledgement ||
+         (e.reader == author && std::any_of(e.children.begin(), e.children.end(), [&](ExamId id) {
+            const Exam* child = v.state.exams().find(id);
+            return child && child->purpose == Purpose::second_opinion && is_final(child->state);
+          }));
+}
+
+/// He had it in hand, lost it without a word of his, and nobody has signed it.
+bool was_left_by(PersonId reader, const Exam& e) {
+  const auto& shunned = e.excluded;  // by himself, or by the duty head
+  const bool has_written = std::any_of(e.reports.begin(), e.reports.end(), [&](const Report& r) {
+    return r.author == reader && r.kind != ReportKind::preliminary;
+  });
+  return reader && e.last_reader == reader && e.reader != reader && is_open(e) && !has_written &&
+         std::find(shunned.begin(), shunned.end(), reader) == shunned.end() &&
+         e.state != ExamState::held && e.reserved_for != reader;  // nor sent back by himself
+}
+
+using room::ExamBrief;
+using Choice = std::function<bool(const ExamBrief& exam)>;
+
+const Exam& whole(const View& v, const ExamBrief& brief) { return *v.state.exams().find(brief.id); }
+
+/// By what is written of an exam: its state, its urgency, its hospital, its own number or its
+/// order's, which has a digit.
+Choice with_words(const View& v, const std::string& words) {
+  ExamState state = ExamState::none;
+  for (int s = 1; s < exam_state_count; ++s) {
+    if (words == name_of(static_cast<ExamState>(s))) state = static_cast<ExamState>(s);
+  }
+  const Establishment* named = v.directory.establishment_named(words);
+  const EstablishmentId hospital = named ? named->id : EstablishmentId{};
+  const auto typed = parse_exam_number(v.directory, words);
+  const ExamId exam = typed && exam_number(v.directory, *typed) == words ? *typed : ExamId{};
+  const bool has_digit = words.find_first_of("0123456789") != std::string::npos;
+  if (state == ExamState::none && !hospital && !has_digit) return {};
+  Urgency urgency = Urgency::p2;
+  const bool is_urgency = urgency_of(words, urgency);
+  return [=, &v, order = room::order_number_hash(words)](const ExamBrief& e) {
+    return (state != ExamState::none && e.state == state) || (is_urgency && e.urgency == urgency) ||
+           (e.order_hash == order && whole(v, e).request.key.number == words) ||
+           (hospital && e.hospital == hospital) || (exam && e.id == exam);
+  };
+}
+
+/// "tasks": what somebody has to do, "open": what has no report yet, "late": and should have one,
+/// "left", "mine": what `asker` wrote of and something came of since. Null: `filter` names nothing
+/// that there is or could be.
+Choice choice_of(const View& v, const std::string& filter, PersonId asker) {
+  if (filter.empty()) return [](const ExamBrief&) { return true; };
+  if (filter == "left") {
+    return [&v, asker](const ExamBrief& e) {
+      return e.has_had_reader && e.is_open && was_left_by(asker, whole(v, e));
+    };
+  }
+  if (filter == "mine") {
+    return [&v, asker](const ExamBrief& e) {
+      return asker && e.has_had_reader && has_news_for(v, whole(v, e), asker);
+    };
+  }
+  if (filter == "open") return [](const ExamBrief& e) { return e.awaits_report; };
+  if (filter == "late") {
+    return [&v](const ExamBrief& e) { return room::is_late(v.state, e, v.directory, v.now); };
+  }
+  if (filter == "tasks") return [](const ExamBrief& e) { return e.has_task || e.is_cancel_asked; };
+  return with_words(v, filter);
+}
+
+/// By urgency, then by state; states without an exam are left out.
+Json counts_json(const ExamCounts& counts) {
+  Json by_urgency = Json::object();
+  for (std::size_t urgency = 0; urgency < urgency_count; ++urgency) {
+    Json by_state = Json::object();
+    for (std::size_t state = 0; state < counts.size(); ++state) {
+      const std::uint32_t count = counts[state][urgency];
+      if (count > 0) by_state[std::string(name_of(static_cast<ExamState>(state)))] = count;
+    }
+    by_urgency[std::string(name_of(static_cast<Urgency>(urgency)))] = std::move(by_state);
+  }
+  return by_urgency;
+}
+
+}  // namespace
+
+Result<ExamList> select_exams(const View& v, const std::string& filter, const Viewer& viewer) {
+  const Choice is_wanted = choice_of(v, filter, viewer.person);
+  if (!is_wanted) return Error{Errc::bad_value, {}};
+  const EstablishmentId hospital = viewer.only_hospital();
+  const room::Listing listing = room::list_exams(v.state, [&](const ExamBrief& exam) {
+    return (!hospital || exam.hospital == hospital) && is_wanted(exam);
+  });
+  ExamList list{{}, listing.matching, listing.counts};
+  list.rows.reserve(listing.exams.size());
+  const auto add_row = [&](const Exam& exam) {
+    list.rows.push_back({exam, room::disclosure_of(viewer, exam, v.state)});
+  };
+  for (const ExamId id : listing.exams) add_row(*v.state.exams().find(id));
+  if (filter != "tasks" || hospital) return list;
+  for (const Exam& exam : room::closed_exams_with_task(v.state)) {
+    ++list.matching;
+    ++list.counts[static_cast<std::size_t>(exam.state)][static_cast<std::size_t>(exam.urgency)];
+    if (list.rows.size() < limits::hand_over_count) add_row(exam);
+  }
+  return list;
+}
+
+Json exam_list_json(const View& v, const ExamList& list, const Viewer& viewer) {
+  Json rows = Json::array();
+  for (const ListedExam& row : list.rows) {
+    rows.push_back(exam_row(v, row.exam, viewer, row.disclosure));
+  }
+  Json reply = {{"as_of", v.as_of().value},
+                {"complete", list.rows.size() == list.matching},
+                {"matching", list.matching},
+                {"counts", counts_json(list.counts)}};
+  reply["exams"] = std::move(rows);
+  return reply;
+}
+
+}  // namespace vigie::views
