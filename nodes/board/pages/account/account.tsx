@@ -1,13 +1,13 @@
 // The dialog in which a logged-in user changes their password and sets up an authenticator app.
 
-import {createElement, useState} from 'react';
+import {useState} from 'react';
 
 import {tr} from '../common/labels';
 import {call} from '../common/link';
 import type {Json, Me} from '../common/types';
 import {Button, Dialog} from '../design/controls';
 import {Form, useNewPassword, usePassword} from './forms';
-import {TotpSetup} from './totp';
+import {TotpSetup, type TotpOffer} from './totp';
 
 function PasswordChange({onDone}: {onDone: (reply: Json) => void}) {
   const [current, password] = usePassword(tr('password_current'), {isFirst: true});
@@ -23,10 +23,10 @@ function PasswordChange({onDone}: {onDone: (reply: Json) => void}) {
 
 function TotpChange({onDone}: {onDone: (reply: Json) => void}) {
   const [field, password] = usePassword(tr('password_current'), {isFirst: true});
-  const [offer, setOffer] = useState<any>(null);
+  const [offer, setOffer] = useState<TotpOffer | null>(null);
   const onCode = (code: string) => call('totp/confirm', {code}).then(onDone);
   if (offer) return <TotpSetup offer={offer} onCode={onCode} />;
-  const send = () => call('totp', {password}).then(setOffer);
+  const send = () => call<TotpOffer>('totp', {password}).then(setOffer);
   return (
     <Form label={tr('totp_continue')} onSubmit={send}>
       {field}
@@ -59,7 +59,7 @@ export function AccountDialog({
     };
     return (
       <Dialog key={task} title={tr(task)} onClose={() => setTask('')}>
-        {createElement(isPassword ? PasswordChange : TotpChange, {onDone})}
+        {isPassword ? <PasswordChange onDone={onDone} /> : <TotpChange onDone={onDone} />}
       </Dialog>
     );
   }

@@ -2,7 +2,7 @@
 
 import './labels';
 
-import {useState, type ReactNode} from 'react';
+import {useState, type FormEvent, type ReactNode} from 'react';
 
 import {tr} from '../common/labels';
 import {call, Refused} from '../common/link';
@@ -13,8 +13,8 @@ import {Field, Trouble, useAction} from '../design/controls';
  * A request that is part of a login. It names no person, because the page may still act for the
  * previous one.
  */
-export function loginCall(path: string, body: Json) {
-  return call(path, body, 'POST', '');
+export function loginCall<T = Json>(path: string, body: object) {
+  return call<T>(path, body, 'POST', '');
 }
 
 /** Enter submits it, and a refusal is shown above its buttons. */
@@ -25,12 +25,12 @@ export function Form({
   children,
 }: {
   label: string;
-  onSubmit: () => Promise<any>;
+  onSubmit: () => Promise<unknown>;
   actions?: ReactNode;
   children?: ReactNode;
 }) {
   const [state, run] = useAction();
-  const submit = (event: any) => {
+  const submit = (event: FormEvent) => {
     event.preventDefault();
     run(onSubmit);
   };
@@ -52,7 +52,7 @@ export function Form({
 export function usePassword(
   label: string,
   options?: {isFirst?: boolean; hint?: string; autoComplete?: string},
-): [any, string] {
+): [ReactNode, string] {
   const [value, onChange] = useState('');
   const props = {label, value, onChange, type: 'password', isWanted: true, autoComplete: 'current-password'};
   return [<Field {...props} {...options} />, value];
@@ -62,7 +62,7 @@ export function usePassword(
  * A new password, which is typed twice.
  * @returns the fields, and a getter that throws if they differ
  */
-export function useNewPassword(label: string): [any, () => string] {
+export function useNewPassword(label: string): [ReactNode, () => string] {
   const autoComplete = 'new-password';
   const [first, password] = usePassword(label, {autoComplete, hint: tr('password_how')});
   const [second, repeated] = usePassword(tr('password_again'), {autoComplete});

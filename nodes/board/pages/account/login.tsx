@@ -104,7 +104,7 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
   const [step, setStep] = useState<Step>({page: pending ? 'second_factor' : 'login', pending, problem});
   const [name, setName] = useState('');
   useEffect(() => {
-    if (problem) setStep((before) => Object.assign({}, before, {problem}));
+    if (problem) setStep((before) => ({...before, problem}));
   }, [problem]);
   useKeys([], true);
   const {page} = step;
@@ -135,24 +135,25 @@ export function LogIn({onIn, pending, problem}: {onIn: () => void; pending?: Pen
   };
   const otherLanguage = () => {
     setLanguage(language() === 'fr' ? 'en' : 'fr');
-    setStep(Object.assign({}, step));
+    setStep({...step});
   };
   return (
     <main className="card-dialog">
+      <p className="brand">
+        <img src="vigie.svg" alt="" />
+        Vigie
+      </p>
       <div className="panel">
-        <h1>
-          {'VIGIE · '}
-          {tr(page)}
-        </h1>
+        <h1>{tr(page)}</h1>
         <Trouble text={step.problem || ''} />
         {step.unconfirmed && <AdminCommand reply={step.unconfirmed} />}
         {form()}
       </div>
       <div className="login-links">
         {links[page].map(([next, key]) => (
-          <Button key={key} label={tr(key)} onClick={() => setStep({page: next})} />
+          <Button key={key} kind="quiet" label={tr(key)} onClick={() => setStep({page: next})} />
         ))}
-        <Button label={tr('language')} onClick={otherLanguage} />
+        <Button kind="quiet" label={tr('language')} onClick={otherLanguage} />
       </div>
     </main>
   );

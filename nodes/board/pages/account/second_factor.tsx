@@ -6,10 +6,18 @@ import {tr} from '../common/labels';
 import type {Json} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {loginCall} from './forms';
-import {CodeForm, TotpSetup} from './totp';
+import {CodeForm, TotpSetup, type TotpOffer} from './totp';
 
 /** The body of the refusal `second_factor`. */
 export type Pending = {methods: string[]; setup: boolean; provider?: string};
+
+const returnKey = 'vigie.return_to';
+
+/** The provider returns to `/`, so the tab remembers the page that the user asked for. */
+function leaveFor(url: string) {
+  sessionStorage.setItem(returnKey, location.hash);
+  location.assign(url);
+}
 
 /**
  * Completes the login if the provider has just sent the browser back to this page.
@@ -18,7 +26,8 @@ export type Pending = {methods: string[]; setup: boolean; provider?: string};
 export async function returnFromProvider(): Promise<string> {
   const query = new URLSearchParams(location.search);
   if (!query.has('state')) return '';
-  history.replaceState(null, '', '/');
+  history.replaceState(null, '', '/' + (sessionStorage.getItem(returnKey) ?? ''));
+  sessionStorage.removeItem(returnKey);
   const response: Json = {};
   for (const name of ['code', 'state', 'iss']) response[name] = query.get(name) || '';
   return loginCall('oidc/finish', response).then(
@@ -41,11 +50,11 @@ export function SecondFactor({
   onExpired: () => void;
   onTry: () => void;
 }) {
-  const [offer, setOffer] = useState<any>(null);
+  const [offer, setOffer] = useState<TotpOffer | null>(null);
   const [state, run] = useAction();
-  const step: typeof loginCall = (path, body) => {
+  const step = <T,>(path: string, body: object) => {
     onTry();
-    return loginCall(path, body).catch((error) => {
+    return loginCall<T>(path, body).catch((error) => {
       if (error.code === 'log_in') onExpired();
       throw error;
     });
@@ -54,7 +63,7 @@ export function SecondFactor({
   if (offer) return <TotpSetup offer={offer} onCode={sendTo('totp/confirm')} />;
   const hasCode = pending.methods.includes('totp');
   const hasProvider = pending.methods.includes('oidc');
-  const toProvider = () => run(() => step('oidc/begin', {}).then(({url}) => location.assign(url)));
+  const toProvider = () => run(() => step<{url: string}>('oidc/begin', {}).then(({url}) => leaveFor(url)));
   return (
     <>
       {!hasCode && <p>{tr(hasProvider || pending.setup ? 'factor_required' : 'factor_none')}</p>}
@@ -71,7 +80,7 @@ export function SecondFactor({
           <Button
             label={tr('totp_set_up')}
             kind={hasProvider ? 'plain' : 'main'}
-            onClick={() => run(() => step('totp', {}).then(setOffer))}
+            onClick={() => run(() => step<TotpOffer>('totp', {}).then(setOffer))}
           />
         )}
       </div>

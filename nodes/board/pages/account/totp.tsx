@@ -6,10 +6,10 @@ import {tr} from '../common/labels';
 import {Field} from '../design/controls';
 import {Form} from './forms';
 
-/** the reply to `POST totp` */
+/** The reply to `POST totp` */
 export type TotpOffer = {secret: string; qr: string[]};
 
-export function CodeForm({onCode}: {onCode: (code: string) => Promise<any>}) {
+export function CodeForm({onCode}: {onCode: (code: string) => Promise<unknown>}) {
   const [code, setCode] = useState('');
   // Apps show the digits in groups.
   const send = () =>
@@ -47,7 +47,7 @@ function QrCode({rows}: {rows: string[]}) {
   );
 }
 
-export function TotpSetup({offer, onCode}: {offer: TotpOffer; onCode: (code: string) => Promise<any>}) {
+export function TotpSetup({offer, onCode}: {offer: TotpOffer; onCode: (code: string) => Promise<unknown>}) {
   return (
     <>
       <p>{tr('totp_scan')}</p>

@@ -7,7 +7,7 @@ import {language} from './labels';
 import type {Event, Json, LinkState, Message} from './types';
 
 const beatEvery = 2000;
-const silence = 4500; // then the screen says that nothing new comes
+const silence = 4500; // after this long without a reply, the connection counts as lost
 
 /** What a board or a centre refused, in words for people. */
 export class Refused extends Error {
@@ -49,12 +49,12 @@ export function personalKey(name: string) {
  * @param body makes it a POST
  * @param person empty: whoever is logged in
  */
-export async function call(
+export async function call<T = Json>(
   path: string,
-  body?: Json,
+  body?: object,
   method?: string,
   person: string = login.person,
-): Promise<Json> {
+): Promise<T> {
   const sentIn = login;
   const headers = {'Accept-Language': language(), 'Content-Type': 'application/json'};
   let answer: Response;
@@ -74,11 +74,11 @@ export async function call(
   const code = ['other_person', 'second_factor'].includes(json.code) ? 'log_in' : json.code;
   if (person && sentIn === login && (code === 'log_in' || code === 'locked')) changeAccess(code, json.why);
   if (!answer.ok) throw new Refused(json.code, json.text, json);
-  return json;
+  return json as T;
 }
 
 /** @param name of the command, as in /api/v1/openapi.json */
-export function command(name: string, role: string, fields: Json) {
+export function command(name: string, role: string, fields: object) {
   return call(`commands/${name}?role=${role}`, fields);
 }
 
@@ -179,7 +179,7 @@ export class Link {
     this.set({up: false, isAttached: false});
     // A restarted board has no logins. `me` then fails, which opens the login page.
     call('me').catch(() => {});
-    // Whoever took this desk elsewhere keeps it, until somebody here wants it back.
+    // A session that was taken over elsewhere stays there, until the user takes it back.
     setTimeout(() => {
       if (!this.socket && !this.state.lost) this.open();
     }, 1000);

@@ -7,7 +7,7 @@ import {call, type Link, type Refused} from './link';
 import type {Directory, Event, Exam, Json, Message} from './types';
 
 /** Renders the component again at this interval. */
-export function useTicks(ms: number = 1000) {
+export function useTicks(ms = 1000) {
   const [, set] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => set((n) => n + 1), ms);
@@ -25,18 +25,18 @@ export function useMessages(link: Link, hear: (message: Message) => void) {
 }
 
 /**
- * The board's reply to a question; asked again at most once a second when `concerns` says that
- * something of it has happened, and after each view.
- * @param path empty: nothing is asked
- * @returns null: not there yet; what asks again; and the refusal of the newest question, if asking
- *   again would not help
+ * The reply to a query. The query is repeated after each view, and at most once a second after an event
+ * for which `concerns` is true.
+ * @param path empty: no query is sent
+ * @returns the reply, or null until it arrives; a function that repeats the query; and the newest
+ *   refusal, if repeating would not help
  */
-export function useReply(
+export function useReply<T = Json>(
   link: Link,
   path: string,
   concerns?: (event: Event) => boolean,
-): [Json | null, () => void, Refused | null] {
-  const [reply, setReply] = useState<{path: string; json: Json} | null>(null);
+): [T | null, () => void, Refused | null] {
+  const [reply, setReply] = useState<{path: string; json: T} | null>(null);
   const [refusal, setRefusal] = useState<{path: string; error: Refused} | null>(null);
   const work = useRef({timer: 0, last: 0, asked: 0, shown: 0, path});
   work.current.path = path;
@@ -47,7 +47,7 @@ export function useReply(
     clearTimeout(work.current.timer);
     work.current.timer = 0;
     if (!wanted) return;
-    call(wanted).then(
+    call<T>(wanted).then(
       (json) => {
         if (work.current.path !== wanted || number < work.current.shown) return;
         work.current.shown = number;
@@ -104,8 +104,7 @@ export function useExam(
 ): [Exam | null, () => void, Refused | null] {
   const stated = reason ? '&reason=' + encodeURIComponent(reason) : '';
   const path = number && `exams/${number}?role=${link.role}${stated}`;
-  const [reply, again, refused] = useReply(link, path, (event) => event.exam === number);
-  return [reply as Exam | null, again, refused];
+  return useReply<Exam>(link, path, (event) => event.exam === number);
 }
 
 let directoryRequest: Promise<Directory> | null = null;
@@ -113,9 +112,9 @@ let directory: Directory | null = null;
 
 /** Fetches the directory once, and gives its display names to placeName(). */
 export function loadDirectory() {
-  directoryRequest ??= call('directory?of=screens').then(
-    (json) => {
-      directory = json as Directory;
+  directoryRequest ??= call<Directory>('directory?of=screens').then(
+    (loaded) => {
+      directory = loaded;
       setPlaceNames([...directory.sites, ...directory.establishments]);
       return directory;
     },

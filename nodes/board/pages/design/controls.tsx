@@ -71,6 +71,11 @@ export function Dialog(props: {
     const first = dialog.querySelector('[data-first]') as HTMLElement | null;
     if (first) first.focus({preventScroll: true});
     (dialog.querySelector('.dialog-body') as Element).scrollTop = 0;
+    // React runs the effects of nested dialogs first, and they belong on top.
+    for (const nested of dialog.querySelectorAll<HTMLDialogElement>('dialog[open]')) {
+      nested.close();
+      nested.showModal();
+    }
     dispatchEvent(new CustomEvent('vigie-dialog'));
     return () => {
       dialog.close();
@@ -84,7 +89,7 @@ export function Dialog(props: {
       aria-labelledby={title}
       data-exam={props.exam || undefined}
       data-region={props.region}
-      onCancel={(event: any) => {
+      onCancel={(event) => {
         event.preventDefault();
         event.stopPropagation(); // a dialog below this one stays open
         props.onClose();
@@ -124,6 +129,7 @@ export function Field(props: {
   autoComplete?: string;
   maxBytes?: number;
   purpose?: string;
+  placeholder?: string;
 }) {
   const id = useId();
   const common = {
@@ -132,12 +138,13 @@ export function Field(props: {
     autoFocus: props.isFirst,
     'data-first': props.isFirst,
     'data-purpose': props.purpose,
+    placeholder: props.placeholder,
     required: props.isWanted,
     readOnly: props.isReadOnly,
     autoComplete: props.autoComplete || 'off',
-    onChange: (event: any) => props.onChange(event.target.value),
+    onChange: (event: {target: {value: string}}) => props.onChange(event.target.value),
   };
-  let input: any;
+  let input: ReactNode;
   if (props.options) {
     input = (
       <select {...common}>
@@ -191,7 +198,7 @@ export function Trouble(props: {text: string}) {
 /** Runs one thing at a time, and has what was refused in words. */
 export function useAction(): [
   {isBusy: boolean; text: string},
-  (what: () => Promise<any>) => Promise<boolean>,
+  (what: () => Promise<unknown>) => Promise<boolean>,
 ] {
   const [state, setState] = useState({isBusy: false, text: ''});
   const isThere = useRef(true);
@@ -201,7 +208,7 @@ export function useAction(): [
       isThere.current = false;
     };
   }, []);
-  const run = async (what: () => Promise<any>): Promise<boolean> => {
+  const run = async (what: () => Promise<unknown>): Promise<boolean> => {
     setState({isBusy: true, text: ''});
     try {
       await what();

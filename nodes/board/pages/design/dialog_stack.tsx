@@ -1,17 +1,17 @@
 // A screen's dialogs. They are held by the screen and not by the row that opened them, so an event
 // that removes the row leaves the dialog open.
 
-import {Fragment, useEffect, useRef, useState} from 'react';
+import {Fragment, useEffect, useRef, useState, type ReactNode} from 'react';
 
 /** Draws a dialog from what the screen knows now. */
-export type Draw<T> = (context: T) => any;
+export type Draw<T> = (context: T) => ReactNode;
 
 /**
  * Only the top dialog is drawn. Closing it brings back the one below; closing the last one returns
  * the focus. Each opening has its own React key, so no dialog inherits another's input.
  * @returns draws the top dialog; opens a dialog, or with null closes the top one
  */
-export function useDialogStack<T>(): [(context: T) => any, (draw: Draw<T> | null) => void] {
+export function useDialogStack<T>(): [(context: T) => ReactNode, (draw: Draw<T> | null) => void] {
   const [stack, setStack] = useState<{key: number; draw: Draw<T>}[]>([]);
   const opened = useRef(0);
   const focused = useRef<HTMLElement | null>(null);

@@ -10,13 +10,15 @@ import './shell.css';
 import {useEffect, useState} from 'react';
 
 import {Locked, LogIn} from '../account/login';
-import {returnFromProvider} from '../account/second_factor';
+import {returnFromProvider, type Pending} from '../account/second_factor';
 import {setScreenTitle, useAlarm} from '../common/alarms';
 import {language, setLanguage, tr} from '../common/labels';
 import {onAccessChanged} from '../common/link';
 import {useIsSoundBlocked} from '../common/sound';
-import type {Json, Me} from '../common/types';
+import type {Me} from '../common/types';
 import {followTheme} from '../design/theme';
+import {useAddress} from '../common/router';
+import {Wall} from '../federation/wall';
 import {identify, logOut, pagePerson, root, startAfresh} from './session';
 import {Workspace} from './workspace';
 
@@ -36,9 +38,9 @@ function SoundBanner() {
  */
 function Board() {
   const [me, setMe] = useState<Me | null>(null);
-  const [access, setAccess] = useState<{code: string; pending?: any}>({code: 'loading'});
+  const [access, setAccess] = useState<{code: string; pending?: Pending}>({code: 'loading'});
   const [problem, setProblem] = useState(''); // for the login page
-  const deny: (code: string, why?: string, pending?: Json) => void = (code, why, pending) => {
+  const deny = (code: string, why?: string, pending?: Pending) => {
     if (code === 'log_in') setMe(null);
     if (why === 'key_revoked') setProblem(tr('login_revoked'));
     setAccess({code, pending});
@@ -72,6 +74,9 @@ function Board() {
     if (!me) setScreenTitle('Vigie');
   }, [me]);
   useAlarm(code === 'log_in' && pagePerson ? tr('logged_out') : '', 'once');
+  const {section, query} = useAddress();
+  // The wall display has no patient data, so it stays visible while the login is locked.
+  if (section === 'federation' && query.wall && ['', 'locked'].includes(code)) return <Wall />;
   return (
     <>
       {me && (

@@ -27,7 +27,7 @@ export let pagePerson = '';
 
 /** @returns null: another person has logged in, and the page is reloading */
 export async function identify(): Promise<Me | null> {
-  const me = (await call('me', undefined, 'GET', '')) as Me;
+  const me = await call<Me>('me', undefined, 'GET', '');
   if (pagePerson && pagePerson !== me.person) {
     startAfresh();
     return null;

@@ -74,9 +74,28 @@ function ThemeSwitch() {
 function NotificationSwitch() {
   const permission = notificationPermission();
   const label = tr('notifications_' + permission);
-  if (permission === 'default')
-    return <Button label={label} kind="quiet" onClick={() => Notification.requestPermission()} />;
-  return permission === 'denied' ? <small>{label}</small> : null;
+  if (permission === 'granted') return null;
+  const content = (
+    <>
+      <Icon name="alert" />
+      <span>{label}</span>
+    </>
+  );
+  if (permission === 'denied')
+    return (
+      <small className="permission" title={label}>
+        {content}
+      </small>
+    );
+  return (
+    <button
+      type="button"
+      className="button quiet permission"
+      title={label}
+      onClick={() => Notification.requestPermission()}>
+      {content}
+    </button>
+  );
 }
 
 export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBarProps) {
@@ -93,11 +112,13 @@ export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBa
         </h1>
         <Navigation roles={roles} current={current} />
         <div className="end">
-          <span className="bar-extra">{link?.hasEvents && <NotificationSwitch />}</span>
-          {link && <ServiceIndicator link={link} />}
-          <span className="who">
-            {[me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')}
-          </span>
+          {link?.hasEvents && <NotificationSwitch />}
+          <div className="identity">
+            <span className="who">
+              {[me.name, placeName(me.establishment || me.site)].filter(Boolean).join(' · ')}
+            </span>
+            {link && <ServiceIndicator link={link} />}
+          </div>
           <time>{clock(link ? link.now() : Date.now())}</time>
           <NoticeButton home={home} />
           <ThemeSwitch />
