@@ -61,7 +61,7 @@ vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/presentation DEPS messages/types PRIVATE_DEPS messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(actors/core/search DEPS messages/types actors/core/room actors/core/views
+vigie_module(actors/core/search DEPS messages/types actors/core/room actors/core/views actors/core/kpi
              PRIVATE_DEPS messages/calendar messages/hl7 EXTERNAL PkgConfig::utf8proc)
 vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
 vigie_module(actors/core/transport DEPS messages/types)
