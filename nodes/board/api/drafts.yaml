@@ -77,7 +77,11 @@ components:
         warnings:
           type: array
           description: "`opposite_side`: the report names only the side that was not ordered."
-          items: {type: string, enum: [opposite_side, empty_conclusion]}
+          items: {type: string, enum: [opposite_side, empty_conclusion, unfilled_field]}
+        unfilled_fields:
+          type: array
+          description: "Template fields that are left in the text, such as `[taille]`; the first 20."
+          items: {type: string}
     Draft:
       type: object
       x-optional: []

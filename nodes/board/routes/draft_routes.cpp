@@ -10,6 +10,7 @@
 #include "actors/core/views/view.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
+#include "nodes/board/routes/phrase_routes.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/board/store/drafts.hpp"
 #include "ops/telemetry/log.hpp"
@@ -150,6 +151,7 @@ void add_draft_routes(Routes& routes, Services& board) {
   routes.add("PUT", "drafts/{name}", std::bind_front(&DraftRoutes::put_draft, drafts));
   routes.add("DELETE", "drafts/{name}", std::bind_front(&DraftRoutes::delete_draft, drafts));
   routes.every_second.emplace_back([drafts] { drafts->expire_drafts(); });
+  add_phrase_routes(routes, board);
 }
 
 }  // namespace vigie::board
