@@ -111,7 +111,7 @@ void take(schema::Subscribe::Reader from, Subscribe& to) {
 
 void take(schema::Query::Reader from, Query& to) {
   to.query = from.getQuery();
-  to.kind = take_enum(from.getKind(), QueryKind::record, QueryKind::none);
+  to.kind = take_enum(from.getKind(), query_kind_last, QueryKind::none);
   try {
     const bool is_object = has_object_argument(to.kind);
     to.argument =

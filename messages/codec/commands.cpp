@@ -75,6 +75,7 @@ void put(const Accept& from, CommandSlot to) {
   out.setUrgency(number<schema::Urgency>(from.urgency));
   out.setModality(number<schema::Modality>(from.modality));
   out.setRegion(number<schema::Region>(from.region));
+  if (!from.instructions.empty()) out.setInstructions(text(from.instructions));
 }
 
 void take(s::Accept::Reader from, Accept& to) {
@@ -84,6 +85,22 @@ void take(s::Accept::Reader from, Accept& to) {
   to.urgency = need_enum(from.getUrgency(), Urgency::p3, "urgency");
   to.modality = take_enum(from.getModality(), Modality::other, Modality::unknown);
   to.region = take_enum(from.getRegion(), Region::whole_body, Region::unknown);
+  to.instructions = take_text(from.getInstructions(), limits::message_bytes, "instructions");
+}
+
+void put(const ReviseProtocol& from, CommandSlot to) {
+  auto out = to.initReviseProtocol();
+  out.setExam(from.exam.value);
+  out.setProtocol(text(from.protocol));
+  out.setReason(text(from.reason));
+  if (!from.instructions.empty()) out.setInstructions(text(from.instructions));
+}
+
+void take(s::ReviseProtocol::Reader from, ReviseProtocol& to) {
+  to.exam = {from.getExam()};
+  to.protocol = take_name(from.getProtocol(), "protocol");
+  to.reason = take_name(from.getReason(), "reason");
+  to.instructions = take_text(from.getInstructions(), limits::message_bytes, "instructions");
 }
 
 void put(const AcquisitionComplete& from, CommandSlot to) {
@@ -93,6 +110,7 @@ void put(const AcquisitionComplete& from, CommandSlot to) {
   write_texts(from.studies, out.initStudies(count(from.studies)));
   out.setImages(from.images);
   out.setPartial(from.partial);
+  if (!from.dose.empty()) out.setDose(text(from.dose));
 }
 
 void take(s::AcquisitionComplete::Reader from, AcquisitionComplete& to) {
@@ -101,6 +119,7 @@ void take(s::AcquisitionComplete::Reader from, AcquisitionComplete& to) {
   read_texts(from.getStudies(), limits::studies_count, "studies", to.studies);
   to.images = from.getImages();
   to.partial = from.getPartial();
+  to.dose = take_text(from.getDose(), limits::dose_bytes, "dose");
 }
 
 void put(const SetReader& from, CommandSlot to) {
@@ -258,6 +277,9 @@ void put(const Forget& from, CommandSlot to) {
   out.setHospital(from.hospital.value);
   out.setAsOf(from.as_of.value);
   out.setReason(text(from.reason));
+  if (from.unmatched.empty()) return;
+  write_list(from.unmatched, out.initUnmatched(count(from.unmatched)),
+             [](const Bits128& key, auto slot) { write_bits(key, slot); });
 }
 
 void take(s::Forget::Reader from, Forget& to) {
@@ -266,6 +288,8 @@ void take(s::Forget::Reader from, Forget& to) {
   read_ids(from.getExams(), limits::forget_exams_count, "exams", to.exams);
   to.hospital = {from.getHospital()};
   to.as_of = {from.getAsOf()};
+  read_list(from.getUnmatched(), limits::forget_exams_count, "unmatched", to.unmatched,
+            [](s::Bits128::Reader item, Bits128& key) { key = take_bits(item); });
   to.reason = take_name(from.getReason(), "reason");
 }
 
@@ -431,6 +455,29 @@ void take(s::FileReport::Reader from, FileReport& to) {
   if (report.which() != W::REVISE_REPORT) throw Refused{Errc::bad_value, "report"};
   take(report.getReviseReport(), to.report.emplace<ReviseReport>());
 }
+
+void put(const PostMessage& from, CommandSlot to) {
+  auto out = to.initPostMessage();
+  out.setExam(from.exam.value);
+  out.setMessage(from.message.value);
+  out.setTo(number<schema::Role>(from.to));
+  out.setText(text(from.text));
+}
+
+void take(s::PostMessage::Reader from, PostMessage& to) {
+  to.exam = {from.getExam()};
+  to.message = {from.getMessage()};
+  to.to = take_enum(from.getTo(), Role::board, Role::none);
+  to.text = take_text(from.getText(), limits::message_bytes, "text");
+}
+
+void put(const NoteStudy& from, CommandSlot to) { write(from, to.initNoteStudy()); }
+
+void take(s::NoteStudy::Reader from, NoteStudy& to) { read(from, to); }
+
+void put(const NoteFinding& from, CommandSlot to) { write(from, to.initNoteFinding()); }
+
+void take(s::NoteFinding::Reader from, NoteFinding& to) { read(from, to); }
 
 template <class C, class Slot>
 void put_any(const C& from, CommandSlot to, Slot slot) {

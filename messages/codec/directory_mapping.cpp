@@ -89,6 +89,7 @@ void put(const Site& from, schema::Site::Builder to) {
   to.setGeneration(from.generation);
   to.setPriority(from.priority);
   write_list(from.enrolled, to.initEnrolled(count(from.enrolled)), write_part);
+  if (!from.display_name.empty()) to.setDisplayName(text(from.display_name));
 }
 
 void take(schema::Site::Reader from, Site& to) {
@@ -105,6 +106,7 @@ void take(schema::Site::Reader from, Site& to) {
   to.generation = from.getGeneration();
   to.priority = from.getPriority();
   read_list(from.getEnrolled(), posts_count, "site.enrolled", to.enrolled, read_part);
+  to.display_name = take_name(from.getDisplayName(), "site.displayName");
 }
 
 void put(const LegalEntity& from, schema::LegalEntity::Builder to) {
@@ -264,6 +266,9 @@ void put(const Establishment& from, schema::Establishment::Builder to) {
   to.setViewer(text(from.viewer));
   to.setWadoRoot(text(from.wado_root));
   to.setAeTitle(text(from.ae_title));
+  if (!from.display_name.empty()) to.setDisplayName(text(from.display_name));
+  if (!from.address.empty()) to.setAddress(text(from.address));
+  to.setImagesFromPacs(from.images_from_pacs);
 }
 
 void take(schema::Establishment::Reader from, Establishment& to) {
@@ -283,6 +288,9 @@ void take(schema::Establishment::Reader from, Establishment& to) {
   to.viewer = take_text(from.getViewer(), details_bytes, "establishment.viewer");
   to.wado_root = take_text(from.getWadoRoot(), details_bytes, "establishment.wadoRoot");
   to.ae_title = take_text(from.getAeTitle(), details_bytes, "establishment.aeTitle");
+  to.display_name = take_name(from.getDisplayName(), "establishment.displayName");
+  to.address = take_text(from.getAddress(), limits::address_bytes, "establishment.address");
+  to.images_from_pacs = from.getImagesFromPacs();
 }
 
 void put(const Person& from, schema::Person::Builder to) {

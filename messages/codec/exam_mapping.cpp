@@ -30,6 +30,7 @@ void put(const ExamCard& from, schema::ExamCard::Builder to) {
   to.setParent(from.parent.value);
   to.setPurpose(number<schema::Purpose>(from.purpose));
   if (!from.priors.empty()) write_texts(from.priors, to.initPriors(count(from.priors)));
+  if (!from.instructions.empty()) to.setInstructions(text(from.instructions));
   if (from.answers.empty()) return;
   auto answers = to.initAnswers(count(from.answers));
   for (unsigned i = 0; i < answers.size(); ++i) answers.set(i, data(from.answers[i]));
@@ -60,6 +61,7 @@ void take(schema::ExamCard::Reader from, ExamCard& to) {
   to.purpose = take_enum(from.getPurpose(), Purpose::replacement, Purpose::none);
   to.side = take_enum(from.getSide(), Side::both, Side::none);
   read_texts(from.getPriors(), limits::priors_count, "priors", to.priors);
+  to.instructions = take_text(from.getInstructions(), limits::message_bytes, "instructions");
   const auto answers = from.getAnswers();
   to.answers.reserve(bounded(answers, limits::answers_count, "answers"));
   for (const auto answer : answers) {

@@ -18,6 +18,10 @@ void write(const Request& from, schema::ExamRequest::Builder to);
 void read(schema::ExamRequest::Reader from, Request& to);
 void write(const Event& from, schema::Event::Builder to);
 void read(schema::Event::Reader from, Event& to);
+void write(const NoteStudy& from, schema::NoteStudy::Builder to);
+void read(schema::NoteStudy::Reader from, NoteStudy& to);
+void write(const NoteFinding& from, schema::NoteFinding::Builder to);
+void read(schema::NoteFinding::Reader from, NoteFinding& to);
 
 void write(const Command& from, schema::Command::Builder to);
 /// A command that this build does not know becomes an UnknownCommand with its number.

@@ -208,8 +208,7 @@ enum QueryKind {
   # Current problems with deliveries, missing images and centres. Contains no clinical text.
   aggregates @9;
   # Statistics on the exams in the waiting room. The argument is an area's id, or empty for all.
-  # Counts below 5 are hidden. A person whose only role is agency can use only this query, for their
-  # own area.
+  # Counts below 5 are hidden. A person whose only role is agency sees only their own area.
   kept @10;
   # The caller's reports that this node has stored until it has a quorum. With a concentrator key, the
   # argument is the person's id.
@@ -224,6 +223,13 @@ enum QueryKind {
   # For a board: the stored accounts.
   record @15;
   # For a board: writes a login event to this node's audit trail. Needs no quorum.
+  studies @16;
+  # The studies and AI results that have no exam. With {"gateway": true}: what a PACS gateway must
+  # follow, without patient data.
+  federation @17;
+  # The centres, the waiting room by urgency, and which centre reads whose exams. No patient data.
+  statistics @18;
+  # Turnaround and volume over a period, within the caller's rights. No patient data.
 }
 
 struct NodeFrame {
@@ -497,6 +503,11 @@ struct Command {
     witnessAudit @65 :WitnessAudit;
     forget @66 :Forget;
     storeAccount @67 :StoreAccount;
+    postMessage @68 :PostMessage;
+    readMessages @69 :ReadMessages;
+    noteStudy @70 :NoteStudy;
+    settleStudy @71 :SettleStudy;
+    noteFinding @72 :NoteFinding;
   }
 }
 
@@ -590,6 +601,8 @@ struct Accept {
   modality @4 :Modality;
   # Sets the modality if the request has none; otherwise `unknown`.
   region @5 :Region;
+  instructions @6 :Text;
+  # From level 9 on: free text for the technologist; at most `details`.
 }
 
 struct Refuse {
@@ -620,6 +633,9 @@ struct AcquisitionComplete {
   images @3 :UInt32;
   partial @4 :Bool;
   # A regulator released the exam before all images arrived.
+  dose @5 :Text;
+  # From level 9 on: the radiation dose with its unit, for the report; at most 256 bytes. It replaces an
+  # earlier one, also after the exam has become READY.
 }
 
 struct SetReader {
@@ -702,6 +718,8 @@ struct ReviseProtocol {
   protocol @1 :Text;
   # The code of a protocol in the directory.
   reason @2 :Text;
+  instructions @3 :Text;
+  # As in Accept. They replace those of the previous version.
 }
 
 struct AckProtocol {
@@ -785,7 +803,8 @@ struct ReviseReport {
 }
 
 struct ResendReport {
-  # By support or the duty head, from level 9 on: makes deliveries pending again, also those of a closed exam.
+  # By support, the duty head or an administrator, from level 9 on: makes deliveries pending again, also
+  # those of a closed exam.
   # Later versions follow the one that is sent again, so that the hospital receives the newest text last.
   exam @0 :UInt64 $means(exam);
   version @1 :UInt16;
@@ -850,6 +869,14 @@ enum TaskKind {
   # A p0 or p1 waits for images, and the centre through which its hospital sends is lost.
   settleLate @15;
   # A late report stands beside one that another reader signed, or its exam is closed.
+  studyIdentity @16;
+  # A study has the exam's number but not clearly its patient. Link or dismiss it (SettleStudy).
+  studyOffered @17;
+  # A study of the exam's patient has none of its numbers. Link or dismiss it.
+  studyGone @18;
+  # The PACS no longer has a study that is linked to the exam.
+  unreadMessage @19;
+  # A message on a reported exam has been unread for 30 minutes.
 }
 
 struct CloseTask {
@@ -1091,6 +1118,8 @@ struct Forget {
   asOf @4 :UInt64;
   # The log index at which the auditor listed the exams. stale: one was closed again since. 0: no check.
   reason @5 :Text;
+  unmatched @6 :List(Bits128);
+  # From an auditor: the keys of studies and AI results that have no exam; at most 1,024.
 }
 
 struct StoreAccount {
@@ -1101,6 +1130,111 @@ struct StoreAccount {
   # The revision that this replaces; 0: there is no account yet. stale: it is another.
   blob @2 :Data;
   # Opaque; 1 to 2,048 bytes.
+}
+
+struct PostMessage {
+  # From level 9 on. Everybody who may see the exam's clinical data can read the message.
+  exam @0 :UInt64 $means(exam);
+  message @1 :UInt64;
+  # A random id that the client chooses once for each message, so that a repeated request stores one.
+  to @2 :Role;
+  # The role that is alerted: requester, technologist, regulator, reader or dutyHead.
+  text @3 :Text;
+  # 1 to 1,024 bytes. An exam holds at most 64 messages.
+}
+
+struct ReadMessages {
+  # From level 9 on: marks the exam's messages to the sender's role as read.
+  exam @0 :UInt64 $means(exam);
+  through @1 :UInt64;
+  # The id of the newest message that was shown. 0: all.
+}
+
+enum StudyState {
+  none @0;
+  growing @1;
+  quiet @2;
+  # It has images, and their count has not changed for the gateway's quiet time.
+  gone @3;
+  prior @4;
+  # An earlier study of the patient of NoteStudy.exam.
+}
+
+struct NoteStudy {
+  # From level 9 on, by a PACS gateway: the state of one study. The waiting room matches it to an exam
+  # by hospital, by accession number or UID, and by patient. It may be repeated.
+  establishment @0 :UInt32 $means(establishment);
+  study @1 :Text;
+  # StudyInstanceUID.
+  accession @2 :Text;
+  sealed @3 :Data $means(file);
+  # The study's patient, as in ExamRequest; at most 2,048 bytes.
+  second @4 :Data $means(file);
+  # Likewise, if the PACS has this UID under a second patient.
+  patient :group {
+    # As ExamRequest.patientKey.
+    high @5 :UInt64;
+    low @6 :UInt64;
+  }
+  state @7 :StudyState;
+  images @8 :UInt32;
+  # Without localizers, structured reports and the like.
+  modality @9 :Modality;
+  date @10 :Text;
+  # YYYYMMDD or YYYYMMDDHHMMSS.
+  description @11 :Text;
+  seen @12 :UInt64;
+  # The highest log index that the gateway knew before it asked the PACS. If the study's record is
+  # newer, only progress is accepted, and anything else gets `stale`.
+  exam @13 :UInt64 $means(exam);
+  # Only for a prior.
+}
+
+enum StudyAction {
+  none @0;
+  link @1;
+  unlink @2;
+  dismiss @3;
+}
+
+struct SettleStudy {
+  # From level 9 on: a regulator's decision on a study. No gateway overrides it.
+  exam @0 :UInt64 $means(exam);
+  # The exam to link to or unlink from. Optional for dismiss.
+  establishment @1 :UInt32 $means(establishment);
+  # Read only without `exam`.
+  study @2 :Text;
+  # StudyInstanceUID.
+  action @3 :StudyAction;
+  reason @4 :Text;
+  # Required.
+}
+
+enum Verdict {
+  none @0;
+  positive @1;
+  negative @2;
+  doubt @3;
+  unknown @4;
+  # A value that the engine's feed cannot translate. It never means "nothing found".
+}
+
+struct NoteFinding {
+  # From level 9 on: one result of an AI engine, matched as a study is. A result without an exam is kept
+  # for 24 hours. `positive` and `doubt` raise the urgency as AddFinding does.
+  establishment @0 :UInt32 $means(establishment);
+  accession @1 :Text;
+  study @2 :Text;
+  # At least one of the two.
+  sealed @3 :Data $means(file);
+  # The patient, as in NoteStudy.
+  engine @4 :Text;
+  version @5 :Text;
+  finding @6 :Text;
+  # The code of what the engine looked for. Required for `positive` and `doubt`.
+  verdict @7 :Verdict;
+  value @8 :Text;
+  # The engine's own words.
 }
 
 struct Tick {
@@ -1359,6 +1493,8 @@ struct ExamCard {
   answers @24 :List(Data) $means(words);
   # The answers to regulators' questions, oldest first. Clinical text, opaque to nodes. At most 8.
   side @25 :Side;
+  instructions @26 :Text;
+  # The regulator's free text with the protocol; at most `details`.
 }
 
 enum EventKind {
@@ -1453,6 +1589,23 @@ enum EventKind {
   # The order changed after the protocol. The text lists what changed: side, procedure, modality, region.
   changeAcked @84;
   resendAsked @85;
+  messagePosted @86;
+  # The text is the addressee's role.
+  messageWaiting @87;
+  # To a reader who is reading another exam, instead of messagePosted. It must not interrupt them.
+  messagesRead @88;
+  acquisitionReported @89;
+  # HL7 reported the end of the acquisition, and the exam waits for its images in the PACS.
+  studyLinked @90;
+  studyUnlinked @91;
+  studyGone @92;
+  studyDismissed @93;
+  priorFound @94;
+  imagesUnrequested @95;
+  # Without an exam: a study has matched no exam for two minutes. The text is the hospital's name.
+  studiesChanged @96;
+  # Without an exam: the reply to the query `studies` has changed. The text is the hospital's name.
+  doseRecorded @97;
 }
 
 struct Event {
@@ -1539,7 +1692,7 @@ struct Directory {
   roster @14 :List(Shift);
   # At most 8,192.
   setsPrivacy @15 :Bool;
-  # In applyDirectory. False: where needToKnow, keepClosed, secondFactor or a key's role is not set, the
+  # In applyDirectory. False: where a field of level 9, such as needToKnow, is not set, the
   # current value stays. So an older client, which cannot see them, does not switch them off.
   patientSecret @16 :Bits128;
   # Only in the log entry that founds a federation; ignored elsewhere, and never sent to a client.
@@ -1644,6 +1797,8 @@ struct Site {
   enrolled @12 :List(Post);
   # The named posts, as many as `posts`; a reader must attach at a free one. Empty: posts are only
   # counted. At most 1,024.
+  displayName @13 :Text;
+  # From level 9 on: its name on screens and documents.
 }
 
 enum PostKind {
@@ -1774,6 +1929,12 @@ struct Establishment {
   # The URL of its DICOMweb server. At most `details`.
   aeTitle @14 :Text;
   # The AE title of its archive, for retrieval by C-MOVE.
+  displayName @15 :Text;
+  # From level 9 on, like the next two: its real name, for screens and documents.
+  address @16 :Text;
+  # Its postal address; at most 256 bytes.
+  imagesFromPacs @17 :Bool;
+  # A PACS gateway decides when its exams' images are complete. HL7 "done" does not.
 }
 
 struct Person {

@@ -7,7 +7,7 @@ namespace access_table {
 namespace {
 
 enum class Scope : std::uint8_t { none, tracking, observed, hospital, caseload, qualified, all };
-using Queries = Set<QueryKind>;
+using Queries = QueryKinds;
 
 struct Row {
   Role role;
@@ -18,10 +18,13 @@ struct Row {
 
 using enum QueryKind;
 constexpr Queries waiting_room = Queries::of(status, exams, exam, why, readers, directory, roster,
-                                             incidents, aggregates, kept, search);
-static_assert(static_cast<int>(record) < 16 && role_count <= 16, "a Set has 16 bits");
+                                             incidents, aggregates, kept, search, federation);
+static_assert(static_cast<int>(query_kind_last) < 32 && role_count <= 16, "too many for a Set");
 
-constexpr Queries queries_of(Queries all) { return all; }
+template <class... Kinds>
+constexpr Queries queries_of(Queries some, Kinds... others) {
+  return {some.bits | Queries::of(others...).bits};
+}
 template <class... Kinds>
 constexpr Queries queries_of(QueryKind first, Kinds... others) {
   return Queries::of(first, others...);

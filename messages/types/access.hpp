@@ -26,7 +26,7 @@ struct Viewer {
   PersonId person;         ///< with a concentrator's key, the person for whom it asks
   Set<Role> roles;         ///< those that count for reading
   Role role = Role::none;  ///< the one that shows most, for the audit trail
-  Set<QueryKind> queries;
+  QueryKinds queries;
   bool follows = false;  ///< may subscribe to Desk::all
   EstablishmentId hospital;
   Disclosure of_hospital = Disclosure::hidden;  ///< the exams of `hospital`

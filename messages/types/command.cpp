@@ -34,6 +34,18 @@ ExamId exam_of(const FileReport& kept) {
   return std::visit([](const auto& report) { return report.exam; }, kept.report);
 }
 
+Result<void> check_level(const Command& command, Level level) {
+  const auto* accept = std::get_if<Accept>(&command);
+  const auto* revise = std::get_if<ReviseProtocol>(&command);
+  const auto* complete = std::get_if<AcquisitionComplete>(&command);
+  const bool has_dose = complete && !complete->dose.empty();
+  const bool has_instructions =
+      (accept && !accept->instructions.empty()) || (revise && !revise->instructions.empty());
+  if (level >= Level{9} || (!has_dose && !has_instructions)) return {};
+  return error_of(Errc::level_too_low, Why::needs_level_9,
+                  {has_dose ? "dose" : "instructions", std::to_string(level.value)});
+}
+
 ExamId exam_of(const Command& command) {
   return std::visit(
       [](const auto& c) -> ExamId {

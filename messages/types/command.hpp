@@ -16,6 +16,7 @@
 #include "messages/types/exam_command.hpp"
 #include "messages/types/guard_command.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/imaging_command.hpp"
 #include "messages/types/privacy_command.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"
@@ -97,6 +98,7 @@ struct Accept {
   Urgency urgency = Urgency::p2;
   Modality modality = Modality::unknown;  ///< set when the request named none
   Region region = Region::unknown;
+  std::string instructions = {};  ///< free text for the technologist; level 9
   bool operator==(const Accept&) const = default;
 };
 struct Refuse {
@@ -121,7 +123,8 @@ struct AcquisitionComplete {
   ExamRef exam;
   std::vector<std::string> accessions, studies;
   std::uint32_t images = 0;
-  bool partial = false;  ///< forced by a regulator
+  bool partial = false;   ///< forced by a regulator
+  std::string dose = {};  ///< with its unit; replaces an earlier one; level 9
   bool operator==(const AcquisitionComplete&) const = default;
 };
 
@@ -364,6 +367,10 @@ inline bool is_report(const Command& command) {
   return std::holds_alternative<Sign>(command) || std::holds_alternative<Preliminary>(command) ||
          std::holds_alternative<ReviseReport>(command);
 }
+
+/// For the entry node: apply() ignores a field of level 9 below that level, as older nodes do.
+/// @errors level_too_low, with the remedy: `command` has instructions or a dose.
+Result<void> check_level(const Command& command, Level level);
 
 /// The exam that `command` is about; 0: none.
 ExamId exam_of(const Command& command);

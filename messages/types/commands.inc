@@ -188,7 +188,7 @@ COMMAND(RotateKey, rotate_key, nothing,
 COMMAND(AckChange, ack_change, own_exam, (technologist, assistant, gateway, reader),
         "acknowledges a change of side, procedure or modality that came after the protocol",
         "modification vue")
-COMMAND(ResendReport, resend_report, nothing, (support, duty_head),
+COMMAND(ResendReport, resend_report, nothing, (support, duty_head, administrator),
         "sends a report, or the notice of a refusal or cancellation, to the hospital again",
         "renvoi demandé")
 COMMAND(SkipExamNumbers, skip_exam_numbers, nothing, (node),
@@ -208,4 +208,19 @@ COMMAND(Forget, forget, nothing, (auditor, node),
         "")
 COMMAND(StoreAccount, store_account, nothing, (board),
         "stores or replaces a person's board account",
+        "")
+COMMAND(PostMessage, post_message, exam, (requester, technologist, regulator, assistant, reader, duty_head),
+        "adds a message to an exam, addressed to a role; a reader can only for their own exam",
+        "message envoyé")
+COMMAND(ReadMessages, read_messages, exam, (requester, technologist, regulator, assistant, reader, duty_head),
+        "marks an exam's messages to the sender's role as read",
+        "messages lus")
+COMMAND(NoteStudy, note_study, nothing, (gateway),
+        "reports a study in the PACS, which the waiting room matches to an exam",
+        "")
+COMMAND(SettleStudy, settle_study, nothing, (regulator, duty_head),
+        "links a study to an exam, unlinks it or dismisses it",
+        "décision sur les images enregistrée")
+COMMAND(NoteFinding, note_finding, nothing, (gateway, node),
+        "reports an AI engine's result, which is matched as a study is and waits for its exam",
         "")

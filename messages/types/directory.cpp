@@ -39,6 +39,10 @@ Role owner_of(TaskKind kind) {
     case TaskKind::review_change:
     case TaskKind::urgency_asked:
     case TaskKind::phone_hospital:
+    case TaskKind::study_identity:
+    case TaskKind::study_offered:
+    case TaskKind::study_gone:
+    case TaskKind::unread_message:
       return Role::regulator;
     case TaskKind::images_after_report:
     case TaskKind::ack_change:

@@ -57,6 +57,7 @@ struct Site {
   std::int16_t priority = 0;     ///< for leadership, once added
   /// By name, `posts` of them: a reader sits down at one that nobody uses. Empty: counted only.
   std::vector<Post> enrolled = {};
+  std::string display_name = {};  ///< for screens and documents; empty: `name`. Level 9
   bool operator==(const Site&) const = default;
 };
 
@@ -156,6 +157,10 @@ struct Establishment {
   std::string viewer = {};
   std::string wado_root = {};  ///< URL of its DICOMweb server, for viewers that fetch there
   std::string ae_title = {};   ///< of its archive, for consoles that retrieve by C-MOVE
+  // From level 9 on.
+  std::string display_name = {};  ///< its real name, for screens and documents; empty: `name`
+  std::string address = {};       ///< postal, for the letterhead
+  bool images_from_pacs = false;  ///< a PACS gateway completes its exams' images, and HL7 does not
   bool operator==(const Establishment&) const = default;
 
   /// The first that is for such a patient, else the first. nullptr: there is none.
@@ -164,6 +169,13 @@ struct Establishment {
     return authorised == Set<Modality>{} || authorised.contains(modality);
   }
 };
+
+inline const std::string& display_name_of(const Site& site) {
+  return site.display_name.empty() ? site.name : site.display_name;
+}
+inline const std::string& display_name_of(const Establishment& hospital) {
+  return hospital.display_name.empty() ? hospital.name : hospital.display_name;
+}
 
 /// A key pair's public half. Ids are never reused; a revoked key stays listed. Only a person's has
 /// dates: a centre whose own key ended could not even say so.
@@ -361,7 +373,7 @@ inline bool needs_level_9(const Directory& directory) {
 }
 /// @errors level_too_low, with the remedy: `directory` needs level 9 and `level` is below.
 Result<void> check_level(const Directory& directory, Level level);
-/// Resets the fields that a node below level 9 does not decode: three rules, and the keys' roles.
+/// Resets the fields that a node below level 9 does not decode.
 void drop_level_9_fields(Directory& directory);
 /// Gives `wanted` the values of those fields from `live`, wherever it has the default.
 void inherit_level_9_fields(const Directory& live, Directory& wanted);

@@ -17,6 +17,14 @@ std::string level_9_feature(const Directory& directory) {
   for (const Key& key : directory.keys) {
     if (key.role != Role::none) return "the role of key " + std::to_string(key.id.value);
   }
+  for (const Site& site : directory.sites) {
+    if (!site.display_name.empty()) return "display_name";
+  }
+  for (const Establishment& hospital : directory.establishments) {
+    if (hospital.images_from_pacs) return "images_from_pacs";
+    if (!hospital.display_name.empty()) return "display_name";
+    if (!hospital.address.empty()) return "a hospital's address";
+  }
   return {};
 }
 
@@ -30,6 +38,12 @@ void drop_level_9_fields(Directory& directory) {
   directory.rules.need_to_know = directory.rules.second_factor = false;
   directory.rules.keep_closed = 0;
   for (Key& key : directory.keys) key.role = Role::none;
+  for (Site& site : directory.sites) site.display_name.clear();
+  for (Establishment& hospital : directory.establishments) {
+    hospital.display_name.clear();
+    hospital.address.clear();
+    hospital.images_from_pacs = false;
+  }
 }
 
 void inherit_level_9_fields(const Directory& live, Directory& wanted) {
@@ -44,6 +58,17 @@ void inherit_level_9_fields(const Directory& live, Directory& wanted) {
   for (Key& key : wanted.keys) {
     const auto known = limited.find(key.key);
     if (known != limited.end() && key.role == Role::none) key.role = known->second;
+  }
+  for (Site& site : wanted.sites) {
+    const Site* known = live.site(site.id);
+    if (known && site.display_name.empty()) site.display_name = known->display_name;
+  }
+  for (Establishment& hospital : wanted.establishments) {
+    const Establishment* known = live.establishment(hospital.id);
+    if (!known) continue;
+    if (hospital.display_name.empty()) hospital.display_name = known->display_name;
+    if (hospital.address.empty()) hospital.address = known->address;
+    hospital.images_from_pacs = hospital.images_from_pacs || known->images_from_pacs;
   }
 }
 

@@ -57,6 +57,7 @@ struct ExamCard {
   ExamId parent;  ///< of a reading once more
   Purpose purpose = Purpose::none;
   Side side = Side::none;
+  std::string instructions;
 };
 
 struct Event {

@@ -1,6 +1,9 @@
 #include "messages/types/exam.hpp"
 
+#include <algorithm>
 #include <array>
+
+#include "messages/types/limits.hpp"
 
 namespace vigie {
 namespace {
@@ -23,7 +26,11 @@ constexpr std::array<std::string_view, task_kind_count> task_kinds = {
     "none",        "call_technologist", "find_patient",        "call_reader",   "critical_result",
     "undelivered", "call_hospital",     "images_after_report", "new_report",    "hand_over",
     "identity",    "review_change",     "ack_change",          "urgency_asked", "phone_hospital",
-    "settle_late"};
+    "settle_late", "study_identity",    "study_offered",       "study_gone",    "unread_message"};
+constexpr std::array<std::string_view, 5> verdicts = {"none", "positive", "negative", "doubt",
+                                                      "unknown"};
+constexpr std::array<std::string_view, 5> study_states = {"none", "growing", "quiet", "gone",
+                                                          "prior"};
 constexpr std::array<std::string_view, 4> sides = {"", "left", "right", "both"};
 constexpr std::array<std::string_view, 7> purposes = {
     "none", "opinion", "recourse", "second_opinion", "supervision", "region", "replacement"};
@@ -65,6 +72,17 @@ std::string_view name_of(Filter filter) { return name_in(filters, filter); }
 std::string_view name_of(TaskKind kind) { return name_in(task_kinds, kind); }
 std::string_view name_of(Purpose purpose) { return name_in(purposes, purpose); }
 std::string_view name_of(ReportKind kind) { return name_in(report_kinds, kind); }
+std::string_view name_of(Verdict verdict) { return name_in(verdicts, verdict); }
+std::string_view name_of(StudyState state) { return name_in(study_states, state); }
+
+std::vector<std::string> prior_uids(const Exam& exam) {
+  std::vector<std::string> uids = exam.request.priors;
+  for (const Prior& prior : exam.imaging.priors) {
+    const bool is_new = std::ranges::find(uids, prior.uid) == uids.end();
+    if (is_new && uids.size() < limits::priors_count) uids.push_back(prior.uid);
+  }
+  return uids;
+}
 
 Modality modality_of(std::string_view name) {
   Modality found = Modality::unknown;

@@ -10,7 +10,9 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/types/exam_message.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/study.hpp"
 #include "messages/types/time.hpp"
 
 namespace vigie {
@@ -201,9 +203,13 @@ enum class TaskKind : std::uint8_t {
   ack_change,           ///< the report's author has not acknowledged such a change
   urgency_asked,        ///< the hospital asks for a higher urgency than it may set
   phone_hospital,       ///< a P0 or P1 waits for images, and its hospital's centre is lost
-  settle_late           ///< a late report stands beside one that another reader signed
+  settle_late,          ///< a late report stands beside one that another reader signed
+  study_identity,       ///< a study has the exam's number, but not clearly its patient
+  study_offered,        ///< a study of its patient has none of its numbers: link it?
+  study_gone,           ///< the PACS no longer has a linked study
+  unread_message        ///< a message on a reported exam has not been read
 };
-inline constexpr int task_kind_count = 16;
+inline constexpr int task_kind_count = 20;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
@@ -222,14 +228,28 @@ struct Note {
   bool operator==(const Note&) const = default;
 };
 
+/// An engine's answer. `unknown` is a value that its feed cannot translate. Numbers are stable.
+enum class Verdict : std::uint8_t { none, positive, negative, doubt, unknown };
+/// Finding::code of Verdict::unknown, so that no client takes it for "nothing found".
+inline constexpr std::string_view unrecognised_finding = "unrecognised";
+
 /// What an AI engine said of an exam, kept beside the report (domain A1, A2).
 struct Finding {
   std::string engine, version;
   std::string code;     ///< "haemorrhage"; empty: it found nothing
   bool raised = false;  ///< the exam's urgency rose by it
   FedTime at;
+  // Set by NoteFinding, and empty after AddFinding.
+  Verdict verdict = Verdict::none;
+  std::string subject = {};  ///< the code of what the engine looked for
+  std::string value = {};    ///< the engine's own words
   bool operator==(const Finding&) const = default;
 };
+/// Never Verdict::none.
+inline Verdict verdict_of(const Finding& finding) {
+  if (finding.verdict != Verdict::none) return finding.verdict;
+  return finding.code.empty() ? Verdict::negative : Verdict::positive;
+}
 
 /// Why an exam is read once more, as a child of its own (domain §5.2). Numbers are stable.
 enum class Purpose : std::uint8_t {
@@ -344,6 +364,11 @@ struct Exam {
   std::vector<Delivery> deliveries;
   std::vector<TimelineItem> timeline;
   std::vector<Decision> decisions;  ///< the last one, once it was offered
+  // From level 9 on.
+  std::string instructions;           ///< the regulator's free text with the protocol
+  std::string dose;                   ///< with its unit, as the technologist or hospital gave it
+  std::vector<ExamMessage> messages;  ///< the oldest first; at most limits::messages_count
+  Imaging imaging;
   bool operator==(const Exam&) const = default;
 };
 
@@ -354,6 +379,9 @@ constexpr ExamState stage_of(const Exam& exam) {
 }
 /// True before its report, its refusal or its cancellation.
 constexpr bool is_open(const Exam& exam) { return stage_of(exam) < ExamState::validated; }
+
+/// The priors that the order names, then those found in the PACS; at most limits::priors_count.
+std::vector<std::string> prior_uids(const Exam& exam);
 
 /// How many open exams there are, by state and urgency.
 using ExamCounts = std::array<std::array<std::uint32_t, urgency_count>, exam_state_count>;
@@ -369,6 +397,7 @@ std::string_view name_of(Filter filter);
 std::string_view name_of(TaskKind kind);
 std::string_view name_of(Purpose purpose);
 std::string_view name_of(ReportKind kind);
+std::string_view name_of(Verdict verdict);
 bool task_kind_of(std::string_view name, TaskKind& out);
 bool purpose_of(std::string_view name, Purpose& out);
 /// The reverse of name_of; `unknown`, `p2`, `general` when the text is none of them.

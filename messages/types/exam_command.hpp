@@ -28,6 +28,7 @@ struct ReviseProtocol {
   ExamId exam;
   std::string protocol;
   std::string reason;
+  std::string instructions = {};  ///< replace those of the previous version; level 9
   bool operator==(const ReviseProtocol&) const = default;
 };
 /// The technologist has seen the protocol in that version (F4).
@@ -101,6 +102,22 @@ struct CloseTask {
   TaskKind task = TaskKind::none;
   std::string reason;
   bool operator==(const CloseTask&) const = default;
+};
+
+// Messages, from level 9 on.
+
+struct PostMessage {
+  ExamId exam;
+  MessageId message;
+  Role to{};         ///< one of addressees()
+  std::string text;  ///< 1 to limits::message_bytes
+  bool operator==(const PostMessage&) const = default;
+};
+/// Marks the messages to the sender's role as read.
+struct ReadMessages {
+  ExamId exam;
+  MessageId through = {};  ///< the newest message that was shown; 0: all
+  bool operator==(const ReadMessages&) const = default;
 };
 
 // Reading.

@@ -19,6 +19,7 @@ inline constexpr int peer_nesting = 16;
 inline constexpr std::size_t name_bytes = 128;  ///< codes, numbers, phones, reasons
 inline constexpr std::size_t query_reason_bytes = 200;
 inline constexpr std::size_t query_object_bytes = 4096;  ///< an argument in JSON
+inline constexpr std::size_t address_bytes = 256;        ///< postal
 inline constexpr std::size_t url_bytes = 1024;
 inline constexpr std::size_t ae_title_bytes = 16;       ///< DICOM PS3.5, AE
 inline constexpr std::size_t sealed_bytes = 16 * 1024;  ///< identity and clinical text of an exam
@@ -28,6 +29,9 @@ inline constexpr std::size_t studies_count = 16;
 inline constexpr std::size_t priors_count = 16;
 inline constexpr std::size_t answers_count = 8;  ///< to questions about one request
 inline constexpr std::size_t answer_bytes = 1024;
+inline constexpr std::size_t message_bytes = 1024;  ///< a message on an exam, or instructions
+inline constexpr std::size_t dose_bytes = 256;
+inline constexpr std::size_t identity_bytes = 2048;  ///< the patient of a study or an AI result
 inline constexpr std::size_t orders_per_message = 16;
 inline constexpr std::size_t submit_sealed_bytes = 224 * 1024;  ///< of all requests of one message
 inline constexpr std::size_t reopened_bytes = 224 * 1024;       ///< an archived exam's record
@@ -70,6 +74,13 @@ inline constexpr std::size_t roster_count = 8192;     ///< shifts of the directo
 inline constexpr std::size_t hand_over_count = 1000;  ///< open exams that a list shows
 inline constexpr std::size_t closed_keys_count = 1u << 20;
 inline constexpr std::int64_t closed_keys_days = 90;
+inline constexpr std::size_t messages_count = 64;          ///< on one exam
+inline constexpr std::size_t read_marks_count = 8;         ///< of one message
+inline constexpr std::size_t rejected_studies_count = 64;  ///< of one exam
+/// Studies of one hospital that wait for an exam; as many AI results may.
+inline constexpr std::size_t unmatched_count = 512;
+/// Of all hospitals, with the closed and dismissed studies that are remembered.
+inline constexpr std::size_t unmatched_total_count = 65'536;
 
 // Erasure. The lists fit the first chunk of a snapshot.
 inline constexpr std::uint32_t keep_closed_days = 36'500;

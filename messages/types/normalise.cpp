@@ -154,6 +154,8 @@ Result<void> check_establishment(const Directory& d, const Establishment& e) {
   }
   if (e.ae_title.size() > limits::ae_title_bytes)
     return wrong("an AE title has at most 16 characters");
+  if (e.display_name.size() > limits::name_bytes) return wrong("display_name exceeds 128 bytes");
+  if (e.address.size() > limits::address_bytes) return wrong("address exceeds 256 bytes");
   return {};
 }
 

@@ -28,6 +28,7 @@ struct Forget {
   EstablishmentId hospital = {};  ///< all of its exams
   LogIndex as_of = {};            ///< when the auditor listed `exams`; 0: not checked
   std::string reason = {};
+  std::vector<Bits128> unmatched = {};  ///< the keys of studies and AI results that have no exam
   bool operator==(const Forget&) const = default;
 };
 

@@ -6,13 +6,11 @@
 namespace vigie {
 
 /// A set of small enumerators, as bits.
-template <class Enum>
+template <class Enum, class Bits = std::uint16_t>
 struct Set {
-  std::uint16_t bits = 0;
+  Bits bits = 0;
   constexpr bool contains(Enum e) const { return (bits >> static_cast<unsigned>(e)) & 1u; }
-  constexpr void add(Enum e) {
-    bits = static_cast<std::uint16_t>(bits | (1u << static_cast<unsigned>(e)));
-  }
+  constexpr void add(Enum e) { bits = static_cast<Bits>(bits | (1u << static_cast<unsigned>(e))); }
   template <class... Enums>
   static constexpr Set of(Enums... es) {
     Set set;

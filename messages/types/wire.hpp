@@ -106,8 +106,21 @@ enum class QueryKind : std::uint8_t {
   audit,
   patient,
   accounts,
-  record
+  record,
+  studies,
+  federation,
+  statistics
 };
+inline constexpr QueryKind query_kind_last = QueryKind::statistics;
+using QueryKinds = Set<QueryKind, std::uint32_t>;
+constexpr std::string_view name_of(QueryKind kind) {
+  constexpr std::string_view names[] = {
+      "none",     "status",    "exams",      "exam",       "why",       "readers", "directory",
+      "roster",   "incidents", "aggregates", "kept",       "search",    "audit",   "patient",
+      "accounts", "record",    "studies",    "federation", "statistics"};
+  static_assert(std::size(names) == static_cast<std::size_t>(query_kind_last) + 1);
+  return names[static_cast<std::size_t>(kind)];
+}
 /// True for the kinds that came with level 9. Their argument is a JSON object, which may name a
 /// patient and must stay out of logs.
 constexpr bool has_object_argument(QueryKind kind) { return kind >= QueryKind::search; }

@@ -505,6 +505,9 @@ struct CommandBytes {
     if constexpr (requires { c.protocol.size(); }) sum += padded(c.protocol);
     if constexpr (requires { c.post.size(); }) sum += padded(c.post);
     if constexpr (requires { c.detail.size(); }) sum += padded(c.detail);
+    if constexpr (requires { c.instructions.size(); }) sum += padded(c.instructions);
+    if constexpr (requires { c.dose.size(); }) sum += padded(c.dose);
+    if constexpr (requires { c.study.size(); }) sum += padded(c.study);
     if constexpr (requires { c.accessions.size(); }) sum += padded(c.accessions);
     if constexpr (requires { c.studies.size(); }) sum += padded(c.studies);
     if constexpr (requires { c.exam.key.number; }) {
@@ -527,7 +530,16 @@ struct CommandBytes {
     return codec::encode_client({ClientRequest{{}, {}, {}, {}, c}}).size();
   }
   std::size_t operator()(const Forget& c) const {
-    return 128 + sizeof(ExamId) * c.exams.size() + padded(c.reason);
+    return 128 + sizeof(ExamId) * c.exams.size() + sizeof(Bits128) * c.unmatched.size() +
+           padded(c.reason);
+  }
+  std::size_t operator()(const NoteStudy& c) const {
+    return 192 + padded(c.study) + padded(c.accession) + padded(c.sealed) + padded(c.second) +
+           padded(c.date) + padded(c.description);
+  }
+  std::size_t operator()(const NoteFinding& c) const {
+    return 192 + padded(c.study) + padded(c.accession) + padded(c.sealed) + padded(c.engine) +
+           padded(c.version) + padded(c.finding) + padded(c.value);
   }
   std::size_t operator()(const StoreAccount& c) const { return 128 + padded(c.blob); }
   std::size_t operator()(const MoveSite& c) const {

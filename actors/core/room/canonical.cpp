@@ -6,6 +6,24 @@
 #include <algorithm>
 
 namespace vigie::room {
+
+template <class F, Is<ReadMark> T>
+void fields(F&& f, T& x) {
+  f(x.by, x.at);
+}
+template <class F, Is<ExamMessage> T>
+void fields(F&& f, T& x) {
+  f(x.id, x.from, x.role, x.to, x.at, x.text, x.read, x.is_escalated);
+}
+template <class F, Is<Prior> T>
+void fields(F&& f, T& x) {
+  f(x.uid, x.patient_number, x.modality, x.date, x.description);
+}
+template <class F, Is<Imaging> T>
+void fields(F&& f, T& x) {
+  f(x.studies, x.rejected, x.priors, x.reported_at, x.is_complete);
+}
+
 namespace {
 
 struct KeyRole {
@@ -48,7 +66,79 @@ bool take_privacy_tail(const PrivacyTail& tail, Directory& directory) {
     if (key == directory.keys.end()) return false;
     key->role = limited.role;
   }
-  return tail != PrivacyTail{} && privacy_tail_of(directory) == tail;
+  return privacy_tail_of(directory) == tail;
+}
+
+struct SiteName {
+  SiteId site;
+  std::string display_name;
+  bool operator==(const SiteName&) const = default;
+};
+struct HospitalDetails {
+  EstablishmentId hospital;
+  std::string display_name, address;
+  bool images_from_pacs = false;
+  bool operator==(const HospitalDetails&) const = default;
+};
+/// The fields of level 9 of those sites and hospitals that have any. It follows the PrivacyTail.
+struct PlacesTail {
+  std::vector<SiteName> sites;
+  std::vector<HospitalDetails> hospitals;
+  bool operator==(const PlacesTail&) const = default;
+};
+template <class F, Is<SiteName> T>
+void fields(F&& f, T& x) {
+  f(x.site, x.display_name);
+}
+template <class F, Is<HospitalDetails> T>
+void fields(F&& f, T& x) {
+  f(x.hospital, x.display_name, x.address, x.images_from_pacs);
+}
+template <class F, Is<PlacesTail> T>
+void fields(F&& f, T& x) {
+  f(x.sites, x.hospitals);
+}
+
+PlacesTail places_tail_of(const Directory& directory) {
+  PlacesTail tail;
+  for (const Site& site : directory.sites) {
+    if (!site.display_name.empty()) tail.sites.push_back({site.id, site.display_name});
+  }
+  for (const Establishment& e : directory.establishments) {
+    const bool has_any = !e.display_name.empty() || !e.address.empty() || e.images_from_pacs;
+    if (has_any) tail.hospitals.push_back({e.id, e.display_name, e.address, e.images_from_pacs});
+  }
+  return tail;
+}
+
+bool take_places_tail(const PlacesTail& tail, Directory& directory) {
+  for (const SiteName& named : tail.sites) {
+    const auto site = std::ranges::find(directory.sites, named.site, &Site::id);
+    if (site == directory.sites.end()) return false;
+    site->display_name = named.display_name;
+  }
+  auto hospital = directory.establishments.begin();  // both are in one order
+  for (const HospitalDetails& details : tail.hospitals) {
+    hospital = std::ranges::find(hospital, directory.establishments.end(), details.hospital,
+                                 &Establishment::id);
+    if (hospital == directory.establishments.end()) return false;
+    hospital->display_name = details.display_name;
+    hospital->address = details.address;
+    hospital->images_from_pacs = details.images_from_pacs;
+  }
+  return tail != PlacesTail{} && places_tail_of(directory) == tail;
+}
+
+bool has_tail(const Exam& exam) {
+  const auto has_verdict = [](const Finding& f) { return f.verdict != Verdict::none; };
+  return !exam.instructions.empty() || !exam.dose.empty() || !exam.messages.empty() ||
+         exam.imaging != Imaging{} || std::ranges::any_of(exam.findings, has_verdict);
+}
+
+template <class F, Is<Exam> T>
+void tail_fields(F& f, T& x) {
+  f(x.instructions, x.dose, x.messages, x.imaging);
+  for (auto& finding : x.findings) f(finding.verdict, finding.subject, finding.value);
 }
 
 }  // namespace
@@ -88,9 +178,12 @@ bool take_tail(const DirectoryTail& tail, Directory& directory) {
 void put_tails(Writer& writer, const Directory& directory) {
   const DirectoryTail tail = tail_of(directory);
   const PrivacyTail privacy = privacy_tail_of(directory);
-  const bool has_privacy = privacy != PrivacyTail{};
+  const PlacesTail places = places_tail_of(directory);
+  const bool has_places = places != PlacesTail{};
+  const bool has_privacy = has_places || privacy != PrivacyTail{};
   if (has_privacy || tail != DirectoryTail{}) writer.put(tail);
   if (has_privacy) writer.put(privacy);
+  if (has_places) writer.put(places);
 }
 
 bool get_tails(Reader& reader, Directory& directory) {
@@ -101,7 +194,27 @@ bool get_tails(Reader& reader, Directory& directory) {
   if (tail != DirectoryTail{} && !take_tail(tail, directory)) return false;
   PrivacyTail privacy;
   reader.get(privacy);
-  return reader.ok() && take_privacy_tail(privacy, directory);
+  if (!reader.ok() || !take_privacy_tail(privacy, directory)) return false;
+  if (reader.at_end()) return privacy != PrivacyTail{};
+  PlacesTail places;
+  reader.get(places);
+  return reader.ok() && take_places_tail(places, directory);
+}
+
+void put_tail(Writer& writer, const Exam& exam) {
+  if (has_tail(exam)) tail_fields(writer, exam);
+}
+
+bool get_tail(Reader& reader, Exam& exam) {
+  if (!reader.at_end()) {
+    tail_fields(reader, exam);
+    return reader.ok() && has_tail(exam);
+  }
+  exam.instructions.clear();
+  exam.dose.clear();
+  exam.messages.clear();
+  exam.imaging = {};
+  return true;
 }
 
 Bits128 hash_of(std::string_view bytes) {

@@ -96,6 +96,11 @@ template <class F, Is<Finding> T>
 void fields(F&& f, T& x) {
   f(x.engine, x.version, x.code, x.raised, x.at);
 }
+template <class F, Is<Study> T>
+void fields(F&& f, T& x) {
+  f(x.uid, x.accession, x.sealed, x.second, x.patient, x.state, x.images, x.modality, x.date,
+    x.description, x.images_at, x.changed, x.linked_by);
+}
 template <class F, Is<Answer> T>
 void fields(F&& f, T& x) {
   f(x.code, x.request, x.index, x.exam, x.epoch, x.session, x.incarnation, x.next, x.duplicate,
@@ -238,6 +243,9 @@ class Reader;
 void put_tails(Writer& writer, const Directory& directory);
 /// @return false: the bytes are not what put_tails() writes.
 bool get_tails(Reader& reader, Directory& directory);
+/// Likewise for an exam's members of level 9, so that an exam without them keeps its bytes.
+void put_tail(Writer& writer, const Exam& exam);
+bool get_tail(Reader& reader, Exam& exam);
 
 /// What a value takes that always takes as much; 0: another kind of value.
 template <class T>
@@ -310,6 +318,10 @@ class Writer {
     fields(*this, x);
     put_tails(*this, x);
   }
+  void put(const Exam& x) {
+    fields(*this, x);
+    put_tail(*this, x);
+  }
 
  private:
   struct Room {
@@ -362,7 +374,9 @@ constexpr Skill last_of(Skill) { return Skill::paediatric; }
 constexpr ExamState last_of(ExamState) { return ExamState::suspended; }
 constexpr ExamFlag last_of(ExamFlag) { return ExamFlag{0xffff'ffff}; }
 constexpr ReportKind last_of(ReportKind) { return ReportKind::withdrawal; }
-constexpr TaskKind last_of(TaskKind) { return TaskKind::settle_late; }
+constexpr TaskKind last_of(TaskKind) { return TaskKind::unread_message; }
+constexpr Verdict last_of(Verdict) { return Verdict::unknown; }
+constexpr StudyState last_of(StudyState) { return StudyState::gone; }
 constexpr Filter last_of(Filter) { return Filter::shift_end; }
 constexpr Purpose last_of(Purpose) { return Purpose::replacement; }
 constexpr DeliveryState last_of(DeliveryState) { return DeliveryState::failed; }
@@ -441,6 +455,10 @@ class Reader {
     fields(*this, x);
     if (!ok_ || at_end()) return;
     ok_ = get_tails(*this, x);
+  }
+  void get(Exam& x) {
+    fields(*this, x);
+    if (ok_) ok_ = get_tail(*this, x);
   }
 
  private:

@@ -64,7 +64,7 @@ std::shared_ptr<const ExamCard> card_of(const Exam& exam) {
   card->procedure = exam.request.procedure;
   card->protocol = exam.protocol;
   card->studies = exam.request.studies;
-  card->priors = exam.request.priors;
+  card->priors = prior_uids(exam);
   card->images = exam.images;
   card->received_at = exam.received_at;
   card->ready_at = exam.ready_at;
@@ -76,6 +76,7 @@ std::shared_ptr<const ExamCard> card_of(const Exam& exam) {
   card->parent = exam.parent;
   card->purpose = exam.purpose;
   card->side = exam.request.side;
+  card->instructions = exam.instructions;
   return card;
 }
 

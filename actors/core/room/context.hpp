@@ -217,6 +217,10 @@ void child_was_read(Context& ctx, Exam& child);
 void ask_replacement(Context& ctx, ExamId parent);
 /// Cancels that reading if it is still open.
 void cancel_replacement(Context& ctx, const Exam& parent);
+// messages.cpp
+/// When an unread message on a reported exam becomes a task; 0: never.
+FedTime message_due(const Exam& exam);
+void escalate_messages(Context& ctx, Exam& exam);
 // hand_over.cpp
 /// When the guard under which something comes now is over there; 0: by day, or not known.
 FedTime guard_end(const Context& ctx, EstablishmentId establishment);

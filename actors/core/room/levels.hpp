@@ -32,6 +32,9 @@ constexpr bool closes_every_task(Level level) { return level >= Level{2}; }
 /// answers it, which knows no more than the number. 0: it is known.
 inline std::uint16_t unknown_before(Level level, const Command& command) {
   if (level >= Level{9}) return 0;
+  if (command.index() >= static_cast<std::size_t>(CommandNumber::post_message)) {
+    return static_cast<std::uint16_t>(command.index());
+  }
   if (std::holds_alternative<WitnessAudit>(command)) return 65;
   if (std::holds_alternative<Forget>(command)) return 66;
   if (std::holds_alternative<StoreAccount>(command)) return 67;
@@ -171,6 +174,9 @@ constexpr bool lists_most_urgent(Level level) { return level >= Level{9}; }
 constexpr bool opens_phone_task(Level level) { return level >= Level{9}; }
 /// A late report beside another reader's signed one, or for a closed exam, is a settle_late task.
 constexpr bool opens_late_report_task(Level level) { return level >= Level{9}; }
+/// A protocol can have instructions, an exam a dose, and a new centre a display name. Messages,
+/// studies and matched AI results need no predicate: only commands of this level create them.
+constexpr bool keeps_added_texts(Level level) { return level >= Level{9}; }
 /// The level of the rules below. A federation whose first directory needs them starts at it.
 inline constexpr Level of_privacy{9};
 /// The roles auditor and board exist, and the directory has need_to_know, keep_closed,

@@ -6,6 +6,7 @@
 
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/patient_keys.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
@@ -122,7 +123,9 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
 
 Answer on_change_site(Context& ctx, const ChangeSite& command) {
   Directory directory = ctx.directory();
-  const auto said = change_site(directory, command);
+  ChangeSite change = command;
+  if (!levels::keeps_added_texts(ctx.level())) change.site.display_name.clear();
+  const auto said = change_site(directory, change);
   if (!said) return refuse(said.error());
   take_directory(ctx, std::move(directory));
   for (const Site& site : ctx.directory().sites) {
@@ -270,10 +273,12 @@ Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects
   Context ctx{state_, index, scalars.at, proposal, {}, Role::none, out};
   if (begins_term(state_, proposal)) restart_offers(ctx);
   fire_deadlines(ctx, watch_roster(ctx));
+  fire_unmatched(ctx);
   // What the last entry left of it, followed when its time has come.
   if (scalars.duty.lost_since) follow_duty(ctx);
   ctx.door = proposal.door;
   Answer answer = answer_request(ctx);
+  match_changed_exams(ctx);
   give_waiting(ctx);
   follow_duty(ctx);
   update_derived_tasks(ctx);
@@ -309,7 +314,9 @@ FedTime Room::next_due() const {
   const auto& due = state_.due();
   const FedTime exam = due.empty() ? FedTime{} : due.begin()->first;
   const auto earlier = [](FedTime a, FedTime b) { return !a || (b && b < a) ? b : a; };
-  return earlier(earlier(exam, duty_due(state_)), roster_due(state_));
+  const auto& unmatched = state_.unmatched_due();
+  const FedTime study = unmatched.empty() ? FedTime{} : unmatched.begin()->first;
+  return earlier(earlier(exam, duty_due(state_)), earlier(roster_due(state_), study));
 }
 
 }  // namespace vigie::room

@@ -87,7 +87,8 @@ class SnapshotLoader {
   Result<void> take_privacy(std::string_view block);
   std::string pending_;
   int section_ = 0;
-  std::array<std::uint64_t, 5> counts_{};  ///< records still to come, by table
+  std::uint32_t format_ = 0;
+  std::array<std::uint64_t, 6> counts_{};  ///< records still to come, by table
   bool awaits_privacy_ = false;            ///< the snapshot has that block, after the scalars
   Bits128 digest_, seal_;
   Room room_;

@@ -7,6 +7,9 @@
 //
 // Format 8 is written once the room holds any state of level 9. It has a PrivacyBlock after the
 // scalars, and the accounts after the parked reports.
+//
+// Format 9 is written while the room holds unmatched studies or AI results. It is format 8 with
+// their count at the end of the PrivacyBlock, and their records after the accounts.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -18,8 +21,8 @@ namespace vigie::room {
 namespace {
 
 constexpr std::uint32_t magic = 0x45494756;  // "VGIE"
-constexpr std::uint32_t format = 7, privacy_format = 8;
-constexpr int table_count = 5;
+constexpr std::uint32_t format = 7, privacy_format = 8, unmatched_format = 9;
+constexpr int table_count = 6;
 /// The sections of a SnapshotLoader after the head, the scalars and the directory.
 constexpr int first_table_section = 3, seal_section = first_table_section + table_count;
 
@@ -38,6 +41,7 @@ struct PrivacyBlock {
   Forgotten forgotten;
   Bits128 patient_secret;
   std::uint64_t accounts = 0;
+  std::uint64_t unmatched = 0;  ///< written only in format 9
   bool operator==(const PrivacyBlock&) const = default;
 };
 template <class F, Is<PrivacyBlock> T>
@@ -46,7 +50,24 @@ void fields(F&& f, T& x) {
 }
 
 bool has_known_format(const Head& head) {
-  return head.format_number == format || head.format_number == privacy_format;
+  return head.format_number >= format && head.format_number <= unmatched_format;
+}
+
+std::uint32_t format_for(const PrivacyBlock& privacy) {
+  if (privacy.unmatched > 0) return unmatched_format;
+  return privacy == PrivacyBlock{} ? format : privacy_format;
+}
+
+std::string privacy_bytes(const PrivacyBlock& privacy) {
+  return canonical_bytes(privacy) +
+         (privacy.unmatched > 0 ? canonical_bytes(privacy.unmatched) : std::string());
+}
+
+bool read_privacy(std::string_view block, std::uint32_t format_number, PrivacyBlock& privacy) {
+  Reader reader(block);
+  reader.get(privacy);
+  if (format_number == unmatched_format) reader.get(privacy.unmatched);
+  return reader.ok() && reader.at_end() && format_for(privacy) == format_number;
 }
 
 /// What a block adds to the seal.
@@ -91,12 +112,13 @@ void Room::begin_snapshot() {
   head.digest = digest();
   head.counts = {state_.exams().size(), state_.sessions().size(), state_.orders().size(),
                  state_.parked().size()};
-  const PrivacyBlock privacy{state_.forgotten(), state_.patient_secret(), state_.accounts().size()};
-  if (privacy != PrivacyBlock{}) head.format_number = privacy_format;
+  const PrivacyBlock privacy{state_.forgotten(), state_.patient_secret(), state_.accounts().size(),
+                             state_.unmatched().size()};
+  head.format_number = format_for(privacy);
   Writer writer(photograph_->head);
   writer.put(canonical_bytes(head));
   writer.put(canonical_bytes(state_.scalars()));
-  if (head.format_number == privacy_format) writer.put(canonical_bytes(privacy));
+  if (head.format_number != format) writer.put(privacy_bytes(privacy));
   writer.put(canonical_bytes(state_.directory()));
   state_.begin_walk();
 }
@@ -121,6 +143,7 @@ std::string Room::next_snapshot_piece(std::size_t bytes_max) {
     if (p.table == 2) over = state_.orders_for_walk().walk(piece, bytes_max);
     if (p.table == 3) over = state_.parked_for_walk().walk(piece, bytes_max);
     if (p.table == 4) over = state_.accounts_for_walk().walk(piece, bytes_max);
+    if (p.table == 5) over = state_.unmatched_for_walk().walk(piece, bytes_max);
     if (over) ++p.table;
   }
   for_each_block(piece, [&](std::string_view block) { return add_to_seal(p.seal, block), true; });
@@ -143,11 +166,11 @@ Result<SnapshotArchive> archive_of_snapshot(std::string_view beginning) {
   PrivacyBlock privacy;
   int block_number = 0;
   bool readable = true;
-  const auto blocks_needed = [&] { return head.format_number == privacy_format ? 3 : 2; };
+  const auto blocks_needed = [&] { return head.format_number == format ? 2 : 3; };
   for_each_block(beginning, [&](std::string_view block) {
     if (block_number == 0) readable = from_canonical(block, head);
     if (block_number == 1) readable = from_canonical(block, scalars);
-    if (block_number == 2) readable = from_canonical(block, privacy);
+    if (block_number == 2) readable = read_privacy(block, head.format_number, privacy);
     return readable && ++block_number < blocks_needed();
   });
   const bool known = head.magic_word == magic && has_known_format(head);
@@ -170,10 +193,11 @@ Result<void> SnapshotLoader::feed(std::string_view piece) {
 
 Result<void> SnapshotLoader::take_privacy(std::string_view block) {
   PrivacyBlock privacy;
-  if (!from_canonical(block, privacy) || privacy == PrivacyBlock{}) return corrupt("erasures");
+  if (!read_privacy(block, format_, privacy)) return corrupt("erasures");
   room_.state_.set_forgotten(std::move(privacy.forgotten));
   room_.state_.set_patient_secret(privacy.patient_secret);
   counts_[4] = privacy.accounts;
+  counts_[5] = privacy.unmatched;
   return {};
 }
 
@@ -193,7 +217,8 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
       if (!has_known_format(head)) return corrupt("unknown format");
       digest_ = head.digest;
       std::ranges::copy(head.counts, counts_.begin());
-      awaits_privacy_ = head.format_number == privacy_format;
+      format_ = head.format_number;
+      awaits_privacy_ = format_ != format;
       section_ = 1;
       return {};
     }
@@ -247,6 +272,15 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
       }
       state.insert_account(std::move(account));
       --counts_[4];
+      break;
+    }
+    case 8: {
+      Unmatched record;
+      if (!from_canonical(block, record) || state.unmatched().find(record.key)) {
+        return corrupt("unmatched study");
+      }
+      state.put_unmatched(std::move(record));
+      --counts_[5];
       break;
     }
     case seal_section:

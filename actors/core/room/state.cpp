@@ -181,6 +181,7 @@ void State::set_directory(Directory directory) {
   load_.clear();
   indexed_readers_.clear();
   for (const auto& [id, slot] : sessions_.slots()) index_session(id);
+  index_pacs_exams();
   if (!other_times) return;
   due_.clear();  // deadlines moved
   for (const auto& [id, slot] : exams_.slots()) {
@@ -217,6 +218,7 @@ void State::settle() {
   orders_.settle();
   parked_.settle();
   accounts_.settle();
+  unmatched_.settle();
 }
 
 void State::leave_place(ExamId id, const Indexed& place) {
@@ -227,6 +229,8 @@ void State::leave_place(ExamId id, const Indexed& place) {
   if (place.claimed) claimed_.erase({place.claimed, id});
   if (is_reported(place.state)) reported_.erase(id);
   if (place.is_renumbered) renumbered_.erase(id);
+  pacs_exams_.erase(id);
+  for (const std::uint64_t number : place.numbers) by_number_.erase({number, id});
   if (is_urgent_without_images(place.state, place.urgency)) urgent_without_images_.erase(id);
   for (SiteId owner : place.owed) owed_.erase({owner, id});
   --counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
@@ -237,6 +241,8 @@ State::Indexed State::place_of(const Exam& exam) const {
   place.state = exam.state;
   place.urgency = exam.urgency;
   place.is_renumbered = has_former_numbers(exam.request.sealed);
+  place.is_of_pacs = is_of_pacs(exam);
+  place.numbers = number_hashes(exam);
   if (is_waiting(exam)) place.waiting = {routing::queue_key_of(exam), routing::rank_of(exam)};
   place.due = next_due(exam, directory_);
   if (is_waiting(exam) || exam.state == ExamState::offered) place.age = exam.ready_at;
@@ -259,6 +265,8 @@ void State::enter_place(ExamId id, const Indexed& place) {
   if (place.claimed) claimed_.emplace(place.claimed, id);
   if (is_reported(place.state)) reported_.insert(id);
   if (place.is_renumbered) renumbered_.insert(id);
+  if (place.is_of_pacs) pacs_exams_.insert(id);
+  for (const std::uint64_t number : place.numbers) by_number_.emplace(number, id);
   if (is_urgent_without_images(place.state, place.urgency)) urgent_without_images_.insert(id);
   for (SiteId owner : place.owed) owed_.emplace(owner, id);
   ++counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
@@ -432,12 +440,13 @@ Bits128 State::singles_digest() const {
 
 Bits128 State::digest() const {
   return plus(
-      plus(exams_.digest(), sessions_.digest()),
+      plus(plus(exams_.digest(), sessions_.digest()), unmatched_.digest()),
       plus(plus(orders_.digest(), parked_.digest()), plus(accounts_.digest(), singles_digest())));
 }
 
 Bits128 State::recomputed_digest() const {
-  return plus(plus(exams_.recomputed_digest(), sessions_.recomputed_digest()),
+  return plus(plus(plus(exams_.recomputed_digest(), sessions_.recomputed_digest()),
+                   unmatched_.recomputed_digest()),
               plus(plus(orders_.recomputed_digest(), parked_.recomputed_digest()),
                    plus(accounts_.recomputed_digest(), singles_digest())));
 }
@@ -448,6 +457,7 @@ void State::begin_walk() {
   orders_.begin_walk();
   parked_.begin_walk();
   accounts_.begin_walk();
+  unmatched_.begin_walk();
 }
 
 void State::end_walk() {
@@ -456,6 +466,7 @@ void State::end_walk() {
   orders_.end_walk();
   parked_.end_walk();
   accounts_.end_walk();
+  unmatched_.end_walk();
 }
 
 }  // namespace vigie::room

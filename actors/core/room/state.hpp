@@ -14,6 +14,7 @@
 #include "actors/core/room/finder.hpp"
 #include "actors/core/room/records.hpp"
 #include "actors/core/room/table.hpp"
+#include "actors/core/room/unmatched.hpp"
 #include "actors/core/routing/queues.hpp"
 #include "actors/core/routing/readers.hpp"
 
@@ -37,6 +38,8 @@ class State {
   const Forgotten& forgotten() const { return forgotten_; }
   /// See patient_keys.hpp. 0: patient keys are stored as they arrive.
   const Bits128& patient_secret() const { return patient_secret_; }
+  /// Empty below level 9.
+  const Table<Bits128, Unmatched>& unmatched() const { return unmatched_; }
   const Scalars& scalars() const { return scalars_; }
   const Directory& directory() const { return directory_; }
 
@@ -70,6 +73,9 @@ class State {
   void insert_account(StoredAccount account);
   StoredAccount& edit_account(const PublicKey& key) { return accounts_.edit(key); }
   void erase_account(const PublicKey& key) { accounts_.erase(key); }
+  /// Inserts or replaces the record. Both keep its indexes up to date at once.
+  void put_unmatched(Unmatched record);
+  void erase_unmatched(Bits128 key);
   /// Cost: linear in its lists.
   void set_forgotten(Forgotten forgotten);
   void set_patient_secret(const Bits128& secret) { patient_secret_ = secret; }
@@ -126,6 +132,16 @@ class State {
   const OrderRecord* order_of(const Bits128& key) const;
   /// Open exams of a patient, in id order.
   std::vector<ExamId> exams_of(const PatientKey& patient) const;
+  /// The hospital's exams that have this accession number or study UID, in id order, without child
+  /// exams. An empty text matches none.
+  std::vector<ExamId> exams_numbered(EstablishmentId hospital, const std::string& accession,
+                                     const std::string& uid) const;
+  /// Exams of hospitals with `images_from_pacs`, without children and those that ended unread.
+  const std::set<ExamId>& pacs_exams() const { return pacs_exams_; }
+  /// The keys of the hospital's unmatched records that are not closed.
+  std::vector<Bits128> unmatched_of(EstablishmentId hospital) const;
+  /// (due_of(), key).
+  const std::set<std::pair<FedTime, Bits128>>& unmatched_due() const { return unmatched_due_; }
   /// The person's session for that role; none when he never had one or it was forgotten.
   const Session* session_of(PersonId person, Role role) const;
   /// The reader as routing sees him.
@@ -143,6 +159,7 @@ class State {
   Table<ExamId, OrderRecord>& orders_for_walk() { return orders_; }
   Table<ReportId, ParkedReport>& parked_for_walk() { return parked_; }
   Table<PublicKey, StoredAccount>& accounts_for_walk() { return accounts_; }
+  Table<Bits128, Unmatched>& unmatched_for_walk() { return unmatched_; }
 
   /// Sum of what every record alone says: equals digest() unless something is broken.
   Bits128 recomputed_digest() const;
@@ -157,7 +174,8 @@ class State {
     FedTime age, untouched;
     SessionId claimed;
     std::vector<SiteId> owed;
-    bool is_renumbered = false;
+    bool is_renumbered = false, is_of_pacs = false;
+    std::vector<std::uint64_t> numbers;  ///< number_hashes()
     bool operator==(const Indexed&) const = default;
   };
   /// Where a reader's session stands in the indexes, as last indexed.
@@ -185,12 +203,19 @@ class State {
   void index_exam(const Exam& exam);
   void index_session(SessionId id);
   Bits128 singles_digest() const;
+  // imaging_index.cpp
+  static std::vector<std::uint64_t> number_hashes(const Exam& exam);
+  bool is_of_pacs(const Exam& exam) const;
+  /// After the directory has changed.
+  void index_pacs_exams();
+  void unlist(const Unmatched& record);
 
   Exams exams_;
   Table<SessionId, Session> sessions_;
   Table<ExamId, OrderRecord> orders_;
   Table<ReportId, ParkedReport> parked_;
   Table<PublicKey, StoredAccount> accounts_;
+  Table<Bits128, Unmatched> unmatched_;
   Forgotten forgotten_;
   Bits128 forgotten_hash_;  ///< 0 while nothing is forgotten
   Bits128 patient_secret_;
@@ -218,6 +243,11 @@ class State {
   std::map<std::pair<PersonId, Role>, SessionId> by_person_;
   std::set<std::pair<FedTime, ExamId>> closed_orders_;
   ExamCounts counts_{};
+  std::set<std::pair<std::uint64_t, ExamId>> by_number_;
+  std::vector<EstablishmentId> pacs_hospitals_;  ///< ascending
+  std::set<ExamId> pacs_exams_;
+  std::set<std::pair<EstablishmentId, Bits128>> unmatched_by_hospital_;
+  std::set<std::pair<FedTime, Bits128>> unmatched_due_;
 };
 
 /// A P0 or P1 that has its protocol and waits for images.
@@ -225,6 +255,9 @@ constexpr bool is_urgent_without_images(ExamState state, Urgency urgency) {
   return urgency <= Urgency::p1 &&
          (state == ExamState::protocolled || state == ExamState::acquiring);
 }
+
+/// True if the exam, or a study that is linked to it, has that accession number or that UID.
+bool has_number(const Exam& exam, const std::string& accession, const std::string& uid);
 
 /// Is it to be done?
 bool has_task(const Exam& exam, TaskKind kind);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/views/studies_view.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/utf8.hpp"
 
@@ -50,6 +51,35 @@ Json opinions_of(const View& v, const Exam& parent) {
                         {"at", v.when(child->signed_at)}});
   }
   return opinions;
+}
+
+/// By addressee; those without an unread message are left out.
+Json unread_counts(const Exam& e) {
+  Json counts = Json::object();
+  for (const ExamMessage& message : e.messages) {
+    const std::string to(name_of(message.to));
+    if (is_unread(e, message)) counts[to] = counts.value(to, 0) + 1;
+  }
+  return counts;
+}
+
+Json messages_of(const View& v, const Exam& e) {
+  Json messages = Json::array();
+  for (const ExamMessage& m : e.messages) {
+    Json read = Json::array();
+    for (const ReadMark& mark : m.read) {
+      read.push_back({{"by", v.person(mark.by)}, {"at", v.when(mark.at)}});
+    }
+    messages.push_back({{"message", std::to_string(m.id.value)},
+                        {"from", v.person(m.from)},
+                        {"role", name_of(m.role)},
+                        {"to", name_of(m.to)},
+                        {"at", v.when(m.at)},
+                        {"text", m.text},
+                        {"unread", is_unread(e, m)},
+                        {"read", std::move(read)}});
+  }
+  return messages;
 }
 
 }  // namespace
@@ -115,7 +145,8 @@ Json exam_row(const View& v, const Exam& e) {
       {"parent", e.parent ? exam_number(v.directory, e.parent) : std::string()},
       {"purpose", e.parent ? name_of(e.purpose) : std::string_view()},
       {"tasks", tasks_of(v, e)},
-      {"flags", flags_of(e.flags)}};
+      {"flags", flags_of(e.flags)},
+      {"unread_messages", unread_counts(e)}};
 }
 
 Json delivery_row(const View& v, const Exam& e, const Delivery& d) {
@@ -136,6 +167,9 @@ Json exam_detail(const View& v, const Exam& e) {
   row["sealed"] = e.request.sealed;
   row["answers"] = e.answers;
   row["protocol"] = e.protocol;
+  row["instructions"] = e.instructions;
+  row["dose"] = e.dose;
+  row["messages"] = messages_of(v, e);
   row["agreement"] = e.agreement;
   row["callback_phone"] = e.request.callback_phone;
   row["reason"] = reason_of(e, v.directory);
@@ -145,7 +179,8 @@ Json exam_detail(const View& v, const Exam& e) {
   row["images"] = e.images;
   row["studies"] = e.request.studies;
   row["accessions"] = e.request.accessions;
-  row["priors"] = e.request.priors;
+  row["priors"] = prior_uids(e);
+  add_imaging(v, e, row);
   row["protocol_version"] = e.protocol_version;
   row["protocol_acked"] = e.protocol_acked;
   row["critical"] = e.critical;
@@ -163,14 +198,10 @@ Json exam_detail(const View& v, const Exam& e) {
   }
   row["notes"] = std::move(notes);
   Json findings = Json::array();
-  for (const Finding& f : e.findings) {
-    findings.push_back({{"engine", f.engine},
-                        {"version", f.version},
-                        {"finding", f.code},
-                        {"raised", f.raised},
-                        {"at", v.when(f.at)}});
-  }
+  for (const Finding& f : e.findings) findings.push_back(finding_row(v, f));
   row["findings"] = std::move(findings);
+  row["received_stamp"] = std::to_string(e.received_at.value);
+  row["first_image_at"] = v.when(e.first_image_at);
   row["signed_at"] = v.when(e.signed_at);
   row["delivered_at"] = v.when(e.delivered_at);
   Json reports = Json::array();
@@ -179,6 +210,7 @@ Json exam_detail(const View& v, const Exam& e) {
                        {"version", r.version.value},
                        {"kind", name_of(r.kind)},
                        {"author", v.person(r.author)},
+                       {"author_id", r.author.value},
                        {"site", v.site(r.site)},
                        {"at", v.when(r.at)},
                        {"index", r.index.value},

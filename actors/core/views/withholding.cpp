@@ -13,9 +13,10 @@ constexpr std::string_view tracked_of_exam[] = {
     "modality", "urgency", "asked_urgency", "state", "origin_site", "reading_site", "reader", "epoch",
     "received_at", "ready_at", "deadline_at", "wait_ms", "parent", "purpose", "tasks", "flags",
     "agreement", "generation", "message_id", "images", "protocol_version", "protocol_acked",
-    "reserved_for", "children", "signed_at", "delivered_at", "reports", "deliveries", "timeline"};
+    "reserved_for", "children", "signed_at", "delivered_at", "reports", "deliveries", "timeline",
+    "unread_messages", "first_image_at", "acquisition_reported_at"};
 constexpr std::string_view tracked_of_report[] = {
-    "report", "version", "kind", "author", "site", "at", "index", "settled", "is_utf8"};
+    "report", "version", "kind", "author", "author_id", "site", "at", "index", "settled", "is_utf8"};
 // clang-format on
 
 void keep_only(Json& object, std::span<const std::string_view> allowed, bool keeps_keys) {

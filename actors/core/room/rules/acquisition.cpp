@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 
 namespace vigie::room {
 namespace {
@@ -42,6 +43,30 @@ std::optional<Answer> refusal(const Context& ctx, const Exam* exam) {
   const bool over = exam->state == ExamState::refused || exam->state == ExamState::cancelled ||
                     exam->state == ExamState::closed;
   return over ? std::optional(with_state(refuse(Errc::wrong_state), *exam)) : std::nullopt;
+}
+
+/// @return false: the exam had that dose already.
+bool record_dose(Context& ctx, Exam& exam, const std::string& dose) {
+  if (dose.empty() || dose == exam.dose || !levels::keeps_added_texts(ctx.level())) return false;
+  exam.dose = dose;
+  record(ctx, exam, EventKind::dose_recorded);
+  return true;
+}
+
+/// HL7 "done" says that the scanner has finished, not that the PACS has the images. The gateway
+/// sees it and waits for a shorter quiet time. @return false: it changes nothing.
+bool report_acquisition(Context& ctx, Exam& exam) {
+  if (exam.imaging.reported_at || stage_of(exam) >= ExamState::ready) return false;
+  exam.imaging.reported_at = ctx.at;
+  if (!exam.first_image_at) exam.first_image_at = ctx.at;
+  close_task(ctx, exam, TaskKind::find_patient);
+  if (exam.state == ExamState::acquiring) exam.reminders = 0;
+  if (exam.state == ExamState::protocolled) {
+    enter(ctx, exam, ExamState::acquiring);
+    record(ctx, exam, EventKind::acquisition_started);
+  }
+  record(ctx, exam, EventKind::acquisition_reported);
+  return true;
 }
 
 }  // namespace
@@ -92,9 +117,17 @@ Answer on_acquisition_complete(Context& ctx, const AcquisitionComplete& command)
   const Exam* found = find_exam(ctx.state, command.exam);
   if (const auto no = refusal(ctx, found)) return *no;
   if (command.partial && ctx.role != Role::regulator) return refuse(Errc::unauthorised);
+  if (command.dose.size() > limits::dose_bytes && levels::keeps_added_texts(ctx.level())) {
+    return refuse(Errc::too_large, Why::dose_size);
+  }
   Exam& exam = ctx.state.edit_exam(found->id);
   add_names(exam.request.accessions, command.accessions, limits::accessions_count);
   add_names(exam.request.studies, command.studies, limits::studies_count);
+  const bool has_new_dose = record_dose(ctx, exam, command.dose);
+  if (is_left_to_pacs(ctx, exam.request.establishment)) {
+    return report_acquisition(ctx, exam) || has_new_dose ? done(exam) : done_again(exam);
+  }
+  if (stage_of(exam) < ExamState::ready) exam.imaging.is_complete = false;
   const bool more = command.images > exam.images;
   images_seen(ctx, exam, command.images);
   if (only_noted(exam.state)) {
@@ -103,7 +136,7 @@ Answer on_acquisition_complete(Context& ctx, const AcquisitionComplete& command)
     if (early) exam.request.images_complete = true;
     if (early || more) images_added(ctx, exam);
     Answer noted = done(exam);
-    noted.duplicate = !early && !more;
+    noted.duplicate = !early && !more && !has_new_dose;
     return noted;
   }
   if (exam.state == ExamState::protocolled) {

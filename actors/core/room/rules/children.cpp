@@ -57,6 +57,8 @@ Exam child_of(const Context& ctx, const Exam& parent, const AskRead& command) {
   child.protocol_version = child.protocol_acked = parent.protocol_version;
   set_flag(child, ExamFlag::bypassed, has(parent.flags, ExamFlag::bypassed));
   child.images = parent.images;
+  child.instructions = parent.instructions;
+  child.imaging.priors = parent.imaging.priors;
   child.received_at = child.images_at = child.first_image_at = ctx.at;
   // Not by who read it already; of a split he may take a part. The author of a withdrawn report may
   // be the only reader on duty.

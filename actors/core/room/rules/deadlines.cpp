@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 
 namespace vigie::room {
 namespace {
@@ -47,6 +48,10 @@ FedTime waiting_due(const Exam& exam, const Rules& rules) {
 
 FedTime images_due(const Exam& exam, const Directory& directory) {
   const Rules& rules = directory.rules;
+  const FedTime last_news = std::max(exam.images_at, exam.imaging.reported_at);
+  if (waits_for_pacs(exam) && last_news) {
+    return exam.reminders == 0 ? last_news + rules.images_stalled : FedTime{};
+  }
   if (!exam.images_at) return exam.reminders == 0 ? exam.state_since + rules.no_images : FedTime{};
   if (exam.images_expected == 0) {
     const Protocol* protocol = directory.protocol(exam.protocol);
@@ -165,8 +170,8 @@ void claim_ran_out(Context& ctx, Exam& exam) {
 }
 
 void images_stop(Context& ctx, Exam& exam) {
-  if (!exam.images_at) return images_do_not_come(ctx, exam);
-  if (exam.images_expected == 0) return make_ready(ctx, exam);
+  if (!exam.images_at && !exam.imaging.reported_at) return images_do_not_come(ctx, exam);
+  if (exam.images_expected == 0 && !waits_for_pacs(exam)) return make_ready(ctx, exam);
   remind(ctx, exam, EventKind::images_stalled);
 }
 
@@ -243,7 +248,9 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
     case ExamState::delivered: {
       const bool open = has(exam.flags, ExamFlag::late_report | ExamFlag::critical);
       if (open || !exam.tasks.empty()) break;
-      return {exam.delivered_at + rules.close_after, close};
+      if (message_due(exam)) break;
+      const FedTime last_message = exam.messages.empty() ? FedTime{} : exam.messages.back().at;
+      return {std::max(exam.delivered_at, last_message) + rules.close_after, close};
     }
     case ExamState::refused:
     case ExamState::cancelled:
@@ -261,6 +268,7 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
 void fire(Context& ctx, ExamId id) {
   Exam& exam = ctx.state.edit_exam(id);
   ring_tasks(ctx, exam);
+  escalate_messages(ctx, exam);
   if (is_open(exam) && exam.guard_until && exam.guard_until <= ctx.at) guard_is_over(ctx, exam);
   const FedTime answer = cancel_due(exam, ctx.rules());
   if (answer && answer <= ctx.at) refuse_cancel(ctx, exam, "unanswered");
@@ -273,7 +281,7 @@ void fire(Context& ctx, ExamId id) {
 FedTime next_due(const Exam& exam, const Directory& directory) {
   const FedTime guard = is_open(exam) ? exam.guard_until : FedTime{};
   const FedTime own = earlier(guard, earlier(task_due(exam), cancel_due(exam, directory.rules)));
-  return earlier(own, deadline_of(exam, directory).at);
+  return earlier(earlier(own, message_due(exam)), deadline_of(exam, directory).at);
 }
 
 void fire_deadlines(Context& ctx, bool roster_turned) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 
 namespace vigie::room {
 namespace {
@@ -129,6 +130,7 @@ void close_exam(Context& ctx, ExamId id) {
     enter(ctx, exam, ExamState::closed);
     record(ctx, exam, EventKind::exam_closed);
   }
+  remember_closed_studies(ctx, exam);
   std::string bytes = canonical_bytes(exam);
   if (ctx.state.orders().find(id)) {  // unless its number was used again
     OrderRecord& kept = ctx.state.edit_order(id);

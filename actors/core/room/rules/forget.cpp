@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 
 namespace vigie::room {
 namespace {
@@ -21,6 +22,23 @@ void erase_parked_if(Context& ctx, Predicate is_erased) {
   for (const ReportId id : reports) ctx.state.erase_parked(id);
 }
 
+/// A closed study keeps its key, a hash, so that its images do not come back without a request.
+template <class Predicate>
+void erase_unmatched_if(Context& ctx, Predicate is_erased) {
+  std::vector<Unmatched> records;
+  for (const auto& [key, slot] : ctx.state.unmatched().slots()) {
+    if (is_erased(slot.record)) records.push_back(slot.record);
+  }
+  for (Unmatched& record : records) {
+    if (record.status != UnmatchedStatus::closed) {
+      drop_unmatched(ctx, record.key);
+      continue;
+    }
+    record.study.uid.clear();
+    ctx.state.put_unmatched(std::move(record));
+  }
+}
+
 void store_forgotten(const Context& ctx, Forgotten forgotten) {
   forgotten.changed = ctx.index;
   ctx.state.set_forgotten(std::move(forgotten));
@@ -29,7 +47,8 @@ void store_forgotten(const Context& ctx, Forgotten forgotten) {
 /// The retention period. An unsettled late report stays until the duty head has seen it.
 Answer forget_through(Context& ctx, const Forget& command) {
   const LogIndex through = command.through;
-  if (!through || through >= ctx.index || !command.exams.empty() || command.hospital) {
+  if (!through || through >= ctx.index || !command.exams.empty() || command.hospital ||
+      !command.unmatched.empty()) {
     return refuse(Errc::bad_value, Why::forget_scope);
   }
   if (command.keep_days == 0 || command.keep_days != ctx.rules().keep_closed) {
@@ -46,6 +65,9 @@ Answer forget_through(Context& ctx, const Forget& command) {
     const OrderRecord* order = ctx.state.orders().find(parked.exam);
     return parked.report.settled && parked.report.index <= through &&
            !ctx.state.exams().find(parked.exam) && (!order || order->archived_at <= through);
+  });
+  erase_unmatched_if(ctx, [&](const Unmatched& record) {
+    return record.status == UnmatchedStatus::closed && record.study.changed <= through;
   });
   return {};
 }
@@ -108,7 +130,8 @@ void list_forgotten(std::vector<Item>& sorted, Id Item::*id, const Item& item) {
 }
 
 Answer forget_listed(Context& ctx, const Forget& command) {
-  if (command.through || (command.exams.empty() && !command.hospital)) {
+  if (command.through ||
+      (command.exams.empty() && !command.hospital && command.unmatched.empty())) {
     return refuse(Errc::bad_value, Why::forget_scope);
   }
   if (!is_reason(command.reason)) return refuse_reason();
@@ -129,6 +152,11 @@ Answer forget_listed(Context& ctx, const Forget& command) {
   }
   store_forgotten(ctx, std::move(forgotten));
   erase_parked_if(ctx, [&](const ParkedReport& parked) { return exams.contains(parked.exam); });
+  const std::set<Bits128> keys(command.unmatched.begin(), command.unmatched.end());
+  erase_unmatched_if(ctx, [&](const Unmatched& record) {
+    return record.hospital == command.hospital || exams.contains(record.exam) ||
+           keys.contains(record.key);
+  });
   return {};
 }
 

@@ -93,6 +93,7 @@ void update_children(Context& ctx, const Exam& parent) {
     child.request.sealed = newer.sealed;
     child.request.callback_phone = newer.callback_phone;
     child.request.studies = newer.studies;
+    if (newer.patient_key != child.request.patient_key) child.imaging.priors.clear();
     if (newer.patient_key) ctx.state.set_patient(id, newer.patient_key);
     const auto changes = change_values(child.request, newer, true);
     if (!changes.empty()) require_acknowledgement(ctx, child, changes);

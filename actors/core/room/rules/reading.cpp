@@ -100,7 +100,8 @@ Answer on_decline_offer(Context& ctx, const DeclineOffer& command) {
     exam.request.images_complete = false;
     exam.images_expected = 0;
     enter(ctx, exam, ExamState::acquiring);
-    exam.images_at = {};
+    exam.images_at = exam.imaging.reported_at = {};
+    exam.imaging.is_complete = false;
     record(ctx, exam, EventKind::images_stalled, "declined").card = card_of(exam);
     ctx.state.reindex(exam);
   } else {

@@ -58,6 +58,10 @@ bool is_asked(const Context& ctx, const Exam& exam) {
   return may && levels::takes_late_answers(ctx.level()) && questions > std::ssize(exam.answers);
 }
 
+bool are_too_long(const Context& ctx, const std::string& instructions) {
+  return instructions.size() > limits::message_bytes && levels::keeps_added_texts(ctx.level());
+}
+
 }  // namespace
 
 Answer on_claim(Context& ctx, const Claim&) {
@@ -162,6 +166,8 @@ Answer on_accept(Context& ctx, const Accept& command) {
   if (command.relevance.empty() || command.relevance.size() > limits::name_bytes) {
     return refuse(Errc::bad_value, Why::relevance_missing);
   }
+  if (are_too_long(ctx, command.instructions))
+    return refuse(Errc::too_large, Why::instructions_size);
   const Exam& before = *ctx.state.exams().find(*mine);
   const Modality modality =
       command.modality != Modality::unknown ? command.modality : before.request.modality;
@@ -182,6 +188,7 @@ Answer on_accept(Context& ctx, const Accept& command) {
   exam.regulator = ctx.by;
   exam.regulator_session = {};
   exam.claimed_until = {};
+  if (levels::keeps_added_texts(ctx.level())) exam.instructions = command.instructions;
   set_protocol(ctx, exam, *protocol);
   record(ctx, exam, EventKind::protocol_assigned, protocol->code).card = card_of(exam);
   close_task(ctx, exam, TaskKind::urgency_asked);
@@ -208,6 +215,8 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   }
   const Protocol* protocol = ctx.directory().protocol(command.protocol);
   if (!protocol) return refuse(Errc::unknown_protocol, Why::protocol, {command.protocol});
+  if (are_too_long(ctx, command.instructions))
+    return refuse(Errc::too_large, Why::instructions_size);
   Exam& exam = ctx.state.edit_exam(found->id);
   const Protocol* before = ctx.directory().protocol(exam.protocol);
   const bool is_protocols = before && exam.request.region == before->region;
@@ -224,6 +233,7 @@ Answer on_revise_protocol(Context& ctx, const ReviseProtocol& command) {
   close_task(ctx, exam, TaskKind::call_technologist);
   close_task(ctx, exam, TaskKind::review_change);
   note(ctx, exam, EventKind::protocol_revised, command.reason);
+  if (levels::keeps_added_texts(ctx.level())) exam.instructions = command.instructions;
   set_protocol(ctx, exam, *protocol);
   record(ctx, exam, EventKind::protocol_revised, protocol->code).card = card_of(exam);
   return done(exam);

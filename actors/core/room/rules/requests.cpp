@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
@@ -85,7 +86,10 @@ void admit(Context& ctx, Exam& exam) {
   set_protocol(ctx, exam, *protocol);
   Event& event = record(ctx, exam, EventKind::protocol_assigned, protocol->code);
   if (levels::shows_standing_protocol(ctx.level())) event.card = card_of(exam);
-  if (r.images_complete) make_ready(ctx, exam);
+  if (r.images_complete) return make_ready(ctx, exam);
+  if (!waits_for_pacs(exam)) return;
+  enter(ctx, exam, ExamState::acquiring);
+  record(ctx, exam, EventKind::acquisition_started);
 }
 
 /// T2: ultrasound is refused by the machine, kept, and shown to the regulator.
@@ -151,7 +155,12 @@ ExamId create(Context& ctx, const Request& request, const Submit& command,
   exam.skill = skill_for(request);
   exam.images = request.images;
   exam.received_at = ctx.at;
-  if (request.images_complete) exam.first_image_at = exam.images_at = ctx.at;
+  if (request.images_complete && is_left_to_pacs(ctx, request.establishment)) {
+    exam.request.images_complete = false;
+    exam.first_image_at = exam.imaging.reported_at = ctx.at;
+  } else if (request.images_complete) {
+    exam.first_image_at = exam.images_at = ctx.at;
+  }
   Exam& kept = ctx.state.insert_exam(std::move(exam));
   has(kept.flags, ExamFlag::announced) ? keep_announced(ctx, kept) : begin(ctx, kept);
   return kept.id;

@@ -4,6 +4,7 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/lost_centres.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 
 namespace vigie::room {
 namespace {
@@ -81,6 +82,9 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (!may_close(ctx.role, owner_of(task->kind))) return refuse(Errc::unauthorised);
   Exam& exam = ctx.state.edit_exam(found->id);
   note(ctx, exam, EventKind::task_closed, command.reason);
+  if (command.task == TaskKind::study_identity || command.task == TaskKind::study_offered) {
+    reject_candidates(ctx, exam, command.task);
+  }
   close_task(ctx, exam, command.task);
   // Who was told by phone knows it.
   if (command.task == TaskKind::call_technologist) exam.protocol_acked = exam.protocol_version;

@@ -1,0 +1,284 @@
+// Which exam a study belongs to, within its hospital:
+//
+//   the exam's accession number or UID, and its patient    linked
+//   such a number, and another patient or two patients     doubt: task study_identity
+//   no such number, and its patient waits for images       offered: task study_offered
+//   none of these                                          unrequested: an alert after two minutes
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/rules/imaging.hpp"
+
+namespace vigie::room {
+namespace {
+
+using Status = UnmatchedStatus;
+
+bool may_get(const Exam& exam, const Unmatched& record) {
+  const std::vector<std::string>& rejected = exam.imaging.rejected;
+  return exam.request.establishment == record.hospital && !exam.parent &&
+         !is_ended_unread(exam.state) && !linked_study(exam, record.study.uid) &&
+         std::ranges::find(rejected, record.study.uid) == rejected.end();
+}
+
+/// The exams that have the study's number, or for which it is in doubt already. A hospital may use
+/// a number again, so those without a report come first.
+std::vector<const Exam*> numbered_exams(const State& state, const Unmatched& record) {
+  std::vector<ExamId> ids =
+      state.exams_numbered(record.hospital, record.study.accession, record.study.uid);
+  const bool is_listed = std::ranges::find(ids, record.exam) != ids.end();
+  if (record.status == Status::doubt && !is_listed) ids.push_back(record.exam);
+  std::vector<const Exam*> exams;
+  for (const ExamId id : ids) {
+    const Exam* exam = state.exams().find(id);
+    if (exam && may_get(*exam, record)) exams.push_back(exam);
+  }
+  std::stable_partition(exams.begin(), exams.end(),
+                        [](const Exam* exam) { return is_open(*exam); });
+  return exams;
+}
+
+/// An offer stays when a person completes the exam's images meanwhile.
+ExamId exam_to_offer(const State& state, const Unmatched& record) {
+  if (!record.study.patient) return {};
+  ExamId first;
+  for (const ExamId id : state.exams_of(record.study.patient)) {
+    const Exam& exam = *state.exams().find(id);
+    if (!may_get(exam, record)) continue;
+    if (record.status == Status::offered && record.exam == id) return id;
+    const bool waits = stage_of(exam) < ExamState::ready && !has(exam.flags, ExamFlag::announced);
+    if (waits && !first) first = id;
+  }
+  return first;
+}
+
+/// @param same_patient The first of `numbered` whose patient is the study's; 0: none.
+std::pair<Status, ExamId> status_of(const State& state, const Unmatched& record,
+                                    const std::vector<const Exam*>& numbered, ExamId same_patient) {
+  if (record.status == Status::closed) return {Status::closed, record.exam};
+  if (same_patient) return {Status::offered, same_patient};
+  if (record.dismissed_by) return {Status::dismissed, {}};
+  const auto is_current = [&](const Exam* exam) { return exam->id == record.exam; };
+  if (std::ranges::any_of(numbered, is_current)) return {Status::doubt, record.exam};
+  if (!numbered.empty()) return {Status::doubt, numbered.front()->id};
+  const ExamId offer = exam_to_offer(state, record);
+  return {offer ? Status::offered : Status::unrequested, offer};
+}
+
+void update_study_tasks(Context& ctx, EstablishmentId hospital, ExamId id) {
+  const Exam* exam = ctx.state.exams().find(id);
+  if (!exam) return;
+  const std::vector<Bits128> keys = ctx.state.unmatched_of(hospital);
+  for (const auto& [status, task] : {std::pair{Status::doubt, TaskKind::study_identity},
+                                     std::pair{Status::offered, TaskKind::study_offered}}) {
+    bool is_needed = false;
+    for (const Bits128& key : keys) {
+      const Unmatched& record = *ctx.state.unmatched().find(key);
+      is_needed = is_needed || (record.exam == id && record.status == status);
+    }
+    is_needed = is_needed && !is_ended_unread(exam->state);
+    if (is_needed == has_task(*exam, task)) continue;
+    Exam& changed = ctx.state.edit_exam(id);
+    is_needed ? open_task(ctx, changed, task, ctx.rules().task) : close_task(ctx, changed, task);
+  }
+}
+
+void announce_studies(Context& ctx, EventKind kind, EstablishmentId hospital) {
+  const Establishment* found = ctx.directory().establishment(hospital);
+  announce(ctx, kind, found ? found->name : std::string()).hospital = hospital;
+}
+
+Unmatched record_of(const Exam& exam, Study study) {
+  const EstablishmentId hospital = exam.request.establishment;
+  const Bits128 key = study_key(hospital, study.uid);
+  return {key, hospital, Status::unrequested, std::move(study)};
+}
+
+/// The exam was cancelled or refused. Its images may be those of an order that replaces it.
+void release_studies(Context& ctx, Exam& exam) {
+  std::vector<Study> studies = std::exchange(exam.imaging.studies, {});
+  ctx.state.reindex(exam);
+  for (Study& study : studies) {
+    if (study.state == StudyState::gone) continue;
+    study.linked_by = {};
+    Unmatched record = record_of(exam, std::move(study));
+    record.is_alerted = true;
+    (void)place_study(ctx, std::move(record));
+  }
+}
+
+/// The hospital can move an order to another patient. A corrected birth date is not such a move.
+void check_linked_patient(Context& ctx, ExamId id) {
+  const Exam& exam = *ctx.state.exams().find(id);
+  const auto is_foreign = [&](std::string_view number) {
+    return !lists_patient_number(exam.request.sealed, number);
+  };
+  const auto is_foreign_prior = [&](const Prior& prior) {
+    return is_foreign(prior.patient_number);
+  };
+  std::erase_if(ctx.state.edit_exam(id).imaging.priors, is_foreign_prior);
+  for (const std::string& uid : exam.imaging.rejected) {  // the order may name it again
+    std::erase(ctx.state.edit_exam(id).request.studies, uid);
+  }
+  std::vector<std::string> foreign;
+  for (const Study& study : exam.imaging.studies) {
+    if (!study.linked_by && is_foreign(patient_number_in(study.sealed)))
+      foreign.push_back(study.uid);
+  }
+  for (const std::string& uid : foreign) {
+    Unmatched record =
+        record_of(exam, take_study_off(ctx, ctx.state.edit_exam(id), uid, "identity"));
+    if (record.study.state == StudyState::gone) continue;
+    record.status = Status::doubt;
+    record.exam = id;
+    (void)place_study(ctx, std::move(record));
+  }
+}
+
+/// Studies first: a result may name its exam only through one of them.
+void match_waiting(Context& ctx, const Exam& exam) {
+  const std::vector<Bits128> keys = ctx.state.unmatched_of(exam.request.establishment);
+  for (const bool of_results : {false, true}) {
+    for (const Bits128& key : keys) {
+      const Unmatched* record = ctx.state.unmatched().find(key);
+      if (!record || (record->status == Status::result) != of_results) continue;
+      const Study& study = record->study;
+      const bool is_concerned = record->exam == exam.id ||
+                                has_number(exam, study.accession, study.uid) ||
+                                (study.patient && study.patient == exam.request.patient_key);
+      if (!is_concerned) continue;
+      ctx.state.reindex(exam);
+      of_results ? place_result(ctx, *record) : void(place_study(ctx, *record));
+    }
+  }
+}
+
+}  // namespace
+
+ExamId place_study(Context& ctx, Unmatched record) {
+  const Study& study = record.study;
+  const std::vector<ExamId> linked = exams_linked_to(ctx.state, record.hospital, study.uid);
+  const std::vector<const Exam*> numbered = numbered_exams(ctx.state, record);
+  ExamId first = linked.empty() ? ExamId{} : linked.front(), same_patient;
+  for (const Exam* exam : numbered) {
+    if (!study.second.empty() || !is_patient_of(exam->request.sealed, study.sealed)) continue;
+    if (!same_patient) same_patient = exam->id;
+    const bool has_its_exam = first || record.status == Status::closed;
+    const bool is_full = exam->imaging.studies.size() >= limits::studies_count;
+    if (record.dismissed_by || is_full || (has_its_exam && !is_open(*exam))) continue;
+    store_study(ctx, ctx.state.edit_exam(exam->id), study);
+    if (!first) first = exam->id;
+  }
+  if (first) {
+    drop_unmatched(ctx, record.key);
+    return first;
+  }
+  const auto [status, exam] = status_of(ctx.state, record, numbered, same_patient);
+  if (status != record.status || !record.since) record.since = ctx.at;
+  record.status = status;
+  record.exam = exam;
+  if (status != Status::closed) store_unmatched(ctx, std::move(record));
+  return {};
+}
+
+void store_unmatched(Context& ctx, Unmatched record) {
+  const Unmatched* before = ctx.state.unmatched().find(record.key);
+  if (before && *before == record) return;
+  const ExamId was_for = before ? before->exam : ExamId{}, is_for = record.exam;
+  const bool is_news = !before || before->status != record.status || was_for != is_for ||
+                       before->study.state != record.study.state;
+  const EstablishmentId hospital = record.hospital;
+  ctx.state.put_unmatched(std::move(record));
+  if (!is_news) return;
+  announce_studies(ctx, EventKind::studies_changed, hospital);
+  update_study_tasks(ctx, hospital, was_for);
+  update_study_tasks(ctx, hospital, is_for);
+}
+
+void drop_unmatched(Context& ctx, Bits128 key) {
+  const Unmatched* record = ctx.state.unmatched().find(key);
+  if (!record) return;
+  const EstablishmentId hospital = record->hospital;
+  const ExamId was_for = record->exam;
+  const bool was_listed = record->status != Status::closed;
+  ctx.state.erase_unmatched(key);
+  if (!was_listed) return;
+  announce_studies(ctx, EventKind::studies_changed, hospital);
+  update_study_tasks(ctx, hospital, was_for);
+}
+
+std::size_t count_unmatched(const State& state, EstablishmentId hospital, UnmatchedStatus status) {
+  const auto has_status = [&](const Bits128& key) {
+    return state.unmatched().find(key)->status == status;
+  };
+  return static_cast<std::size_t>(std::ranges::count_if(state.unmatched_of(hospital), has_status));
+}
+
+void reject_study(Exam& exam, const std::string& uid) {
+  std::vector<std::string>& rejected = exam.imaging.rejected;
+  std::erase(rejected, uid);
+  if (rejected.size() == limits::rejected_studies_count) rejected.erase(rejected.begin());
+  rejected.push_back(uid);
+  std::erase(exam.request.studies, uid);
+}
+
+void reject_candidates(Context& ctx, Exam& exam, TaskKind kind) {
+  const Status status = kind == TaskKind::study_identity ? Status::doubt : Status::offered;
+  for (const Bits128& key : ctx.state.unmatched_of(exam.request.establishment)) {
+    const Unmatched* record = ctx.state.unmatched().find(key);
+    if (!record || record->exam != exam.id || record->status != status) continue;
+    reject_study(exam, record->study.uid);
+    (void)place_study(ctx, *record);
+  }
+}
+
+void match_changed_exams(Context& ctx) {
+  const std::vector<ExamId>& changed = ctx.state.exams().edited();
+  // Several orders of one message can share a study, so all must be in the index first.
+  for (const ExamId id : changed) {
+    const Exam* exam = ctx.state.unmatched().size() > 0 ? ctx.state.exams().find(id) : nullptr;
+    if (exam) ctx.state.reindex(*exam);
+  }
+  for (std::size_t i = 0; i < changed.size(); ++i) {  // a match may add to the list
+    const Exam* exam = ctx.state.exams().find(changed[i]);
+    if (!exam || exam->parent) continue;
+    if (exam->imaging != Imaging{}) {
+      is_ended_unread(exam->state) ? release_studies(ctx, ctx.state.edit_exam(exam->id))
+                                   : check_linked_patient(ctx, exam->id);
+    }
+    if (ctx.state.unmatched().size() > 0) match_waiting(ctx, *exam);
+  }
+}
+
+void remember_closed_studies(Context& ctx, const Exam& exam) {
+  for (const Study& study : exam.imaging.studies) {
+    if (ctx.state.unmatched().size() >= limits::unmatched_total_count) return;
+    Unmatched record = record_of(exam, {});
+    record.key = study_key(record.hospital, study.uid);
+    record.status = Status::closed;
+    record.study.uid = study.uid;
+    record.study.state = study.state;
+    record.study.images = study.images;
+    record.study.changed = ctx.index;
+    record.exam = exam.id;
+    record.since = ctx.at;
+    ctx.state.put_unmatched(std::move(record));
+  }
+}
+
+void fire_unmatched(Context& ctx) {
+  const auto& due = ctx.state.unmatched_due();
+  for (std::size_t left = limits::deadlines_per_entry; left > 0; --left) {
+    if (due.empty() || due.begin()->first > ctx.at) return;
+    Unmatched record = *ctx.state.unmatched().find(due.begin()->second);
+    if (!awaits_alert(record)) {
+      drop_unmatched(ctx, record.key);
+      continue;
+    }
+    record.is_alerted = true;
+    announce_studies(ctx, EventKind::images_unrequested, record.hospital);
+    ctx.state.put_unmatched(std::move(record));
+  }
+}
+
+}  // namespace vigie::room

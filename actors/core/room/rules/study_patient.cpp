@@ -1,0 +1,67 @@
+// Compares the patient of a study or an AI result with that of an exam. Both are payloads of
+// `key=value` lines (messages/hl7/payload/sealed.hpp). This is part of apply(), so it cannot share
+// the HL7 code, which may change between releases.
+#include "actors/core/room/rules/imaging.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// The piece of `text` at that position, from 0.
+std::string_view piece_at(std::string_view text, char separator, std::size_t position) {
+  for (; position > 0; --position) {
+    const std::size_t at = text.find(separator);
+    if (at == std::string_view::npos) return {};
+    text.remove_prefix(at + 1);
+  }
+  return text.substr(0, text.find(separator));
+}
+
+/// @param line_start "\nkey=".
+std::string_view payload_value(std::string_view sealed, std::string_view line_start) {
+  const std::size_t at = sealed.find(line_start);
+  if (at == std::string_view::npos) return {};
+  return piece_at(sealed.substr(at + line_start.size()), '\n', 0);
+}
+
+/// @param field Repetitions of an HL7 CX. Visit and account numbers are not the patient's.
+bool field_lists(std::string_view field, std::string_view number) {
+  while (!field.empty()) {
+    const std::string_view id = piece_at(field, '~', 0), type = piece_at(id, '^', 4);
+    if (piece_at(id, '^', 0) == number && type != "VN" && type != "AN") return true;
+    field.remove_prefix(std::min(field.size(), id.size() + 1));
+  }
+  return false;
+}
+
+/// YYYYMMDD, or less of it.
+std::string_view birth_date_in(std::string_view sealed) {
+  return payload_value(sealed, "\nid.birth_date=").substr(0, 8);
+}
+
+}  // namespace
+
+std::string_view patient_number_in(std::string_view sealed) {
+  return payload_value(sealed, "\nid.ipp=");
+}
+
+bool lists_patient_number(std::string_view sealed, std::string_view number) {
+  return !number.empty() &&
+         (patient_number_in(sealed) == number ||
+          field_lists(piece_at(payload_value(sealed, "\npid="), '|', 3), number) ||
+          field_lists(payload_value(sealed, "\nid.former="), number));
+}
+
+bool is_same_birth_date(std::string_view one, std::string_view other) {
+  return birth_date_in(one).size() == 8 && birth_date_in(one) == birth_date_in(other);
+}
+
+bool is_patient_of(std::string_view exam_sealed, std::string_view study_sealed) {
+  const std::string_view number = patient_number_in(study_sealed);
+  if (!lists_patient_number(exam_sealed, number)) return false;
+  if (is_same_birth_date(exam_sealed, study_sealed)) return true;
+  const std::string_view ordered = birth_date_in(exam_sealed), imaged = birth_date_in(study_sealed);
+  return number == patient_number_in(exam_sealed) &&
+         (ordered.starts_with(imaged) || imaged.starts_with(ordered));
+}
+
+}  // namespace vigie::room

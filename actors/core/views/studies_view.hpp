@@ -1,0 +1,24 @@
+// The JSON of studies and AI results, and the reply to QueryKind::studies.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "actors/core/views/view.hpp"
+#include "messages/types/access.hpp"
+
+namespace vigie::views {
+
+Json finding_row(const View& v, const Finding& finding);
+/// With its patient.
+Json unmatched_row(const View& v, const room::Unmatched& record);
+/// Adds the linked studies, those that wait for a decision, and the priors to an exam's record.
+void add_imaging(const View& v, const Exam& exam, Json& detail);
+
+/// @param argument Empty, or {"gateway": BOOL, "establishment": NAME}.
+/// @param shown Gets an item for each patient whose identity the reply shows.
+/// @errors bad_value, unknown_establishment
+Result<Json> studies(const View& v, const std::string& argument, const Viewer& viewer,
+                     std::vector<AuditedExam>& shown);
+
+}  // namespace vigie::views
