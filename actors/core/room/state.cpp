@@ -71,6 +71,7 @@ void State::load_exam(Exam exam, std::string_view bytes) {
   const ExamId id = exam.id;
   if (exam.request.patient_key) by_patient_.insert(exam.request.patient_key, id);
   enter_place(id, place_of(exam));
+  briefs_.put(brief_of(exam));
   const bool can_wait = waits_for_long(exam);
   exams_.load(id, std::move(exam), bytes, can_wait);
 }
@@ -86,7 +87,15 @@ void State::erase_exam(ExamId id) {
   const std::optional<Indexed> place = changed ? changed.mapped() : place_of(*exam);
   if (place) leave_place(id, *place);
   if (exam->request.patient_key) by_patient_.erase(exam->request.patient_key, id);
+  briefs_.erase(id);
   exams_.erase(id);
+}
+
+const ExamBriefs& State::briefs() const {
+  for (const ExamId id : exams_.edited()) {
+    if (const Exam* exam = exams_.find(id)) briefs_.put(brief_of(*exam));
+  }
+  return briefs_;
 }
 
 Session& State::insert_session(Session session) {
@@ -204,6 +213,7 @@ void State::settle() {
     const Exam* exam = exams_.find(id);
     if (!exam) continue;
     index_exam(*exam);
+    briefs_.put(brief_of(*exam));
     if (waits_for_long(*exam)) to_put_away_.push_back(id);
   }
   changed_.clear();

@@ -11,6 +11,7 @@
 #include <set>
 #include <vector>
 
+#include "actors/core/room/exam_brief.hpp"
 #include "actors/core/room/finder.hpp"
 #include "actors/core/room/records.hpp"
 #include "actors/core/room/table.hpp"
@@ -91,6 +92,9 @@ class State {
 
   /// Over all records, the directory and the scalars (design D1).
   Bits128 digest() const;
+
+  /// One for each exam. Up to date in the middle of an entry too.
+  const ExamBriefs& briefs() const;
 
   // Indexes: valid after settle(), and for what was reindexed since.
   const routing::WaitingQueues& waiting() const { return waiting_; }
@@ -248,6 +252,7 @@ class State {
   std::set<ExamId> pacs_exams_;
   std::set<std::pair<EstablishmentId, Bits128>> unmatched_by_hospital_;
   std::set<std::pair<FedTime, Bits128>> unmatched_due_;
+  mutable ExamBriefs briefs_;
 };
 
 /// A P0 or P1 that has its protocol and waits for images.

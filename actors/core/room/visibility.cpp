@@ -40,9 +40,10 @@ bool has_claimed(const Viewer& viewer, const Exam& exam) {
 Caseload caseload_of(const State& state, const Viewer& viewer) {
   Caseload caseload;
   if (!viewer.has_caseload) return caseload;
-  for (const auto& [id, slot] : state.exams().slots()) {
-    if (is_own_exam(slot.record, viewer.person)) add_to_caseload(caseload, slot.record);
-  }
+  state.briefs().each([&](const ExamBrief& brief) {
+    const Exam* exam = brief.has_had_reader ? state.exams().find(brief.id) : nullptr;
+    if (exam && is_own_exam(*exam, viewer.person)) add_to_caseload(caseload, *exam);
+  });
   return caseload;
 }
 

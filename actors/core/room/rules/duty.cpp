@@ -41,7 +41,9 @@ Answer unseen(const Context& ctx, const Duty& duty, std::vector<ExamId> seen) {
   std::sort(seen.begin(), seen.end());
   std::size_t missing = 0;
   ExamId first;
-  const auto is_listed = levels::lists_most_urgent(ctx.level()) ? awaits_report : is_open;
+  const auto is_listed = [&](const ExamBrief& brief) {
+    return levels::lists_most_urgent(ctx.level()) ? brief.awaits_report : brief.is_open;
+  };
   for (const ExamId id : list_exams(ctx.state, is_listed).exams) {
     const Exam& exam = *ctx.state.exams().find(id);
     if (!is_open(exam) || exam.received_at > duty.offered_at) continue;
