@@ -173,8 +173,7 @@ class Upkeep {
 int main(int argc, char** argv) {
   CLI::App app{
       "Serves the web screens and the JSON API of one guard centre, until SIGTERM or SIGINT.\n"
-      "SIGHUP reloads the certificate. The API is described at /api/v1/openapi.json (after "
-      "login).\n"
+      "SIGHUP reloads the certificate. The API is described at /api/v1/openapi.json.\n"
       "Exit codes (sysexits.h): 0 stopped, 64 usage, 74 disk error, 75 listen address in use or\n"
       "missing, 78 configuration error.",
       "vigie-board"};

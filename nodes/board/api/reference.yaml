@@ -73,5 +73,8 @@ x-additions:
   Directory: {required: [version, federation, sites, establishments, people, protocols]}
   Site: {required: [id, name, code, phone]}
   Establishment: {required: [id, name, phone]}
-  Person: {required: [id, name, roles]}
+  Person:
+    required: [id, name, roles]
+    properties:
+      role_names: {type: array, items: {$ref: Role}, description: Not with `of=screens`.}
   Protocol: {required: [code, name, modality, region, skill, vital, expected_minutes]}

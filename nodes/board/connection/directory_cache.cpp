@@ -6,6 +6,15 @@
 
 namespace vigie::board {
 
+Result<void> take_directory_part(client::DirectoryParts& parts, const QueryReply& reply) {
+  if (reply.code != Errc::ok && reply.code != Errc::bad_value) return Error{reply.code, {}};
+  const Json part = Json::parse(reply.json, nullptr, false);
+  if (reply.code != Errc::ok || !part.is_object()) return parts.begin_anew();
+  return parts.take({part.value("version", 0u), part.value("bytes", std::size_t{0}),
+                     part.value("offset", std::size_t{0}), part.value("part", ""),
+                     part.value("content", "")});
+}
+
 void DirectoryCache::fetch(UserConnection& connection, std::function<void()> then) {
   waiting_.push_back(std::move(then));
   if (parts_) return;
@@ -14,28 +23,20 @@ void DirectoryCache::fetch(UserConnection& connection, std::function<void()> the
 }
 
 void DirectoryCache::ask(UserConnection& connection) {
-  connection.ask(
-      QueryKind::directory, parts_->argument(), [this, &connection](const QueryReply& reply) {
-        if (!parts_) return;
-        const Json part = Json::parse(reply.json, nullptr, false);
-        if (reply.code != Errc::ok && reply.code != Errc::bad_value) return end();
-        const auto taken =
-            reply.code == Errc::ok && part.is_object()
-                ? parts_->take({part.value("version", 0u), part.value("bytes", std::size_t{0}),
-                                part.value("offset", std::size_t{0}), part.value("part", ""),
-                                part.value("content", "")})
-                : parts_->begin_anew();
-        if (!taken) return end();
-        if (parts_->is_unchanged()) {
-          fetched_ = client::boot_now();
-          // With the same content, a new version has changed only keys.
-          if (parts_->version() != directory_->version) keep(*directory_);
-          return end();
-        }
-        if (!parts_->is_whole()) return ask(connection);
-        if (auto read = codec::decode_directory(parts_->bytes())) keep(std::move(*read));
-        end();
-      });
+  connection.ask(QueryKind::directory, parts_->argument(),
+                 [this, &connection](const QueryReply& reply) {
+                   if (!parts_) return;
+                   if (!take_directory_part(*parts_, reply)) return end();
+                   if (parts_->is_unchanged()) {
+                     fetched_ = client::boot_now();
+                     // With the same content, a new version has changed only keys.
+                     if (parts_->version() != directory_->version) keep(*directory_);
+                     return end();
+                   }
+                   if (!parts_->is_whole()) return ask(connection);
+                   if (auto read = codec::decode_directory(parts_->bytes())) keep(std::move(*read));
+                   end();
+                 });
 }
 
 void DirectoryCache::keep(Directory directory) {

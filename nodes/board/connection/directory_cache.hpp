@@ -13,6 +13,9 @@
 
 namespace vigie::board {
 
+/// Passes a reply to QueryKind::directory to `parts`. @errors The node's, or those of `parts`.
+Result<void> take_directory_part(client::DirectoryParts& parts, const QueryReply& reply);
+
 class DirectoryCache {
  public:
   explicit DirectoryCache(SchemaJson& words) : schema_(words) {}

@@ -17,7 +17,7 @@
 
 namespace vigie::board {
 
-/// Hears of one desk, as JSON objects with `op` (nodes/board/README.md).
+/// Hears of one desk, as JSON objects with `op` (nodes/board/api/events.yaml).
 struct Listener {
   Role role = Role::none;
   std::function<void(const Json&)> hear;

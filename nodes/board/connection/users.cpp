@@ -11,16 +11,19 @@ constexpr Millis rest_after{15'000};  ///< without a browser and without a quest
 
 }  // namespace
 
-std::unique_ptr<UserConnection> Users::make_connection(const link::KeyPair& keys) const {
+std::unique_ptr<UserConnection> Users::make_connection(const link::KeyPair& keys,
+                                                       const std::string& only_centre) const {
   client::ClientOptions options;
   options.name = "board " + settings_.site;
   options.federation = settings_.federation;
   options.keys = keys;
   options.carrier = carrier_;
   for (const settings::Centre& centre : settings_.centres) {
+    if (!only_centre.empty() && centre.site != only_centre) continue;
     options.endpoints.push_back(
         {centre.site, "tcp://" + settings::text_of(centre.address), centre.key});
   }
+  if (options.endpoints.empty() && !only_centre.empty()) return nullptr;
   const auto site = [this] {
     const Site* own = names_.directory()->site_named(settings_.site);
     return own ? own->id : SiteId{};

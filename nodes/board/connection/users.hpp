@@ -45,7 +45,9 @@ class Users {
   void connect(User& user, Millis timeout, std::function<void(Result<User*>)> then);
   /// The connected user who was active last; null: none.
   User* most_recent();
-  std::unique_ptr<UserConnection> make_connection(const link::KeyPair& keys) const;
+  /// @param only_centre Empty: any. Otherwise the result is null if the settings do not list it.
+  std::unique_ptr<UserConnection> make_connection(const link::KeyPair& keys,
+                                                  const std::string& only_centre = {}) const;
 
   /// Once a second. Closes the sessions of idle users, and forgets those without a login. A user
   /// with a login stays connected without a session, so that a node can report a revocation.

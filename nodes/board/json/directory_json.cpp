@@ -1,5 +1,7 @@
 #include "nodes/board/json/directory_json.hpp"
 
+#include <utility>
+
 namespace vigie::board {
 namespace {
 
@@ -26,6 +28,17 @@ Json people_for_screens(const Directory& whole) {
   return people;
 }
 
+void add_role_names(Json& json, const Directory& directory) {
+  for (std::size_t i = 0; i < directory.people.size(); ++i) {
+    Json names = Json::array();
+    for (int number = 1; number < role_count; ++number) {
+      const auto role = static_cast<Role>(number);
+      if (directory.people[i].roles.contains(role)) names.push_back(name_of(role));
+    }
+    json["people"][i]["role_names"] = std::move(names);
+  }
+}
+
 }  // namespace
 
 DirectoryJson::Text& DirectoryJson::text(const std::shared_ptr<const Directory>& directory,
@@ -36,6 +49,7 @@ DirectoryJson::Text& DirectoryJson::text(const std::shared_ptr<const Directory>&
   if (!cached.plain.empty()) return cached;
   const bool is_whole = form == DirectoryForm::whole;
   Json json = is_whole ? schema_.directory(*directory) : schema_.directory(for_screens(*directory));
+  if (is_whole) add_role_names(json, *directory);
   if (!is_whole) json["people"] = people_for_screens(*directory);
   cached.plain = json.dump(-1, ' ', false, Json::error_handler_t::replace);
   return cached;

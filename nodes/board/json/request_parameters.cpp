@@ -11,6 +11,11 @@ std::size_t number_in(const std::string& text, std::size_t otherwise) {
   return read.ec == std::errc{} && read.ptr == text.data() + text.size() ? out : otherwise;
 }
 
+std::uint32_t id_in(const Json& value) {
+  const bool fits = value.is_number_unsigned() && value.get<std::uint64_t>() <= UINT32_MAX;
+  return fits ? value.get<std::uint32_t>() : 0;
+}
+
 Json json_in(std::string_view text) {
   constexpr int depth_max = 32;
   bool is_deep = false;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -11,6 +12,8 @@ namespace vigie::board {
 
 /// `otherwise` where it is no number.
 std::size_t number_in(const std::string& text, std::size_t otherwise);
+/// 0 unless `value` is a whole number of 32 bits.
+std::uint32_t id_in(const Json& value);
 /// Discarded where it is none. Nothing of what is nested deeper than anybody has use for: it would
 /// be copied, level by level.
 Json json_in(std::string_view text);

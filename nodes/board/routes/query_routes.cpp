@@ -4,6 +4,7 @@
 
 #include "actors/core/presentation/labels.hpp"
 #include "actors/core/presentation/service.hpp"
+#include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/view.hpp"
 #include "messages/types/access.hpp"
 #include "nodes/board/http/gzip.hpp"
@@ -86,6 +87,17 @@ void get_status(const Call& call) {
   });
 }
 
+void get_feeds(const Call& call) {
+  const Query query{0, QueryKind::incidents, std::string(views::feeds_argument), {}};
+  call.ask(query, [](const Call& resumed, Json& incidents) {
+    Json reply = {{"now", views::iso_utc(utc_now())}};
+    for (const char* key : {"feeds", "deliveries"}) {
+      if (incidents.contains(key)) reply[key] = std::move(incidents[key]);
+    }
+    resumed.answer(reply);
+  });
+}
+
 }  // namespace
 
 void add_query_routes(Routes& routes, Services& board) {
@@ -101,9 +113,10 @@ void add_query_routes(Routes& routes, Services& board) {
   };
   add_relay("readers", QueryKind::readers);
   add_relay("roster", QueryKind::roster);
-  add_relay("incidents", QueryKind::incidents);
   add_relay("figures", QueryKind::aggregates);
-  add_relay("kept", QueryKind::kept);
+  routes.add("GET", "incidents", [](const Call& call) { call.relay(QueryKind::incidents, {}); });
+  routes.add("GET", "kept", [](const Call& call) { call.relay(QueryKind::kept, {}); });
+  routes.add("GET", "feeds", get_feeds);
 }
 
 }  // namespace vigie::board

@@ -74,10 +74,11 @@ void Call::relay(QueryKind kind, const std::string& argument) const {
 
 Routes all_routes(Services& board) {
   Routes routes;
-  add_admin_routes(routes, board);
+  add_audit_route(routes, board);
   add_command_routes(routes, board);
   add_draft_routes(routes, board);
   add_exam_routes(routes, board);
+  add_key_routes(routes, board);
   add_overview_routes(routes, board);
   add_query_routes(routes, board);
   add_read_back_route(routes, board);

@@ -74,10 +74,11 @@ struct Routes {
 };
 
 // One function for each source. A subject with state captures it in its handlers.
-void add_admin_routes(Routes& routes, Services& board);
+void add_audit_route(Routes& routes, Services& board);
 void add_command_routes(Routes& routes, Services& board);
 void add_draft_routes(Routes& routes, Services& board);
 void add_exam_routes(Routes& routes, Services& board);
+void add_key_routes(Routes& routes, Services& board);
 void add_overview_routes(Routes& routes, Services& board);
 void add_query_routes(Routes& routes, Services& board);
 void add_read_back_route(Routes& routes, Services& board);

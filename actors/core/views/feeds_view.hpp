@@ -1,0 +1,18 @@
+// The state of each feed through which a hospital receives reports, as the waiting room knows it.
+// It holds no patient data.
+#pragma once
+
+#include <string_view>
+
+#include "actors/core/views/view.hpp"
+
+namespace vigie::views {
+
+/// The argument with which the query `incidents` also replies with `feeds`.
+inline constexpr std::string_view feeds_argument = "feeds";
+
+/// One row for each hospital and recipient, those in trouble first; at most
+/// limits::hand_over_count. The counts cover the exams that are still in the waiting room.
+Json feed_rows(const View& v);
+
+}  // namespace vigie::views

@@ -1,0 +1,16 @@
+// A line of a trail as an auditor reads it, on the command line and at the board.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
+#include "messages/types/directory.hpp"
+#include "nodes/audit/line.hpp"
+
+namespace vigie::audit {
+
+/// Names are those of `directory`, which may be newer than the line.
+nlohmann::ordered_json record_json(const Directory& directory, const std::string& centre,
+                                   const Line& line);
+
+}  // namespace vigie::audit

@@ -1,0 +1,194 @@
+paths:
+  /keys:
+    get:
+      operationId: listKeys
+      tags: [Administration]
+      summary: People's keys, and the enrolments that wait for confirmation; for administrators
+      x-reply: {$ref: KeyList}
+  /keys/confirm:
+    post:
+      operationId: confirmKey
+      tags: [Administration]
+      summary: Gives a person a key, or a known key a new expiry date; for administrators
+      description: >-
+        **Anybody who can reach a board can enrol under any name.** Confirming the key gives them that person's access,
+        so first verify that the key is the person's. It needs level 9. Repeating it is harmless.
+      x-body:
+        type: object
+        required: [public, person_id]
+        properties:
+          public: {type: string, minLength: 40, maxLength: 40}
+          person_id: {type: integer}
+          until: {$ref: Timestamp, description: "When the key expires. Default: in a year."}
+          replaces:
+            type: array
+            maxItems: 16
+            items: {type: integer}
+            description: "The ids of the person's keys to revoke afterwards, as for a reset."
+      x-reply: {$ref: CommandReply}
+      x-errors: [404, 409]
+  /keys/revoke:
+    post:
+      operationId: revokeKey
+      tags: [Administration]
+      summary: Revokes a key permanently, and ends its logins at every board; for administrators
+      x-body:
+        type: object
+        x-optional: []
+        properties:
+          id: {type: integer}
+      x-reply: {$ref: CommandReply}
+      x-errors: [404, 409]
+  /feeds:
+    get:
+      operationId: listFeeds
+      tags: [Administration]
+      summary: The feeds through which hospitals receive reports, and the undelivered reports; not for hospitals
+      description: The command `resend_report` sends a report again.
+      x-reply: {$ref: FeedList}
+  /audit:
+    post:
+      operationId: queryAudit
+      tags: [Administration]
+      summary: The audit records of all centres that meet the criteria, oldest first; for auditors
+      description: >-
+        Each centre records the query. **The list is incomplete if `missing` is not empty.** A search that takes more than
+        15 seconds returns what it has found, perhaps nothing, and continues with `next`.
+      x-body: {$ref: AuditCriteria}
+      x-reply: {$ref: AuditPage}
+components:
+  schemas:
+    KeyRow:
+      type: object
+      x-optional: []
+      properties:
+        id: {type: integer}
+        public: {type: string}
+        person: {type: string}
+        person_id: {type: integer}
+        kind:
+          type: string
+          description: >-
+            `account`: this board knows an account with this key. `token`: it is limited to one role. `concentrator`: it
+            acts for the people of a centre. `file`: any other.
+          enum: [account, token, concentrator, file]
+        role: {$ref: Role, description: "The only role in which it acts; empty: all of its person's."}
+        state:
+          type: string
+          description: "`pending`: not valid yet. `expiring`: valid for less than 14 days."
+          enum: [valid, expiring, pending, expired, revoked]
+        from: {$ref: Timestamp}
+        until: {$ref: Timestamp}
+    KeyCandidate:
+      type: object
+      description: An enrolment or a reset that waits for an administrator.
+      x-optional: []
+      properties:
+        public: {type: string}
+        name: {type: string, description: As it was typed. Nothing proves it.}
+        person_id: {type: integer, description: "The only person of that name in the directory; 0: none, or several."}
+        same_name: {type: integer, description: "How many candidates have this name, including this one."}
+        address: {type: string, description: The client's address; empty if it enrolled at another board.}
+        enrolled_at: {$ref: Timestamp}
+        lapses_at: {$ref: Timestamp}
+    KeyList:
+      type: object
+      x-optional: []
+      properties:
+        now: {$ref: Timestamp}
+        own_key: {type: integer, description: The id of the key of this login.}
+        candidates: {type: array, items: {$ref: KeyCandidate}}
+        keys: {type: array, items: {$ref: KeyRow}}
+    FeedRow:
+      type: object
+      description: The counts and times cover the exams that are still in the waiting room.
+      x-optional: []
+      properties:
+        feed: {type: string}
+        establishment: {$ref: DirectoryName}
+        phone: {type: string}
+        state:
+          type: string
+          description: >-
+            `failed`: the hospital refused a message. `no_centre`: none of its centres is in service. `late`: a message has
+            waited longer than the rule `undelivered`. `idle`: there was nothing to send.
+          enum: [failed, no_centre, late, sending, delivered, idle]
+        centres:
+          type: array
+          description: "The centres that deliver to it, home centre first."
+          items:
+            type: object
+            x-optional: []
+            properties: {site: {type: string}, in_service: {type: boolean}}
+        acked: {type: integer}
+        pending: {type: integer}
+        failed: {type: integer}
+        pending_since: {$ref: Timestamp}
+        last_delivered_at: {$ref: Timestamp}
+        last_order_at: {$ref: Timestamp, description: "The hospital's last request, by HL7 or at a board."}
+    FeedList:
+      type: object
+      x-optional: [feeds]
+      properties:
+        now: {$ref: Timestamp}
+        feeds:
+          type: array
+          items: {$ref: FeedRow}
+          description: "At most 1,000, those in trouble first. Absent if a node of an earlier release answers."
+        deliveries: {type: array, items: {$ref: DeliveryIncident}, description: As in `incidents`.}
+    AuditKind:
+      type: string
+      enum: [read, command, attach, delivery, login, audit, witness, trail]
+    AuditCriteria:
+      type: object
+      properties:
+        exam: {$ref: ExamNumber}
+        order: {type: string, description: "A hospital's order number, instead of `exam`."}
+        person_id: {type: integer}
+        kind: {$ref: AuditKind, description: "Default: all but `witness` and `trail`."}
+        from: {$ref: Timestamp}
+        until: {$ref: Timestamp, description: Excluded.}
+        size: {type: integer, minimum: 1, maximum: 1000, default: 100}
+        page: {type: string, description: "`next` of the previous reply, with the same criteria."}
+    AuditRecord:
+      type: object
+      x-optional: []
+      properties:
+        time: {$ref: Timestamp}
+        centre: {type: string}
+        sequence: {type: integer, format: int64, description: The line's number in that centre's trail.}
+        kind: {$ref: AuditKind}
+        what: {type: string, description: "The name of the query, command or event."}
+        what_text: {type: string, description: "In French, for most commands; otherwise empty."}
+        outcome: {type: string}
+        outcome_text: {type: string, description: "If the outcome is an error code, its text."}
+        person: {type: integer, nullable: true}
+        name: {type: string, description: The person's name in today's directory.}
+        key: {type: integer, nullable: true}
+        role: {type: string}
+        post: {type: string}
+        exam: {$ref: ExamNumber}
+        hospital: {type: string}
+        order: {type: string}
+        reason: {type: string}
+        detail: {type: string}
+    AuditPage:
+      type: object
+      x-optional: []
+      properties:
+        records: {type: array, items: {$ref: AuditRecord}}
+        next: {type: string, description: The value of `page` for the next page; empty on the last.}
+        missing:
+          type: array
+          description: The centres whose records are absent or incomplete.
+          items:
+            type: object
+            x-optional: []
+            properties:
+              centre: {type: string}
+              why:
+                type: string
+                description: >-
+                  `not_listed`: it is not in `board.toml`. `removed`: it has left the federation. `no_trail`: its release
+                  has none. `order_too_broad`: the order number could not be resolved; search by exam number.
+                enum: [unreachable, not_listed, removed, no_trail, refused, unreadable, damaged, order_too_broad]

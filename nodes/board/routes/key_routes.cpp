@@ -1,0 +1,163 @@
+// GET keys, POST keys/confirm and POST keys/revoke, for administrators. The waiting room checks
+// each change again.
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "messages/codec/directory_codec.hpp"
+#include "messages/types/node/key_change.hpp"
+#include "nodes/board/admin/key_list.hpp"
+#include "nodes/board/exams/form_check.hpp"
+#include "nodes/board/json/request_parameters.hpp"
+#include "nodes/board/json/timestamps.hpp"
+#include "nodes/board/routes/command_reply.hpp"
+
+namespace vigie::board {
+namespace {
+
+constexpr Millis key_lifetime_default = 24_h * 365;
+constexpr std::size_t replaced_keys_max = 16;
+
+/// The directory with its keys, which the board's other copy lacks. It is downloaded only when its
+/// version has changed.
+class KeyDirectory {
+ public:
+  using Handler = void (*)(const Call&, const Directory&);
+
+  void fetch(const Call& call, Handler then) {
+    if (!call.roles().contains(Role::administrator)) {
+      return call.reply(refusal(call.request, 403, "unauthorised",
+                                "only an administrator manages keys",
+                                "seul un administrateur gère les clés"));
+    }
+    ask(call, std::make_shared<client::DirectoryParts>(content_), then);
+  }
+
+ private:
+  void ask(const Call& call, const std::shared_ptr<client::DirectoryParts>& parts, Handler then) {
+    call.ask_raw({0, QueryKind::directory, parts->argument(), {}},
+                 [this, parts, then](const Call& resumed, const QueryReply& reply) {
+                   if (const auto taken = take_directory_part(*parts, reply); !taken)
+                     return resumed.refuse(taken.error());
+                   if (parts->is_unchanged()) {
+                     if (parts->version() == directory_.version) return then(resumed, directory_);
+                     *parts = {};
+                   }
+                   if (!parts->is_whole()) return ask(resumed, parts, then);
+                   auto read = codec::decode_directory(parts->bytes());
+                   if (!read) return resumed.refuse(read.error());
+                   directory_ = std::move(*read);
+                   directory_.version = parts->version();
+                   content_ = parts->content();
+                   then(resumed, directory_);
+                 });
+  }
+
+  Directory directory_;
+  std::string content_;
+};
+
+/// Null: `id` is no id of a person's key.
+const Key* personal_key(const Directory& directory, const Json& id) {
+  const Key* key = directory.key(KeyId{id_in(id)});
+  return key && key->person ? key : nullptr;
+}
+
+ChangeKey revocation_of(const Key& key) {
+  ChangeKey change;
+  change.key = key.key;
+  change.revoke = true;
+  return change;
+}
+
+Result<UtcTime> key_expiry_in(const Json& body, UtcTime now) {
+  const Json typed = body.value("until", Json(""));
+  const auto until = typed.is_string() ? moment_in(typed.get<std::string>()) : std::nullopt;
+  if (!until || (*until && *until < now + 1_min)) {
+    return field_error("until", "must be a future timestamp such as 2027-12-31T12:00Z");
+  }
+  const UtcTime end = *until ? *until : now + key_lifetime_default;
+  return end - Millis{end.value % (1_min).value};
+}
+
+/// The confirmation comes first: the person is never left without a key.
+Result<std::vector<ChangeKey>> confirmation_in(const Json& body, const Directory& directory) {
+  const Json typed = body.value("public", Json());
+  const auto key = settings::parse_public_key(typed.is_string() ? typed.get<std::string>() : "");
+  if (!key) return field_error("public", "must be the 40 characters of a public key");
+  const Person* person = directory.person(PersonId{id_in(body.value("person_id", Json()))});
+  if (!person) return field_error("person_id", "must be the id of a person in the directory");
+  const auto until = key_expiry_in(body, utc_now());
+  if (!until) return until.error();
+  std::vector<ChangeKey> changes = {{*key, person->id, std::nullopt, *until}};
+  const Json replaced = body.value("replaces", Json::array());
+  if (!replaced.is_array() || replaced.size() > replaced_keys_max) {
+    return field_error("replaces", "must be a list of at most 16 key ids");
+  }
+  for (const Json& id : replaced) {
+    const Key* old = personal_key(directory, id);
+    if (!old || old->person != person->id || old->key == *key) {
+      return field_error("replaces", "must list other keys of the same person");
+    }
+    changes.push_back(revocation_of(*old));
+  }
+  return changes;
+}
+
+void send_key_changes(UserConnection& connection, std::vector<ChangeKey> changes,
+                      const client::Done& done) {
+  const ChangeKey first = changes.front();
+  changes.erase(changes.begin());
+  connection.send(Role::administrator, first, [&connection, changes, done](const Answer& answer) {
+    if (answer.code != Errc::ok || changes.empty()) return done(answer);
+    send_key_changes(connection, changes, done);
+  });
+}
+
+/// Tries all changes on a copy first, so that a refused one does not leave the earlier ones
+/// applied.
+void change_keys(const Call& call, Directory trial, const std::vector<ChangeKey>& changes) {
+  const UtcTime now = utc_now();
+  for (const ChangeKey& change : changes) {
+    const auto changed = change_key(trial, change, now);
+    if (changed) continue;
+    if (has_administrator(trial, now)) return call.refuse(changed.error());
+    return call.reply(refusal(call.request, 400, "bad_value",
+                              "no administrator would have a key that stays valid",
+                              "plus aucun administrateur n'aurait de clé qui reste valide",
+                              {{"why", "last_administrator"}}));
+  }
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
+    send_key_changes(*call.user.connection, changes, done);
+  });
+}
+
+void list_keys(const Call& call, const Directory& directory) {
+  call.answer(key_list(directory, call.board.logins.accounts(),
+                       call.user.connection->client()->welcome().key, utc_now()));
+}
+
+void confirm_key(const Call& call, const Directory& directory) {
+  const auto changes = confirmation_in(call.body, directory);
+  if (!changes) return call.reply(field_refusal(call.request, changes.error()));
+  change_keys(call, directory, *changes);
+}
+
+void revoke_personal_key(const Call& call, const Directory& directory) {
+  const Key* key = personal_key(directory, call.body.value("id", Json()));
+  if (key) return change_keys(call, directory, {revocation_of(*key)});
+  call.reply(field_refusal(call.request, field_error("id", "must be the id of a person's key")));
+}
+
+}  // namespace
+
+void add_key_routes(Routes& routes, Services&) {
+  const auto keys = std::make_shared<KeyDirectory>();
+  routes.add("GET", "keys", [keys](const Call& call) { keys->fetch(call, list_keys); });
+  routes.add("POST", "keys/confirm", [keys](const Call& call) { keys->fetch(call, confirm_key); });
+  routes.add("POST", "keys/revoke",
+             [keys](const Call& call) { keys->fetch(call, revoke_personal_key); });
+}
+
+}  // namespace vigie::board
