@@ -75,4 +75,12 @@ Json sealed_json(std::string_view sealed) {
   return out;
 }
 
+void open_payloads(Json& reply) {
+  if (!reply.is_structured()) return;
+  for (Json& child : reply) open_payloads(child);
+  const auto sealed = reply.find("sealed");
+  if (sealed != reply.end() && sealed->is_string())
+    *sealed = sealed_json(sealed->get_ref<const std::string&>());
+}
+
 }  // namespace vigie::board

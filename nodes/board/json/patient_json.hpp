@@ -12,5 +12,7 @@ namespace vigie::board {
 std::string clean(const std::string& text);
 /// Opened. Of what cannot be opened an empty object.
 Json sealed_json(std::string_view sealed);
+/// Replaces each string under the key `sealed`, at any depth, with its sealed_json().
+void open_payloads(Json& reply);
 
 }  // namespace vigie::board

@@ -9,6 +9,7 @@
 #include "messages/types/access.hpp"
 #include "nodes/board/http/gzip.hpp"
 #include "nodes/board/json/directory_json.hpp"
+#include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/board/store/vault.hpp"
@@ -98,6 +99,16 @@ void get_feeds(const Call& call) {
   });
 }
 
+void get_studies(const Call& call) {
+  const std::string hospital = call.request.value("establishment");
+  const std::string argument = hospital.empty() ? "" : dumped({{"establishment", hospital}});
+  call.ask({0, QueryKind::studies, argument, {}}, [](const Call& resumed, Json& studies) {
+    studies["now"] = views::iso_utc(utc_now());
+    open_payloads(studies);
+    resumed.answer(studies);
+  });
+}
+
 }  // namespace
 
 void add_query_routes(Routes& routes, Services& board) {
@@ -117,6 +128,7 @@ void add_query_routes(Routes& routes, Services& board) {
   routes.add("GET", "incidents", [](const Call& call) { call.relay(QueryKind::incidents, {}); });
   routes.add("GET", "kept", [](const Call& call) { call.relay(QueryKind::kept, {}); });
   routes.add("GET", "feeds", get_feeds);
+  routes.add("GET", "studies", get_studies);
 }
 
 }  // namespace vigie::board
