@@ -153,7 +153,7 @@ vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link
 vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
-vigie_program(vigie-board nodes/board FOLDERS connection login routes
+vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
               DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings nodes/client nodes/audit
               ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
