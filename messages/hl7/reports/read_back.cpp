@@ -19,6 +19,22 @@ std::string findings_of(std::string_view text) {
   return out;
 }
 
+/// A field is a pair of square brackets on one line. "[1]" and "[0-5]" are not fields. The editor's
+/// Tab key stops at the same places (nodes/board/pages/reader/report_text.ts).
+std::vector<std::string> template_fields_in(std::string_view text) {
+  constexpr std::size_t count_max = 20;
+  std::vector<std::string> fields;
+  std::size_t open = text.find('[');
+  while (open != text.npos && fields.size() < count_max) {
+    const std::size_t end = text.find_first_of("[]\n", open + 1);
+    if (end == text.npos) break;
+    const bool is_number = text[open + 1] >= '0' && text[open + 1] <= '9';
+    if (text[end] == ']' && !is_number) fields.emplace_back(text.substr(open, end + 1 - open));
+    open = text.find('[', end);
+  }
+  return fields;
+}
+
 }  // namespace
 
 bool is_rtf(std::string_view text) { return text.find("{\\rtf") != std::string_view::npos; }
@@ -34,6 +50,7 @@ Result<ReadBack> read_back(std::string_view sealed, Side side, std::string_view 
       has_one_side &&
       (sides_in_report(out.text) == opposite || sides_in_report(findings_of(out.text)) == opposite);
   out.has_empty_conclusion = is_conclusion_empty(out.text);
+  out.unfilled_fields = template_fields_in(typed);
   return out;
 }
 

@@ -6,6 +6,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "messages/types/exam.hpp"
 #include "messages/types/result.hpp"
@@ -17,6 +18,8 @@ struct ReadBack {
   bool is_altered = false;  ///< `text` differs from what was typed
   bool names_only_opposite_side = false;
   bool has_empty_conclusion = false;  ///< a conclusion heading with nothing under it, or no text
+  /// Template fields that are left in the text, such as "[taille]", as typed; the first 20.
+  std::vector<std::string> unfilled_fields = {};
 };
 
 /// @param sealed The exam's patient payload. If it is empty or unreadable, only the characters that

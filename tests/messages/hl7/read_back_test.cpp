@@ -81,6 +81,15 @@ TEST(ReadBack, AnIndicationThatRepeatsTheOrderHidesNoOppositeSide) {
                              "CONCLUSION : fracture à gauche"));
 }
 
+TEST(ReadBack, ListsTheFieldsThatAreNotFilledIn) {
+  const auto fields = [](const std::string& text) {
+    return read_back({}, Side::none, text)->unfilled_fields;
+  };
+  EXPECT_EQ(fields("Nodule de [taille] mm, [[côté]] []."),
+            (std::vector<std::string>{"[taille]", "[côté]", "[]"}));
+  EXPECT_TRUE(fields("Score 3 [0-5], voir [1]. ]a[ b\nc] [").empty());
+}
+
 TEST(ReadBack, WarnsOfAnEmptyConclusion) {
   for (const char* text : {"", " \n", "Normal.\nCONCLUSION :", "Normal.\nConclusion\n...\n",
                            "Au total :\nTechnique : hélice",
