@@ -11,6 +11,7 @@ import type {Me} from '../common/types';
 import {VisibilityContext} from '../common/visibility';
 import {Button} from '../design/controls';
 import {Empty} from '../design/layout';
+import {UnreadNotices} from '../messages/unread_notices';
 import {screens, sections} from './sections';
 import {TopBar} from './top_bar';
 
@@ -84,7 +85,7 @@ function noScreenText(me: Me) {
 
 export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () => void}) {
   const address = useAddress();
-  const roles = [...screens.keys()].filter((one) => me.roles.includes(one));
+  const roles = [...screens.keys()].filter((one) => me.roles.some((own) => own === one));
   const role = useRole(roles, address.section);
   const link = useLink(role);
   const main = useRef<HTMLElement>(null);
@@ -126,6 +127,7 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
             </VisibilityContext.Provider>
           </div>
         )}
+        {link && <UnreadNotices key={role} link={link} />}
         {link && section && (
           <ErrorBoundary key={role + section.name}>
             <section.Page me={me} link={link} address={address} />

@@ -1,0 +1,30 @@
+// Who a message goes to by default, and what a thread has that is new.
+
+import type {Exam} from '../common/types';
+
+export type ExamMessage = NonNullable<Exam['messages']>[number];
+
+const addressees = ['requester', 'technologist', 'regulator', 'reader', 'duty_head'];
+
+/** The addressee whose messages a role reads. */
+export function addresseeOf(role: string) {
+  return role === 'assistant' ? 'regulator' : role;
+}
+
+/** A reader may also leave a note for the next reader. */
+export function addresseesFor(role: string) {
+  return addressees.filter((one) => one !== addresseeOf(role) || one === 'reader');
+}
+
+/** The sender of the last message to this role; without one, the role that is working on the exam. */
+export function defaultAddressee(role: string, messages: ExamMessage[], hasReader: boolean) {
+  const own = addresseeOf(role);
+  const last = messages.filter((one) => one.to === own && addresseeOf(one.role) !== own).pop();
+  if (last) return addresseeOf(last.role);
+  if (own === 'requester' || own === 'technologist') return hasReader ? 'reader' : 'regulator';
+  return 'requester';
+}
+
+export function unreadFor(role: string, messages: ExamMessage[]) {
+  return messages.filter((one) => one.unread && one.to === addresseeOf(role));
+}
