@@ -154,7 +154,7 @@ vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
 vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
-              DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings nodes/client nodes/audit
+              DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
               ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
 vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")

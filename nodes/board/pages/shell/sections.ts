@@ -68,5 +68,5 @@ export const sections: Section[] = [
     icon: 'settings',
     roles: ['administrator', 'support', 'duty_head', 'auditor'],
   },
-  {name: 'federation', Page: Federation, icon: 'network', roles: [...screens.keys()]},
+  {name: 'federation', Page: Federation, icon: 'network', roles: [...withScreen, 'auditor']},
 ];
