@@ -5,9 +5,11 @@
 #include <rocksdb/table.h>
 #include <rocksdb/utilities/write_batch_with_index.h>
 
+#include <utility>
+
 #include "actors/core/room/canonical.hpp"
 #include "storage/search/index_keys.hpp"
-#include "storage/search/postings.hpp"
+#include "storage/search/row_scan.hpp"
 #include "storage/wal/rocks_status.hpp"
 
 namespace vigie::storage {
@@ -15,6 +17,16 @@ namespace vigie::storage {
 template <class F, room::Is<IndexMark> T>
 void fields(F&& f, T& x) {
   f(x.format, x.instance, x.generation, x.index, x.exam, x.records, x.erased);
+}
+
+/// With what decides whether it is erased.
+struct StoredOutcome {
+  kpi::Outcome outcome;
+  LogIndex archived_at;
+};
+template <class F, room::Is<StoredOutcome> T>
+void fields(F&& f, T& x) {
+  f(x.outcome, x.archived_at);
 }
 
 namespace {
@@ -55,7 +67,7 @@ rocksdb::Options index_options() {
 /// The keys of all postings of `entry`.
 std::vector<std::string> posting_keys(const search::Entry& entry) {
   const std::string position = index_key::position(entry.position());
-  std::vector<std::string> keys = {index_key::postings({}) + position};
+  std::vector<std::string> keys;
   for (const search::Term& term : search::terms_of(entry)) {
     keys.push_back(index_key::postings(term) + position);
   }
@@ -102,18 +114,45 @@ Result<std::optional<search::Entry>> IndexStore::entry(ExamId exam) const {
   return found;
 }
 
-Result<void> IndexStore::put(const search::Entry& added) {
+Result<void> IndexStore::put(const search::Entry& added,
+                             const std::optional<kpi::Outcome>& outcome) {
   const auto earlier = entry(added.exam.id);
   if (!earlier) return earlier.error();
-  if (*earlier) remove(**earlier);
+  if (*earlier) {
+    if (auto removed = remove(**earlier); !removed) return removed;
+  }
   batch_->Put(index_key::entry(added.exam.id), search::encode(added));
   for (const std::string& key : posting_keys(added)) batch_->Put(key, {});
-  return {};
+  if (outcome) {
+    batch_->Put(index_key::outcome(added.position()),
+                room::canonical_bytes(StoredOutcome{*outcome, added.archived_at}));
+  }
+  return set_row(added.position(), search::encode_row(added));
 }
 
-void IndexStore::remove(const search::Entry& removed) {
+Result<void> IndexStore::remove(const search::Entry& removed) {
   batch_->Delete(index_key::entry(removed.exam.id));
+  batch_->Delete(index_key::outcome(removed.position()));
   for (const std::string& key : posting_keys(removed)) batch_->Delete(key);
+  return set_row(removed.position(), {});
+}
+
+Result<void> IndexStore::set_row(const search::Position& at, std::string_view row) {
+  const auto [changed, is_first] = blocks_.try_emplace(index_key::block(index_key::place_of(at)));
+  std::string& block = changed->second;
+  if (is_first) {
+    const auto status = db_->Get({}, changed->first, &block);
+    if (!status.ok() && !status.IsNotFound()) return to_error(status);
+  }
+  std::size_t start = 0, replaced = 0;
+  for (std::string_view rest = block; !rest.empty(); start = block.size() - rest.size()) {
+    search::Row other;
+    if (!search::take_row(rest, other)) return undecodable("a block of rows");
+    if (other.exam == at.exam) replaced = block.size() - rest.size() - start;
+    if (other.exam <= at.exam) break;
+  }
+  block.replace(start, replaced, row);
+  return {};
 }
 
 void IndexStore::put_order(std::string_view number, const search::Position& at,
@@ -122,6 +161,9 @@ void IndexStore::put_order(std::string_view number, const search::Position& at,
 }
 
 Result<void> IndexStore::commit(const IndexMark& mark) {
+  for (const auto& [key, block] : std::exchange(blocks_, {})) {
+    block.empty() ? batch_->Delete(key) : batch_->Put(key, block);
+  }
   batch_->Put(index_key::mark, room::canonical_bytes(mark));
   rocksdb::WriteOptions options;
   options.disableWAL = true;
@@ -130,15 +172,25 @@ Result<void> IndexStore::commit(const IndexMark& mark) {
   return to_result(status);
 }
 
-Result<void> IndexStore::find(const search::Selection& selection, const Visit& visit) const {
-  Result<void> outcome;
-  const auto intersected = intersect(*db_, selection, [&](ExamId exam) {
-    const auto found = entry(exam);
-    if (found && *found) return visit(**found);
-    outcome = found ? Error{Errc::corrupt, "a posting has no entry"} : found.error();
-    return false;
-  });
-  return intersected ? outcome : intersected;
+Result<void> IndexStore::scan(const search::Selection& selection,
+                              const std::function<bool(const search::Row&)>& visit) const {
+  return scan_rows(*db_, selection, visit);
+}
+
+Result<void> IndexStore::scan_outcomes(
+    FedTime from, search::Position below,
+    const std::function<bool(const kpi::Outcome&, LogIndex)>& visit) const {
+  rocksdb::ReadOptions options;
+  options.fill_cache = false;
+  const std::unique_ptr<rocksdb::Iterator> it(db_->NewIterator(options));
+  // A position followed by a zero byte sorts right after that position.
+  it->Seek(index_key::outcome(below) + '\0');
+  for (; it->Valid() && it->key().starts_with(index_key::outcomes); it->Next()) {
+    StoredOutcome stored;
+    if (!room::from_canonical(it->value().ToStringView(), stored)) return undecodable("an outcome");
+    if (stored.outcome.received_at < from || !visit(stored.outcome, stored.archived_at)) break;
+  }
+  return to_result(it->status());
 }
 
 Result<void> IndexStore::find_order(
@@ -148,12 +200,12 @@ Result<void> IndexStore::find_order(
   for (it->Seek(prefix); it->Valid() && it->key().starts_with(prefix); it->Next()) {
     EstablishmentId hospital;
     if (!room::from_canonical(it->value().ToStringView(), hospital)) return undecodable("an order");
-    if (!visit(index_key::exam_in(it->key().ToStringView()), hospital)) break;
+    if (!visit(index_key::position_in(it->key().ToStringView()).exam, hospital)) break;
   }
   return to_result(it->status());
 }
 
-Result<void> IndexStore::scan(ExamId first, const Visit& visit) const {
+Result<void> IndexStore::scan_entries(ExamId first, const std::function<bool(const search::Entry&)>& visit) const {
   rocksdb::ReadOptions options;
   options.fill_cache = false;
   const std::unique_ptr<rocksdb::Iterator> it(db_->NewIterator(options));

@@ -5,10 +5,11 @@
 #include <filesystem>
 #include <functional>
 #include <future>
+#include <map>
 #include <memory>
 #include <optional>
 
-#include "actors/core/search/selection.hpp"
+#include "actors/core/search/index.hpp"
 #include "messages/types/result.hpp"
 
 namespace rocksdb {
@@ -19,7 +20,7 @@ class WriteBatchWithIndex;
 namespace vigie::storage {
 
 /// Change it whenever keys, entries or terms change: every node then rebuilds its index.
-inline constexpr std::uint32_t index_format = 1;
+inline constexpr std::uint32_t index_format = 2;
 
 /// Which archive the index is of, and how far it has followed it.
 struct IndexMark {
@@ -44,17 +45,22 @@ class IndexStore {
 
   // These changes take effect with the next commit().
   /// Replaces the exam's earlier entry, if there is one.
-  Result<void> put(const search::Entry& entry);
-  void remove(const search::Entry& entry);
+  Result<void> put(const search::Entry& entry, const std::optional<kpi::Outcome>& outcome);
+  Result<void> remove(const search::Entry& entry);
   void put_order(std::string_view number, const search::Position& at, EstablishmentId hospital);
   Result<void> commit(const IndexMark& mark);
 
-  using Visit = std::function<bool(const search::Entry&)>;
-  Result<void> find(const search::Selection& selection, const Visit& visit) const;
+  // As in search::Index, but these know nothing of erasures.
+  Result<void> scan(const search::Selection& selection,
+                    const std::function<bool(const search::Row&)>& visit) const;
+  Result<std::optional<search::Entry>> entry(ExamId exam) const;
+  /// @param visit Also gets the index of the exam's archive record.
+  Result<void> scan_outcomes(FedTime from, search::Position below,
+                             const std::function<bool(const kpi::Outcome&, LogIndex)>& visit) const;
   Result<void> find_order(std::string_view number,
                           const std::function<bool(ExamId, EstablishmentId)>& visit) const;
   /// All entries, by descending exam id, from `first` on.
-  Result<void> scan(ExamId first, const Visit& visit) const;
+  Result<void> scan_entries(ExamId first, const std::function<bool(const search::Entry&)>& visit) const;
 
   /// Starts to rewrite every file without what was removed, on RocksDB's threads.
   void begin_compaction();
@@ -64,10 +70,12 @@ class IndexStore {
   Result<void> flush();
 
  private:
-  Result<std::optional<search::Entry>> entry(ExamId exam) const;
+  /// Replaces the row at `at` in its block. @param row Empty: removes it.
+  Result<void> set_row(const search::Position& at, std::string_view row);
 
   std::unique_ptr<rocksdb::DB> db_;
   std::unique_ptr<rocksdb::WriteBatchWithIndex> batch_;
+  std::map<std::string, std::string> blocks_;  ///< changed since the last commit(), by key
   std::future<Result<void>> compaction_;
 };
 

@@ -130,7 +130,7 @@ Result<void> SearchIndex::add(const ArchiveRecord& record) {
   if (!room::from_canonical(record.bytes, exam) || has(exam.flags, ExamFlag::canary)) return {};
   const search::Entry entry = search::entry_of(search::summary_of(exam), record.index);
   store_->put_order(exam.request.key.number, entry.position(), exam.request.establishment);
-  return is_covered(entry) ? Result<void>{} : store_->put(entry);
+  return is_covered(entry) ? Result<void>{} : store_->put(entry, kpi::outcome_of(exam));
 }
 
 bool SearchIndex::is_covered(const search::Entry& entry) const {
@@ -158,35 +158,53 @@ Result<SearchIndex::Pace> SearchIndex::erase() {
 Result<SearchIndex::Pace> SearchIndex::remove_covered() {
   std::size_t seen = 0;
   const ExamId first = *std::exchange(erasure_->next, std::nullopt);
-  const auto scanned = store_->scan(first, [&](const search::Entry& entry) {
+  Result<void> removed;
+  const auto scanned = store_->scan_entries(first, [&](const search::Entry& entry) {
     if (++seen > entries_per_step) {
       erasure_->next = entry.exam.id;
     } else if (is_covered(entry)) {
-      store_->remove(entry);
+      removed = store_->remove(entry);
     }
-    return !erasure_->next;
+    return removed && !erasure_->next;
   });
   if (!scanned) return scanned.error();
+  if (!removed) return removed.error();
   if (auto committed = store_->commit(mark_); !committed) return committed.error();
   if (!erasure_->next) store_->begin_compaction();
   return Pace::busy;
 }
 
-Result<void> SearchIndex::find(const search::Selection& selection,
-                               const std::function<bool(const search::Entry&)>& visit) {
+Result<void> SearchIndex::checked(Result<void> outcome) {
+  if (!outcome) discard(outcome.error());
+  return outcome;
+}
+
+Result<void> SearchIndex::scan(const search::Selection& selection,
+                               const std::function<bool(const search::Row&)>& visit) {
   if (!store_) return {};
-  auto found = store_->find(
-      selection, [&](const search::Entry& entry) { return is_covered(entry) || visit(entry); });
-  if (!found) discard(found.error());
-  return found;
+  return checked(store_->scan(selection, [&](const search::Row& row) {
+    return target_.forgotten->covers(row.archived_at, row.exam, row.hospital) || visit(row);
+  }));
+}
+
+Result<search::Entry> SearchIndex::entry(ExamId exam) {
+  if (!store_) return Error{Errc::corrupt, "the index was discarded"};
+  auto found = store_->entry(exam);
+  if (found && *found) return std::move(**found);
+  return checked(found ? Error{Errc::corrupt, "a row has no entry"} : found.error()).error();
+}
+
+Result<void> SearchIndex::scan_outcomes(FedTime from, search::Position below,
+                                        const std::function<bool(const kpi::Outcome&)>& visit) {
+  if (!store_) return {};
+  return checked(store_->scan_outcomes(from, below, [&](const kpi::Outcome& one, LogIndex at) {
+    return target_.forgotten->covers(at, one.exam, one.hospital) || visit(one);
+  }));
 }
 
 Result<void> SearchIndex::find_order(std::string_view number,
                                      const std::function<bool(ExamId, EstablishmentId)>& visit) {
-  if (!store_) return {};
-  auto found = store_->find_order(number, visit);
-  if (!found) discard(found.error());
-  return found;
+  return store_ ? checked(store_->find_order(number, visit)) : Result<void>{};
 }
 
 }  // namespace vigie::storage

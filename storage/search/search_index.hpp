@@ -41,15 +41,18 @@ class SearchIndex final : public search::Index {
     busy,     ///< at once
     polling,  ///< in a moment: a compaction runs
     failing,  ///< after a pause
-    idle,     ///< after the next aim_at() or find()
+    idle,     ///< after the next aim_at() or query
   };
   /// Does some tens of milliseconds of work.
   Pace step();
   /// Forgotten::changed of the newest erasure that has left all files of the index.
   LogIndex erased() const { return mark_.erased; }
 
-  Result<void> find(const search::Selection& selection,
-                    const std::function<bool(const search::Entry&)>& visit) override;
+  Result<void> scan(const search::Selection& selection,
+                    const std::function<bool(const search::Row&)>& visit) override;
+  Result<search::Entry> entry(ExamId exam) override;
+  Result<void> scan_outcomes(FedTime from, search::Position below,
+                             const std::function<bool(const kpi::Outcome&)>& visit) override;
   Result<void> find_order(std::string_view number,
                           const std::function<bool(ExamId, EstablishmentId)>& visit) override;
   search::Progress progress() const override;
@@ -70,6 +73,8 @@ class SearchIndex final : public search::Index {
   bool is_covered(const search::Entry& entry) const;
   IndexMark empty_mark() const;
   void discard(const Error& cause);
+  /// Discards the index if a query of it has failed.
+  Result<void> checked(Result<void> outcome);
   Pace stall(const Error& cause);
 
   std::filesystem::path folder_;

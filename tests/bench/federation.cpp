@@ -89,13 +89,15 @@ Directory make_directory(const std::vector<std::string>& names,
   d.establishments.push_back(std::move(hospital));
   Agreement agreement;
   agreement.name = "all";
-  agreement.modalities.add(Modality::ct);
+  agreement.modalities = Set<Modality>::of(Modality::ct, Modality::mr);
   agreement.group = {1};
   agreement.regulation = Regulation::none;
   agreement.requester = agreement.provider = {"signed", {}, {}};
   d.agreements.push_back(std::move(agreement));
   d.protocols.push_back(
       {"CT v1", "CT", Modality::ct, Region::unknown, Skill::general, 13, false, {}});
+  d.protocols.push_back(
+      {"MR v1", "MR", Modality::mr, Region::unknown, Skill::general, 13, false, {}});
   d.rules.close_after = 1_s;
   return d;
 }

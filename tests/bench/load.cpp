@@ -146,11 +146,11 @@ void Load::submit(Lane& lane) {
   r.key.number = std::to_string(number_) + "-" + std::to_string(lane.node) + "-" +
                  std::to_string(lane.serial++);
   r.establishment = {1};
-  r.modality = Modality::ct;
+  r.modality = settings_.modality;
   r.asked = settings_.urgency;
   r.procedure = "ACQK001^TDM^CCAM";
   r.sealed.assign(200, 'x');
-  r.protocol = "CT v1";
+  r.protocol = std::string(name_of(r.modality)) + " v1";
   r.images_complete = true;
   r.images = 400;
   const Nanos begun = nanos_now();

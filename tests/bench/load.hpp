@@ -42,6 +42,7 @@ struct LoadSettings {
   std::string history_dir;  ///< empty: no histories
   int readers = 0;          ///< sessions; 0: as many as outstanding, -1: none
   Urgency urgency = Urgency::p2;
+  Modality modality = Modality::ct;  ///< the readers may read no other
 };
 
 class Load {

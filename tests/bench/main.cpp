@@ -10,6 +10,7 @@
 #include "tests/bench/floor.hpp"
 #include "tests/bench/footprint.hpp"
 #include "tests/bench/load.hpp"
+#include "tests/bench/screens.hpp"
 #include "tests/bench/search.hpp"
 #include "tests/bench/traffic.hpp"
 
@@ -20,7 +21,7 @@ using namespace vigie::bench;
 using Json = nlohmann::ordered_json;
 
 struct Options {
-  int nodes = 3, outstanding = 64, backlog = 0, rounds = 20, exams = 365'000;
+  int nodes = 3, outstanding = 64, backlog = 0, rounds = 20, exams = 365'000, screens = 1;
   double seconds = 5, warm_up = 1, every_ms = 15;
   std::string dir = "/var/tmp", history, directory;
   bool json = false;
@@ -96,19 +97,22 @@ void keep(Federation& f) {
   f.keep();
 }
 
+/// With P3 exams, which no reader gets before a more urgent one.
+bool fill_backlog(Federation& f, int count, Modality modality = Modality::ct) {
+  LoadSettings nobody;
+  nobody.modality = modality;
+  nobody.outstanding = 3;
+  nobody.readers = -1;
+  nobody.urgency = Urgency::p3;
+  Load filler(f, nobody);
+  return filler.connect(15_s) && filler.fill(count, 2000, 600_s);
+}
+
 int dispatch(const Options& o) {
   auto f = Federation::make(o.dir, beside("vigied"), o.nodes, o.directory);
   if (!f) return fail(f.error().what);
   (*f)->start_all();
-  if (o.backlog > 0) {
-    LoadSettings nobody;
-    nobody.outstanding = 3;
-    nobody.readers = -1;
-    nobody.urgency = Urgency::p3;
-    Load filler(**f, nobody);
-    if (!filler.connect(15_s)) return fail("no connection");
-    if (!filler.fill(o.backlog, 2000, 600_s)) return fail("backlog not filled");
-  }
+  if (o.backlog > 0 && !fill_backlog(**f, o.backlog)) return fail("backlog not filled");
   LoadSettings settings;
   settings.outstanding = o.outstanding;
   settings.history_dir = o.history;
@@ -143,6 +147,54 @@ int push(const Options& o) {
   row.update(measure(**f, load, o));
   print(o, row);
   return row["lost"] == 0 && row["doubles"] == 0 ? 0 : 1;
+}
+
+/// As push(), behind a backlog that no reader may read, while screens ask about it. The screens use
+/// the node that takes the orders, and open during the measurement.
+int screens(const Options& o) {
+  auto f = Federation::make(o.dir, beside("vigied"), o.nodes);
+  if (!f) return fail(f.error().what);
+  (*f)->start_all();
+  if (!fill_backlog(**f, o.backlog, Modality::mr)) return fail("backlog not filled");
+  LoadSettings settings;
+  settings.outstanding = 0;
+  settings.every = 15'000'000;
+  settings.readers = 9;
+  Load load(**f, settings);
+  if (!load.connect(15_s)) return fail("clients could not attach within 15 s");
+  load.begin();
+  pause_for(ms_of(o.warm_up));
+  load.forget_samples();
+  std::vector<std::unique_ptr<Screens>> all;
+  for (int i = 0; i < o.screens; ++i) {
+    auto opened = Screens::open(**f, 0);
+    if (!opened) return fail(opened.error().what);
+    all.push_back(std::move(*opened));
+  }
+  pause_for(ms_of(o.seconds));
+  Samples queries;
+  std::uint64_t refused = 0;
+  for (const auto& one : all) {
+    one->end();
+    refused += one->refused();
+    for (const Nanos latency : one->latencies().values) queries.values.push_back(latency);
+  }
+  const bool drained = load.drain(20_s);
+  load.end();
+  Samples offers = load.totals().offer;
+  Json offer_ms = quantiles(offers);
+  offer_ms["max"] = offers.ms(1.0);
+  print(o, {{"test", "screens"},
+            {"nodes", o.nodes},
+            {"backlog", o.backlog},
+            {"screens", o.screens},
+            {"orders", offers.values.size()},
+            {"offer_ms", offer_ms},
+            {"queries", queries.values.size()},
+            {"query_ms", quantiles(queries)},
+            {"refused_queries", refused},
+            {"drained", drained}});
+  return drained ? 0 : 1;
 }
 
 int leader_of(const Federation& f) {
@@ -324,6 +376,16 @@ int main(int argc, char** argv) {
   auto* p = common(app.add_subcommand(
       "push", "latency from submission to assignment, with one exam every 15 ms"));
   p->callback([&] { code = push(o); });
+  auto* s = common(app.add_subcommand(
+      "screens", "the same behind a backlog, while duty screens and exam lists are open"));
+  s->add_option("--backlog", o.backlog, "exams that wait")->default_str("20000");
+  s->add_option("--screens", o.screens, "sets of open screens")
+      ->check(CLI::Range(0, 50))
+      ->capture_default_str();
+  s->callback([&] {
+    if (s->get_option("--backlog")->empty()) o.backlog = 20'000;
+    code = screens(o);
+  });
   auto* l =
       app.add_subcommand("floor",
                          "lower bound of a commit on this machine: four processes, one synced "

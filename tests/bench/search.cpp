@@ -62,8 +62,12 @@ Exam made_up_exam(std::uint64_t number, std::uint64_t count) {
   sealed.identity = patient_of(patient);
   Exam exam;
   exam.id = make_exam_id({1}, number);
-  exam.state = ExamState::closed;
+  exam.state = ExamState::delivered;
+  exam.urgency = static_cast<Urgency>(random() % urgency_count);
+  exam.request.modality = random() % 5 == 0 ? Modality::mr : Modality::ct;
   exam.received_at = {first_ms + static_cast<std::int64_t>(number) * ms_between_exams};
+  exam.first_image_at = exam.received_at + 10_min;
+  exam.signed_at = exam.first_image_at + 1_s * static_cast<std::int64_t>(random() % 3600);
   exam.reader = {
       static_cast<std::uint32_t>(2 * (1 + random() % (readers / 2)) + (patient + 1) % 2)};
   exam.request.establishment = {static_cast<std::uint32_t>(1 + patient % hospitals)};
@@ -94,11 +98,15 @@ class Bench {
       hospital.id = {id};
       hospital.name = "hospital-" + std::to_string(id);
     }
-    for (std::uint64_t i = 1; i <= open_exams; ++i) {
-      Exam exam = made_up_exam(count + i, count);
-      exam.state = ExamState::delivered;
-      state_.insert_exam(std::move(exam));
+    for (std::uint32_t id = 1; id <= readers + 1; ++id) {
+      Person& reader = directory_.people.emplace_back();
+      reader.id = {id};
+      reader.name = "Dr " + patient_of(id).birth_name;
     }
+    for (std::uint64_t i = 1; i <= open_exams; ++i) {
+      state_.insert_exam(made_up_exam(count + i, count));
+    }
+    state_.settle();
   }
 
   Result<void> fill_archive() {
@@ -134,7 +142,7 @@ class Bench {
       const Json kinds = searches_for(exam);
       for (const auto& [kind, criteria] : kinds.items()) {
         const auto begun = Clock::now();
-        const auto found = run(criteria, kind == "name_as_reader" ? exam.reader : PersonId{});
+        const auto found = run(criteria, kind.ends_with("_as_reader") ? exam.reader : PersonId{});
         if (!found) return found.error();
         if (*found == 0 && kind != "no_match")
           return Error{Errc::not_found, kind + " found nothing"};
@@ -153,7 +161,7 @@ class Bench {
   }
 
  private:
-  static Json searches_for(const Exam& exam) {
+  Json searches_for(const Exam& exam) const {
     const hl7::Identity who = hl7::unsealed(exam.request.sealed).identity;
     const std::string hospital = std::to_string(exam.request.establishment.value);
     const std::string reader = std::to_string(exam.reader.value);
@@ -171,6 +179,19 @@ class Bench {
         {"reader_and_day", {{"reader", reader}, {"from", at}, {"until", at + (24_h).value}}},
         {"deep_page", {{"page", search::page_after({exam.received_at + 1_ms, {}})}}},
         {"no_match", {{"hospital", hospital}, {"reader", std::to_string(exam.reader.value ^ 1u)}}},
+        {"newest", {{"size", 50}}},
+        {"newest_counted", {{"size", 50}, {"count", true}}},
+        {"quick_name", {{"text", who.birth_name + ' ' + who.given}, {"count", true}}},
+        {"quick_prefix", {{"text", "mar"}, {"sort", "patient"}, {"count", true}}},
+        {"quick_number", {{"text", who.ipp}, {"count", true}}},
+        {"quick_as_reader", {{"text", who.birth_name}, {"count", true}}},
+        {"mine_as_reader", {{"mine", true}, {"count", true}}},
+        {"filters", {{"modality", "MR"}, {"urgency", "p0,p1"}, {"status", "finished"}, {"count", true}}},
+        {"sort_oldest", {{"sort", "received_at"}, {"size", 200}}},
+        {"sort_patient", {{"sort", "patient"}, {"size", 200}}},
+        {"sort_reader", {{"sort", "-reader"}, {"size", 200}}},
+        {"sort_turnaround", {{"sort", "-turnaround"}, {"size", 200}}},
+        {"sort_last_page", {{"sort", "accession"}, {"size", 200}, {"offset", std::min<std::uint64_t>(search::offset_max, count_ - 200)}}},
         {"one_exam", {{"exam", exam.request.key.number}}}};
   }
 

@@ -32,6 +32,7 @@ class SearchIndexTest : public ::testing::Test {
     sealed.identity.birth_name = name;
     Exam exam;
     exam.id = {id};
+    exam.state = ExamState::delivered;
     exam.received_at = {static_cast<std::int64_t>(1000 * id)};
     exam.request.establishment = {hospital};
     exam.request.key.number = "ORD-" + std::to_string(id);
@@ -52,9 +53,21 @@ class SearchIndexTest : public ::testing::Test {
     return pace;
   }
   Ids found(const Selection& selection) {
+    std::map<search::Position, std::uint64_t, std::greater<>> rows;
+    EXPECT_TRUE(index->scan(selection, [&](const search::Row& row) {
+      const FedTime oldest = rows.empty() ? row.received_at : rows.rbegin()->first.received_at;
+      EXPECT_LT(row.received_at, oldest + search::scan_disorder_max);
+      EXPECT_TRUE(rows.emplace(row.position(), row.exam.value).second);
+      return true;
+    }));
     Ids ids;
-    EXPECT_TRUE(index->find(selection, [&](const search::Entry& entry) {
-      ids.push_back(entry.exam.id.value);
+    for (const auto& [position, id] : rows) ids.push_back(id);
+    return ids;
+  }
+  Ids outcomes(FedTime from, search::Position below) {
+    Ids ids;
+    EXPECT_TRUE(index->scan_outcomes(from, below, [&](const kpi::Outcome& outcome) {
+      ids.push_back(outcome.exam.value);
       return true;
     }));
     return ids;
@@ -87,7 +100,7 @@ TEST_F(SearchIndexTest, FindsWhatAScanOfAllExamsFinds) {
     for (char& letter : letters) letter = "abc"[below(3)];
     return letters;
   };
-  const auto moment = [&] { return FedTime{below(40)}; };  // many exams share one
+  const auto moment = [&] { return FedTime{} + 3_h * below(40); };  // many exams share one
   std::map<std::uint64_t, search::Entry> newest;
   for (int i = 0; i < 400; ++i) {
     Exam exam = exam_of(1 + below(300), word() + ' ' + word(), 1 + below(4));  // some close twice
@@ -99,22 +112,40 @@ TEST_F(SearchIndexTest, FindsWhatAScanOfAllExamsFinds) {
   for (int round = 0; round < 150; ++round) {
     Selection selection;
     for (std::uint32_t n = below(3); n > 0; --n) {
-      selection.clauses.push_back({search::name_terms(word()), below(2) == 0});
+      search::Clause& clause = selection.clauses.emplace_back();
+      (below(2) ? clause.terms : clause.prefixes) = search::name_terms(word());
     }
     if (below(2)) {
       selection.clauses.push_back(
           {{search::hospital_term({1 + below(5)}), search::hospital_term({1 + below(5)})}});
     }
+    if (below(4) == 0) selection.hospital = {1 + below(4)};
     if (below(2)) selection.from = moment();
     if (below(2)) selection.below = {moment(), {below(300)}};
     std::map<search::Position, std::uint64_t, std::greater<>> matching;
     for (const auto& [id, entry] : newest) {
-      if (search::matches(selection, entry)) matching[entry.position()] = id;
+      const bool is_of_hospital =
+          !selection.hospital || selection.hospital == entry.exam.request.establishment;
+      if (is_of_hospital && selection.covers(entry.position()) &&
+          search::has_terms(selection.clauses, entry)) {
+        matching[entry.position()] = id;
+      }
     }
     Ids expected;
     for (const auto& [position, id] : matching) expected.push_back(id);
     ASSERT_EQ(found(selection), expected) << "round " << round;
   }
+}
+
+TEST_F(SearchIndexTest, HasOneOutcomeForEachExamUntilItIsErased) {
+  for (const std::uint64_t id : {1u, 2u, 3u, 4u, 3u}) archive(exam_of(id, "Roux"));
+  settle();
+  EXPECT_EQ(outcomes({}, {{9000}, {}}), (Ids{4, 3, 2, 1}));
+  EXPECT_EQ(outcomes({2000}, {{4000}, {4}}), (Ids{3, 2}));
+  forgotten = {{2}, {}, {}, {9}};
+  aim();
+  EXPECT_EQ(outcomes({}, {{9000}, {}}), (Ids{4, 3}));
+  EXPECT_EQ(index->entry({3})->archived_at, LogIndex{5});
 }
 
 TEST_F(SearchIndexTest, IsIncompleteUntilItHasReadTheArchiveAndContinuesAfterARestart) {

@@ -5,10 +5,11 @@
 #include <utility>
 
 #include "actors/core/room/canonical.hpp"
-#include "actors/core/search/field_terms.hpp"
+#include "actors/core/room/visibility.hpp"
 #include "actors/core/search/words.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/types/event.hpp"
 
 namespace vigie::search {
 
@@ -59,18 +60,28 @@ void add_name(std::vector<Term>& terms, std::string_view name) {
   terms.push_back(term_of('n', joined));
 }
 
+bool is_work_on_exam(EventKind kind) {
+  return kind == EventKind::request_submitted || kind == EventKind::protocol_assigned ||
+         kind == EventKind::exam_refused || kind == EventKind::acquisition_started ||
+         kind == EventKind::exam_ready;
+}
+
 void add_people(std::vector<Term>& terms, const Exam& exam) {
-  const auto add = [&](PersonId person, bool has_read) {
-    if (person) terms.push_back(involved_term(person));
-    if (person && has_read) terms.push_back(reader_term(person));
+  std::vector<PersonId> people = {exam.last_reader, exam.reserved_for};
+  const auto add_reader = [&](PersonId reader) {
+    if (reader) terms.insert(terms.end(), {reader_term(reader), worker_term(reader)});
+    people.push_back(reader);
   };
-  add(exam.reader, true);
-  for (const Report& report : exam.reports) add(report.author, true);
-  add(exam.last_reader, false);
-  add(exam.reserved_for, false);
-  PersonId last;
+  add_reader(exam.reader);
+  for (const Report& report : exam.reports) add_reader(report.author);
+  if (exam.regulator) terms.push_back(worker_term(exam.regulator));
   for (const TimelineItem& item : exam.timeline) {
-    if (std::exchange(last, item.by) != item.by) add(item.by, false);
+    if (!item.by) continue;
+    if (is_work_on_exam(static_cast<EventKind>(item.event))) terms.push_back(worker_term(item.by));
+    if (people.back() != item.by) people.push_back(item.by);
+  }
+  for (const PersonId person : people) {
+    if (room::is_own_exam(exam, person)) terms.push_back(own_term(person));
   }
 }
 
@@ -94,6 +105,8 @@ Exam summary_of(const Exam& exam) {
   summary.reserved_for = exam.reserved_for;
   summary.reading_site = exam.reading_site;
   summary.received_at = exam.received_at;
+  summary.first_image_at = exam.first_image_at;
+  summary.deadline = exam.deadline;
   summary.signed_at = exam.signed_at;
   summary.purpose = exam.purpose;
   summary.parent = exam.parent;
@@ -120,13 +133,14 @@ std::optional<Entry> decode_entry(std::string_view bytes) {
   return entry;
 }
 
-std::vector<Term> terms_of(const Entry& entry) { return terms_in_fields(entry, "abhiknoprx"); }
+std::vector<Term> terms_of(const Entry& entry) { return terms_in_fields(entry, "abehiknoprwx"); }
 
 std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
   const auto wants = [&](char field) { return fields.find(field) != std::string_view::npos; };
   const Exam& exam = entry.exam;
   const Patient& patient = entry.patient;
   std::vector<Term> terms;
+  if (wants('e')) terms.push_back(exam_term(exam.id));
   if (wants('h')) terms.push_back(hospital_term(exam.request.establishment));
   if (wants('o')) terms.push_back(order_term(exam.request.key.number));
   if (wants('b')) terms.push_back(birth_date_term(patient.birth_date));
@@ -143,7 +157,7 @@ std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
     std::ranges::transform(patient.numbers, std::back_inserter(terms), patient_number_term);
   if (wants('a'))
     std::ranges::transform(exam.request.accessions, std::back_inserter(terms), accession_term);
-  if (wants('i') || wants('r')) add_people(terms, exam);
+  if (wants('i') || wants('r') || wants('w')) add_people(terms, exam);
   std::erase_if(terms, [](const Term& term) { return term.size() == 1; });
   std::ranges::sort(terms);
   terms.erase(std::unique(terms.begin(), terms.end()), terms.end());
@@ -164,7 +178,9 @@ Term hospital_term(EstablishmentId hospital) {
   return term_of('h', std::to_string(hospital.value));
 }
 Term reader_term(PersonId reader) { return term_of('r', std::to_string(reader.value)); }
-Term involved_term(PersonId person) { return term_of('i', std::to_string(person.value)); }
+Term own_term(PersonId reader) { return term_of('i', std::to_string(reader.value)); }
+Term worker_term(PersonId person) { return term_of('w', std::to_string(person.value)); }
+Term exam_term(ExamId exam) { return term_of('e', std::to_string(exam.value)); }
 Term relative_term(ExamId exam) { return term_of('x', std::to_string(exam.value)); }
 Term patient_key_term(const PatientKey& key) {
   return term_of('k', std::to_string(key.high) + '-' + std::to_string(key.low));

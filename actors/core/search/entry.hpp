@@ -11,7 +11,7 @@
 
 namespace vigie::search {
 
-/// An exam's place in the results, which list the greatest (the newest) first.
+/// An exam's place in the default order, which lists the greatest (the newest) first.
 struct Position {
   FedTime received_at;
   ExamId exam;
@@ -49,6 +49,8 @@ using Term = std::string;
 inline constexpr std::size_t term_bytes_max = 200;  ///< of the value; a longer one is cut
 /// Sorted, without duplicates.
 std::vector<Term> terms_of(const Entry& entry);
+/// The same, but it may leave out the terms whose first letter is not in `fields`.
+std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields);
 
 /// One for each word of `name`, without case and accents.
 std::vector<Term> name_terms(std::string_view name);
@@ -59,8 +61,11 @@ Term order_term(std::string_view number);
 Term hospital_term(EstablishmentId hospital);
 /// The exam's reader, and the authors of its reports.
 Term reader_term(PersonId reader);
-/// Every person who has acted on the exam or was offered it.
-Term involved_term(PersonId person);
+/// The readers for whom room::is_own_exam() holds.
+Term own_term(PersonId reader);
+/// Those of reader_term(), and the people who requested, regulated or performed the exam.
+Term worker_term(PersonId person);
+Term exam_term(ExamId exam);
 /// Only an exam with a parent or a child has this term.
 Term relative_term(ExamId exam);
 Term patient_key_term(const PatientKey& key);

@@ -1,10 +1,15 @@
 // The contract of the index of closed exams. storage/search implements it with RocksDB, and derives
 // all of it from the archive. Query thread only.
+//
+// The index never shows an erased exam or a synthetic one. It shows an exam that was reopened as it
+// was when it last closed. After Errc::corrupt or Errc::io_error it rebuilds itself.
 #pragma once
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 
+#include "actors/core/kpi/outcome.hpp"
 #include "actors/core/search/selection.hpp"
 #include "messages/types/result.hpp"
 
@@ -19,19 +24,25 @@ struct Progress {
   bool is_complete() const { return indexed >= archived; }
 };
 
+/// In a scan, no row was received this much later than a row that came before it.
+inline constexpr Millis scan_disorder_max = 24_h;
+
 class Index {
  public:
   virtual ~Index() = default;
 
-  /// Visits the closed exams that match, newest first, until `visit` returns false. Never visits an
-  /// erased exam or a synthetic one. Visits an exam that was reopened as it was when it last
-  /// closed.
-  /// @errors Errc::corrupt, Errc::io_error: the index rebuilds itself.
-  virtual Result<void> find(const Selection& selection,
-                            const std::function<bool(const Entry&)>& visit) = 0;
+  /// Visits the rows that match, the newest day first, until `visit` returns false.
+  virtual Result<void> scan(const Selection& selection,
+                            const std::function<bool(const Row&)>& visit) = 0;
+  /// Of an exam that a scan has just visited.
+  virtual Result<Entry> entry(ExamId exam) = 0;
   /// Visits the closed exams with this order number, newest first, erased ones included.
   virtual Result<void> find_order(std::string_view number,
                                   const std::function<bool(ExamId, EstablishmentId)>& visit) = 0;
+  /// Visits the outcomes of the exams received at or after `from` whose position is less than
+  /// `below`, newest first, until `visit` returns false.
+  virtual Result<void> scan_outcomes(FedTime from, Position below,
+                                     const std::function<bool(const kpi::Outcome&)>& visit) = 0;
   virtual Progress progress() const = 0;
 };
 

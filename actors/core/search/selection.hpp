@@ -1,26 +1,51 @@
-// A search reduced to terms. The index and the scan of open exams both answer a Selection, so they
-// agree on what matches.
+// A search reduced to terms and to conditions on rows. The index and the scan of open exams both
+// answer a Selection, so they agree on what matches.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <vector>
 
-#include "actors/core/search/entry.hpp"
+#include "actors/core/search/row.hpp"
+#include "messages/types/set.hpp"
 
 namespace vigie::search {
 
-/// Holds for an exam that has at least one of the terms.
+/// Holds for an exam that has one of `terms`, or a term that starts with one of `prefixes`.
 struct Clause {
-  std::vector<Term> terms;
-  bool is_prefix = false;  ///< a term also stands for every term that starts with it
+  std::vector<Term> terms = {};
+  std::vector<Term> prefixes = {};
 };
 
 struct Selection {
+  template <class Enum>
+  using Choices = Set<Enum, std::uint32_t>;
+  static constexpr std::uint32_t any = ~std::uint32_t{0};
+
   std::vector<Clause> clauses = {};    ///< all must hold; none: every exam
   FedTime from = {};                   ///< received at or after
   std::optional<Position> below = {};  ///< only smaller positions: a date limit, or the next page
+  EstablishmentId hospital = {};       ///< 0: any
+  Choices<ExamState> states = {any};
+  Choices<Urgency> urgencies = {any};
+  Choices<Modality> modalities = {any};
+
+  bool covers(const Position& at) const {
+    return at.received_at >= from && (!below || at < *below);
+  }
+  /// Everything but the clauses.
+  bool admits(const RowFacts& row) const {
+    return covers(row.position()) && (!hospital || row.hospital == hospital) &&
+           states.contains(row.state) && urgencies.contains(row.urgency) &&
+           modalities.contains(row.modality);
+  }
 };
 
-bool matches(const Selection& selection, const Entry& entry);
+/// The exam has its report, or ended without one. All closed exams are in one of these states.
+inline constexpr auto finished_states =
+    Selection::Choices<ExamState>::of(ExamState::validated, ExamState::delivered, ExamState::closed,
+                                      ExamState::refused, ExamState::cancelled);
+
+bool has_terms(const std::vector<Clause>& clauses, const Entry& entry);
 
 }  // namespace vigie::search

@@ -63,4 +63,13 @@ std::vector<std::string> words_of(std::string_view text) {
   return words;
 }
 
+std::string sort_text(std::string_view text) {
+  std::string joined;
+  for (const std::string& word : words_of(text)) {
+    if (!joined.empty()) joined += ' ';
+    joined += word;
+  }
+  return joined;
+}
+
 }  // namespace vigie::search

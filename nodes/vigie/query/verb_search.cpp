@@ -13,9 +13,10 @@ namespace vigie::cli {
 namespace {
 
 struct SearchOptions {
-  std::vector<std::string> name;
+  std::vector<std::string> words;
   std::map<std::string, std::string> texts;  ///< by the criterion's key
   std::string from, until, reason;
+  bool mine = false;
   int size = 25;
 };
 
@@ -28,12 +29,14 @@ Result<Hours> whole_day(const char* option, const std::string& day) {
 
 Result<Query> search_query(const SearchOptions& options) {
   Json criteria = {{"size", options.size}};
-  std::string name;
-  for (const std::string& word : options.name) name += (name.empty() ? "" : " ") + word;
-  if (!name.empty()) criteria["name"] = name;
+  std::string text;
+  for (const std::string& word : options.words) text += (text.empty() ? "" : " ") + word;
+  if (!text.empty()) criteria["text"] = text;
   for (const auto& [key, value] : options.texts) {
     if (!value.empty()) criteria[key] = value;
   }
+  if (options.mine) criteria["mine"] = true;
+  if (!criteria.contains("page")) criteria["count"] = true;
   if (!options.from.empty()) {
     const auto day = whole_day("--from", options.from);
     if (!day) return day.error();
@@ -62,6 +65,14 @@ std::string patient_name(const Json& patient) {
   return on_one_line(family + ' ' + field(patient, "given"));
 }
 
+std::string turnaround_text(const Json& row) {
+  const Json ms = row.value("turnaround_ms", Json());
+  const std::string minutes =
+      ms.is_number_integer() ? std::to_string(ms.get<std::int64_t>() / 60'000) + " min" : "";
+  if (!row.value("late", false)) return minutes;
+  return minutes.empty() ? "late" : minutes + ", late";
+}
+
 std::vector<std::string> search_row(const Json& row) {
   const Json patient = row.value("patient", Json());
   std::string born = field(patient, "birth_date");
@@ -73,24 +84,33 @@ std::vector<std::string> search_row(const Json& row) {
           on_one_line(field(patient, "number")),
           field(row, "modality"),
           patient.is_object() ? field(row, "side") : "(withheld)",
+          field(row, "urgency"),
           field(row, "state"),
           field(row, "establishment"),
           on_one_line(field(row, "accession")),
+          turnaround_text(row),
           field(row, "reader")};
 }
 
 void print_search(const Json& reply) {
   std::vector<std::vector<std::string>> rows = {{"EXAM", "RECEIVED (" + zone_text(utc_now()) + ')',
                                                  "PATIENT", "BORN", "NUMBER", "MOD", "SIDE",
-                                                 "STATE", "HOSPITAL", "ACCESSION", "READER"}};
+                                                 "URG", "STATE", "HOSPITAL", "ACCESSION", "TURNAROUND", "READER"}};
   for (const Json& row : reply.value("exams", Json::array())) rows.push_back(search_row(row));
   if (rows.size() > 1) {
     print_table(rows);
   } else {
     std::cout << "no exam found\n";
   }
-  if (const std::string next = field(reply, "next"); !next.empty()) {
-    std::cout << "there are more: repeat with --page " << next << '\n';
+  if (reply.value("more", false)) {
+    const std::string total = field(reply, "total"), next = field(reply, "next");
+    std::cout << "there are more" << (total.empty() ? "" : " (" + total + " in all)") << ": "
+              << (next.empty() ? "narrow the search, or reverse its order"
+                               : "repeat with --page " + next)
+              << '\n';
+  }
+  if (!reply.value("sees_patients", true)) {
+    std::cout << "this key sees no patient data: only accession, order and exam numbers match\n";
   }
   if (reply.value("restricted", false)) {
     std::cout << "only your own patients are searched and named; for others, add --reason, which "
@@ -131,26 +151,35 @@ void add_search(CLI::App& app, Globals& globals, int& code) {
   auto* verb = app.add_subcommand(
       "search",
       "find open and closed exams, newest first\nAn exam must meet all criteria. `vigie exam` "
-      "shows "
-      "one of the results. Exits with 75 if results may be missing, because the centre is building "
-      "its index.");
+      "shows one of the results. Exits with 75 if results may be missing, because the centre is "
+      "building its index.");
   auto options = std::make_shared<SearchOptions>();
   const auto add_text = [&](const char* flag, const char* key, const char* help) {
     verb->add_option(flag, options->texts[key], help);
   };
-  verb->add_option("NAME,--name", options->name,
-                   "words of the patient's names, or their first three letters or more; case and "
-                   "accents are ignored");
+  verb->add_option("TEXT", options->words,
+                   "names, a birth date, or a patient, accession, order or exam number");
+  add_text("--name", "name",
+           "words of the patient's names, or their first three letters or more; case and accents "
+           "are ignored");
   add_text("--patient-number", "patient_number",
            "the hospital's patient number, current or former");
-  add_text("--birth-date", "birth_date", "1959-04-03 or 03/04/1959");
+  add_text("--birth-date", "birth_date", "1959-04-03, 3/4/1959, 03041959, or a year");
   add_text("--accession", "accession", "accession number");
   add_text("--order", "order", "the hospital's order number");
   add_text("--hospital", "hospital", "name, FINESS number or id");
   add_text("--reader", "reader", "name or id of the radiologist who reads or signed it");
+  add_text("--modality", "modality", "one or more, such as CT,MR");
+  add_text("--urgency", "urgency", "one or more, such as p0,p1");
+  add_text("--state", "state", "one or more, such as READY,OFFERED");
+  add_text("--status", "status", "open, or finished (signed, refused or cancelled)");
+  verb->add_flag("--mine", options->mine, "exams that you requested, regulated, performed or read");
   add_text("--priors-of", "priors_of", "an open exam: list its patient's other exams");
   verb->add_option("--from", options->from, "received on or after this day: 2026-11-23");
   verb->add_option("--until", options->until, "received on or before this day");
+  add_text("--sort", "sort",
+           "received_at, patient, birth_date, patient_number, modality, procedure, urgency, state, "
+           "hospital, reader, turnaround or accession; --sort=-KEY for descending order");
   verb->add_option("--size", options->size, "exams per page, at most 200 (default: 25)");
   add_text("--page", "page", "continue a search: the value printed below its last page");
   verb->add_option("--reason", options->reason,

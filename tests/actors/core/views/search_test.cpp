@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "actors/core/room/blank.hpp"
+#include "actors/core/search/birth_date.hpp"
 #include "actors/core/search/closed_exam.hpp"
 #include "actors/core/search/search_run.hpp"
 #include "actors/core/search/words.hpp"
@@ -32,12 +33,26 @@ struct ListIndex final : Index {
     for (const auto& [position, entry] : newest) all.push_back(entry);
     return all;
   }
-  Result<void> find(const Selection& selection,
-                    const std::function<bool(const Entry&)>& visit) override {
-    for (const Entry& entry : entries()) {
-      if (matches(selection, entry) && !visit(entry)) break;
+  Result<void> scan(const Selection& selection,
+                    const std::function<bool(const Row&)>& visit) override {
+    for (const Entry& one : entries()) {
+      const std::string bytes = encode_row(one);
+      std::string_view rest = bytes;
+      Row row;
+      EXPECT_TRUE(take_row(rest, row) && rest.empty());
+      if (selection.admits(row) && has_terms(selection.clauses, one) && !visit(row)) break;
     }
     return {};
+  }
+  Result<Entry> entry(ExamId exam) override {
+    for (const Entry& one : entries()) {
+      if (one.exam.id == exam) return one;
+    }
+    return Error{Errc::corrupt, {}};
+  }
+  Result<void> scan_outcomes(FedTime, Position,
+                             const std::function<bool(const kpi::Outcome&)>&) override {
+    return Error{Errc::unknown_command, "a search reads no outcomes"};
   }
   Result<void> find_order(std::string_view number,
                           const std::function<bool(ExamId, EstablishmentId)>& visit) override {
@@ -163,11 +178,47 @@ TEST(SearchWords, IgnoreCaseAccentsAndPunctuation) {
   EXPECT_EQ(words_of(" -^ "), Texts{});
 }
 
+TEST(BirthDates, AreReadInTheUsualSpellings) {
+  for (const char* typed : {"1959-04-03", "1959/4/3", "19590403", "03/04/1959", "3.4.1959",
+                            "03 04 1959", "03041959", "3 avril 1959", "3 Apr 1959"}) {
+    EXPECT_EQ(birth_dates_in(typed), Texts{"19590403"}) << typed;
+  }
+  EXPECT_EQ(birth_dates_in("1er août 1959"), Texts{"19590801"});
+  EXPECT_EQ(birth_dates_in("3/4/19"), (Texts{"19190403", "20190403"}));
+  EXPECT_EQ(birth_dates_in("290200"), Texts{"20000229"});
+  for (const char* typed : {"", "04/13/1959", "30/02/1959", "3 jui 1959", "3/4/959", "99999999"}) {
+    EXPECT_EQ(birth_dates_in(typed), Texts{}) << typed;
+  }
+}
+
+TEST(Ranking, KeepsWhatAFullSortPutsFirst) {
+  std::vector<Row> rows(500);
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    rows[i].exam = {i + 1};
+    rows[i].turnaround_ms = static_cast<std::int64_t>(i * 37 % 11) - 1;  // ties, and unsigned exams
+  }
+  for (const std::int64_t sign : {1, -1}) {
+    Ranking ranking({Column::turnaround, sign < 0}, 70, Directory{});
+    std::vector<std::tuple<bool, std::int64_t, std::int64_t>> expected;
+    for (const Row& row : rows) {
+      ranking.add(row);
+      expected.emplace_back(row.turnaround_ms < 0, sign * row.turnaround_ms,
+                            -static_cast<std::int64_t>(row.exam.value));
+    }
+    std::sort(expected.begin(), expected.end());
+    const std::vector<Ranked> first = ranking.take();
+    ASSERT_EQ(first.size(), 70u);
+    for (std::size_t i = 0; i < first.size(); ++i) {
+      EXPECT_EQ(static_cast<std::int64_t>(first[i].position.exam.value), -std::get<2>(expected[i]));
+    }
+  }
+}
+
 TEST_F(Search, EachCriterionFindsOpenAndClosedExams) {
   close(order("1", "Le Gall", 1));
   const UtcTime between = night.room.state().utc();
   order("2", "LE GALL", 1);
-  order("3", "Legrand", 2, edouard);
+  const std::string third = exam_number(night.room.directory(), order("3", "Legrand", 2, edouard));
   const std::pair<Json, Texts> cases[] = {
       {Json::object(), {"3", "2", "1"}},
       {{{"name", "zoe GAL"}}, {"2", "1"}},
@@ -185,10 +236,78 @@ TEST_F(Search, EachCriterionFindsOpenAndClosedExams) {
       {{{"from", between.value}}, {"3", "2"}},
       {{{"until", between.value}}, {"1"}},
       {{{"name", "gall"}, {"hospital", "edouard"}}, {}},
+      {{{"birth_date", "1959"}}, {"3", "2", "1"}},
+      {{{"birth_date", "1958"}}, {}},
+      {{{"text", "le gall, Zoé"}}, {"2", "1"}},
+      {{{"text", "le-gall"}}, {"2", "1"}},
+      {{{"text", "ip2"}}, {"3"}},
+      {{{"text", "ACC-1"}}, {"1"}},
+      {{{"text", "2"}}, {"2"}},
+      {{{"text", third}}, {"3"}},
+      {{{"text", "zoe 2/4/59"}}, {"3"}},
+      {{{"text", "leg 1 avril 1959"}}, {"2", "1"}},
+      {{{"text", "legrand ACC-1"}}, {}},
+      {{{"status", "open"}}, {"3", "2"}},
+      {{{"status", "finished"}}, {"1"}},
+      {{{"state", "closed, READY"}}, {"1"}},
+      {{{"modality", "MR"}}, {}},
+      {{{"modality", "mr,ct"}}, {"3", "2", "1"}},
+      {{{"urgency", "p0"}}, {}},
+      {{{"mine", true}}, {}},
   };
   for (const auto& [criteria, orders] : cases) {
     EXPECT_EQ(found(p_head, criteria), orders) << criteria;
+    Json counted = criteria;
+    counted.update({{"count", true}, {"size", 1}});
+    EXPECT_EQ(reply(p_head, counted)["total"], orders.size()) << criteria;
   }
+  EXPECT_EQ(found(p_bruno, {{"mine", true}}), Texts{"1"});
+  EXPECT_EQ(found(p_requester, {{"hospital", "edouard"}}), Texts{});
+}
+
+TEST_F(Search, SortingOrdersOpenAndClosedExamsTogetherAcrossPages) {
+  close(order("1", "Émile", 4));
+  order("2", "Zola", 1);
+  close(order("3", "abel", 3));
+  order("4", "Durand", 2, edouard);
+  order("5", "Du Val", 5);
+  const std::pair<const char*, Texts> cases[] = {
+      {"patient", {"3", "5", "4", "1", "2"}},     {"-patient", {"2", "1", "4", "5", "3"}},
+      {"birth_date", {"2", "4", "3", "1", "5"}},  {"-patient_number", {"5", "1", "3", "4", "2"}},
+      {"received_at", {"1", "2", "3", "4", "5"}}, {"-accession", {"5", "4", "3", "2", "1"}},
+      {"-state", {"3", "1", "5", "4", "2"}},      {"hospital", {"4", "5", "3", "2", "1"}},
+      {"reader", {"3", "1", "5", "4", "2"}},      {"-reader", {"3", "1", "5", "4", "2"}}};
+  for (const auto& [sort, expected] : cases) {
+    Texts all;
+    Json criteria = {{"sort", sort}, {"size", 2}, {"page", ""}};
+    do {
+      const Json page = reply(p_head, criteria);
+      for (const std::string& number : orders_in(page)) all.push_back(number);
+      criteria["page"] = page["next"];
+    } while (criteria["page"] != "");
+    EXPECT_EQ(all, expected) << sort;
+    EXPECT_EQ(found(p_head, {{"sort", sort}, {"offset", 4}}), Texts{expected.back()}) << sort;
+  }
+  EXPECT_EQ(found(p_head, {{"offset", 5}}), Texts{});
+}
+
+TEST_F(Search, AnExamThatClosesDuringASearchIsListedOnce) {
+  const ExamId exam = order("1", "Roux", 1);
+  auto run = SearchRun::start(view(), *parse_request(R"({"count": true})"), viewer(p_head), {});
+  close(exam);
+  run->copy_open_exams(night.room.state(), 10);
+  run->match_open_exams();
+  run->match_closed_exams(index);
+  const Json json = run->reply(view(), viewer(p_head)).json;
+  EXPECT_EQ(orders_in(json), Texts{"1"});
+  EXPECT_EQ(json["total"], 1);
+}
+
+TEST_F(Search, AnUnfilteredListCopiesOnlyTheExamsOfItsPage) {
+  for (int i = 0; i < 10; ++i) order(std::to_string(i), "Roux", 1);
+  auto run = SearchRun::start(view(), *parse_request(R"({"size": 2})"), viewer(p_head), {});
+  run->copy_open_exams(night.room.state(), 3);
+  EXPECT_TRUE(run->has_copied_all());
 }
 
 TEST_F(Search, PagesNeitherRepeatNorSkipWhileExamsArriveAndClose) {
@@ -216,6 +335,17 @@ TEST_F(Search, BadCriteriaAreRefused) {
                         {{"size", 0}},
                         {{"size", 201}},
                         {{"page", "2"}},
+                        {{"page", "5.5"}, {"sort", "state"}},
+                        {{"page", "5.5"}, {"count", true}},
+                        {{"page", "5.5"}, {"offset", 1}},
+                        {{"page", "10001"}, {"sort", "state"}},
+                        {{"offset", 10'001}},
+                        {{"sort", "name"}},
+                        {{"urgency", "p1,p4"}},
+                        {{"modality", ","}},
+                        {{"status", "closed"}},
+                        {{"mine", "yes"}},
+                        {{"text", "--"}},
                         {{"from", "yesterday"}},
                         {{"from", 5}, {"until", 5}},
                         {{"exam", "1"}, {"name", "x"}}};
@@ -230,9 +360,18 @@ TEST_F(Search, TheReplyIsTheSameWhetherOrNotAHiddenPatientExists) {
               reply(who, {{"name", "absent"}, {"size", 1}}));
     EXPECT_EQ(reply(who, {{"patient_number", "Ip1"}}), reply(who, {{"patient_number", "Ip9"}}));
     EXPECT_EQ(reply(who, {{"birth_date", "19590401"}}), reply(who, {{"birth_date", "19590409"}}));
+    for (const char* text : {"hidden", "Ip1", "01/04/1959", "hidden ACC-1"}) {
+      EXPECT_EQ(reply(who, {{"text", text}, {"count", true}, {"size", 1}}),
+                reply(who, {{"text", "absent"}, {"count", true}, {"size", 1}}));
+    }
     EXPECT_EQ(reply(who, Json::object()).dump().find("Hidden"), std::string::npos);
   }
   EXPECT_EQ(reply(p_support, {{"name", "hidden"}}), "unauthorised");
+  EXPECT_EQ(reply(p_support, {{"sort", "patient"}}), "unauthorised");
+  EXPECT_EQ(reply(p_anne, {{"sort", "birth_date"}, {"count", true}})["total"], 0);
+  for (const PersonId who : {p_anne, p_support}) {
+    EXPECT_EQ(found(who, {{"text", "ACC-1"}}), Texts{"1"});
+  }
   EXPECT_EQ(found(p_support, {{"accession", "ACC-1"}}), Texts{"1"});
   EXPECT_EQ(found(p_requester_edouard, {{"accession", "ACC-1"}}), Texts{});
 }
@@ -259,6 +398,8 @@ TEST_F(Search, ARowIsDroppedIfItIsErasedOrAccessEndsBeforeTheReply) {
   order("2", "Roux", 1);
   const auto run = matched(p_head, {{"name", "roux"}});
   EXPECT_EQ(orders_in(run->reply(view(), viewer(p_support)).json), Texts{});
+  const auto quick = matched(p_head, {{"text", "roux"}});
+  EXPECT_EQ(orders_in(quick->reply(view(), viewer(p_support)).json), Texts{});
   forget_all_closed();
   EXPECT_EQ(orders_in(run->reply(view(), viewer(p_head)).json), Texts{"2"});
 }
