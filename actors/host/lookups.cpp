@@ -26,14 +26,6 @@ std::vector<QueryReply> pieces(std::uint64_t query, LogIndex as_of, const std::s
   return replies;
 }
 
-std::string_view audited_name(QueryKind kind) {
-  constexpr std::string_view names[] = {
-      "none",      "status",     "exams", "exam",   "why",   "readers", "directory", "roster",
-      "incidents", "aggregates", "kept",  "search", "audit", "patient", "accounts",  "record"};
-  static_assert(std::size(names) == static_cast<std::size_t>(QueryKind::record) + 1);
-  return names[static_cast<std::size_t>(kind)];
-}
-
 /// Adds the exam that a refused query named, although the reply does not admit that it exists.
 void add_refused_exam(const views::View& view, const Query& query, Errc outcome,
                       views::Concerned& concerned) {
@@ -58,7 +50,7 @@ Result<Json> audited_look(const Host& host, const views::View& view, const Query
   // A concentrator that named a person of another centre is recorded as itself.
   if (!viewer) viewer = views::viewer_of(view, Query{}, by);
   host.audit().record(viewer ? accessor_of(*viewer) : Accessor{},
-                      {.what = audited_name(query.kind),
+                      {.what = name_of(query.kind),
                        .exams = concerned.exams,
                        .outcome = outcome,
                        .reason = query.reason,

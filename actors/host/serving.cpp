@@ -63,6 +63,9 @@ void Host::handle(Now now, ClientInput& in, ClientRequest& request) {
   if (attach && service_.is_cut_off()) {
     return refuse_early({Errc::no_leader, {}});
   }
+  if (const auto known = check_level(request.command, room().level()); !known) {
+    return refuse_early(known.error());
+  }
   if (auto* apply = std::get_if<ApplyDirectory>(&request.command)) {
     // apply() cannot refuse it: below level 9 it must do what older nodes do.
     if (const auto known = check_level(apply->directory, room().level()); !known) {
@@ -138,7 +141,8 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
   if (query.kind == QueryKind::exams && exam_lists_.answer(now, {in.connection, in.key, query})) {
     return;
   }
-  if (!has_object_argument(query.kind) || query.kind == QueryKind::accounts) {
+  if (!has_object_argument(query.kind) || query.kind == QueryKind::accounts ||
+      query.kind == QueryKind::studies) {
     for (QueryReply& reply : answer_query(*this, query, now, in.key)) {
       shell_.outbox.tell(in.connection, std::move(reply));
     }

@@ -34,7 +34,8 @@ struct RowPlace {
 };
 
 inline RowPlace place_of(const search::Position& at) {
-  const std::int64_t day = std::max(at.received_at, FedTime{}).value / search::scan_disorder_max.value;
+  const std::int64_t day =
+      std::max(at.received_at, FedTime{}).value / search::scan_disorder_max.value;
   return {static_cast<std::uint64_t>(day), at.exam};
 }
 
@@ -67,7 +68,8 @@ inline search::Position position_in(std::string_view key) {
 }
 
 inline std::string block(const RowPlace& place) {
-  return std::string(blocks) + descending(place.day) + descending(place.exam.value / rows_per_block);
+  return std::string(blocks) + descending(place.day) +
+         descending(place.exam.value / rows_per_block);
 }
 inline std::uint64_t day_of_block(std::string_view key) { return number_in(key.substr(1)); }
 

@@ -205,7 +205,8 @@ Result<void> IndexStore::find_order(
   return to_result(it->status());
 }
 
-Result<void> IndexStore::scan_entries(ExamId first, const std::function<bool(const search::Entry&)>& visit) const {
+Result<void> IndexStore::scan_entries(
+    ExamId first, const std::function<bool(const search::Entry&)>& visit) const {
   rocksdb::ReadOptions options;
   options.fill_cache = false;
   const std::unique_ptr<rocksdb::Iterator> it(db_->NewIterator(options));

@@ -60,7 +60,8 @@ class IndexStore {
   Result<void> find_order(std::string_view number,
                           const std::function<bool(ExamId, EstablishmentId)>& visit) const;
   /// All entries, by descending exam id, from `first` on.
-  Result<void> scan_entries(ExamId first, const std::function<bool(const search::Entry&)>& visit) const;
+  Result<void> scan_entries(ExamId first,
+                            const std::function<bool(const search::Entry&)>& visit) const;
 
   /// Starts to rewrite every file without what was removed, on RocksDB's threads.
   void begin_compaction();

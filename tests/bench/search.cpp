@@ -177,7 +177,7 @@ class Bench {
         {"accession", {{"accession", exam.request.accessions.front()}}},
         {"hospital", {{"hospital", hospital}}},
         {"reader_and_day", {{"reader", reader}, {"from", at}, {"until", at + (24_h).value}}},
-        {"deep_page", {{"page", search::page_after({exam.received_at + 1_ms, {}})}}},
+        {"deep_page", {{"page", search::SearchRequest().next_page({exam.received_at + 1_ms, {}})}}},
         {"no_match", {{"hospital", hospital}, {"reader", std::to_string(exam.reader.value ^ 1u)}}},
         {"newest", {{"size", 50}}},
         {"newest_counted", {{"size", 50}, {"count", true}}},
@@ -186,12 +186,16 @@ class Bench {
         {"quick_number", {{"text", who.ipp}, {"count", true}}},
         {"quick_as_reader", {{"text", who.birth_name}, {"count", true}}},
         {"mine_as_reader", {{"mine", true}, {"count", true}}},
-        {"filters", {{"modality", "MR"}, {"urgency", "p0,p1"}, {"status", "finished"}, {"count", true}}},
+        {"filters",
+         {{"modality", "MR"}, {"urgency", "p0,p1"}, {"status", "finished"}, {"count", true}}},
         {"sort_oldest", {{"sort", "received_at"}, {"size", 200}}},
         {"sort_patient", {{"sort", "patient"}, {"size", 200}}},
         {"sort_reader", {{"sort", "-reader"}, {"size", 200}}},
         {"sort_turnaround", {{"sort", "-turnaround"}, {"size", 200}}},
-        {"sort_last_page", {{"sort", "accession"}, {"size", 200}, {"offset", std::min<std::uint64_t>(search::offset_max, count_ - 200)}}},
+        {"sort_last_page",
+         {{"sort", "accession"},
+          {"size", 200},
+          {"offset", std::min<std::uint64_t>(search::offset_max, count_ - 200)}}},
         {"one_exam", {{"exam", exam.request.key.number}}}};
   }
 

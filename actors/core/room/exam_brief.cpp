@@ -38,7 +38,8 @@ ExamBrief brief_of(const Exam& exam) {
           .is_canary = has(exam.flags, ExamFlag::canary),
           .has_had_reader = has_had_reader(exam),
           .has_reminder = exam.reminders > 0,
-          .is_undelivered = std::ranges::any_of(exam.deliveries, is_unacknowledged)};
+          .is_undelivered = std::ranges::any_of(exam.deliveries, is_unacknowledged),
+          .has_message = !exam.messages.empty()};
 }
 
 std::uint32_t order_number_hash(std::string_view number) {

@@ -30,6 +30,7 @@ struct ExamBrief {
   bool has_had_reader : 1 = false;  ///< it was offered, reserved or reported on at some time
   bool has_reminder : 1 = false;    ///< in its present state
   bool is_undelivered : 1 = false;  ///< a delivery is pending or has failed
+  bool has_message : 1 = false;
   bool operator==(const ExamBrief&) const = default;
 };
 

@@ -18,10 +18,10 @@ int date_part(std::string_view word, std::size_t digits_min, std::size_t digits_
 /// A number, or a French or English name, whole or abbreviated without ambiguity.
 int month_in(std::string_view word) {
   static constexpr std::string_view names[] = {
-      "janvier", "fevrier", "mars",      "avril",   "mai",      "juin",
-      "juillet", "aout",    "septembre", "octobre", "novembre", "decembre",
-      "january", "february", "march",    "april",   "may",      "june",
-      "july",    "august",  "september", "october", "november", "december"};
+      "janvier", "fevrier",  "mars",      "avril",   "mai",      "juin",
+      "juillet", "aout",     "septembre", "octobre", "novembre", "decembre",
+      "january", "february", "march",     "april",   "may",      "june",
+      "july",    "august",   "september", "october", "november", "december"};
   if (word.size() < 3) return date_part(word, 1, 2);
   int found = -1;
   for (int i = 0; i < std::ssize(names); ++i) {

@@ -34,7 +34,8 @@ Result<EstablishmentId> hospital_named(const Directory& directory, const std::st
   for (const Establishment& one : directory.establishments) {
     const bool is_number = one.finess == typed || std::to_string(one.id.value) == typed;
     if (is_number || words_of(one.name) == words ||
-        (!one.display_name.empty() && words_of(one.display_name) == words)) return one.id;
+        (!one.display_name.empty() && words_of(one.display_name) == words))
+      return one.id;
   }
   return bad_value("hospital: the directory has no hospital with this name or number");
 }

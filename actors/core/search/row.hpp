@@ -1,5 +1,5 @@
-// What a search filters and sorts by. A search may read the row of every exam, so a row is small and
-// owns nothing; the entry is read only for the exams of the page.
+// What a search filters and sorts by. A search may read the row of every exam, so a row is small
+// and owns nothing; the entry is read only for the exams of the page.
 #pragma once
 
 #include <cstdint>

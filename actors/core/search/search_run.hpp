@@ -1,6 +1,6 @@
 // One page of a search, from its start to its reply. The room's thread starts it and copies the
-// open exams that may be on the page, in slices; the query thread matches them, then reads the index; the room's thread
-// replies. The threads take turns, so a run needs no lock.
+// open exams that may be on the page, in slices; the query thread matches them, then reads the
+// index; the room's thread replies. The threads take turns, so a run needs no lock.
 //
 // A criterion that names a patient matches only exams whose patient the asker may see. The reply is
 // therefore the same whether or not other patients have that name. The same holds for sorting by a
@@ -29,8 +29,8 @@ class SearchRun {
   /// @errors bad_value, as selection_of(); unauthorised: the criteria name a patient and the viewer
   /// sees none; unknown_exam, reason_required: `priors_of` is no open exam that the viewer may
   /// read.
-  static Result<SearchRun> start(const views::View& view, SearchRequest request, const Viewer& viewer,
-                                 std::string reason);
+  static Result<SearchRun> start(const views::View& view, SearchRequest request,
+                                 const Viewer& viewer, std::string reason);
 
   /// Room's thread. Cost: at most `count_max` exams are copied.
   void copy_open_exams(const room::State& state, std::size_t count_max);
@@ -59,7 +59,8 @@ class SearchRun {
   Selection selection_;
   std::string reason_;
   std::optional<std::vector<ExamId>> priors_;  ///< with `priors_of`: those in the room, ascending
-  std::vector<ExamId> in_room_;  ///< ascending; the index may have an outdated row of a reopened one
+  std::vector<ExamId>
+      in_room_;  ///< ascending; the index may have an outdated row of a reopened one
   std::vector<ExamId> to_copy_;
   std::vector<Exam> copied_;
   Ranking ranking_;

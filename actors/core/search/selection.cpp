@@ -15,7 +15,8 @@ bool has_terms(const std::vector<Clause>& clauses, const Entry& entry) {
       const auto at = std::ranges::lower_bound(own, prefix);
       return at != own.end() && at->starts_with(prefix);
     };
-    return std::ranges::any_of(clause.terms, has) || std::ranges::any_of(clause.prefixes, has_start);
+    return std::ranges::any_of(clause.terms, has) ||
+           std::ranges::any_of(clause.prefixes, has_start);
   });
 }
 

@@ -14,14 +14,16 @@
 namespace vigie::views {
 namespace {
 
-/// A text of his waits beside it, or somebody has given a second opinion of what he signed.
+/// A late text of theirs waits, something came after their report, or a second opinion was given.
 bool has_news_for(const View& v, const Exam& e, PersonId author) {
   const bool waits = std::any_of(e.reports.begin(), e.reports.end(), [&](const Report& r) {
     return r.author == author && r.kind == ReportKind::late && !r.settled;
   });
+  const bool is_author = std::ranges::count(e.reports, author, &Report::author) > 0;
+  if (is_author && room::has_task(e, TaskKind::images_after_report)) return true;
+  if ((is_author || e.reader == author) && has_unread_message(e, Role::reader)) return true;
   const bool awaits_acknowledgement =
-      is_final(e.state) && has(e.flags, ExamFlag::unacked_change | ExamFlag::critical) &&
-      std::ranges::any_of(e.reports, [&](const Report& r) { return r.author == author; });
+      is_author && is_final(e.state) && has(e.flags, ExamFlag::unacked_change | ExamFlag::critical);
   return waits || awaits_acknowledgement ||
          (e.reader == author && std::any_of(e.children.begin(), e.children.end(), [&](ExamId id) {
             const Exam* child = v.state.exams().find(id);
@@ -38,6 +40,15 @@ bool was_left_by(PersonId reader, const Exam& e) {
   return reader && e.last_reader == reader && e.reader != reader && is_open(e) && !has_written &&
          std::find(shunned.begin(), shunned.end(), reader) == shunned.end() &&
          e.state != ExamState::held && e.reserved_for != reader;  // nor sent back by himself
+}
+
+bool has_message_for(const Viewer& viewer, const Exam& e) {
+  for (int i = 1; i < role_count; ++i) {
+    const Role role = static_cast<Role>(i), addressee = addressee_of(role);
+    const bool reads = viewer.roles.contains(role) && addressee != Role::none;
+    if (reads && has_unread_message(e, addressee)) return true;
+  }
+  return false;
 }
 
 using room::ExamBrief;
@@ -68,9 +79,10 @@ Choice with_words(const View& v, const std::string& words) {
 }
 
 /// "tasks": what somebody has to do, "open": what has no report yet, "late": and should have one,
-/// "left", "mine": what `asker` wrote of and something came of since. Null: `filter` names nothing
-/// that there is or could be.
-Choice choice_of(const View& v, const std::string& filter, PersonId asker) {
+/// "left", "mine": what the viewer wrote of and something came of since, "messages": what has one
+/// unread for them. Null: `filter` names nothing that there is or could be.
+Choice choice_of(const View& v, const std::string& filter, const Viewer& viewer) {
+  const PersonId asker = viewer.person;
   if (filter.empty()) return [](const ExamBrief&) { return true; };
   if (filter == "left") {
     return [&v, asker](const ExamBrief& e) {
@@ -80,6 +92,12 @@ Choice choice_of(const View& v, const std::string& filter, PersonId asker) {
   if (filter == "mine") {
     return [&v, asker](const ExamBrief& e) {
       return asker && e.has_had_reader && has_news_for(v, whole(v, e), asker);
+    };
+  }
+  if (filter == "messages") {
+    return [&v, &viewer](const ExamBrief& e) {
+      return e.has_message && has_message_for(viewer, whole(v, e)) &&
+             room::disclosure_of(viewer, whole(v, e), v.state) == Disclosure::clinical;
     };
   }
   if (filter == "open") return [](const ExamBrief& e) { return e.awaits_report; };
@@ -107,7 +125,7 @@ Json counts_json(const ExamCounts& counts) {
 }  // namespace
 
 Result<ExamList> select_exams(const View& v, const std::string& filter, const Viewer& viewer) {
-  const Choice is_wanted = choice_of(v, filter, viewer.person);
+  const Choice is_wanted = choice_of(v, filter, viewer);
   if (!is_wanted) return Error{Errc::bad_value, {}};
   const EstablishmentId hospital = viewer.only_hospital();
   const room::Listing listing = room::list_exams(v.state, [&](const ExamBrief& exam) {

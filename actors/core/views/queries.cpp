@@ -12,6 +12,7 @@
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "actors/core/views/roster_view.hpp"
+#include "actors/core/views/studies_view.hpp"
 #include "actors/core/views/why_view.hpp"
 #include "actors/core/views/withholding.hpp"
 #include "messages/types/exam_number.hpp"
@@ -210,6 +211,8 @@ Result<Json> look(const View& v, const Query& query, const PublicKey& by, Concer
       return kept(v, query.argument, *viewer);
     case QueryKind::accounts:
       return accounts(v, query.argument);
+    case QueryKind::studies:
+      return studies(v, query.argument, *viewer, concerned->exams);
     default:
       return Json();
   }

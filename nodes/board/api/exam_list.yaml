@@ -12,7 +12,8 @@ paths:
         - name: of
           in: query
           description: >-
-            `open`, `late`, `tasks`, `mine` (news about your reports), `left` (exams that you lost), a state, an
+            `open`, `late`, `tasks`, `mine` (news about your reports), `messages` (with an unread message for your role),
+            `left` (exams that you lost), a state, an
             urgency, a hospital, or an exam or order number. Default: all.
           schema: {type: string}
         - name: sort

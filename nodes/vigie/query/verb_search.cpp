@@ -93,9 +93,9 @@ std::vector<std::string> search_row(const Json& row) {
 }
 
 void print_search(const Json& reply) {
-  std::vector<std::vector<std::string>> rows = {{"EXAM", "RECEIVED (" + zone_text(utc_now()) + ')',
-                                                 "PATIENT", "BORN", "NUMBER", "MOD", "SIDE",
-                                                 "URG", "STATE", "HOSPITAL", "ACCESSION", "TURNAROUND", "READER"}};
+  std::vector<std::vector<std::string>> rows = {
+      {"EXAM", "RECEIVED (" + zone_text(utc_now()) + ')', "PATIENT", "BORN", "NUMBER", "MOD",
+       "SIDE", "URG", "STATE", "HOSPITAL", "ACCESSION", "TURNAROUND", "READER"}};
   for (const Json& row : reply.value("exams", Json::array())) rows.push_back(search_row(row));
   if (rows.size() > 1) {
     print_table(rows);
