@@ -10,6 +10,7 @@
 #include "actors/core/views/area_statistics.hpp"
 #include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/exam_view.hpp"
+#include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "actors/core/views/roster_view.hpp"
 #include "actors/core/views/studies_view.hpp"
@@ -200,8 +201,11 @@ Result<Json> look(const View& v, const Query& query, const PublicKey& by, Concer
       if (!days || *days > roster_days_max) return no(Errc::bad_value);
       return roster(v, 24_h * *days);
     }
-    case QueryKind::incidents:
-      return incidents_for(v, *viewer, *concerned);
+    case QueryKind::incidents: {
+      auto reply = incidents_for(v, *viewer, *concerned);
+      if (reply && query.argument == feeds_argument) (*reply)["feeds"] = feed_rows(v);
+      return reply;
+    }
     case QueryKind::aggregates: {
       const auto area = area_of(v.directory, *viewer, query.argument);
       if (!area) return area.error();

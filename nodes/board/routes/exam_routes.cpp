@@ -45,9 +45,7 @@ void answer_exam(const Call& call, Json& exam) {
   add_french_labels(exam);
   if (roles.named != Role::none) annotate_exam(exam, roles.named, call.directory());
   exam["allows"] = allowed(exam, roles.all, call.user_name());
-  if (const auto sealed = exam.find("sealed"); sealed != exam.end() && sealed->is_string()) {
-    *sealed = sealed_json(sealed->get_ref<const std::string&>());
-  }
+  open_payloads(exam);
   call.answer(exam);
 }
 

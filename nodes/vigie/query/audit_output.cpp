@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "messages/types/exam_number.hpp"
+#include "nodes/audit/record_json.hpp"
 #include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {
@@ -108,36 +108,13 @@ AuditOutput::AuditOutput(std::ostream& out, AuditFormat format, std::string fede
   out_ << "\r\n";
 }
 
-Json AuditOutput::row_of(const std::string& centre, const audit::Line& line) const {
-  using audit::unescaped;
-  const Person* person = directory_.person(line.person);
-  const Establishment* hospital = directory_.establishment(line.hospital);
-  const std::string hospital_id = line.hospital ? std::to_string(line.hospital.value) : "";
-  return {{"time", line.time},
-          {"centre", centre},
-          {"sequence", line.sequence},
-          {"kind", line.kind},
-          {"what", unescaped(line.what)},
-          {"outcome", unescaped(line.outcome)},
-          {"person", line.person ? Json(line.person.value) : Json()},
-          {"name", person ? person->name : ""},
-          {"key", line.key ? Json(line.key.value) : Json()},
-          {"role", line.role},
-          {"post", unescaped(line.post)},
-          {"exam", line.exam ? exam_number(directory_, line.exam) : ""},
-          {"hospital", hospital ? hospital->name : hospital_id},
-          {"order", unescaped(line.order)},
-          {"reason", unescaped(line.reason)},
-          {"detail", unescaped(line.detail)}};
-}
-
 void AuditOutput::add_element(const Json& element) {
   if (is_empty_ && format_ == AuditFormat::fhir) out_ << R"(,"entry":[)";
   out_ << (std::exchange(is_empty_, false) ? "\n" : ",\n") << audit_dump(element);
 }
 
 void AuditOutput::add(const std::string& centre, const audit::Line& line) {
-  const Json row = row_of(centre, line);
+  const Json row = audit::record_json(directory_, centre, line);
   if (format_ == AuditFormat::json) return add_element(row);
   if (format_ == AuditFormat::fhir) {
     return add_element(Json{{"resource", fhir_audit_event(federation_, row, line)}});

@@ -24,7 +24,6 @@ class AuditOutput {
   void finish(const std::vector<std::string>& missing, bool has_more);
 
  private:
-  Json row_of(const std::string& centre, const audit::Line& line) const;
   void add_element(const Json& element);
 
   std::ostream& out_;
