@@ -1,8 +1,58 @@
-// GET federation and GET statistics.
+// GET federation and GET statistics. The nodes count, and decide whose exams a user may count.
+#include "config/zones/zones.hpp"
+#include "messages/calendar/civil.hpp"
 #include "nodes/board/routes/route.hpp"
 
 namespace vigie::board {
+namespace {
 
-void add_overview_routes(Routes&, Services&) {}
+void get_federation(const Call& call) {
+  call.ask({0, QueryKind::federation, {}, {}}, [](const Call& resumed, Json& reply) {
+    reply["home"] = resumed.board.settings.site;
+    resumed.answer(reply);
+  });
+}
+
+/// The offsets of `zone` for the longest period that begins on `day`. The node checks the period.
+Result<Json> zone_offsets_json(const std::string& zone, const std::string& day) {
+  constexpr std::size_t zone_bytes_max = 64;
+  const auto first = calendar::parse_iso_day(day);
+  if (!first) return bad_value("from: must be a day, such as 2026-03-01");
+  const Error unknown = bad_value("zone: must be an IANA time zone, such as Europe/Paris");
+  if (zone.size() > zone_bytes_max) return unknown;
+  const UtcTime start = UtcTime{} + 24_h * (*first - 1);
+  const auto offsets = zones::offsets_of(zone, start, start + 24_h * 368);
+  if (!offsets) return unknown;
+  Json list = Json::array();
+  for (const calendar::Offset& offset : *offsets) {
+    list.push_back({{"from", offset.from.value}, {"minutes", offset.ahead.value / (1_min).value}});
+  }
+  return list;
+}
+
+void get_statistics(const Call& call) {
+  const WebRequest& request = call.request;
+  const std::string zone = request.value("zone").empty() ? "Europe/Paris" : request.value("zone");
+  const auto offsets = zone_offsets_json(zone, request.value("from"));
+  if (!offsets) return call.refuse(offsets.error());
+  const std::string argument = dumped({{"from", request.value("from")},
+                                       {"to", request.value("to")},
+                                       {"hospital", request.value("hospital")},
+                                       {"offsets", *offsets}});
+  if (argument.size() > limits::query_object_bytes) {
+    return call.refuse({Errc::too_large, "to or hospital is too long"});
+  }
+  call.ask({0, QueryKind::statistics, argument, {}}, [zone](const Call& resumed, Json& reply) {
+    reply["zone"] = zone;
+    resumed.answer(reply);
+  });
+}
+
+}  // namespace
+
+void add_overview_routes(Routes& routes, Services&) {
+  routes.add("GET", "federation", get_federation);
+  routes.add("GET", "statistics", get_statistics);
+}
 
 }  // namespace vigie::board

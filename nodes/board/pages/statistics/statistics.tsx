@@ -1,5 +1,179 @@
-import type {SectionProps} from '../shell/sections';
+// The statistics page: turnaround, volume and origins of a period, each as a chart, a table and a CSV file.
 
-export function Statistics(_: SectionProps) {
-  return null;
+import './statistics.css';
+
+import {useMemo} from 'react';
+
+import {language, tr} from '../common/labels';
+import {useReply} from '../common/queries';
+import type {StatisticsReply} from '../common/api_types';
+import {Button} from '../design/controls';
+import {Empty, PageHeader, Panel, Stat} from '../design/layout';
+import {Table} from '../design/table';
+import type {SectionProps} from '../shell/sections';
+import {BarChart} from './bar_chart';
+import {csvOf, type Cell} from './csv';
+import {cellText, countCell, durationText, exportOf, figuresOf, scopeName, type Figure} from './figures';
+import {Filters} from './filters';
+import {dayText, localDay, periodOf, problemOf} from './period';
+
+function download(reply: StatisticsReply, figure: Figure) {
+  const {fileName, rows} = exportOf(reply, figure);
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(
+    new Blob([csvOf(rows, language() === 'fr')], {type: 'text/csv;charset=utf-8'}),
+  );
+  link.download = fileName;
+  link.click();
+  URL.revokeObjectURL(link.href);
+}
+
+function FigurePanel({reply, figure}: {reply: StatisticsReply; figure: Figure}) {
+  const title = tr('statistics_' + figure.name);
+  const hasBars = figure.bars.series.some(({values}) => values.some((value) => value !== null));
+  const table = (
+    <Table<Cell[]>
+      caption={title}
+      rows={figure.rows}
+      keyOf={(row) => row.slice(0, figure.keyColumns).join()}
+      columns={figure.head.map((heading, i) => ({
+        title: heading,
+        cell: (row) => cellText(row[i]),
+        isNumeric: i >= figure.keyColumns,
+      }))}
+    />
+  );
+  const csv = (
+    <Button
+      label="CSV"
+      title={tr('statistics_download', title)}
+      icon="download"
+      kind="quiet"
+      isSmall
+      onClick={() => download(reply, figure)}
+    />
+  );
+  return (
+    <Panel title={title} actions={csv} region={'statistics-' + figure.name}>
+      <div className="figure">
+        <div>
+          {hasBars ? (
+            <BarChart bars={figure.bars} label={tr('statistics_chart', title)} />
+          ) : (
+            <Empty icon="chart" title={tr('statistics_nothing_to_draw')} />
+          )}
+        </div>
+        <div>
+          {figure.name === 'turnaround' ? (
+            table
+          ) : (
+            <details>
+              <summary>{tr('statistics_table')}</summary>
+              {table}
+            </details>
+          )}
+          {figure.note && <p className="figure-note">{figure.note}</p>}
+        </div>
+      </div>
+    </Panel>
+  );
+}
+
+function Totals({reply}: {reply: StatisticsReply}) {
+  const {all} = reply;
+  const count = (value: number | null) => cellText(countCell(reply, value));
+  return (
+    <div className="stats" data-region="statistics-totals">
+      <Stat
+        label={tr('statistics_requests')}
+        value={count(all.requests)}
+        detail={tr('statistics_unread', count(all.refused), count(all.cancelled))}
+      />
+      <Stat
+        label={tr('statistics_reported')}
+        value={count(all.reported)}
+        detail={tr('statistics_open_now', count(all.open), count(all.overdue))}
+      />
+      <Stat
+        label={tr('statistics_median')}
+        value={all.median_seconds === null ? '–' : durationText(all.median_seconds)}
+        detail={all.p90_seconds !== null && tr('statistics_nine_in_ten', durationText(all.p90_seconds))}
+      />
+      <Stat
+        label={tr('statistics_within')}
+        value={all.within_target_percent === null ? '–' : `${all.within_target_percent} %`}
+        detail={tr('statistics_late_count', count(all.late))}
+      />
+    </div>
+  );
+}
+
+function Results({reply, now}: {reply: StatisticsReply; now: number}) {
+  const figures = useMemo(() => figuresOf(reply), [reply, language()]);
+  const reachesErased =
+    reply.retention_days > 0 && reply.from <= localDay(now - reply.retention_days * 86_400_000);
+  return (
+    <>
+      {!reply.complete && (
+        <p className="callout" role="alert">
+          {tr('statistics_incomplete')}
+        </p>
+      )}
+      {reachesErased && <p className="callout calm">{tr('statistics_retention', reply.retention_days)}</p>}
+      {reply.masked_below > 0 && (
+        <p className="callout calm">{tr('statistics_masked', reply.masked_below)}</p>
+      )}
+      {reply.all.requests === 0 ? (
+        <div className="panel">
+          <Empty icon="chart" title={tr('statistics_empty')}>
+            <p>{tr('statistics_empty_hint')}</p>
+          </Empty>
+        </div>
+      ) : (
+        <>
+          <Totals reply={reply} />
+          <div className="figures">
+            {figures.map((figure) => (
+              <FigurePanel key={figure.name} reply={reply} figure={figure} />
+            ))}
+          </div>
+        </>
+      )}
+    </>
+  );
+}
+
+export function Statistics({link, address: {query}}: SectionProps) {
+  const period = periodOf(query, localDay(link.now()));
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const parameters = new URLSearchParams({
+    ...period,
+    zone,
+    ...(query.hospital ? {hospital: query.hospital} : {}),
+  });
+  const path = problemOf(period) ? '' : 'statistics?' + parameters;
+  const [reply, refresh, refusal] = useReply<StatisticsReply>(link, path, () => false);
+  // The reply says whether this person is limited to one hospital or area.
+  const mayChooseHospital =
+    link.role !== 'agency' && (!!query.hospital || reply?.scope.kind === 'federation');
+  return (
+    <div className="statistics" data-region="statistics">
+      <PageHeader
+        title={tr('statistics_title')}
+        detail={
+          reply &&
+          tr('statistics_detail', scopeName(reply), dayText(reply.from), dayText(reply.to), reply.zone)
+        }>
+        <Button label={tr('statistics_refresh')} onClick={refresh} />
+      </PageHeader>
+      <Filters query={query} period={period} mayChooseHospital={mayChooseHospital} />
+      {refusal && (
+        <p className="callout alert" role="alert">
+          {refusal.message}
+        </p>
+      )}
+      {reply && <Results reply={reply} now={link.now()} />}
+      {path && !reply && !refusal && <p className="empty">{tr('loading')}</p>}
+    </div>
+  );
 }
