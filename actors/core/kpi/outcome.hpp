@@ -24,6 +24,7 @@ struct Outcome {
   bool operator==(const Outcome&) const = default;
 };
 
+constexpr Outcome::End last_of(Outcome::End) { return Outcome::End::cancelled; }
 template <class F, room::Is<Outcome> T>
 void fields(F&& f, T& x) {
   f(x.exam, x.hospital, x.origin, x.reading, x.urgency, x.end, x.received_at, x.first_image_at,
