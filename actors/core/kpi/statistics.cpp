@@ -29,6 +29,11 @@ std::uint32_t turnaround_seconds(const Outcome& outcome) {
 
 }  // namespace
 
+Millis default_target(const Rules& rules, Urgency urgency) {
+  const std::array targets = {rules.target_p0, rules.target_p1, rules.target_p2, rules.target_p3};
+  return targets[static_cast<std::size_t>(urgency)];
+}
+
 Millis Period::ahead_at(UtcTime at) const {
   Millis ahead = offsets.empty() ? 0_ms : offsets.front().ahead;
   for (const ZoneOffset& offset : offsets) {

@@ -9,6 +9,7 @@
 
 #include "actors/core/kpi/figures.hpp"
 #include "actors/core/kpi/outcome.hpp"
+#include "messages/types/directory.hpp"
 
 namespace vigie::kpi {
 
@@ -34,6 +35,9 @@ struct Period {
     return UtcTime{} + 24_h * (first_day + static_cast<std::int64_t>(days)) + ahead_max;
   }
 };
+
+/// From first image to report, for exams whose agreement sets no target of its own.
+Millis default_target(const Rules& rules, Urgency urgency);
 
 /// The exams of one urgency, or of all.
 struct Turnaround {

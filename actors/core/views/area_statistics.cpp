@@ -25,7 +25,7 @@ struct Counts {
 
 /// Who knows one patient of a small number could learn of him.
 Json told(std::uint32_t count) {
-  if (count > 0 && count < figures_least) return "<" + std::to_string(figures_least);
+  if (is_small_count(count)) return "<" + std::to_string(figures_least);
   return count;
 }
 

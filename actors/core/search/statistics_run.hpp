@@ -1,0 +1,49 @@
+// One statistics query, from its start to its reply. The room's thread copies the open exams in
+// slices. The query thread counts them, and then the closed exams of the index, also in slices. The
+// threads take turns, so a run needs no lock.
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "actors/core/kpi/statistics.hpp"
+#include "actors/core/search/index.hpp"
+#include "actors/core/search/statistics_request.hpp"
+#include "actors/core/views/view.hpp"
+
+namespace vigie::search {
+
+class StatisticsRun {
+ public:
+  StatisticsRun(const views::View& view, StatisticsRequest request, StatisticsScope scope);
+
+  /// Room's thread. Cost: at most `count_max` exams are read.
+  void copy_open_exams(const room::State& state, std::size_t count_max);
+  /// Query thread, after each copy_open_exams(). Once all open exams are counted, reads up to
+  /// `closed_max` closed ones. If the index fails, the reply says that it is incomplete.
+  void count(Index& index, std::size_t closed_max);
+  bool is_done() const { return result_.has_value(); }
+
+  /// Room's thread, once is_done().
+  views::Json reply(const views::View& view) const;
+  const StatisticsRequest& request() const { return request_; }
+  const StatisticsScope& scope() const { return scope_; }
+
+ private:
+  void add(const kpi::Outcome& outcome);
+
+  StatisticsRequest request_;
+  StatisticsScope scope_;
+  std::vector<EstablishmentId> area_hospitals_;  ///< ascending
+  kpi::StatisticsCounter counter_;
+  std::optional<ExamId> next_open_ = ExamId{};
+  std::vector<kpi::Outcome> copied_;
+  std::vector<ExamId>
+      open_;  ///< ascending; the index may have an outdated record of a reopened one
+  FedTime from_;
+  Position below_;  ///< the index has been read down to here
+  bool is_complete_ = true;
+  std::optional<kpi::Statistics> result_;
+};
+
+}  // namespace vigie::search
