@@ -1,0 +1,100 @@
+#include "actors/core/imaging/notes.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <string_view>
+#include <tuple>
+#include <utility>
+
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/syntax/message.hpp"
+#include "messages/types/limits.hpp"
+
+namespace vigie::imaging {
+namespace {
+
+bool has_digits(std::string_view text, std::size_t count) {
+  return text.size() == count && text.find_first_not_of("0123456789") == std::string_view::npos;
+}
+
+/// YYYYMMDD, with HHMMSS if the row has at least the minute; empty without a valid date.
+std::string timestamp_of(const StudyRow& row) {
+  if (!has_digits(row.date, 8)) return {};
+  if (has_digits(row.time, 4)) return row.date + row.time + "00";
+  return has_digits(row.time, 6) ? row.date + row.time : row.date;
+}
+
+std::string sealed_patient(const StudyRow& row) {
+  hl7::Sealed sealed;
+  sealed.identity.birth_name = hl7::piece(row.patient_name, '^', 1);
+  sealed.identity.given = hl7::piece(row.patient_name, '^', 2);
+  sealed.identity.birth_date = row.birth_date;
+  sealed.identity.sex = row.sex;
+  sealed.identity.ipp = row.patient_number;
+  return *hl7::seal(std::move(sealed));  // rows' texts are far below its limit
+}
+
+Modality main_modality(const StudyRow& row) {
+  for (const std::string& name : row.modalities) {
+    const Modality modality = modality_of(name);
+    if (modality != Modality::unknown && modality != Modality::other) return modality;
+  }
+  return Modality::unknown;
+}
+
+bool is_in(const std::vector<std::string>& values, const std::string& value) {
+  return std::ranges::count(values, value) > 0;
+}
+
+}  // namespace
+
+std::vector<StudyRow> rows_for(const Policy& policy, std::size_t hospital, const std::string& uid,
+                               const std::vector<StudyRow>& found) {
+  std::vector<StudyRow> rows;
+  for (const StudyRow& row : found) {
+    if (row.uid == uid) rows.push_back(row);
+  }
+  std::ranges::sort(rows, {}, [&](const StudyRow& row) {
+    return std::tuple(hospital_of(policy, row) != hospital, row.patient_number, row.birth_date);
+  });
+  if (rows.empty() || hospital_of(policy, rows.front()) != hospital) return {};
+  return rows;
+}
+
+StudyNote describe_study(std::size_t hospital, const std::vector<StudyRow>& rows) {
+  const StudyRow& row = rows.front();
+  StudyNote note{hospital, row.patient_number, {}};
+  note.command.study = row.uid;
+  note.command.accession = row.accession;
+  note.command.sealed = sealed_patient(row);
+  if (rows.size() > 1) note.command.second = sealed_patient(rows[1]);
+  note.command.modality = main_modality(row);
+  note.command.date = timestamp_of(row);
+  note.command.description = row.description;
+  return note;
+}
+
+std::vector<StudyNote> priors_of(const Policy& policy, std::size_t hospital, const WantedExam& exam,
+                                 const StudyRow& current, std::vector<StudyRow> found) {
+  std::erase_if(found, [&](const StudyRow& row) {
+    const bool is_same_patient = hospital_of(policy, row) == hospital &&
+                                 row.patient_number == current.patient_number &&
+                                 !row.birth_date.empty() && row.birth_date == current.birth_date;
+    const bool is_older = !timestamp_of(row).empty() && timestamp_of(row) < timestamp_of(current);
+    return !is_same_patient || !is_older || is_in(exam.studies, row.uid) ||
+           is_in(exam.accessions, row.accession);
+  });
+  std::ranges::sort(found, std::greater{},
+                    [](const StudyRow& row) { return timestamp_of(row) + ' ' + row.uid; });
+  found.resize(std::min(found.size(), limits::priors_count));
+  std::vector<StudyNote> notes;
+  for (const StudyRow& row : found) {
+    if (is_in(exam.priors, row.uid)) continue;
+    NoteStudy& command = notes.emplace_back(describe_study(hospital, {row})).command;
+    command.state = StudyState::prior;
+    command.exam = exam.id;
+  }
+  return notes;
+}
+
+}  // namespace vigie::imaging

@@ -1,0 +1,171 @@
+// Tracker's choice of the next request. Three queues share the rate limit: the studies of open
+// exams, the accession numbers of open exams, and the background (priors, the sweep by date, all
+// other studies). When all are busy they get a half, a quarter and a quarter of the searches.
+#include <algorithm>
+
+#include "actors/core/imaging/tracker.hpp"
+
+namespace vigie::imaging {
+namespace {
+
+constexpr std::size_t values_per_search = 25;  // 25 UIDs keep the URL under 2 KiB
+constexpr std::size_t searches_max = 6, background_searches_max = 2;
+constexpr std::int64_t burst_requests = 3;
+
+/// The first `count` values of `candidates`, the earliest first.
+template <class Value>
+std::vector<Value> earliest(std::vector<std::pair<BootTime, Value>> candidates, std::size_t count) {
+  std::ranges::sort(candidates);
+  std::vector<Value> values;
+  for (auto& candidate : candidates) {
+    if (values.size() < count) values.push_back(std::move(candidate.second));
+  }
+  return values;
+}
+
+}  // namespace
+
+std::optional<PageRequest> Tracker::next_request(BootTime now) {
+  const Millis spacing{(1000 + policy_.requests_per_second - 1) / policy_.requests_per_second};
+  if (worklists_.empty() || now + spacing * burst_requests < paid_until_) return std::nullopt;
+  std::uint64_t number = next_page(false);
+  if (number == 0) number = next_search(now);
+  if (number == 0) return std::nullopt;
+  paid_until_ = std::max(paid_until_, now) + spacing;
+  Running& running = running_.at(number);
+  running.is_sent = true;
+  return PageRequest{number, running.search.kind(), running.search.target()};
+}
+
+/// A search that waits for its next page; 0: none.
+std::uint64_t Tracker::next_page(bool is_background) const {
+  for (const auto& [number, running] : running_) {
+    if (!running.is_sent && running.is_background == is_background) return number;
+  }
+  return 0;
+}
+
+std::uint64_t Tracker::next_search(BootTime now) {
+  if (running_.size() >= searches_max) return next_page(true);
+  std::uint64_t number = 0;
+  if (turn_ % 4 == 1) number = search_accessions(now);
+  if (turn_ % 4 == 3) number = search_background(now);
+  if (number == 0) number = search_studies(true, now);
+  if (number == 0) number = search_accessions(now);
+  if (number == 0) number = search_background(now);
+  if (number != 0) ++turn_;
+  return number;
+}
+
+/// Nothing: only a sweep that finds it changed makes it due.
+std::optional<BootTime> Tracker::due_at(const StudyKey& key, const Followed& study) const {
+  if (!study.asked_at || study.watch.needs_series()) return BootTime{};
+  const Millis left = study.watch.time_to_quiet(quiet_time(key, study));
+  const bool has_record = study.record.state != StudyState::none && !study.record.is_finished;
+  const bool is_recorded_present = has_record && study.record.state != StudyState::gone;
+  const bool is_present = !study.watch.rows().empty();
+  const bool is_moving = !study.record.is_finished && (is_present ? left > 0_ms : is_recorded_present);
+  if (study.demand.is_open) {
+    return *study.asked_at + (is_moving ? std::min(policy_.poll / 2, left) : policy_.poll);
+  }
+  if (is_moving) return *study.asked_at + policy_.poll;
+  if (study.record.is_finished && !study.demand.is_wanted) return std::nullopt;
+  return *study.asked_at + policy_.sweep;
+}
+
+std::uint64_t Tracker::search_studies(bool is_open, BootTime now) {
+  std::vector<std::pair<BootTime, StudyKey>> candidates;
+  bool is_due = false;
+  for (const auto& [key, study] : studies_) {
+    if (study.is_running || study.demand.is_open != is_open) continue;
+    if (study.watch.needs_series()) return start_for(SearchKind::series, {key}, now);
+    const auto due = due_at(key, study);
+    if (!due || *due > now + policy_.poll / 2) continue;
+    const bool was_present = !study.watch.rows().empty() || study.record.state != StudyState::none;
+    if (study.watch.is_missing() && was_present) {
+      if (*due <= now) return start_for(SearchKind::studies, {key}, now);
+      continue;
+    }
+    is_due = is_due || *due <= now;
+    candidates.emplace_back(*due, key);
+  }
+  if (!is_due) return 0;
+  return start_for(SearchKind::studies, earliest(std::move(candidates), values_per_search), now);
+}
+
+std::uint64_t Tracker::search_accessions(BootTime now) {
+  // When there are too many for the rate limit, a hurried exam is asked for four times as often.
+  constexpr std::int64_t hurried_weight = 4;
+  const bool has_lists = policy_.has_accession_lists;
+  std::vector<std::pair<BootTime, std::string>> candidates;
+  bool is_due = false;
+  for (const auto& [number, accession] : accessions_) {
+    const Millis late = accession.asked_at ? now - *accession.asked_at - policy_.poll : 1_h;
+    if (accession.is_running || (late < 0_ms && !has_lists)) continue;
+    is_due = is_due || late >= 0_ms;
+    const bool is_weighted = accession.is_hurried && late > 0_ms;
+    candidates.emplace_back(now - late * (is_weighted ? hurried_weight : 1), number);
+  }
+  if (!is_due) return 0;
+  auto numbers = earliest(std::move(candidates), has_lists ? values_per_search : 1);
+  for (const std::string& number : numbers) {
+    accessions_.at(number).asked_at = now;
+    accessions_.at(number).is_running = true;
+  }
+  return start(SearchKind::accessions, std::move(numbers), now);
+}
+
+std::uint64_t Tracker::search_background(BootTime now) {
+  if (const std::uint64_t number = next_page(true)) return number;
+  const auto count = std::ranges::count_if(
+      running_, [](const auto& entry) { return entry.second.is_background; });
+  if (static_cast<std::size_t>(count) >= background_searches_max) return 0;
+  std::uint64_t number = search_priors(now);
+  const bool is_sweep_due = !sweep_.asked_at || *sweep_.asked_at + policy_.sweep <= now;
+  if (number == 0 && is_sweep_due && !sweep_.is_running) {
+    sweep_ = {now, true};
+    number = start(SearchKind::dates, {days_.first, days_.last}, now);
+  }
+  if (number == 0) number = search_studies(false, now);
+  if (number != 0) running_.at(number).is_background = true;
+  return number;
+}
+
+std::uint64_t Tracker::search_priors(BootTime now) {
+  for (std::size_t hospital = 0; hospital < worklists_.size(); ++hospital) {
+    for (const WantedExam& exam : worklists_[hospital].exams) {
+      const StudyRow* row = exam.is_open ? linked_row(hospital, exam) : nullptr;
+      if (!row || !is_searchable(row->patient_number)) continue;
+      PriorSearch& search = priors_.at(exam.id);
+      if (search.is_running) continue;
+      if (search.study != row->uid) search = {{}, row->uid};
+      if (search.is_done || (search.asked_at && now < *search.asked_at + policy_.poll * 5)) continue;
+      search.asked_at = now;
+      search.is_running = true;
+      const std::uint64_t number = start(SearchKind::patient, {row->patient_number}, now);
+      running_.at(number).exam = exam.id;
+      return number;
+    }
+  }
+  return 0;
+}
+
+std::uint64_t Tracker::start(SearchKind kind, std::vector<std::string> values, BootTime now) {
+  running_.emplace(++searches_, Running{Search(kind, std::move(values), now), seen_});
+  return searches_;
+}
+
+std::uint64_t Tracker::start_for(SearchKind kind, std::vector<StudyKey> studies, BootTime now) {
+  std::vector<std::string> uids;
+  for (const StudyKey& key : studies) {
+    Followed& study = studies_.at(key);
+    study.asked_at = now;
+    study.is_running = true;
+    if (std::ranges::count(uids, key.second) == 0) uids.push_back(key.second);
+  }
+  const std::uint64_t number = start(kind, std::move(uids), now);
+  running_.at(number).studies = std::move(studies);
+  return number;
+}
+
+}  // namespace vigie::imaging

@@ -1,0 +1,156 @@
+#include "config/settings/pacs/pacs_file.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <fstream>
+#include <set>
+#include <string_view>
+
+#include "config/settings/centres.hpp"
+#include "config/settings/table_reader.hpp"
+#include "messages/types/limits.hpp"
+
+namespace vigie::settings {
+namespace {
+
+constexpr std::size_t servers_max = 256;
+
+/// Plain HTTP only to this machine: searches and replies hold patients' identities.
+std::optional<std::string> parse_dicomweb_root(std::string_view url) {
+  const bool is_tls = url.starts_with("https://");
+  const auto is_unfit = [](char c) { return c <= ' ' || c > '~' || c == '?' || c == '#'; };
+  if ((!is_tls && !url.starts_with("http://")) || url.size() > 1024) return std::nullopt;
+  if (std::ranges::any_of(url, is_unfit)) return std::nullopt;
+  const std::string_view rest = url.substr(url.find("//") + 2);
+  const std::string host(rest.substr(0, rest.find('/')));
+  auto endpoint = parse_connect(host);
+  if (!endpoint) endpoint = parse_connect(host + ":443");
+  if (!endpoint || (!is_tls && !is_loopback(*endpoint))) return std::nullopt;
+  while (url.ends_with('/')) url.remove_suffix(1);
+  return std::string(url);
+}
+
+/// "2026-11-22 18:00" as 202611221800.
+std::optional<std::string> parse_scanner_time(std::string_view text) {
+  if (text.size() != 16 || text[10] != ' ') return std::nullopt;
+  std::string digits(text);
+  digits[10] = 'T';
+  if (!parse_day_or_moment(digits + ":00Z")) return std::nullopt;
+  std::erase_if(digits, [](char c) { return c < '0' || c > '9'; });
+  return digits;
+}
+
+void read_access(TableReader& reader, PacsAccess& access) {
+  reader.parsed(required("url"), access.url,
+                R"("https://HOST[:PORT]/PATH", without a password or a query; "http://" on loopback only)",
+                parse_dicomweb_root);
+  reader.file("ca_file", access.ca_file, FileKind::readable);
+  reader.duration("timeout", access.timeout, 100_ms, 2_min);
+  reader.text("user", access.user, 1, 128);
+  for (const char* key : {"password_file", "token_file"}) {
+    if (!reader.file(key, access.secret_file, FileKind::secret)) continue;
+    if (!read_pacs_secret(access.secret_file)) {
+      reader.problem(key, reader.shown(key), "a file with one line of 1 to 8192 bytes");
+    }
+  }
+  if (reader.has("user") != reader.has("password_file")) {
+    reader.problem(reader.has("user") ? "password_file" : "user", "nothing",
+                   "both user and password_file, or neither");
+  }
+  if (reader.has("token_file") && reader.has("password_file")) {
+    reader.problem("token_file", reader.shown("token_file"), "a token or a password, not both");
+  }
+}
+
+void read_hospital_policy(TableReader& reader, imaging::HospitalPolicy& policy) {
+  const auto label = [](std::string_view text) {
+    const bool is_fit = !text.empty() && text.size() <= 128 && !text.ends_with(' ');
+    return is_fit ? std::optional(std::string(text)) : std::nullopt;
+  };
+  constexpr std::string_view labels = "a text of 1 to 128 bytes, without final spaces";
+  reader.list<std::string>("issuers", policy.issuers, 1, 32, labels, label);
+  reader.list<std::string>("institutions", policy.institutions, 1, 32, labels, label);
+  reader.duration("quiet", policy.quiet, 1_s, 30_min);
+  policy.quiet_short = std::min(policy.quiet_short, policy.quiet);
+  reader.duration("quiet_short", policy.quiet_short, 1_s, policy.quiet);
+  reader.boolean("count_captures", policy.counts_captures);
+  reader.boolean("report_unrequested", policy.reports_unrequested);
+  reader.parsed("unrequested_from", policy.unrequested_from, R"(such as "2026-11-22 18:00")",
+                parse_scanner_time);
+}
+
+void read_hospital(TableReader& reader, imaging::Policy& policy, std::set<std::string>& names) {
+  imaging::HospitalPolicy hospital;
+  if (reader.name(required("name"), hospital.name) && !names.insert(hospital.name).second) {
+    reader.problem("name", reader.shown("name"), "each hospital once in the file");
+  }
+  read_hospital_policy(reader, hospital);
+  const auto rival = std::ranges::find_if(
+      policy.hospitals, [&](const auto& other) { return imaging::overlap(hospital, other); });
+  if (rival != policy.hospitals.end()) {
+    reader.problem("issuers", reader.shown("issuers"),
+                   "issuers or institutions that no study of " + rival->name +
+                       " can have: patient and accession numbers repeat between hospitals");
+  }
+  policy.hospitals.push_back(std::move(hospital));
+}
+
+void read_server(TableReader& reader, GatewaySettings& gateway, std::set<std::string>& hospitals) {
+  PacsSettings server;
+  if (reader.name(required("name"), server.name) &&
+      std::ranges::count(gateway.servers, server.name, &PacsSettings::name) > 0) {
+    reader.problem("name", reader.shown("name"), "each PACS once");
+  }
+  read_access(reader, server.access);
+  reader.duration("poll", server.policy.poll, 100_ms, 1_min);
+  reader.duration("sweep", server.policy.sweep, 500_ms, 10_min);
+  reader.integer<std::uint32_t>("requests_per_second", server.policy.requests_per_second, 4, 200);
+  reader.boolean("accession_lists", server.policy.has_accession_lists);
+  reader.tables(required("hospital"), limits::establishments_count,
+                [&](TableReader& table) { read_hospital(table, server.policy, hospitals); });
+  gateway.servers.push_back(std::move(server));
+}
+
+void read_gateway(TableReader& reader, GatewaySettings& gateway) {
+  ClientSettings& client = gateway.client;
+  reader.name(required("federation"), client.federation);
+  reader.name(required("site"), client.site);
+  reader.file(required("key_file"), client.key_file, FileKind::secret);
+  if (Endpoint listen; reader.listen("http_listen", listen)) gateway.http_listen = listen;
+  reader.parsed("log_format", gateway.log_format, R"("text", "json")", [](std::string_view name) {
+    return name == "text" || name == "json" ? std::optional(std::string(name)) : std::nullopt;
+  });
+  std::set<std::string> hospitals;
+  reader.tables(required("pacs"), servers_max,
+                [&](TableReader& table) { read_server(table, gateway, hospitals); });
+  read_centres(reader, client.centres);
+  if (!client.site.empty()) check_site(reader, client.site, client.centres);
+}
+
+}  // namespace
+
+Result<GatewaySettings> load_gateway(const std::filesystem::path& path) {
+  GatewaySettings gateway;
+  Problems problems(path.string());
+  const auto read = read_toml(problems, [&](TableReader& root) { read_gateway(root, gateway); });
+  if (!read) return read.error();
+  return gateway;
+}
+
+Result<std::string> read_pacs_secret(const std::filesystem::path& file) {
+  constexpr std::size_t bytes_max = 8192;
+  std::string secret(bytes_max + 3, '\0');
+  std::ifstream in(file, std::ios::binary);
+  in.read(secret.data(), static_cast<std::streamsize>(secret.size()));
+  secret.resize(static_cast<std::size_t>(in.gcount()));
+  if (secret.ends_with('\n')) secret.pop_back();
+  if (secret.ends_with('\r')) secret.pop_back();
+  const auto is_control = [](char c) { return static_cast<unsigned char>(c) < ' '; };
+  if (secret.empty() || secret.size() > bytes_max || std::ranges::any_of(secret, is_control)) {
+    return Error{Errc::bad_configuration,
+                 file.string() + ": expected a readable file with one line of 1 to 8192 bytes"};
+  }
+  return secret;
+}
+
+}  // namespace vigie::settings

@@ -1,0 +1,127 @@
+#include "nodes/pacs/poller.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "nodes/pacs/qido/dicom_json.hpp"
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::pacs {
+namespace {
+
+double seconds_of(Millis duration) { return static_cast<double>(duration.value) / 1000; }
+
+std::string_view search_name(imaging::SearchKind kind) {
+  constexpr std::string_view names[] = {"StudyInstanceUID", "AccessionNumber", "PatientID",
+                                        "StudyDate", "series"};
+  return names[static_cast<std::size_t>(kind)];
+}
+
+}  // namespace
+
+Poller::Poller(const settings::PacsSettings& settings, RoomLink& room, telemetry::Metrics& metrics)
+    : settings_(settings),
+      room_(room),
+      metrics_(metrics, settings.name),
+      tracker_(settings.policy),
+      qido_(settings.access) {}
+
+void Poller::set_worklists(const Worklists& worklists, const imaging::Days& days) {
+  std::vector<imaging::Worklist> own;
+  std::ptrdiff_t open_exams = 0;
+  for (const imaging::HospitalPolicy& hospital : settings_.policy.hospitals) {
+    const auto found = worklists.hospitals.find(hospital.name);
+    own.push_back(found == worklists.hospitals.end() ? imaging::Worklist{} : found->second);
+    open_exams += std::ranges::count(own.back().exams, true, &imaging::WantedExam::is_open);
+    if (own.back().is_enabled) {
+      disabled_.erase(hospital.name);
+    } else if (disabled_.insert(hospital.name).second) {
+      telemetry::log_error("hospital_disabled",
+                           {{"hospital", hospital.name},
+                            {"why", "the directory does not list it with images_from_pacs = true, "
+                                    "or the key is another hospital's"}});
+    }
+  }
+  tracker_.set_worklists(std::move(own), worklists.as_of, days);
+  worklists_at_ = client::boot_now();
+  metrics_.open_exams.set(open_exams);
+  metrics_.disabled_hospitals.set(disabled_.size());
+}
+
+void Poller::run() {
+  for (const HttpReply& reply : qido_.take_replies()) take_reply(reply, client::boot_now());
+  for (const imaging::StudyNote& note : tracker_.take_notes()) send_note(note);
+  const BootTime now = client::boot_now();
+  while (const auto request = tracker_.next_request(now)) {
+    sent_.emplace(request->number, Sent{request->kind, now});
+    qido_.get(request->number, request->target);
+  }
+  metrics_.failing_seconds.set(seconds_of(now - failing_since_.value_or(now)));
+  metrics_.worklist_age_seconds.set(seconds_of(now - worklists_at_));
+}
+
+void Poller::take_reply(const HttpReply& reply, BootTime now) {
+  const Sent sent = sent_.extract(reply.request).mapped();
+  metrics_.request_seconds.observe(seconds_of(now - sent.at));
+  const Result<void> taken = take_page(reply, sent.kind, now);
+  (taken ? metrics_.requests_ok : metrics_.requests_failed).add();
+  if (taken) {
+    const bool is_news = !std::exchange(has_answered_, true) || failing_since_.has_value();
+    failing_since_.reset();
+    if (is_news && log_limit_.pass("answers", now)) {
+      telemetry::log_info("pacs_answers", {{"pacs", settings_.name}});
+    }
+    if (sent.kind == imaging::SearchKind::dates) report_unknown_senders();
+    return;
+  }
+  if (!failing_since_) failing_since_ = sent.at;
+  if (!log_limit_.pass(taken.error().what, now)) return;
+  telemetry::log_warning(
+      "pacs_request_failed",
+      {{"pacs", settings_.name}, {"search", search_name(sent.kind)}, {"why", taken.error().what}});
+}
+
+Result<void> Poller::take_page(const HttpReply& reply, imaging::SearchKind kind, BootTime now) {
+  auto page = reply.body ? parse_page(kind, *reply.body) : reply.body.error();
+  if (page) return tracker_.on_page(reply.request, std::move(*page), now);
+  tracker_.on_failure(reply.request);
+  return page.error();
+}
+
+void Poller::send_note(const imaging::StudyNote& note) {
+  const std::string& hospital = settings_.policy.hospitals[note.hospital].name;
+  room_.send(hospital, note, [this, note, &hospital](const Answer& answer) {
+    const BootTime now = client::boot_now();
+    tracker_.on_answer(note, answer.code, answer.index, now);
+    const bool is_prior = note.command.state == StudyState::prior;
+    // The room also checks a prior's patient, and declines one that is not the exam's.
+    if (answer.code == Errc::stale || (is_prior && answer.code != Errc::ok)) {
+      return metrics_.notes_stale.add();
+    }
+    if (answer.code == Errc::ok) return metrics_.notes_ok.add();
+    metrics_.notes_refused.add();
+    if (!log_limit_.pass(hospital + std::string(errc_name(answer.code)), now)) return;
+    telemetry::log_warning("study_refused", {{"hospital", hospital},
+                                             {"code", answer.code},
+                                             {"why", errc_info(answer.code).text}});
+  });
+}
+
+void Poller::report_unknown_senders() {
+  std::uint32_t studies = 0;
+  for (const auto& [sender, count] : tracker_.unknown_senders()) {
+    studies += count;
+    if (count <= unknown_senders_[sender]) continue;
+    if (!log_limit_.pass(sender.first + '\n' + sender.second, client::boot_now())) continue;
+    telemetry::log_warning("unknown_hospital", {{"pacs", settings_.name},
+                                                {"issuer", sender.first},
+                                                {"institution", sender.second},
+                                                {"studies", count}});
+  }
+  unknown_senders_ = tracker_.unknown_senders();
+  metrics_.unknown_studies.set(studies);
+}
+
+}  // namespace vigie::pacs

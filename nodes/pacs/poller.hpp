@@ -1,0 +1,55 @@
+// Runs the Tracker of one PACS: sends its requests, hands it the replies, and passes its notes to
+// the waiting room. It logs names from the settings, and nothing that identifies a patient or a study.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "actors/core/imaging/tracker.hpp"
+#include "config/settings/pacs/pacs_file.hpp"
+#include "nodes/pacs/gateway_metrics.hpp"
+#include "nodes/pacs/qido/qido_client.hpp"
+#include "nodes/pacs/room_link.hpp"
+#include "ops/telemetry/log_limit.hpp"
+
+namespace vigie::pacs {
+
+class Poller {
+ public:
+  /// The arguments must outlive it.
+  Poller(const settings::PacsSettings& settings, RoomLink& room, telemetry::Metrics& metrics);
+
+  void set_worklists(const Worklists& worklists, const imaging::Days& days);
+  /// Does what is due, without waiting.
+  void run();
+  bool has_requests() const { return !sent_.empty(); }
+
+ private:
+  struct Sent {
+    imaging::SearchKind kind;
+    BootTime at;
+  };
+
+  void take_reply(const HttpReply& reply, BootTime now);
+  Result<void> take_page(const HttpReply& reply, imaging::SearchKind kind, BootTime now);
+  void send_note(const imaging::StudyNote& note);
+  void report_unknown_senders();
+
+  const settings::PacsSettings& settings_;
+  RoomLink& room_;
+  ServerMetrics metrics_;
+  imaging::Tracker tracker_;
+  QidoClient qido_;
+  std::map<std::uint64_t, Sent> sent_;
+  BootTime worklists_at_ = client::boot_now();
+  std::optional<BootTime> failing_since_;
+  bool has_answered_ = false;
+  std::set<std::string> disabled_;
+  std::map<imaging::Sender, std::uint32_t> unknown_senders_;
+  telemetry::LogLimit log_limit_;
+};
+
+}  // namespace vigie::pacs

@@ -1,0 +1,57 @@
+// The gateway's connection to the waiting room: it fetches the directory and the worklists, and
+// sends NoteStudy commands. The SDK fails over between centres and resends what is unanswered.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "actors/core/imaging/notes.hpp"
+#include "actors/core/imaging/worklist.hpp"
+#include "messages/types/directory.hpp"
+#include "nodes/client/client.hpp"
+#include "nodes/client/directory_parts.hpp"
+#include "ops/telemetry/log_limit.hpp"
+
+namespace vigie::pacs {
+
+struct Worklists {
+  LogIndex as_of;
+  /// By name: every hospital with `images_from_pacs` that this key may report for.
+  std::map<std::string, imaging::Worklist> hospitals;
+};
+
+class RoomLink {
+ public:
+  /// @param interval Between two requests for the worklists.
+  RoomLink(std::unique_ptr<client::Client> client, Millis interval);
+
+  /// Waits at most `timeout`. @errors The room has ended the session for good, and why.
+  Result<void> poll(Millis timeout);
+  /// Those that have arrived since the last call.
+  std::optional<Worklists> take_worklists();
+  /// @param hospital One that a Worklists has named.
+  void send(const std::string& hospital, const imaging::StudyNote& note, client::Done done);
+
+ private:
+  void ask(QueryKind kind, std::string argument, void (RoomLink::*take)(const std::string&));
+  void take_directory_part(const std::string& json);
+  void take_studies(const std::string& json);
+  void log_problem(std::string_view event, const std::string& why);
+
+  std::unique_ptr<client::Client> client_;
+  client::Session* session_ = nullptr;
+  Millis interval_;
+  bool is_asking_ = false;
+  BootTime directory_due_, worklists_due_;
+  client::DirectoryParts parts_;
+  std::string directory_content_;
+  std::optional<Directory> directory_;
+  std::optional<Worklists> worklists_;
+  std::optional<Error> lost_;
+  telemetry::LogLimit log_limit_;
+};
+
+}  // namespace vigie::pacs

@@ -1,0 +1,315 @@
+// The Tracker against a PACS and a waiting room in memory, on virtual time.
+#include "actors/core/imaging/tracker.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "messages/hl7/payload/sealed.hpp"
+
+namespace vigie::imaging {
+namespace {
+
+StudyRow study(const std::string& uid, const std::string& accession,
+               const std::string& patient = "P1", const std::string& date = "20261226") {
+  return {.uid = uid,
+          .accession = accession,
+          .patient_number = patient,
+          .issuer = "GAP",
+          .patient_name = "MARTIN^Zoe",
+          .birth_date = "19590403",
+          .date = date,
+          .time = "210000"};
+}
+
+Policy two_hospitals() {
+  Policy policy;
+  policy.hospitals = {{.name = "gap", .issuers = {"GAP"}}, {.name = "pau", .issuers = {"PAU"}}};
+  return policy;
+}
+
+std::string parameter(const std::string& target, const std::string& name) {
+  const std::size_t at = target.find(name + '=');
+  if (at == std::string::npos) return {};
+  const std::size_t from = at + name.size() + 1;
+  return target.substr(from, target.find('&', from) - from);
+}
+
+class World {
+ public:
+  explicit World(Policy policy = two_hospitals()) : tracker(std::move(policy)) {
+    for (Worklist& list : lists) list.is_enabled = true;
+  }
+
+  WantedExam& order(const std::string& accession) {
+    return lists[0].exams.emplace_back(
+        WantedExam{.id = ExamId{lists[0].exams.size() + 1}, .accessions = {accession}});
+  }
+  void store(const std::string& uid, const std::string& kind, std::uint32_t instances) {
+    series[uid][kind] = {.study = uid,
+                         .uid = uid + '.' + kind,
+                         .modality = kind == "SR" ? "SR" : "CT",
+                         .image_type = {"ORIGINAL", "PRIMARY", kind},
+                         .instances = instances};
+  }
+  void run(Millis duration) {
+    for (const BootTime end = now + duration; now < end; now = now + 50_ms) step();
+  }
+  Record record(const std::string& uid) const {
+    return lists[0].records.contains(uid) ? lists[0].records.at(uid) : Record{};
+  }
+
+  Tracker tracker;
+  std::vector<Worklist> lists{2};
+  std::vector<StudyRow> rows;
+  std::map<std::string, std::map<std::string, SeriesRow>> series;
+  std::vector<StudyNote> notes;
+  std::vector<std::string> targets;
+  bool is_down = false, is_stalled = false, ignores_filters = false;
+  BootTime now{1'000'000};
+
+ private:
+  void step() {
+    if (now.value % 1000 == 0) tracker.set_worklists(lists, index_, {"20261225", "20261227"});
+    if (!is_stalled) {
+      for (const PageRequest& request : std::exchange(open_, {})) {
+        if (is_down) {
+          tracker.on_failure(request.number);
+        } else {
+          EXPECT_TRUE(tracker.on_page(request.number, page_for(request), now));
+        }
+      }
+    }
+    for (const StudyNote& note : tracker.take_notes()) apply(note);
+    while (auto request = tracker.next_request(now)) {
+      targets.push_back(request->target);
+      open_.push_back(*request);
+    }
+  }
+
+  void apply(const StudyNote& note) {
+    notes.push_back(note);
+    index_ = next(index_);
+    if (note.command.state != StudyState::prior) {
+      lists[note.hospital].records[note.command.study] = {note.command.state, note.command.images};
+    }
+    tracker.on_answer(note, Errc::ok, index_, now);
+  }
+
+  Page page_for(const PageRequest& request) {
+    Page page;
+    if (parameter(request.target, "offset") != "0") return page;
+    if (request.kind == SearchKind::series) {
+      const std::string uid = request.target.substr(8, request.target.find("/series") - 8);
+      for (const auto& entry : series[uid]) page.series.push_back(entry.second);
+    }
+    const std::string query = request.target.substr(0, request.target.find('&')) + ',';
+    for (StudyRow row : request.kind == SearchKind::series ? std::vector<StudyRow>{} : rows) {
+      const auto is_named = [&](const std::string& value) {
+        return query.find(value + ',') != std::string::npos;
+      };
+      const bool is_found = ignores_filters || request.kind == SearchKind::dates ||
+                            is_named(row.uid) || is_named(row.accession) ||
+                            is_named(row.patient_number);
+      if (!is_found) continue;
+      row.instances = 0;
+      for (const auto& entry : series[row.uid]) *row.instances += entry.second.instances;
+      page.studies.push_back(row);
+    }
+    page.size = page.studies.size() + page.series.size();
+    return page;
+  }
+
+  std::vector<PageRequest> open_;
+  LogIndex index_{1};
+};
+
+/// One exam whose study has had 24 images for `duration`.
+World with_images(Millis duration) {
+  World world;
+  world.order("A1");
+  world.rows = {study("1.1", "A1")};
+  world.store("1.1", "AXIAL", 24);
+  world.run(duration);
+  return world;
+}
+
+TEST(Tracker, ALocalizerAloneIsNeverQuiet) {
+  World world;
+  world.order("A1");
+  world.rows = {study("1.1", "A1")};
+  world.store("1.1", "LOCALIZER", 1);
+  world.run(2_min);
+  EXPECT_EQ(world.record("1.1").state, StudyState::growing);
+  EXPECT_EQ(world.record("1.1").images, 0u);
+  EXPECT_EQ(world.notes.size(), 1u);
+}
+
+TEST(Tracker, IsQuietWithinThreeSecondsOfTheQuietTime) {
+  World world = with_images(20_s);
+  world.store("1.1", "AXIAL", 48);
+  world.run(30_s);
+  EXPECT_EQ(world.record("1.1").state, StudyState::growing);
+  world.run(3_s);
+  EXPECT_EQ(world.record("1.1").state, StudyState::quiet);
+  EXPECT_EQ(world.record("1.1").images, 48u);
+  EXPECT_EQ(hl7::unsealed(world.notes.back().command.sealed).identity.birth_name, "MARTIN");
+}
+
+TEST(Tracker, AHurriedExamHasTheShortQuietTime) {
+  World world = with_images(5_s);
+  world.lists[0].exams[0].is_hurried = true;
+  world.run(5_s);
+  EXPECT_EQ(world.record("1.1").state, StudyState::growing);
+  world.run(3_s);
+  EXPECT_EQ(world.record("1.1").state, StudyState::quiet);
+}
+
+TEST(Tracker, AFailedPollStartsTheQuietTimeAgain) {
+  World world = with_images(25_s);
+  world.is_down = true;
+  world.run(3_s);
+  world.is_down = false;
+  world.run(29_s);
+  EXPECT_EQ(world.record("1.1").state, StudyState::growing);
+  world.run(4_s);
+  EXPECT_EQ(world.record("1.1").state, StudyState::quiet);
+}
+
+TEST(Tracker, AStallIsNoQuietTime) {
+  World world = with_images(5_s);
+  world.is_stalled = true;
+  world.run(1_min);
+  world.is_stalled = false;
+  world.run(20_s);
+  EXPECT_EQ(world.record("1.1").state, StudyState::growing);
+}
+
+TEST(Tracker, ALateSeriesIsReportedAndALateStructuredReportIsNot) {
+  World world = with_images(35_s);
+  const std::size_t before = world.notes.size();
+  world.store("1.1", "SR", 1);
+  world.run(10_s);
+  EXPECT_EQ(world.notes.size(), before);
+  world.store("1.1", "CORONAL", 10);
+  world.run(3_s);
+  EXPECT_EQ(world.record("1.1").images, 34u);
+}
+
+TEST(Tracker, AStudyIsGoneOnlyAfterSearchesForItAlone) {
+  World world = with_images(35_s);
+  const auto rows = std::exchange(world.rows, {});
+  world.run(2_s);
+  world.rows = rows;
+  world.run(5_s);
+  EXPECT_EQ(std::ranges::count(world.notes, StudyState::gone,
+                               [](const StudyNote& note) { return note.command.state; }),
+            0);
+  world.rows.clear();
+  world.run(6_s);
+  EXPECT_EQ(world.record("1.1").state, StudyState::gone);
+}
+
+TEST(Tracker, ARestartDoesNotReopenAClosedStudy) {
+  World world;
+  world.rows = {study("1.1", "A1")};
+  world.store("1.1", "AXIAL", 24);
+  world.lists[0].records["1.1"] = {StudyState::quiet, 24, true};
+  world.run(70_s);
+  EXPECT_TRUE(world.notes.empty());
+  world.store("1.1", "CORONAL", 10);
+  world.run(60_s);
+  EXPECT_EQ(world.record("1.1").images, 34u);
+}
+
+TEST(Tracker, TheFirstNoteOfAUidWithTwoPatientsNamesBoth) {
+  World world;
+  world.order("A1");
+  world.rows = {study("1.1", "A1", "P2"), study("1.1", "B7", "P1", "20200101")};
+  world.run(3_s);
+  ASSERT_FALSE(world.notes.empty());
+  EXPECT_EQ(hl7::unsealed(world.notes[0].command.sealed).identity.ipp, "P1");
+  EXPECT_EQ(hl7::unsealed(world.notes[0].command.second).identity.ipp, "P2");
+}
+
+TEST(Tracker, RowsThatWereNotAskedForAreIgnored) {
+  World world;
+  world.ignores_filters = true;
+  world.order("A1");
+  world.rows = {study("1.1", "a1", "P1", "20200101"), study("1.2", "A10", "P1", "20200101")};
+  world.run(10_s);
+  EXPECT_TRUE(world.notes.empty());
+}
+
+TEST(Tracker, PatternsAreNeverSearchedFor) {
+  World world;
+  for (const char* accession : {"", " ", "A*", "A?", "A1,A2", "A1\\A2"}) world.order(accession);
+  world.lists[0].exams[0].studies = {"../../system", "1.2,1.3"};
+  world.run(10_s);
+  ASSERT_EQ(world.targets.size(), 1u);
+  EXPECT_TRUE(world.targets[0].starts_with("studies?StudyDate=20261225-20261227&"));
+}
+
+TEST(Tracker, EachStudyIsReportedForItsOwnHospitalOrCountedAsUnknown) {
+  World world;
+  world.order("A1");
+  world.rows = {study("1.1", "A1"), study("1.2", "A1")};
+  world.rows[0].issuer = "PAU";
+  world.rows[1].issuer = "DAX";
+  world.run(5_s);
+  ASSERT_EQ(world.notes.size(), 1u);
+  EXPECT_EQ(world.notes[0].hospital, 1u);
+  EXPECT_EQ(world.tracker.unknown_senders().at({"DAX", ""}), 1u);
+}
+
+TEST(Tracker, UnrequestedStudiesAreReportedOnlyFromTheStatedTime) {
+  Policy policy = two_hospitals();
+  policy.hospitals[0].unrequested_from = "202612260000";
+  policy.hospitals[1].reports_unrequested = false;
+  World world(policy);
+  world.rows = {study("1.1", "A1", "P1", "20261225"), study("1.2", "A2"), study("1.3", "A3")};
+  world.rows[2].issuer = "PAU";
+  world.run(5_s);
+  ASSERT_EQ(world.notes.size(), 1u);
+  EXPECT_EQ(world.notes[0].command.study, "1.2");
+}
+
+TEST(Tracker, PriorsAreTheNewestSixteenOfTheSamePatientAndHospital) {
+  World world = with_images(2_s);
+  for (int year = 2001; year <= 2020; ++year) {
+    world.rows.push_back(study("2." + std::to_string(year), "B", "P1", std::to_string(year) + "0101"));
+  }
+  world.rows[20].issuer = "PAU";
+  world.rows[19].birth_date = "19590404";
+  world.lists[0].exams[0].linked = {"1.1"};
+  world.notes.clear();
+  world.run(15_s);
+  ASSERT_EQ(world.notes.size(), 16u);
+  EXPECT_EQ(world.notes.front().command.study, "2.2018");
+  EXPECT_EQ(world.notes.back().command.study, "2.2003");
+  EXPECT_EQ(world.notes.back().command.state, StudyState::prior);
+}
+
+TEST(Tracker, TwoHundredExamsStayUnderTheRateLimitAndNoneIsStarved) {
+  World world;
+  for (int n = 0; n < 200; ++n) {
+    world.order("A" + std::to_string(n)).studies = {"9." + std::to_string(n)};
+  }
+  world.run(30_s);
+  EXPECT_LE(world.targets.size(), 30u * 15 + 4);
+  for (const WantedExam& exam : world.lists[0].exams) {
+    EXPECT_TRUE(std::ranges::any_of(world.targets, [&](const std::string& target) {
+      return parameter(target, "AccessionNumber") == exam.accessions[0];
+    }));
+  }
+  world.rows = {study("9.77", "A77")};
+  world.store("9.77", "AXIAL", 24);
+  world.run(33_s);
+  EXPECT_EQ(world.record("9.77").state, StudyState::quiet);
+}
+
+}  // namespace
+}  // namespace vigie::imaging
