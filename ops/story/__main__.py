@@ -35,7 +35,8 @@ def parse(words: list[str]):
     parser.add_argument("--listener", type=host_port, default=None)
     parser.add_argument("--kill", choices=("reader", "leader", "origin"))
     parser.add_argument("--keep", metavar="DIR", default="")
-    for flag in ("--json", "--once", "--stop", "--yes", "--verbose", "--check", "--build-checker"):
+    for flag in ("--json", "--once", "--stop", "--yes", "--verbose", "--check", "--build-checker",
+                 "--images", "--replay"):
         parser.add_argument(flag, action="store_true")
     parser.add_argument("--bin", default="")
     try:
@@ -45,6 +46,9 @@ def parse(words: list[str]):
     if options.orders and not os.path.isfile(options.orders):
         print(f"ops/run: --orders {options.orders}: no such file", file=sys.stderr)
         sys.exit(66)
+    if options.images and options.orders:
+        print("ops/run: --images needs the generated evening, and cannot be used with --orders", file=sys.stderr)
+        sys.exit(64)
     return options
 
 
@@ -73,6 +77,19 @@ def stop(folder: str) -> int:
     return 0
 
 
+def replay(federation: Demonstration, teller: Teller) -> int:
+    from replay import play
+    federation.load()
+    try:
+        play(federation, teller)
+    except Trouble as trouble:
+        print(f"ops/run: {trouble}" + (f"; read {trouble.log}" if trouble.log else ""), file=sys.stderr)
+        return 1
+    except KeyboardInterrupt:
+        return 130
+    return 0
+
+
 def seal(folder: str) -> None:
     """The nodes have written since the checker saw the folder: its sums are taken again."""
     if os.path.exists(os.path.join(folder, "evidence.sums")):
@@ -91,22 +108,28 @@ def begin_night(federation: Demonstration) -> dict[str, str]:
 def say_how(teller: Teller, federation: Demonstration, links: dict[str, str]) -> None:
     vigie = os.path.relpath(os.path.join(federation.bin, "vigie"))
     config = federation.path("client.toml")
+    keep = "" if federation.folder == STATE else f" --keep {federation.folder}"
     teller.act("The federation is running. Inspect it")
     teller.raw(f"  {vigie} -C {config} status   # or: exams, watch")
     for site in SITES:
         teller.raw(f"  curl http://{federation.toml(site, 'site.toml')['http_listen']}/metrics   # {site}",
                    is_detail=site != SITES[0])
     if links:
-        say_links(teller, links)
-    keep = "" if federation.folder == STATE else f" --keep {federation.folder}"
+        say_links(teller, links, federation)
+        if federation.guest_exam:
+            teller.raw(f"The CT with the bleed, {federation.guest_exam}, waits for you. Open the reader's link, "
+                       'press "Recevoir un examen",\naccept it, then press "Ouvrir dans la visionneuse".')
+        teller.raw("With the federation link open, see a Marseille exam go to Bordeaux and a centre fail and "
+                   f"return:\n  ops/run --replay{keep}")
     teller.raw(f"Stop it:\n  ops/run --stop{keep}")
 
 
-def say_links(teller: Teller, links: dict[str, str]) -> None:
+def say_links(teller: Teller, links: dict[str, str], federation: Demonstration) -> None:
     teller.act("Or take part in a browser: each link has work waiting")
     for role, link in links.items():
         teller.raw(f"  {role:10} {link}")
-    ports = sorted(set(re.findall(r"127.0.0.1:(\d+)/", " ".join(links.values()))))
+    viewer = federation.toml("pacs.toml")["pacs"][0]["url"] if federation.guest_exam else ""
+    ports = sorted(set(re.findall(r"127.0.0.1:(\d+)/", " ".join([*links.values(), viewer]))))
     forwards = " ".join(f"-L {port}:127.0.0.1:{port}" for port in ports)
     teller.raw(f"From another machine, first run: ssh {forwards} {os.uname().nodename}")
 
@@ -121,6 +144,8 @@ def main() -> int:
     held = lock(folder)
     teller = Teller(options.json, options.verbose)
     federation = Demonstration(folder, options.bin)
+    if options.replay:
+        return replay(federation, teller)
     if federation.load():
         teller.line("", f"stopping the federation of an earlier run in {folder}")
         federation.stop()
@@ -134,12 +159,16 @@ def main() -> int:
     try:
         result = story.play()
         code = 0 if result["ok"] else 1
-        if code == 0 and not options.once:
+        if code == 0 and (options.images or not options.once):
             for site in SITES:
                 federation.spawn(site)
             federation.wait_ready(SITES)
             federation.wait_same()
-            links = begin_night(federation)
+            if options.images:
+                import images  # python3-pydicom is needed from here on
+                federation.guest_exam = images.play(federation, teller, story.star)
+                federation.save()
+            links = {} if options.once else begin_night(federation)
     except Trouble as trouble:
         code = 1
         result = {**result, "ok": False, "error": str(trouble)}
@@ -173,6 +202,8 @@ def end(options, story, stop_all, code: int) -> None:
     story.checker.stop()
     if options.once or code != 0:
         federation.stop()
+        if code == 0 and options.images:
+            seal(federation.folder)
         if code == 0 and not options.keep and os.path.exists(federation.path(MARKER)):
             shutil.rmtree(federation.folder)
 

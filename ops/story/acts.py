@@ -7,6 +7,7 @@ import json
 import os
 import time
 
+import boards
 import generator
 import hl7_text
 import hospital
@@ -42,6 +43,7 @@ class Story:
         self.evening_exams = self.evening_reports = 0
         self.failures: list[Failure] = []
         self.problems: list[str] = []
+        self.has_link = False
 
     # --- what everybody does ----------------------------------------------------------------------
 
@@ -51,14 +53,20 @@ class Story:
 
     def play(self) -> dict:
         self.prepare()
-        self.act_one()
-        self.act_two_and_three()
-        self.act_four()
-        self.act_evening()
+        for act in (self.act_one, self.act_two_and_three, self.act_four, self.act_evening):
+            self.link_to_federation_view()
+            act()
+        self.link_to_federation_view()
         self.evening_exams, self.evening_reports = len(self.room()), self.reports_delivered()
         self.act_guard()
         rows, by_site = self.act_five()
         return self.close(rows, by_site)
+
+    def link_to_federation_view(self) -> None:
+        """Once, as soon as the board is built."""
+        if not self.has_link and not self.options.once and self.checker.has_board():
+            self.has_link = True
+            self.tell("browser", f"watch the centres live: {boards.open_lyon(self.federation)[1]}")
 
     def prepare(self) -> None:
         tell, fed = self.tell, self.federation
@@ -67,7 +75,7 @@ class Story:
         self.teller.act("Three centres")
         fed.begin()
         if self.options.build_checker:
-            self.checker.begin(fed.path("checker.log"), has_boards=not self.options.once)
+            self.checker.begin(fed.path("checker.log"), not self.options.once, self.options.images)
         tell("", f"keys, settings and a directory are generated in {fed.folder}")
         self.people = {person["id"]: person for person in fed.toml("directory.toml")["person"]}
         fed.start_hospital(self.options.listener)

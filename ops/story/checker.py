@@ -11,6 +11,9 @@ from progress import Bar
 from report import Teller
 
 OPS = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+#: The board comes first, because the story prints a link to it. $0 is ops/check.d/built, $@ the rest.
+BOARD_BUILT = "The board is built."
+BOARD_FIRST = f'"$0" quick vigie-board && echo "{BOARD_BUILT}" && exec "$0" quick "$@"'
 
 
 class Checker:
@@ -19,14 +22,22 @@ class Checker:
         self.build: subprocess.Popen[bytes] | None = None
         self.log = ""
 
-    def begin(self, log: str, has_boards: bool) -> None:
+    def begin(self, log: str, has_boards: bool, has_gateway: bool) -> None:
         """Builds it, on what the story leaves of the processors. What the compiler says is in `log`."""
-        command = ["nice", "-n", "19", os.path.join(OPS, "check.d", "built"), "quick", "verify",
-                   *(["vigie-board"] if has_boards else [])]
+        built = os.path.join(OPS, "check.d", "built")
+        command = ["nice", "-n", "19", *(["sh", "-c", BOARD_FIRST, built] if has_boards else [built, "quick"]),
+                   "verify", *(["vigie-pacs"] if has_gateway else [])]
         with open(log, "wb") as file:
             self.build = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file,
                                           process_group=0)
         self.log = log
+
+    def has_board(self) -> bool:
+        """Whether vigie-board is there, and not about to be replaced."""
+        if not self.build:
+            return os.path.exists(os.path.join(self.bin, "vigie-board"))
+        with open(self.log, encoding="utf-8", errors="replace") as file:
+            return BOARD_BUILT in file.read()
 
     def wait(self) -> None:
         """@raise Trouble it does not build."""

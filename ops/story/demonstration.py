@@ -44,6 +44,7 @@ class Demonstration(Federation):
         super().__init__(folder, bin_dir, SITES)
         self.pids: dict[str, int] = {}  # also of an earlier run; "hospital" is the listener
         self.listener = ""
+        self.guest_exam = ""  # the exam of --images, which is left for the guest to read
 
     # --- making -----------------------------------------------------------------------------------
 
@@ -54,6 +55,7 @@ class Demonstration(Federation):
                 raise Trouble(f"{self.folder} is not empty and is not from an earlier run: "
                               "choose another directory")
             shutil.rmtree(self.folder)
+        self.guest_exam = ""
         os.makedirs(self.path("histories"), exist_ok=True)
         os.makedirs(self.path("reports"), exist_ok=True)
         self.save()
@@ -72,7 +74,7 @@ class Demonstration(Federation):
         self.save()
 
     def save(self) -> None:
-        state = {"pids": self.pids, "listener": self.listener, "bin": self.bin}
+        state = {"pids": self.pids, "listener": self.listener, "bin": self.bin, "guest_exam": self.guest_exam}
         with open(self.path(MARKER + ".new"), "w", encoding="utf-8") as file:
             json.dump(state, file)
         os.replace(self.path(MARKER + ".new"), self.path(MARKER))
@@ -85,6 +87,8 @@ class Demonstration(Federation):
         except (OSError, ValueError):
             return False
         self.pids = {name: pid for name, pid in state["pids"].items() if is_ours(pid, self.folder)}
+        self.listener, self.bin = state["listener"], self.bin or state["bin"]
+        self.guest_exam = state.get("guest_exam", "")
         return bool(self.pids)
 
     # --- running ----------------------------------------------------------------------------------
@@ -109,7 +113,11 @@ class Demonstration(Federation):
         wait_until("the hospitals' listener", answers, TIMEOUT, self.log_file("hospital"))
 
     def kill9(self, site: str) -> None:
-        kill(self.running.pop(site))
+        if site in self.running:
+            kill(self.running.pop(site))
+        else:
+            self.signal(site, signal.SIGKILL)
+            wait_until(f"{site} to end", lambda: not self.is_alive(site), TIMEOUT)
         del self.pids[site]
         self.save()
 
@@ -162,6 +170,10 @@ class Demonstration(Federation):
                 self.check_alive()
                 return self.is_ready(site)
             wait_until(f"{site} to be ready (/readyz)", is_up, TIMEOUT, self.log_file(site))
+
+    def guest_exam_waits(self) -> bool:
+        return any(row["exam"] == self.guest_exam and row["state"] in ("READY", "OFFERED")
+                   for row in (self.ask("exams", "open")["exams"] if self.guest_exam else []))
 
     def seen_by(self, site: str) -> list[dict[str, Any]]:
         """All centres, as this one knows them."""

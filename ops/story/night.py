@@ -20,6 +20,7 @@ sys.path[:0] = [HERE, os.path.dirname(HERE)]
 
 import generator  # noqa: E402
 import hospital  # noqa: E402
+from boards import open_board, open_lyon, second_name  # noqa: E402
 from clients import Client, HeldReader  # noqa: E402
 from demonstration import SUSPENDED, TIMEOUT, Demonstration  # noqa: E402
 from federation import ASSISTANT, Trouble, launch, wait_until  # noqa: E402
@@ -31,8 +32,8 @@ READINGS_IN_STOCK = 3
 #: A request that a guest made is left this long, for the guest to regulate it too.
 GUEST_SECONDS = 20
 #: The automatic colleagues. None of them is a person whom a link logs in.
-WORKERS = (("acquire", "--acquire-seconds", "3"),
-           ("read", "--person", "102", "--person", "107", "--read-seconds", "45"))
+TECHNOLOGISTS = ("acquire", "--acquire-seconds", "3")
+READERS = ("read", "--person", "102", "--person", "107", "--read-seconds", "45")
 REGULATOR, HELD_READER = "202", 105
 STOCKED = "every role has something to do"
 
@@ -56,29 +57,13 @@ def duty_head(federation: Demonstration) -> str:
     return next(str(one["id"]) for one in federation.toml("directory.toml")["person"] if one["name"] == name)
 
 
-def open_board(federation: Demonstration, site: str, people: list[str]) -> list[str]:
-    """@return For each of `people`, the link that logs them in."""
-    names = sorted(os.listdir(federation.path("people")))
-    files = [federation.path("people", name) for person in people for name in names
-             if name.startswith(person + "-") and name.endswith(".toml")]
-    log = federation.log_file("board-" + site)
-    federation.run("board-" + site, [federation.program("vigie-board"), federation.path(site, "board.toml"),
-                                     *(word for file in files for word in ("--enter", file))])
-
-    def printed() -> list[str]:
-        with open(log, encoding="utf-8", errors="replace") as file:
-            return re.findall(r"(?m)^enter (\S+) ", file.read())
-    wait_until(f"the board of {site}", lambda: len(printed()) >= len(files), TIMEOUT, log)
-    return printed()[-len(files):]
-
-
 def begin(federation: Demonstration) -> dict[str, str]:
     """Starts the boards and the night, and waits until there is work for all. @return A link by role."""
     restore_timeouts(federation)
     log = federation.log_file("night")
     federation.run("night", [sys.executable, os.path.abspath(__file__), federation.folder, federation.bin])
     (reader,) = open_board(federation, "bordeaux", ["104"])
-    (regulator,) = open_board(federation, "lyon", ["201"])
+    regulator, overview = open_lyon(federation)
     head, requester = open_board(federation, "marseille", [duty_head(federation), "501"])
 
     def is_stocked() -> bool:
@@ -86,9 +71,8 @@ def begin(federation: Demonstration) -> dict[str, str]:
         with open(log, encoding="utf-8", errors="replace") as file:
             return STOCKED in file.read()
     wait_until("the night's first exams", is_stocked, TIMEOUT, log)
-    # A browser has one login per host name and port: under a second name, both can be open at once.
-    return {"reader": reader, "regulator": regulator, "duty head": head,
-            "hospital": requester.replace("127.0.0.1", "localhost", 1)}
+    return {"federation": overview, "reader": reader, "regulator": regulator, "duty head": head,
+            "hospital": second_name(requester)}
 
 
 def orders(hospitals: list[generator.Hospital], first_seed: int) -> Iterator[generator.Message]:
@@ -112,10 +96,22 @@ class Night:
         self.protocols = federation.toml("directory.toml")["protocol"]
         self.regulator = Client(federation, "night-regulator", ["regulate", "--person", REGULATOR],
                                 has_history=False)
-        self.reader = HeldReader(federation, "night-reader", HELD_READER, has_history=False)
+        self.reader: HeldReader | None = None
+        self.start_worker(TECHNOLOGISTS)
+
+    def start_worker(self, words: tuple[str, ...]) -> None:
+        """It ends with this process."""
+        launch([self.federation.program("vigie"), "-C", self.federation.path("client.toml"), *words, "--auto",
+                "--patience", str(TIMEOUT)], self.federation.log_file("night"))
+
+    def is_alive(self) -> bool:
+        return self.regulator.is_alive() and (not self.reader or self.reader.is_alive())
 
     def restock(self) -> bool:
         """One round. @return Whether every role has something to do."""
+        if not self.reader and not self.federation.guest_exam_waits():  # they would take it
+            self.reader = HeldReader(self.federation, "night-reader", HELD_READER, has_history=False)
+            self.start_worker(READERS)
         rows = self.federation.ask("exams", "open")["exams"]
         requested = sorted((row for row in rows if row["state"] == "REQUESTED"),
                            key=lambda row: str(row["received_at"]))
@@ -127,7 +123,7 @@ class Night:
         for _ in range(len(requested), REQUESTS_IN_STOCK + 1):
             self.send(next(self.orders))
         self.feed_readers(rows, requested)
-        has_decision = self.keep_a_cancellation(rows)
+        has_decision = not self.reader or self.keep_a_cancellation(self.reader, rows)
         has_reading = any(row["state"] == "READY" for row in rows)
         return has_question and has_decision and has_reading and bool(requested)
 
@@ -165,28 +161,26 @@ class Night:
             if answer["op"] != wanted:
                 return
 
-    def keep_a_cancellation(self, rows: list[Row]) -> bool:
+    def keep_a_cancellation(self, reader: HeldReader, rows: list[Row]) -> bool:
         """A hospital asks to cancel what the held reader reads, and the duty head decides. Once that is
         decided the reader signs and takes another. @return Whether a decision is pending."""
-        exam = self.reader.in_hand()
+        exam = reader.in_hand()
         if any(row["exam"] == exam and "cancel_asked" in row["flags"] for row in rows):
             return True
         if exam in self.sent and exam != self.cancel_asked:
             self.cancel_asked = exam
             self.send(generator.cancellation(self.sent[exam]))
         elif exam and "cancel_asked" not in self.federation.ask("exam", exam)["flags"]:
-            self.reader.sign()
+            reader.sign()
         return False
 
 
 def main() -> int:
     folder, bin_dir = sys.argv[1:]
     federation = Demonstration(folder, bin_dir)
-    for words in WORKERS:  # they end with this process
-        launch([federation.program("vigie"), "-C", federation.path("client.toml"), *words, "--auto",
-                "--patience", str(TIMEOUT)], federation.log_file("night"))
+    federation.load()
     night, was_stocked = Night(federation), False
-    while night.regulator.is_alive() and night.reader.is_alive():
+    while night.is_alive():
         try:
             if night.restock() and not was_stocked:
                 was_stocked = True
