@@ -1,4 +1,5 @@
-// vigie-pacs: reports the studies in DICOMweb servers to the waiting room (ops/docs/connect-a-pacs.md).
+// vigie-pacs: reports the studies in DICOMweb servers to the waiting room
+// (ops/docs/connect-a-pacs.md).
 #include <getopt.h>
 #include <systemd/sd-daemon.h>
 
@@ -23,7 +24,8 @@
 namespace vigie::pacs {
 namespace {
 
-constexpr const char* usage = R"(Reports the studies in DICOMweb servers to the waiting room, until SIGTERM or SIGINT.
+constexpr const char* usage =
+    R"(Reports the studies in DICOMweb servers to the waiting room, until SIGTERM or SIGINT.
 
 Usage: vigie-pacs [OPTIONS] PACS.toml
 

@@ -40,8 +40,9 @@ void Poller::set_worklists(const Worklists& worklists, const imaging::Days& days
     } else if (disabled_.insert(hospital.name).second) {
       telemetry::log_error("hospital_disabled",
                            {{"hospital", hospital.name},
-                            {"why", "the directory does not list it with images_from_pacs = true, "
-                                    "or the key is another hospital's"}});
+                            {"why",
+                             "the directory does not list it with images_from_pacs = true, "
+                             "or the key is another hospital's"}});
     }
   }
   tracker_.set_worklists(std::move(own), worklists.as_of, days);
@@ -103,9 +104,9 @@ void Poller::send_note(const imaging::StudyNote& note) {
     if (answer.code == Errc::ok) return metrics_.notes_ok.add();
     metrics_.notes_refused.add();
     if (!log_limit_.pass(hospital + std::string(errc_name(answer.code)), now)) return;
-    telemetry::log_warning("study_refused", {{"hospital", hospital},
-                                             {"code", answer.code},
-                                             {"why", errc_info(answer.code).text}});
+    telemetry::log_warning(
+        "study_refused",
+        {{"hospital", hospital}, {"code", answer.code}, {"why", errc_info(answer.code).text}});
   });
 }
 

@@ -1,5 +1,6 @@
 // Runs the Tracker of one PACS: sends its requests, hands it the replies, and passes its notes to
-// the waiting room. It logs names from the settings, and nothing that identifies a patient or a study.
+// the waiting room. It logs names from the settings, and nothing that identifies a patient or a
+// study.
 #pragma once
 
 #include <cstdint>

@@ -76,7 +76,8 @@ RoomLink::RoomLink(std::unique_ptr<client::Client> client, Millis interval)
   };
   client::SessionHandler handler;
   handler.lost = [this](client::Session&, const Answer& answer) {
-    lost_ = Error{answer.code, "the waiting room refuses the session: " + refusal_text(answer.code)};
+    lost_ =
+        Error{answer.code, "the waiting room refuses the session: " + refusal_text(answer.code)};
   };
   session_ = &client_->open({.role = Role::gateway}, std::move(handler));
 }
@@ -145,7 +146,8 @@ void RoomLink::take_studies(const std::string& json) {
 
 std::optional<Worklists> RoomLink::take_worklists() { return std::exchange(worklists_, {}); }
 
-void RoomLink::send(const std::string& hospital, const imaging::StudyNote& note, client::Done done) {
+void RoomLink::send(const std::string& hospital, const imaging::StudyNote& note,
+                    client::Done done) {
   const Establishment* place = directory_->establishment_named(hospital);
   if (!place) return done(refuse(Error{Errc::unknown_establishment, hospital}));
   NoteStudy command = note.command;

@@ -16,7 +16,7 @@ global:
 
 route:
   receiver: oncall-mail
-  group_by: [alertname, site, establishment, urgency, role]
+  group_by: [alertname, site, establishment, urgency, role, pacs]
   group_wait: 30s
   group_interval: 5m
   repeat_interval: 24h

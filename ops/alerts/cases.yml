@@ -2,7 +2,7 @@
 # Cases with vigie_raft_has_leader and without vigie_in_service describe nodes of an older release.
 rule_files: [rules.yml]
 evaluation_interval: 1m
-group_eval_order: [vigie-service, vigie-recorded, vigie-centres, vigie-disks, vigie-doors, vigie-guard, vigie-watchdog]
+group_eval_order: [vigie-service, vigie-recorded, vigie-centres, vigie-disks, vigie-doors, vigie-guard, vigie-pacs, vigie-watchdog]
 tests:
   - name: VigieNodeDown
     interval: 30s
@@ -23,6 +23,57 @@ tests:
       - expr: 'count by (severity) (ALERTS{alertname="VigieNotWatched",alertstate="firing"})'
         eval_time: 8m
         exp_samples: [{labels: '{severity="page"}', value: 1}]
+  # One gateway loses the waiting room, and later the other one stops.
+  - name: VigiePacsNotWatched
+    interval: 30s
+    input_series:
+      - {series: 'vigie_pacs_worklist_age_seconds{pacs="a",site="lyon"}', values: '0+30x30'}
+      - {series: 'vigie_pacs_worklist_age_seconds{pacs="a",site="pau"}', values: '1x10 stale'}
+    promql_expr_test:
+      - {expr: 'count by (pacs) (ALERTS{alertname="VigiePacsNotWatched",alertstate="firing"})', eval_time: 5m, exp_samples: []}
+      - expr: 'count by (pacs) (ALERTS{alertname="VigiePacsNotWatched",alertstate="firing"})'
+        eval_time: 8m
+        exp_samples: [{labels: '{pacs="a"}', value: 1}]
+  # No gateway has ever answered.
+  - name: VigiePacsNotWatched
+    interval: 30s
+    input_series:
+      - {series: 'up{job="vigie-pacs",site="lyon"}', values: '0x10'}
+    promql_expr_test:
+      - {expr: 'count by (team) (ALERTS{alertname="VigiePacsNotWatched",alertstate="firing"})', eval_time: 0m, exp_samples: []}
+      - expr: 'count by (team) (ALERTS{alertname="VigiePacsNotWatched",alertstate="firing"})'
+        eval_time: 2m
+        exp_samples: [{labels: '{team="both"}', value: 1}]
+  - name: VigiePacsSilent
+    interval: 30s
+    input_series:
+      - {series: 'vigie_pacs_failing_seconds{pacs="a",site="lyon"}', values: '0+30x20'}
+      - {series: 'vigie_pacs_failing_seconds{pacs="a",site="pau"}', values: '0x8 30+30x12'}
+    promql_expr_test:
+      - {expr: 'count by (pacs) (ALERTS{alertname="VigiePacsSilent",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - expr: 'count by (pacs) (ALERTS{alertname="VigiePacsSilent",alertstate="firing"})'
+        eval_time: 6m
+        exp_samples: [{labels: '{pacs="a"}', value: 1}]
+  - name: VigiePacsGatewayFails
+    interval: 30s
+    input_series:
+      - {series: 'vigie_pacs_requests_total{pacs="a",site="lyon",result="failed"}', values: '0+1x50'}
+      - {series: 'vigie_pacs_requests_total{pacs="a",site="pau",result="failed"}', values: '0 3x50'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigiePacsGatewayFails",alertstate="firing"})', eval_time: 10m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigiePacsGatewayFails",alertstate="firing"})'
+        eval_time: 20m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: VigiePacsUnknownHospital
+    interval: 30s
+    input_series:
+      - {series: 'vigie_pacs_unknown_studies{pacs="a",site="lyon"}', values: '0x8 1x12'}
+      - {series: 'vigie_pacs_disabled_hospitals{pacs="a",site="lyon"}', values: '0x20'}
+    promql_expr_test:
+      - {expr: 'count by (pacs) (ALERTS{alertname="VigiePacsUnknownHospital",alertstate="firing"})', eval_time: 4m, exp_samples: []}
+      - expr: 'count by (pacs) (ALERTS{alertname="VigiePacsUnknownHospital",alertstate="firing"})'
+        eval_time: 8m
+        exp_samples: [{labels: '{pacs="a"}', value: 1}]
   # One centre in service is enough.
   - name: VigieNoLeader
     interval: 30s

@@ -32,3 +32,9 @@ scrape_configs:
         labels: {site: bordeaux}
       - targets: ["10.8.0.3:7402"]
         labels: {site: marseille}
+  # The PACS gateways, if you run any: http_listen and site from each pacs.toml. The rules depend on this job name too.
+  # - job_name: vigie-pacs
+  #   honor_labels: true
+  #   static_configs:
+  #     - targets: ["10.8.0.1:7404"]
+  #       labels: {site: lyon}

@@ -516,6 +516,52 @@ groups:
             within guard hours.
           runbook: ops/docs/runbook-alerts.md#vigiecalendarsend
 
+  # Two gateways may watch one PACS. A page needs all of them to fail; one that fails alone is a ticket.
+  - name: vigie-pacs
+    rules:
+      - record: vigie:pacs_watched
+        expr: count by (pacs) (vigie_pacs_worklist_age_seconds < 30)
+      - alert: VigiePacsNotWatched
+        expr: >-
+          (max by (pacs) (max_over_time(vigie_pacs_worklist_age_seconds[1d])) unless on (pacs) vigie:pacs_watched)
+          or (count(up{job="vigie-pacs"}) unless on () count(up{job="vigie-pacs"} == 1) unless on ()
+          max_over_time(vigie_pacs_worklist_age_seconds[1d]))
+        for: 1m
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            No gateway reports the images in the PACS {{ $labels.pacs }}. Exams become ready only when a technologist or
+            regulator marks their images complete.
+          runbook: ops/docs/runbook-alerts.md#vigiepacsnotwatched
+      - alert: VigiePacsSilent
+        expr: min by (pacs) (vigie_pacs_failing_seconds) > 60
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            Every request to the PACS {{ $labels.pacs }} has failed for {{ humanizeDuration $value }}. Exams do not become
+            ready, and readers may be unable to open images.
+          runbook: ops/docs/runbook-alerts.md#vigiepacssilent
+      - alert: VigiePacsGatewayFails
+        expr: >-
+          max by (site) (up{job="vigie-pacs"} == 0 or vigie_pacs_worklist_age_seconds > 30
+          or increase(vigie_pacs_requests_total{result="failed"}[5m]) > 0
+          or increase(vigie_pacs_notes_total{result="refused"}[5m]) > 0)
+        for: 15m
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            The PACS gateway of {{ $labels.site }} is down, or some of its searches or reports keep failing.
+          runbook: ops/docs/runbook-alerts.md#vigiepacsgatewayfails
+      - alert: VigiePacsUnknownHospital
+        expr: max by (pacs) (vigie_pacs_unknown_studies + vigie_pacs_disabled_hospitals) > 0
+        for: 2m
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            The PACS {{ $labels.pacs }} has studies, or a hospital, that the gateway cannot report. An exam may be waiting
+            for those images.
+          runbook: ops/docs/runbook-alerts.md#vigiepacsunknownhospital
+
   - name: vigie-watchdog
     rules:
       # Always firing. An outside service must raise an alarm when it stops arriving.

@@ -7,18 +7,18 @@ include(GNUInstallDirs)
 set(doc "${CMAKE_INSTALL_DATAROOTDIR}/doc/vigie")
 set(packaging "${CMAKE_SOURCE_DIR}/ops/packaging")
 
-install(TARGETS vigied vigie vigie-board RUNTIME COMPONENT vigie)
-foreach(program vigied vigie vigie-board)
+install(TARGETS vigied vigie vigie-board vigie-pacs RUNTIME COMPONENT vigie)
+foreach(program vigied vigie vigie-board vigie-pacs)
   target_link_options(${program} PRIVATE LINKER:-z,relro,-z,now)
 endforeach()
-install(FILES "${packaging}/vigied.service" "${packaging}/vigie-board.service"
+install(FILES "${packaging}/vigied.service" "${packaging}/vigie-board.service" "${packaging}/vigie-pacs.service"
               "${packaging}/vigie-backup.service" "${packaging}/vigie-backup.timer"
         DESTINATION lib/systemd/system COMPONENT vigie)
 install(FILES "${packaging}/sysusers.conf" DESTINATION lib/sysusers.d RENAME vigie.conf COMPONENT vigie)
 install(FILES "${packaging}/tmpfiles.conf" DESTINATION lib/tmpfiles.d RENAME vigie.conf COMPONENT vigie)
 # Units name programs by their whole path, which is known when they are installed.
 install(CODE [[
-  foreach(unit vigied vigie-board vigie-backup)
+  foreach(unit vigied vigie-board vigie-pacs vigie-backup)
     set(file "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}/lib/systemd/system/${unit}.service")
     file(READ "${file}" text)
     string(REPLACE "=/usr/bin/" "=${CMAKE_INSTALL_PREFIX}/bin/" text "${text}")
@@ -48,10 +48,10 @@ install(CODE "
   execute_process(COMMAND \"$<TARGET_FILE:vigie>\" completion zsh OUTPUT_FILE \"${completions}/_vigie\"
                   COMMAND_ERROR_IS_FATAL ANY)
 " COMPONENT vigie)
-foreach(program vigied vigie-board)
+foreach(program vigied vigie-board vigie-pacs)
   file(CONFIGURE OUTPUT "${completions}/${program}" CONTENT "complete -F _longopt ${program}\n")
 endforeach()
-install(FILES "${completions}/vigie" "${completions}/vigied" "${completions}/vigie-board"
+install(FILES "${completions}/vigie" "${completions}/vigied" "${completions}/vigie-board" "${completions}/vigie-pacs"
         DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/bash-completion/completions" COMPONENT vigie)
 install(FILES "${completions}/_vigie" DESTINATION "${CMAKE_INSTALL_DATAROOTDIR}/zsh/vendor-completions"
         COMPONENT vigie)

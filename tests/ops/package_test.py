@@ -25,7 +25,8 @@ class Units(unittest.TestCase):
 
     def test_there_is_one_for_each_daemon_and_for_backups(self) -> None:
         self.assertEqual([unit.name for unit in self.units],
-                         ['vigie-backup.service', 'vigie-board.service', 'vigied.service'])
+                         ['vigie-backup.service', 'vigie-board.service', 'vigie-pacs.service',
+                          'vigied.service'])
 
     def test_each_is_understood(self) -> None:
         for unit in self.units:
@@ -39,7 +40,7 @@ class Units(unittest.TestCase):
                 self.assertEqual(analyse('verify', '--man=no', copy), (0, ''))
 
     def test_the_daemons_are_restarted_until_their_address_exists(self) -> None:
-        for name in ('vigied.service', 'vigie-board.service'):
+        for name in ('vigied.service', 'vigie-board.service', 'vigie-pacs.service'):
             with self.subTest(name):
                 unit = settings_of(name)
                 self.assertEqual((unit['Restart'], unit['StartLimitIntervalSec']), ('always', '0'))

@@ -20,7 +20,8 @@ bool is_document(const SeriesRow& series) {
   // Presentation states; raw data and segmentations; reports and key objects; PDF and CDA.
   constexpr std::string_view classes[] = {"11", "66", "88", "104"};
   return std::ranges::count(modalities, series.modality) > 0 ||
-         std::ranges::any_of(classes, [&](auto number) { return is_storage_class(series, number); });
+         std::ranges::any_of(classes,
+                             [&](auto number) { return is_storage_class(series, number); });
 }
 
 bool is_capture(const SeriesRow& series) {

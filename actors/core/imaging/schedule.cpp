@@ -64,7 +64,8 @@ std::optional<BootTime> Tracker::due_at(const StudyKey& key, const Followed& stu
   const bool has_record = study.record.state != StudyState::none && !study.record.is_finished;
   const bool is_recorded_present = has_record && study.record.state != StudyState::gone;
   const bool is_present = !study.watch.rows().empty();
-  const bool is_moving = !study.record.is_finished && (is_present ? left > 0_ms : is_recorded_present);
+  const bool is_moving =
+      !study.record.is_finished && (is_present ? left > 0_ms : is_recorded_present);
   if (study.demand.is_open) {
     return *study.asked_at + (is_moving ? std::min(policy_.poll / 2, left) : policy_.poll);
   }
@@ -117,8 +118,8 @@ std::uint64_t Tracker::search_accessions(BootTime now) {
 
 std::uint64_t Tracker::search_background(BootTime now) {
   if (const std::uint64_t number = next_page(true)) return number;
-  const auto count = std::ranges::count_if(
-      running_, [](const auto& entry) { return entry.second.is_background; });
+  const auto count =
+      std::ranges::count_if(running_, [](const auto& entry) { return entry.second.is_background; });
   if (static_cast<std::size_t>(count) >= background_searches_max) return 0;
   std::uint64_t number = search_priors(now);
   const bool is_sweep_due = !sweep_.asked_at || *sweep_.asked_at + policy_.sweep <= now;
@@ -139,7 +140,8 @@ std::uint64_t Tracker::search_priors(BootTime now) {
       PriorSearch& search = priors_.at(exam.id);
       if (search.is_running) continue;
       if (search.study != row->uid) search = {{}, row->uid};
-      if (search.is_done || (search.asked_at && now < *search.asked_at + policy_.poll * 5)) continue;
+      if (search.is_done || (search.asked_at && now < *search.asked_at + policy_.poll * 5))
+        continue;
       search.asked_at = now;
       search.is_running = true;
       const std::uint64_t number = start(SearchKind::patient, {row->patient_number}, now);

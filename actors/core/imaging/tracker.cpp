@@ -125,7 +125,8 @@ void Tracker::on_failure(std::uint64_t number) {
 void Tracker::release(const Running& running) {
   for (const StudyKey& key : running.studies) studies_.at(key).is_running = false;
   if (running.search.kind() == SearchKind::dates) sweep_.is_running = false;
-  if (const auto at = priors_.find(running.exam); at != priors_.end()) at->second.is_running = false;
+  if (const auto at = priors_.find(running.exam); at != priors_.end())
+    at->second.is_running = false;
   if (running.search.kind() != SearchKind::accessions) return;
   for (const std::string& number : running.search.values()) {
     if (const auto at = accessions_.find(number); at != accessions_.end()) {
@@ -192,7 +193,8 @@ std::optional<StudyNote> Tracker::news_of(const StudyKey& key, const Followed& s
   const std::vector<StudyRow>& rows = study.watch.rows();
   const StudyState state = study.watch.state(quiet_time(key, study));
   if (state == StudyState::gone) {
-    const bool is_recorded = record.state == StudyState::growing || record.state == StudyState::quiet;
+    const bool is_recorded =
+        record.state == StudyState::growing || record.state == StudyState::quiet;
     if (!is_recorded || record.is_finished) return std::nullopt;
     return StudyNote{key.first, {}, {.study = key.second, .state = StudyState::gone}};
   }

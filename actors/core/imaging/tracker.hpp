@@ -59,7 +59,8 @@ class Tracker {
   const std::map<Sender, std::uint32_t>& unknown_senders() const { return unknown_senders_; }
 
  private:
-  using StudyKey = std::pair<std::size_t, std::string>;  // a hospital, and a UID or accession number
+  using StudyKey =
+      std::pair<std::size_t, std::string>;  // a hospital, and a UID or accession number
 
   struct Demand {
     bool is_wanted = false, is_open = false, is_hurried = false;

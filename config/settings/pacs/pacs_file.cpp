@@ -41,9 +41,10 @@ std::optional<std::string> parse_scanner_time(std::string_view text) {
 }
 
 void read_access(TableReader& reader, PacsAccess& access) {
-  reader.parsed(required("url"), access.url,
-                R"("https://HOST[:PORT]/PATH", without a password or a query; "http://" on loopback only)",
-                parse_dicomweb_root);
+  reader.parsed(
+      required("url"), access.url,
+      R"("https://HOST[:PORT]/PATH", without a password or a query; "http://" on loopback only)",
+      parse_dicomweb_root);
   reader.file("ca_file", access.ca_file, FileKind::readable);
   reader.duration("timeout", access.timeout, 100_ms, 2_min);
   reader.text("user", access.user, 1, 128);

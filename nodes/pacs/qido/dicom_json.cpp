@@ -85,10 +85,10 @@ Result<imaging::Page> parse_page(imaging::SearchKind kind, std::string_view body
   imaging::Page page;
   if (body.empty()) return page;
   const Json rows = Json::parse(body, nullptr, false);
-  if (!rows.is_array() || !std::all_of(rows.begin(), rows.end(), [](const Json& row) {
-        return row.is_object();
-      })) {
-    return Error{Errc::malformed, "the reply is not DICOM JSON: check that `url` is the DICOMweb root"};
+  if (!rows.is_array() ||
+      !std::all_of(rows.begin(), rows.end(), [](const Json& row) { return row.is_object(); })) {
+    return Error{Errc::malformed,
+                 "the reply is not DICOM JSON: check that `url` is the DICOMweb root"};
   }
   page.size = rows.size();
   for (const Json& row : rows) {

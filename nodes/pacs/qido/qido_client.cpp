@@ -106,7 +106,9 @@ void QidoClient::get(std::uint64_t request, const std::string& target) {
   transfer->request = request;
   CURL* const curl = transfer->handle.get();
   VIGIE_ASSERT(curl != nullptr);
-  const auto fail = [&](Error why) { transfers_->not_started.push_back({request, std::move(why)}); };
+  const auto fail = [&](Error why) {
+    transfers_->not_started.push_back({request, std::move(why)});
+  };
   if (const auto set = set_credentials(curl, access_); !set) return fail(set.error());
   const bool is_started = set_transport(curl, access_) &&
                           set_option(curl, CURLOPT_URL, (access_.url + '/' + target).c_str()) &&

@@ -35,7 +35,8 @@ TEST(Search, EndsWhenTheOffsetIsIgnoredAndFailsWhenPagesNeverEnd) {
   std::size_t pages = 1;
   while (repeated.take(page_of({"1"})) == Progress::more) ++pages;
   EXPECT_EQ(pages, 4u);
-  for (pages = 1; pages < Search::pages_max; ++pages) endless.take(page_of({std::to_string(pages)}));
+  for (pages = 1; pages < Search::pages_max; ++pages)
+    endless.take(page_of({std::to_string(pages)}));
   EXPECT_EQ(endless.take(page_of({"0"})), Progress::too_long);
 }
 

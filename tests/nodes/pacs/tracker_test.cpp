@@ -280,7 +280,8 @@ TEST(Tracker, UnrequestedStudiesAreReportedOnlyFromTheStatedTime) {
 TEST(Tracker, PriorsAreTheNewestSixteenOfTheSamePatientAndHospital) {
   World world = with_images(2_s);
   for (int year = 2001; year <= 2020; ++year) {
-    world.rows.push_back(study("2." + std::to_string(year), "B", "P1", std::to_string(year) + "0101"));
+    world.rows.push_back(
+        study("2." + std::to_string(year), "B", "P1", std::to_string(year) + "0101"));
   }
   world.rows[20].issuer = "PAU";
   world.rows[19].birth_date = "19590404";
