@@ -12,6 +12,9 @@ export interface Column<T> {
   isNumeric?: boolean;
   /** The column is left out on a narrower window than a tablet's, or a laptop's. */
   from?: 'tablet' | 'laptop';
+  className?: string;
+  /** Only screen readers get the title. */
+  isTitleHidden?: boolean;
 }
 
 interface TableProps<T> {
@@ -25,10 +28,14 @@ interface TableProps<T> {
   onSort?: (sort: string) => void;
   /** Makes the whole row clickable. One cell must hold the same link, for the keyboard. */
   hrefOf?: (row: T) => string;
+  /** Like `hrefOf`, for a row that opens in place. One cell must hold a button that does the same. */
+  onOpen?: (row: T) => void;
+  /** The row's `data-exam`. */
+  examOf?: (row: T) => string | undefined;
 }
 
-function classOf<T>({isNumeric, from}: Column<T>) {
-  return [isNumeric && 'numeric', from && 'from-' + from].filter(Boolean).join(' ') || undefined;
+function classOf<T>({isNumeric, from, className}: Column<T>) {
+  return [isNumeric && 'numeric', from && 'from-' + from, className].filter(Boolean).join(' ') || undefined;
 }
 
 function Heading<T>({column, sort, onSort}: {column: Column<T>} & Pick<TableProps<T>, 'sort' | 'onSort'>) {
@@ -41,6 +48,8 @@ function Heading<T>({column, sort, onSort}: {column: Column<T>} & Pick<TableProp
           {title}
           {order && <Icon name={order === 'ascending' ? 'up' : 'down'} />}
         </button>
+      ) : column.isTitleHidden ? (
+        <span className="visually-hidden">{title}</span>
       ) : (
         title
       )}
@@ -48,14 +57,26 @@ function Heading<T>({column, sort, onSort}: {column: Column<T>} & Pick<TableProp
   );
 }
 
-export function Table<T>({caption, columns, rows, keyOf, sort, onSort, hrefOf}: TableProps<T>) {
+export function Table<T>({
+  caption,
+  columns,
+  rows,
+  keyOf,
+  sort,
+  onSort,
+  hrefOf,
+  onOpen,
+  examOf,
+}: TableProps<T>) {
   const open = (row: T, target: EventTarget) => {
     const isOwnControl = (target as Element).closest('a, button, input, label');
-    if (hrefOf && !isOwnControl && !String(getSelection() ?? '')) location.hash = hrefOf(row);
+    if (isOwnControl || String(getSelection() ?? '')) return;
+    if (hrefOf) location.hash = hrefOf(row);
+    onOpen?.(row);
   };
   return (
     <div className="table-frame" role="group" aria-label={caption} tabIndex={0}>
-      <table className={hrefOf ? 'data clickable' : 'data'}>
+      <table className={hrefOf || onOpen ? 'data clickable' : 'data'}>
         <thead>
           <tr>
             {columns.map((column) => (
@@ -65,7 +86,11 @@ export function Table<T>({caption, columns, rows, keyOf, sort, onSort, hrefOf}: 
         </thead>
         <tbody>
           {rows.map((row) => (
-            <tr key={keyOf(row)} data-key={keyOf(row)} onClick={(event) => open(row, event.target)}>
+            <tr
+              key={keyOf(row)}
+              data-key={keyOf(row)}
+              data-exam={examOf?.(row)}
+              onClick={(event) => open(row, event.target)}>
               {columns.map((column) => (
                 <td key={column.title} className={classOf(column)}>
                   {column.cell(row)}
