@@ -159,6 +159,14 @@ vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
 vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
 vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")
 
+# The PACS gateway: another client of the nodes. Neither vigied nor vigie links any of it.
+vigie_module(actors/core/imaging DEPS messages/types PRIVATE_DEPS messages/hl7)
+vigie_module(config/settings/pacs DEPS config/settings actors/core/imaging EXTERNAL tomlplusplus::tomlplusplus)
+vigie_module(nodes/pacs/qido DEPS actors/core/imaging config/settings/pacs
+             EXTERNAL PkgConfig::curl nlohmann_json::nlohmann_json)
+vigie_program(vigie-pacs nodes/pacs DEPS nodes/pacs/qido nodes/client nodes/hospital messages/codec ops/telemetry
+              ops/exporter EXTERNAL nlohmann_json::nlohmann_json PkgConfig::systemd)
+
 # Tests.
 vigie_test(messages/types DEPS messages/types)
 vigie_test(messages/codec DEPS messages/codec messages/schema)
@@ -202,6 +210,7 @@ if(TARGET nodes_vigie_test)
   add_dependencies(nodes_vigie_test vigie)  # it runs the program
 endif()
 vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
+vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               storage/search messages/hl7
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
