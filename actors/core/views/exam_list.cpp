@@ -42,10 +42,15 @@ bool was_left_by(PersonId reader, const Exam& e) {
          e.state != ExamState::held && e.reserved_for != reader;  // nor sent back by himself
 }
 
+bool is_reader_of(const Exam& e, PersonId person) {
+  return e.reader == person || std::ranges::count(e.reports, person, &Report::author) > 0;
+}
+
 bool has_message_for(const Viewer& viewer, const Exam& e) {
   for (int i = 1; i < role_count; ++i) {
     const Role role = static_cast<Role>(i), addressee = addressee_of(role);
-    const bool reads = viewer.roles.contains(role) && addressee != Role::none;
+    const bool reads = viewer.roles.contains(role) && addressee != Role::none &&
+                       (role != Role::reader || is_reader_of(e, viewer.person));
     if (reads && has_unread_message(e, addressee)) return true;
   }
   return false;
