@@ -52,7 +52,7 @@ interface CentreProps {
 function Centre({state, centre, place, radius}: CentreProps) {
   const status = centreStatus(state, centre);
   const band = radius / 7;
-  const hasCaption = radius >= 34;
+  const hasCaption = radius >= 50;
   const count = `${centre.readers.busy}/${readerCount(centre)}`;
   const size = Math.min(radius * 0.48, (radius * 2.2) / count.length);
   return (
@@ -182,11 +182,18 @@ function Drawing({state, width, height}: {state: FederationState; width: number;
   const scale = magnification(count, width, height);
   const layout = layoutOf(count, width / scale, height / scale);
   const flows = drawnFlows(state, layout);
-  // Among many centres, a number on every past flow would hide the current ones.
-  const numbered = flows.filter(({flow}, i) => flow.being_read > 0 || i < 16);
+  // Among many centres, the numbers of past flows between them would hide the current ones.
+  const isCrowded = flows.length > 16;
+  const numbered = flows.filter(
+    ({flow}) => !isCrowded || flow.being_read > 0 || flow.origin === flow.reading,
+  );
   const badges = placeBadges(layout, numbered);
   return (
-    <svg viewBox={`0 0 ${layout.width} ${layout.height}`} role="img" aria-label={tr('federation_diagram')}>
+    <svg
+      className={isCrowded ? 'crowded' : undefined}
+      viewBox={`0 0 ${layout.width} ${layout.height}`}
+      role="img"
+      aria-label={tr('federation_diagram')}>
       {[...flows].reverse().map((drawn) => (
         <Arrow key={drawn.key} drawn={drawn} radius={layout.radius} />
       ))}
@@ -214,11 +221,11 @@ function Legend({state}: {state: FederationState}) {
         </li>
         <li>
           <i className="key-line active p1" />
-          P1
+          {tr('federation_key_including', 'P1')}
         </li>
         <li>
           <i className="key-line active p0" />
-          P0
+          {tr('federation_key_including', 'P0')}
         </li>
         <li>
           <i className="key-line" />

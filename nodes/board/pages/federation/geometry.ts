@@ -127,13 +127,15 @@ function fewCentres(count: number, width: number, available: number): Layout {
   const places = points.map((at) =>
     labelledVertically(at, radius, labelWidth, at.y < height / 2 - 1, at.x < width / 2 - 1 ? -1 : 1),
   );
+  // The flows of the right-hand side arrive where the top centre's loop would otherwise end.
+  if (count === 3) places[0].loop = turned(places[0].loop, -0.3);
   return {width, height, radius, hasColumns: false, places};
 }
 
 function ring(count: number, width: number, available: number): Layout {
   const radius = 30,
     labelWidth = 150;
-  const height = Math.max(available, 62 * count, 520);
+  const height = Math.max(available, 56 * count, 500);
   const side = Math.max(radius + GAP + labelWidth + 4, (width - 1.1 * height) / 2);
   const edge = radius + GAP + LABEL_HEIGHT + 4;
   const points = polygon(count, {left: side, top: edge, width: width - 2 * side, height: height - 2 * edge});
@@ -184,7 +186,7 @@ export function curveOf(layout: Layout, from: Place, to: Place): Curve {
     isCrowded = layout.places.length > 4;
   const hub = {x: layout.width / 2, y: layout.hasColumns ? middle.y : layout.height / 2};
   const pull = layout.hasColumns ? 1 : isCrowded ? 0.55 : 0;
-  const bend = isCrowded ? 16 : clamp(distance(from, to) * 0.17, 34, 80);
+  const bend = isCrowded ? 16 : clamp(distance(from, to) * 0.15, 28, 80);
   const control = along(between(middle, hub, pull), turned(towards(from, to), Math.PI / 2), bend);
   const start = along(from, towards(from, control), layout.radius + 5);
   const end = along(to, towards(to, control), layout.radius + 6);

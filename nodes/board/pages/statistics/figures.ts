@@ -29,6 +29,8 @@ export interface Figure {
   head: string[];
   /** How many of the first columns name the row; the others are numbers. */
   keyColumns: number;
+  /** The columns that a phone leaves out. */
+  minorColumns?: number[];
   rows: Cell[][];
 }
 
@@ -51,8 +53,8 @@ export function durationText(seconds: number) {
     : `${Math.floor(minutes / 60)} h ${String(minutes % 60).padStart(2, '0')}`;
 }
 
-export function cellText(cell: Cell) {
-  if (typeof cell === 'number') return cell.toLocaleString(language());
+export function cellText(cell: Cell, decimals = 0) {
+  if (typeof cell === 'number') return cell.toLocaleString(language(), {minimumFractionDigits: decimals});
   if (cell === null) return '–';
   return /^\d{4}-\d\d-\d\d$/.test(cell) ? dayText(cell) : cell;
 }
@@ -90,6 +92,7 @@ function turnaround(reply: StatisticsReply): Figure {
       'column_within',
     ].map((key) => tr('statistics_' + key)),
     keyColumns: 1,
+    minorColumns: [1, 2],
     rows: rows.map((row) => [
       urgencyName(row.urgency),
       countCell(reply, row.requests),

@@ -31,6 +31,7 @@ function download(reply: StatisticsReply, figure: Figure) {
 function FigurePanel({reply, figure}: {reply: StatisticsReply; figure: Figure}) {
   const title = tr('statistics_' + figure.name);
   const hasBars = figure.bars.series.some(({values}) => values.some((value) => value !== null));
+  const hasFractions = (column: number) => figure.rows.some((row) => Number(row[column]) % 1 > 0);
   const table = (
     <Table<Cell[]>
       caption={title}
@@ -38,7 +39,8 @@ function FigurePanel({reply, figure}: {reply: StatisticsReply; figure: Figure}) 
       keyOf={(row) => row.slice(0, figure.keyColumns).join()}
       columns={figure.head.map((heading, i) => ({
         title: heading,
-        cell: (row) => cellText(row[i]),
+        cell: (row) => cellText(row[i], hasFractions(i) ? 1 : 0),
+        from: figure.minorColumns?.includes(i) ? 'tablet' : undefined,
         isNumeric: i >= figure.keyColumns,
       }))}
     />
