@@ -134,7 +134,8 @@ class Overview(demo.Case):
                                             {"behavior": "allow", "downloadPath": self.nodes.folder})
         self.browser.touch()
         self.browser.find("CSV", "[data-region=statistics-turnaround] button").click()
-        (file,) = demo.wait_until("the file", lambda: glob.glob(self.nodes.path("vigie_delais_*.csv")), TIMEOUT)
+        pattern = self.nodes.path("vigie_delais_*.csv")
+        (file,) = demo.wait_until("the file", lambda: glob.glob(pattern), TIMEOUT)
         with open(file, encoding="utf-8-sig", newline="") as text:
             rows = list(csv.DictReader(text, delimiter=";"))
         self.assertEqual([row["Signés"] for row in rows], ["0", "1", "0", "0"])
