@@ -1,5 +1,58 @@
-import type {SectionProps} from '../shell/sections';
+// The administration section: `#admin/TAB?FILTERS`.
 
-export function Administration(_: SectionProps) {
-  return null;
+import {useEffect, type ComponentType} from 'react';
+
+import {href} from '../common/address';
+import type {Directory} from '../common/api_types';
+import {tr} from '../common/labels';
+import {useReply} from '../common/queries';
+import {navigate} from '../common/router';
+import {Empty, PageHeader, Tabs} from '../design/layout';
+import type {SectionProps} from '../shell/sections';
+import './admin.css';
+import {AuditTab} from './audit';
+import {DirectoryTab} from './directory';
+import {FeedsTab} from './feeds';
+import {KeysTab} from './keys';
+import './labels';
+import type {TabProps} from './parts';
+import {currentTab, mayOpen, tabNames, type TabName} from './rules';
+
+const tabs: Record<TabName, ComponentType<TabProps>> = {
+  keys: KeysTab,
+  feeds: FeedsTab,
+  audit: AuditTab,
+  directory: DirectoryTab,
+};
+
+export function Administration(props: SectionProps) {
+  const {me, link, address} = props;
+  const tab = currentTab(address.item, me.roles);
+  const [directory] = useReply<Directory>(link, 'directory', (event) => event.kind === 'DirectoryApplied');
+  useEffect(() => {
+    if (address.item !== tab) navigate(href('admin', tab, address.query), true);
+  }, [address, tab]);
+  const Tab = tabs[tab];
+  return (
+    <div className="admin">
+      <PageHeader title={tr('section_admin')} />
+      <Tabs
+        label={tr('section_admin')}
+        tabs={tabNames.map((name) => ({
+          label: tr('admin_tab_' + name),
+          isCurrent: name === tab,
+          href: href('admin', name),
+        }))}
+      />
+      {mayOpen(tab, me.roles) ? (
+        <Tab {...props} directory={directory} />
+      ) : (
+        <div className="panel">
+          <Empty icon="key" title={tr('admin_only_' + tab)}>
+            <p>{tr('admin_how_' + tab)}</p>
+          </Empty>
+        </div>
+      )}
+    </div>
+  );
 }

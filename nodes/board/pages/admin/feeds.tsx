@@ -1,0 +1,263 @@
+// The hospitals' feeds, and the reports that they have not received.
+
+import {useState} from 'react';
+
+import {examHref} from '../common/address';
+import type {DeliveryIncident, FeedList, FeedRow} from '../common/api_types';
+import {placeName, tr, trCount} from '../common/labels';
+import {command, Refused} from '../common/link';
+import {usePolling, useReply} from '../common/queries';
+import {moment} from '../common/time';
+import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
+import {Badge, Panel, type Tone} from '../design/layout';
+import type {Column} from '../design/table';
+import {Urgency} from '../exam/context';
+import {Filters, Pending, Rows, setFilters, TextFilter, type TabProps} from './parts';
+import {matches, tabRoles} from './rules';
+
+const tones: Record<FeedRow['state'], Tone> = {
+  failed: 'bad',
+  no_centre: 'bad',
+  late: 'warn',
+  sending: 'info',
+  delivered: 'good',
+  idle: 'neutral',
+};
+const reasonBytes = 128;
+
+interface ResendProps {
+  /** Empty: the user types an exam's number. */
+  exams: string[];
+  role: string;
+  onClose: () => void;
+  onDone: (text: string) => void;
+}
+
+function ResendDialog({exams, role, onClose, onDone}: ResendProps) {
+  const [typed, setTyped] = useState('');
+  const [reason, setReason] = useState('');
+  const [sent, setSent] = useState<string[]>([]);
+  const [action, run] = useAction();
+  const wanted = exams.length ? exams : [typed.trim().toUpperCase()].filter(Boolean);
+  // After a refusal, another attempt skips the exams that were queued.
+  const sendAll = async () => {
+    const refusals = [];
+    for (const exam of wanted.filter((one) => !sent.includes(one))) {
+      try {
+        await command('resend_report', role, {exam, reason: reason.trim()});
+        setSent((before) => [...before, exam]);
+      } catch (error) {
+        if (!(error instanceof Refused) || error.code === 'unreachable') throw error;
+        refusals.push(`${exam} : ${error.message}`);
+      }
+    }
+    if (refusals.length) throw new Refused('refused', refusals.join(' ; '));
+  };
+  const resend = async () => {
+    if (await run(sendAll)) onDone(tr('admin_resent', wanted.join(', ')));
+  };
+  const isReady = wanted.length > 0 && reason.trim() !== '' && !excessBytes(reason, reasonBytes);
+  return (
+    <Dialog
+      title={tr('admin_resend_title')}
+      onClose={onClose}
+      actions={
+        <Button
+          label={tr('admin_do_resend')}
+          kind="main"
+          disabled={!isReady || action.isBusy}
+          onClick={resend}
+        />
+      }>
+      <p>{exams.length ? tr('admin_resend_failed', exams.join(', ')) : tr('admin_resend_any')}</p>
+      {exams.length === 0 && (
+        <Field label={tr('admin_exam_number')} value={typed} onChange={setTyped} isFirst />
+      )}
+      <Field
+        label={tr('reason')}
+        value={reason}
+        onChange={setReason}
+        maxBytes={reasonBytes}
+        hint={tr('admin_resend_reason')}
+        isFirst={exams.length > 0}
+      />
+      <Trouble text={action.text} />
+    </Dialog>
+  );
+}
+
+function hospitalCell(name: string, phone?: string) {
+  return (
+    <>
+      {placeName(name)}
+      <small className="number">{phone}</small>
+    </>
+  );
+}
+
+function deliveryColumns(resend: (exams: string[]) => void): Column<DeliveryIncident>[] {
+  return [
+    {
+      title: tr('admin_exam'),
+      cell: (row) => (
+        <>
+          <a className="number" href={examHref(row.exam)}>
+            {row.exam}
+          </a>
+          <small>{row.version ? tr('admin_version', row.version) : tr('admin_ending_notice')}</small>
+        </>
+      ),
+    },
+    {
+      title: tr('admin_urgency'),
+      from: 'tablet',
+      cell: (row) => row.urgency && <Urgency value={row.urgency} />,
+    },
+    {title: tr('admin_hospital'), from: 'tablet', cell: (row) => hospitalCell(row.establishment, row.phone)},
+    {title: tr('admin_feed'), from: 'laptop', cell: (row) => <code>{row.recipient}</code>},
+    {
+      title: tr('admin_problem'),
+      cell: (row) => (
+        <>
+          <span className={row.state === 'failed' ? 'bad' : 'warn'}>
+            {tr(
+              'admin_delivery_' + (row.state === 'failed' ? 'failed' : (row.reason ?? 'no_acknowledgement')),
+            )}
+          </span>
+          {row.detail && <small>{tr('admin_hospital_answer', row.detail)}</small>}
+        </>
+      ),
+    },
+    {title: tr('admin_since'), from: 'tablet', cell: (row) => moment(row.since)},
+    {
+      title: tr('admin_actions'),
+      isNumeric: true,
+      cell: (row) =>
+        row.state === 'failed' ? (
+          <Button label={tr('admin_do_resend')} isSmall onClick={() => resend([row.exam])} />
+        ) : (
+          <span className="soft">{tr('admin_retried')}</span>
+        ),
+    },
+  ];
+}
+
+function FeedCentres({centres}: {centres: FeedRow['centres']}) {
+  return (
+    <>
+      {centres.map(({site, in_service}, i) => (
+        <span key={site} className={in_service ? undefined : 'bad'}>
+          {i > 0 && ', '}
+          {in_service ? placeName(site) : tr('admin_centre_down', placeName(site))}
+        </span>
+      ))}
+    </>
+  );
+}
+
+function feedColumns(): Column<FeedRow>[] {
+  const count = (value: number, tone: string) => <span className={value ? tone : 'soft'}>{value}</span>;
+  return [
+    {title: tr('admin_hospital'), cell: (row) => placeName(row.establishment)},
+    {title: tr('admin_feed'), from: 'tablet', cell: (row) => <code>{row.feed}</code>},
+    {
+      title: tr('admin_state'),
+      cell: (row) => <Badge tone={tones[row.state]}>{tr('admin_feed_' + row.state)}</Badge>,
+    },
+    {title: tr('admin_served_by'), from: 'laptop', cell: (row) => <FeedCentres centres={row.centres} />},
+    {title: tr('admin_last_order'), from: 'laptop', cell: (row) => moment(row.last_order_at)},
+    {title: tr('admin_last_delivery'), from: 'tablet', cell: (row) => moment(row.last_delivered_at)},
+    {title: tr('admin_acked'), from: 'tablet', isNumeric: true, cell: (row) => count(row.acked, '')},
+    {title: tr('admin_waiting'), from: 'tablet', isNumeric: true, cell: (row) => count(row.pending, 'warn')},
+    {title: tr('admin_failed'), isNumeric: true, cell: (row) => count(row.failed, 'bad')},
+  ];
+}
+
+export function FeedsTab({me, link, address}: TabProps) {
+  const [list, again, refused] = useReply<FeedList>(link, 'feeds', (event) =>
+    /^(Delivery|Resend)/.test(event.kind),
+  );
+  const [resent, setResent] = useState<string[] | null>(null);
+  const [done, setDone] = useState('');
+  usePolling(again);
+  if (!list) return <Pending refused={refused} />;
+  const {q = '', state = ''} = address.query;
+  const isListed = (hospital: string, feed: string) => matches(q, [placeName(hospital), hospital, feed]);
+  const deliveries = list.deliveries.filter((row) => isListed(row.establishment, row.recipient));
+  const failed = [...new Set(deliveries.filter((row) => row.state === 'failed').map((row) => row.exam))];
+  const feeds = (list.feeds ?? [])
+    .filter((row) => isListed(row.establishment, row.feed))
+    .filter((row) => !state || ['bad', 'warn'].includes(tones[row.state]));
+  const resend = (exams: string[]) => {
+    setDone('');
+    setResent(exams);
+  };
+  const onDone = (text: string) => {
+    setResent(null);
+    setDone(text);
+    again();
+  };
+  const role = [link.role, ...me.roles].find((one) => tabRoles.feeds.includes(one)) ?? link.role;
+  return (
+    <>
+      <p className="callout calm admin-done" role="status">
+        {done}
+      </p>
+      <Filters>
+        <TextFilter address={address} label={tr('admin_filter_feeds')} />
+        <Field
+          label={tr('admin_feeds')}
+          value={state}
+          options={[
+            ['', tr('admin_every')],
+            ['trouble', tr('admin_in_trouble')],
+          ]}
+          onChange={(value) => setFilters(address, {state: value})}
+        />
+      </Filters>
+      <Panel
+        title={tr('admin_undelivered')}
+        count={deliveries.length}
+        isFlush
+        region="undelivered"
+        actions={
+          <>
+            {failed.length > 1 && (
+              <Button
+                label={trCount('admin_resend_all', failed.length)}
+                kind="main"
+                isSmall
+                onClick={() => resend(failed)}
+              />
+            )}
+            <Button label={tr('admin_resend_other')} kind="quiet" isSmall onClick={() => resend([])} />
+          </>
+        }>
+        {deliveries.length === 0 ? (
+          <p className="admin-note">
+            {tr(list.deliveries.length ? 'admin_no_match' : 'admin_all_delivered')}
+          </p>
+        ) : (
+          <Rows
+            caption={tr('admin_list_of', tr('admin_undelivered'))}
+            columns={deliveryColumns(resend)}
+            rows={deliveries}
+            keyOf={(row) => `${row.exam} ${row.recipient} ${row.version}`}
+          />
+        )}
+      </Panel>
+      <Panel title={tr('admin_feeds')} count={feeds.length} isFlush region="feeds">
+        <p className="admin-note">{tr(list.feeds ? 'admin_feeds_scope' : 'admin_feeds_unknown')}</p>
+        {list.feeds && (
+          <Rows
+            caption={tr('admin_list_of', tr('admin_feeds'))}
+            columns={feedColumns()}
+            rows={feeds}
+            keyOf={(row) => `${row.establishment} ${row.feed}`}
+          />
+        )}
+      </Panel>
+      {resent && <ResendDialog exams={resent} role={role} onClose={() => setResent(null)} onDone={onDone} />}
+    </>
+  );
+}

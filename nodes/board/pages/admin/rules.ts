@@ -1,0 +1,106 @@
+// The administration screen's logic: its tabs, filters and dates. Pure.
+
+import type {Query} from '../common/address';
+import type {AuditCriteria, AuditKind, KeyRow, Role} from '../common/api_types';
+
+/** The nodes enforce access. These lists choose the first tab, and let the others say who may open them. */
+export const tabRoles = {
+  keys: ['administrator'],
+  feeds: ['administrator', 'support', 'duty_head'],
+  audit: ['auditor'],
+  directory: ['administrator', 'support', 'duty_head', 'auditor'],
+};
+export type TabName = keyof typeof tabRoles;
+export const tabNames = Object.keys(tabRoles) as TabName[];
+
+export function mayOpen(tab: TabName, roles: Role[]) {
+  return roles.some((role) => tabRoles[tab].includes(role));
+}
+
+/** The tab that the address names, or else the first that the user may open. */
+export function currentTab(item: string, roles: Role[]): TabName {
+  return tabNames.find((tab) => tab === item) ?? tabNames.find((tab) => mayOpen(tab, roles)) ?? 'directory';
+}
+
+const folded = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+
+/** Whether each word of the filter is in one of the texts, whatever its case and accents. */
+export function matches(filter: string, texts: (string | number | undefined)[]) {
+  const all = folded(texts.join('\n'));
+  return folded(filter)
+    .split(/\s+/)
+    .every((word) => all.includes(word));
+}
+
+const stateOrder: KeyRow['state'][] = ['expiring', 'pending', 'valid', 'expired', 'revoked'];
+const isUsable = (key: KeyRow) => key.state !== 'expired' && key.state !== 'revoked';
+
+/**
+ * Those that expire soon come first.
+ * @param state empty: the keys that are or will be valid
+ */
+export function listedKeys(keys: KeyRow[], filter: string, state: string) {
+  return keys
+    .filter((key) => (state ? state === 'all' || key.state === state : isUsable(key)))
+    .filter((key) => matches(filter, [key.person, key.id, key.public]))
+    .sort(
+      (a, b) =>
+        stateOrder.indexOf(a.state) - stateOrder.indexOf(b.state) || a.person.localeCompare(b.person, 'fr'),
+    );
+}
+
+/** The person's accounts that a new one replaces. An expired one counts, since it could be extended. */
+export function replacedKeys(keys: KeyRow[], person: number) {
+  return keys.filter((key) => key.person_id === person && key.kind === 'account' && key.state !== 'revoked');
+}
+
+/** The key within a pasted `public = "KEY"` or `vigie key confirm` command; otherwise the text. */
+export function publicKeyIn(text: string) {
+  return /public = "([^"]{40})"/.exec(text)?.[1] ?? text.trim();
+}
+
+/** "2026-11-23", on this machine's clock. */
+export function dayOf(at: number, daysLater = 0) {
+  const day = new Date(at);
+  day.setDate(day.getDate() + daysLater);
+  const two = (n: number) => String(n).padStart(2, '0');
+  return `${day.getFullYear()}-${two(day.getMonth() + 1)}-${two(day.getDate())}`;
+}
+
+/** That hour of a day on this machine's clock. A text that is no day is left for the board to refuse. */
+export function timestampOf(day: string, hour: number) {
+  const at = new Date(`${day}T00:00`);
+  at.setHours(hour);
+  return Number.isNaN(at.getTime()) ? day : at.toISOString();
+}
+
+export const auditKinds: AuditKind[] = [
+  'read',
+  'command',
+  'login',
+  'attach',
+  'delivery',
+  'audit',
+  'witness',
+  'trail',
+];
+
+/** The address's filters. Without any, the screen shows today. */
+export function auditFilters(query: Query, now: number): Query {
+  const {exam = '', order = '', person = '', kind = '', from = '', until = ''} = query;
+  const filters = {exam, order, person, kind, from, until};
+  return Object.values(filters).some(Boolean) ? filters : {...filters, from: dayOf(now)};
+}
+
+/** Both days are included. */
+export function auditCriteria(filters: Query, page: string): AuditCriteria {
+  return {
+    exam: filters.exam.trim() || undefined,
+    order: filters.order.trim() || undefined,
+    person_id: filters.person ? Number(filters.person) : undefined,
+    kind: (filters.kind as AuditKind) || undefined,
+    from: filters.from ? timestampOf(filters.from, 0) : undefined,
+    until: filters.until ? timestampOf(filters.until, 24) : undefined,
+    page: page || undefined,
+  };
+}
