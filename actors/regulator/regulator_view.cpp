@@ -50,6 +50,14 @@ bool RegulatorView::wants(const Event& event) {
     case EventKind::exam_handed_over:
     case EventKind::procedure_changed:
     case EventKind::change_acked:
+    case EventKind::message_posted:
+    case EventKind::messages_read:
+    case EventKind::study_linked:
+    case EventKind::study_unlinked:
+    case EventKind::study_gone:
+    case EventKind::study_dismissed:
+    case EventKind::images_unrequested:
+    case EventKind::studies_changed:
       return true;
     default:
       return false;

@@ -1,5 +1,5 @@
-// What a regulator is sent: the events of requests, protocols and tasks. The view is the exams that
-// wait for regulation, each with its card. Pure.
+// What a regulator is sent: the events of requests, protocols, tasks, messages and studies. The
+// view is the exams that wait for regulation, each with its card. Pure.
 #pragma once
 
 #include <map>

@@ -68,10 +68,10 @@ std::optional<std::string> viewer(std::string_view text) {
   if (!is_web_url(text) || text.size() > limits::url_bytes) return std::nullopt;
   std::string rest(text);
   bool has_any = false;
-  for (const std::string_view place : {"{accession}", "{study}"}) {
+  for (const std::string_view place : {"{accession}", "{study}", "{studies}", "{priors}"}) {
     for (auto at = rest.find(place); at != std::string::npos; at = rest.find(place)) {
       rest.erase(at, place.size());
-      has_any = true;
+      has_any = has_any || place != "{priors}";
     }
   }
   const bool is_whole = rest.find_first_of("{}") == std::string::npos;
@@ -186,6 +186,7 @@ class DirectoryReader {
       r.problem("posts", std::to_string(site.posts),
                 "the number of entries in `post`: " + std::to_string(site.enrolled.size()));
     }
+    r.text("display_name", site.display_name, 0, limits::name_bytes);
     r.text("phone", site.phone, 0, limits::name_bytes);
     r.public_key("node_key", site.node_key);
     r.boolean("draining", site.draining);
@@ -239,10 +240,15 @@ class DirectoryReader {
     areas_.reference(r, "area", place.area);
     calendars_.reference(r, "calendar", place.calendar);
     sites_.references(r, required("doors"), place.doors, 1);
+    r.text("display_name", place.display_name, 0, limits::name_bytes);
+    r.text("address", place.address, 0, limits::address_bytes);
     r.text("phone", place.phone, 0, limits::name_bytes);
     r.boolean("protocol_ack", place.protocol_ack);
+    r.boolean("images_from_pacs", place.images_from_pacs);
     r.parsed("viewer", place.viewer,
-             "an http or https URL with {accession} or {study} in it, and no other {...}", viewer);
+             "an http or https URL with {accession}, {study} or {studies} in it, and no other "
+             "{...} but {priors}",
+             viewer);
     r.parsed("wado_root", place.wado_root, "the http or https URL of a DICOMweb server",
              [](std::string_view text) -> std::optional<std::string> {
                const bool is_fine = is_web_url(text) && text.size() <= limits::url_bytes &&

@@ -53,6 +53,7 @@ void write_sites(TomlWriter& out, const Directory& d) {
     out.item("site");
     if (site.membership == Membership::removed) out.comment("removed; its id is never reused");
     out.number("id", site.id.value).text("name", site.name).text("code", site.code);
+    out.text_if("display_name", site.display_name);
     out.text_if("area", name_or_empty(d.area(site.area))).number("posts", site.posts);
     std::vector<std::string> enrolled;
     for (const Post& post : site.enrolled) {
@@ -75,12 +76,14 @@ void write_sites(TomlWriter& out, const Directory& d) {
 void write_establishments(TomlWriter& out, const Directory& d) {
   for (const Establishment& place : d.establishments) {
     out.item("establishment").number("id", place.id.value).text("name", place.name);
+    out.text_if("display_name", place.display_name).text_if("address", place.address);
     out.text("legal_entity", name_or_empty(d.entity(place.legal_entity)));
     out.text_if("finess", place.finess).text_if("area", name_or_empty(d.area(place.area)));
     out.text_if("calendar", name_or_empty(d.calendar(place.calendar)));
     out.list("doors", names_in(d, place.doors, &Directory::site)).text_if("phone", place.phone);
     out.list_if("authorised", names_of(place.authorised)).list_if("recipients", place.recipients);
     if (place.protocol_ack) out.boolean("protocol_ack", true);
+    if (place.images_from_pacs) out.boolean("images_from_pacs", true);
     out.text_if("viewer", place.viewer).text_if("wado_root", place.wado_root);
     out.text_if("ae_title", place.ae_title);
     for (const Recourse& recourse : place.recourses) {

@@ -63,10 +63,14 @@ Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
       return Alert::alarm;
     case TaskKind::phone_hospital:
     case TaskKind::review_change:
+    case TaskKind::study_identity:
+    case TaskKind::study_offered:
       return alarm_if_p0(urgency, Alert::ring);
     case TaskKind::critical_result:
     case TaskKind::call_reader:
     case TaskKind::call_hospital:
+    case TaskKind::study_gone:
+    case TaskKind::unread_message:
       return Alert::chime;
     default:
       return is_overdue ? Alert::chime : Alert::notice;
@@ -128,6 +132,7 @@ Alert regulation_event_alert(const Event& event) {
     case EventKind::info_provided:
     case EventKind::info_overdue:
     case EventKind::images_stalled:
+    case EventKind::images_unrequested:
       return Alert::chime;
     case EventKind::request_amended:
       return Alert::notice;
@@ -150,7 +155,15 @@ Alert reader_event_alert(const Event& event) {
     case EventKind::critical_acked:
     case EventKind::child_read:
     case EventKind::report_late:
+    case EventKind::study_gone:
+    case EventKind::study_unlinked:
       return Alert::chime;
+    case EventKind::images_added:  // an open viewer does not show them until it is reloaded
+      return is_in_hand(event.state) ? Alert::chime : Alert::notice;
+    case EventKind::message_waiting:
+    case EventKind::messages_read:
+    case EventKind::prior_found:
+      return Alert::none;
     default:
       return event.exam ? Alert::notice : Alert::none;
   }
@@ -188,7 +201,13 @@ Alert requester_event_alert(const Event& event) {
   }
 }
 
+Alert message_alert(const Event& event, Role role) {
+  const Role addressee = addressee_of(role);
+  return addressee != Role::none && event.text == name_of(addressee) ? Alert::chime : Alert::none;
+}
+
 Alert event_alert(const Event& event, Role role) {
+  if (event.kind == EventKind::message_posted) return message_alert(event, role);
   const bool is_of_task = event.kind == EventKind::task_opened ||
                           event.kind == EventKind::task_closed ||
                           event.kind == EventKind::task_overdue;
@@ -277,6 +296,7 @@ std::string_view name_of(Alert alert) {
 
 Alert EventAlerts::take(const Event& event) {
   const Audience audience = audience_of(role_);
+  if (event.kind == EventKind::message_posted && self_ && event.by == self_) return Alert::none;
   if (audience == Audience::reader) return event_alert(event, role_);
   if (is_repeated(event)) return Alert::none;
   // Without an exam, `by` is the person whom the event is about.
@@ -339,7 +359,14 @@ Alert exam_alert(const Json& exam, Role role) {
   }
 }
 
+int unread_count(const Json& exam, Role role) {
+  const auto counts = exam.find("unread_messages");
+  if (counts == exam.end() || !counts->is_object()) return 0;
+  return counts->value(std::string(name_of(addressee_of(role))), 0);
+}
+
 void add_alerts(Json& exam, Role role) {
+  exam["unread"] = unread_count(exam, role);
   if (const Alert alert = exam_alert(exam, role); alert != Alert::none) {
     exam["alert"] = name_of(alert);
   }

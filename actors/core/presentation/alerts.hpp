@@ -23,7 +23,8 @@ enum class Alert : std::uint8_t {
 };
 std::string_view name_of(Alert alert);
 
-/// The alerts of one subscription. Technologists' screens follow exam_alert() instead.
+/// The alerts of one subscription. Technologists get them only for messages, and otherwise
+/// follow exam_alert().
 class EventAlerts {
  public:
   /// @param self The user, whose own actions on an exam make no sound.
@@ -49,8 +50,10 @@ Alert request_alert(const ExamCard& request);
 /// for its requester, one to perform for the technologist.
 /// @param exam A reply to QueryKind::exam, or a row of QueryKind::exams.
 Alert exam_alert(const Json& exam, Role role);
-/// Adds `alert` to the exam, and `alert` and `may_close` to each of its tasks. Alert::none is left
-/// out.
+/// How many of the exam's messages to that role are unread.
+int unread_count(const Json& exam, Role role);
+/// Adds `alert` and `unread` to the exam, and `alert` and `may_close` to each of its tasks.
+/// Alert::none is left out.
 void add_alerts(Json& exam, Role role);
 
 /// A regulator may also close an assistant's tasks, and the duty head any.

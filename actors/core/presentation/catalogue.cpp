@@ -175,6 +175,16 @@ constexpr Label label_rows[] = {
      "CENTRE OUT OF SERVICE, images awaited: phone the hospital"},
     {Group::task, "settle_late", "DEUX COMPTES RENDUS : comparer le tardif à celui qui est signé",
      "TWO REPORTS: compare the late one with the signed one"},
+    {Group::task, "study_identity",
+     "IMAGES SOUS UNE AUTRE IDENTITÉ : vérifier avant de les rattacher",
+     "IMAGES UNDER ANOTHER IDENTITY: check before linking them"},
+    {Group::task, "study_offered", "images du même patient, à rattacher ou à écarter",
+     "images of the same patient, to link or to dismiss"},
+    {Group::task, "study_gone", "IMAGES SUPPRIMÉES du PACS : appeler le manipulateur",
+     "IMAGES DELETED from the PACS: call the technologist"},
+    {Group::task, "unread_message",
+     "message non lu après le compte rendu : prévenir son destinataire",
+     "unread message after the report: contact its addressee"},
     // Not a TaskKind: the consoles list a pending cancellation among the tasks.
     {Group::task, "cancel_asked", "annulation demandée", "cancellation requested"},
 
@@ -270,6 +280,22 @@ constexpr Label label_rows[] = {
     {Group::code, "parent", "avec l'examen d'origine", "with the original exam"},
     {Group::code, "unanswered", "personne n'a répondu à temps", "no answer in time"},
     {Group::code, "read", "il est lu", "it has been read"},
+
+    {Group::study, "growing", "réception en cours", "still arriving"},
+    {Group::study, "quiet", "réception terminée", "complete"},
+    {Group::study, "gone", "SUPPRIMÉE DU PACS", "DELETED FROM THE PACS", Emphasis::warning},
+    {Group::study, "unrequested", "sans demande", "without a request"},
+    {Group::study, "doubt", "IDENTITÉ À VÉRIFIER", "CHECK THE IDENTITY", Emphasis::warning},
+    {Group::study, "offered", "rattachement à confirmer", "link to be confirmed"},
+    {Group::study, "dismissed", "écartée", "dismissed"},
+    {Group::study, "closed", "examen clos", "exam closed"},
+    {Group::study, "result", "résultat d'IA sans examen", "AI result without an exam"},
+
+    {Group::verdict, "positive", "POSITIF", "POSITIVE", Emphasis::warning},
+    {Group::verdict, "negative", "négatif", "negative"},
+    {Group::verdict, "doubt", "DOUTEUX", "DOUBTFUL", Emphasis::warning},
+    {Group::verdict, "unknown", "RÉSULTAT NON RECONNU : voir le logiciel d'IA",
+     "UNRECOGNISED RESULT: check the engine", Emphasis::warning},
 };
 
 }  // namespace

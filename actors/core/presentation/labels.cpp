@@ -10,9 +10,9 @@ namespace vigie::presentation {
 namespace {
 
 constexpr std::array<std::string_view, group_count> group_names = {
-    "state", "progress", "urgency", "modality", "region",  "side",     "age",
-    "flag",  "context",  "task",    "purpose",  "report",  "delivery", "role",
-    "skill", "filter",   "mode",    "shift",    "service", "code",     "event"};
+    "state",   "progress", "urgency", "modality", "region",   "side",    "age",   "flag",
+    "context", "task",     "purpose", "report",   "delivery", "role",    "skill", "filter",
+    "mode",    "shift",    "service", "code",     "study",    "verdict", "event"};
 
 /// Events whose name is not already plain English.
 constexpr std::pair<EventKind, std::string_view> english_events[] = {
@@ -52,6 +52,14 @@ constexpr std::pair<EventKind, std::string_view> english_events[] = {
     {EventKind::exam_bypassed, "sent to the readers without a protocol"},
     {EventKind::set_aside_asked, "reader asked to take a P0"},
     {EventKind::change_acked, "change acknowledged"},
+    {EventKind::message_posted, "new message"},
+    {EventKind::acquisition_reported, "exam performed, images awaited"},
+    {EventKind::study_linked, "images linked"},
+    {EventKind::study_unlinked, "IMAGES UNLINKED"},
+    {EventKind::study_gone, "IMAGES DELETED from the PACS"},
+    {EventKind::study_dismissed, "images dismissed"},
+    {EventKind::images_unrequested, "images without a request"},
+    {EventKind::studies_changed, "list of images without a request changed"},
     {EventKind::resend_asked, "resend requested"}};
 
 const Label* find_label(Group group, std::string_view name) {

@@ -36,9 +36,11 @@ enum class Group : std::uint8_t {
   shift,
   service,  ///< why a centre is out of service
   code,     ///< what the waiting room writes into an event's text
+  study,    ///< the state of a study, or the status of one without an exam
+  verdict,
   event,
 };
-inline constexpr int group_count = 21;
+inline constexpr int group_count = 23;
 std::string_view name_of(Group group);
 
 enum class Emphasis : std::uint8_t {

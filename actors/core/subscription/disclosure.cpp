@@ -28,13 +28,19 @@ std::string_view tracking_text(const Event& event) {
     case EventKind::images_stalled:
     case EventKind::info_overdue:
     case EventKind::late_settled:
+    case EventKind::message_posted:
+    case EventKind::message_waiting:
+    case EventKind::messages_read:
     case EventKind::order_linked:
+    case EventKind::prior_found:
     case EventKind::protocol_acked:
     case EventKind::read_asked:
     case EventKind::regulation_overdue:
     case EventKind::regulation_released:
     case EventKind::report_revised:
     case EventKind::report_validated:
+    case EventKind::study_linked:
+    case EventKind::study_unlinked:
     case EventKind::task_closed:
     case EventKind::task_opened:
     case EventKind::task_overdue:
@@ -79,7 +85,8 @@ Disclosure disclosure_of(const Viewer& viewer, bool is_addressed, const Event& e
 void disclose(const Viewer& viewer, bool are_addressed, std::vector<Event>& events,
               std::vector<Showing>& showings) {
   std::erase_if(events, [&](const Event& event) {
-    return event.exam && disclosure_of(viewer, are_addressed, event) == Disclosure::hidden;
+    const bool is_restricted = event.exam || event.hospital;
+    return is_restricted && disclosure_of(viewer, are_addressed, event) == Disclosure::hidden;
   });
   for (Event& event : events) {
     const std::string_view text = event.exam ? tracking_text(event) : event.text;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/rules/imaging.hpp"
 #include "actors/core/views/withholding.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
@@ -63,6 +64,22 @@ void add_status(const View& v, const Unmatched& record, Json& row) {
   row["establishment"] = v.establishment(record.hospital);
   row["status"] = name_of(record.status);
   row["exam"] = exam_name(v, record.exam);
+}
+
+Json unmatched_row(const View& v, const Unmatched& record) {
+  Json row = study_row(v, record.study);
+  add_status(v, record, row);
+  row["key"] = to_hex(record.key);
+  row["since"] = v.when(record.since);
+  row["alerted"] = record.is_alerted;
+  row["dismissed_by"] = v.person(record.dismissed_by);
+  row["reason"] = record.reason;
+  if (record.status == UnmatchedStatus::result) row["result"] = finding_row(v, record.finding);
+  return row;
+}
+
+AuditedExam audited_record(const Unmatched& record) {
+  return {record.exam, record.hospital, record.study.accession, record.study.sealed};
 }
 
 Json followed_exam(const View& v, const Exam& exam) {
@@ -144,8 +161,7 @@ Json regulator_list(const View& v, const StudiesRequest& request, const Viewer& 
   for (const Unmatched* record : records) {
     Json row = unmatched_row(v, *record);
     if (viewer.of(record->hospital) == Disclosure::clinical) {
-      shown.push_back(
-          {record->exam, record->hospital, record->study.accession, record->study.sealed});
+      shown.push_back(audited_record(*record));
     } else {
       withhold_unmatched(row, viewer);
     }
@@ -170,16 +186,20 @@ Json finding_row(const View& v, const Finding& f) {
           {"value", f.value}};
 }
 
-Json unmatched_row(const View& v, const Unmatched& record) {
-  Json row = study_row(v, record.study);
-  add_status(v, record, row);
-  row["key"] = to_hex(record.key);
-  row["since"] = v.when(record.since);
-  row["alerted"] = record.is_alerted;
-  row["dismissed_by"] = v.person(record.dismissed_by);
-  row["reason"] = record.reason;
-  if (record.status == UnmatchedStatus::result) row["result"] = finding_row(v, record.finding);
-  return row;
+Json unmatched_of_patient(const View& v, EstablishmentId hospital, const std::string& number,
+                          std::vector<AuditedExam>& shown) {
+  Json rows = Json::array();
+  for (const Bits128& key : v.state.unmatched_of(hospital)) {
+    Unmatched record = *v.state.unmatched().find(key);
+    Study& study = record.study;
+    for (std::string* sealed : {&study.sealed, &study.second}) {
+      if (!number.empty() && room::patient_number_in(*sealed) != number) sealed->clear();
+    }
+    if (!number.empty() && study.sealed.empty() && study.second.empty()) continue;
+    rows.push_back(unmatched_row(v, record));
+    shown.push_back(audited_record(*v.state.unmatched().find(key)));
+  }
+  return rows;
 }
 
 void add_imaging(const View& v, const Exam& exam, Json& detail) {

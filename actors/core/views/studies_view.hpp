@@ -10,10 +10,12 @@
 namespace vigie::views {
 
 Json finding_row(const View& v, const Finding& finding);
-/// With its patient.
-Json unmatched_row(const View& v, const room::Unmatched& record);
 /// Adds the linked studies, those that wait for a decision, and the priors to an exam's record.
 void add_imaging(const View& v, const Exam& exam, Json& detail);
+/// For `vigie patient`: the unmatched studies and AI results with that patient number, or with an
+/// empty `number` all of the hospital's. @param shown As below.
+Json unmatched_of_patient(const View& v, EstablishmentId hospital, const std::string& number,
+                          std::vector<AuditedExam>& shown);
 
 /// @param argument Empty, or {"gateway": BOOL, "establishment": NAME}.
 /// @param shown Gets an item for each patient whose identity the reply shows.

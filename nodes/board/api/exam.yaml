@@ -103,16 +103,27 @@ components:
           type: array
           items: {type: string}
           description: The commands that you may send for the exam, as far as this reply shows.
+        unread_messages:
+          type: object
+          description: The number of unread messages by addressee. An addressee without any is left out.
+          properties:
+            requester: {type: integer}
+            technologist: {type: integer}
+            regulator: {type: integer}
+            reader: {type: integer}
+            duty_head: {type: integer}
+        unread: {type: integer, description: "With `role`, the number of unread messages to that role."}
         alert: {$ref: Alert}
         withheld: {$ref: Withheld}
     Report:
       type: object
-      x-optional: [critical, text, is_utf8]
+      x-optional: [critical, text, is_utf8, author_id]
       properties:
         report: {type: string, description: Its id.}
         version: {type: integer, description: 0 if it is not a version of the exam's report.}
         kind: {$ref: ReportKind}
         author: {$ref: DirectoryName}
+        author_id: {type: integer, description: The author's id in the directory.}
         site: {$ref: DirectoryName}
         at: {$ref: Timestamp}
         index: {$ref: LogIndex}
@@ -144,13 +155,96 @@ components:
     Finding:
       type: object
       description: The result of an AI engine.
-      x-optional: []
+      x-optional: [verdict, subject, value]
       properties:
         engine: {type: string}
         version: {type: string}
-        finding: {type: string, description: Empty if there is none.}
+        finding: {type: string, description: Empty if it found nothing; `unrecognised` if its answer is unknown.}
         raised: {type: boolean, description: It raised the urgency.}
         at: {$ref: Timestamp}
+        verdict:
+          type: string
+          enum: [positive, negative, doubt, unknown]
+          description: "**Only `negative` means that nothing was found.**"
+        subject: {type: string, description: The code of what the engine looked for.}
+        value: {type: string, description: The engine's own words.}
+    ExamMessage:
+      type: object
+      x-optional: []
+      properties:
+        message: {type: string, description: Its id.}
+        from: {$ref: DirectoryName}
+        role: {$ref: Role, description: The sender's.}
+        to: {$ref: Role, description: The role that is alerted.}
+        at: {$ref: Timestamp}
+        text: {type: string}
+        unread: {type: boolean, description: Its addressee has not read it yet.}
+        read:
+          type: array
+          items:
+            type: object
+            x-optional: []
+            properties: {by: {$ref: DirectoryName}, at: {$ref: Timestamp}}
+    PriorStudy:
+      type: object
+      x-optional: []
+      properties:
+        study: {type: string, description: StudyInstanceUID.}
+        modality: {$ref: Modality}
+        date: {type: string, description: "YYYYMMDD or YYYYMMDDHHMMSS, by the scanner's clock; or empty."}
+        description: {type: string}
+    Study:
+      allOf:
+        - $ref: PriorStudy
+        - required: [accession, images, state, images_at, patients]
+          properties:
+            accession: {type: string}
+            images: {type: integer, description: Without localizers and structured reports.}
+            state: {type: string, enum: [none, growing, quiet, gone]}
+            images_at: {$ref: Timestamp, description: When the count last rose.}
+            patients:
+              type: array
+              description: Its patient in the PACS; two if the PACS has its UID under two patients.
+              items:
+                type: object
+                x-optional: []
+                properties: {sealed: {$ref: PatientPayload}}
+    LinkedStudy:
+      allOf:
+        - $ref: Study
+        - required: [linked_by]
+          properties:
+            linked_by: {$ref: DirectoryName, description: Empty if its number and its patient matched.}
+    UnmatchedStudy:
+      allOf:
+        - $ref: Study
+        - required: [establishment, status, exam, key, since, alerted, dismissed_by, reason]
+          properties:
+            establishment: {$ref: DirectoryName}
+            status:
+              type: string
+              enum: [unrequested, doubt, offered, dismissed, result]
+              description: >-
+                `doubt`: it has the number of `exam`, but not clearly its patient. `offered`: it may be that of
+                `exam`. `result`: an AI result that waits for its exam.
+            exam: {$ref: ExamNumber}
+            key: {type: string}
+            since: {$ref: Timestamp}
+            alerted: {type: boolean, description: It has been without a request for two minutes.}
+            dismissed_by: {$ref: DirectoryName}
+            reason: {type: string, description: Of the dismissal.}
+            result: {$ref: Finding}
+            withheld: {$ref: Withheld}
+    StudyList:
+      type: object
+      description: The studies and AI results that belong to no exam. Those that wait for a decision come first.
+      x-optional: []
+      properties:
+        as_of: {$ref: LogIndex}
+        now: {$ref: Timestamp}
+        complete: {type: boolean, description: "False if there are more than 1,000."}
+        studies: {type: array, items: {$ref: UnmatchedStudy}}
+        results: {type: array, items: {$ref: UnmatchedStudy}}
     Delivery:
       type: object
       x-optional: []
@@ -196,6 +290,15 @@ components:
             studies: {type: array, items: {type: string}, description: StudyInstanceUIDs.}
             accessions: {type: array, items: {type: string}}
             priors: {type: array, items: {type: string}, description: StudyInstanceUIDs of prior exams.}
+            linked_studies: {type: array, items: {$ref: LinkedStudy}}
+            candidate_studies: {type: array, items: {$ref: UnmatchedStudy}, description: To link or to dismiss.}
+            prior_studies: {type: array, items: {$ref: PriorStudy}, description: "Found in the PACS, newest first."}
+            acquisition_reported_at: {$ref: Timestamp, description: "When HL7 said \"done\", if the PACS had to confirm."}
+            first_image_at: {$ref: Timestamp}
+            received_stamp: {type: string, description: "`received_at` in federation time. It never changes."}
+            instructions: {type: string, description: The regulator's free text with the protocol.}
+            dose: {type: string, description: The radiation dose with its unit.}
+            messages: {type: array, items: {$ref: ExamMessage}, description: Oldest first.}
             critical: {type: string, description: The critical result.}
             reserved_for: {$ref: DirectoryName}
             children: {type: array, items: {$ref: ExamNumber}, description: Its additional readings.}

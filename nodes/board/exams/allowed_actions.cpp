@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/core/presentation/alerts.hpp"
+
 namespace vigie::board {
 namespace {
 
@@ -14,6 +16,14 @@ constexpr std::string_view until_signed =
 constexpr std::string_view until_closed =
     "REQUESTED IN_REGULATION NEEDS_INFO PROTOCOLLED ACQUIRING READY OFFERED READING PRELIMINARY "
     "VALIDATED DELIVERED HELD SUSPENDED";
+
+constexpr std::string_view in_the_room =
+    "REQUESTED IN_REGULATION NEEDS_INFO PROTOCOLLED ACQUIRING READY OFFERED READING PRELIMINARY "
+    "VALIDATED DELIVERED REFUSED CANCELLED HELD SUSPENDED";
+constexpr std::string_view with_reader =
+    "OFFERED READING PRELIMINARY VALIDATED DELIVERED SUSPENDED";
+constexpr Roles correspondents = Roles::of(Role::requester, Role::technologist, Role::regulator,
+                                           Role::assistant, Role::duty_head);
 
 struct Rule {
   std::string_view command;
@@ -82,8 +92,13 @@ constexpr Rule rules[] = {
     {"ack_change", Roles::of(Role::technologist, Role::assistant),
      "REQUESTED IN_REGULATION NEEDS_INFO PROTOCOLLED ACQUIRING HELD"},
     {"ack_change", Roles::of(Role::reader), "READING PRELIMINARY SUSPENDED VALIDATED DELIVERED"},
-    {"resend_report", Roles::of(Role::support, Role::duty_head),
+    {"resend_report", Roles::of(Role::support, Role::duty_head, Role::administrator),
      "VALIDATED DELIVERED CLOSED REFUSED CANCELLED"},
+    {"post_message", correspondents, in_the_room},
+    {"post_message", Roles::of(Role::reader), with_reader},
+    {"read_messages", correspondents, in_the_room},
+    {"read_messages", Roles::of(Role::reader), with_reader},
+    {"settle_study", Roles::of(Role::regulator, Role::duty_head), until_closed},
 };
 
 bool names(std::string_view list, std::string_view word) {
@@ -107,9 +122,19 @@ bool has_occasion(const Json& exam, std::string_view command) {
   if (command == "answer_cancel") return has_flag(exam, "cancel_asked");
   if (command == "ack_critical") return has_flag(exam, "critical");
   if (command == "ack_change") return has_flag(exam, "unacked_change");
-  if (command == "resend_report") return exam.value("parent", "").empty();
+  if (command == "resend_report" || command == "settle_study") {
+    return exam.value("parent", "").empty();
+  }
   if (command == "link_order") return has_flag(exam, "phoned");
   return true;
+}
+
+bool has_unread_for(const Json& exam, Roles roles) {
+  for (int number = 1; number < role_count; ++number) {
+    const auto role = static_cast<Role>(number);
+    if (roles.contains(role) && presentation::unread_count(exam, role) > 0) return true;
+  }
+  return false;
 }
 
 /// Whether `name` reads the exam or has signed a version of its report.
@@ -150,6 +175,7 @@ std::vector<std::string_view> allowed(const Json& exam, Set<Role> roles, std::st
     Roles mine{static_cast<std::uint16_t>(roles.bits & rule.roles.bits)};
     const Roles readers = Roles::of(Role::reader);
     if (!is_in_hand) mine.bits = static_cast<std::uint16_t>(mine.bits & ~readers.bits);
+    if (rule.command == "read_messages" && !has_unread_for(exam, mine)) continue;
     if (mine != Roles{}) out.push_back(rule.command);
   }
   if (!exam.value("tasks", Json::array()).empty()) out.emplace_back("close_task");

@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -61,6 +62,17 @@ class Console : public Worker {
              std::function<void(const std::string& wrong)> otherwise = {});
   /// If `event` opens a task to phone a hospital, prints the exam and the number.
   void emit_number_to_call(const Event& event, Role role) const;
+  // In messages.cpp.
+  /// If `event` is a message to `role`, prints it. @return Whether it is about messages at all.
+  bool take_message_event(const Event& event, Role role);
+  /// Prints each unread message to `role` once. @param exam A reply to QueryKind::exam.
+  /// @return The newest one printed; 0: none.
+  MessageId show_messages(const Json& exam, Role role, const std::string& bell = {});
+  /// Prints the unread messages of all exams. @param is_asked Also those printed before.
+  void list_messages(Role role, bool is_asked);
+  /// Prints the studies that have no exam.
+  void list_studies();
+
   /// What was asked of its hospital. @param exam As QueryKind::exam has it.
   void tell_questions(const Json& exam) const;
   /// A centre keeps a signed report of theirs about it, which is on its way.
@@ -150,6 +162,7 @@ class Console : public Worker {
   BootTime ask_status_at_;
   bool is_asking_status_ = false;
   StoredReports kept_;
+  std::set<std::string> shown_messages_;
   BootTime look_at_kept_;                 ///< again
   std::unique_ptr<ConsoleInput> typing_;  ///< null: nobody types
   bool is_leaving_ = false;               ///< he was told what he leaves behind

@@ -55,8 +55,10 @@ class Organiser : public Console {
     }
     if (is_short()) return {};
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
+      if (gap && heads()) list_messages(plan_.role, false);
       if (gap) return look_at_late();  // also at first
       for (const Event& event : events) {
+        if (take_message_event(event, plan_.role)) continue;
         if (const Alert alert = alerts_.take(event); alert != Alert::none) ring(event, alert);
       }
     });
@@ -72,6 +74,8 @@ class Organiser : public Console {
                              {"garde", "qui est chef de garde"},
                              {"centres", "quels centres sont en service"}};
     if (heads()) {
+      all.push_back({"messages", "les messages non lus qui vous sont adressés"});
+      all.push_back({"etudes", "les images du PACS qui ne sont rattachées à aucun examen"});
       all.push_back({"adopter N", "le compte rendu tardif devient le bon"});
       all.push_back({"ecarter N", "le compte rendu tardif est gardé à côté"});
       all.push_back({"prendre", "la garde qui est libre, ou qui vous est proposée"});
@@ -133,6 +137,9 @@ class Organiser : public Console {
     const std::string rest = word.size() < line.size() ? line.substr(word.size() + 1) : "";
     if (line == "taches" || line == "attendent" || line == "feuille") {
       list(line == "taches" ? "tasks" : line == "attendent" ? "READY" : "open");
+    } else if (heads() && (line == "messages" || line == "etudes")) {
+      line == "etudes" ? list_studies() : list_messages(plan_.role, true);
+      end_after_replies();
     } else if (line == "garde") {
       ask_duty([this](const Json& duty) { show_duty(duty), end_step(true); });
     } else if (line == "centres") {
@@ -166,6 +173,11 @@ class Organiser : public Console {
   void end_step(bool done) {
     under_way_ = false;
     refused_ |= !done;
+  }
+
+  /// A node answers queries in order, and a list of messages takes two rounds of them.
+  void end_after_replies() {
+    ask_duty([this](const Json&) { ask_duty([this](const Json&) { end_step(true); }); });
   }
 
   void act(Command command) {

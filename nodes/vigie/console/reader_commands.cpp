@@ -29,6 +29,7 @@ std::vector<Help> ReaderConsole::help() const {
       {"adopter N", "le compte rendu tardif d'un autre devient le bon"},
       {"ecarter N", "le compte rendu tardif d'un autre est gardé à côté"},
       {"taches", "ce que vous avez à faire"},
+      {"messages", "les messages non lus qui vous sont adressés"},
       {"libre", "proposez-moi un examen"},
       {"absent", "plus d'offre, je ne suis pas là"},
       {"pause", "plus d'offre, je me repose"}};
@@ -56,6 +57,8 @@ void ReaderConsole::typed(const std::string& line) {
     set_mode(ReaderMode::rest);
   else if (verb == "taches")
     news_.list_tasks();
+  else if (verb == "messages")
+    list_messages(Role::reader, true);
   else if (verb == "tardif")
     write_late(rest.substr(0, rest.find(' ')),
                rest.find(' ') == std::string::npos ? "" : rest.substr(rest.find(' ') + 1), {});

@@ -66,7 +66,7 @@ void ReaderConsole::happened(const Event& event) {
   const bool tells_mode =
       event.kind == EventKind::reader_changed || event.kind == EventKind::session_attached;
   if (mine && tells_mode) return is_noted(event.mode, event.text);
-  if (!mine || !event.exam) return;
+  if (!mine || !event.exam || take_message_event(event, Role::reader)) return;
   const auto written = written_.find(event.exam);
   const bool is_old = (written != written_.end() && written->second == event.epoch) ||
                       is_kept(place_.exam(event.exam));
@@ -159,11 +159,16 @@ void ReaderConsole::heard(const Event& event) {
   }
   const bool is_new = hand_ && hand_->exam == event.exam && event.card;
   if (is_new) hand_->card = event.card;
+  if (event.kind == EventKind::prior_found) return;
+  const bool are_more_images = is_new && event.kind == EventKind::images_added;
 
   emit("heard",
        {{"exam", place_.exam(event.exam)}, {"event", name_of(event.kind)}, {"text", event.text}},
        bell_for(alerts_.take(event)) + said(event) + ' ' + place_.exam(event.exam) + ' ' +
-           noted(event) + (is_new ? " : " + offer_text(place_, *event.card) : ""));
+           noted(event) +
+           (are_more_images ? " images en tout, rechargez la visionneuse"
+            : is_new        ? " : " + offer_text(place_, *event.card)
+                            : ""));
   if (event.kind == EventKind::procedure_changed && event.card) tell_order(place_.exam(event.exam));
 }
 
@@ -224,6 +229,7 @@ void ReaderConsole::tell_question() {
     tell_questions(row);
     tell_opinions(row);
     tell_beside(row);
+    show_messages(row, Role::reader);
   };
   tell_order(place_.exam(hand_->exam));
   query_quietly(QueryKind::exam, place_.exam(hand_->exam), tell);

@@ -28,7 +28,8 @@ class ReaderConsole : public Console {
                  tell_news(op, row, text);
                },
                place_.name, place_.client.person,
-               [this](const std::string& exam) { return is_kept(exam); }}) {}
+               [this](const std::string& exam) { return is_kept(exam); },
+               [this](const Json& exam) { show_messages(exam, Role::reader); }}) {}
 
  private:
   /// The exam in hand.

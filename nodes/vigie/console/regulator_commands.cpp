@@ -11,6 +11,7 @@
 #include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
 #include "nodes/vigie/text/sayings.hpp"
@@ -22,11 +23,14 @@ std::vector<Help> RegulatorConsole::help() const {
                            {"annonces", "ce que des hôpitaux font sans l'avoir demandé"},
                            {"+ [N]", "une annonce est pour la garde : la première, ou celle-là"},
                            {"taches", "ce que régulateur et assistant doivent faire"},
+                           {"messages", "les messages non lus qui vous sont adressés"},
+                           {"etudes", "les images du PACS qui ne sont rattachées à aucun examen"},
                            {"prendre N",
                             "la demande est à vous ; l'autre du binôme tape aussi prendre N "
                             "pour la continuer"}};
   if (role_ == Role::regulator) {
-    all.push_back({"accepter PROTOCOLE [p0..p3]", "la demande prise, avec ce protocole"});
+    all.push_back(
+        {"accepter PROTOCOLE [p0..p3] [consignes : TEXTE]", "la demande prise, avec ce protocole"});
     all.push_back({"refuser MOTIF", "la demande prise, après avoir rappelé l'hôpital"});
   }
   all.push_back({"question TEXTE", "à l'hôpital, sur la demande prise"});
@@ -51,6 +55,10 @@ void RegulatorConsole::typed(const std::string& line) {
     take_announced(rest);
   } else if (verb == "taches") {
     list_tasks();
+  } else if (verb == "messages") {
+    list_messages(role_, true);
+  } else if (verb == "etudes") {
+    list_studies();
   } else if (verb == "protocoles") {
     for (const Protocol& p : place_.directory->protocols)
       emit("protocol", {{"code", p.code}}, p.code + " : " + p.name);
@@ -254,6 +262,7 @@ void RegulatorConsole::accept_typed(std::string code) {
   Accept accept;
   accept.exam = claimed_->exam;
   accept.relevance = "pertinent";
+  accept.instructions = take_instructions(code);
   accept.urgency = claimed_->urgency;
   const auto blank = code.rfind(' ');
   const bool is_named = protocol_named(*place_.directory, code) != nullptr;

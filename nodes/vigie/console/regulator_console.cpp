@@ -5,8 +5,10 @@
 
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/study_text.hpp"
 
 namespace vigie::cli {
 
@@ -24,6 +26,7 @@ Result<void> RegulatorConsole::begin() {
     at_work_.clear();
     announced_.clear();
     has_view_ = true;
+    list_messages(role_, false);
     for (const Event& event : view) {
       happened(with_phone(place_, event));
       news_.emplace(event.exam, event);  // whatever became of it last, it is new here
@@ -37,8 +40,13 @@ Result<void> RegulatorConsole::begin() {
 
 void RegulatorConsole::happened(const Event& event) {
   const bool is_given = day_service_.took(event);
+  if (event.kind == EventKind::images_unrequested) {
+    const Alert alert = alerts_.take(event);
+    return emit("rings", {{"event", name_of(event.kind)}, {"exam", ""}, {"alert", name_of(alert)}},
+                bell_for(alert) + said(event) + ' ' + event.text + " ; etudes : les voir");
+  }
   if (!event.exam || is_announced(event)) return;
-  tell_pair(event, is_given);
+  if (!take_message_event(event, role_)) tell_pair(event, is_given);
   if (claimed_ && claimed_->exam == event.exam) {
     event.state == ExamState::in_regulation ? refresh_claimed(event) : claimed_.reset();
   }
@@ -89,6 +97,19 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
            number + ", motif de l'hôpital : " + reason);
     });
   }
+  const bool is_about_study =
+      event.kind == EventKind::task_opened && (event.text == name_of(TaskKind::study_identity) ||
+                                               event.text == name_of(TaskKind::study_offered));
+  if (is_about_study) {
+    query_quietly(QueryKind::exam, place_.exam(event.exam), [this](const Json& exam) {
+      const std::string ordered = identity_text(exam.value("sealed", ""), Language::french);
+      for (const Json& study : exam.value("candidate_studies", Json::array())) {
+        emit("study", study,
+             "  " + study_line(study, Language::french) + " ; dans la demande : " + ordered + " (" +
+                 study_commands(study) + ')');
+      }
+    });
+  }
   const bool is_about_question =
       event.kind == EventKind::info_overdue || event.kind == EventKind::info_provided;
   if (!is_about_question) return;
@@ -124,7 +145,7 @@ bool RegulatorConsole::tell_gone(const Event& event, bool is_given) {
 bool RegulatorConsole::is_announced(const Event& event) {
   const bool is_told_of =
       event.state == ExamState::held && event.card && has(event.card->flags, ExamFlag::announced);
-  if (!is_told_of) announced_.erase(event.exam);
+  if (event.state != ExamState::held || (event.card && !is_told_of)) announced_.erase(event.exam);
   if (is_told_of) announced_[event.exam] = event.card;
   return is_told_of;
 }
@@ -164,7 +185,8 @@ void RegulatorConsole::give(ExamId exam, const Accept& accept) {
           {"urgency", name_of(accept.urgency)},
           {"index", answer.index.value}},
          place_.exam(exam) + " : " + accept.protocol + ", " + std::string(name_of(accept.urgency)) +
-             (protocol && protocol->vital ? " (protocole vital, toujours p0)" : ""));
+             (protocol && protocol->vital ? " (protocole vital, toujours p0)" : "") +
+             instructions_text(accept.instructions));
     be_done_with(exam);
     done_one();
   });

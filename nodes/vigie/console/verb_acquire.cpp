@@ -15,6 +15,7 @@
 #include "nodes/vigie/text/context_text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
+#include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
@@ -45,7 +46,9 @@ class Technologists : public Console {
         {"vu N [VERSION]", "le protocole (sans version : le dernier) et la modification sont vus"},
         {"debut N", "l'examen commence"},
         {"images N RECUES [ATTENDUES]", "des images sont arrivées"},
-        {"complet N IMAGES", "toutes les images sont là : aux lecteurs"}};
+        {"complet N IMAGES [dose : DOSE]",
+         "toutes les images sont là : aux lecteurs ; la dose, avec son unité, va au compte rendu"},
+        {"messages", "les messages non lus qui vous sont adressés"}};
     for (Help& word : words_of(Role::technologist)) all.push_back(std::move(word));
     return all;
   }
@@ -56,6 +59,7 @@ class Technologists : public Console {
       const Establishment* from = hospital(row.value("establishment", ""));
       if (from) schedule(exam, from->id);
     };
+    list_messages(Role::technologist, false);
     each_exam("PROTOCOLLED", schedule_it);
     each_exam("ACQUIRING", schedule_it);
     each_exam("NEEDS_INFO", [this](ExamId exam, const Json&) {
@@ -67,6 +71,7 @@ class Technologists : public Console {
   }
 
   void happened(const Event& event) {
+    if (take_message_event(event, Role::technologist)) return;
     const bool is_given = day_service_.took(event);
     const bool is_to_do =
         event.kind == EventKind::protocol_assigned || event.kind == EventKind::exam_resumed;
@@ -145,6 +150,7 @@ class Technologists : public Console {
       } else if (event.kind == EventKind::protocol_revised) {
         code = what = row.value("protocol", "") + ", version " +
                       row.value("protocol_version", Json(0)).dump();
+        what += instructions_text(row.value("instructions", ""));
       }
       emit("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
            bell_of(row) + said(event) + ' ' + number + ' ' + what + next);
@@ -175,6 +181,7 @@ class Technologists : public Console {
       emit(heading.empty() ? "to_acquire" : "amended",
            {{"exam", place_.exam(exam)},
             {"protocol", row.value("protocol", "")},
+            {"instructions", row.value("instructions", "")},
             {"procedure", row.value("procedure", "")},
             {"side", row.value("side", "")},
             {"context", context_json(context)}},
@@ -210,10 +217,11 @@ class Technologists : public Console {
   void work(BootTime) override {}
 
   /// Accession numbers and studies are what the hospital's order and its PACS say of them.
-  void complete(client::Session& session, ExamId exam, std::uint32_t images) {
+  void complete(client::Session& session, ExamId exam, std::uint32_t images, std::string dose) {
     AcquisitionComplete command;
     command.exam.id = exam;
     command.images = images;
+    command.dose = std::move(dose);
     send(session, std::move(command), [this, exam](const Answer& answer) {
       if (answer.code != Errc::ok) return refused(AcquisitionComplete{{exam, {}}, {}, {}}, answer);
       waiting_.erase(exam);
@@ -224,7 +232,11 @@ class Technologists : public Console {
   }
 
   void typed(const std::string& line) override {
-    std::istringstream words(line);
+    if (line == "messages") return list_messages(Role::technologist, true);
+    static constexpr std::string_view dose_mark = " dose : ";
+    const std::size_t dose_at = line.starts_with("complet ") ? line.find(dose_mark) : line.npos;
+    const std::string dose = dose_at == line.npos ? "" : line.substr(dose_at + dose_mark.size());
+    std::istringstream words(line.substr(0, dose_at));
     std::string verb, number;
     words >> verb >> number;
     if (verb == "liste") {
@@ -262,7 +274,7 @@ class Technologists : public Console {
     } else if (verb == "vu") {
       see(session, *exam, count(0));
     } else {
-      complete(session, *exam, count(0));
+      complete(session, *exam, count(0), dose);
     }
   }
 

@@ -33,9 +33,11 @@ class Hospital : public Console {
     name_ = own->name;
     session_ = &client_->open(wish(Role::requester, Desk::none), handler());
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
-      if (gap) return list();  // what was told meanwhile is not told again
+      if (gap)
+        return list(),
+               list_messages(Role::requester, false);  // what was told meanwhile is not told again
       for (const Event& event : events) {
-        if (day_service_.took(event)) continue;
+        if (day_service_.took(event) || take_message_event(event, Role::requester)) continue;
         const Alert alert = alerts_.take(event);
         if (event.exam && alert != Alert::none) heard(event, alert);
       }
@@ -46,7 +48,8 @@ class Hospital : public Console {
 
   std::vector<Help> help() const override {
     std::vector<Help> all = {
-        {"liste", "vos examens sans compte rendu, ou dont un résultat critique est à accuser"}};
+        {"liste", "vos examens sans compte rendu, ou dont un résultat critique est à accuser"},
+        {"messages", "les messages non lus qui vous sont adressés"}};
     for (Help& word : words_of(Role::requester)) all.push_back(std::move(word));
     return all;
   }
@@ -75,6 +78,7 @@ class Hospital : public Console {
 
   void typed(const std::string& line) override {
     if (line == "liste") return list();
+    if (line == "messages") return list_messages(Role::requester, true);
     auto told = command_in(line, Role::requester, place_);
     if (!told) return emit_commands(line);
     execute(*session_, std::move(*told));

@@ -10,6 +10,7 @@
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/console/rest.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/message_text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -17,7 +18,8 @@ namespace {
 Command revise_protocol(Rest& rest) {
   ReviseProtocol c;
   c.exam = rest.exam();
-  const std::string text = rest.reason();  // CODE : MOTIF, since codes have blanks
+  std::string text = rest.reason();  // CODE : MOTIF, since codes have blanks
+  c.instructions = take_instructions(text);
   const auto colon = text.find(" : ");
   c.protocol = rest.protocol(text.substr(0, colon));
   c.reason = colon == std::string::npos ? "révisé" : text.substr(colon + 3);
@@ -223,6 +225,33 @@ Command change_hours(Rest& rest) {
   return c;
 }
 
+Command post_message(Rest& rest) {
+  PostMessage c;
+  c.exam = rest.exam();
+  c.message = MessageId{client::draw_id()};
+  c.to = addressee_typed(rest.word());
+  if (c.to == Role::none) {
+    rest.complain("à qui : demandeur, manipulateur, regulateur, lecteur ou chef");
+  }
+  c.text = rest.line();
+  if (c.text.empty()) rest.complain("il manque le texte");
+  return c;
+}
+
+Command settle_study(Rest& rest, StudyAction action) {
+  SettleStudy c;
+  c.action = action;
+  if (action != StudyAction::dismiss) {
+    c.exam = rest.exam();
+  } else if (const Establishment* where = rest.establishment()) {
+    c.establishment = where->id;
+  }
+  c.study = rest.word();
+  if (c.study.empty()) rest.complain("il manque l'UID de l'étude");
+  c.reason = rest.reason();
+  return c;
+}
+
 template <class C>
 Command with_reason(Rest& rest) {
   C c;
@@ -257,7 +286,21 @@ constexpr std::array words = {
          "ce qui est en attente, ou mis de côté"},
     Word{"urgence", "N p0..p3 MOTIF", "rhqt", set_urgency,
          "la changer (un hôpital : la relever, p1 au plus)"},
-    Word{"reviser", "N PROTOCOLE : MOTIF", "r", revise_protocol, "un autre protocole"},
+    Word{"reviser", "N PROTOCOLE : MOTIF [consignes : TEXTE]", "r", revise_protocol,
+         "un autre protocole ; ses consignes remplacent les précédentes"},
+    Word{"message", "N A_QUI TEXTE", "qtrahR", post_message,
+         "écrire sur un examen, pour : demandeur, manipulateur, regulateur, lecteur ou chef"},
+    Word{"lu", "N", "qtrahR", [](Rest& r) -> Command { return ReadMessages{r.exam()}; },
+         "vous avez lu les messages de cet examen"},
+    Word{"rattacher", "N ETUDE MOTIF", "rh",
+         [](Rest& r) { return settle_study(r, StudyAction::link); },
+         "ces images du PACS sont celles de l'examen"},
+    Word{"detacher", "N ETUDE MOTIF", "rh",
+         [](Rest& r) { return settle_study(r, StudyAction::unlink); },
+         "ces images ne sont pas celles de l'examen"},
+    Word{"ecarter-etude", "HOPITAL ETUDE MOTIF", "rh",
+         [](Rest& r) { return settle_study(r, StudyAction::dismiss); },
+         "ces images ne sont pas à lire par la garde"},
     Word{"complet", "N IMAGES", "r", complete_images,
          "l'hôpital dit au téléphone que toutes les images sont là : aux lecteurs"},
     Word{"relier", "N ETABLISSEMENT AUTORITE NUMERO", "ra", link_order,

@@ -96,7 +96,10 @@ void DeferredNotices::look_at_beside(const Json& rows) {
   for (const auto& [exam, reports] : beside_) all.insert(exam);
   for (const Json& row : rows) all.insert(row.value("exam", ""));
   for (const std::string& exam : all) {
-    desk_.ask(QueryKind::exam, exam, [this](const Json& read) { tell_beside(read); });
+    desk_.ask(QueryKind::exam, exam, [this](const Json& read) {
+      tell_beside(read);
+      if (desk_.show_messages) desk_.show_messages(read);
+    });
   }
 }
 

@@ -28,6 +28,8 @@ class DeferredNotices {
     PersonId person;
     /// A centre keeps their signed report of that exam, which is on its way.
     std::function<bool(const std::string& exam)> is_kept;
+    /// Prints the unread messages of an exam, a reply to QueryKind::exam.
+    std::function<void(const Json& exam)> show_messages = {};
   };
   explicit DeferredNotices(Desk desk) : desk_(std::move(desk)) {}
 

@@ -7,7 +7,9 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
+#include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
+#include "nodes/vigie/text/study_text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -27,6 +29,7 @@ class Page {
     for (const std::string& line : context_lines(context_of(exam_))) out_ << line << '\n';
     out_ << '\n';
     write_tasks();
+    for (const std::string& line : message_lines(exam_, language())) out_ << line << '\n';
     write_timeline();
     write_reports();
     std::string all = out_.str();
@@ -35,6 +38,7 @@ class Page {
   }
 
  private:
+  Language language() const { return is_french_ ? Language::french : Language::english; }
   const char* say(const char* english, const char* french) const {
     return is_french_ ? french : english;
   }
@@ -92,6 +96,8 @@ class Page {
     const bool is_asked = field(exam_, "state") == "NEEDS_INFO";
     const std::tuple<const char*, const char*, const char*> more[] = {
         {"procedure", "procedure", "demandé"},
+        {"instructions", "instructions", "CONSIGNES"},
+        {"dose", "dose", "dose"},
         {"callback_phone", "call back", "rappel"},
         {"agreement", "agreement", "accord"},
         {"reason", is_asked ? "question" : "reason", is_asked ? "question" : "motif"},
@@ -102,9 +108,7 @@ class Page {
     }
     const std::string code = field(exam_, "critical");
     if (!code.empty()) out_ << critical("critical result: ", code) << '\n';
-    for (const Json& prior : exam_.value("priors", Json::array())) {
-      out_ << say("compare with ", "à comparer avec ") << text_of(prior) << '\n';
-    }
+    for (const std::string& line : study_lines(exam_, language())) out_ << line << '\n';
   }
 
   /// Without this line, an empty side or question would read as if the hospital had given none.
@@ -143,9 +147,8 @@ class Page {
            << say(": ", " : ") << field(n, "text") << '\n';
     }
     for (const Json& f : exam_.value("findings", Json::array())) {
-      const std::string found = field(f, "finding");
       out_ << clock(f, "at") << ' ' << field(f, "engine") << ' ' << field(f, "version")
-           << say(": ", " : ") << (found.empty() ? say("nothing found", "rien trouvé") : found)
+           << say(": ", " : ") << finding_text(f, language())
            << (f.value("raised", false) ? say(", urgency raised", ", urgence relevée") : "")
            << '\n';
     }

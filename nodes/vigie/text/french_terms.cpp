@@ -31,6 +31,10 @@ constexpr TypedWord typed_words[] = {
     {"urgency_asked", "urgence"},
     {"phone_hospital", "telephone"},
     {"settle_late", "tardif"},
+    {"study_identity", "identite-images"},
+    {"study_offered", "etude"},
+    {"study_gone", "suppression"},
+    {"unread_message", "message"},
     // Regions and skills: `chest` is both.
     {"head", "tete"},
     {"neck", "cou"},
@@ -70,6 +74,10 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
   if (name == "identity") return "meme-patient " + exam + " L_AUTRE ou autre-patient " + exam;
   if (name == "urgency_asked") {
     return "urgence " + exam + " p0 MOTIF ou fait " + exam + " urgence MOTIF";
+  }
+  if (name == "study_identity" || name == "study_offered") {
+    return "voir " + exam + ", puis rattacher " + exam +
+           " ETUDE MOTIF ou ecarter-etude HOPITAL ETUDE MOTIF";
   }
   if (name != "cancel_asked") return {};
   return "annuler " + exam + " MOTIF ou maintenir " + exam + " MOTIF";

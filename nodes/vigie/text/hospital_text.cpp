@@ -5,6 +5,7 @@
 
 #include "nodes/vigie/common/request.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
@@ -92,7 +93,8 @@ std::string hospital_text(const Event& event, const Json& exam) {
     }
     case EventKind::protocol_assigned:
     case EventKind::protocol_revised:
-      return text + " : " + exam.value("protocol", "") + ", " + urgency_text(exam);
+      return text + " : " + exam.value("protocol", "") + ", " + urgency_text(exam) +
+             instructions_text(exam.value("instructions", ""));
     case EventKind::urgency_set:
       if (presentation::asks_vital(event))
         return text + " : les régulateurs décident, p1 en attendant";
@@ -124,7 +126,8 @@ std::string to_acquire_text(const Json& exam) {
   return in_french(Group::state, exam.value("state", "")) + " : " +
          spaced({exam.value("exam", ""), exam.value("urgency", ""),
                  child_said(exam.value("age_class", "")), exam.value("protocol", "")}) +
-         (procedure.empty() ? "" : ", " + procedure);
+         (procedure.empty() ? "" : ", " + procedure) +
+         instructions_text(exam.value("instructions", ""));
 }
 
 std::string request_text(const std::string& exam, const ExamCard& card,

@@ -5,6 +5,7 @@
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/message_text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -77,7 +78,7 @@ std::string offer_text(const Place& place, const ExamCard& card) {
   if (!child.empty()) text += ", " + child;
   if (!card.procedure.empty()) text += ", " + procedure_said(card.procedure);
   text += (from ? ", " + from->name : std::string()) + ", rappel " + card.callback_phone;
-  text += warnings_text(card.flags);
+  text += warnings_text(card.flags) + instructions_text(card.instructions);
   for (const std::string& prior : card.priors) text += ", antérieur " + prior;
   return on_one_line(text + text_of(context_of(card)));
 }

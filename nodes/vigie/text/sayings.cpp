@@ -42,6 +42,10 @@ std::string said(const Command& command) {
   if (const auto* given = std::get_if<HandOver>(&command)) {
     return given->kept ? "gardé par la garde" : "donné au service de jour";
   }
+  if (const auto* settled = std::get_if<SettleStudy>(&command)) {
+    if (settled->action == StudyAction::link) return "rattachement de l'étude";
+    return settled->action == StudyAction::unlink ? "détachement de l'étude" : "étude écartée";
+  }
   const CommandInfo& info = command_info(command.index());
   return std::string(info.french.empty() ? info.name : info.french);
 }
@@ -143,6 +147,9 @@ std::string noted(const Event& event) {
   if (presentation::asks_vital(event)) return event.text + " en attendant";
   const bool is_answered =
       event.kind == EventKind::info_provided && event.card && !event.card->answers.empty();
+  if (event.kind == EventKind::study_unlinked) {
+    return event.text == "identity" ? "(identité à vérifier)" : "(par un régulateur)";
+  }
   if (is_answered) return ": " + event.card->answers.back();
   if (!is_reminder(event)) return noted(event.text);
   if (is_of_images && event.card) return std::to_string(event.card->images) + " reçues";
