@@ -127,6 +127,7 @@ class Federation:
     def as_earlier_release(self) -> None:
         """Removes from the files of `vigie init` what releases below level 9 do not know."""
         self.set_rules(need_to_know=None, keep_closed=None, second_factor=None)
+        self.edit("directory.toml", (r"(?m)^display_name = .*\n(address = .*\n)?", ""))
         names = [person["name"] for person in self.toml("directory.toml")["person"]
                  if {"auditor", "board"} & set(person["roles"])]
         for name in names:

@@ -143,6 +143,7 @@ code = "LYS"
 posts = 1
 post = [{ name = "lyon-1", kind = "centre" }]
 phone = "04 01"
+display_name = "Lyon Sud"
 [[calendar]]
 id = 11
 name = "metropole"
@@ -154,6 +155,8 @@ legal_entity = "entité"
 calendar = "metropole"
 doors = ["lyon"]
 phone = "04 02"
+display_name = "CH de Gap"
+address = "05000 Gap"
 viewer = "https://pacs.gap/{study}"
 wado_root = "https://pacs.gap/rs"
 ae_title = "GAP"
@@ -195,6 +198,9 @@ constexpr std::array shown_keys = {
     ShownKey{"entity.kind", "\"public\"", "\"private\""},
     ShownKey{"site.name", "\"lyon\"", "\"nantes\""},
     ShownKey{"site.phone", "04 01", "04 03"},
+    ShownKey{"site.display_name", "Lyon Sud", "Lyon Est"},
+    ShownKey{"establishment.display_name", "CH de Gap", "CHU de Gap"},
+    ShownKey{"establishment.address", "05000 Gap", "05010 Gap"},
     ShownKey{"post.kind", "\"centre\"", "\"home\""},
     ShownKey{"calendar.id", "id = 11", "id = 13"},
     ShownKey{"calendar.name", "\"metropole\"", "\"ile\""},
