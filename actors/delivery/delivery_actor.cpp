@@ -112,9 +112,9 @@ class DeliveryActor final : public DeliveryHandle::base {
   void notify(const AppliedBatch& batch) {
     if (batch.fresh || !batch.live) return;
     for (const Event& event : batch.events) {
-      const bool told = event.kind == EventKind::protocol_assigned ||
-                        event.kind == EventKind::report_preliminary ||
-                        event.kind == EventKind::exam_cancelled;
+      const bool told =
+          event.kind == EventKind::protocol_assigned || event.kind == EventKind::protocol_revised ||
+          event.kind == EventKind::report_preliminary || event.kind == EventKind::exam_cancelled;
       if (told) sender_.notify(event.exam, event.kind);
     }
   }
@@ -128,6 +128,7 @@ class DeliveryActor final : public DeliveryHandle::base {
 bool concerns_hospitals(const Event& event, const DeliverySetup& setup) {
   switch (event.kind) {
     case EventKind::protocol_assigned:
+    case EventKind::protocol_revised:
     case EventKind::report_preliminary:
       return setup.sends_notices;
     case EventKind::delivery_owed:

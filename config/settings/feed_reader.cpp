@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "config/settings/engine_reader.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::settings {
@@ -126,6 +127,11 @@ void read_dialect(TableReader& reader, FeedSettings& feed) {
   reader.choice<FeedAddendum>("addendum", feed.addendum,
                               {{"whole", FeedAddendum::whole}, {"append", FeedAddendum::append}});
   reader.boolean("cda", feed.cda);
+  reader.choice<FeedCdaFormat>("cda_format", feed.cda_format,
+                               {{"text", FeedCdaFormat::text}, {"pdf", FeedCdaFormat::pdf}});
+  if (feed.cda_format == FeedCdaFormat::pdf && !feed.cda) {
+    reader.problem("cda", reader.shown("cda"), "true: cda_format = \"pdf\" needs it");
+  }
   reader.choice<FeedProtocolAck>(
       "protocol_ack", feed.protocol_ack,
       {{"none", FeedProtocolAck::none}, {"client", FeedProtocolAck::client}});
@@ -207,6 +213,7 @@ void read_feed(TableReader& reader, const std::vector<std::string>& sites, FeedS
   reader.table("identifiers", [&](TableReader& table) { read_identifiers(table, feed); });
   reader.tables("procedure", 1024,
                 [&](TableReader& table) { read_procedure(table, feed.procedures.emplace_back()); });
+  read_feed_engine(reader, feed);
 }
 
 std::optional<std::vector<SilenceRule>> parse_silence(std::string_view text) {

@@ -10,6 +10,7 @@
 
 #include "config/settings/values.hpp"
 #include "messages/types/exam.hpp"
+#include "messages/types/node/feed_engine.hpp"
 #include "messages/types/node/feed_style.hpp"
 #include "messages/types/time.hpp"
 
@@ -21,6 +22,8 @@ enum class Transport : std::uint8_t { loopback, tls, vpn };
 /// A status (HL7 SC) of an order that nobody sent: for the regulators' list, a request, or refused.
 enum class FeedUnknownStatus : std::uint8_t { list, request, refuse };
 enum class FeedProtocolAck : std::uint8_t { none, client };
+/// pdf: a PDF body, and the header that national sharing needs.
+enum class FeedCdaFormat : std::uint8_t { text, pdf };
 
 /// Where reports go.
 struct ResultsAddress {
@@ -79,6 +82,7 @@ struct FeedSettings {
   bool sections = false;
   FeedAddendum addendum = FeedAddendum::whole;
   bool cda = false;
+  FeedCdaFormat cda_format = FeedCdaFormat::text;
   FeedProtocolAck protocol_ack = FeedProtocolAck::none;
   FeedRefusal refusal = FeedRefusal::message;
   FeedUnknownStatus unknown_status = FeedUnknownStatus::list;
@@ -87,6 +91,7 @@ struct FeedSettings {
   std::vector<FeedIdentifiers> identifiers;
   std::vector<FeedProcedure> procedures;
   std::vector<SilenceRule> silent_after;
+  std::optional<FeedEngine> engine;  ///< the feed carries this AI engine's results, and no orders
   bool operator==(const FeedSettings&) const = default;
 };
 

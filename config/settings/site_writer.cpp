@@ -1,5 +1,6 @@
 // write_site(): what a generated node's file looks like. Values equal to the default are left out
 // where a reader would only be distracted.
+#include "config/settings/engine_reader.hpp"
 #include "config/settings/feed_reader.hpp"
 #include "config/settings/settings.hpp"
 #include "config/settings/toml_writer.hpp"
@@ -96,6 +97,8 @@ void write_dialect(TomlWriter& out, const FeedSettings& feed) {
   out.boolean("preliminary", feed.preliminary).boolean("sections", feed.sections);
   out.text("addendum", feed.addendum == FeedAddendum::whole ? "whole" : "append");
   out.boolean("cda", feed.cda);
+  // Left out by default, because earlier releases refuse the key.
+  if (feed.cda_format == FeedCdaFormat::pdf) out.text("cda_format", "pdf");
   out.text("protocol_ack", feed.protocol_ack == FeedProtocolAck::none ? "none" : "client");
   out.text("refusal", feed.refusal == FeedRefusal::message ? "message" : "ae");
   constexpr const char* unknown[] = {"list", "request", "refuse"};
@@ -111,6 +114,7 @@ void write_feed(TomlWriter& out, const FeedSettings& feed) {
   write_connection(out, feed);
   out.list_if("doors", feed.doors);
   write_dialect(out, feed);
+  if (feed.engine) write_engine_keys(out, *feed.engine);
   if (!feed.identifiers.empty()) out.header("feed.identifiers");
   for (const FeedIdentifiers& ids : feed.identifiers) {
     std::vector<std::string> all = ids.finess;
@@ -123,6 +127,7 @@ void write_feed(TomlWriter& out, const FeedSettings& feed) {
     out.text_if("region", name_of(procedure.region));
     out.text("side", named(sides, procedure.side)).text_if("pathway", procedure.pathway);
   }
+  if (feed.engine) write_finding_rules(out, *feed.engine);
 }
 
 }  // namespace

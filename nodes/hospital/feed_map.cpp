@@ -75,6 +75,8 @@ hl7::Feed map_feed(const settings::FeedSettings& feed, const Directory& director
   out.preliminary = feed.preliminary;
   out.sections = feed.sections;
   out.cda = feed.cda;
+  out.cda_pdf = feed.cda && feed.cda_format == settings::FeedCdaFormat::pdf;
+  out.engine = feed.engine;
   out.callback_phone = feed.callback_phone;
   out.platform = feed.platform;
   for (const settings::FeedProcedure& p : feed.procedures) {

@@ -118,7 +118,7 @@ bool tells_more(const std::string& known, const std::string& newer) {
          (before->orc3 != after->orc3 || before->obr3 != after->obr3 ||
           before->obr18 != after->obr18 || before->context != after->context ||
           before->attachments != after->attachments || before->identity != after->identity ||
-          before->exam_time != after->exam_time);
+          before->exam_time != after->exam_time || before->imaging != after->imaging);
 }
 
 bool tells_more(const Request& known, const Request& newer) {
@@ -153,6 +153,7 @@ std::string without_procedure(const std::string& sealed, Side ordered) {
                ", mais " + std::string(hl7::side_in_french(side)) + " selon un avis de l'hôpital"});
     }
     opened.procedure.clear();
+    opened.imaging.regions.clear();
     opened.obr4.clear();
   });
 }

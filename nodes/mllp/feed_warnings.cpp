@@ -20,6 +20,11 @@ void add_feed_warnings(const settings::FeedSettings& feed, const std::string& si
          "the directory has no such [[establishment]], so its messages are not accepted: add "
          "it, or correct the feed's `establishments`"});
   }
+  if (feed.engine && directory.engine(feed.engine->name) == nullptr) {
+    out.insert({FeedWarning::Kind::incomplete, feed.name, feed.establishments.front(),
+                "the directory has no [[engine]] named " + feed.engine->name +
+                    ", so its results are refused: add it, or correct the feed's `engine`"});
+  }
   if (!has_hospital || hospital::is_door(feed, directory, site)) return;
   out.insert({FeedWarning::Kind::inactive, feed.name, feed.establishments.front(),
               "the directory does not list " + site +

@@ -13,6 +13,7 @@
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
+#include "actors/core/delivery/report_printing.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/hospital/feed_map.hpp"
@@ -26,6 +27,7 @@
 #include "nodes/mllp/feed_warnings.hpp"
 #include "nodes/mllp/mllp_client.hpp"
 #include "nodes/mllp/mllp_server.hpp"
+#include "nodes/mllp/pdf_queue.hpp"
 #include "nodes/mllp/recipient_rules.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -42,11 +44,14 @@ void ignore_broken_pipes() {
   ::pthread_sigmask(SIG_BLOCK, &pipe, nullptr);
 }
 
+bool is_protocol_event(EventKind event) {
+  return event == EventKind::protocol_assigned || event == EventKind::protocol_revised;
+}
+
 bool wants_notice(const settings::FeedSettings& feed, EventKind event) {
   if (!feed.results) return false;
-  return event == EventKind::protocol_assigned
-             ? feed.protocol_ack == settings::FeedProtocolAck::client
-             : event == EventKind::report_preliminary && feed.preliminary;
+  return is_protocol_event(event) ? feed.protocol_ack == settings::FeedProtocolAck::client
+                                  : event == EventKind::report_preliminary && feed.preliminary;
 }
 
 /// Most changes of a directory are keys, people and shifts, on which no feed depends.
@@ -72,6 +77,7 @@ struct MllpDoor::Implementation {
         certificates(door_metrics),
         files(settings.data_dir),
         names(loop.inbox(), settings.name_lookup),
+        pdfs(loop.inbox()),
         warnings(exam_lookup, loop.inbox()),
         trial(settings.self),
         attempts(settings.times.answer_max),
@@ -81,7 +87,8 @@ struct MllpDoor::Implementation {
                     }) {
     for (const settings::FeedSettings& feed : settings.feeds) {
       if (hl7::charset_of(feed.charset) == hl7::Charset::ascii) ascii_feeds.insert(feed.name);
-      for (const EventKind event : {EventKind::protocol_assigned, EventKind::report_preliminary}) {
+      for (const EventKind event : {EventKind::protocol_assigned, EventKind::protocol_revised,
+                                    EventKind::report_preliminary}) {
         if (wants_notice(feed, event)) wanted_events.insert(event);
       }
     }
@@ -92,7 +99,9 @@ struct MllpDoor::Implementation {
   void set_directory(std::shared_ptr<const Directory> directory);
   void map(hospital::LiveFeed& feed);
   void store_learned_sets();
-  void send(const DeliveryJob& job, MllpClient::Done done);
+  void send(const std::shared_ptr<const DeliveryJob>& job, MllpClient::Done done);
+  std::string count_pdf(const DeliveryJob& job, Result<std::string> pdf);
+  void enqueue(const DeliveryJob& job, MllpClient::Done done, std::string pdf);
   void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient);
   void notify(const Exam& exam, EventKind event);
   void tell(hospital::LiveFeed& feed, const hospital::Notice& notice, bool tries);
@@ -109,6 +118,7 @@ struct MllpDoor::Implementation {
   FeedFiles files;
   Loop loop;
   NameResolver names;
+  PdfQueue pdfs;
   FeedWarningLog warnings;
   hospital::TrialRoom trial;
   hospital::SendAttempts attempts;
@@ -204,7 +214,38 @@ MllpClient* MllpDoor::Implementation::client_of(const hospital::LiveFeed& feed) 
   return at == clients.end() ? nullptr : at->second.get();
 }
 
-void MllpDoor::Implementation::send(const DeliveryJob& job, MllpClient::Done done) {
+void MllpDoor::Implementation::send(const std::shared_ptr<const DeliveryJob>& job,
+                                    MllpClient::Done done) {
+  const hospital::LiveFeed* feed = feed_named(job->feed);
+  if (feed == nullptr || !feed->feed || !delivery::needs_pdf(*job, *feed->feed)) {
+    return enqueue(*job, std::move(done), {});
+  }
+  auto render = [job, names = directory, clock = clocks.of(job->record.request.establishment),
+                 render_pdf = settings.render_pdf]() -> Result<std::string> {
+    const auto report =
+        delivery::printed_report(*job, *names, clock, delivery::PrintedAs::signed_version);
+    return report ? render_pdf(*report) : report.error();
+  };
+  auto rendered = [this, job, done = std::move(done)](std::optional<Result<std::string>> pdf) {
+    pdf ? enqueue(*job, done, count_pdf(*job, std::move(*pdf))) : done(SendOutcome::withdrawn, {});
+  };
+  pdfs.add(job->feed,
+           {{job->exam, job->version, job->recipient}, std::move(render), std::move(rendered)});
+}
+
+/// @return Empty after a failure: the report must arrive all the same, so its CDA gets the text.
+std::string MllpDoor::Implementation::count_pdf(const DeliveryJob& job, Result<std::string> pdf) {
+  metrics.report_pdfs.of(pdf ? "ok" : "failed").add();
+  if (pdf) return std::move(pdf).value();
+  telemetry::log_error("report_pdf_failed", {{"feed", job.feed},
+                                             {"exam", job.exam_number},
+                                             {"why", pdf.error().what},
+                                             {"advice", "the CDA has the report as text instead"}});
+  return {};
+}
+
+void MllpDoor::Implementation::enqueue(const DeliveryJob& job, MllpClient::Done done,
+                                       std::string pdf) {
   hospital::LiveFeed* feed = feed_named(job.feed);
   if (feed != nullptr && feed->feed && delivery::is_told_by_acknowledgement(job, *feed->feed)) {
     return done(SendOutcome::delivered, "told in the acknowledgement");
@@ -217,8 +258,8 @@ void MllpDoor::Implementation::send(const DeliveryJob& job, MllpClient::Done don
   if (!feed->feed->written) {  // another centre has taken its orders so far
     feed->feed->written = hl7::charset_of(hl7::unsealed(job.record.request.sealed).charset);
   }
-  auto message =
-      delivery::report_message(job, *feed->feed, clocks.of(job.record.request.establishment));
+  auto message = delivery::report_message(
+      job, *feed->feed, clocks.of(job.record.request.establishment), std::move(pdf));
   if (!message) {
     telemetry::log_error("report_not_built",
                          {{"exam", job.exam_number}, {"code", message.error().code}});
@@ -239,6 +280,7 @@ void MllpDoor::Implementation::send(const DeliveryJob& job, MllpClient::Done don
 
 void MllpDoor::Implementation::withdraw(ExamId exam, ReportVersion version,
                                         std::uint8_t recipient) {
+  pdfs.withdraw({exam, version, recipient});
   const auto at = jobs.find({exam, version, recipient});
   if (at == jobs.end()) return;
   const auto [client, id] = at->second;
@@ -296,7 +338,7 @@ void MllpDoor::Implementation::notify(const Exam& exam, EventKind event) {
   const Establishment* e =
       directory ? directory->establishment(exam.request.establishment) : nullptr;
   if (e == nullptr || e->doors.empty() || e->doors.front() != settings.self) return;
-  const bool protocol = event == EventKind::protocol_assigned;
+  const bool protocol = is_protocol_event(event);
   for (const std::string& recipient : e->recipients) {
     hospital::LiveFeed* feed = feed_named(recipient);
     if (feed == nullptr || !wants_notice(feed->settings, event)) continue;
@@ -371,7 +413,7 @@ std::uint16_t MllpDoor::port_of(std::string_view feed) const {
 void MllpDoor::send(std::shared_ptr<const DeliveryJob> job,
                     std::function<void(SendOutcome, std::string)> done) {
   implementation_->loop.inbox()->post(
-      [this, job = std::move(job), done = std::move(done)] { implementation_->send(*job, done); });
+      [this, job = std::move(job), done = std::move(done)] { implementation_->send(job, done); });
 }
 
 void MllpDoor::withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) {

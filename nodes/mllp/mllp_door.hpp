@@ -23,6 +23,7 @@
 #include "messages/types/result.hpp"
 #include "nodes/mllp/door_times.hpp"
 #include "nodes/mllp/name_resolver.hpp"
+#include "nodes/pdf/renderer.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::door {
@@ -37,6 +38,7 @@ struct DoorSettings {
   std::filesystem::path data_dir = {};  ///< for FeedFiles; empty: nothing is stored
   NameResolver::Lookup name_lookup = NameResolver::system_lookup;
   AuditRecorder* audit = &no_audit();  ///< must outlive the door
+  pdf::Renderer render_pdf = pdf::render;
 };
 /// The part of a site's settings that the door needs.
 DoorSettings door_settings(const settings::SiteSettings& site, AuditRecorder& audit = no_audit());

@@ -6,23 +6,16 @@
 #include <array>
 #include <vector>
 
+#include "actors/core/delivery/report_versions.hpp"
 #include "actors/core/delivery/resend.hpp"
 #include "messages/hl7/payload/sealed.hpp"
-#include "messages/hl7/reports/read_back.hpp"
+#include "messages/hl7/reports/cda.hpp"
 #include "messages/hl7/reports/report_history.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
-#include "messages/hl7/text/charset.hpp"
 
 namespace vigie::delivery {
 namespace {
-
-const Report* version_of(const Exam& exam, ReportVersion version) {
-  const auto at = std::find_if(exam.reports.begin(), exam.reports.end(), [&](const Report& r) {
-    return is_version(r.kind) && r.version == version;
-  });
-  return at == exam.reports.end() ? nullptr : &*at;
-}
 
 hl7::ReportEvent event_of(const Report& report) {
   switch (report.kind) {
@@ -35,32 +28,6 @@ hl7::ReportEvent event_of(const Report& report) {
   }
 }
 
-/// The versions before `report`, the oldest first.
-std::vector<const Report*> before(const Exam& exam, const Report& report) {
-  std::vector<const Report*> out;
-  for (const Report& r : exam.reports) {
-    if (is_version(r.kind) && r.version < report.version) out.push_back(&r);
-  }
-  std::sort(out.begin(), out.end(),
-            [](const Report* a, const Report* b) { return a->version < b->version; });
-  return out;
-}
-
-/// The signed text. If a workstation sent it in another encoding, the report says how it was
-/// decoded. RTF is refused at signing; RTF accepted below level 9 is sent unchanged, since a
-/// conversion could silently change its meaning.
-std::string text_of(const Report& report) {
-  if (hl7::is_utf8(report.text) && hl7::is_rtf(report.text)) {
-    return report.text +
-           "\n(Ce compte rendu a été signé au format RTF. S'il est illisible, appelez le "
-           "radiologue.)";
-  }
-  if (hl7::is_utf8(report.text)) return report.text;
-  return hl7::decode_message(report.text, {}, '~', {}).text +
-         "\n(Ce texte est arrivé dans un autre encodage que l'UTF-8 : il a été lu comme du "
-         "Windows-1252.)";
-}
-
 /// What stood before `report`: the newest whole text that was not withdrawn, and what was added to
 /// it since.
 std::string text_before(const Exam& exam, const Report& report) {
@@ -71,15 +38,6 @@ std::string text_before(const Exam& exam, const Report& report) {
     if (r->kind == ReportKind::addendum) text = hl7::with_addendum(text_of(*r), text);
   }
   return text;
-}
-
-/// The critical finding of the text that stood before `report`; empty: none.
-std::string critical_before(const Exam& exam, const Report& report) {
-  std::string finding;
-  for (const Report* r : before(exam, report)) {
-    if (r->kind != ReportKind::addendum || !r->critical.empty()) finding = r->critical;
-  }
-  return finding;
 }
 
 /// The feed decides whether an addendum goes alone or before the whole text. A whole text that was
@@ -98,39 +56,6 @@ void set_texts(const Exam& exam, const Report& report, const hl7::Feed& feed,
   if (content.critical.empty() && feed.addendum == FeedAddendum::whole) {
     content.critical = critical_before(exam, report);
   }
-}
-
-/// The order changed after `report`, or before it and nobody had acknowledged that.
-bool misses_change(const Exam& exam, const Report& report) {
-  bool is_missed = false;
-  for (const TimelineItem& item : exam.timeline) {
-    const auto kind = static_cast<EventKind>(item.event);
-    if (kind == EventKind::procedure_changed) is_missed = true;
-    if (kind == EventKind::change_acked && item.index < report.index) is_missed = false;
-  }
-  return is_missed;
-}
-
-/// The critical findings of preliminary reports, which may never have reached the hospital: each
-/// by its code, or by its text where the reader gave no code. A withdrawal takes them back.
-std::vector<std::string> preliminary_findings(const Exam& exam, const Report& report) {
-  std::vector<std::string> out;
-  const auto is_withdrawal = [](const Report* r) { return r->kind == ReportKind::withdrawal; };
-  if (std::ranges::any_of(before(exam, report), is_withdrawal)) return out;
-  for (const Report& r : exam.reports) {
-    if (r.kind != ReportKind::preliminary || r.critical.empty()) continue;
-    std::string finding = r.critical == "CRITIQUE" ? text_of(r) : r.critical;
-    std::ranges::replace(finding, '\n', ' ');
-    if (finding != report.critical && std::ranges::find(out, finding) == out.end()) {
-      out.push_back(std::move(finding));
-    }
-  }
-  // Of a preliminary report that a later one replaced, only the exam keeps the finding.
-  if (!exam.critical.empty() &&
-      std::ranges::count(exam.reports, exam.critical, &Report::critical) == 0) {
-    out.push_back(exam.critical == "CRITIQUE" ? "appelez le radiologue" : exam.critical);
-  }
-  return out;
 }
 
 hl7::ReportHistory history_of(const Exam& exam, const Report& report, const hl7::Feed& feed) {
@@ -169,17 +94,6 @@ hl7::Clinician clinician(const Directory* directory, PersonId id) {
 std::string protocol_text(const Directory* directory, const std::string& code) {
   const Protocol* known = directory ? directory->protocol(code) : nullptr;
   return known && !known->name.empty() ? known->name + " (" + code + ")" : code;
-}
-
-UtcTime to_utc(FedTime at, Millis utc_offset) {
-  return at ? UtcTime{(at + utc_offset).value} : UtcTime{};
-}
-
-/// When the examination was made: as its hospital says, else when its first image came.
-hl7::LocalTime exam_time(const Exam& exam, Millis utc_offset, const LocalClock& clock) {
-  const auto sealed = hl7::unseal(exam.request.sealed);
-  const auto said = sealed ? clock.read(sealed->exam_time) : hl7::LocalTime{};
-  return said.utc ? said : clock.at(to_utc(exam.first_image_at, utc_offset));
 }
 
 /// The exam's sealed field; for a request that came without one, what the room knows of the order.
@@ -237,6 +151,7 @@ void fill_notice(const Exam& exam, const Directory* directory, hl7::ReportConten
       break;
     case hl7::ReportEvent::accepted:
       content.protocol = protocol_text(directory, exam.protocol);
+      if (!exam.instructions.empty()) content.protocol += "\nConsignes : " + exam.instructions;
       break;
     case hl7::ReportEvent::preliminary:
       for (const Report& r : exam.reports) {
@@ -265,8 +180,7 @@ std::string_view name_of(hl7::ReportEvent event) {
 hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
   const Exam& exam = job.record;
   hl7::ReportDocument out;
-  out.series = message_id(job.exam_number, {}, job.feed,
-                          "document, received@" + std::to_string(exam.received_at.value));
+  out.series = document_series(job);
   out.version = static_cast<int>(report.version.value);
   const auto earlier = before(exam, report);
   if (!earlier.empty() && earlier.back()->kind != ReportKind::withdrawal) {
@@ -275,6 +189,8 @@ hl7::ReportDocument document_of(const DeliveryJob& job, const Report& report) {
   out.hospital = exam.request.establishment;
   out.modality = exam.request.modality;
   out.accessions = exam.request.accessions;
+  out.region = exam.request.region;
+  out.dose = exam.dose;
   return out;
 }
 
@@ -332,9 +248,19 @@ std::string message_id(std::string_view exam_number, ReportVersion version,
   return out;
 }
 
+std::string document_series(const DeliveryJob& job) {
+  return message_id(job.exam_number, {}, job.feed,
+                    "document, received@" + std::to_string(job.record.received_at.value));
+}
+
+bool needs_pdf(const DeliveryJob& job, const hl7::Feed& feed) {
+  return feed.cda_pdf && version_of(job.record, job.version) != nullptr &&
+         hl7::can_have_document(hl7::unsealed(job.record.request.sealed));
+}
+
 Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
-                                const LocalClock& clock) {
-  const Millis utc_offset{job.signed_at.value - job.record.signed_at.value};
+                                const LocalClock& clock, std::string pdf) {
+  const Millis utc_offset = utc_offset_of(job);
   if (!job.version && is_ended_unread(job.record.state)) {
     return ending_message(job, utc_offset, feed, clock);
   }
@@ -351,6 +277,8 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
   content.reader = clinician(job.author, job.author_rpps);
   set_texts(job.record, *report, feed, content);
   if (feed.cda) content.document = document_of(job, *report);
+  content.document.images_at = clock.at(to_utc(job.record.images_at, utc_offset));
+  content.document.pdf = std::move(pdf);
   return build(job.record, std::move(content), feed, history_of(job.record, *report, feed));
 }
 
@@ -369,8 +297,11 @@ Result<Outgoing> notice_message(const Exam& exam, std::string_view exam_number,
     became = std::max(became, report.at.value);
     history = history_of(exam, report, feed);
   }
-  content.message_id = message_id(exam_number, {}, feed.name,
-                                  std::string(name_of(event)) + "@" + std::to_string(became));
+  std::string what = std::string(name_of(event)) + "@" + std::to_string(became);
+  if (event == hl7::ReportEvent::accepted && exam.protocol_version > 1) {
+    what += " protocol " + std::to_string(exam.protocol_version);  // a revision keeps the state
+  }
+  content.message_id = message_id(exam_number, {}, feed.name, what);
   content.exam_number = exam_number;
   content.sent_at = clock.at(at);
   content.exam_time = exam_time(exam, utc_offset, clock);

@@ -27,9 +27,21 @@ struct Outgoing {
 
 /// The report of `job`: MSH-7 is when that version was signed. Version 0 is the notice that the
 /// exam was refused or cancelled.
+/// @param pdf The body of the CDA, if needs_pdf(). Without it the CDA has the text.
 /// @errors Errc::not_found: the exam has no such version. Those of hl7::build_report.
 Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
-                                const LocalClock& clock = {});
+                                const LocalClock& clock = {}, std::string pdf = {});
+
+/// The job's message has a CDA whose body is a PDF (report_printing.hpp).
+bool needs_pdf(const DeliveryJob& job, const hl7::Feed& feed);
+
+/// The same for all versions of the job's report to its feed: the input of hl7::document_id().
+std::string document_series(const DeliveryJob& job);
+
+/// From federation time to UTC.
+inline Millis utc_offset_of(const DeliveryJob& job) {
+  return Millis{job.signed_at.value - job.record.signed_at.value};
+}
 
 /// The job is the notice of an ending that this feed (refusal = "ae") has already read in the
 /// acknowledgement of its own message: a refused ultrasound, or a cancel that took effect at once.

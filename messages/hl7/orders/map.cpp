@@ -8,6 +8,7 @@
 #include "messages/hl7/orders/context.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/identity.hpp"
+#include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/ins.hpp"
 #include "messages/hl7/orders/laterality.hpp"
 #include "messages/hl7/orders/order_join.hpp"
@@ -23,31 +24,6 @@ namespace {
 bool is_version(std::string_view version) {
   return version.size() >= 3 && version.substr(0, 2) == "2." && version[2] >= '1' &&
          version[2] <= '9' && (version.size() == 3 || version[3] == '.');
-}
-
-/// What concerns the whole message; nullopt: go on.
-std::optional<Refusal> check_header(const Message& message, const Feed& feed) {
-  const Segment* msh = &message.msh();
-  const std::string id = message.text(msh, 10, 0);
-  if (id.empty()) {
-    return refuse(ErrorCode::required_field, {"MSH", 1, 10}, "Identifiant de message absent");
-  }
-  if (id.size() > limits::name_bytes) {
-    return refuse(ErrorCode::data_type, {"MSH", 1, 10}, "Identifiant de message trop long");
-  }
-  const std::string processing = message.text(msh, 11);
-  const bool training = feed.federation == FederationMode::training;
-  const bool drill = processing == "T" || processing == "D";
-  if (!processing.empty() && processing != "P" && !(training && drill)) {
-    return refuse(ErrorCode::processing_id, {"MSH", 1, 11},
-                  drill ? "Message de test refusé : cette fédération est en production"
-                        : "Mode de traitement inconnu (MSH-11)");
-  }
-  const std::string version = message.text(msh, 12);
-  if (!version.empty() && !is_version(version)) {
-    return refuse(ErrorCode::version_id, {"MSH", 1, 12}, "Version HL7 non prise en charge");
-  }
-  return std::nullopt;
 }
 
 /// What the message says itself: sent again, it is the same, whatever came meanwhile.
@@ -262,6 +238,7 @@ void seal_rest(const Group& group, const Order& order, Control control, Sealed& 
     std::erase_if(out.context, is_emptied);
   }
   out.attachments = attachments_of(group);
+  out.imaging = imaging_facts_of(group, order.action);
 }
 
 Checked<Order> map_group(const Group& group, const Kind& kind, Day today) {
@@ -351,6 +328,30 @@ Checked<std::vector<Order>> map_other_event(const Message& message, const Feed& 
 }
 
 }  // namespace
+
+std::optional<Refusal> check_header(const Message& message, const Feed& feed) {
+  const Segment* msh = &message.msh();
+  const std::string id = message.text(msh, 10, 0);
+  if (id.empty()) {
+    return refuse(ErrorCode::required_field, {"MSH", 1, 10}, "Identifiant de message absent");
+  }
+  if (id.size() > limits::name_bytes) {
+    return refuse(ErrorCode::data_type, {"MSH", 1, 10}, "Identifiant de message trop long");
+  }
+  const std::string processing = message.text(msh, 11);
+  const bool training = feed.federation == FederationMode::training;
+  const bool drill = processing == "T" || processing == "D";
+  if (!processing.empty() && processing != "P" && !(training && drill)) {
+    return refuse(ErrorCode::processing_id, {"MSH", 1, 11},
+                  drill ? "Message de test refusé : cette fédération est en production"
+                        : "Mode de traitement inconnu (MSH-11)");
+  }
+  const std::string version = message.text(msh, 12);
+  if (!version.empty() && !is_version(version)) {
+    return refuse(ErrorCode::version_id, {"MSH", 1, 12}, "Version HL7 non prise en charge");
+  }
+  return std::nullopt;
+}
 
 std::string hospital_named_in(const Message& message) {
   const Feed any;

@@ -2,6 +2,7 @@
 // never MSH-9 alone; each field is the first non-empty of its places, left to right.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,6 +17,9 @@ namespace vigie::hl7 {
 /// studies. `today` is only used for the age. At most limits::orders_per_message.
 /// @errors a Refusal to be answered AE (build_ack); nothing may be stored.
 Checked<std::vector<Order>> map_message(const Message& message, const Feed& feed, Day today);
+
+/// MSH-10, MSH-11 and MSH-12, which any message must have right. nullopt: they are.
+std::optional<Refusal> check_header(const Message& message, const Feed& feed);
 
 /// What one field of a request became, and from where ("ORC-2.1"); for `vigie submit --explain`.
 /// Values are the hospital's own text: for the operator who holds the file, never for a log.

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/terms/side_words.hpp"
@@ -37,6 +38,7 @@ void join_context(Request& into, const Request& next) {
   VIGIE_ASSERT(sealed && other);
   take_fuller(sealed->procedure, other->procedure);
   take_fuller(sealed->obr4, other->obr4);
+  join_imaging_facts(sealed->imaging, other->imaging);
   const auto add_new = [](auto& all, auto& more, const auto& is_same) {
     for (auto& one : more) {
       if (std::none_of(all.begin(), all.end(),

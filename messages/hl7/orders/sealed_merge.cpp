@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/imaging_facts.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/orders/order.hpp"
 #include "messages/hl7/orders/same_patient.hpp"
@@ -145,6 +146,10 @@ Sealed merge(const Sealed& base, Sealed newer, Lateness late) {
   take_times(newer, late, out);
   show_other_name(out.identity, newer);
   merge_clinical(base, newer, out);
+  if (is_other_procedure(base.procedure, out.procedure) && !base.procedure.empty()) {
+    out.imaging.regions.clear();
+  }
+  merge_imaging_facts(out.imaging, newer.imaging, late.order);
   record_identity(base.identity, out);
   for (const Attachment& attachment : newer.attachments) {
     if (std::find(out.attachments.begin(), out.attachments.end(), attachment) ==

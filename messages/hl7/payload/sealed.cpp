@@ -29,6 +29,12 @@ constexpr std::pair<std::string_view, MessageTime Sealed::*> time_fields[] = {
     {"sent.record", &Sealed::record_time},
     {"sent.facts", &Sealed::facts_time}};
 
+constexpr std::pair<std::string_view, std::string ImagingFacts::*> imaging_fields[] = {
+    {"sent.dose", &ImagingFacts::dose},
+    {"sent.issuers", &ImagingFacts::accession_issuers},
+    {"sent.retention", &ImagingFacts::retention},
+    {"sent.regions", &ImagingFacts::regions}};
+
 struct IdentityField {
   std::string_view key;
   std::string Identity::*member;
@@ -174,6 +180,11 @@ void put_trailer(std::string& out, const Sealed& sealed) {
   }
   put(out, "sent.charset", truncate(sealed.feed_charset, charset_bytes));
   put(out, "sent.repertoire", truncate(sealed.repertoire, charset_bytes));
+  for (const auto& [key, member] : imaging_fields) {
+    std::string line;
+    put(line, key, sealed.imaging.*member);
+    if (out.size() + line.size() <= limits::sealed_bytes) out += line;
+  }
 }
 
 /// Piece `index` of `text` as an enumerator; one that this release does not know is 0.
@@ -191,6 +202,9 @@ void read_trailer(std::string_view key, const std::string& value, Sealed& out) {
     if (name == key) {
       out.*member = {std::string(piece(value, '|', 1)), std::string(piece(value, '|', 2))};
     }
+  }
+  for (const auto& [name, member] : imaging_fields) {
+    if (name == key) out.imaging.*member = value;
   }
   if (key == "sent.exam") {
     out.version = {enumerator_in(value, 1, Side::both), enumerator_in(value, 2, SideOrigin::field),

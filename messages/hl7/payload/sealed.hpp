@@ -80,6 +80,15 @@ struct OrderVersion {
   bool operator==(const OrderVersion&) const = default;
 };
 
+/// What only the report's document needs. A member can have several lines.
+struct ImagingFacts {
+  std::string accession_issuers;  ///< lines of "OID ACCESSION", from IPC-1
+  std::string regions;            ///< lines of "SNOMED-CODE words"
+  std::string retention;          ///< of the images: "730 jours"
+  std::string dose;               ///< lines of "PDL : 850 mGy.cm"
+  bool operator==(const ImagingFacts&) const = default;
+};
+
 /// Echo fields are raw, under the usual separators |^~\&; the others are plain text.
 struct Sealed {
   std::string sending_application, sending_facility;      ///< MSH-3, 4 of the order
@@ -110,6 +119,7 @@ struct Sealed {
   std::string feed_charset;
   /// The characters that its reports may use: see repertoire_stamp(). Empty: the common Latin ones.
   std::string repertoire;
+  ImagingFacts imaging;  ///< each is left out if the clinical context leaves no room for it
   bool operator==(const Sealed&) const = default;
 };
 

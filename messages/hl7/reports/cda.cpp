@@ -2,292 +2,244 @@
 
 #include <utility>
 
+#include "messages/hl7/reports/cda_codes.hpp"
 #include "messages/hl7/reports/document_subject.hpp"
+#include "messages/hl7/reports/exam_details.hpp"
 #include "messages/hl7/reports/oid.hpp"
 #include "messages/hl7/reports/report_order.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/text/base64.hpp"
 #include "messages/hl7/text/charset.hpp"
-#include "messages/hl7/text/xml.hpp"
 
 namespace vigie::hl7 {
 namespace {
 
 constexpr std::string_view people_oid = "1.2.250.1.71.4.2.1";
 constexpr std::string_view structures_oid = "1.2.250.1.71.4.2.2";
-constexpr std::string_view loinc_oid = "2.16.840.1.113883.6.1";
-constexpr std::string_view dicom_oid = "1.2.840.10008.2.16.4";
 constexpr std::string_view unknown_person = "INCONNU";
 
-std::string display_of(Modality modality) {
-  constexpr std::pair<Modality, std::string_view> names[] = {
-      {Modality::ct, "Tomodensitométrie"},
-      {Modality::mr, "Résonance magnétique"},
-      {Modality::cr, "Radiographie assistée par ordinateur"},
-      {Modality::dx, "Radiographie numérique"},
-      {Modality::us, "Échographie"},
-      {Modality::xa, "Angiographie X-Ray"},
-      {Modality::nm, "Médecine nucléaire"},
-      {Modality::pt, "TEP : Tomographie par émission de positons"},
-      {Modality::mg, "Mammographie"}};
-  for (const auto& [known, name] : names) {
-    if (known == modality) {
-      return std::string(name);
-    }
+struct XmlBytes : pugi::xml_writer {
+  void write(const void* data, std::size_t size) override {
+    bytes.append(static_cast<const char*>(data), size);
   }
-  return {};
-}
+  std::string bytes = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+};
 
-/// Writes one document. Lives as long as its inputs.
+/// Writes one document, in the order of the schema. Lives as long as its inputs.
+///
+/// A feed with `cda_pdf` gets the header that the national imaging report needs. Other feeds keep
+/// the header with which their hospital tested its interface.
 class CdaWriter {
  public:
   CdaWriter(const Sealed& sealed, const ReportContent& content, const Feed& feed)
       : sealed_(sealed),
         content_(content),
+        document_(content.document),
+        feed_(feed),
         hospital_(hospital_of(sealed, content, feed)),
         signed_at_(timestamp(content.signed_at)),
-        done_at_(content.exam_time.utc ? timestamp(content.exam_time) : signed_at_) {}
+        done_at_(content.exam_time.utc ? content.exam_time : content.signed_at) {}
 
   std::string write(std::string_view text) const {
-    const std::string all = header() + patient() + author() + custodian() + authenticator() +
-                            orders() + acts() + replaced() + encounter() + body(text);
-    return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" +
-           xml_element("ClinicalDocument",
-                       {{"xmlns", "urn:hl7-org:v3"}, {"xmlns:ps3-20", "urn:dicom-org:ps3-20"}},
-                       all) +
-           "\n";
+    pugi::xml_document xml;
+    CdaElement root = CdaElement(xml).add(
+        "ClinicalDocument",
+        {{"xmlns", "urn:hl7-org:v3"}, {"xmlns:ps3-20", "urn:dicom-org:ps3-20"}});
+    header(root);
+    patient(root.add("recordTarget").add("patientRole"));
+    participants(root);
+    orders(root);
+    acts(root);
+    if (document_.replaces != 0 && content_.event != ReportEvent::withdrawn) {
+      root.add("relatedDocument", {{"typeCode", "RPLC"}})
+          .add("parentDocument")
+          .add("id", {{"root", document_id(document_.series, document_.replaces)}});
+    }
+    encounter(root.add("componentOf").add("encompassingEncounter"));
+    body(root.add("component").add("nonXMLBody"), text);
+    XmlBytes out;
+    xml.save(out, "", pugi::format_raw | pugi::format_no_declaration, pugi::encoding_utf8);
+    return out.bytes + "\n";
   }
 
  private:
   /// A withdrawn report takes back the document that it was.
   int version() const {
-    const ReportDocument& document = content_.document;
-    return content_.event == ReportEvent::withdrawn ? document.replaces : document.version;
+    return content_.event == ReportEvent::withdrawn ? document_.replaces : document_.version;
   }
-  std::string id_of(int version) const {
-    return oid_of("document " + content_.document.series + " version " + std::to_string(version));
+  const std::string& procedure() const {
+    return feed_.cda_pdf && sealed_.procedure.empty() ? content_.procedure : sealed_.procedure;
   }
 
-  std::string header() const {
-    const std::string asked = piece(sealed_.procedure, '^', 2).empty()
-                                  ? sealed_.procedure
-                                  : std::string(piece(sealed_.procedure, '^', 2));
+  void header(CdaElement root) const {
+    const std::string_view words = piece(procedure(), '^', 2);
+    const std::string asked = words.empty() ? procedure() : std::string(words);
     std::string title = "CR d'imagerie médicale" + (asked.empty() ? "" : " - " + asked);
     if (content_.side != Side::none) title += " - " + std::string(side_words(content_.side));
-    return xml_element("realmCode", {{"code", "FR"}}) +
-           xml_element("typeId",
-                       {{"root", "2.16.840.1.113883.1.3"}, {"extension", "POCD_HD000040"}}) +
-           xml_element("templateId", {{"root", "2.16.840.1.113883.2.8.2.1"}}) +
-           xml_element("templateId", {{"root", "1.2.250.1.213.1.1.1.1"}}) +
-           xml_element("templateId", {{"root", "1.3.6.1.4.1.19376.1.2.20"}}) +
-           xml_element("id", {{"root", id_of(version())}}) +
-           xml_element("code", {{"code", "18748-4"},
-                                {"displayName", "CR d'imagerie médicale"},
-                                {"codeSystem", loinc_oid},
-                                {"codeSystemName", "LOINC"}}) +
-           xml_element("title", {}, xml_text(title)) +
-           xml_element("effectiveTime", {{"value", signed_at_}}) +
-           xml_element("confidentialityCode", {{"code", "N"},
-                                               {"displayName", "Normal"},
-                                               {"codeSystem", "2.16.840.1.113883.5.25"}}) +
-           xml_element("languageCode", {{"code", "fr-FR"}}) +
-           xml_element("setId", {{"root", oid_of("document " + content_.document.series)}}) +
-           xml_element("versionNumber", {{"value", std::to_string(version())}});
+    root.add("realmCode", {{"code", "FR"}});
+    root.add("typeId", {{"root", "2.16.840.1.113883.1.3"}, {"extension", "POCD_HD000040"}});
+    for (const char* oid :
+         {"2.16.840.1.113883.2.8.2.1", "1.2.250.1.213.1.1.1.1", "1.3.6.1.4.1.19376.1.2.20"}) {
+      root.add("templateId", {{"root", oid}});
+    }
+    root.add("id", {{"root", document_id(document_.series, version())}});
+    CdaElement code = root.add("code", {{"code", "18748-4"},
+                                        {"displayName", "CR d'imagerie médicale"},
+                                        {"codeSystem", loinc_oid},
+                                        {"codeSystemName", "LOINC"}});
+    if (feed_.cda_pdf && !asked.empty()) add_procedure_code(code, "translation", procedure());
+    root.add_text("title", title);
+    root.add("effectiveTime", {{"value", signed_at_}});
+    root.add("confidentialityCode",
+             {{"code", "N"}, {"displayName", "Normal"}, {"codeSystem", "2.16.840.1.113883.5.25"}});
+    root.add("languageCode", {{"code", "fr-FR"}});
+    root.add("setId", {{"root", oid_of("document " + document_.series)}});
+    root.add("versionNumber", {{"value", std::to_string(version())}});
   }
 
-  std::string patient() const {
+  void patient(CdaElement role) const {
     const Bearer who = bearer_of(sealed_);
-    std::string ids;
-    if (who.is_qualified()) {
-      ids += xml_element("id", {{"root", who.ins_oid}, {"extension", who.ins}});
+    if (who.is_qualified()) role.add("id", {{"root", who.ins_oid}, {"extension", who.ins}});
+    if (!who.ipp.empty()) role.add("id", {{"root", who.ipp_oid}, {"extension", who.ipp}});
+    if (!who.is_qualified() && who.ipp.empty()) {  // unidentified: known by the examination
+      role.add("id", {{"root", oid_of("examinations")}, {"extension", content_.exam_number}});
     }
-    if (!who.ipp.empty()) {
-      ids += xml_element("id", {{"root", who.ipp_oid}, {"extension", who.ipp}});
+    CdaElement person = role.add("patient");
+    names(person.add("name"), who);
+    const std::string_view sex = sealed_.identity.sex;
+    person.add("administrativeGenderCode", {{"code", sex == "F" || sex == "M" ? sex : "UN"},
+                                            {"displayName", sex == "F"   ? "Féminin"
+                                                            : sex == "M" ? "Masculin"
+                                                                         : "Inconnu"},
+                                            {"codeSystem", "2.16.840.1.113883.5.1"}});
+    person.add("birthTime", {{"value", who.birth_date}});
+    if (!who.birth_place.empty()) {
+      person.add("birthplace").add("place").add("addr").add_text("county", who.birth_place);
     }
-    if (ids.empty()) {  // nobody knows who they are yet: known by the examination
-      ids = xml_element("id",
-                        {{"root", oid_of("examinations")}, {"extension", content_.exam_number}});
-    }
-    return xml_element(
-        "recordTarget", {},
-        xml_element("patientRole", {}, ids + xml_element("patient", {}, person(who))));
   }
 
-  std::string person(const Bearer& who) const {
-    const std::string& sex = sealed_.identity.sex;
-    const bool is_known = sex == "F" || sex == "M";
-    std::string out = xml_element("name", {}, names(who));
-    out +=
-        xml_element("administrativeGenderCode", {{"code", is_known ? std::string_view(sex) : "UN"},
-                                                 {"displayName", sex == "F"   ? "Féminin"
-                                                                 : sex == "M" ? "Masculin"
-                                                                              : "Inconnu"},
-                                                 {"codeSystem", "2.16.840.1.113883.5.1"}});
-    out += xml_element("birthTime", {{"value", who.birth_date}});
-    if (!who.birth_place.empty()) {
-      const std::string county = xml_element("county", {}, xml_text(who.birth_place));
-      out +=
-          xml_element("birthplace", {}, xml_element("place", {}, xml_element("addr", {}, county)));
-    }
+  static void names(CdaElement name, const Bearer& who) {
+    const bool has_name = !who.birth_name.empty() || !who.usual_name.empty();
+    const std::string_view given = who.given.empty() ? unknown_person : std::string_view(who.given);
+    name.add_text("family", who.birth_name, {{"qualifier", "BR"}});
+    name.add_text("given", who.all_given.empty() ? given : std::string_view(who.all_given));
+    name.add_text("given", who.birth_name.empty() ? "" : given, {{"qualifier", "BR"}});
+    name.add_text("family", has_name ? std::string_view(who.usual_name) : unknown_person,
+                  {{"qualifier", "CL"}});
+    name.add_text("given", who.usual_name.empty() ? "" : given, {{"qualifier", "CL"}});
+  }
+
+  CdaElement organisation(CdaElement parent, const char* name) const {
+    CdaElement out = parent.add(name);
+    const std::string number = hospital_.finess.empty() ? "" : "1" + hospital_.finess;
+    out.add("id", {{"root", structures_oid}, {"extension", number}});
+    out.add_text("name", hospital_.name);
     return out;
   }
 
-  static std::string names(const Bearer& who) {
-    const auto part = [](std::string_view name, std::string_view qualifier, std::string_view text) {
-      return text.empty() ? std::string{}
-                          : xml_element(name, {{"qualifier", qualifier}}, xml_text(text));
-    };
-    const bool has_name = !who.birth_name.empty() || !who.usual_name.empty();
-    const std::string_view given = who.given.empty() ? unknown_person : std::string_view(who.given);
-    return part("family", "BR", who.birth_name) +
-           part("given", "", who.all_given.empty() ? given : std::string_view(who.all_given)) +
-           part("given", "BR", who.birth_name.empty() ? "" : given) +
-           part("family", "CL", has_name ? std::string_view(who.usual_name) : unknown_person) +
-           part("given", "CL", who.usual_name.empty() ? "" : given);
+  /// Only the reader's speciality is known: HL7 does not give that of the hospital's doctor.
+  void doctor(CdaElement entity, const Clinician& who) const {
+    if (who.rpps.empty()) {
+      entity.add("id", {{"nullFlavor", "UNK"}});
+    } else {
+      entity.add("id", {{"root", people_oid}, {"extension", "8" + who.rpps}});
+    }
+    if (&who == &content_.reader) {
+      entity.add("code", {{"code", "G15_10/SM44"},
+                          {"displayName", "Médecin - Radio-diagnostic (SM)"},
+                          {"codeSystem", "1.2.250.1.213.1.1.4.5"}});
+    }
+    CdaElement name = entity.add("assignedPerson").add("name");
+    name.add_text("given", who.given);
+    name.add_text("family", who.family.empty() ? unknown_person : std::string_view(who.family));
+    organisation(entity, "representedOrganization")
+        .add("standardIndustryClassCode", {{"code", "ETABLISSEMENT"},
+                                           {"displayName", "Etablissement de santé"},
+                                           {"codeSystem", "1.2.250.1.213.1.1.4.9"}});
   }
 
-  std::string organisation(std::string_view name, std::string_view kind = {}) const {
-    const std::string number = hospital_.finess.empty() ? "" : "1" + hospital_.finess;
-    return xml_element(
-        name, {},
-        xml_element("id", {{"root", structures_oid}, {"extension", number}}) +
-            (hospital_.name.empty() ? std::string{}
-                                    : xml_element("name", {}, xml_text(hospital_.name))) +
-            std::string(kind));
+  void author(CdaElement author, const Clinician& who) const {
+    author.add("time", {{"value", signed_at_}});
+    doctor(author.add("assignedAuthor"), who);
   }
-  std::string its_organisation() const {
-    return organisation(
-        "representedOrganization",
-        xml_element("standardIndustryClassCode", {{"code", "ETABLISSEMENT"},
-                                                  {"displayName", "Etablissement de santé"},
-                                                  {"codeSystem", "1.2.250.1.213.1.1.4.9"}}));
+  void signer(CdaElement signer, const Clinician& who) const {
+    signer.add("time", {{"value", signed_at_}});
+    signer.add("signatureCode", {{"code", "S"}});
+    doctor(signer.add("assignedEntity"), who);
   }
 
-  /// Who read and signed, as an element of that name.
-  std::string reader(std::string_view name) const {
-    const Clinician& who = content_.reader;
-    const bool has_number = !who.rpps.empty();
-    const std::string id =
-        xml_element("id", {{"nullFlavor", has_number ? "" : "UNK"},
-                           {"root", has_number ? people_oid : std::string_view{}},
-                           {"extension", has_number ? "8" + who.rpps : std::string{}}});
-    const std::string code =
-        xml_element("code", {{"code", "G15_10/SM44"},
-                             {"displayName", "Médecin - Radio-diagnostic (SM)"},
-                             {"codeSystem", "1.2.250.1.213.1.1.4.5"}});
-    const std::string given =
-        who.given.empty() ? std::string{} : xml_element("given", {}, xml_text(who.given));
-    const std::string family = xml_element(
-        "family", {}, xml_text(who.family.empty() ? unknown_person : std::string_view(who.family)));
-    const std::string person =
-        xml_element("assignedPerson", {}, xml_element("name", {}, given + family));
-    return xml_element(name, {}, id + code + person + its_organisation());
+  /// Only in profile tlr does ORC-12 name the doctor who is responsible for the hospital's report.
+  void participants(CdaElement root) const {
+    const bool has_responsible = feed_.cda_pdf && feed_.profile == FeedProfile::tlr &&
+                                 !sealed_.orc12.empty() && !sealed_.requester.family.empty();
+    author(root.add("author"), content_.reader);
+    if (has_responsible) author(root.add("author"), sealed_.requester);
+    organisation(root.add("custodian").add("assignedCustodian"),
+                 "representedCustodianOrganization");
+    signer(root.add("legalAuthenticator"), has_responsible ? sealed_.requester : content_.reader);
+    if (has_responsible) signer(root.add("authenticator"), content_.reader);
   }
 
-  std::string author() const {
-    return xml_element("author", {},
-                       xml_element("time", {{"value", signed_at_}}) + reader("assignedAuthor"));
-  }
-  std::string custodian() const {
-    return xml_element(
-        "custodian", {},
-        xml_element("assignedCustodian", {}, organisation("representedCustodianOrganization")));
-  }
-  std::string authenticator() const {
-    return xml_element("legalAuthenticator", {},
-                       xml_element("time", {{"value", signed_at_}}) +
-                           xml_element("signatureCode", {{"code", "S"}}) +
-                           reader("assignedEntity"));
+  /// The issuer that came with this number, else with another number of the exam.
+  std::string accession_root(std::string_view accession) const {
+    constexpr std::size_t issuers_max = 16;
+    std::string_view found;
+    for (const std::string_view line :
+         split(sealed_.imaging.accession_issuers, '\n', issuers_max)) {
+      const auto parts = split(line, ' ', 2);
+      if (is_oid(parts.front()) && (found.empty() || parts.back() == accession))
+        found = parts.front();
+    }
+    return feed_.cda_pdf && !found.empty() ? std::string(found)
+                                           : oid_of("accession numbers of " + hospital_.finess);
   }
 
   /// The order by its own number, once for each accession number.
-  std::string orders() const {
+  void orders(CdaElement root) const {
     const std::string& raw = sealed_.orc2.empty() ? sealed_.obr2 : sealed_.orc2;
     const auto part = [&](int n) { return unescape(piece(raw, '^', n), Separators{}); };
     const std::string number = part(1), authority = part(3);
-    const std::string root =
+    const std::string issuer =
         is_oid(authority) ? authority : oid_of("orders of " + part(2) + hospital_.finess);
-    const std::string id = number.empty()
-                               ? xml_element("id", {{"nullFlavor", "UNK"}})
-                               : xml_element("id", {{"root", root}, {"extension", number}});
-    std::string out;
-    for (const std::string& accession : content_.document.accessions) {
-      const std::string place = oid_of("accession numbers of " + hospital_.finess);
-      out +=
-          xml_element("inFulfillmentOf", {},
-                      xml_element("order", {},
-                                  id + xml_element("ps3-20:accessionNumber",
-                                                   {{"root", place}, {"extension", accession}})));
+    const auto add_order = [&] {
+      CdaElement order = root.add("inFulfillmentOf").add("order");
+      number.empty() ? order.add("id", {{"nullFlavor", "UNK"}})
+                     : order.add("id", {{"root", issuer}, {"extension", number}});
+      return order;
+    };
+    for (const std::string& accession : document_.accessions) {
+      add_order().add("ps3-20:accessionNumber",
+                      {{"root", accession_root(accession)}, {"extension", accession}});
     }
-    return out.empty() && !number.empty()
-               ? xml_element("inFulfillmentOf", {}, xml_element("order", {}, id))
-               : out;
+    if (document_.accessions.empty() && !number.empty()) add_order();
   }
 
-  std::string modality() const {
-    const Modality modality = content_.document.modality;
-    const std::string display = display_of(modality);
-    if (display.empty()) {
-      return {};
+  void act(CdaElement root, std::string_view study) const {
+    CdaElement event = root.add("documentationOf").add("serviceEvent");
+    if (!study.empty()) event.add("id", {{"root", study}});
+    CdaElement code = add_procedure_code(event, "code", procedure());
+    add_modality_code(code, document_.modality);
+    CdaElement period = event.add("effectiveTime");
+    period.add("low", {{"value", timestamp(done_at_)}});
+    if (feed_.cda_pdf) {
+      add_region_codes(code, sealed_.imaging.regions, document_.region);
+      const LocalTime end = document_.images_at.utc > done_at_.utc ? document_.images_at : done_at_;
+      period.add("high", {{"value", timestamp(end)}});
     }
-    const std::string kind = xml_element("name", {{"code", "121139"},
-                                                  {"displayName", "Modalité d'imagerie"},
-                                                  {"codeSystem", dicom_oid},
-                                                  {"codeSystemName", "DCM"}});
-    return xml_element("translation",
-                       {{"code", name_of(modality)},
-                        {"displayName", display},
-                        {"codeSystem", dicom_oid},
-                        {"codeSystemName", "DCM"}},
-                       xml_element("qualifier", {}, kind));
+    doctor(event.add("performer", {{"typeCode", "PRF"}}).add("assignedEntity"), content_.reader);
   }
 
-  /// What was done: a code that the country knows, else the hospital's words.
-  std::string procedure() const {
-    const std::string_view asked = sealed_.procedure;
-    const std::string_view code = piece(asked, '^', 1), text = piece(asked, '^', 2),
-                           scheme = piece(asked, '^', 3);
-    const std::string_view oid = scheme == "LN"     ? loinc_oid
-                                 : scheme == "CCAM" ? "1.2.250.1.215.300.1"
-                                                    : std::string_view{};
-    if (!oid.empty() && !code.empty()) {
-      return xml_element("code", {{"code", code}, {"displayName", text}, {"codeSystem", oid}},
-                         modality());
-    }
-    const std::string_view words = text.empty() ? code : text;
-    return xml_element(
-        "code", {{"nullFlavor", "OTH"}},
-        (words.empty() ? std::string{} : xml_element("originalText", {}, xml_text(words))) +
-            modality());
-  }
-
-  std::string acts() const {
-    const std::string rest =
-        procedure() + xml_element("effectiveTime", {}, xml_element("low", {{"value", done_at_}})) +
-        xml_element("performer", {{"typeCode", "PRF"}}, reader("assignedEntity"));
-    std::string out;
+  void acts(CdaElement root) const {
+    bool has_study = false;
     for (const std::string& study : content_.studies) {
-      if (is_oid(study)) {
-        out += xml_element(
-            "documentationOf", {},
-            xml_element("serviceEvent", {}, xml_element("id", {{"root", study}}) + rest));
-      }
+      if (!is_oid(study)) continue;
+      act(root, study);
+      has_study = true;
     }
-    return out.empty() ? xml_element("documentationOf", {}, xml_element("serviceEvent", {}, rest))
-                       : out;
+    if (!has_study) act(root, {});
   }
 
-  std::string replaced() const {
-    const int before = content_.document.replaces;
-    if (before == 0 || content_.event == ReportEvent::withdrawn) {
-      return {};
-    }
-    return xml_element(
-        "relatedDocument", {{"typeCode", "RPLC"}},
-        xml_element("parentDocument", {}, xml_element("id", {{"root", id_of(before)}})));
-  }
-
-  std::string encounter() const {
+  void encounter(CdaElement encounter) const {
     struct Stay {
       std::string_view patient_class, code, display, system;
     };
@@ -296,38 +248,54 @@ class CdaWriter {
         {"I", "IMP", "Hospitalisation (établissement, y compris HAD)", "2.16.840.1.113883.5.4"},
         {"O", "EXTERNE", "Acte et consultation externe (établissement)",
          "1.2.250.1.213.1.1.4.2.291"}};
-    std::string out;
     for (const Stay& stay : stays) {
-      if (piece(sealed_.pv1, '|', 3) == stay.patient_class) {
-        out = xml_element(
-            "code",
-            {{"code", stay.code}, {"displayName", stay.display}, {"codeSystem", stay.system}});
-      }
+      if (piece(sealed_.pv1, '|', 3) != stay.patient_class) continue;
+      encounter.add(
+          "code",
+          {{"code", stay.code}, {"displayName", stay.display}, {"codeSystem", stay.system}});
     }
-    out += xml_element("effectiveTime", {}, xml_element("low", {{"value", done_at_}}));
-    const std::string sector = xml_element("code", {{"code", "SA43"},
-                                                    {"displayName", "Secteur non défini"},
-                                                    {"codeSystem", "1.2.250.1.71.4.2.4"}});
-    out += xml_element("location", {}, xml_element("healthCareFacility", {}, sector));
-    return xml_element("componentOf", {}, xml_element("encompassingEncounter", {}, out));
+    encounter.add("effectiveTime").add("low", {{"value", timestamp(done_at_)}});
+    encounter.add("location")
+        .add("healthCareFacility")
+        .add("code", {{"code", "SA43"},
+                      {"displayName", "Secteur non défini"},
+                      {"codeSystem", "1.2.250.1.71.4.2.4"}});
   }
 
-  static std::string body(std::string_view text) {
-    const std::string content = to_base64(decode(text, Charset::utf8).text);
-    return xml_element(
-        "component", {},
-        xml_element("nonXMLBody", {},
-                    xml_element("text", {{"mediaType", "text/plain"}, {"representation", "B64"}},
-                                content)));
+  /// What the PDF has below the signature, for the text that replaces it when rendering fails.
+  std::string details() const {
+    if (!feed_.cda_pdf || content_.event == ReportEvent::withdrawn) return {};
+    std::string out = "\n";
+    for (const ExamDetail& detail : exam_details(sealed_, document_.modality, document_.dose,
+                                                 document_id(document_.series, version()))) {
+      out += "\n" + detail.label + " : " + detail.text;
+    }
+    return out;
+  }
+
+  void body(CdaElement body, std::string_view text) const {
+    const bool is_pdf = feed_.cda_pdf && !document_.pdf.empty();
+    const std::string bytes =
+        is_pdf ? document_.pdf : decode(std::string(text) + details(), Charset::utf8).text;
+    body.add_text(
+        "text", to_base64(bytes),
+        {{"mediaType", is_pdf ? "application/pdf" : "text/plain"}, {"representation", "B64"}});
   }
 
   const Sealed& sealed_;
   const ReportContent& content_;
+  const ReportDocument& document_;
+  const Feed& feed_;
   Organisation hospital_;
-  std::string signed_at_, done_at_;
+  std::string signed_at_;
+  LocalTime done_at_;
 };
 
 }  // namespace
+
+std::string document_id(std::string_view series, int version) {
+  return oid_of("document " + std::string(series) + " version " + std::to_string(version));
+}
 
 Organisation hospital_of(const Sealed& sealed, const ReportContent& content, const Feed& feed) {
   Organisation out;

@@ -1,5 +1,5 @@
 // The report as a document of its own: CDA R2 of level 1 (HL7; ANS "Structuration minimale des
-// documents de santé"), a header and the text. The hospital's system publishes it. Internal.
+// documents de santé"), a header and the text or the PDF. The hospital's system publishes it.
 #pragma once
 
 #include <string>
@@ -21,6 +21,9 @@ Organisation hospital_of(const Sealed& sealed, const ReportContent& content, con
 /// Documents of patients whose date of birth nobody knows are refused everywhere, and the message
 /// with them.
 bool can_have_document(const Sealed& sealed);
+
+/// The OID of one version of a document. @param series ReportDocument::series.
+std::string document_id(std::string_view series, int version);
 
 /// UTF-8. Equal inputs give equal bytes.
 /// @param text The whole current text.

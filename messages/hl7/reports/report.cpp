@@ -4,6 +4,7 @@
 #include <string>
 
 #include "messages/hl7/reports/cda.hpp"
+#include "messages/hl7/reports/document_subject.hpp"
 #include "messages/hl7/reports/report_charset.hpp"
 #include "messages/hl7/reports/report_history.hpp"
 #include "messages/hl7/reports/report_order.hpp"
@@ -434,7 +435,9 @@ class ReportWriter {
                           .set(16, xcn(content_.reader))
                           .text();
     out += sender();
-    for (const auto& [code, label, is_set] : document_marks) {
+    const bool lacks_ins = feed_.cda_pdf && !bearer_of(sealed_).is_qualified();
+    for (const auto& [code, label, is_default] : document_marks) {
+      const bool is_set = is_default && !(code == "DESTDMP" && lacks_ins);
       out += observation("CE", std::string(code) + "^" + std::string(label) + "^MetaDMPMSS", "",
                          std::string(is_set ? "Y" : "N") + "^^expandedYes-NoIndicator", "F")
                  .text();

@@ -43,6 +43,11 @@ struct ReportDocument {
   EstablishmentId hospital;
   Modality modality = Modality::unknown;
   std::vector<std::string> accessions;
+  // For feeds with `cda_pdf`.
+  Region region = Region::unknown;
+  LocalTime images_at = {};  ///< when the images were complete
+  std::string dose = {};     ///< the technologist's
+  std::string pdf = {};      ///< empty: rendering failed, and the body is the text
 };
 
 struct ReportContent {

@@ -1,4 +1,4 @@
-// How an ORU names the procedure, the side and a critical finding. Internal.
+// How an ORU names the procedure, the side and a critical finding. The PDF follows it.
 #pragma once
 
 #include <string>

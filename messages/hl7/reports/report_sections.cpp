@@ -115,10 +115,14 @@ std::vector<Heading> headings_in(std::string_view text) {
   return out;
 }
 
+std::string_view without_outer_blanks(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(section_blanks), text.size()));
+  return text.substr(0, text.find_last_not_of(section_blanks) + 1);
+}
+
 void add_section(std::vector<ReportSection>& out, const SectionKind& kind, std::string_view text) {
-  const std::size_t begin = text.find_first_not_of(section_blanks);
-  if (begin != std::string_view::npos) {
-    text = text.substr(begin, text.find_last_not_of(section_blanks) + 1 - begin);
+  text = without_outer_blanks(text);
+  if (!text.empty()) {
     out.push_back({std::string(kind.code), std::string(kind.title), std::string(text)});
   }
 }
@@ -137,6 +141,25 @@ std::vector<ReportSection> sections_of(std::string_view text) {
     const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
     const std::size_t begin = headings[i].text_begin();
     add_section(out, *headings[i].kind, text.substr(begin, end - begin));
+  }
+  return out;
+}
+
+std::vector<TypedSection> typed_sections_of(std::string_view text) {
+  std::vector<TypedSection> out;
+  const std::vector<Heading> headings = headings_in(text);
+  const auto part = [&](std::size_t begin, std::size_t end) {
+    return without_outer_blanks(text.substr(begin, end - begin));
+  };
+  const std::string_view opening = part(0, headings.empty() ? text.size() : headings.front().begin);
+  if (!opening.empty()) out.push_back({{}, std::string(opening)});
+  for (std::size_t i = 0; i < headings.size(); ++i) {
+    const std::size_t end = i + 1 < headings.size() ? headings[i + 1].begin : text.size();
+    std::string_view heading = part(headings[i].begin, headings[i].text_begin());
+    if (heading.ends_with(':')) heading.remove_suffix(1);
+    out.push_back({std::string(without_outer_blanks(heading)),
+                   std::string(part(headings[i].text_begin(), end)),
+                   headings[i].kind == &conclusion});
   }
   return out;
 }

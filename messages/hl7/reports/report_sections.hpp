@@ -1,4 +1,4 @@
-// Splits a report's text into sections at its headings. Internal.
+// Splits a report's text into sections at its headings.
 #pragma once
 
 #include <string_view>
@@ -14,6 +14,15 @@ namespace vigie::hl7 {
 /// A qualified heading, "CONCLUSION (gauche) :", cuts too and stays in its section's text.
 /// What stands before the first heading is the report's own; a text without any is all results.
 std::vector<ReportSection> sections_of(std::string_view text);
+
+/// A section under its heading as the reader typed it, without the colon.
+struct TypedSection {
+  std::string heading;  ///< empty: there is none, or it is qualified and starts the text
+  std::string text;
+  bool is_conclusion = false;
+};
+/// The same cuts as sections_of(), for printing: no word is replaced, added or left out.
+std::vector<TypedSection> typed_sections_of(std::string_view text);
 
 /// No letter or digit follows the conclusion's heading, or the text has none at all. A report
 /// without that heading is not judged.

@@ -11,6 +11,7 @@
 #include "messages/hl7/text/repertoire.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/ids.hpp"
+#include "messages/types/node/feed_engine.hpp"
 #include "messages/types/node/feed_style.hpp"
 
 namespace vigie::hl7 {
@@ -55,10 +56,12 @@ struct Feed {
   bool preliminary = true;  ///< wants preliminary reports
   bool sections = false;    ///< wants the report by sections
   bool cda = false;
-  std::string callback_phone;             ///< when the message names none
-  std::string platform;                   ///< raw XON for ORC-21 of profile tlr; may be empty
+  bool cda_pdf = false;        ///< the CDA has a PDF body and the header for national sharing
+  std::string callback_phone;  ///< when the message names none
+  std::string platform;        ///< raw XON for ORC-21 of profile tlr; may be empty
   std::vector<ProcedureRule> procedures;  ///< first match wins
   std::vector<std::string> doors;         ///< home door first; not used by the mapping
+  std::optional<FeedEngine> engine;       ///< the feed carries this engine's results, and no orders
 };
 
 }  // namespace vigie::hl7

@@ -6,10 +6,12 @@
 #include <utility>
 
 #include "actors/core/delivery/report_message.hpp"
+#include "messages/hl7/engines/engine_result.hpp"
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/intake/result_run.hpp"
 #include "nodes/hospital/intake/trial_room.hpp"
 #include "nodes/hospital/refusals.hpp"
 #include "nodes/hospital/steady_time.hpp"
@@ -101,6 +103,16 @@ SendAttempts::Outcome outcome_of(const Verdict& verdict) {
                                                         : SendAttempts::Outcome::irrelevant;
 }
 
+/// The value is clinical data and stays out of the log.
+void log_unrecognised(const LiveFeed& feed, const std::vector<NoteFinding>& results) {
+  if (std::ranges::count(results, vigie::Verdict::unknown, &NoteFinding::verdict) == 0) return;
+  telemetry::log_warning("engine_result_unrecognised",
+                         {{"feed", feed.settings.name},
+                          {"advice",
+                           "the exam shows the engine's code and value: add them to a "
+                           "[[feed.finding]], or the code to ignored_codes"}});
+}
+
 void log_not_taken(const Prepared& prepared, Errc code) {
   const std::string_view advice =
       code == Errc::bad_configuration
@@ -146,7 +158,7 @@ Prepared FeedIntake::choose_feed(const std::vector<LiveFeed*>& candidates,
 std::optional<SendAttempts::Sender> FeedIntake::sender_of(const Prepared& prepared,
                                                           bool is_only_feed) const {
   const settings::FeedSettings& feed = prepared.feed->settings;
-  if (feed.trial) return std::nullopt;
+  if (feed.trial || feed.engine) return std::nullopt;
   if (const auto* orders = std::get_if<std::vector<hl7::Order>>(&prepared.content)) {
     const Establishment* hospital =
         directory_->establishment(orders->front().request.establishment);
@@ -195,6 +207,12 @@ Prepared FeedIntake::understand(LiveFeed& feed, const Frame& frame) const {
     return out;
   }
   if (message->is_beyond_ascii()) out.written = message->charset();
+  if (feed.feed->engine) {
+    auto results = hl7::map_engine_result(*message, *feed.feed);
+    if (!results) out.content = results.refusal();
+    if (results) out.content = std::move(results).value();
+    return out;
+  }
   auto orders = hl7::map_message(*message, *feed.feed, french_day(utc_now()));
   if (!orders) {
     out.content = orders.refusal();
@@ -224,25 +242,33 @@ void FeedIntake::decide(const std::shared_ptr<Prepared>& prepared,
   if (const auto* refusal = std::get_if<hl7::Refusal>(&prepared->content)) {
     return done({hl7::Answer(*refusal), {}});
   }
-  auto& orders = std::get<std::vector<hl7::Order>>(prepared->content);
   LiveFeed* feed = prepared->feed;
+  const bool trial = feed->settings.trial;
+  if (auto* results = std::get_if<std::vector<NoteFinding>>(&prepared->content)) {
+    log_unrecognised(*feed, *results);
+    return run_results(ports_of(*feed), trial ? trial_.directory() : directory_,
+                       std::move(*results), std::move(done));
+  }
+  auto& orders = std::get<std::vector<hl7::Order>>(prepared->content);
   const std::string cancel = name_of_cancel(prepared->header.control_id, orders);
   for (const auto& [name, answer] : feed->cancels) {
     if (name == cancel) return done({hl7::Answer(answer), {}});
   }
-  const bool trial = feed->settings.trial;
   OrderRun::Context context{trial ? trial_.directory() : directory_, federation_, feed->can_tell(),
                             feed->settings.unknown_status};
   context.time = {[feed](UtcTime utc) { return feed->clock.offset_minutes(utc); }, utc_now()};
   context.merges = trial ? nullptr : &merges_;
-  OrderRun::Ports ports = trial ? OrderRun::Ports{trial_, trial_, ports_.inbox} : ports_;
-  std::make_shared<OrderRun>(std::move(ports), std::move(context), std::move(orders))
+  std::make_shared<OrderRun>(ports_of(*feed), std::move(context), std::move(orders))
       ->start([feed, cancel, done = std::move(done)](Verdict verdict) {
         const auto* answer = std::get_if<hl7::Answer>(&verdict.answer);
         const auto* taken = answer ? std::get_if<hl7::Taken>(answer) : nullptr;
         if (taken && !cancel.empty()) remember_cancel(*feed, cancel, *taken);
         done(std::move(verdict));
       });
+}
+
+OrderRun::Ports FeedIntake::ports_of(const LiveFeed& feed) const {
+  return feed.settings.trial ? OrderRun::Ports{trial_, trial_, ports_.inbox} : ports_;
 }
 
 Reply FeedIntake::reply_to(const Prepared& prepared, const Verdict& verdict) {

@@ -1,5 +1,6 @@
-// Processes one received frame: selects its feed, parses and maps the message, runs its orders
-// against the waiting room, and builds the acknowledgement. Runs on the listener's thread.
+// Processes one received frame: selects its feed, parses and maps the message, runs its orders or
+// AI results against the waiting room, and builds the acknowledgement. Runs on the listener's
+// thread.
 #pragma once
 
 #include <chrono>
@@ -27,9 +28,9 @@ class TrialRoom;
 struct Prepared {
   hl7::Header header;
   LiveFeed* feed = nullptr;
-  std::optional<SendAttempts::Sender> sender;  ///< empty: unknown, or the feed is in trial
+  std::optional<SendAttempts::Sender> sender;  ///< empty: unknown, a trial, or an engine
   /// Errc: no feed can take it now.
-  std::variant<std::vector<hl7::Order>, hl7::Refusal, Errc> content;
+  std::variant<std::vector<hl7::Order>, hl7::Refusal, Errc, std::vector<NoteFinding>> content;
   /// It must run alone, after what came before it: it reads what that changes.
   bool alone = false;
   bool too_long = false;
@@ -68,6 +69,7 @@ class FeedIntake {
   Prepared choose_feed(const std::vector<LiveFeed*>& candidates, const Frame& frame) const;
   std::optional<SendAttempts::Sender> sender_of(const Prepared& prepared, bool is_only_feed) const;
   void decide(const std::shared_ptr<Prepared>& prepared, std::function<void(Verdict)> done);
+  OrderRun::Ports ports_of(const LiveFeed& feed) const;
   Reply reply_to(const Prepared& prepared, const Verdict& verdict);
   std::string next_id();
 

@@ -94,7 +94,8 @@ void ExamChanges::add_hazards(const hl7::Order& order, const Exam& exam,
 void ExamChanges::move_time(const hl7::Order& order, const Exam& exam, const std::string& sealed) {
   const hl7::Sealed known = hl7::unsealed(request_in(exam).sealed), now = hl7::unsealed(sealed);
   const bool has_moved = known.order_time != now.order_time ||
-                         known.record_time != now.record_time || known.facts_time != now.facts_time;
+                         known.record_time != now.record_time ||
+                         known.facts_time != now.facts_time || known.imaging != now.imaging;
   if (!has_moved || !room::levels::ignores_sealed_trailer(around_.level)) return;
   Request request = restated(exam, request_in(exam));
   request.sealed = sealed;

@@ -22,7 +22,7 @@ const std::string shown_test = "SettingKeys.WhatPeopleReadIsShown";
 // Each table with a key that nobody knows: the complaint names those that are known.
 const std::string site_probe =
     "zzz = 1\n[timing]\nzzz = 1\n[limits]\nzzz = 1\n[audit]\nzzz = 1\n[[peer]]\nzzz = 1\n"
-    "[[feed]]\nzzz = 1\n[[feed.procedure]]\nzzz = 1\n";
+    "[[feed]]\nzzz = 1\n[[feed.procedure]]\nzzz = 1\n[[feed.finding]]\nzzz = 1\n";
 const std::string directory_probe =
     "zzz = 1\n[[area]]\nzzz = 1\n[[entity]]\nzzz = 1\n[[site]]\nzzz = 1\npost = [{ zzz = 1 }]\n"
     "[[calendar]]\nzzz = 1\n[[establishment]]\nzzz = 1\nrecourse = [{ zzz = 1 }]\n"

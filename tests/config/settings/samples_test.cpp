@@ -81,7 +81,8 @@ TEST_F(Samples, TheDefaultsSaidInTheSiteAreTheDefaults) {
 TEST_F(Samples, TheExamplesOfTheSiteAreAllowed) {
   const SiteSettings loaded = site(with_examples_said(replaced(
       text_of_file(samples / "site.toml"), "#transport = \"loopback\"", "transport = \"tls\"")));
-  ASSERT_EQ(loaded.feeds.size(), 1u);
+  ASSERT_EQ(loaded.feeds.size(), 2u);
+  EXPECT_TRUE(loaded.feeds[1].engine);
   EXPECT_EQ(loaded.feeds[0].procedures.size(), 1u);
   EXPECT_EQ(loaded.feeds[0].silent_after.size(), 2u);
 }

@@ -128,6 +128,40 @@ TEST_F(SiteFile, WhatIsWrittenIsReadBack) {
   EXPECT_EQ(*again, site);
 }
 
+const std::string engine_rule =
+    "[[feed.finding]]\ncode = \"ICH\"\nfinding = \"haemorrhage\"\npositive = [\"yes\"]\n";
+
+TEST_F(SiteFile, AnEnginesFeedAndThePdfFormatAreReadBack) {
+  const SiteSettings site =
+      good(feed + "cda = true\ncda_format = \"pdf\"\n" +
+           replaced(replaced(feed, "6661", "6662"), "\"gap\"", "\"ai\"") +
+           "engine = \"triage\"\nengine_version = \"2\"\nignored_codes = [\"NOTE\"]\n" +
+           engine_rule + "doubt = [\"maybe\"]\nnegative = [\"no\"]\n");
+  ASSERT_EQ(site.feeds.size(), 2u);
+  EXPECT_EQ(site.feeds[0].cda_format, FeedCdaFormat::pdf);
+  EXPECT_EQ(
+      site.feeds[1].engine,
+      (FeedEngine{"triage", "2", {"NOTE"}, {{"ICH", "haemorrhage", {"yes"}, {"maybe"}, {"no"}}}}));
+  const auto again = load(write_site(site));
+  ASSERT_TRUE(again) << again.error().what;
+  EXPECT_EQ(*again, site);
+}
+
+TEST_F(SiteFile, SettingsThatWouldHaveNoEffectOrTwoMeaningsAreRefused) {
+  const std::string engine = "engine = \"triage\"\n";
+  const std::pair<std::string, const char*> cases[] = {
+      {"cda_format = \"pdf\"\n", "cda_format = \"pdf\" needs it"},
+      {engine_rule, "finding needs it"},
+      {engine, "at least one [[feed.finding]]"},
+      {engine + "results = \"mllp://localhost:1\"\n" + engine_rule, "an engine is sent no reports"},
+      {engine + engine_rule + "negative = [\"YES\"]\n", "got \"YES\" again"},
+      {engine + "ignored_codes = [\"ich\"]\n" + engine_rule, "not in ignored_codes"},
+      {engine + replaced(engine_rule, "positive", "negative"), "at least one value in positive"}};
+  for (const auto& [text, expected] : cases) {
+    EXPECT_NE(said_of(feed + text).find(expected), std::string::npos) << said_of(feed + text);
+  }
+}
+
 TEST_F(SiteFile, AnUnknownKeyIsRefusedWithItsLineAndWhatIsAllowed) {
   EXPECT_EQ(
       said_of("lisen = 1\n"),

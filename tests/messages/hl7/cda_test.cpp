@@ -110,7 +110,7 @@ TEST(Cda, TextOfPeopleStaysText) {
   content.reader.family = "NOIR & <FILS>";
   const std::string xml = published(content, order);
   EXPECT_TRUE(is_well_formed(xml)) << xml;
-  EXPECT_NE(xml.find("&lt;b&gt;TDM&lt;/b&gt; &amp; &quot;cou&quot;"), std::string::npos) << xml;
+  EXPECT_NE(xml.find("&lt;b&gt;TDM&lt;/b&gt; &amp; \"cou\""), std::string::npos) << xml;
   EXPECT_NE(xml.find(">O'NEIL&lt;br/&gt;</family>"), std::string::npos) << xml;
   EXPECT_NE(xml.find(">&amp;lt;</given>"), std::string::npos) << xml;
   EXPECT_NE(xml.find("<family>NOIR &amp; &lt;FILS&gt;</family>"), std::string::npos) << xml;
@@ -185,6 +185,150 @@ TEST(Cda, TheMessageSaysWhatBecomesOfTheDocument) {
   }
   EXPECT_EQ(marks, "NNNNNYNNNN") << "for the national record, and nobody else";
   EXPECT_EQ(document_in(report_of(signed_content(), gap_feed())), "") << "not asked for";
+}
+
+// With cda_format = "pdf".
+
+Feed sharing_feed() {
+  Feed feed = cda_feed();
+  feed.cda_pdf = true;
+  feed.profile = FeedProfile::tlr;
+  return feed;
+}
+
+/// An order of profile tlr, and the message that follows its examination.
+std::string examined(const std::vector<std::string>& more = {}) {
+  const auto order = with(tlr_order(), "ORC", 12, "810101010101^BLANC^Ève^^^DR^^^^^^^IDNPS");
+  std::vector<std::string> done = {
+      msh + "|OMI^O23^OMI_O23|T-2|P|2.5.1",
+      pid,
+      "ORC|SR|D55^^1.2.250.1.999.1^ISO",
+      "TQ1||||||365^jours|20260314125000",
+      "OBR||D55^^1.2.250.1.999.1^ISO||COMPLEMENT_POST_ACTE^^TLR_OBR_PROCEDURE",
+      "OBX|1|ED|URL_PARTIELLE_VIEWER^^TLR_OBSERVATION||^TEXT^^Base64^" +
+          to_base64("https://images.example.org/view?studyUID=1.2.3"),
+      "OBX|2|TX|APPAREIL_IMAGERIE^^TLR_OBSERVATION|1.1|SN42",
+      "IPC|ACC9^^1.2.250.1.926^ISO"};
+  done.insert(done.end(), more.begin(), more.end());
+  return merged(order_of(order, sharing_feed()).request.sealed,
+                order_of(done, sharing_feed()).request.sealed);
+}
+std::string shared(const std::string& sealed, const ReportContent& content = signed_content(),
+                   const Feed& feed = sharing_feed()) {
+  return document_in(parsed(build_report(sealed, content, feed).value()));
+}
+std::string body_of(const std::string& xml) {
+  return from_base64(between(xml, "representation=\"B64\">", "<")).value_or("no Base64");
+}
+bool holds(const std::string& text, const std::string& part) {
+  return text.find(part) != text.npos;
+}
+
+TEST(SharedCda, TheBodyIsThePdfOrElseTheText) {
+  ReportContent content = signed_content();
+  EXPECT_TRUE(holds(shared(examined(), content), "mediaType=\"text/plain\""));
+  EXPECT_TRUE(body_of(shared(examined(), content)).starts_with(content.text));
+  content.document.pdf = std::string("%PDF-\xFF\0end", 10);
+  const std::string xml = shared(examined(), content);
+  EXPECT_TRUE(is_well_formed(xml) && holds(xml, "mediaType=\"application/pdf\"")) << xml;
+  EXPECT_EQ(body_of(xml), content.document.pdf);
+}
+
+TEST(SharedCda, HasTheViewerLinkWithItsOwnIdAndTheRetention) {
+  const std::string xml = shared(examined());
+  EXPECT_TRUE(holds(body_of(xml), "https://images.example.org/view?studyUID=1.2.3&idCDA=" +
+                                      between(xml, "<id root=\"", "\"")))
+      << body_of(xml);
+  EXPECT_TRUE(holds(body_of(xml), "Conservation des images : 365 jours")) << body_of(xml);
+  auto timed = plain_order();
+  timed.insert(timed.end() - 1, "TQ1||||||30^min");
+  EXPECT_EQ(unsealed(order_of(timed).request.sealed).imaging.retention, "") << "another meaning";
+}
+
+TEST(SharedCda, EachAccessionNumberHasItsIssuer) {
+  ReportContent content = signed_content();
+  content.document.accessions = {"ACN7", "ACC9"};
+  const std::string xml = shared(examined(), content);
+  EXPECT_TRUE(holds(xml, "accessionNumber root=\"1.2.250.1.925\" extension=\"ACN7\"")) << xml;
+  EXPECT_TRUE(holds(xml, "accessionNumber root=\"1.2.250.1.926\" extension=\"ACC9\"")) << xml;
+}
+
+TEST(SharedCda, TheHospitalsDoctorIsLegalAuthenticatorAndAnAuthor) {
+  const std::string xml = shared(examined());
+  EXPECT_TRUE(holds(between(xml, "<legalAuthenticator>", "</legal"), "\"810101010101\"")) << xml;
+  EXPECT_TRUE(holds(between(xml, "<author>", "</author>"), ">NOIR<"));
+  EXPECT_TRUE(holds(between(xml, "</author><author>", "</author>"), ">BLANC<"));
+  EXPECT_TRUE(holds(between(xml, "<authenticator>", "</authenticator>"), ">NOIR<"));
+  Feed other = sharing_feed();
+  other.profile = FeedProfile::swf;
+  const std::string plain = shared(examined(), signed_content(), other);
+  EXPECT_TRUE(holds(between(plain, "<legalAuthenticator>", "</legal"), ">NOIR<"));
+}
+
+TEST(SharedCda, GoesToTheNationalRecordOnlyWithAQualifiedIns) {
+  const auto destination = [](const std::vector<std::string>& order) {
+    const std::string sealed = order_of(order).request.sealed;
+    return between(build_report(sealed, signed_content(), sharing_feed()).value(),
+                   "DESTDMP^Destinataire DMP^MetaDMPMSS||", "^");
+  };
+  const auto qualified = with(plain_order(), "PID", 11, "^^^^^^BDL^^05061");
+  EXPECT_EQ(destination(qualified), "Y");
+  EXPECT_EQ(destination(plain_order()), "N") << "no place of birth";
+  EXPECT_EQ(destination(with(qualified, "PID", 32, "PROV")), "N");
+}
+
+TEST(SharedCda, NamesTheStudyAndWhenTheExamEnded) {
+  ReportContent content = signed_content();
+  const auto act = [&] {
+    return between(shared(examined(), content), "<serviceEvent>", "<performer");
+  };
+  EXPECT_TRUE(act().starts_with("<id root=\"1.2.3\"/>")) << act();
+  EXPECT_TRUE(holds(act(), "<high value=\"20260314125000+0100\"/>")) << "never before its start";
+  content.document.images_at = {{1'773'489'300'000}, 60};
+  EXPECT_TRUE(holds(act(), "<high value=\"20260314125500+0100\"/>")) << act();
+}
+
+TEST(SharedCda, HasTheRegionAndTheProcedure) {
+  ReportContent content = signed_content();
+  content.document.region = Region::chest;
+  const std::string xml = shared(examined(), content);
+  EXPECT_TRUE(
+      holds(between(xml, "<code code=\"18748-4\"", "</code>"), "<translation code=\"LHQN001\""));
+  EXPECT_TRUE(holds(xml, "<translation code=\"122496007\" displayName=\"rachis lombaire\"")) << xml;
+  EXPECT_FALSE(holds(xml, "7771000")) << "a side is no region";
+  const std::string uncoded = shared(order_of(plain_order()).request.sealed, content);
+  EXPECT_TRUE(holds(uncoded, "<translation code=\"67734004\"") && holds(uncoded, "39111-0"));
+  EXPECT_TRUE(holds(uncoded, "<translation nullFlavor=\"OTH\"><originalText>TDM crâne<"));
+}
+
+TEST(SharedCda, HasTheDoseAndTheDeviceOrSaysThatTheyAreMissing) {
+  const std::string sent = body_of(
+      shared(examined({"OBX|3|NM|113813^DLP^DCM||850|mGy.cm", "OBX|4|NM|X^CTDI vol^L||52|mGy",
+                       "OBX|5|NM|PDS^Poids^L||70|kg", "OBX|6|NM|113838^DLP^DCM||9|mGy.cm|||||W"})));
+  EXPECT_TRUE(holds(sent, "Dose : PDL total : 850 mGy.cm\nCTDI vol : 52 mGy\nAppareil : SN42"))
+      << sent;
+  ReportContent content = signed_content();
+  EXPECT_TRUE(holds(body_of(shared(examined(), content)), "Dose : Information non transmise"));
+  content.document.dose = "PDL 900 mGy.cm";
+  EXPECT_TRUE(holds(body_of(shared(examined(), content)), "Dose : PDL 900 mGy.cm"));
+  content.document.dose.clear();
+  content.document.modality = Modality::mr;
+  EXPECT_FALSE(holds(body_of(shared(examined(), content)), "Dose"));
+  auto earlier = plain_order();
+  earlier.push_back("OBX|1|NM|X^PDL du scanner précédent^L||400|mGy.cm");
+  EXPECT_EQ(unsealed(order_of(earlier).request.sealed).imaging.dose, "");
+}
+
+TEST(SharedCda, OtherFeedsKeepTheDocumentThatTheyHave) {
+  Feed feed = sharing_feed();
+  feed.cda_pdf = false;
+  ReportContent content = signed_content();
+  content.document.pdf = "%PDF-";
+  const std::string xml = shared(examined(), content, feed);
+  EXPECT_EQ(body_of(xml), content.text);
+  for (const char* part : {"application/pdf", "1.2.250.1.926", "BLANC", "<high", "SNOMED"}) {
+    EXPECT_FALSE(holds(xml, part)) << part;
+  }
 }
 
 }  // namespace

@@ -434,7 +434,8 @@ inline NameResolver::Addresses no_names(const std::string&) { return {}; }
 /// A started door with its surroundings.
 struct Bench {
   explicit Bench(std::vector<settings::FeedSettings> feeds = {alpes()}, DoorTimes times = {},
-                 bool with_directory = true, NameResolver::Lookup names = no_names)
+                 bool with_directory = true, NameResolver::Lookup names = no_names,
+                 pdf::Renderer render_pdf = pdf::render)
       : node_metrics(metrics, labels_of(feeds)),
         door({marseille,
               "marseille",
@@ -443,7 +444,9 @@ struct Bench {
               feeds,
               times,
               {},
-              std::move(names)},
+              std::move(names),
+              &no_audit(),
+              std::move(render_pdf)},
              intake, lookup, node_metrics.door) {
     const auto started = door.start();
     EXPECT_TRUE(started) << (started ? "" : started.error().what);

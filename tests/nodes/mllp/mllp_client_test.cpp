@@ -1,6 +1,8 @@
 // Reports on their way to a hospital: the same bytes until it has acknowledged them.
 #include <algorithm>
+#include <future>
 
+#include "messages/hl7/text/base64.hpp"
 #include "tests/nodes/mllp/door_fixture.hpp"
 
 namespace vigie::door {
@@ -390,6 +392,82 @@ TEST(MllpClient, ResolvesNames) {
   const std::string report = results.next().value_or("");
   results.message(ack_to(report));
   EXPECT_EQ(outcomes.at(0).first, SendOutcome::delivered);
+}
+
+settings::FeedSettings wanting_pdf(const Hospital& hospital) {
+  auto feed = sending_to(hospital);
+  feed.cda = true;
+  feed.cda_format = settings::FeedCdaFormat::pdf;
+  return feed;
+}
+
+std::shared_ptr<const DeliveryJob> job_with_patient(std::uint64_t sequence) {
+  auto out = std::make_shared<DeliveryJob>(*job(sequence));
+  hl7::Sealed sealed;
+  sealed.orc2 = "A" + std::to_string(sequence);
+  sealed.identity.birth_date = "19800229";
+  out->record.request.sealed = hl7::seal(sealed).value();
+  return out;
+}
+
+/// Receives and acknowledges one report. @return Its order number, and the type of its CDA's body.
+std::string receive_document(Socket& results) {
+  const std::string report = results.next().value_or("");
+  results.message(ack_to(report));
+  const std::size_t begin = report.find("Base64^") + 7;
+  const std::string xml =
+      hl7::from_base64(report.substr(begin, report.find('|', begin) - begin)).value_or("");
+  const std::size_t type = xml.find("mediaType=\"") + 11;
+  return field(report, "ORC", 2) + " " + xml.substr(type, xml.find('"', type) - type);
+}
+
+/// Its first rendering lasts until the test ends it.
+struct SlowRenderer {
+  std::promise<Result<std::string>> first;
+  std::atomic<int> calls = 0;
+  pdf::Renderer function() {
+    return [this, result = first.get_future().share()](const delivery::PrintedReport&) {
+      if (++calls > 1) return Result<std::string>("%PDF-");
+      const bool has_ended = result.wait_for(patience) == std::future_status::ready;
+      return has_ended ? result.get() : Result<std::string>(Error{Errc::io_error, "forgotten"});
+    };
+  }
+};
+
+TEST(ReportPdf, RenderingDelaysNoOrderAndKeepsTheOrderOfReports) {
+  Hospital hospital;
+  SlowRenderer renderer;
+  Bench bench({wanting_pdf(hospital)}, quick(), true, no_names, renderer.function());
+  Outcomes outcomes;
+  for (const std::uint64_t n : {1u, 2u, 3u}) bench.door.send(job_with_patient(n), outcomes.note());
+  bench.door.withdraw(make_exam_id(marseille, 2), ReportVersion{1}, 0);
+  EXPECT_EQ(outcomes.at(0).first, SendOutcome::withdrawn);
+  bench.intake.rule = [](const Command&) { return accepted(); };
+  Socket orders = bench.connect();
+  orders.message(order("M1", "B1"));
+  EXPECT_EQ(field(orders.next().value_or(""), "MSA", 1), "AA");
+  renderer.first.set_value(std::string("%PDF-"));
+  Socket results = hospital.accept();
+  EXPECT_EQ(receive_document(results), "A1 application/pdf");
+  EXPECT_EQ(receive_document(results), "A3 application/pdf");
+  EXPECT_TRUE(bench.metrics.reaches("vigie_report_pdfs_total ok", 2));
+}
+
+TEST(ReportPdf, AfterAFailureTheReportIsDeliveredAsTextAndCounted) {
+  for (const Errc code : {Errc::io_error, Errc::timeout}) {
+    Hospital hospital;
+    SlowRenderer renderer;
+    Bench bench({wanting_pdf(hospital)}, quick(), true, no_names, renderer.function());
+    Outcomes outcomes;
+    for (const std::uint64_t n : {1u, 2u}) bench.door.send(job_with_patient(n), outcomes.note());
+    renderer.first.set_value(Error{code, "broken"});
+    Socket results = hospital.accept();
+    const bool spares_the_next = code == Errc::timeout;
+    EXPECT_EQ(receive_document(results), "A1 text/plain");
+    EXPECT_EQ(receive_document(results), spares_the_next ? "A2 text/plain" : "A2 application/pdf");
+    EXPECT_EQ(outcomes.at(1).first, SendOutcome::delivered);
+    EXPECT_TRUE(bench.metrics.reaches("vigie_report_pdfs_total failed", spares_the_next ? 2 : 1));
+  }
 }
 
 }  // namespace

@@ -315,6 +315,30 @@ TEST(OrderRun, AProtocolIsToldToFeedsWhoseTechnologistsAnswer) {
   EXPECT_NE(told.find("AVC-TDM v3"), std::string::npos);
 }
 
+TEST(OrderRun, ARevisedProtocolIsSentWithItsInstructionsUnderANewId) {
+  Hospital hospital;
+  auto feed = with_results(hospital);
+  feed.protocol_ack = settings::FeedProtocolAck::client;
+  Bench bench({feed});
+  const auto notify = [&](std::uint16_t version, const std::string& text, EventKind event) {
+    Exam exam = exam_of("A1");
+    exam.protocol = "AVC-TDM v3";
+    exam.protocol_version = version;
+    exam.instructions = text;
+    bench.lookup.rule = [exam](const ExamQuery&) { return std::vector{exam}; };
+    bench.door.notify(first_exam, event);
+  };
+  notify(1, "Temps portal|bras levés", EventKind::protocol_assigned);
+  Socket results = hospital.accept();
+  const std::string first = results.next().value_or("");
+  EXPECT_EQ(field(first, "OBX", 5), "AVC-TDM v3\\.br\\Consignes : Temps portal\\F\\bras levés");
+  results.message(ack_to(first));
+  notify(2, "Sans injection", EventKind::protocol_revised);
+  const std::string second = results.next().value_or("");
+  EXPECT_EQ(field(second, "OBX", 5), "AVC-TDM v3\\.br\\Consignes : Sans injection");
+  EXPECT_NE(field(first, "MSH", 10), field(second, "MSH", 10));
+}
+
 TEST(OrderRun, WhatIsToldHasTheHospitalsTimeAlsoAfterTheClockWasCorrected) {
   Hospital hospital;
   auto feed = with_results(hospital);

@@ -1,0 +1,312 @@
+#include "actors/core/delivery/report_printing.hpp"
+
+#include <algorithm>
+
+#include "actors/core/delivery/printed_status.hpp"
+#include "actors/core/delivery/report_message.hpp"
+#include "actors/core/delivery/report_versions.hpp"
+#include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/reports/cda.hpp"
+#include "messages/hl7/reports/exam_details.hpp"
+#include "messages/hl7/reports/report_order.hpp"
+#include "messages/hl7/reports/report_sections.hpp"
+#include "messages/hl7/terms/codes.hpp"
+#include "messages/hl7/terms/side_words.hpp"
+#include "messages/hl7/text/spelling.hpp"
+#include "messages/types/exam_number.hpp"
+
+namespace vigie::delivery {
+namespace {
+
+using Printed = PrintedPart;
+
+/// Without the empty parts.
+std::string joined_by(std::string_view between, const std::vector<std::string>& parts) {
+  std::string out;
+  for (const std::string& part : parts) {
+    if (!part.empty()) out.append(out.empty() ? "" : between).append(part);
+  }
+  return out;
+}
+std::string prefixed(const char* prefix, const std::string& text) {
+  return text.empty() ? text : prefix + text;
+}
+
+/// "29/02/1980"; anything but a whole HL7 date stays as it is.
+std::string french_date(const std::string& ts) {
+  if (ts.size() < 8 || ts.find_first_not_of("0123456789") < 8) return ts;
+  return ts.substr(6, 2) + "/" + ts.substr(4, 2) + "/" + ts.substr(0, 4);
+}
+std::string french_time(hl7::LocalTime time) {
+  const std::string ts = hl7::timestamp(time);
+  return ts.empty() ? ts : french_date(ts) + " à " + ts.substr(8, 2) + ":" + ts.substr(10, 2);
+}
+
+/// At most two empty lines in a row, so that a held Enter key does not print blank pages.
+std::string with_short_gaps(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    if (c != '\n' || !out.ends_with("\n\n\n")) out += c;
+  }
+  return out;
+}
+
+std::string_view modality_words(Modality modality) {
+  constexpr std::string_view words[] = {"",
+                                        "TDM",
+                                        "IRM",
+                                        "Radiographie",
+                                        "Radiographie",
+                                        "Échographie",
+                                        "Angiographie",
+                                        "Scintigraphie",
+                                        "TEP",
+                                        "Mammographie",
+                                        ""};
+  const auto at = static_cast<std::size_t>(modality);
+  return at < std::size(words) ? words[at] : "";
+}
+
+/// Builds one report. Lives as long as its inputs.
+class Printer {
+ public:
+  Printer(const DeliveryJob& job, const Report& report, const hl7::Sealed& sealed,
+          const Directory& directory, const LocalClock& clock)
+      : job_(job),
+        exam_(job.record),
+        report_(report),
+        sealed_(sealed),
+        directory_(directory),
+        clock_(clock) {}
+
+  PrintedReport print(const PrintedStatus& status) && {
+    add(Printed::metadata, hl7::timestamp(signed_at(report_)), "Compte rendu " + job_.exam_number);
+    add(Printed::status, status.label, status.watermark, status.tone);
+    add(Printed::page_footer, {},
+        joined_by("  ·  ", {"Examen " + job_.exam_number, prefixed("IPP ", sealed_.identity.ipp),
+                            status.label, "Confidentiel : secret médical"}));
+    letterhead();
+    title();
+    patient();
+    exam();
+    if (!status.headline.empty())
+      add(Printed::notice, status.headline, status.explanation, status.tone);
+    if (report_.kind == ReportKind::withdrawal) {
+      add(Printed::section, "Motif du retrait", text_of(report_));
+      signature(report_);
+    } else {
+      warnings();
+      texts();
+      details();
+    }
+    return std::move(out_);
+  }
+
+ private:
+  void add(Printed part, std::string_view label, std::string_view text,
+           PrintedTone tone = PrintedTone::plain) {
+    out_.items.push_back({part, hl7::spelled(label, hl7::Repertoire::unicode),
+                          with_short_gaps(hl7::spelled(text, hl7::Repertoire::unicode)), tone});
+  }
+  void field(Printed part, std::string_view label, const std::string& text) {
+    if (!text.empty()) add(part, label, text);
+  }
+  hl7::LocalTime signed_at(const Report& report) const {
+    return clock_.at(to_utc(report.at, utc_offset_of(job_)));
+  }
+
+  void letterhead() {
+    if (const Establishment* hospital = directory_.establishment(exam_.request.establishment)) {
+      const std::string contact = joined_by(
+          "  ·  ", {prefixed("Tél. ", hospital->phone), prefixed("FINESS ", hospital->finess)});
+      add(Printed::hospital, display_name_of(*hospital),
+          joined_by("\n", {hospital->address, contact}));
+    }
+    if (const Site* centre = directory_.site(report_.site)) {
+      add(Printed::service, "Garde de téléradiologie",
+          joined_by("\n", {"Interprétation : " + display_name_of(*centre),
+                           prefixed("Tél. ", centre->phone)}));
+    }
+  }
+
+  /// As in the ORU: the side of the order, unless the report was written for another version of it.
+  Side ordered_side() const {
+    hl7::ReportContent order;
+    order.side = exam_.request.side;
+    return hl7::side_to_report(sealed_, order);
+  }
+  std::string side_label() const {
+    constexpr const char* labels[] = {"", "CÔTÉ GAUCHE", "CÔTÉ DROIT", "BILATÉRAL"};
+    return misses_change(exam_, report_) ? ""
+                                         : labels[static_cast<std::size_t>(ordered_side()) % 4];
+  }
+
+  void title() {
+    std::string procedure = hl7::procedure_words(sealed_.procedure.empty() ? exam_.request.procedure
+                                                                           : sealed_.procedure);
+    if (procedure.empty()) procedure = modality_words(exam_.request.modality);
+    const bool is_opinion = exam_.parent && exam_.purpose != Purpose::replacement;
+    add(Printed::title, is_opinion ? "AVIS RADIOLOGIQUE" : "COMPTE RENDU D’IMAGERIE MÉDICALE",
+        procedure.empty() ? "Examen d’imagerie" : procedure);
+    add(Printed::side, side_label(), {});
+  }
+
+  void patient() {
+    const hl7::Identity& who = sealed_.identity;
+    const bool has_two_names = !who.usual_name.empty() && !who.birth_name.empty() &&
+                               !hl7::same_text(who.usual_name, who.birth_name);
+    std::string name =
+        joined_by(" ", {who.usual_name.empty() ? who.birth_name : who.usual_name, who.given});
+    if (name.empty()) name = "Patient non identifié";
+    const std::string birth = french_date(who.birth_date);
+    add(Printed::patient_field, {}, name);
+    if (has_two_names) add(Printed::patient_field, "Nom de naissance", who.birth_name);
+    add(Printed::patient_field, "Date de naissance", birth.empty() ? "non transmise" : birth);
+    field(Printed::patient_field, "Sexe",
+          who.sex == "F"   ? "Féminin"
+          : who.sex == "M" ? "Masculin"
+                           : "");
+    add(Printed::patient_field, "IPP", who.ipp.empty() ? "non transmis" : who.ipp);
+    field(Printed::patient_field, "INS", who.ins);
+    const char* born = who.sex == "F" ? "Née le " : who.sex == "M" ? "Né le " : "Né(e) le ";
+    const auto& accessions = exam_.request.accessions;
+    add(Printed::page_header, name,
+        joined_by(
+            "  ·  ",
+            {prefixed(born, birth), prefixed("IPP ", who.ipp), "Examen " + job_.exam_number,
+             accessions.empty() ? "" : "N° d’accession " + accessions.front(), side_label()}));
+  }
+
+  void exam() {
+    add(Printed::exam_field, {}, "Examen " + job_.exam_number);
+    field(Printed::exam_field, "Réalisé le",
+          french_time(exam_time(exam_, utc_offset_of(job_), clock_)));
+    field(Printed::exam_field, "Modalité", std::string(modality_words(exam_.request.modality)));
+    field(Printed::exam_field, "N° d’accession", joined_by(", ", exam_.request.accessions));
+    if (exam_.parent) {
+      add(Printed::exam_field, "Examen d’origine", exam_number(directory_, exam_.parent));
+    } else {
+      field(Printed::exam_field, "N° de demande", exam_.request.key.number);
+    }
+    field(Printed::exam_field, "Demandé par",
+          joined_by(" ", {sealed_.requester.given, sealed_.requester.family}));
+  }
+
+  void warnings() {
+    const bool inherits = report_.kind == ReportKind::addendum && report_.critical.empty();
+    const std::string critical = inherits ? critical_before(exam_, report_) : report_.critical;
+    if (!critical.empty()) {
+      add(Printed::critical, hl7::critical_words(critical), {});
+      add(Printed::notice, hl7::critical_words(critical),
+          "À communiquer sans délai au médecin qui prend en charge le patient.",
+          PrintedTone::danger);
+    }
+    if (misses_change(exam_, report_)) {
+      const Side side = ordered_side();
+      add(Printed::notice, "DEMANDE MODIFIÉE",
+          "Ce compte rendu a été rédigé sans connaître une modification de la demande." +
+              (side == Side::none ? ""
+                                  : " Côté actuellement demandé : " +
+                                        std::string(hl7::side_in_french(side)) + "."),
+          PrintedTone::danger);
+    }
+    if (!is_version(report_.kind)) return;
+    for (const std::string& finding : preliminary_findings(exam_, report_)) {
+      add(Printed::notice, "LE COMPTE RENDU PRÉLIMINAIRE SIGNALAIT UN RÉSULTAT CRITIQUE", finding,
+          PrintedTone::caution);
+    }
+  }
+
+  /// An addendum comes with the texts that it completes, the newest first, each with its signer.
+  void texts() {
+    std::vector<const Report*> parts = before(exam_, report_);
+    parts.push_back(&report_);
+    for (auto at = parts.rbegin(); at != parts.rend() && (*at)->kind != ReportKind::withdrawal;
+         ++at) {
+      const Report& part = **at;
+      if (report_.kind == ReportKind::addendum) {
+        add(Printed::divider,
+            (part.kind == ReportKind::addendum ? "ADDENDUM DU " : "COMPTE RENDU DU ") +
+                french_date(hl7::timestamp(signed_at(part))) + " (VERSION " +
+                std::to_string(part.version.value) + ")",
+            {});
+      }
+      const std::string text = hl7::spelled(text_of(part), hl7::Repertoire::unicode);
+      for (const hl7::TypedSection& section : hl7::typed_sections_of(text)) {
+        add(section.is_conclusion ? Printed::conclusion : Printed::section, section.heading,
+            section.text);
+      }
+      signature(part);
+      if (part.kind != ReportKind::addendum) return;
+    }
+  }
+
+  void signature(const Report& report) {
+    const Person* person = directory_.person(report.author);
+    const bool is_of_job = person == nullptr && &report == &report_;
+    const std::string name = person ? person->name : is_of_job ? job_.author : "";
+    const std::string rpps = person ? person->rpps : is_of_job ? job_.author_rpps : "";
+    add(Printed::signature, name.empty() ? "Signataire absent de l’annuaire" : name,
+        (rpps.empty() ? "RPPS non renseigné" : "RPPS " + rpps) + "\nSigné le " +
+            french_time(signed_at(report)));
+  }
+
+  void details() {
+    const std::string id =
+        job_.feed.empty() || !report_.version
+            ? ""
+            : hl7::document_id(document_series(job_), static_cast<int>(report_.version.value));
+    auto all = hl7::exam_details(sealed_, exam_.request.modality, exam_.dose, id);
+    if (!exam_.request.studies.empty()) {
+      all.push_back({"Étude DICOM", joined_by("\n", exam_.request.studies)});
+    }
+    if (!all.empty()) add(Printed::divider, "INFORMATIONS TECHNIQUES", {});
+    for (const hl7::ExamDetail& detail : all) {
+      add(detail.is_link ? Printed::link : Printed::detail, detail.label, detail.text);
+    }
+  }
+
+  const DeliveryJob& job_;
+  const Exam& exam_;
+  const Report& report_;
+  const hl7::Sealed& sealed_;
+  const Directory& directory_;
+  const LocalClock& clock_;
+  PrintedReport out_;
+};
+
+const Report* report_to_print(const Exam& exam, ReportVersion version) {
+  if (version) return version_of(exam, version);
+  const Report* newest = nullptr;
+  for (const Report& report : exam.reports) {
+    if (report.kind == ReportKind::preliminary) newest = &report;
+  }
+  return newest;
+}
+
+}  // namespace
+
+ReportVersion newest_version(const Exam& exam) {
+  ReportVersion newest;
+  for (const Report& report : exam.reports) {
+    if (is_version(report.kind)) newest = std::max(newest, report.version);
+  }
+  return newest;
+}
+
+Result<PrintedReport> printed_report(const DeliveryJob& job, const Directory& directory,
+                                     const LocalClock& clock, PrintedAs copy) {
+  const Exam& exam = job.record;
+  const Report* report = report_to_print(exam, job.version);
+  if (report == nullptr) {
+    return Error{Errc::not_found, "no report version " + std::to_string(job.version.value)};
+  }
+  const auto sealed = exam.request.sealed.empty() ? Result<hl7::Sealed>(hl7::Sealed{})
+                                                  : hl7::unseal(exam.request.sealed);
+  if (!sealed) return sealed.error();
+  return Printer(job, *report, *sealed, directory, clock)
+      .print(copy == PrintedAs::current_copy ? status_now(exam, *report)
+                                             : status_as_signed(exam, *report));
+}
+
+}  // namespace vigie::delivery

@@ -1,0 +1,89 @@
+#include "actors/core/delivery/report_versions.hpp"
+
+#include <algorithm>
+
+#include "messages/hl7/payload/sealed.hpp"
+#include "messages/hl7/reports/read_back.hpp"
+#include "messages/hl7/text/charset.hpp"
+#include "messages/types/event.hpp"
+
+namespace vigie::delivery {
+
+const Report* version_of(const Exam& exam, ReportVersion version) {
+  const auto at = std::find_if(exam.reports.begin(), exam.reports.end(), [&](const Report& r) {
+    return is_version(r.kind) && r.version == version;
+  });
+  return at == exam.reports.end() ? nullptr : &*at;
+}
+
+std::vector<const Report*> before(const Exam& exam, const Report& report) {
+  std::vector<const Report*> out;
+  for (const Report& r : exam.reports) {
+    if (is_version(r.kind) && r.version < report.version) out.push_back(&r);
+  }
+  std::sort(out.begin(), out.end(),
+            [](const Report* a, const Report* b) { return a->version < b->version; });
+  return out;
+}
+
+std::string text_of(const Report& report) {
+  if (hl7::is_utf8(report.text) && hl7::is_rtf(report.text)) {
+    return report.text +
+           "\n(Ce compte rendu a été signé au format RTF. S'il est illisible, appelez le "
+           "radiologue.)";
+  }
+  if (hl7::is_utf8(report.text)) return report.text;
+  return hl7::decode_message(report.text, {}, '~', {}).text +
+         "\n(Ce texte est arrivé dans un autre encodage que l'UTF-8 : il a été lu comme du "
+         "Windows-1252.)";
+}
+
+std::string critical_before(const Exam& exam, const Report& report) {
+  std::string finding;
+  for (const Report* r : before(exam, report)) {
+    if (r->kind != ReportKind::addendum || !r->critical.empty()) finding = r->critical;
+  }
+  return finding;
+}
+
+bool misses_change(const Exam& exam, const Report& report) {
+  bool is_missed = false;
+  for (const TimelineItem& item : exam.timeline) {
+    const auto kind = static_cast<EventKind>(item.event);
+    if (kind == EventKind::procedure_changed) is_missed = true;
+    if (kind == EventKind::change_acked && item.index < report.index) is_missed = false;
+  }
+  return is_missed;
+}
+
+std::vector<std::string> preliminary_findings(const Exam& exam, const Report& report) {
+  std::vector<std::string> out;
+  const auto is_withdrawal = [](const Report* r) { return r->kind == ReportKind::withdrawal; };
+  if (std::ranges::any_of(before(exam, report), is_withdrawal)) return out;
+  for (const Report& r : exam.reports) {
+    if (r.kind != ReportKind::preliminary || r.critical.empty()) continue;
+    std::string finding = r.critical == "CRITIQUE" ? text_of(r) : r.critical;
+    std::ranges::replace(finding, '\n', ' ');
+    if (finding != report.critical && std::ranges::find(out, finding) == out.end()) {
+      out.push_back(std::move(finding));
+    }
+  }
+  // Of a preliminary report that a later one replaced, only the exam keeps the finding.
+  if (!exam.critical.empty() &&
+      std::ranges::count(exam.reports, exam.critical, &Report::critical) == 0) {
+    out.push_back(exam.critical == "CRITIQUE" ? "appelez le radiologue" : exam.critical);
+  }
+  return out;
+}
+
+UtcTime to_utc(FedTime at, Millis utc_offset) {
+  return at ? UtcTime{(at + utc_offset).value} : UtcTime{};
+}
+
+hl7::LocalTime exam_time(const Exam& exam, Millis utc_offset, const LocalClock& clock) {
+  const auto sealed = hl7::unseal(exam.request.sealed);
+  const auto said = sealed ? clock.read(sealed->exam_time) : hl7::LocalTime{};
+  return said.utc ? said : clock.at(to_utc(exam.first_image_at, utc_offset));
+}
+
+}  // namespace vigie::delivery
