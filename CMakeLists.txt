@@ -41,6 +41,8 @@ find_library(ZXCVBN_LIBRARY zxcvbn REQUIRED)
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)
 pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
+pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)
+pkg_check_modules(pdf REQUIRED IMPORTED_TARGET pangocairo fontconfig freetype2 libqpdf)
 enable_testing()
 
 # Messages: value types, the wire format, calendars and HL7. None of them does I/O.
@@ -49,8 +51,9 @@ include(VigieSchema)
 vigie_module(messages/codec DEPS messages/types PRIVATE_DEPS messages/schema
              EXTERNAL CapnProto::capnp PkgConfig::xxhash)
 vigie_module(messages/calendar DEPS messages/types PUBLIC_EXTERNAL date::date)
-vigie_module(messages/hl7 FOLDERS text syntax terms payload orders reports
-             DEPS messages/types PRIVATE_DEPS messages/calendar EXTERNAL PkgConfig::sodium PkgConfig::utf8proc)
+vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
+             DEPS messages/types PRIVATE_DEPS messages/calendar
+             EXTERNAL PkgConfig::sodium PkgConfig::utf8proc PkgConfig::pugixml)
 
 # Cores: deterministic logic without clocks, threads or I/O.
 vigie_module(actors/core/routing DEPS messages/types)
@@ -109,12 +112,15 @@ vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::so
 # The audit trail's files: the node writes them, and the command line reads and verifies them.
 vigie_module(nodes/audit DEPS messages/types ops/telemetry PRIVATE_DEPS messages/calendar messages/hl7
              actors/core/search EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json Threads::Threads)
+# Reports as PDF. Only the program links Pango, Cairo and qpdf; the module runs it.
+vigie_module(nodes/pdf DEPS messages/types actors/core/delivery)
+vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf EXTERNAL PkgConfig::pdf PkgConfig::pugixml)
 # From HL7 messages to commands, and the MLLP sockets that carry them.
 vigie_module(nodes/hospital FOLDERS plan intake
              DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              actors/core/room PRIVATE_DEPS config/zones EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
-             nodes/hospital EXTERNAL OpenSSL::SSL Threads::Threads)
+             nodes/hospital nodes/pdf EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec
              EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
 
@@ -150,12 +156,13 @@ vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calen
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
 vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link PRIVATE_DEPS ops/telemetry
              EXTERNAL PkgConfig::oath ${ZXCVBN_LIBRARY})
-vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital)
+vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital nodes/pdf)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
 vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
               DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
               ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
+add_dependencies(vigie-board vigie-pdf)
 vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
 vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")
 
@@ -312,7 +319,11 @@ vigie_script_test(e2e/board_people tests/e2e/board_people_test.py LABEL e2e TIME
                   ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_load tests/e2e/board_load_test.py LABEL e2e TIMEOUT 120 ALONE
                   ARGS "${CMAKE_BINARY_DIR}")
+<<<<<<< Updated upstream
 foreach(name hl7_orders hl7_results board_api board_overview board_reader board_screens board_walk board_markers)
+=======
+foreach(name hl7_orders hl7_results hl7_documents hl7_engines board_api board_reader board_screens board_walk board_markers)
+>>>>>>> Stashed changes
   vigie_script_test(e2e/${name} tests/e2e/${name}_test.py LABEL e2e TIMEOUT 600 ARGS "${CMAKE_BINARY_DIR}")
 endforeach()
 vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
@@ -334,7 +345,7 @@ set(hot messages_types messages_codec messages_hl7 actors_core_routing actors_co
         tests_sim_night)
 list(TRANSFORM hot PREPEND vigie_)
 vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie_nodes_vigie_.*|vigie-scenarios)$"
-              UNOPTIMISED vigie-hl7 vigie-forge vigie-journal-dump vigie-fuzz-seeds vigie-example)
+              UNOPTIMISED vigie-pdf vigie-hl7 vigie-forge vigie-journal-dump vigie-fuzz-seeds vigie-example)
 if(VIGIE_OPTIMISE)
   set(room messages/types messages/codec actors/core/room storage/journal)
   set(node ${room} actors/core/replica actors/host storage/memory)

@@ -419,7 +419,10 @@ DoorMetrics::DoorMetrics(Metrics& m, const NodeLabels& labels)
                            "Subscriptions that missed events and had to reload")),
       answer_seconds(histograms(m, "vigie_feed_answer_duration_seconds",
                                 "Time to acknowledge an HL7 message", short_times, "answer",
-                                {"taken", "refused", "none"})) {}
+                                {"taken", "refused", "none"})),
+      report_pdfs(counters(m, "vigie_report_pdfs_total",
+                           "PDFs rendered for CDA documents, by result", "result",
+                           {"ok", "failed"})) {}
 
 NodeMetrics::NodeMetrics(Metrics& m, const NodeLabels& labels)
     : mode(gauges(m, "vigie_site_mode", "1 for the current mode", "mode", mode_names())),

@@ -198,7 +198,8 @@ struct DoorMetrics {
   Histogram& canary_seconds;         ///< canary_duration_seconds
   Counter& event_gaps;               ///< notify_gaps_total: subscriptions that missed events
   Labelled<Histogram>
-      answer_seconds;  ///< feed_answer_duration_seconds{answer}: taken, refused, none
+      answer_seconds;             ///< feed_answer_duration_seconds{answer}: taken, refused, none
+  Labelled<Counter> report_pdfs;  ///< report_pdfs_total{result}: ok, failed
 };
 
 struct NodeMetrics {
