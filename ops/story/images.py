@@ -12,7 +12,6 @@ from clients import Client
 from demonstration import TIMEOUT, Demonstration
 from federation import ASSISTANT, Trouble, gateway, phantom, wait_until
 from federation.orthanc import Orthanc
-from federation.ports import free_base
 from report import Teller
 
 ISSUER, QUIET = "CH-GAP", "3 s"
@@ -43,7 +42,7 @@ def order_of(study: phantom.Study) -> bytes:
 
 
 def start_pacs(federation: Demonstration, teller: Teller) -> Orthanc:
-    port = free_base(0)
+    port = federation.port("marseille", "client_listen") + 4  # `vigie init` leaves these three free
     orthanc = Orthanc(federation, port + 1)
     orthanc.start()
     teller.line("pacs", f"Orthanc runs in a network namespace of its own, and is relayed to {orthanc.url}")
