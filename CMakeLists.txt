@@ -319,11 +319,8 @@ vigie_script_test(e2e/board_people tests/e2e/board_people_test.py LABEL e2e TIME
                   ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_load tests/e2e/board_load_test.py LABEL e2e TIMEOUT 120 ALONE
                   ARGS "${CMAKE_BINARY_DIR}")
-<<<<<<< Updated upstream
-foreach(name hl7_orders hl7_results board_api board_overview board_reader board_screens board_walk board_markers)
-=======
-foreach(name hl7_orders hl7_results hl7_documents hl7_engines board_api board_reader board_screens board_walk board_markers)
->>>>>>> Stashed changes
+foreach(name hl7_orders hl7_results hl7_documents hl7_engines board_api board_overview board_reader board_screens
+             board_walk board_markers)
   vigie_script_test(e2e/${name} tests/e2e/${name}_test.py LABEL e2e TIMEOUT 600 ARGS "${CMAKE_BINARY_DIR}")
 endforeach()
 vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
