@@ -95,7 +95,8 @@ Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelecti
 
 Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
                                      const PatientSelection& selection, bool is_export,
-                                     const std::function<void(Json exam)>& visit) {
+                                     const std::function<void(Json exam)>& visit,
+                                     std::vector<Json>& unmatched) {
   auto argument = patient_argument(live, selection, is_export);
   if (!argument) return argument.error();
   LogIndex begun_at;
@@ -109,6 +110,7 @@ Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
     if (!page) return page.error();
     if (!begun_at) begun_at = {page->value("as_of", std::uint64_t{0})};
     for (Json& exam : (*page)["exams"]) visit(std::move(exam));
+    for (Json& row : page->value("unmatched", Json::array())) unmatched.push_back(std::move(row));
     if ((*page)["next"].is_null()) return begun_at;
     (*argument)["from"] = (*page)["next"];
   }

@@ -24,10 +24,12 @@ Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelecti
 
 /// Calls `visit` with each selected exam, open ones first. An exam that closes or reopens meanwhile
 /// comes twice. @param is_export Whole records instead of rows.
+/// @param unmatched Gets the studies and AI results that have no exam.
 /// @return the log index at which the listing began.
 Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
                                      const PatientSelection& selection, bool is_export,
-                                     const std::function<void(Json exam)>& visit);
+                                     const std::function<void(Json exam)>& visit,
+                                     std::vector<Json>& unmatched);
 
 /// "DUPONT Marie, born 19800131", of a row's patient; empty for an erased exam.
 std::string patient_text(const Json& exam, const std::string& born);

@@ -16,6 +16,7 @@
 #include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
+#include "nodes/vigie/text/study_text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -29,7 +30,8 @@ struct PatientFlags {
 
 struct PatientExams {
   LogIndex as_of;
-  std::vector<Json> rows;  ///< one for each exam
+  std::vector<Json> rows;       ///< one for each exam
+  std::vector<Json> unmatched;  ///< studies and AI results without an exam
 };
 
 /// @param wanted Rows for which it is false are not kept: a hospital can have very many.
@@ -38,16 +40,19 @@ Result<PatientExams> list_patient_exams(const Globals& globals, Live& live,
                                         const std::function<bool(const Json&)>& wanted) {
   std::map<std::string, std::size_t> positions;
   PatientExams found;
-  const auto as_of = visit_patient_exams(globals, live, selection, false, [&](Json exam) {
-    const std::string id = field(exam, "id");
-    const bool is_wanted = wanted(exam);
-    if (const auto known = positions.find(id); known != positions.end()) {
-      found.rows[known->second] = std::move(exam);
-    } else if (is_wanted) {
-      positions[id] = found.rows.size();
-      found.rows.push_back(std::move(exam));
-    }
-  });
+  const auto as_of = visit_patient_exams(
+      globals, live, selection, false,
+      [&](Json exam) {
+        const std::string id = field(exam, "id");
+        const bool is_wanted = wanted(exam);
+        if (const auto known = positions.find(id); known != positions.end()) {
+          found.rows[known->second] = std::move(exam);
+        } else if (is_wanted) {
+          positions[id] = found.rows.size();
+          found.rows.push_back(std::move(exam));
+        }
+      },
+      found.unmatched);
   if (!as_of) return as_of.error();
   found.as_of = *as_of;
   return found;
@@ -70,16 +75,28 @@ std::string counted_exams(std::size_t count) {
   return std::to_string(count) + (count == 1 ? " exam" : " exams");
 }
 
+std::string unmatched_text(const std::vector<Json>& unmatched, Language language) {
+  std::string text;
+  for (const Json& row : unmatched) {
+    const bool is_result = row.contains("result");
+    text += study_line(row, language) +
+            (is_result ? ", " + finding_text(row["result"], language) : "") + '\n';
+  }
+  return printable(text);
+}
+
 int find_patient(const Globals& globals, const PatientFlags& flags) {
   auto live = connect_as_auditor(globals);
   if (!live) return complain(live.error());
   const auto found =
       list_patient_exams(globals, *live, flags.selection, [](const Json&) { return true; });
   if (!found) return complain(found.error());
-  tell(globals, {{"as_of", found->as_of.value}, {"exams", found->rows}},
-       found->rows.empty()
-           ? "0 exams. NUMBER is the patient's number exactly as the hospital sends it, not a name."
-           : patient_table(found->rows) + counted_exams(found->rows.size()));
+  tell(globals,
+       {{"as_of", found->as_of.value}, {"exams", found->rows}, {"unmatched", found->unmatched}},
+       unmatched_text(found->unmatched, Language::english) +
+           (found->rows.empty() ? "0 exams. NUMBER is the patient's number exactly as the hospital "
+                                  "sends it, not a name."
+                                : patient_table(found->rows) + counted_exams(found->rows.size())));
   return Exit::ok;
 }
 
@@ -129,17 +146,26 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
   AtomicFile file;
   if (const auto begun = file.begin(flags.file); !begun) return complain(begun.error());
   std::set<std::string> written;
-  std::vector<Json> identities;
-  const auto as_of = visit_patient_exams(globals, *live, flags.selection, true, [&](Json exam) {
-    written.insert(field(exam, "id"));
-    if (exam.contains("sealed")) exam["context"] = context_json(context_of(exam));
-    if (must_be_one_person(flags.selection)) identities.push_back({{"patient", exam["patient"]}});
-    file.out() << (flags.as_text ? exported_text(exam)
-                                 : exam.dump(-1, ' ', false, Json::error_handler_t::replace))
-               << '\n';
-  });
+  std::vector<Json> identities, unmatched;
+  const auto as_of = visit_patient_exams(
+      globals, *live, flags.selection, true,
+      [&](Json exam) {
+        written.insert(field(exam, "id"));
+        if (exam.contains("sealed")) exam["context"] = context_json(context_of(exam));
+        if (must_be_one_person(flags.selection))
+          identities.push_back({{"patient", exam["patient"]}});
+        file.out() << (flags.as_text ? exported_text(exam)
+                                     : exam.dump(-1, ' ', false, Json::error_handler_t::replace))
+                   << '\n';
+      },
+      unmatched);
   if (!as_of) return complain(as_of.error());
-  if (written.empty()) return complain({Errc::not_found, "no exam matches; no file was written"});
+  for (const Json& row : unmatched) {
+    file.out() << (flags.as_text ? unmatched_text(std::vector<Json>(1, row), Language::french)
+                                 : row.dump(-1, ' ', false, Json::error_handler_t::replace) + '\n');
+  }
+  if (written.empty() && unmatched.empty())
+    return complain({Errc::not_found, "no exam matches; no file was written"});
   if (are_several_people(identities)) return complain(several_people("exported"));
   if (const auto kept = file.keep(); !kept) return complain(kept.error());
   tell(globals, {{"file", flags.file}, {"exams", written.size()}, {"as_of", as_of->value}},
@@ -184,7 +210,8 @@ Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSel
   });
   if (!found) return found.error();
   count = erasable.size();
-  if (count == 0) return Error{Errc::not_found, "no stored exam matches; nothing was erased"};
+  if (count == 0 && found->unmatched.empty())
+    return Error{Errc::not_found, "no stored exam matches; nothing was erased"};
   if (auto fine = check_erasable(found->rows); !fine) return fine.error();
   if (must_be_one_person(selection) && are_several_people(found->rows)) {
     return several_people("erased");
@@ -199,6 +226,15 @@ Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSel
     const auto id = parse_exam_number(live.directory, field(exam, "id"));
     if (!id) return id.error();
     forget.exams.push_back(*id);
+  }
+  for (const Json& row : selection.is_whole_hospital ? std::vector<Json>{} : found->unmatched) {
+    const std::string key = field(row, "key");  // 32 hexadecimal digits
+    forget.unmatched.push_back(
+        {std::stoull(key.substr(0, 16), nullptr, 16), std::stoull(key.substr(16), nullptr, 16)});
+  }
+  if (!found->unmatched.empty()) {
+    std::cerr << "These will be erased too; they belong to no exam:\n"
+              << unmatched_text(found->unmatched, Language::english);
   }
   if (selection.is_whole_hospital) forget.hospital = selected_hospital(live, selection).value();
   std::cerr << (forget.hospital ? "Every exam of " + selection.hospital + ":\n"
