@@ -8,7 +8,8 @@ import numpy  # python3-numpy
 from pydicom import uid  # python3-pydicom
 from pydicom.dataset import Dataset, FileMetaDataset
 
-FIELD_MM, HEIGHT_MM = 220.0, 120.0
+FIELD_MM, HEIGHT_MM = 220.0, 72.0
+LOWEST_MM = -4  # viewers open at the first slice, so that one shows the bleed
 AIR, SCALP, BONE, FLUID, GREY, WHITE, OEDEMA, BLOOD = -1000, 35, 1100, 6, 38, 28, 18, 68
 
 
@@ -80,7 +81,7 @@ def write_series(folder: str, study: Study, series: int = 2, slices: int = 24, s
     """@param kind AXIAL or LOCALIZER. @return `folder`"""
     step = HEIGHT_MM / slices
     for number in range(1, slices + 1):
-        z_mm = (number - 0.5) * step - HEIGHT_MM / 2
+        z_mm = LOWEST_MM + (number - 1) * step
         data = instance(study, series, number, uid.CTImageStorage, "CT")
         data.update({
             "ImageType": ["ORIGINAL", "PRIMARY", kind], "SeriesDescription": f"Crâne {step:.0f} mm",

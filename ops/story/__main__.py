@@ -47,7 +47,7 @@ def parse(words: list[str]):
         print(f"ops/run: --orders {options.orders}: no such file", file=sys.stderr)
         sys.exit(66)
     if options.images and options.orders:
-        print("ops/run: --images needs the generated evening, and cannot be used with --orders", file=sys.stderr)
+        print("ops/run: --images needs the generated evening, so not --orders", file=sys.stderr)
         sys.exit(64)
     return options
 
@@ -117,8 +117,8 @@ def say_how(teller: Teller, federation: Demonstration, links: dict[str, str]) ->
     if links:
         say_links(teller, links, federation)
         if federation.guest_exam:
-            teller.raw(f"The CT with the bleed, {federation.guest_exam}, waits for you. Open the reader's link, "
-                       'press "Recevoir un examen",\naccept it, then press "Ouvrir dans la visionneuse".')
+            teller.raw(f"The CT with the bleed, {federation.guest_exam}, waits for you. Open the reader's "
+                       'link, press "Recevoir un examen",\naccept it, then "Ouvrir dans la visionneuse".')
         teller.raw("With the federation link open, see a Marseille exam go to Bordeaux and a centre fail and "
                    f"return:\n  ops/run --replay{keep}")
     teller.raw(f"Stop it:\n  ops/run --stop{keep}")

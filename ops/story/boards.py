@@ -18,7 +18,8 @@ def open_board(federation: Demonstration, site: str, people: list[str]) -> list[
     log = federation.log_file(name)
     if name not in federation.running:
         logins = [word for person in people for word in ("--enter", federation.person(int(person)))]
-        federation.run(name, [federation.program("vigie-board"), federation.path(site, "board.toml"), *logins])
+        settings = federation.path(site, "board.toml")
+        federation.run(name, [federation.program("vigie-board"), settings, *logins])
 
     def printed() -> list[str]:
         with open(log, encoding="utf-8", errors="replace") as file:

@@ -25,8 +25,8 @@ class Checker:
     def begin(self, log: str, has_boards: bool, has_gateway: bool) -> None:
         """Builds it, on what the story leaves of the processors. What the compiler says is in `log`."""
         built = os.path.join(OPS, "check.d", "built")
-        command = ["nice", "-n", "19", *(["sh", "-c", BOARD_FIRST, built] if has_boards else [built, "quick"]),
-                   "verify", *(["vigie-pacs"] if has_gateway else [])]
+        builder = ["sh", "-c", BOARD_FIRST, built] if has_boards else [built, "quick"]
+        command = ["nice", "-n", "19", *builder, "verify", *(["vigie-pacs"] if has_gateway else [])]
         with open(log, "wb") as file:
             self.build = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file,
                                           process_group=0)

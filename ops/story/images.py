@@ -82,7 +82,7 @@ def play(federation: Demonstration, teller: Teller, star: generator.Message) -> 
     accept(federation, exam)
     teller.line(sent.door, f"{generator.STAR} orders {generator.HEAD.text}, and it is accepted: exam {exam}")
     orthanc.store(phantom.write_series(folder + "/now", study, 1, 1, kind="LOCALIZER"),
-                  phantom.write_series(folder + "/now/axial", study, slices=SLICES))
+                  phantom.write_series(folder + "/now/axial", study, slices=SLICES, size=512))
     teller.line("scanner", f"storescu sends a localizer and {SLICES} generated slices, with a bleed")
 
     def is_ready() -> bool:

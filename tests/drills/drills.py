@@ -8,7 +8,7 @@ SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, DOORS, URGENT, REQUESTS, WAI
 #: Alerts that nobody can set off on one machine, and why.
 NOT_HERE = {
     **dict.fromkeys(("VigiePacsNotWatched", "VigiePacsSilent", "VigiePacsGatewayFails",
-                     "VigiePacsUnknownHospital"), "the drills have no PACS; e2e/pacs_qido checks the metrics"),
+                     "VigiePacsUnknownHospital"), "no PACS here: e2e/pacs_qido checks their metrics"),
     "VigieAuditLinesLost": "it needs a failing sync, or 16 MiB of waiting lines",
     "VigieErasurePending": "it needs a disk that fails only during an erasure",
     "VigieReaderInterrupted": "only a bug can interrupt a reader, and none is known",
