@@ -323,13 +323,15 @@ foreach(name hl7_orders hl7_results hl7_documents hl7_engines board_api board_ov
              board_walk board_markers)
   vigie_script_test(e2e/${name} tests/e2e/${name}_test.py LABEL e2e TIMEOUT 600 ARGS "${CMAKE_BINARY_DIR}")
 endforeach()
+vigie_script_test(e2e/pacs tests/e2e/pacs_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/pacs_qido tests/e2e/pacs_qido_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(e2e/attack tests/e2e/attack_test.py LABEL e2e TIMEOUT 180 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(system/wide_area tests/system/wide_area_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
-vigie_tests_that_wait(contract/faults ops/readme e2e/erasure e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/login e2e/notify e2e/rejoin
+vigie_tests_that_wait(contract/faults ops/readme e2e/erasure e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/login e2e/notify e2e/pacs e2e/pacs_qido e2e/rejoin
                       e2e/roster e2e/tls e2e/typing)
 
 include(VigieInstall)
