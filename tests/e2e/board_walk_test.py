@@ -68,7 +68,7 @@ class Walk(User):
         for tab, person in ((self.tabs[2], self.random.choice(OTHERS[:2])), (self.tabs[0], READERS[0])):
             self.use(tab)
             self.log_in(person)
-        self.habits = [self.type_in_both_tabs, self.add_to_a_report, self.sign]
+        self.habits = [self.open_an_exam_page, self.type_in_both_tabs, self.add_to_a_report, self.sign]
         for self.step in range(1, steps + 1):
             self.move()
             self.check_screen()
@@ -95,7 +95,7 @@ class Walk(User):
                  self.type_through_an_offer: 12 * (is_reader and survey["hasDialog"]),
                  self.type_in_both_tabs: 3 * is_reader,
                  self.switch_tab: 4, self.world_moves: 6 if len(survey["buttons"]) > 2 else 60,
-                 self.reload: 3, self.crash_board: 2}
+                 self.open_an_exam_page: 8, self.reload: 3, self.crash_board: 2}
         move = self.random.choices(list(moves), list(moves.values()))[0]
         return move()
 
@@ -190,6 +190,19 @@ class Walk(User):
     def switch_tab(self):
         self.use(self.random.choice([tab for tab in self.tabs if tab is not self.tab]))
         self.note("comes to this tab")
+
+    def open_an_exam_page(self):
+        """Follows the address of any exam, which the person may not be allowed to see, and comes back."""
+        exam = self.random.choice(sorted(self.oracle.ordered))
+        self.note(f"opens the page of {exam}")
+        self.counts["exam pages"] += 1
+        self.tab.browser.run("location.hash = arguments[0]", "#exam/" + exam)
+        self.settle()
+        self.settle()
+        self.write_something()
+        self.check_screen()
+        self.tab.browser.run("location.hash = ''")
+        self.settle()
 
     def reload(self):
         self.note("reloads")
