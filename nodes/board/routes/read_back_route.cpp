@@ -16,7 +16,11 @@ WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& 
   Json warnings = Json::array();
   if (read->names_only_opposite_side) warnings.push_back("opposite_side");
   if (read->has_empty_conclusion) warnings.push_back("empty_conclusion");
-  return good({{"text", read->text}, {"altered", read->is_altered}, {"warnings", warnings}});
+  if (!read->unfilled_fields.empty()) warnings.push_back("unfilled_field");
+  return good({{"text", read->text},
+               {"altered", read->is_altered},
+               {"warnings", warnings},
+               {"unfilled_fields", read->unfilled_fields}});
 }
 
 void read_report_back(const Call& call) {

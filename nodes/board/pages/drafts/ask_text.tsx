@@ -1,6 +1,6 @@
 // The dialog that asks for one text, and the status line of a draft.
 
-import {createElement, useState, type ReactNode} from 'react';
+import {useState, type FormEvent, type ReactNode} from 'react';
 
 import {tr} from '../common/labels';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
@@ -22,8 +22,8 @@ export interface AskTextProps {
   kind?: 'main' | 'danger';
   choices?: string[];
   children?: ReactNode;
-  onConfirm: (text: string) => Promise<any>;
-  onClose: (answer?: any) => void;
+  onConfirm: (text: string) => Promise<unknown>;
+  onClose: (answer?: unknown) => void;
 }
 
 /**
@@ -32,7 +32,7 @@ export interface AskTextProps {
  */
 export function AskText(props: AskTextProps) {
   const key = `${props.exam} ${props.purpose} ${props.title}`;
-  return createElement(props.purpose ? AskDraft : AskOnce, Object.assign({key}, props));
+  return props.purpose ? <AskDraft key={key} {...props} /> : <AskOnce key={key} {...props} />;
 }
 
 function AskDraft(props: AskTextProps) {
@@ -59,7 +59,7 @@ function TextDialog({
   value: string;
   onChange: (text: string) => void;
   onSent: () => void;
-  status?: any;
+  status?: ReactNode;
 }) {
   const [state, run] = useAction();
   const text = value.trim();
@@ -71,7 +71,7 @@ function TextDialog({
       onSent();
       props.onClose(answer);
     });
-  const onSubmit = (event: any) => {
+  const onSubmit = (event: FormEvent) => {
     event.preventDefault();
     event.stopPropagation();
     send();
@@ -104,8 +104,14 @@ function TextDialog({
   );
 }
 
+interface DraftStatusProps<T> {
+  draft: DraftHandle<T>;
+  /** Words another tab's version of a form. */
+  describe?: (value: T) => string;
+}
+
 /** Whether a draft is saved, and the versions that other tabs have written. */
-export function DraftStatus({draft, describe}: {draft: DraftHandle<any>; describe?: (value: any) => string}) {
+export function DraftStatus<T>({draft, describe}: DraftStatusProps<T>) {
   const {source} = draft;
   const at = source.savedAt && new Date(source.savedAt).toLocaleTimeString('fr-FR');
   let [state, text] = source.content ? ['saved', tr('saved', at)] : ['empty', ''];
@@ -124,33 +130,25 @@ export function DraftStatus({draft, describe}: {draft: DraftHandle<any>; describ
         data-state={state}>
         {text}
       </p>
-      {((source.content && source.content.others) || []).map((version, index) => (
+      {source.content?.others?.map((version, index) => (
         <OtherVersion key={index} draft={draft} version={version} describe={describe} />
       ))}
     </>
   );
 }
 
-function describeForm(value: any): string {
+function describeForm(value: unknown): string {
   if (!value || typeof value !== 'object') return typeof value === 'string' ? value : '';
-  return Object.keys(value)
-    .filter((key) => key !== 'id')
-    .map((key) => describeForm(value[key]))
+  return Object.entries(value)
+    .filter(([key]) => key !== 'id')
+    .map(([, member]) => describeForm(member))
     .filter(Boolean)
     .join(' · ');
 }
 
-function OtherVersion({
-  draft,
-  version,
-  describe,
-}: {
-  draft: DraftHandle<any>;
-  version: Version;
-  describe?: (value: any) => string;
-}) {
+function OtherVersion<T>({draft, version, describe}: DraftStatusProps<T> & {version: Version}) {
   const append = () => {
-    draft.set([draft.value, version.text].filter(Boolean).join('\n'));
+    draft.set([draft.value, version.text].filter(Boolean).join('\n') as unknown as T);
     draft.source.dismiss(version);
   };
   return (
@@ -158,7 +156,7 @@ function OtherVersion({
       <p className="warn" role="alert">
         {tr('other_version')}
       </p>
-      <pre className="report">{(describe || describeForm)(valueOf(version))}</pre>
+      <pre className="report">{(describe ?? describeForm)(valueOf(version) as T)}</pre>
       <div className="actions">
         {version.text !== undefined && <Button label={tr('other_append')} onClick={append} />}
         <Button label={tr('other_swap')} onClick={() => draft.source.swap(version)} />

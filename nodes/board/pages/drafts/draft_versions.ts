@@ -5,7 +5,7 @@ import type {Epoch} from '../common/types';
 export interface Version {
   text?: string;
   /** of a form, in place of a text */
-  value?: any;
+  value?: unknown;
   /** names one run of edits in one tab */
   branch?: string;
   /** counts the edits */
@@ -58,5 +58,5 @@ export function combine(mine: Content, theirs: Content | null): Content {
     if ([mine, ...others].some((kept) => supersedes(kept, version))) continue;
     others = others.filter((old) => !supersedes(version, old)).concat(version);
   }
-  return Object.assign({}, mine, {others});
+  return {...mine, others};
 }

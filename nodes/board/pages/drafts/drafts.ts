@@ -1,14 +1,14 @@
 // Every typed text is a draft of one person, for one exam and one purpose. Components own no text:
 // they look it up by that key at each render. A draft is saved on the board against the revision
 // that it was based on, and keeps trying after its component is gone. This module serves one person
-// only: app.js reloads the page for the next.
+// only: shell/app.tsx reloads the page for the next.
 
 import {useEffect, useMemo} from 'react';
 
 import {call, randomId, type Refused} from '../common/link';
 import {Signal, useSignal} from '../common/signal';
-import type {Json, Me} from '../common/types';
-import {combine, isEarlier, valueOf, versionsOf, type Content, type Version} from './draft_versions';
+import type {Me} from '../common/types';
+import {combine, isEarlier, valueOf, versionsOf, type Content, type Details, type Version} from './draft_versions';
 import {openStash, stash, unstash} from './stash';
 
 const saveDelayMs = 300;
@@ -18,6 +18,16 @@ const noExam = 'new';
 const drafts: Map<string, Draft> = new Map();
 /** Emitted when the board's list of drafts has changed. */
 export const draftsStored = new Signal();
+
+/** A draft as the board has it. */
+interface Stored {
+  revision: number;
+  content: Content | null;
+  kept_at?: string | null;
+}
+
+/** What the browser keeps of a draft that is not saved yet. */
+type Stashed = {exam: string; purpose: string; revision: number; content: Content};
 
 export class Draft {
   readonly path: string;
@@ -74,7 +84,7 @@ export class Draft {
   }
 
   async load() {
-    const found = await call(this.path);
+    const found = await call<Stored>(this.path);
     if (!this.isSaved() || found.revision === this.revision) return;
     if (this.content) {
       this.adopt(found);
@@ -83,13 +93,12 @@ export class Draft {
     }
   }
 
-  /** @param found a draft as the board has it */
-  adopt(found: Json) {
+  adopt(found: Stored) {
     // Where this tab's text is kept beside another tab's, it stays the one that is edited here.
-    const others = ((found.content && found.content.others) || []) as Version[];
+    const others = found.content?.others ?? [];
     const mine = others.some((one) => one.branch === this.branch) && this.content;
     this.content = this.stored = mine
-      ? combine(Object.assign({}, mine, {others: []}), found.content)
+      ? combine({...mine, others: []}, found.content)
       : found.content;
     this.revision = found.revision;
     this.savedAt = found.kept_at || '';
@@ -116,7 +125,7 @@ export class Draft {
   }
 
   /** @param found what another tab, or a request whose reply was lost, has stored */
-  reconcile(found: Json) {
+  reconcile(found: Stored) {
     const isNews = versionsOf(found.content).some((one) => !isEarlier(one, this.cleared));
     if (!this.content && (isNews || !found.content)) return this.adopt(found);
     this.revision = found.revision;
@@ -138,16 +147,11 @@ export class Draft {
    * taken for a duplicate of the one before.
    * @param details stored beside it
    */
-  edit(value: any, details?: Json) {
+  edit(value: unknown, details?: Details) {
     const before = this.content || {};
     const own = typeof value === 'string' ? {text: value} : {value};
-    this.replace(
-      Object.assign({}, before, details, own, {
-        report: randomId(),
-        branch: this.branch,
-        edit: (before.edit || 0) + 1,
-      }),
-    );
+    const edit = (before.edit ?? 0) + 1;
+    this.replace({...before, ...details, ...own, report: randomId(), branch: this.branch, edit});
   }
 
   /** Deletes this tab's version. Other tabs' versions stay: they were not sent. */
@@ -161,7 +165,7 @@ export class Draft {
 
   /** @param version one of `others`, which the user has dealt with */
   dismiss(version: Version) {
-    const content = Object.assign({}, this.content);
+    const content = {...this.content};
     content.others = (content.others || []).filter((one) => one !== version);
     this.replace(versionsOf(content).length > 0 ? content : null);
   }
@@ -169,7 +173,7 @@ export class Draft {
   /** @param version one of `others`, which changes places with this tab's */
   swap(version: Version) {
     const all = versionsOf(this.content).filter((one) => one !== version);
-    this.content = Object.assign({}, this.content, {others: all});
+    this.content = {...this.content, others: all};
     this.branch = randomId();
     this.edit(valueOf(version));
   }
@@ -191,7 +195,7 @@ export async function discardDraft(exam: string, purpose: string, revision: numb
 
 /** Takes up what an earlier page of this person could not save. */
 export function restoreDrafts(me: Me) {
-  return openStash(me.draft_key, async ({exam, purpose, revision, content}) => {
+  return openStash<Stashed>(me.draft_key, async ({exam, purpose, revision, content}) => {
     const draft = draftOf(exam, purpose);
     if (!draft.content) draft.revision = revision;
     await draft.replace(draft.content ? combine(draft.content, content) : content);
@@ -230,7 +234,7 @@ export function useDraft<T>(
   exam: string,
   purpose: string,
   initial: T | (() => T),
-  details?: Json,
+  details?: Details,
 ): DraftHandle<T> {
   const source = draftOf(exam, purpose);
   useSignal(source.changed);
@@ -243,7 +247,7 @@ export function useDraft<T>(
     addEventListener('focus', sync); // the user may come from another tab
     return () => removeEventListener('focus', sync);
   }, [source]);
-  const current = () => (valueOf(source.content) === undefined ? first : valueOf(source.content));
+  const current = () => (valueOf(source.content) === undefined ? first : (valueOf(source.content) as T));
   return {
     value: current(),
     isLoaded: source.isLoaded || !!source.content,

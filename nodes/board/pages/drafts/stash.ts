@@ -3,21 +3,20 @@
 // author, and removed as soon as the board has the text. Needs HTTPS or localhost.
 
 import {personalKey, randomId} from '../common/link';
-import type {Json} from '../common/types';
 
 const page = randomId();
 const lockWaitMs = 300;
 let key: CryptoKey | null = null;
 let isOpen = false;
 /** The newest write of each slot: an encryption that ends after a later write is dropped. */
-const newest: Map<string, Json> = new Map();
+const newest: Map<string, object> = new Map();
 
 const prefix = () => personalKey('vigie.unsaved') + '.';
 const toHex = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 const fromHex = (hex: string) => Uint8Array.from(hex.match(/../g) || [], (pair) => parseInt(pair, 16));
 
 /** @returns whether the browser has stored it */
-export async function stash(slot: string, entry: Json): Promise<boolean> {
+export async function stash(slot: string, entry: object): Promise<boolean> {
   if (!key) return false;
   newest.set(slot, entry);
   const iv = crypto.getRandomValues(new Uint8Array(12));
@@ -37,7 +36,7 @@ export function unstash(slot: string) {
 }
 
 /** @param item its name in localStorage */
-async function recover(item: string, secret: CryptoKey, restore: (entry: Json) => Promise<void>) {
+async function recover<T>(item: string, secret: CryptoKey, restore: (entry: T) => Promise<void>) {
   const bytes = fromHex(localStorage.getItem(item) || '');
   const plain = await crypto.subtle.decrypt(
     {name: 'AES-GCM', iv: bytes.slice(0, 12)},
@@ -49,7 +48,7 @@ async function recover(item: string, secret: CryptoKey, restore: (entry: Json) =
 }
 
 /** Enables the stash, and hands over what closed pages of the same person have left in it. */
-export async function openStash(hexKey: string | undefined, restore: (entry: Json) => Promise<void>) {
+export async function openStash<T>(hexKey: string | undefined, restore: (entry: T) => Promise<void>) {
   if (isOpen || !hexKey || !crypto.subtle || !navigator.locks) return;
   isOpen = true;
   const secret = await crypto.subtle.importKey('raw', fromHex(hexKey), 'AES-GCM', false, [

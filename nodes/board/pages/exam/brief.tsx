@@ -1,13 +1,13 @@
 // Short views of an exam for list rows and confirmation dialogs.
 
-import {createElement} from 'react';
+import type {ComponentType} from 'react';
 
 import {addTexts, hasText, modalityText, placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useExam} from '../common/queries';
 import {moment} from '../common/time';
-import type {Card, Exam, Report, Row} from '../common/types';
+import type {Card, Exam, Note, Report, Row} from '../common/types';
 import {Changes, criticalText, examText, Side} from './facts';
 import {ExamNotes} from './history';
 
@@ -17,20 +17,20 @@ addTexts({
 });
 
 /** "TDM membre". */
-export function kindText({modality, region}: {modality: string; region?: string}) {
+export function kindText({modality, region}: {modality?: string; region?: string}) {
   const isKnown = region !== 'unknown' && hasText('region_' + region);
   return [modalityText(modality), isKnown && tr('region_' + region)].filter(Boolean).join(' ');
 }
 
 /** The notes of one kind of event, oldest first. Support sees no notes. */
-export const notesOf = (exam: Exam, event: string) => (exam.notes || []).filter((one) => one.event === event);
+export const notesOf = (exam: Exam, event: string) => (exam.notes ?? []).filter((one) => one.event === event);
 
 /**
  * The texts that make up the current report: the last whole one and its addenda, oldest first. A
  * withdrawal stands alone.
  */
 export function reportsInForce(exam: Exam) {
-  const sent = (exam.reports || []).filter((one) => one.kind !== 'late');
+  const sent = (exam.reports ?? []).filter((one) => one.kind !== 'late');
   const lastWhole = sent.map((one) => one.kind !== 'addendum').lastIndexOf(true);
   return sent.slice(Math.max(lastWhole, 0));
 }
@@ -53,7 +53,7 @@ export function ReportTexts({reports}: {reports: Report[]}) {
 }
 
 /** A note with its author and time. */
-function Quote({note}: {note: Exam['notes'][0]}) {
+function Quote({note}: {note: Note}) {
   return (
     <p>
       <b>{tr('brief_quote', note.text)}</b> <span className="soft">{`${note.by} ${moment(note.at)}`}</span>
@@ -90,12 +90,12 @@ export function ExamLine({exam}: {exam: Row | Exam | Card}) {
  * Says in a dialog which patient it is about.
  * @param props more: drawn below, once the details are loaded
  */
-export function ExamBrief({link, row, more}: {link: Link; row: Row; more?: (props: {exam: Exam}) => any}) {
+export function ExamBrief({link, row, more: More}: {link: Link; row: Row; more?: ComponentType<{exam: Exam}>}) {
   const [exam] = useExam(link, row.exam);
   return (
     <>
       <ExamLine exam={exam || row} />
-      {exam && more && createElement(more, {exam})}
+      {exam && More && <More exam={exam} />}
     </>
   );
 }
@@ -107,17 +107,17 @@ export function ChangedValues({exam}: {exam: Exam}) {
   return (
     <div className="callout changed-values" data-region="changes">
       <b>{examText(exam)}</b>
-      <ExamNotes exam={Object.assign({}, exam, {notes})} />
+      <ExamNotes exam={{...exam, notes}} />
     </div>
   );
 }
 
 /** Why a task was opened: the hospital's reason, what it changed, or why a report was withdrawn. */
-const reasons: {[task: string]: (props: {exam: Exam}) => any} = {
-  urgency_asked: ({exam}) =>
-    notesOf(exam, 'UrgencySet')
-      .slice(-1)
-      .map((note) => <Quote key={0} note={note} />),
+const reasons: Record<string, ComponentType<{exam: Exam}>> = {
+  urgency_asked: ({exam}) => {
+    const note = notesOf(exam, 'UrgencySet').pop();
+    return note ? <Quote note={note} /> : null;
+  },
   review_change: ChangedValues,
   ack_change: ChangedValues,
   phone_hospital: ({exam}) => <p>{exam.protocol}</p>,
@@ -128,13 +128,14 @@ const reasons: {[task: string]: (props: {exam: Exam}) => any} = {
 /** The patient and the reason of a task; nothing for a task whose name says it all. */
 export function TaskReason({link, row, task}: {link: Link; row: Row; task: string}) {
   const [exam] = useExam(link, reasons[task] ? row.exam : '');
-  if (!exam || !exam.sealed) return null;
+  if (!exam?.sealed) return null;
+  const Reason = reasons[task];
   return (
     <div className="task-reason">
       <p>
         <b>{patientName(exam.sealed)}</b> {patientAge(exam.sealed)}
       </p>
-      {createElement(reasons[task], {exam})}
+      <Reason exam={exam} />
     </div>
   );
 }

@@ -19,15 +19,15 @@ export function Urgency(props: {value: string}) {
  */
 export function Context(props: {sealed?: Sealed; answers?: string[]; without?: string[]}) {
   const warningCodes = emphasised('context', 'warning');
-  const items = ((props.sealed && props.sealed.context) || []).filter(
-    (one) => !(props.without || []).includes(one.code),
+  const items = (props.sealed?.context ?? []).filter(
+    (one) => !props.without?.includes(one.code),
   );
   const isBareCode = (one: {code: string; text: string}) => one.code === 'region' && /^\d+$/.test(one.text);
   const others = items.filter((one) => one.code === 'other' || isBareCode(one));
   const rows = items.filter((one) => !others.includes(one));
   const rank = (code: string) => (warningCodes.includes(code) ? 0 : code === 'question' ? 1 : 2);
   rows.sort((a, b) => rank(a.code) - rank(b.code));
-  const answers = (props.answers || []).map((text) => ({code: 'answer', text}));
+  const answers = (props.answers ?? []).map((text) => ({code: 'answer', text}));
   const labelled = (one: {code: string; text: string}) =>
     one.code === 'other' ? one.text : `${tr('context_' + one.code)} : ${one.text}`;
   return (

@@ -10,10 +10,12 @@ import {patientAge, patientName, procedureText} from '../common/patient';
 import {useDirectory} from '../common/queries';
 import {moment} from '../common/time';
 import type {Card, Directory, Exam, Note, Sealed} from '../common/types';
-import {Line} from '../design/layout';
+import {Badge, Line} from '../design/layout';
 import {Context, Urgency} from './context';
+import {describeFinding, type EngineResult} from './findings';
+import {compactTimeText} from './viewer';
 
-export type Described = {modality: string; region?: string; procedure?: string; side?: string};
+export type Described = {modality?: string; region?: string; procedure?: string; side?: string};
 
 /** The code of a critical result that its reader did not name. */
 export const criticalCode = 'CRITIQUE';
@@ -48,8 +50,7 @@ export function examText(exam: Described) {
 
 /** The protocol's name, or its code if the directory has none. */
 export function protocolText(code: string | undefined, directory: Directory | null) {
-  const found = directory && directory.protocols.find((one) => one.code === code);
-  return (found && found.name) || code || '';
+  return directory?.protocols.find((one) => one.code === code)?.name || code || '';
 }
 
 /** The patient in one line, for a list or a dialog. */
@@ -66,9 +67,22 @@ export function Side({exam}: {exam: {side?: string}}) {
   ) : null;
 }
 
+/** The flags that the catalogue marks as warnings. */
+export function Flags({exam}: {exam: Card | Exam}) {
+  const flags = (exam.flags ?? []).filter((flag) => emphasised('flag', 'warning').includes(flag));
+  return (
+    <>
+      {flags.map((flag) => (
+        <Badge key={flag} tone="warn">
+          {tr('flag_' + flag)}
+        </Badge>
+      ))}
+    </>
+  );
+}
+
 /** An exam's first line. */
 export function ExamHead({exam, children}: {exam: Card | Exam; children?: ReactNode}) {
-  const flags = (exam.flags || []).filter((flag) => emphasised('flag', 'warning').includes(flag));
   return (
     <div className="exam-head">
       <Urgency value={exam.urgency} />
@@ -78,18 +92,14 @@ export function ExamHead({exam, children}: {exam: Card | Exam; children?: ReactN
       <Side exam={exam} />
       {exam.withheld && <span className="warn">{tr('exam_side_withheld')}</span>}
       {exam.establishment && <span className="soft">{placeName(exam.establishment)}</span>}
-      {flags.map((flag, index) => (
-        <span key={index} className="warn">
-          {'! ' + tr('flag_' + flag)}
-        </span>
-      ))}
+      <Flags exam={exam} />
       {children}
     </div>
   );
 }
 
 function itemsOf(sealed: Sealed | undefined, codes: string[]) {
-  const all = (sealed && sealed.context) || [];
+  const all = sealed?.context ?? [];
   return codes.flatMap((code) => all.filter((one) => one.code === code));
 }
 
@@ -140,7 +150,7 @@ export function Safety({sealed, isContrast}: {sealed?: Sealed; isContrast?: bool
 
 /** What later messages changed, with the old and the new value; the newest last. */
 export function Changes({exam, sealed}: {exam?: {sealed?: Sealed}; sealed?: Sealed}) {
-  const items = itemsOf(sealed || (exam && exam.sealed), ['changed']);
+  const items = itemsOf(sealed ?? exam?.sealed, ['changed']);
   if (items.length === 0) return null;
   return (
     <div className="callout" data-region="changes">
@@ -161,7 +171,7 @@ function withoutEcho(text: string) {
 export function NoteLines({notes, event, label}: {notes?: Note[]; event: string; label: string}) {
   return (
     <>
-      {(notes || [])
+      {(notes ?? [])
         .filter((note) => note.event === event && note.text)
         .map((note, index) => (
           <Line key={index} label={label}>
@@ -173,11 +183,11 @@ export function NoteLines({notes, event, label}: {notes?: Note[]; event: string;
   );
 }
 
-function Patient({sealed, isWithheld}: {sealed?: Sealed; isWithheld: boolean}) {
-  if (isWithheld) return <Line label={tr('patient')}>{tr('exam_withheld')}</Line>;
-  const who = (sealed && sealed.patient) || {};
+/** @param props hasName false under a banner, which has the name and the patient number */
+function Patient({sealed, hasName}: {sealed?: Sealed; hasName: boolean}) {
+  const who = sealed?.patient ?? {};
   const numbers = [
-    who.number && 'IPP ' + who.number,
+    hasName && who.number && 'IPP ' + who.number,
     who.ins && 'INS ' + who.ins,
     who.visit && tr('exam_visit', who.visit),
     who.former_numbers && tr('exam_former', who.former_numbers.join(', ')),
@@ -185,77 +195,93 @@ function Patient({sealed, isWithheld}: {sealed?: Sealed; isWithheld: boolean}) {
     .filter(Boolean)
     .join(' · ');
   return (
-    <Line label={tr('patient')}>
-      <b>{patientName(sealed) || tr('unknown')}</b> {patientAge(sealed)}
+    <Line label={tr(hasName ? 'patient' : 'exam_identity')}>
+      {hasName && (
+        <>
+          <b>{patientName(sealed) || tr('unknown')}</b> {patientAge(sealed) + ' · '}
+        </>
+      )}
       <span className={who.validated ? 'good' : 'warn'}>
-        {' · ' + tr(who.validated ? 'identity_validated' : 'identity_provisional')}
+        {tr(who.validated ? 'identity_validated' : 'identity_provisional')}
       </span>
       {numbers && <small>{'\n' + numbers}</small>}
     </Line>
   );
 }
 
-function Requester({exam}: {exam: Card & Partial<Exam>}) {
-  const sealed = exam.sealed || {};
-  const {name, given, rpps} = sealed.requester || {name: '', given: '', rpps: ''};
+type Known = Card & Partial<Exam>;
+
+function Requester({exam}: {exam: Known}) {
+  const {name, given, rpps} = exam.sealed?.requester ?? {};
   const who = [name, given, rpps && `(${rpps})`].filter(Boolean).join(' ');
-  const phones = [...new Set([sealed.callback_phone, exam.callback_phone])];
+  const phones = [...new Set([exam.sealed?.callback_phone, exam.callback_phone])].filter(Boolean) as string[];
   return (
     <Line label={tr('requester')}>
       {[who, placeName(exam.establishment)].filter(Boolean).join(', ')}
-      {phones.flatMap((phone) =>
-        phone ? [' · ', <a href={'tel:' + phone.replace(/[^+\d]/g, '')}>{phone}</a>] : [],
-      )}
+      {phones.map((phone) => (
+        <span key={phone}>
+          {' · '}
+          <a href={'tel:' + phone.replace(/[^+\d]/g, '')}>{phone}</a>
+        </span>
+      ))}
     </Line>
   );
 }
 
-/**
- * "03/04/2026 21:14".
- * @param time as HL7 writes it
- */
-function hl7Time(time: string) {
-  const parts = /^(\d{4})(\d\d)(\d\d)(?:(\d\d)(\d\d)[\d.]*)?([+-]\d{4})?$/.exec(time);
-  if (!parts) return time;
-  const [, year, month, day, hour, minute, zone] = parts;
-  return [`${day}/${month}/${year}`, hour && `${hour}:${minute}`, zone].filter(Boolean).join(' ');
+function Findings({findings = []}: {findings?: EngineResult[]}) {
+  if (findings.length === 0) return null;
+  return (
+    <Line label={tr('findings')}>
+      {findings.map(describeFinding).map(({text, tone, detail}, index) => (
+        <div key={index} className="finding" data-region="finding">
+          <Badge tone={tone}>{text}</Badge> <small>{detail}</small>
+        </div>
+      ))}
+    </Line>
+  );
 }
 
 /** The optional rows of an exam, as [label, text]. */
-function rowsOf(exam: Card & Partial<Exam>, directory: Directory | null) {
-  const sealed = exam.sealed || {};
+function rowsOf(exam: Known, directory: Directory | null) {
+  const {sealed = {}} = exam;
   const asked = procedureText(sealed.procedure);
-  const findings = (exam.findings || []).map(
-    (one) => `${one.engine} ${one.version} : ${one.finding || tr('finding_none')}`,
-  );
-  const isPartial = (exam.flags || []).includes('partial');
+  const isPartial = exam.flags?.includes('partial');
   return [
     ['context_procedure', asked !== procedureText(exam.procedure) ? asked : ''],
-    ['exam_time', hl7Time(sealed.exam_time || '')],
-    ['context_document', (sealed.documents || []).map((one) => one.label || one.type).join('\n')],
+    ['exam_time', compactTimeText(sealed.exam_time ?? '')],
+    ['context_document', (sealed.documents ?? []).map((one) => one.label || one.type).join('\n')],
     ['protocol', protocolText(exam.protocol, directory)],
-    ['images', `${exam.images || 0} ${isPartial ? tr('images_partial') : ''}`],
-    ['priors', (exam.priors || []).join('\n')],
-    ['findings', findings.join('\n')],
+    ['exam_instructions', exam.instructions ?? ''],
+    ['images', `${exam.images ?? 0} ${isPartial ? tr('images_partial') : ''}`],
+    ['exam_dose', exam.dose ?? ''],
+    ['priors', exam.priors?.length ? String(exam.priors.length) : ''],
   ].filter(([, text]) => text);
 }
 
-/**
- * Everything needed to decide or to read. A card is as old as its event, so `details` come first.
- * @param props details: of `exams/N`, once loaded
- */
-export function ExamFacts({exam, details}: {exam: Card | Exam; details?: Exam | null}) {
+interface ExamFactsProps {
+  exam: Card | Exam;
+  /** The reply of `exams/NUMBER`, once loaded. It overrides a card, which is as old as its event. */
+  details?: Exam | null;
+  /** A PatientBanner above names the patient. */
+  hasBanner?: boolean;
+}
+
+/** Everything needed to decide or to read. */
+export function ExamFacts({exam, details, hasBanner}: ExamFactsProps) {
   const directory = useDirectory();
-  const known = Object.assign({}, exam, details) as Card & Partial<Exam>;
+  const known = {...exam, ...details} as Known;
   const {sealed, notes, answers} = known;
   // Nodes before level 9 do not send `withheld`.
-  const isWithheld = !!(details || exam).withheld || (!!known.timeline && !notes);
-  const isCut = !!sealed && !!sealed.cut && itemsOf(sealed, ['cut']).length === 0;
+  const isWithheld = !!(details ?? exam).withheld || (!!known.timeline && !notes);
+  const isCut = !!sealed?.cut && itemsOf(sealed, ['cut']).length === 0;
+  const patient = isWithheld ? (
+    <Line label={tr('patient')}>{tr('exam_withheld')}</Line>
+  ) : (
+    <Patient sealed={sealed} hasName={!hasBanner} />
+  );
   return (
     <div data-exam={known.exam}>
-      <dl>
-        <Patient sealed={sealed} isWithheld={isWithheld} />
-      </dl>
+      {!hasBanner && <dl>{patient}</dl>}
       <Changes sealed={sealed} />
       <Safety sealed={sealed} />
       {isCut && <p className="warn">{tr('exam_cut')}</p>}
@@ -263,12 +289,14 @@ export function ExamFacts({exam, details}: {exam: Card | Exam; details?: Exam | 
         <NoteLines notes={notes} event="UrgencySet" label={tr('exam_urgency_reason')} />
         <NoteLines notes={notes} event="ResultTold" label={tr('exam_phoned')} />
         <Context sealed={sealed} answers={answers} without={[...safetyCodes(), 'changed']} />
-        {rowsOf(known, directory).map(([word, text], index) => (
-          <Line key={index} label={tr(word)}>
+        <Findings findings={known.findings} />
+        {rowsOf(known, directory).map(([word, text]) => (
+          <Line key={word} label={tr(word)}>
             {text}
           </Line>
         ))}
         <Requester exam={known} />
+        {hasBanner && patient}
       </dl>
     </div>
   );

@@ -1,10 +1,10 @@
-// What happened to an exam since its request: changes to acknowledge, opinions, notes, timeline.
+// What happened to an exam since its request: changes to acknowledge, opinions and notes.
 
-import {eventLabel, hasText, modalityText, placeName, tr} from '../common/labels';
+import {eventLabel, hasText, modalityText, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {procedureText} from '../common/patient';
 import {moment} from '../common/time';
-import type {Exam, Note} from '../common/types';
+import type {Exam, Note, Opinion as Reading} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {examText} from './facts';
 
@@ -40,11 +40,11 @@ function noteText({event, text}: Note) {
  */
 export function AckChange({exam, link, onDone}: {exam: Exam | null; link: Link; onDone: () => void}) {
   const [state, run] = useAction();
-  if (!exam || !exam.flags.includes('unacked_change')) return null;
+  if (!exam?.flags.includes('unacked_change')) return null;
   const {modality, side, procedure} = exam;
   const acknowledge = () =>
     run(() => command('ack_change', link.role, {exam: exam.exam, modality, side, procedure})).then(onDone);
-  const changes = (exam.notes || []).filter((note) => note.event === 'ProcedureChanged');
+  const changes = (exam.notes ?? []).filter((note) => note.event === 'ProcedureChanged');
   return (
     <div className="callout alert" role="alert" data-region="ack-change">
       <p>
@@ -63,12 +63,12 @@ export function AckChange({exam, link, onDone}: {exam: Exam | null; link: Link; 
 
 /** What a child exam (an opinion, a second reading) is asked, and by whom. */
 export function Question({exam}: {exam: Exam | null}) {
-  if (!exam || !exam.parent) return null;
-  const note = (exam.notes || []).find((one) => one.event === 'ReadAsked');
+  if (!exam?.parent) return null;
+  const note = (exam.notes ?? []).find((one) => one.event === 'ReadAsked');
   const heading = [
     tr('purpose_' + exam.purpose),
     exam.parent,
-    note && note.by && tr('opinion_asked_by', note.by),
+    note?.by && tr('opinion_asked_by', note.by),
   ];
   return (
     <div className="callout calm" data-region="question">
@@ -78,7 +78,7 @@ export function Question({exam}: {exam: Exam | null}) {
   );
 }
 
-function Opinion({opinion}: {opinion: import('../common/types').Opinion}) {
+function Opinion({opinion}: {opinion: Reading}) {
   const {purpose, asked_by, question, reader, text, at, state} = opinion;
   const heading = [tr('purpose_' + purpose), asked_by && tr('opinion_asked_by', asked_by)];
   const isOver = /CANCELLED|REFUSED/.test(state);
@@ -98,7 +98,7 @@ function Opinion({opinion}: {opinion: import('../common/types').Opinion}) {
 
 /** The other readings of an exam, each with its question and answer. */
 export function Opinions({exam}: {exam: Exam}) {
-  const opinions = exam.opinions || [];
+  const opinions = exam.opinions ?? [];
   if (opinions.length === 0) return null;
   return (
     <div className="part" data-region="opinions">
@@ -115,7 +115,7 @@ export function Opinions({exam}: {exam: Exam}) {
  * @param props without: events whose notes are shown elsewhere
  */
 export function ExamNotes({exam, without}: {exam: Exam; without?: string[]}) {
-  const notes = (exam.notes || []).filter((note) => !(without || []).includes(note.event));
+  const notes = (exam.notes ?? []).filter((note) => !without?.includes(note.event));
   if (notes.length === 0) return null;
   return (
     <div className="part" data-region="notes">
@@ -132,17 +132,3 @@ export function ExamNotes({exam, without}: {exam: Exam; without?: string[]}) {
   );
 }
 
-export function Timeline({exam}: {exam: Exam}) {
-  return (
-    <details className="part">
-      <summary>{tr('story')}</summary>
-      <ol>
-        {exam.timeline.map((one, index) => (
-          <li key={index}>
-            {[moment(one.at), eventLabel(one), one.by, placeName(one.site)].filter(Boolean).join(' · ')}
-          </li>
-        ))}
-      </ol>
-    </details>
-  );
-}

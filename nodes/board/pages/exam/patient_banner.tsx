@@ -53,7 +53,9 @@ export function PatientBanner({exam, children}: {exam: Card | Exam; children?: R
         <div>
           <Urgency value={exam.urgency} />
           <b className="number">{exam.exam}</b>
+          {exam.parent && <b className="purpose">{tr('purpose_' + exam.purpose)}</b>}
           <span>{procedureOf(exam)}</span>
+          {withheld && <span className="warn">{tr('exam_side_withheld')}</span>}
           <span className="soft">{placeName(exam.establishment)}</span>
         </div>
       </div>

@@ -3,6 +3,7 @@
 
 import {useEffect, useMemo, useState} from 'react';
 
+import type {ReadBack as Decoded} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useExam} from '../common/queries';
@@ -10,10 +11,9 @@ import type {Card, Exam} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {Line} from '../design/layout';
 import type {DraftHandle} from '../drafts/drafts';
-import {criticalCode, ExamHead, NoteLines, patientLine} from './facts';
+import {criticalCode, Flags, NoteLines} from './facts';
 import {AckChange, owesAck} from './history';
-
-export type Decoded = {text: string; altered: boolean; warnings: string[]};
+import {PatientBanner} from './patient_banner';
 
 addTexts({
   back_title: ['Relecture avant signature', 'Read back before signing'],
@@ -36,6 +36,14 @@ addTexts({
   confirm_empty_conclusion: [
     'La CONCLUSION est vide. Je signe sans conclusion.',
     'The CONCLUSION is empty. I sign without one.',
+  ],
+  confirm_unfilled_field: [
+    'Un CHAMP N’EST PAS REMPLI : {0}. Je signe ainsi.',
+    'A FIELD IS NOT FILLED IN: {0}. I sign it as it is.',
+  ],
+  confirm_images_changed: [
+    'Les IMAGES ONT CHANGÉ pendant la lecture. Mon texte en tient compte.',
+    'The IMAGES HAVE CHANGED during the reading. My text takes that into account.',
   ],
   confirm_changed: [
     'L’hôpital a modifié cet examen. Mon texte en tient compte.',
@@ -92,12 +100,12 @@ function destination(exam: Card | Exam, kind: string) {
 /** The board's read-back of a text, asked again if the exam's side changes. */
 function useDecoded(exam: Card | Exam, text: string): {decoded?: Decoded; error?: string} {
   const question = useMemo(() => ({text}), [exam.exam, exam.side, text]);
-  const [reply, setReply] = useState<any>({});
+  const [reply, setReply] = useState<{question?: object; decoded?: Decoded; error?: string}>({});
   useEffect(() => {
     let timer = 0;
     let isWanted = true;
     const ask = () =>
-      call(`exams/${exam.exam}/read-back`, question).then(
+      call<Decoded>(`exams/${exam.exam}/read-back`, question).then(
         (decoded) => isWanted && setReply({question, decoded}),
         (error) => {
           if (!isWanted) return;
@@ -159,9 +167,11 @@ export interface ReadBackProps {
   text: string;
   /** another tab wrote something else */
   hasOtherVersion?: boolean;
+  /** the reader has not reloaded the viewer since the images changed */
+  hasImageChange?: boolean;
   /** another reader's text, which is adopted as it is */
   isSigned?: boolean;
-  onSend: (critical: string) => Promise<any>;
+  onSend: (critical: string) => Promise<unknown>;
   onClose: () => void;
 }
 
@@ -177,8 +187,9 @@ export function ReadBack(props: ReadBackProps) {
   const [state, run] = useAction();
 
   const isChanged = (exam.flags || []).includes('unacked_change');
-  const warnings = [
-    ...(decoded ? decoded.warnings : []),
+  const warnings: string[] = [
+    ...(decoded?.warnings ?? []),
+    ...(props.hasImageChange ? ['images_changed'] : []),
     ...(isChanged && details && !owesAck(details) ? ['changed'] : []),
     ...(props.hasOtherVersion ? ['other_version'] : []),
   ];
@@ -201,7 +212,7 @@ export function ReadBack(props: ReadBackProps) {
       {warnings.map((one) => (
         <Check
           key={one}
-          label={tr('confirm_' + one)}
+          label={tr('confirm_' + one, decoded?.unfilled_fields?.slice(0, 3).join(', ') ?? '')}
           isOn={confirmed.includes(one)}
           onChange={() => toggle(one)}
           confirm={one}
@@ -234,8 +245,7 @@ export function ReadBack(props: ReadBackProps) {
       isWide
       onClose={props.onClose}
       actions={actions}>
-      <p className="patient">{patientLine(exam)}</p>
-      <ExamHead exam={exam} />
+      <PatientBanner exam={exam}><Flags exam={exam} /></PatientBanner>
       <AckChange exam={details} link={link} onDone={again} />
       {details && !props.isSigned && <AlreadySaid exam={details} />}
       <p className={kind === 'late' || kind === 'correction' ? 'warn' : ''}>{destination(exam, kind)}</p>
@@ -263,14 +273,14 @@ export type Snapshot = {
 export function snapshotOf({source}: DraftHandle<string>, kind: string, text: string): Snapshot {
   const {report, others} = source.content || {};
   const forget = () => {
-    if (source.content && source.content.report === report) source.clear();
+    if (source.content?.report === report) source.clear();
   };
   return {kind, text, report: report || '', hasOtherVersion: !!others && others.length > 0, forget};
 }
 
 /** Deletes a draft that the exam already has as a version: the reply to its signature was lost. */
 export function useForgetSigned({source}: DraftHandle<string>, exam: Exam | null) {
-  const id = source.content && source.content.report;
+  const id = source.content?.report;
   const isSigned = !!exam && exam.reports.some((one) => one.report === id && one.version > 0);
   useEffect(() => {
     if (isSigned) source.clear();

@@ -1,6 +1,6 @@
 // The texts of an exam and their deliveries, and the author's addendum, correction and withdrawal.
 
-import {createElement, useRef, useState, type ReactNode} from 'react';
+import {useRef, useState, type ReactNode} from 'react';
 
 import {placeName, tr} from '../common/labels';
 import {command, randomId, type Link} from '../common/link';
@@ -10,6 +10,7 @@ import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/
 import {AskText, DraftStatus} from '../drafts/ask_text';
 import {useDraft} from '../drafts/drafts';
 import {criticalText, examText, patientLine} from './facts';
+import {ReportPdfButtons} from './pdf';
 import {ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from './read_back';
 
 export type ExamProps = {exam: Exam; link: Link; onDone: () => void};
@@ -65,7 +66,14 @@ function SettleLate({exam, link, onDone, report}: ExamProps & {report: Report}) 
   );
 }
 
-function OneText({exam, report, children}: {exam: Exam; report: Report; children?: ReactNode}) {
+interface OneTextProps {
+  exam: Exam;
+  report: Report;
+  reason?: string;
+  children?: ReactNode;
+}
+
+function OneText({exam, report, reason, children}: OneTextProps) {
   const successor = successorOf(exam, report);
   const isWithdrawn = !!successor && successor.kind === 'withdrawal';
   const heading = [
@@ -75,13 +83,19 @@ function OneText({exam, report, children}: {exam: Exam; report: Report; children
     moment(report.at),
     successor && !isWithdrawn && tr('report_replaced'),
   ];
+  const preliminary = exam.reports.filter((one) => one.kind === 'preliminary').pop();
+  const hasPdf =
+    (report.version > 0 || report === preliminary) && !exam.parent && !exam.withheld && !isWithdrawn;
   const text = !!report.text && <pre className="report">{report.text}</pre>;
   return (
     <article>
-      <h3 className={report.kind === 'withdrawal' ? 'bad' : ''}>
-        {heading.filter(Boolean).join(' · ')}
-        {report.critical && <span className="bad">{' ' + criticalText(report.critical)}</span>}
-      </h3>
+      <div className="report-header">
+        <h3 className={report.kind === 'withdrawal' ? 'bad' : ''}>
+          {heading.filter(Boolean).join(' · ')}
+          {report.critical && <span className="bad">{' ' + criticalText(report.critical)}</span>}
+        </h3>
+        {hasPdf && <ReportPdfButtons exam={exam.exam} version={report.version} reason={reason} />}
+      </div>
       {report.critical && report.kind !== 'late' && <Acknowledgement exam={exam} report={report} />}
       {isWithdrawn ? (
         <details>
@@ -96,8 +110,14 @@ function OneText({exam, report, children}: {exam: Exam; report: Report; children
   );
 }
 
+interface TextsProps extends ExamProps {
+  isReadOnly?: boolean;
+  /** The stated reason for access. */
+  reason?: string;
+}
+
 /** Every text of an exam, the newest first. */
-export function Texts({exam, link, onDone, isReadOnly}: ExamProps & {isReadOnly?: boolean}) {
+export function Texts({exam, link, onDone, isReadOnly, reason}: TextsProps) {
   const maySettle = !isReadOnly && (link.role === 'reader' || link.role === 'duty_head');
   return (
     <>
@@ -105,7 +125,7 @@ export function Texts({exam, link, onDone, isReadOnly}: ExamProps & {isReadOnly?
         .slice()
         .reverse()
         .map((report) => (
-          <OneText key={report.report + report.kind} exam={exam} report={report}>
+          <OneText key={report.report + report.kind} exam={exam} report={report} reason={reason}>
             {maySettle && report.kind === 'late' && !report.settled && (
               <SettleLate exam={exam} link={link} onDone={onDone} report={report} />
             )}
@@ -178,7 +198,7 @@ function Revision({exam, link, onDone, kind, onClose}: ExamProps & {kind: string
         maxBytes={reportBytes}
         purpose={kind}
       />
-      <DraftStatus draft={Object.assign({}, draft, {value: text})} />
+      <DraftStatus draft={{...draft, value: text}} />
       {asked && <ReadBack exam={exam} link={link} onSend={send} onClose={() => setAsked(null)} {...asked} />}
     </Dialog>
   );
@@ -223,14 +243,15 @@ export function Reports({
   onDone,
   revision,
   isReadOnly,
-}: ExamProps & {revision?: string; isReadOnly?: boolean}) {
+  reason,
+}: TextsProps & {revision?: string}) {
   const [kind, setKind] = useState(revision || '');
-  const key = `${exam.exam} ${kind}`;
+  if (exam.reports.length + exam.deliveries.length === 0) return null;
+  const dialog = {exam, link, onDone, onClose: () => setKind('')};
   return (
     <div className="part" data-region="reports">
       <h2>{tr('reports')}</h2>
-      {exam.reports.length === 0 && <p className="soft">{tr('nothing')}</p>}
-      <Texts exam={exam} link={link} onDone={onDone} isReadOnly={isReadOnly} />
+      <Texts exam={exam} link={link} onDone={onDone} isReadOnly={isReadOnly} reason={reason} />
       <div>
         {exam.deliveries.map((delivery, index) => (
           <Delivery key={index} delivery={delivery} />
@@ -241,20 +262,13 @@ export function Reports({
           <Button
             key={one}
             label={tr('add_' + one)}
-            kind={one === 'withdrawal' ? 'danger' : 'plain'}
+            kind={one === 'withdrawal' ? 'quiet' : 'plain'}
             onClick={() => setKind(one)}
           />
         ))}
       </div>
-      {kind &&
-        createElement(kind === 'withdrawal' ? Withdrawal : Revision, {
-          key,
-          exam,
-          link,
-          onDone,
-          kind,
-          onClose: () => setKind(''),
-        })}
+      {kind === 'withdrawal' && <Withdrawal {...dialog} />}
+      {kind && kind !== 'withdrawal' && <Revision key={kind} kind={kind} {...dialog} />}
     </div>
   );
 }

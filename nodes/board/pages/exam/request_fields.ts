@@ -33,12 +33,12 @@ export function clinicalFields(form: Form): Form {
     texts.concat('side', 'creatinine').map((key) => [key, (form[key] || '').trim()]),
   );
   const isBareNumber = /^[<>~]?\s*\d+([.,]\d+)?$/.test(fields.creatinine);
-  return Object.assign(fields, isBareNumber && {creatinine_unit: unitOf(form)});
+  return isBareNumber ? {...fields, creatinine_unit: unitOf(form)} : fields;
 }
 
 /** The clinical fields of an exam, to start a form from. */
 export function clinicalFieldsOf(exam: Exam): Form {
-  const context = (exam.sealed && exam.sealed.context) || [];
+  const context = exam.sealed?.context ?? [];
   const textOf = (code: string) =>
     context
       .filter((one) => one.code === code)
@@ -48,9 +48,10 @@ export function clinicalFieldsOf(exam: Exam): Form {
   const measured = /^(\S+) (\S+|\(.*\))$/.exec(form.creatinine);
   const unit = measured && units.find((one) => one.toLowerCase() === measured[2].toLowerCase());
   if (measured && (unit || /^\(unit/.test(measured[2]))) {
-    Object.assign(form, {creatinine: measured[1], creatinine_unit: unit || ''});
+    form.creatinine = measured[1];
+    form.creatinine_unit = unit || '';
   } else if (form.creatinine) {
     form.creatinine_unit = '';
   }
-  return Object.assign(form, {side: exam.side || ''});
+  return {...form, side: exam.side ?? ''};
 }

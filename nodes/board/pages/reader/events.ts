@@ -1,6 +1,7 @@
 // Derives the reader's current assignment and notices from events.
 
 import {eventLabel, hasText, tr} from '../common/labels';
+import type {Notice} from '../common/notice_list';
 import type {Card, Epoch, Event} from '../common/types';
 
 export interface Assignment {
@@ -12,7 +13,7 @@ export interface Assignment {
   until: number;
 }
 
-export type Notice = {text: string; exam?: string; isLasting?: boolean};
+export type ExamNotice = Pick<Notice, 'key' | 'text' | 'tone'> & {exam: string};
 
 /** The reader's own command has ended the assignment. */
 export const endedByReader = new Set([
@@ -32,14 +33,16 @@ const endedByOthers = new Set([
   'SessionEnded',
 ]);
 /** Events whose text is a person's words or a figure, and not a code. */
-const withText = new Set(['CancelAsked', 'ImagesAdded', 'UrgencySet', 'AiResultReceived', 'OrderLinked']);
+const withText = new Set(['CancelAsked', 'UrgencySet', 'OrderLinked']);
+/** The workplace shows these by itself, and the shell makes the notices of messages. */
+const shownElsewhere = /^(Read|Message|Study|ImagesAdded|SetAsideAsked|ChangeAcked)/;
 
 export function assignmentAfter(before: Assignment | null, event: Event): Assignment | null {
-  const same = before && before.exam === event.exam ? before : null;
+  const same = before?.exam === event.exam ? before : null;
   if (event.kind === 'ReadOffered' || event.kind === 'ReadAccepted') {
-    const card = event.card || (same && same.card);
+    const card = event.card ?? same?.card ?? null;
     const until =
-      card && card.offered_until
+      card?.offered_until
         ? performance.now() + Date.parse(card.offered_until) - Date.parse(event.at)
         : 0;
     const isAccepted = event.kind === 'ReadAccepted';
@@ -47,26 +50,39 @@ export function assignmentAfter(before: Assignment | null, event: Event): Assign
   }
   if (!same) return before;
   if (endedByReader.has(event.kind) || endedByOthers.has(event.kind)) return null;
-  return event.card ? Object.assign({}, same, {card: event.card}) : same;
+  return event.card ? {...same, card: event.card} : same;
 }
 
-export function noticeOf(before: Assignment | null, event: Event): Notice | null {
+export function noticeOf(before: Assignment | null, event: Event): ExamNotice | null {
   const {exam, kind} = event;
   if (!exam) return null;
+  const notice = (text: string, tone: Notice['tone']) => ({key: `${exam} ${kind}`, text, tone, exam});
   if (hasText('notice_' + kind)) {
-    return {text: `${exam} : ${tr('notice_' + kind)}`, exam, isLasting: event.alert !== 'notice'};
+    const isWarning = kind === 'ProcedureChanged' || kind === 'ReportLate';
+    return notice(`${exam} : ${tr('notice_' + kind)}`, isWarning ? 'warn' : 'info');
   }
-  if (!before || before.exam !== exam || endedByReader.has(kind)) return null;
-  if (endedByOthers.has(kind)) return {text: tr('taken_away', exam, eventLabel(event))};
-  if (kind.startsWith('Read') || kind === 'SetAsideAsked' || kind === 'ChangeAcked') return null;
-  return {
-    text: `${exam} : ${eventLabel(event)} ${(withText.has(kind) && event.text) || ''}`,
-    exam,
-    isLasting: event.alert === 'alarm',
-  };
+  if (before?.exam !== exam) {
+    // The images of a signed report have changed.
+    const isOfImages = kind === 'ImagesAdded' || kind === 'StudyGone' || kind === 'StudyUnlinked';
+    return isOfImages ? notice(tr('reader_images_after', exam), 'warn') : null;
+  }
+  if (endedByReader.has(kind)) return null;
+  if (endedByOthers.has(kind)) return notice(tr('taken_away', exam, eventLabel(event)), 'info');
+  if (shownElsewhere.test(kind)) return null;
+  const text = [`${exam} : ${eventLabel(event)}`, withText.has(kind) && event.text].filter(Boolean).join(' · ');
+  return notice(text, event.alert === 'alarm' ? 'bad' : 'info');
+}
+
+/**
+ * The sound of an event's notice; empty: none. While an exam is open, news of any other is silent.
+ * @param openExam empty: none
+ */
+export function soundOf({exam, alert}: Event, openExam: string) {
+  if (openExam && exam !== openExam) return '';
+  return alert === 'alarm' ? 'p0' : alert === 'chime' ? 'once' : '';
 }
 
 /** Names one assignment of an exam. */
 export function assignmentKey({exam, epoch}: {exam?: string; epoch?: Epoch}) {
-  return `${exam} ${(epoch && epoch.index) || 0}`;
+  return `${exam} ${epoch?.index || 0}`;
 }

@@ -4,18 +4,20 @@ import {addTexts} from '../common/labels';
 
 addTexts({
   room: ['En attente', 'Waiting'],
-  oldest: ['le plus ancien {0}', 'oldest {0}'],
+  reader_room: ['Examens en attente d’un radiologue', 'Exams waiting for a reader'],
+  oldest: ['le plus ancien : {0}', 'oldest: {0}'],
   ready: ['Recevoir un examen', 'Receive an exam'],
-  ready_how: ['Vous n’êtes pas encore disponible.', 'You are not available yet.'],
-  free: [
-    'Vous êtes disponible : le prochain examen sonnera ici.',
-    'You are available: the next exam will ring here.',
+  reader_mode_off: ['Pas encore disponible', 'Not available yet'],
+  reader_mode_off_how: [
+    'Vigie vous proposera un examen à la fois, le plus urgent d’abord.',
+    'Vigie will offer you one exam at a time, the most urgent first.',
   ],
-  away: ['En pause : rien ne vous est proposé.', 'Paused: you get no offers.'],
-  rest: [
-    'Vous êtes au repos : seul le chef de garde peut vous appeler.',
-    'Resting: only the duty head can call you.',
-  ],
+  reader_mode_free: ['Vous êtes disponible', 'You are available'],
+  reader_mode_free_how: ['Le prochain examen sonnera ici.', 'The next exam will ring here.'],
+  reader_mode_away: ['En pause', 'Paused'],
+  reader_mode_away_how: ['Rien ne vous est proposé.', 'You get no offers.'],
+  reader_mode_rest: ['Vous êtes au repos', 'Resting'],
+  reader_mode_rest_how: ['Seul le chef de garde peut vous appeler.', 'Only the duty head can call you.'],
   pause: ['Pause', 'Pause'],
   pause_after: ['Pause après celui-ci', 'Pause after this one'],
   pause_aside: [
@@ -71,7 +73,6 @@ addTexts({
   throw_away: ['Jeter', 'Discard'],
   throw_how: ['Ce texte n’est nulle part ailleurs.', 'There is no other copy of this text.'],
   news: ['À relire', 'To review'],
-  mine: ['Mes comptes rendus', 'My reports'],
   reader_not_assigned: [
     'Cet examen ne vous est plus attribué ({0}).',
     'This exam is no longer assigned to you ({0}).',
@@ -81,7 +82,30 @@ addTexts({
   reader_view: ['Voir', 'View'],
   reader_aside_alarm: ['Un P0 vous est demandé', 'You are asked to read a P0'],
   reader_change_alarm: ['Examen modifié', 'Exam changed'],
-  reader_show_all: ['Afficher les {0}', 'Show all {0}'],
+  reader_retry: ['Réessayer', 'Try again'],
+  reader_cancel_asked: [
+    'L’hôpital demande l’annulation de cet examen.',
+    'The hospital asks to cancel this exam.',
+  ],
+  reader_images_alarm: ['Images modifiées', 'Images changed'],
+  reader_images_added: [
+    'De nouvelles images sont arrivées ({0}) : {1} en tout.',
+    'New images have arrived ({0}): {1} in all.',
+  ],
+  reader_images_removed: [
+    'Des images ont été supprimées du PACS ou détachées de cet examen ({0}). Elles sont peut-être d’un autre patient.',
+    'Images were deleted from the PACS or unlinked from this exam ({0}). They may be another patient’s.',
+  ],
+  reader_images_reload_how: [
+    'Une visionneuse déjà ouverte n’est plus à jour : rechargez-la avant de signer.',
+    'A viewer that is already open is out of date: reload it before you sign.',
+  ],
+  reader_images_reload: ['Recharger la visionneuse', 'Reload the viewer'],
+  reader_images_seen: ['J’ai rechargé', 'I have reloaded it'],
+  reader_images_after: [
+    '{0} : les images ont changé depuis votre lecture, rechargez-les dans la visionneuse',
+    '{0}: the images have changed since you read them; reload them in the viewer',
+  ],
   reader_earlier: ['Déjà écrit sur cet examen', 'Already written about this exam'],
   reader_original: ['Examen d’origine {0}', 'Original exam {0}'],
   notice_CriticalAcked: [
@@ -94,6 +118,7 @@ addTexts({
   notice_ReportLate: ['un autre lecteur a signé un texte', 'another reader has signed a text'],
   reader_news_alarm: ['Du nouveau sur un de vos examens', 'News about one of your exams'],
   draft_report: ['Compte rendu', 'Report'],
+  draft_message: ['Message', 'Message'],
   draft_addendum: ['Addendum', 'Addendum'],
   draft_correction: ['Rectification', 'Correction'],
   draft_withdrawal: ['Motif de retrait', 'Reason for withdrawal'],

@@ -1,50 +1,68 @@
-// Around the reader's exam: the waiting room, availability, unsent drafts and the reader's own
-// reports.
+// Around the reader's exam: the waiting room, availability, exams to review and unsent drafts.
 
 import {useEffect, useState} from 'react';
 
+import type {Status} from '../common/api_types';
 import {useKeys} from '../common/keys';
 import {hasText, placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, usePolling, useReply, useTicks} from '../common/queries';
 import {age, clock, moment} from '../common/time';
-import type {Me, Row} from '../common/types';
+import type {Row} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
-import {valueOf, versionsOf, type Content} from '../drafts/draft_versions';
+import {Panel} from '../design/layout';
+import {versionsOf, type Content} from '../drafts/draft_versions';
 import {discardDraft, draftsStored} from '../drafts/drafts';
 import {Urgency} from '../exam/context';
 import {ExamDialog} from '../exam/dialog';
 import {examText, patientLine} from '../exam/facts';
-import {StepDialog, type Opened} from './reading';
+import type {Opened} from './reading';
+import {StepDialog} from './steps';
 
 export type Show = (exam: string, purpose?: string) => void;
 
 export type Stored = {exam: string; kind: string; revision: number; kept_at: string; content: Content};
 
-const reportsShown = 8;
+const urgencies = ['p0', 'p1', 'p2', 'p3'] as const;
 const revisions = ['addendum', 'correction', 'withdrawal'];
 /** The other drafts can be sent only while the exam is being read. */
 const resumable = ['report', 'told', ...revisions];
 
-/** How the room stands, in a line. */
-export function Waiting({link}: {link: Link}) {
-  const [status] = useReply(link, 'status');
+/** Counts only: a reader never picks an exam from a list. */
+export function Waiting({link, isCompact}: {link: Link; isCompact?: boolean}) {
+  const [status, again] = useReply<Status>(link, 'status');
+  usePolling(again);
   useTicks();
   if (!status) return null;
-  const first = status.sites.find((one: any) => one.waiting) || {waiting: {}, oldest_wait_ms: {}};
-  const since = link.now() - Date.parse(status.now);
+  const site = status.sites.find((one) => one.waiting);
+  const count = (urgency: typeof urgencies[number]) => site?.waiting?.[urgency] ?? 0;
+  const elapsed = link.now() - Date.parse(status.now);
+  if (isCompact) {
+    return (
+      <div className="waiting">
+        {tr('room')}
+        {urgencies.map((one) => (
+          <span key={one}>
+            {one.toUpperCase()} <b>{count(one)}</b>
+          </span>
+        ))}
+      </div>
+    );
+  }
   return (
-    <div className="waiting">
-      <span className="soft">{tr('room')}</span>
-      {['p0', 'p1', 'p2', 'p3'].map((one) => (
-        <span key={one}>
-          <Urgency value={one} /> <b>{String(first.waiting[one] || 0)}</b>
-          {first.oldest_wait_ms[one] > 0 && (
-            <span className="soft">{' ' + tr('oldest', age(first.oldest_wait_ms[one] + since))}</span>
-          )}
-        </span>
-      ))}
-    </div>
+    <Panel title={tr('reader_room')}>
+      <dl className="waiting-rows">
+        {urgencies.map((one) => (
+          <div key={one}>
+            <dt>
+              <Urgency value={one} />
+            </dt>
+            <dd className={count(one) > 0 ? 'number' : 'number soft'}>{count(one)}</dd>
+            <dd className="soft">{count(one) > 0 && tr('oldest', age((site?.oldest_wait_ms?.[one] ?? 0) + elapsed))}</dd>
+          </div>
+        ))}
+      </dl>
+    </Panel>
   );
 }
 
@@ -61,11 +79,12 @@ export function Availability({mode, aside, onResume}: {mode: string; aside: stri
     {key: 'p', label: tr('pause'), run: () => set('away')},
   ]);
   return (
-    <section className="panel empty">
-      <p className="big" role="status">
-        {tr(mode === 'off' ? 'ready_how' : mode)}
-      </p>
-      <div className="actions" style={{justifyContent: 'center'}}>
+    <section className={'panel availability tone-' + (mode === 'free' ? 'good' : 'neutral')}>
+      <div role="status">
+        <h2>{tr('reader_mode_' + mode)}</h2>
+        <p className="soft">{tr(`reader_mode_${mode}_how`)}</p>
+      </div>
+      <div className="actions">
         {aside && <Button label={tr('resume', aside)} kind="main" onClick={resume} />}
         {mode !== 'free' && (
           <button
@@ -74,11 +93,13 @@ export function Availability({mode, aside, onResume}: {mode: string; aside: stri
             onClick={() => set('free')}
             disabled={state.isBusy}>
             {tr('ready')}
-            <kbd>N</kbd>
+            <kbd aria-hidden>N</kbd>
           </button>
         )}
-        {mode !== 'away' && <Button label={tr('pause')} hint="p" onClick={() => set('away')} />}
-        {mode !== 'rest' && <Button label={tr('sleep')} onClick={() => set('rest')} />}
+      </div>
+<div className="actions">
+        {mode !== 'away' && <Button label={tr('pause')} hint="p" kind={mode === 'free' ? 'plain' : 'quiet'} onClick={() => set('away')} />}
+        {mode !== 'rest' && <Button label={tr('sleep')} kind="quiet" onClick={() => set('rest')} />}
       </div>
       {aside && <p className="soft">{tr('pause_aside')}</p>}
       <Trouble text={state.text} />
@@ -108,13 +129,13 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
 
 /** Exams that this reader has reported and that need another look. */
 export function News({link, onShow}: {link: Link; onShow: Show}) {
-  const [news, again] = useReply(link, 'exams?of=mine');
+  const [news, again] = useReply<{exams: Row[]}>(link, 'exams?of=mine');
   usePolling(again);
-  const rows = (news ? news.exams : []) as Row[];
+  const rows = news?.exams ?? [];
   if (rows.length === 0) return null;
   return (
-    <section className="actions news" aria-label={tr('news')} data-region="news">
-      <b>{tr('news')}</b>
+    <section className="panel news" aria-label={tr('news')} data-region="news">
+      <h2>{tr('news')}</h2>
       {rows.map((row) => (
         <ExamButton key={row.exam} row={row} onShow={onShow} />
       ))}
@@ -122,46 +143,16 @@ export function News({link, onShow}: {link: Link; onShow: Show}) {
   );
 }
 
-export function OwnReports({me, link, onShow}: {me: Me; link: Link; onShow: Show}) {
-  const [signed] = useReply(link, 'exams?of=VALIDATED');
-  const [delivered] = useReply(link, 'exams?of=DELIVERED');
-  const [isWhole, setIsWhole] = useState(false);
-  const all = [signed, delivered].flatMap((list) => (list ? list.exams : [])) as Row[];
-  const own = [...new Map(all.map((row) => [row.exam, row])).values()]
-    .filter((row) => row.reader === me.name)
-    .sort((a, b) => b.ready_at.localeCompare(a.ready_at));
-  const rows = isWhole ? own : own.slice(0, reportsShown);
-  if (own.length === 0) return null;
-  return (
-    <section className="panel" data-region="own-reports">
-      <h2>{tr('mine')}</h2>
-      <div className="actions">
-        {rows.map((row) => (
-          <ExamButton key={row.exam} row={row} onShow={onShow} />
-        ))}
-        {rows.length < own.length && (
-          <Button label={tr('reader_show_all', own.length)} onClick={() => setIsWhole(true)} />
-        )}
-      </div>
-    </section>
-  );
+interface OwnExamProps {
+  link: Link;
+  /** `purpose` names the draft to continue. */
+  shown: {exam: string; purpose: string};
+  confirm: (text: string) => void;
+  onClose: () => void;
 }
 
-/**
- * An exam that the reader is not reading now.
- * @param props shown.purpose: the draft to go on with
- */
-export function OwnExam({
-  link,
-  shown,
-  tell,
-  onClose,
-}: {
-  link: Link;
-  shown: {exam: string; purpose: string};
-  tell: (text: string) => void;
-  onClose: () => void;
-}) {
+/** An exam that the reader is not reading now. */
+export function OwnExam({link, shown, confirm, onClose}: OwnExamProps) {
   const [exam] = useExam(link, shown.exam);
   const [isTelling, setIsTelling] = useState(shown.purpose === 'told');
   const revision = revisions.includes(shown.purpose) ? shown.purpose : '';
@@ -174,8 +165,8 @@ export function OwnExam({
         <StepDialog
           purpose="told"
           number={shown.exam}
-          about={exam ? patientLine(exam) : ''}
-          onDone={tell}
+          patient={exam ? patientLine(exam) : ''}
+          onDone={confirm}
           onClose={() => setIsTelling(false)}
         />
       )}
@@ -188,7 +179,7 @@ function DraftTexts({draft}: {draft: Stored}) {
     <>
       {versionsOf(draft.content).map((one, index) => (
         <pre key={index} className="report">
-          {valueOf(one)}
+          {one.text}
         </pre>
       ))}
     </>
@@ -213,7 +204,7 @@ function DraftRow({
       </div>
       <div className="actions">
         <Button label={tr(resumable.includes(draft.kind) ? 'go_on' : 'reader_view')} onClick={onContinue} />
-        <Button label={tr('throw_away')} onClick={onDiscard} />
+        <Button label={tr('throw_away')} kind="quiet" onClick={onDiscard} />
       </div>
     </article>
   );
@@ -235,19 +226,17 @@ function DiscardDialog({draft, onClose}: {draft: Stored; onClose: () => void}) {
 /** Every text that this reader has typed and not sent. */
 export function DraftList({
   link,
-  isHidden,
   onShow,
   onOpen,
 }: {
   link: Link;
-  isHidden: boolean;
   onShow: Show;
   onOpen: (opened: Opened) => void;
 }) {
-  const [reply, again] = useReply(link, isHidden ? '' : 'drafts?kind=all');
+  const [reply, again] = useReply<{drafts: Stored[]}>(link, 'drafts?kind=all');
   useEffect(() => draftsStored.subscribe(again), [again]);
   const [discarded, setDiscarded] = useState<Stored | null>(null);
-  const drafts = ((reply ? reply.drafts : []) as Stored[]).filter(
+  const drafts = (reply?.drafts ?? []).filter(
     ({kind, content}) => hasText('draft_' + kind) && versionsOf(content).some((one) => one.text),
   );
   const resume = ({exam, kind, content}: Stored) =>

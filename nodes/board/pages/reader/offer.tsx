@@ -8,22 +8,20 @@ import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, useTicks} from '../common/queries';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
-import {ExamFacts, ExamHead} from '../exam/facts';
+import {ExamFacts, ExamHead, Flags} from '../exam/facts';
 import {Question} from '../exam/history';
+import {PatientBanner} from '../exam/patient_banner';
 import type {Assignment} from './events';
 
-/** @param props isCompact: another exam is open, and two patients must not share the screen */
-export function Offer({
-  link,
-  offer,
-  isCompact,
-  onAccept,
-}: {
+interface OfferProps {
   link: Link;
   offer: Assignment;
+  /** Another exam is open, and two patients must not share the screen. */
   isCompact: boolean;
   onAccept: () => void;
-}) {
+}
+
+export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
   useTicks(500);
   const [state, run] = useAction();
   const [isDeclining, setIsDeclining] = useState(false);
@@ -37,7 +35,7 @@ export function Offer({
     run(() => command('accept_offer', 'reader', base));
   };
   const decline = (reason: string) =>
-    run(() => command('decline_offer', 'reader', Object.assign({reason}, base)));
+    run(() => command('decline_offer', 'reader', {...base, reason}));
   useKeys([
     {key: 'a', label: tr('accept'), run: accept, isUnasked: true},
     {key: 'd', label: tr('decline'), run: () => setIsDeclining(true), isUnasked: true},
@@ -55,17 +53,23 @@ export function Offer({
       <div role="alert">
         <h2>{tr('offered')}</h2>
       </div>
-      {exam && <ExamHead exam={exam} />}
-      {!isCompact && <Question exam={details} />}
-      {!isCompact && exam && <ExamFacts exam={exam} />}
+      {exam && isCompact && <ExamHead exam={exam} />}
+      {exam && !isCompact && (
+        <>
+          <PatientBanner exam={exam} />
+          <div className="standing"><Flags exam={exam} /></div>
+          <Question exam={details} />
+          <ExamFacts exam={exam} hasBanner />
+        </>
+      )}
       <div className="actions">
         <button type="button" className="button main big" onClick={accept} disabled={state.isBusy}>
           {tr('accept')}
-          <kbd>A</kbd>
+          <kbd aria-hidden>A</kbd>
         </button>
         <Button label={tr('decline')} hint="d" onClick={() => setIsDeclining(true)} />
         {left > 0 && <span className="soft number">{tr('offered_left', left)}</span>}
-        <Trouble text={state.text} />
+        {state.text && <Trouble text={state.text} />}
       </div>
       {isDeclining && (
         <Dialog
@@ -81,18 +85,15 @@ export function Offer({
   );
 }
 
-/** The duty head has a P0 for a reader who is busy. */
-export function AsideRequest({
-  link,
-  held,
-  urgent,
-  onDone,
-}: {
+interface AsideRequestProps {
   link: Link;
   held: Assignment;
   urgent: string;
   onDone: () => void;
-}) {
+}
+
+/** The duty head has a P0 for a reader who is busy. */
+export function AsideRequest({link, held, urgent, onDone}: AsideRequestProps) {
   const [state, run] = useAction();
   useAlarm(tr('reader_aside_alarm'), 'p0', urgent);
   const suspend = () =>

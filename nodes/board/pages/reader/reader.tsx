@@ -9,65 +9,34 @@ import {useEffect, useLayoutEffect, useRef, useState} from 'react';
 import {useAlarm} from '../common/alarms';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
-import {useDirectory, useMessages, useTicks} from '../common/queries';
-import {clock} from '../common/time';
+import {useMessages} from '../common/queries';
 import type {Event} from '../common/types';
-import {Button} from '../design/controls';
+import {useIsVisible} from '../common/visibility';
+import {Button, Dialog} from '../design/controls';
+import {dismissNotices, Notices, notify} from '../design/notices';
 import type {ScreenProps} from '../shell/sections';
-import {assignmentAfter, assignmentKey, endedByReader, noticeOf, type Assignment} from './events';
-import {Availability, DraftList, News, OwnExam, OwnReports, Waiting} from './lists';
+import {assignmentAfter, assignmentKey, endedByReader, noticeOf, soundOf, type Assignment} from './events';
+import {History} from './history';
+import {Availability, DraftList, News, OwnExam, Waiting} from './lists';
 import {AsideRequest, Offer} from './offer';
+import {PhrasesDialog, usePhrases} from './phrases';
 import {Reading, type Opened} from './reading';
 
-export type Notice = import('./events').Notice & {id: number; at: number};
+const confirmationMs = 60_000;
 
-const noticeMs = 60000;
-const noticesMax = 3;
-let nextNotice = 1;
-
-/** A lasting notice stays until it is closed; the others go after a minute. */
-function useNotices(link: Link) {
-  const [all, setAll] = useState<Notice[]>([]);
-  useTicks(5000);
-  const add = (notice: import('./events').Notice) => {
-    const fresh = Object.assign({id: nextNotice++, at: link.now()}, notice);
-    setAll((before) =>
-      [fresh, ...before.filter((one) => one.text !== fresh.text)].filter(
-        (one, i) => one.isLasting || i < noticesMax,
-      ),
-    );
-  };
-  return {
-    shown: all.filter((one) => one.isLasting || link.now() - one.at < noticeMs),
-    add,
-    remove: (gone: Notice) => setAll((before) => before.filter((one) => one !== gone)),
-  };
-}
-
-function Notices({
-  notices,
-  onShow,
-}: {
-  notices: ReturnType<typeof useNotices>;
-  onShow: (exam: string) => void;
-}) {
-  return (
-    <div aria-live="polite">
-      {notices.shown.map((one) => {
-        const show = () => {
-          notices.remove(one);
-          onShow(one.exam || '');
-        };
-        return (
-          <p key={one.id} className={one.isLasting ? 'notice lasting' : 'notice'}>
-            {`${clock(one.at)} ${one.text} `}
-            {one.isLasting && <Button label={tr('reader_view')} onClick={show} />}
-            {one.isLasting && <Button label={tr('close')} onClick={() => notices.remove(one)} />}
-          </p>
-        );
-      })}
-    </div>
+/** The outcome of the user's last action. It needs no reply, and goes after a minute. */
+function useConfirmation() {
+  const [shown, setShown] = useState({text: ''});
+  useEffect(() => {
+    const timer = shown.text ? setTimeout(() => setShown({text: ''}), confirmationMs) : undefined;
+    return () => clearTimeout(timer);
+  }, [shown]);
+  const line = (
+    <p className="confirmation" role="status">
+      {shown.text}
+    </p>
   );
+  return [line, (text: string) => setShown({text})] as const;
 }
 
 /** An alarm for something that needs no answer: the next key or click ends it. */
@@ -120,91 +89,111 @@ function useRoom(link: Link, onEvent: (event: Event, before: Assignment | null) 
 }
 
 export function Reader({me, link}: ScreenProps) {
-  const directory = useDirectory();
-  const notices = useNotices(link);
+  const phrases = usePhrases(link);
+  const [confirmation, confirm] = useConfirmation();
   const raise = useAlarmUntilTouched();
   const [opened, setOpened] = useState<Opened | null>(null);
   const [shown, setShown] = useState({exam: '', purpose: ''});
+  const [dialog, setDialog] = useState<'' | 'history' | 'phrases'>('');
   const [wanted, setWanted] = useState(''); // the exam that the user last asked for
   const [urgent, setUrgent] = useState(''); // a P0 for which to set the exam aside
+  const openExam = useRef('');
+  openExam.current = opened?.exam ?? '';
+  const show = (exam: string, purpose = '') => setShown({exam, purpose});
   const close = (exam: string | undefined) => {
-    setOpened((before) => (before && before.exam === exam ? null : before));
+    setOpened((before) => (before?.exam === exam ? null : before));
     setWanted((before) => (before === exam ? '' : before));
   };
 
   const {assignment, mode, aside, markSigned} = useRoom(link, (event, before) => {
     const notice = noticeOf(before, event);
-    if (notice) notices.add(notice);
-    if (notice && notice.isLasting) raise(tr('reader_news_alarm'), event.alert === 'alarm' ? 'p0' : 'once');
+    if (notice) {
+      notify({...notice, at: link.now(), onOpen: () => notice.exam !== openExam.current && show(notice.exam)});
+      const sound = soundOf(event, openExam.current);
+      if (sound) raise(tr('reader_news_alarm'), sound);
+    }
     if (endedByReader.has(event.kind) && event.kind !== 'ReadDeclined') close(event.exam);
-    if (event.kind === 'SetAsideAsked') setUrgent(event.exam || '');
-    const isImposed =
-      event.kind === 'ReadAccepted' && event.exam !== wanted && !(before && before.exam === event.exam);
+    if (event.kind === 'SetAsideAsked') setUrgent(event.exam ?? '');
+    const isImposed = event.kind === 'ReadAccepted' && event.exam !== wanted && before?.exam !== event.exam;
     if (isImposed) raise(`${tr('reader_assigned')} ${event.urgency.toUpperCase()}`, event.urgency);
   });
-  const held = assignment && assignment.isAccepted ? assignment : null;
+  const held = assignment?.isAccepted ? assignment : null;
   const offer = assignment && !assignment.isAccepted ? assignment : null;
   useLayoutEffect(() => {
     if (held && (!opened || opened.exam === held.exam || wanted === held.exam)) setOpened(held);
     if (!held) setUrgent('');
   }, [held, opened, wanted]);
   // A new exam starts at the top of the page, but an offer does not move a text that is open.
+  const isVisible = useIsVisible();
   useEffect(() => {
-    window.scrollTo(0, 0);
-  }, [(opened || offer || {exam: ''}).exam]);
-  const isAssigned = !!held && !!opened && held.exam === opened.exam;
+    if (isVisible) window.scrollTo(0, 0);
+  }, [(opened ?? offer)?.exam]);
+  const isAssigned = !!held && held.exam === opened?.exam;
 
-  const show = (exam: string, purpose = '') => setShown({exam, purpose});
-  const tell = (text: string) => notices.add({text});
   const reopen = (draft: Opened) => {
     setWanted(draft.exam);
     setOpened(draft);
   };
+  const offered = offer && (
+    <Offer key={offer.exam} link={link} offer={offer} isCompact={!!opened} onAccept={() => setWanted(offer.exam)} />
+  );
   return (
-    <>
-      {held && urgent && (
-        <AsideRequest link={link} held={held} urgent={urgent} onDone={() => setUrgent('')} />
-      )}
+    <div className={opened ? 'reader at-work' : 'reader'}>
+      {held && urgent && <AsideRequest link={link} held={held} urgent={urgent} onDone={() => setUrgent('')} />}
       {held && opened && !isAssigned && (
         <div className="banner sticky" role="alert">
-          {tr('reader_assigned')}{' '}
-          <Button label={tr('reader_open', held.exam)} onClick={() => setWanted(held.exam)} />
+          {tr('reader_assigned')} <Button label={tr('reader_open', held.exam)} onClick={() => setWanted(held.exam)} />
         </div>
       )}
-      <Waiting link={link} />
-      {offer && (
-        <Offer
-          key={offer.exam}
-          link={link}
-          offer={offer}
-          isCompact={!!opened}
-          onAccept={() => setWanted(offer.exam)}
-        />
-      )}
-      <Notices notices={notices} onShow={show} />
-      <News link={link} onShow={show} />
       {opened && (
         <Reading
           key={opened.exam}
+          me={me}
           link={link}
           opened={opened}
-          directory={directory}
+          phrases={phrases}
           isAssigned={isAssigned}
           isAsked={wanted === opened.exam}
-          tell={tell}
+          isPausing={mode !== 'free'}
+          confirm={confirm}
           onBack={() => close(opened.exam)}
+          onHistory={() => setDialog('history')}
           onSigned={() => {
+            dismissNotices((one) => one.exam === opened.exam && one.tone === 'info');
             markSigned(opened);
             close(opened.exam);
-          }}
-        />
+          }}>
+          <News link={link} onShow={show} />
+          <Notices count={2} />
+          {confirmation}
+          <Waiting link={link} isCompact />
+        </Reading>
       )}
-      {!opened && !assignment && <Availability mode={mode} aside={aside} onResume={() => setWanted(aside)} />}
-      <DraftList link={link} isHidden={!!opened} onOpen={reopen} onShow={show} />
-      {!opened && <OwnReports me={me} link={link} onShow={show} />}
-      {shown.exam && (
-        <OwnExam key={shown.exam} link={link} shown={shown} tell={tell} onClose={() => show('')} />
+      {opened && offered}
+      {!opened && (
+        <div className="reader-home">
+          <div>
+            {offered}
+            {!assignment && <Availability mode={mode} aside={aside} onResume={() => setWanted(aside)} />}
+            {confirmation}
+            <Waiting link={link} />
+            <Button label={tr('phrases_title')} icon="settings" kind="quiet" onClick={() => setDialog('phrases')} />
+            <Notices count={5} />
+          </div>
+          <div>
+            <News link={link} onShow={show} />
+            <DraftList link={link} onOpen={reopen} onShow={show} />
+            <History me={me} link={link} onShow={show} />
+          </div>
+        </div>
       )}
-    </>
+      {dialog === 'phrases' && <PhrasesDialog store={phrases} onClose={() => setDialog('')} />}
+      {dialog === 'history' && (
+        <Dialog title={tr('history_shift')} region="history" isWide onClose={() => setDialog('')}>
+          <History me={me} link={link} onShow={show} />
+        </Dialog>
+      )}
+      {shown.exam && <OwnExam key={shown.exam} link={link} shown={shown} confirm={confirm} onClose={() => show('')} />}
+    </div>
   );
 }

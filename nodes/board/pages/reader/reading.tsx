@@ -1,136 +1,170 @@
-// The exam that the reader has open: its whole file beside the editor. It stays open when the
-// assignment is lost, since its text can still be signed.
+// The reader's workplace: the request, the editor and the rest of the file, side by side under the patient
+// banner. It stays open when the assignment is lost, since its text can still be signed.
 
-import {useRef, useState} from 'react';
+import {useState, type ReactNode} from 'react';
 
 import {useAlarm} from '../common/alarms';
 import {tr} from '../common/labels';
-import {command, type Link} from '../common/link';
+import type {Link} from '../common/link';
 import {useExam, usePolling, useTicks} from '../common/queries';
-import {age} from '../common/time';
-import type {Card, Directory, Epoch, Exam} from '../common/types';
-import {Button, Trouble, useAction} from '../design/controls';
-import {AskText} from '../drafts/ask_text';
-import {OpenImages} from '../exam/dialog';
-import {ExamFacts, ExamHead, highlightedNotes, NoteLines, patientLine} from '../exam/facts';
+import {clock} from '../common/time';
+import type {Card, Epoch, Exam, Me} from '../common/types';
+import {Button} from '../design/controls';
+import {ExamFacts, Flags, highlightedNotes, NoteLines} from '../exam/facts';
+import {FileTabs} from '../exam/file_tabs';
 import {AckChange, ExamNotes, Opinions, owesAck, Question} from '../exam/history';
+import {OpenImages} from '../exam/images';
+import {PatientBanner} from '../exam/patient_banner';
 import {Texts} from '../exam/reports';
-import {Priors} from '../search/priors';
+import {Deadline} from '../exam/timeline';
+import {imageChange, type ImageChange} from '../exam/viewer';
+import type {PhraseStore} from './phrases';
+import {usePriorsTab} from './priors';
 import {Editor} from './report';
+import {CancelRequest, Steps} from './steps';
 
 export type Opened = {exam: string; epoch: Epoch; card: Card | null};
 
-const reasonBytes = 128;
-
-export interface ReadingProps {
+interface ReadingProps {
+  me: Me;
   link: Link;
   opened: Opened;
-  directory: Directory | null;
+  phrases: PhraseStore;
   isAssigned: boolean;
-  /** the user has asked for this exam */
+  /** The user has asked for this exam. */
   isAsked: boolean;
-  tell: (text: string) => void;
+  isPausing: boolean;
+  /** Confirms an action of the user. */
+  confirm: (text: string) => void;
   onBack: () => void;
   onSigned: () => void;
+  onHistory: () => void;
+  /** What concerns other exams. It waits in a corner. */
+  children: ReactNode;
 }
 
-export function Reading({
-  link,
-  opened,
-  directory,
-  isAssigned,
-  isAsked,
-  tell,
-  onBack,
-  onSigned,
-}: ReadingProps) {
+/** Without a centre there are no details, and a draft can still be written. */
+const unknownCard = (exam: string): Card => ({exam, state: '', urgency: 'p2', flags: [], images: 0});
+
+export function Reading(props: ReadingProps) {
+  const {link, opened, isAssigned, confirm} = props;
   const [details, again] = useExam(link, opened.exam);
   usePolling(again);
+  const [seenIndex, setSeenIndex] = useState(0);
+  const change = details && imageChange(details.timeline, seenIndex);
+  const markSeen = () => change && setSeenIndex(change.index);
   useAlarm(owesAck(details) ? tr('reader_change_alarm') : '', 'once', opened.exam);
-  // Without a centre there are no details, and a draft can still be written.
-  const unknown = {exam: opened.exam, state: '', urgency: '', modality: '', flags: [], images: 0};
-  const known = details || opened.card;
-  const exam = known || unknown;
-  const {epoch} = opened;
-  const patient = details?.sealed?.patient?.number || '';
+  useAlarm(change ? tr('reader_images_alarm') : '', 'once', opened.exam);
+  const known = details ?? opened.card;
+  const exam = known ?? unknownCard(opened.exam);
+  const onDone = (text: string) => {
+    confirm(text);
+    again();
+  };
+  const title = tr('exam_request', opened.exam);
   return (
-    <div className="columns" data-exam={opened.exam} data-region={isAssigned ? 'reading' : 'late'}>
-      <section className="panel" aria-label={opened.exam}>
-        {known ? <ExamHead exam={exam}>{isAssigned && <Elapsed />}</ExamHead> : <p>{tr('loading')}</p>}
-        <Reservation link={link} details={details} isAssigned={isAssigned} />
-        <Question exam={details} />
-        <AckChange exam={details} link={link} onDone={again} />
-        {known && <ExamFacts exam={exam} />}
-        <div className="actions">
-          <OpenImages exam={details} hint="I" />
-        </div>
-        {details && <Colleagues link={link} exam={details} isAssigned={isAssigned} again={again} />}
-        <Steps
-          link={link}
-          opened={opened}
+    <div className="workplace" data-exam={opened.exam} data-region={isAssigned ? 'reading' : 'late'}>
+      {known && (
+        <PatientBanner exam={exam}>
+          {isAssigned && <Deadline exam={exam} link={link} />}
+          <OpenImages exam={details} hint="I" onOpen={markSeen} />
+        </PatientBanner>
+      )}
+      <div className="workplace-columns">
+        <section className="panel request" aria-label={title} tabIndex={0}>
+          <h2>{title}</h2>
+          <Reservation link={link} details={details} isAssigned={isAssigned} />
+          {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
+          <AckChange exam={details} link={link} onDone={again} />
+          {details && isAssigned && <CancelRequest exam={details} onDone={onDone} />}
+          <Question exam={details} />
+          <div className="standing">
+            <Flags exam={exam} />
+          </div>
+          {known ? <ExamFacts exam={exam} hasBanner /> : <p className="soft">{tr('loading')}</p>}
+          {details && <Colleagues link={link} exam={details} isAssigned={isAssigned} again={again} />}
+        </section>
+        <Editor
           exam={exam}
           details={details}
-          isAssigned={isAssigned}
-          tell={tell}
-          again={again}
+          epoch={opened.epoch}
+          link={link}
+          phrases={props.phrases}
+          isLate={!isAssigned}
+          isAsked={props.isAsked}
+          hasImageChange={!!change}
+          confirm={confirm}
+          onSigned={props.onSigned}
         />
-        {details && !details.archived && <Priors link={link} number={opened.exam} patient={patient} />}
-        {!isAssigned && (
-          <div className="actions">
-            <Button label={tr('back')} onClick={onBack} />
-          </div>
-        )}
-      </section>
-      <Editor
-        exam={exam}
-        details={details}
-        epoch={epoch}
-        link={link}
-        directory={directory}
-        isLate={!isAssigned}
-        isAsked={isAsked}
-        tell={tell}
-        onSigned={onSigned}
-      />
+        <div className="panel file">
+          {details && <ReaderTabs exam={details} link={link} me={props.me} again={again} />}
+          <div className="elsewhere">{props.children}</div>
+        </div>
+      </div>
+      <div className="workplace-steps">
+        {!isAssigned && <Button label={tr('back')} icon="left" isSmall onClick={props.onBack} />}
+        <Steps exam={exam} details={details} epoch={opened.epoch} isAssigned={isAssigned} isPausing={props.isPausing} onDone={onDone} />
+        <div className="page-actions">
+          {isAssigned && <Reserved link={link} />}
+          <Button label={tr('history_title')} icon="document" kind="quiet" isSmall onClick={props.onHistory} />
+        </div>
+      </div>
     </div>
   );
 }
 
-function Elapsed() {
-  useTicks();
-  const begun = useRef(performance.now()).current;
-  return <span className="number soft">{age(performance.now() - begun)}</span>;
+function ReaderTabs({exam, link, me, again}: {exam: Exam; link: Link; me: Me; again: () => void}) {
+  const priors = usePriorsTab(exam, link);
+  return <FileTabs exam={exam} link={link} again={again} priors={exam.archived ? undefined : priors} viewer={me.name} />;
 }
 
+function useIsHeld(link: Link) {
+  useTicks();
+  return link.state.heldUntil > performance.now();
+}
+
+function Reserved({link}: {link: Link}) {
+  return useIsHeld(link) ? <small>{tr('yours')}</small> : null;
+}
+
+/** Warns when another reader has the exam, or may get it. */
 function Reservation({link, details, isAssigned}: {link: Link; details: Exam | null; isAssigned: boolean}) {
-  useTicks();
-  if (!isAssigned) {
-    const state = details ? tr('state_' + details.state) : '…';
-    return (
-      <p className="warn" role="alert">
-        {tr('reader_not_assigned', state)}
-      </p>
-    );
-  }
-  const isHeld = link.state.heldUntil > performance.now();
-  return <p className={isHeld ? 'soft' : 'warn'}>{tr(isHeld ? 'yours' : 'not_yours')}</p>;
+  const isHeld = useIsHeld(link);
+  if (isAssigned) return isHeld ? null : <p className="callout">{tr('not_yours')}</p>;
+  return (
+    <p className="callout" role="alert">
+      {tr('reader_not_assigned', details ? tr('state_' + details.state) : '…')}
+    </p>
+  );
 }
 
-/** What others have written or said of this exam, and of its parent. */
-function Colleagues({
-  link,
-  exam,
-  isAssigned,
-  again,
-}: {
+/** A viewer that is already open shows neither a late series nor a deletion. */
+function ImagesChanged({exam, change, onSeen}: {exam: Exam | null; change: ImageChange; onSeen: () => void}) {
+  return (
+    <div className="callout alert" role="alert" data-region="images-changed">
+      {change.hasRemoved && <p className="bad">{tr('reader_images_removed', clock(change.at))}</p>}
+      {change.hasAdded && <p className="bad">{tr('reader_images_added', clock(change.at), exam?.images ?? 0)}</p>}
+      <p>{tr('reader_images_reload_how')}</p>
+      <div className="actions">
+        <OpenImages exam={exam} label={tr('reader_images_reload')} onOpen={onSeen} />
+        <Button label={tr('reader_images_seen')} onClick={onSeen} />
+      </div>
+    </div>
+  );
+}
+
+interface ColleaguesProps {
   link: Link;
   exam: Exam;
   isAssigned: boolean;
   again: () => void;
-}) {
+}
+
+/** What others have written or said of this exam, and of its parent. */
+function Colleagues({link, exam, isAssigned, again}: ColleaguesProps) {
   const [parent, parentAgain] = useExam(link, exam.parent);
   usePolling(parentAgain);
-  const hasTold = !!parent && parent.notes.some((note) => highlightedNotes.includes(note.event));
+  const hasNotes = parent?.notes?.some((note) => highlightedNotes.includes(note.event));
   return (
     <>
       {exam.reports.length > 0 && (
@@ -139,7 +173,7 @@ function Colleagues({
           <Texts exam={exam} link={link} onDone={again} isReadOnly={!isAssigned} />
         </div>
       )}
-      {parent && (parent.reports.length > 0 || hasTold) && (
+      {parent && (parent.reports.length > 0 || hasNotes) && (
         <div className="part" data-exam={parent.exam}>
           <h2>{tr('reader_original', parent.exam)}</h2>
           <dl>
@@ -151,154 +185,6 @@ function Colleagues({
       )}
       <Opinions exam={exam} />
       <ExamNotes exam={exam} without={[...highlightedNotes, 'ReadAsked']} />
-    </>
-  );
-}
-
-/** The steps that need a text, by the purpose of their draft. */
-const steps: {
-  [purpose: string]: {
-    command: string;
-    label: string;
-    how?: string;
-    fields: (text: string, epoch?: object) => object;
-  };
-} = {
-  give_back: {
-    command: 'release',
-    label: 'reason',
-    how: 'give_back_how',
-    fields: (reason, epoch) => ({reason, epoch}),
-  },
-  more_images: {
-    command: 'want_images',
-    label: 'reason',
-    how: 'more_images_how',
-    fields: (reason, epoch) => ({reason, epoch}),
-  },
-  told: {command: 'tell_result', label: 'told_to', fields: phonedResult},
-  opinion: {
-    command: 'ask_read',
-    label: 'context_question',
-    how: 'opinion_how',
-    fields: (question) => ({purpose: 'opinion', question}),
-  },
-};
-
-/** "Dr Roux : hématome" starts with the person who was told. */
-function phonedResult(text: string) {
-  return {to: text.split(/[,:]/)[0].trim() || text, text};
-}
-
-/** @param props about: the patient */
-export function StepDialog({
-  purpose,
-  number,
-  about,
-  epoch,
-  onDone,
-  onClose,
-}: {
-  purpose: string;
-  number: string;
-  about: string;
-  epoch?: object;
-  onDone: (text: string) => void;
-  onClose: () => void;
-}) {
-  const step = steps[purpose];
-  const onConfirm = async (text: string) => {
-    await command(step.command, 'reader', Object.assign({exam: number}, step.fields(text, epoch)));
-    onDone(`${number} : ${tr(purpose)}, ${tr('done')}`);
-  };
-  return (
-    <AskText
-      title={`${tr(purpose)} · ${number}`}
-      confirm={tr(purpose)}
-      label={tr(step.label)}
-      text={step.how && tr(step.how)}
-      exam={number}
-      purpose={purpose}
-      maxBytes={reasonBytes}
-      onConfirm={onConfirm}
-      patient={about}
-      onClose={onClose}
-    />
-  );
-}
-
-/** What else may be done with the open exam. */
-function Steps({
-  link,
-  opened,
-  exam,
-  details,
-  isAssigned,
-  tell,
-  again,
-}: {
-  link: Link;
-  opened: Opened;
-  exam: Card | Exam;
-  details: Exam | null;
-  isAssigned: boolean;
-  tell: (text: string) => void;
-  again: () => void;
-}) {
-  const [purpose, setPurpose] = useState('');
-  const [state, run] = useAction();
-  const base = {exam: opened.exam, epoch: opened.epoch};
-  const onDone = (text: string) => {
-    tell(text);
-    again();
-  };
-  const button = (word: string, name: string, fields: object, kind?: 'main' | 'danger') => (
-    <Button
-      label={tr(word)}
-      kind={kind}
-      onClick={() =>
-        run(() =>
-          command(name, link.role, fields).then(() => onDone(`${base.exam} : ${tr(word)}, ${tr('done')}`)),
-        )
-      }
-    />
-  );
-  const answer = (granted: boolean) => ({exam: base.exam, granted, reason: tr(granted ? 'grant' : 'refuse')});
-  const isCancelAsked = isAssigned && !!details && details.flags.includes('cancel_asked');
-  const maySuspend =
-    isAssigned &&
-    !!details &&
-    details.allows.includes('suspend') &&
-    (details.urgency === 'p2' || details.urgency === 'p3');
-  const offered = isAssigned
-    ? Object.keys(steps).filter((one) => one !== 'opinion' || !exam.parent)
-    : ['told'];
-  return (
-    <>
-      {isCancelAsked && (
-        <div className="actions">
-          {button('grant', 'answer_cancel', answer(true), 'danger')}
-          {button('refuse', 'answer_cancel', answer(false))}
-        </div>
-      )}
-      <div className="actions">
-        {offered.map((one) => (
-          <Button key={one} label={tr(one)} onClick={() => setPurpose(one)} />
-        ))}
-        {isAssigned && button('pause_after', 'set_reader', {mode: 'away'})}
-        {maySuspend && button('aside', 'suspend', base)}
-      </div>
-      <Trouble text={state.text} />
-      {purpose && (
-        <StepDialog
-          purpose={purpose}
-          number={base.exam}
-          about={patientLine(exam)}
-          epoch={base.epoch}
-          onDone={onDone}
-          onClose={() => setPurpose('')}
-        />
-      )}
     </>
   );
 }

@@ -1,26 +1,24 @@
 // The editor of an exam's report, or of the answer to a colleague's question: saved as it is typed,
 // read back, signed.
 
-import {useLayoutEffect, useRef, useState} from 'react';
+import {useState} from 'react';
 
-import {mayTakeFocus, useKeys} from '../common/keys';
+import {useKeys} from '../common/keys';
 import {addTexts, tr} from '../common/labels';
 import {command, randomId, Refused, type Link} from '../common/link';
+import {useDirectory} from '../common/queries';
 import type {Card, Directory, Epoch, Exam} from '../common/types';
-import {Button, excessBytes, Field} from '../design/controls';
+import {Button, excessBytes} from '../design/controls';
+import {notify} from '../design/notices';
 import {DraftStatus} from '../drafts/ask_text';
 import {useDraft} from '../drafts/drafts';
-import {patientLine} from '../exam/facts';
+import {examName, patientLine, protocolText} from '../exam/facts';
 import {owesAck} from '../exam/history';
-import {
-  isOpinion,
-  ReadBack,
-  reportBytes,
-  snapshotOf,
-  useForgetSigned,
-  type Snapshot,
-} from '../exam/read_back';
-import {filled, firstBlank, isBlank, template} from './report_template';
+import {isOpinion, ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from '../exam/read_back';
+import {normalReportFor, regionParts, type NormalReport} from './normal_reports';
+import type {PhraseStore} from './phrases';
+import {ReportField} from './report_field';
+import {isBlank, skeleton, withoutEmptyParts} from './report_text';
 
 addTexts({
   report: ['Compte rendu', 'Report'],
@@ -48,133 +46,112 @@ addTexts({
 /** Readings that are whole reports; the others answer a question in free text. */
 const templatePurposes = ['replacement', 'second_opinion', 'region'];
 
-/** @returns what became of the text */
-async function sign(
-  exam: Card | Exam,
-  epoch: Epoch,
-  {report, text}: Snapshot,
-  critical: string,
-): Promise<string> {
+function skeletonOf(exam: Card | Exam, directory: Directory | null, normal?: NormalReport) {
+  const questions = (exam.sealed?.context ?? []).filter((one) => one.code === 'question').map((one) => one.text);
+  const name = protocolText(exam.protocol, directory);
+  const technique = name !== (exam.protocol ?? '') ? name : examName(exam);
+  const labels = normal?.parts.map(([label]) => label) ?? regionParts[exam.region ?? ''] ?? [];
+  // A text area has no carriage returns, and the editor counts positions in its text.
+  return skeleton(questions.join('\n').replace(/\r\n?/g, '\n'), technique, labels);
+}
+
+/** A text that has not reached the hospital gets a notice, which stays until it is read. */
+function warnUnsent(exam: string, text: string) {
+  notify({key: `${exam} unsent`, text, exam, tone: 'warn'});
+}
+
+/** @returns the confirmation; empty if the text was stored but not sent */
+async function sign(exam: Card | Exam, epoch: Epoch, {report, text}: Snapshot, critical: string) {
   try {
     const answer = await command('sign', 'reader', {exam: exam.exam, epoch, report, text, critical});
-    if (answer.code === 'kept') return tr('kept', exam.exam);
-    return tr(isOpinion(exam) ? 'answered' : 'signed', exam.exam);
+    if (answer.code !== 'kept') return tr(isOpinion(exam) ? 'answered' : 'signed', exam.exam);
+    warnUnsent(exam.exam, tr('kept', exam.exam));
   } catch (error) {
     // Another reader has the exam, or has signed it: the room keeps the text as a late one.
-    const isLate = error instanceof Refused && ['stale', 'already_final'].includes(error.code);
-    if (!isLate) throw error;
-    return tr('beside', exam.exam, (error as Refused).message);
+    if (!(error instanceof Refused && ['stale', 'already_final'].includes(error.code))) throw error;
+    warnUnsent(exam.exam, tr('beside', exam.exam, error.message));
   }
+  return '';
 }
 
-/**
- * Puts the cursor where typing starts: when the editor opens, unless the user is busy elsewhere,
- * and again if the untouched skeleton changes.
- * @param isAsked the user has asked for this exam
- * @param skeleton empty once the user has typed
- */
-function useCursor(
-  box: {current: HTMLElement | null},
-  isLoaded: boolean,
-  isAsked: boolean,
-  skeleton: string,
-) {
-  const field = () => box.current && box.current.querySelector('textarea');
-  const place = () => {
-    const area = field();
-    if (area) area.selectionStart = area.selectionEnd = firstBlank(area.value);
-  };
-  useLayoutEffect(() => {
-    const area = field();
-    const isFree = isAsked ? !document.querySelector('dialog[open]') : mayTakeFocus();
-    if (area && isFree) area.focus({preventScroll: true});
-    place();
-  }, [isLoaded]);
-  useLayoutEffect(() => {
-    if (skeleton) place();
-  }, [skeleton]);
-}
-
-export interface EditorProps {
+interface EditorProps {
   exam: Card | Exam;
   details: Exam | null;
   epoch: Epoch;
   link: Link;
-  directory: Directory | null;
-  /** the exam is no longer assigned to this reader */
+  phrases: PhraseStore;
+  /** The exam is no longer assigned to this reader. */
   isLate: boolean;
-  /** the user has asked for this exam */
+  /** The user has asked for this exam. */
   isAsked: boolean;
-  tell: (text: string) => void;
+  hasImageChange: boolean;
+  confirm: (text: string) => void;
   onSigned: () => void;
 }
 
-export function Editor({
-  exam,
-  details,
-  epoch,
-  link,
-  directory,
-  isLate,
-  isAsked,
-  tell,
-  onSigned,
-}: EditorProps) {
+export function Editor(props: EditorProps) {
+  const {exam, details, epoch, isLate, confirm} = props;
+  const directory = useDirectory();
   const draft = useDraft(exam.exam, 'report', '', {epoch, about: patientLine(exam)});
   useForgetSigned(draft, details);
-  const typed = draft.source.content ? draft.source.content.text : undefined;
-  const hasSkeleton = typed === undefined && (!exam.parent || templatePurposes.includes(exam.purpose || ''));
-  const skeleton = hasSkeleton ? template(exam, directory) : '';
-  const text = typed === undefined ? skeleton : typed;
+  const typed = draft.source.content?.text;
+  const isReport = !exam.parent || templatePurposes.includes(exam.purpose ?? '');
+  const normal = isReport ? normalReportFor(exam) : undefined;
+  const start = isReport ? skeletonOf(exam, directory, normal) : '';
+  const text = typed ?? start;
   const [asked, setAsked] = useState<Snapshot | null>(null);
-  const box = useRef<HTMLElement | null>(null);
-  useCursor(box, draft.isLoaded, isAsked, skeleton);
 
   const obstacle = owesAck(details) ? 'ack_first' : isBlank(text) ? 'blank' : '';
-  const isReady = !obstacle && !!typed && !!typed.trim() && !excessBytes(text, reportBytes);
-  const review = (kind: string) => isReady && setAsked(snapshotOf(draft, kind, filled(text)));
+  const isReady = !obstacle && !!typed?.trim() && !excessBytes(text, reportBytes);
+  const review = (kind: string) => isReady && setAsked(snapshotOf(draft, kind, withoutEmptyParts(text)));
   useKeys([{key: 's', label: tr('sign'), run: () => review('final')}]);
-  if (!draft.isLoaded) return <section className="panel">{tr('loading')}</section>;
+  if (!draft.isLoaded) return <section className="panel editor">{tr('loading')}</section>;
 
   const send = async (critical: string) => {
     if (!asked) return;
     if (asked.kind === 'preliminary') {
       const fields = {exam: exam.exam, epoch, report: randomId(), text: asked.text, critical};
       const answer = await command('preliminary', 'reader', fields);
-      tell(tr(answer.code === 'kept' ? 'kept' : 'preliminary_sent', exam.exam));
+      if (answer.code === 'kept') warnUnsent(exam.exam, tr('kept', exam.exam));
+      else confirm(tr('preliminary_sent', exam.exam));
       setAsked(null);
     } else {
-      tell(await sign(exam, epoch, asked, critical));
+      confirm(await sign(exam, epoch, asked, critical));
       asked.forget();
-      onSigned();
+      props.onSigned();
     }
   };
   return (
-    <section className="panel editor" ref={box}>
-      <Field
+    <section className="panel editor">
+      <ReportField
         label={`${tr(isOpinion(exam) ? 'report_answer' : 'report')} ${exam.exam}`}
-        value={text}
+        text={text}
         onChange={draft.set}
-        isLong
-        rows={18}
-        maxBytes={reportBytes}
-        purpose="report"
+        skeleton={start}
+        isTyped={typed !== undefined}
+        isAsked={props.isAsked}
+        protocol={exam.protocol}
+        normal={normal}
+        phrases={props.phrases}
       />
-      <DraftStatus draft={Object.assign({}, draft, {value: text})} />
+      <div className="editor-status">
+        <DraftStatus draft={{...draft, value: text}} />
+        {obstacle && <p className={obstacle === 'blank' ? 'soft' : 'warn'}>{tr(obstacle)}</p>}
+      </div>
       <div className="actions">
         <Button label={tr('sign')} hint="s" kind="main" disabled={!isReady} onClick={() => review('final')} />
         {!isLate && !exam.parent && (
           <Button label={tr('preliminary')} disabled={!isReady} onClick={() => review('preliminary')} />
         )}
       </div>
-      {obstacle && <p className={obstacle === 'blank' ? 'soft' : 'warn'}>{tr(obstacle)}</p>}
       {asked && (
         <ReadBack
           exam={exam}
-          link={link}
+          link={props.link}
           kind={isLate && asked.kind === 'final' ? 'late' : asked.kind}
           text={asked.text}
           hasOtherVersion={asked.hasOtherVersion}
+          hasImageChange={props.hasImageChange}
           onSend={send}
           onClose={() => setAsked(null)}
         />

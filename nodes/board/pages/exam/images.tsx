@@ -1,0 +1,144 @@
+// An exam's images: the link to the viewer, its studies, and the patient's priors in the PACS.
+
+import {useRef} from 'react';
+
+import {useKeys} from '../common/keys';
+import {addTexts, modalityText, tr, trCount} from '../common/labels';
+import {useDirectory} from '../common/queries';
+import type {Exam} from '../common/types';
+import {Icon} from '../design/icons';
+import {Badge, type Tone} from '../design/layout';
+import {compactTimeText, viewerUrl} from './viewer';
+
+addTexts({
+  images_count: ['{0} images', '{0} images'],
+  images_count_one: ['{0} image', '{0} image'],
+  images_accession: ['n° d’accession {0}', 'accession number {0}'],
+  images_growing: ['en cours de réception', 'still arriving'],
+  images_quiet: ['reçue', 'received'],
+  images_gone: ['SUPPRIMÉE du PACS', 'DELETED from the PACS'],
+  images_pacs_priors: ['Dans le PACS', 'In the PACS'],
+  images_named_priors: ['{0} antériorités citées par la demande', '{0} priors named in the request'],
+  images_named_priors_one: ['{0} antériorité citée par la demande', '{0} prior named in the request'],
+  images_open_prior: ['Voir', 'View'],
+  images_references: ['Références DICOM', 'DICOM references'],
+});
+
+function useHospital(exam: Exam | null) {
+  return useDirectory()?.establishments.find((one) => one.name === exam?.establishment);
+}
+
+/** Empty if the hospital has no viewer, or the exam has nothing by which to find it yet. */
+export function useViewerUrl(exam: Exam | null) {
+  const template = useHospital(exam)?.viewer;
+  return exam?.studies && template ? viewerUrl(template, exam) : '';
+}
+
+interface OpenImagesProps {
+  exam: Exam | null;
+  /** Its keyboard shortcut. */
+  hint?: string;
+  label?: string;
+  onOpen?: () => void;
+}
+
+export function OpenImages({exam, hint, label = tr('open_images'), onOpen}: OpenImagesProps) {
+  const url = useViewerUrl(exam);
+  const link = useRef<HTMLAnchorElement>(null);
+  useKeys(hint && url ? [{key: hint.toLowerCase(), label, run: () => link.current?.click()}] : []);
+  if (!url) return null;
+  return (
+    <a className="button viewer-link" ref={link} href={url} target="_blank" rel="noreferrer" onClick={onOpen}>
+      <Icon name="image" />
+      {label}
+      {hint && <kbd aria-hidden>{hint}</kbd>}
+    </a>
+  );
+}
+
+const studyTones: Record<string, Tone> = {growing: 'info', quiet: 'good', gone: 'bad'};
+
+const studyTitle = (study: {modality?: string; description?: string}) =>
+  [modalityText(study.modality), study.description].filter(Boolean).join(' · ') || tr('exam');
+
+/** What a reader needs to find the images in their own console. */
+function References({exam}: {exam: Exam}) {
+  const hospital = useHospital(exam);
+  const root = hospital?.wado_root ? hospital.wado_root + '/studies/' : '';
+  const lines = [
+    hospital?.ae_title && 'AE ' + hospital.ae_title,
+    ...(exam.studies ?? []).map((uid) => root + uid),
+    ...(exam.priors ?? []).map((uid) => `${tr('priors')} : ${root}${uid}`),
+  ].filter(Boolean);
+  if (lines.length === 0) return null;
+  return (
+    <details className="references">
+      <summary>{tr('images_references')}</summary>
+      <code>{lines.join('\n')}</code>
+    </details>
+  );
+}
+
+export function Studies({exam}: {exam: Exam}) {
+  const accessions = exam.accessions.map((one) => tr('images_accession', one));
+  return (
+    <div data-region="studies">
+      <p>{[trCount('images_count', exam.images), ...accessions].join(' · ')}</p>
+      <ul className="studies">
+        {exam.linked_studies?.map((study) => (
+          <li key={study.study}>
+            <span>
+              {studyTitle(study)}
+              <small>
+                {[compactTimeText(study.date), trCount('images_count', study.images)]
+                  .filter(Boolean)
+                  .join(' · ')}
+              </small>
+            </span>
+            <Badge tone={studyTones[study.state]}>{tr('images_' + study.state)}</Badge>
+          </li>
+        ))}
+      </ul>
+      <References exam={exam} />
+    </div>
+  );
+}
+
+export function PacsPriors({exam}: {exam: Exam}) {
+  const template = useHospital(exam)?.viewer ?? '';
+  const found = exam.prior_studies ?? [];
+  const others = (exam.priors ?? []).filter((uid) => !found.some((one) => one.study === uid));
+  if (found.length + others.length === 0) return null;
+  const viewerLink = (studies: string[]) => {
+    const url = viewerUrl(template, {studies});
+    return (
+      url && (
+        <a className="button small" href={url} target="_blank" rel="noreferrer">
+          {tr('images_open_prior')}
+        </a>
+      )
+    );
+  };
+  return (
+    <div className="part" data-region="pacs-priors">
+      <h3>{tr('images_pacs_priors')}</h3>
+      <ul className="studies">
+        {found.map((prior) => (
+          <li key={prior.study}>
+            <span>
+              <b className="number">{compactTimeText(prior.date)}</b>
+              <small>{studyTitle(prior)}</small>
+            </span>
+            {viewerLink([prior.study])}
+          </li>
+        ))}
+        {others.length > 0 && (
+          <li>
+            <span>{trCount('images_named_priors', others.length)}</span>
+            {viewerLink(others)}
+          </li>
+        )}
+      </ul>
+    </div>
+  );
+}

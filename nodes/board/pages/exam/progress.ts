@@ -1,0 +1,68 @@
+// An exam over time: the rows of its timeline, its deadline, and the age of an earlier exam.
+
+import {addTexts, eventLabel, tr, trCount} from '../common/labels';
+import {age} from '../common/time';
+import type {Tone} from '../design/layout';
+
+addTexts({
+  deadline_left: ['À rendre dans', 'Due in'],
+  deadline_over: ['En retard de', 'Overdue by'],
+  ago_minutes: ['il y a {0} min', '{0} min ago'],
+  ago_hours: ['il y a {0} h', '{0} h ago'],
+  ago_days: ['il y a {0} jours', '{0} days ago'],
+  ago_months: ['il y a {0} mois', '{0} months ago'],
+  ago_years: ['il y a {0} ans', '{0} years ago'],
+});
+
+interface Item {
+  index: number;
+  at: string;
+  event: string;
+  by: string;
+}
+
+export interface TimelineRow extends Item {
+  label: string;
+  /** How often it happened in a row. */
+  count: number;
+  isMilestone: boolean;
+}
+
+/** Bookkeeping that accompanies another item. */
+const hidden = ['TaskOpened', 'TaskClosed', 'DeliveryOwed', 'MessagesRead'];
+const milestones = ['RequestSubmitted', 'ProtocolAssigned', 'ExamReady', 'ReportValidated', 'ExamDelivered'];
+
+export function timelineRows(timeline: Item[]): TimelineRow[] {
+  const rows: TimelineRow[] = [];
+  for (const item of timeline.filter((one) => !hidden.includes(one.event))) {
+    const last = rows[rows.length - 1];
+    if (last?.event === item.event && last.by === item.by) {
+      last.count++;
+      continue;
+    }
+    const text = eventLabel(item);
+    const label = text.charAt(0).toUpperCase() + text.slice(1);
+    rows.push({...item, label, count: 1, isMilestone: milestones.includes(item.event)});
+  }
+  return rows;
+}
+
+const minuteMs = 60_000;
+const soonMs = 5 * minuteMs;
+
+export function countdown(deadline: string, now: number): {label: string; time: string; tone: Tone} {
+  const left = Date.parse(deadline) - now;
+  if (left < 0) return {label: tr('deadline_over'), time: age(-left), tone: 'bad'};
+  return {label: tr('deadline_left'), time: age(left), tone: left < soonMs ? 'warn' : 'neutral'};
+}
+
+/** "il y a 8 mois". */
+export function agoText(at: string, now: number) {
+  const minutes = Math.max(0, Math.floor((now - Date.parse(at)) / minuteMs));
+  const days = Math.floor(minutes / 1440);
+  if (minutes < 60) return trCount('ago_minutes', minutes);
+  if (days < 2) return trCount('ago_hours', Math.floor(minutes / 60));
+  if (days < 61) return trCount('ago_days', days);
+  if (days < 731) return trCount('ago_months', Math.floor(days / 30.44));
+  return trCount('ago_years', Math.floor(days / 365.25));
+}

@@ -1,0 +1,120 @@
+// The view of one exam that all roles share, in a dialog or on its own page.
+// An exam with `withheld` has no patient, side, notes, studies or texts.
+
+import {useCallback, useState, type ReactNode} from 'react';
+
+import {tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {useExam, usePolling} from '../common/queries';
+import type {Exam} from '../common/types';
+import {Badge} from '../design/layout';
+import {ExamFacts, Flags, highlightedNotes} from './facts';
+import {FileTabs} from './file_tabs';
+import {AckChange, ExamNotes, Opinions, Question} from './history';
+import {OpenImages} from './images';
+import {PatientBanner} from './patient_banner';
+import {Reports} from './reports';
+import {Deadline} from './timeline';
+
+export type ExamAccess = ReturnType<typeof useExamAccess>;
+
+/**
+ * Loads an exam and keeps it up to date.
+ * @param givenReason already stated for this access
+ */
+export function useExamAccess(link: Link, number: string, givenReason?: string) {
+  const [stated, setStated] = useState({number: '', reason: ''});
+  const reason = stated.number === number ? stated.reason : givenReason;
+  const [exam, again, refused] = useExam(link, number, reason);
+  const code = refused?.code ?? '';
+  const isSettled = ['reason_required', 'erased'].includes(code) || !!exam?.archived;
+  usePolling(
+    useCallback(() => {
+      if (!isSettled) again();
+    }, [isSettled, again]),
+  );
+  return {
+    exam: code === 'erased' ? null : exam,
+    again,
+    reason,
+    needsReason: code === 'reason_required',
+    stateReason: (text: string) => setStated({number, reason: text}),
+    refusal: code === 'erased' ? tr('exam_erased') : (refused?.message ?? ''),
+  };
+}
+
+function Standing({exam}: {exam: Exam}) {
+  const hasReason = /REFUSED|CANCELLED|HELD|NEEDS_INFO/.test(exam.state);
+  const state = tr('state_' + exam.state);
+  return (
+    <div className="standing">
+      <b>{state.charAt(0).toUpperCase() + state.slice(1)}</b>
+      <span className="soft">{[exam.reader, hasReason && exam.reason].filter(Boolean).join(' · ')}</span>
+      <Flags exam={exam} />
+      {exam.tasks.map(({task}) => (
+        <Badge key={task} tone="warn">{`${tr('exam_tasks')} : ${tr('task_' + task)}`}</Badge>
+      ))}
+    </div>
+  );
+}
+
+/** Dates an exam that is only consulted, so that a prior is not taken for today's. */
+function ReadOnlyNotice({exam}: {exam: Exam}) {
+  const day = new Date(exam.received_at).toLocaleDateString('fr-FR');
+  return (
+    <p className="callout calm" data-region="read-only">
+      <b>{tr(exam.archived ? 'exam_archived' : 'exam_read_only', day)}</b>
+    </p>
+  );
+}
+
+interface ExamViewProps {
+  exam: Exam;
+  access: ExamAccess;
+  link: Link;
+  /** The kind of revision to open at once. */
+  revision?: string;
+  isReadOnly?: boolean;
+  /** Links at the end of the banner. */
+  children?: ReactNode;
+  /** A role's actions, under the banner. */
+  actions?: ReactNode;
+}
+
+export function ExamView({exam, access, link, revision, isReadOnly, children, actions}: ExamViewProps) {
+  const {again, reason} = access;
+  const shown = isReadOnly ? {...exam, allows: []} : exam;
+  return (
+    <div className="exam-view">
+      <PatientBanner exam={exam}>
+        <Deadline exam={exam} link={link} />
+        <OpenImages exam={exam} />
+        {children}
+      </PatientBanner>
+      {(isReadOnly || exam.archived) && exam.received_at && <ReadOnlyNotice exam={exam} />}
+      <Standing exam={exam} />
+      {actions}
+      <div className="exam-columns">
+        <div className="exam-main">
+          <Question exam={exam} />
+          <AckChange exam={shown} link={link} onDone={again} />
+          <Reports
+            exam={shown}
+            link={link}
+            revision={revision}
+            reason={reason}
+            isReadOnly={isReadOnly}
+            onDone={again}
+          />
+          <Opinions exam={exam} />
+          <div className="part">
+            <h2>{tr('exam_request', exam.exam)}</h2>
+            <ExamFacts exam={exam} hasBanner />
+          </div>
+          <ExamNotes exam={exam} without={highlightedNotes} />
+        </div>
+        <FileTabs exam={shown} link={link} again={again} reason={reason} />
+      </div>
+    </div>
+  );
+}

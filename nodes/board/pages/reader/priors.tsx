@@ -1,0 +1,106 @@
+// The patient's other exams, with their reports. Each is dated and framed, so that it is not taken for today's.
+
+import {useState} from 'react';
+
+import type {SearchRow} from '../common/api_types';
+import {addTexts, tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {useExam} from '../common/queries';
+import {clock} from '../common/time';
+import type {Exam} from '../common/types';
+import {Button} from '../design/controls';
+import {reportsInForce, ReportTexts} from '../exam/brief';
+import {ExamDialog} from '../exam/dialog';
+import {examText} from '../exam/facts';
+import type {FileTab} from '../exam/file_tabs';
+import {OpenImages, PacsPriors} from '../exam/images';
+import {agoText} from '../exam/progress';
+import {useSearch} from './search';
+
+addTexts({
+  prior_of: ['Autre examen · {0} du {1}', 'Another exam · {0} of {1}'],
+  prior_no_report: ['Pas de compte rendu : examen {0}.', 'No report. State: {0}.'],
+  prior_open: ['Tout le dossier', 'Whole file'],
+  prior_images: ['Images de cet examen', 'This exam’s images'],
+  prior_none: [
+    'Aucun autre examen sous cet IPP dans Vigie. Le PACS de l’établissement peut en avoir.',
+    'No other exam under this patient number in Vigie. The hospital’s PACS may have some.',
+  ],
+  prior_no_number: [
+    'Sans IPP, les antériorités ne peuvent pas être recherchées.',
+    'Priors cannot be searched without a patient number.',
+  ],
+  prior_failed: ['Antériorités indisponibles.', 'Priors are unavailable.'],
+  prior_incomplete: [
+    'Des examens clos peuvent manquer : ce centre reconstruit son index.',
+    'Closed exams may be missing: this centre is rebuilding its index.',
+  ],
+  prior_more: ['Examens plus anciens', 'Older exams'],
+  prior_more_hidden: ['Seuls les plus récents sont affichés.', 'Only the newest are shown.'],
+});
+
+const sizes = {first: 10, all: 200};
+const dayOf = (row: SearchRow) => new Date(row.received_at).toLocaleDateString('fr-FR');
+
+function PriorReport({row, link}: {row: SearchRow; link: Link}) {
+  const [exam, , refused] = useExam(link, row.exam);
+  const [isWhole, setIsWhole] = useState(false);
+  const reports = exam ? reportsInForce(exam) : [];
+  return (
+    <div className="prior-report">
+      <p className="prior-mark">{tr('prior_of', row.exam, dayOf(row))}</p>
+      {!exam && <p className="soft">{refused?.message ?? tr('loading')}</p>}
+      {exam && reports.length === 0 && <p className="soft">{tr('prior_no_report', tr('state_' + exam.state))}</p>}
+      <ReportTexts reports={reports} />
+      <div className="actions">
+        <OpenImages exam={exam} label={tr('prior_images')} />
+        <Button label={tr('prior_open')} isSmall onClick={() => setIsWhole(true)} />
+      </div>
+      {isWhole && <ExamDialog number={row.exam} link={link} isReadOnly onClose={() => setIsWhole(false)} />}
+    </div>
+  );
+}
+
+/** A report is fetched, and its access recorded, only when it is unfolded. */
+function Prior({row, link, isFirst}: {row: SearchRow; link: Link; isFirst: boolean}) {
+  const [isOpen, setIsOpen] = useState(isFirst);
+  return (
+    <details className="prior" data-prior={row.exam} open={isOpen} onToggle={(event) => setIsOpen((event.target as HTMLDetailsElement).open)}>
+      <summary>
+        <b className="number">{`${dayOf(row)} ${clock(row.received_at)}`}</b>{' '}
+        <span className="soft">{agoText(row.received_at, link.now())}</span>
+        <span className="prior-name">{examText(row)}</span>
+      </summary>
+      {isOpen && <PriorReport row={row} link={link} />}
+    </details>
+  );
+}
+
+/** The priors are searched again when the hospital corrects the patient's number. */
+export function usePriorsTab(exam: Exam, link: Link): FileTab {
+  const [size, setSize] = useState(sizes.first);
+  const patient = exam.sealed?.patient?.number ?? '';
+  const {results, hasFailed, again} = useSearch({priors_of: exam.exam, size}, patient);
+  // Opinions are shown with their exam, and the original of this exam with the request.
+  const rows = results?.exams.filter((one) => !one.purpose && one.exam !== exam.parent) ?? [];
+  const content = (
+    <div data-region="priors">
+      {hasFailed && (
+        <p className="warn">
+          {tr('prior_failed')} <Button label={tr('reader_retry')} isSmall onClick={again} />
+        </p>
+      )}
+      {results && !results.complete && <p className="warn">{tr('prior_incomplete')}</p>}
+      {results?.complete && !results.next && rows.length === 0 && (
+        <p className="soft">{tr(patient ? 'prior_none' : 'prior_no_number')}</p>
+      )}
+      {rows.map((row, index) => (
+        <Prior key={row.exam} row={row} link={link} isFirst={index === 0} />
+      ))}
+      {results?.next && size === sizes.first && <Button label={tr('prior_more')} kind="quiet" onClick={() => setSize(sizes.all)} />}
+      {results?.next && size === sizes.all && <p className="soft">{tr('prior_more_hidden')}</p>}
+      <PacsPriors exam={exam} />
+    </div>
+  );
+  return {name: 'priors', count: rows.length + (exam.priors?.length ?? 0), content};
+}
