@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""Every route and query parameter of the board's API, and every example in its README.
+"""Every route and query parameter of the board's API, and every example in its guide. Each reply and each
+message of a WebSocket is validated against the OpenAPI document that the board serves.
 
 One room grows from empty to more exams than a list may hold, so the tests run in the order of their names.
 VIGIE_BOARD names another vigie-board to test, such as one built with AddressSanitizer.
@@ -23,18 +24,51 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from api_description import Description  # noqa: E402
 from federation.board import Board, totp_code  # noqa: E402
 
 ROOT = Path(__file__).resolve().parents[2]
-README = (ROOT / "nodes/board/README.md").read_text("utf-8")
-ROUTE_ROW = r"(?m)^\| `((?:GET|POST|PUT|DELETE) \S+)` \| (?:`(.*?)` )?\|"
-ACCOUNT_ROWS = re.findall(ROUTE_ROW, README.partition("### Account routes")[2].partition("###")[0])
+README, GUIDE = ((ROOT / "nodes/board" / name).read_text("utf-8") for name in ("README.md", "api/README.md"))
 RELEASED = ROOT / "tests/released/board-cd5ae5e"
 PASSWORD = "une phrase assez longue"
+#: The routes of cd5ae5e in a possible order, each with a body and the keys of its reply. EXAM is an exam.
+RELEASED_ROUTES = (
+    ("GET me", None, "name person roles establishment site federation lock_after_ms now"),
+    ("GET directory", None, "version sites establishments people protocols rules"),
+    ("GET openapi.json", None, "openapi info paths components"),
+    ("GET status", None, "as_of served_by has_leader duty sites keys_ending overflowing now"),
+    ("GET exams?of=open&sort=deadline_at&page=1&size=20&role=regulator", None,
+     "as_of complete total exams now"),
+    ("GET exams/EXAM?role=regulator", None, "exam state allows sealed notes reports deliveries timeline now"),
+    ("GET why/EXAM", None, "exam state text decisions now"),
+    ("GET readers?of=101", None, "as_of readers now"),
+    ("GET roster?of=7", None, "as_of binds understaffed shifts now"),
+    ("GET incidents", None, "as_of complete late parked deliveries kept images tasks centres now"),
+    ("GET figures?of=paca", None, "as_of area establishments classes now"),
+    ("GET kept", None, "as_of kept now"),
+    ("POST requests", {"establishment": "ch-gap", "modality": "CR", "phoned": True},
+     "code exam index duplicate"),
+    ("POST commands/claim?role=regulator", {"exam": "EXAM"}, "code exam index duplicate"),
+    ("POST commands/refuse", {"exam": "EXAM", "reason": "doublon", "calledBack": True},
+     "code index duplicate"),
+    ("PUT drafts/EXAM", {"text": "Après relecture", "version": 1}, "code kept_at"),
+    ("GET drafts/EXAM", None, "content"),
+    ("GET drafts", None, "drafts"),
+    ("DELETE drafts/EXAM", None, "code"),
+    ("POST lock", None, "code"),
+    ("POST unlock", {"password": PASSWORD}, "code"),
+    ("POST logout", None, "code"))
+RELEASED_COMMANDS = """submit amend cancel claim release_claim ask_info provide_info accept refuse
+    acquisition_started images_progress acquisition_complete set_reader accept_offer decline_offer release
+    preliminary sign settle_late set_level apply_directory change_site revise_protocol ack_protocol
+    set_urgency hold resume suspend want_images take_over direct pin answer_cancel tell_result revise_report
+    ack_critical close_task link_order ask_read take_duty offer_duty hand_over add_finding set_site set_away
+    set_shift bypass reopen rotate_key""".split()
 RELEASED_PASSWORD = "password of the released sample"
 PATIENCE = 90  # seconds
 READER, OTHER_READER, REGULATOR, TECHNOLOGIST = "101", "103", "201", "301"
 DUTY_HEAD, SUPPORT, AGENCY, HOSPITAL, OTHER_HOSPITAL = "401", "402", "407", "501", "502"
+ADMINISTRATOR, AUDITOR = "403", "408"
 FORM = {"establishment": "ch-gap", "modality": "CT", "region": "head", "procedure": "TDM crâne",
         "patient": {"name": "ROUSSEL", "given": "Anaïs", "birth_date": "1961-08-12", "sex": "F"},
         "question": "Céphalée brutale", "phone": "04 92 00 00 00"}
@@ -44,6 +78,7 @@ Reply = collections.namedtuple("Reply", "status json headers")
 
 class Api(demo.Case):
     exercised = set()  # (method, path, query parameter or None)
+    succeeded = set()  # (method, path)
     ids = itertools.count()
 
     @classmethod
@@ -54,6 +89,7 @@ class Api(demo.Case):
         shutil.copytree(RELEASED, cls.nodes.path("lyon", "board"), dirs_exist_ok=True)
         cls.address = "http://" + cls.nodes.toml("lyon", "board.toml")["listen"]
         cls.start_board()
+        cls.description = Description(Board(cls.address).ask("openapi.json"))
 
     @classmethod
     def start_board(cls):
@@ -78,6 +114,7 @@ class Api(demo.Case):
 
     def tearDown(self):
         self.assertEqual(self.sanitiser_report(), "")
+        self.assertEqual(self.description.take_faults(), [])
 
     def at(self, person):
         return Board(self.address).enter(self.links[person])
@@ -85,13 +122,13 @@ class Api(demo.Case):
     def note(self, method, target, has_run=True):
         """A request that was stopped before its route has exercised only the parameter `as`."""
         path, _, query = target.partition("?")
-        path = re.sub(r"^(exams|why|drafts)/[^/]+", r"\1/{name}", path)
+        path = self.description.pattern_of(path)
         for parameter in (None, *urllib.parse.parse_qs(query)):
             if has_run or parameter == "as":
                 self.exercised.add((method, path, parameter))
 
     def send(self, browser, request, body=None, headers=None):
-        """Sends "METHOD path". Whatever the request, the reply is JSON, uncached and no server error."""
+        """Sends "METHOD path". Whatever the request, the reply is as described, uncached and no server error."""
         method, target = request.split(" ")
         data = None if body is None else json.dumps(body).encode()
         headers = {"Accept-Language": "en", **(headers or {})}
@@ -101,7 +138,12 @@ class Api(demo.Case):
         except urllib.error.HTTPError as error:
             answer = error
         with answer:
-            reply = Reply(answer.status, json.load(answer), answer.headers)
+            is_json = answer.headers.get_content_type() == "application/json"
+            reply = Reply(answer.status, json.load(answer) if is_json else answer.read(), answer.headers)
+        self.description.check_reply(method, target, reply.status, answer.headers.get_content_type(),
+                                     reply.json)
+        if reply.status == 200:
+            self.succeeded.add((method, self.description.pattern_of(target)))
         self.note(method, target, has_run=reply.status != 401)
         self.assertLess(reply.status, 500, (request, reply.json))
         self.assertEqual(reply.headers["Cache-Control"], "no-store", request)
@@ -123,6 +165,7 @@ class Api(demo.Case):
     def listen(self, browser, role, query=""):
         self.note("GET", f"events?role={role}{query}")
         ear = browser.listen(role, query)
+        self.addCleanup(lambda: self.assertEqual(self.description.message_faults(ear.heard), []))
         self.addCleanup(ear.close)
         return ear
 
@@ -220,60 +263,85 @@ class Api(demo.Case):
 
     def test_05_odd_parameters_are_answered(self):
         head = self.at(DUTY_HEAD)
-        paths = self.ok(head, "GET openapi.json")["paths"]
         exam = self.ok(head, "GET exams?size=1")["exams"][0]["exam"]
         odd = ("0", "-1", "1.5", str(2**63), str(2**64 - 1), str(2**64), "%FF%00", "%", "x" * 5000)
-        for path, methods in paths.items():
-            route = path.removeprefix("/api/v1/")
-            for parameter, value in itertools.product(methods.get("get", {}).get("parameters", []), odd):
-                name = parameter["name"]
-                query = f"?{name}={value}" if parameter["in"] == "query" else ""
-                self.send(head, "GET " + route.replace("{name}", exam if query else value) + query)
+        for (method, route), operation in self.description.operations.items():
+            for parameter, value in itertools.product(operation["parameters"]
+                                                      if method == "GET" else (), odd):
+                query = f"?{parameter['name']}={value}" if parameter["in"] == "query" else ""
+                if parameter["in"] != "header" and parameter["name"] != "as":
+                    self.send(head, "GET " + route.replace("{name}", exam if query else value) + query)
         for page, size in ((2**63 + 1, 2), (3, 2**63), (2**64 + 1, 1)):
             self.assertEqual(self.ok(head, f"GET exams?page={page}&size={size}")["exams"], [])
         for query in ("sort=deadline", "size=ten", "page=-1", "of=nothing"):
             self.refused(400, "bad_value", head, "GET exams?" + query)
 
-    def test_06_the_readme_table(self):
-        rows = re.findall(ROUTE_ROW, README)
-        documented = {re.sub(r"LYS-7K2Q", "{name}", request.partition("?")[0]) for request, _ in rows}
-        self.assertEqual({route for route in documented if "commands/" not in route},
-                         {f"{method} {path}" for method, path, _ in self.described()
-                          if "commands/" not in path})
-        rows = [row for row in rows if row not in ACCOUNT_ROWS]
-        for name, role in (("urgentiste ch-gap", "requester"), ("régulateur 3", "regulator")):
-            self.account(name)
-            exam, browser = self.request(self.at(HOSPITAL)), Board(self.address)
-            for row in rows:
-                request, body = (text.replace("LYS-7K2Q", exam).replace("NAME", name)
-                                 .replace("PASSWORD", PASSWORD) for text in row)
-                if request == "GET events?role=ROLE":
-                    self.first(self.listen(browser, role), "view")
-                elif (request, role) == ("GET incidents", "requester"):
-                    self.refused(403, "unauthorised", browser, request)
-                else:
-                    reply = self.ok(browser, request, json.loads(body) if body else None)
-                    if "size=20" in request:
-                        self.assertEqual((len(reply["exams"]), reply["total"] >= 50), (20, True))
-            self.refused(401, "log_in", browser, "GET me")
+    def test_06_the_released_routes_still_work(self):
+        self.assertLessEqual({("POST", "commands/" + name) for name in RELEASED_COMMANDS},
+                             set(self.description.operations))
+        exam, browser = self.request(self.at(HOSPITAL)), Board(self.address)
+        self.ok(browser, "POST login", {**self.account("régulateur 3"), "post": ""})
+        self.first(self.listen(browser, "regulator"), "view")
+        for request, body, keys in RELEASED_ROUTES:
+            body = json.loads(json.dumps(body).replace("EXAM", exam))
+            reply = self.ok(browser, request.replace("EXAM", exam), body)
+            self.assertLessEqual(set(keys.split()), set(reply), request)
+            self.assertNotIn("request_warnings", reply, request)
+        self.refused(401, "log_in", browser, "GET me")
 
-    def test_06_the_readme_table_of_account_routes(self):
+    def test_06_the_account_routes(self):
         login, browser = self.account("support technique"), Board(self.address)
+        new = "falaise tambour orange velours"
         self.ok(browser, "POST login", login)
-        values = {"NAME": login["name"], "PASSWORD": PASSWORD, "NEW": "falaise tambour orange velours"}
-        for request, example in ACCOUNT_ROWS:
-            body = {key: values.get(value, value) for key, value in json.loads(example or "{}").items()}
-            if "oidc" in request:
-                self.refused(404, "not_found", browser, request, body)  # this board has no provider
-            elif secret := self.ok(browser, request, body).get("secret"):
-                values["CODE"] = totp_code(secret)
+        self.ok(browser, "POST reset", {**login, "password": new + " bis"})
+        self.ok(browser, "POST password", {"password": PASSWORD, "new_password": new})
+        code = {"code": totp_code(self.ok(browser, "POST totp", {"password": new})["secret"])}
+        self.ok(browser, "POST totp/confirm", code)
+        self.ok(browser, "POST second-factor", code)
         self.assertTrue(self.ok(browser, "GET me")["second_factor"]["totp"])
+        self.refused(401, "second_factor", Board(self.address), "POST login", {**login, "password": new})
+        for route, body in (("begin", None), ("finish", {"code": "C", "state": "S", "iss": "I"})):
+            self.refused(404, "not_found", browser, "POST oidc/" + route, body)  # this board has no provider
+
+    def test_06_unknown_names_give_a_warning_and_misspelt_ones_a_refusal(self):
+        hospital = self.at(HOSPITAL)
+        form = {**FORM, "id": "warned", "ward": "B2", "patient": {**FORM["patient"], "room": 12}}
+        reply = self.send(hospital, "POST requests?trace=1", form)
+        self.assertEqual([(one["code"], one["name"]) for one in reply.json["request_warnings"]], [
+            ("unknown_parameter", "trace"), ("unknown_field", "patient.room"), ("unknown_field", "ward")])
+        self.assertEqual((reply.status, reply.headers["X-Vigie-Ignored"]), (200, "trace, patient.room, ward"))
+        exam = reply.json["exam"]
+        for request in ("GET exams?patient=1", "GET labels?patient=1", f"GET exams/{exam}?patient=1"):
+            reply = self.ok(hospital, request, None, {"Accept-Encoding": "gzip"})
+            self.assertEqual(reply["request_warnings"][0]["text"], "patient: unknown parameter, ignored")
+        change = {"exam": exam, "urgency": "p1", "reason": "Glasgow 12"}
+        refusal = self.refused(400, "bad_value", hospital, "POST commands/set_urgency",
+                               {**change, "raeson": "x"})
+        self.assertEqual((refusal["field"], "did you mean reason" in refusal["text"]), ("raeson", True))
+        self.assertEqual(self.ok(hospital, f"GET exams/{exam}")["urgency"], "p2")
+        (warning,) = self.do(hospital, "set_urgency", **change, ticket=7)["request_warnings"]
+        self.assertEqual(warning["name"], "ticket")
+        self.assertEqual(self.ok(hospital, f"GET exams/{exam}")["urgency"], "p1")
+        self.assertNotIn("request_warnings", self.ok(hospital, "PUT drafts/free?kind=note", {"anything": 1}))
+        self.ok(hospital, "DELETE drafts/free?kind=note")
+
+    def test_06_the_validation_finds_a_reply_that_differs_from_the_document(self):
+        me = self.ok(self.at(READER), "GET me")
+        missing = {key: value for key, value in me.items() if key != "person"}
+        for wrong in ({**me, "extra": 1}, {**me, "roles": ["pilot"]}, {**me, "site": None}, missing):
+            self.description.check_reply("GET", "me", 200, "application/json", wrong)
+            self.assertEqual(len(self.description.take_faults()), 1, wrong)
 
     def test_07_the_readme_programs_and_commands(self):
+        self.account("urgentiste ch-gap")
         environment = {**os.environ, "BOARD": self.address, "NAME": "urgentiste ch-gap", "PASSWORD": PASSWORD}
         interpreters = {"python": [sys.executable, "-"], "javascript": ["node", "--input-type=module", "-"]}
-        blocks = dict(re.findall(r"(?ms)^```(\w*)\n(.*?)^```$", README))
-        self.assertEqual((set(blocks), README.count("```")), ({"", "toml", "haproxy", *interpreters}, 10))
+        blocks = dict(re.findall(r"(?ms)^```(\w*)\n(.*?)^```$", README + GUIDE))
+        self.assertEqual((set(blocks), (README + GUIDE).count("```")),
+                         ({"", "sh", "toml", "haproxy", *interpreters}, 12))
+        curl = shlex.split(blocks["sh"].replace("https://garde.example.org", self.address))
+        fetched = subprocess.check_output(curl, stderr=subprocess.DEVNULL, timeout=PATIENCE)
+        self.assertEqual(json.loads(fetched), self.description.document)
         printed = {}
         for language, command in interpreters.items():
             ran = subprocess.run(command, input=blocks[language], capture_output=True, text=True,
@@ -289,7 +357,7 @@ class Api(demo.Case):
         self.nodes.vigie(*(mine.get(word, word) for word in shlex.split(blocks[""])[1:]), patience=PATIENCE)
         self.ok(browser, "POST login", login)
         ear = self.listen(browser, "regulator")
-        ear.socket.send(re.search(r'`(\{"op": "beat".*?)`', README)[1])
+        ear.socket.send(re.search(r'`(\{"op": "beat".*?)`', GUIDE)[1])
         self.assertEqual(self.first(ear, "beat")["mark"], 1000)
 
     def test_08_events_resume_after_a_cursor(self):
@@ -365,13 +433,12 @@ class Api(demo.Case):
 
     def test_12_a_form_is_shown_whole_or_refused(self):
         hospital = self.at(HOSPITAL)
-        section = README.partition("### Requesting an exam")[2].partition("###")[0]
-        keys = {key for cell in re.findall(r"(?m)^\| (`.*?) \|", section) for key in re.findall(r"\w+", cell)}
+        keys = set(self.description.document["components"]["schemas"]["ExamForm"]["properties"])
         texts = ("procedure", "question", "history", "weight", "allergy", "pregnancy", "implant",
                  "precaution", "creatinine", "creatinine_unit", "requester", "order")
         form = {**FORM, "id": "whole", "side": "right", "urgency": "p2", "phoned": False,
                 "instead_of_ultrasound": True, **{key: f"<{key}>" for key in texts}}
-        self.assertEqual(set(form), keys)
+        self.assertLessEqual(set(form), keys)
         detail = self.ok(hospital, f"GET exams/{self.request(hospital, **form)}?role=requester")
         for key in texts:
             self.assertIn(f"<{key}>", json.dumps(detail))
@@ -441,6 +508,61 @@ class Api(demo.Case):
             self.assertIn("resend_report", self.ok(browser, f"GET exams/{exam}")["allows"])
             self.do(browser, "resend_report", exam=exam, reason="perdu par le RIS")
         self.assertNotIn("ROUSSEL", json.dumps(self.ok(self.at(SUPPORT), f"GET exams/{exam}")))
+        self.assertTrue(self.ok(hospital, f"GET exams/{exam}/report.pdf").startswith(b"%PDF-"))
+        self.check_examples(exam)
+
+    def check_examples(self, exam):
+        """Each GET succeeds for some role, with the example of each of its parameters."""
+        browsers = [self.at(person) for person in (DUTY_HEAD, ADMINISTRATOR, READER)]
+        for method, route in self.description.operations:
+            for query in self.description.example_queries(method, route) if method == "GET" else ():
+                request = f"GET {route.replace('{name}', exam)}?{query}"
+                if route != "events":
+                    self.assertIn(200, (self.send(browser, request).status for browser in browsers), request)
+
+    def test_13_messages_phrases_and_searches(self):
+        hospital, reader = self.at(HOSPITAL), self.at(READER)
+        exam = self.request(hospital)
+        self.do(hospital, "post_message", exam=exam, message="7", to="regulator", text="Patient en route")
+        self.do(self.at(REGULATOR), "read_messages", exam=exam)
+        (message,) = self.ok(hospital, f"GET exams/{exam}?role=requester")["messages"]
+        self.assertEqual((message["text"], len(message["read"])), ("Patient en route", 1))
+        phrases = {"phrases": [{"abbreviation": "ras", "text": "Pas d'anomalie."}], "templates": []}
+        self.ok(reader, "PUT phrases?revision=0", phrases)
+        self.assertEqual(self.ok(reader, "GET phrases")["phrases"], phrases["phrases"])
+        for browser in (hospital, self.at(SUPPORT)):
+            found = self.ok(browser, "POST search", {"hospital": "ch-gap"})["exams"]
+            self.assertIn(exam, [row["exam"] for row in found])
+        self.do(hospital, "cancel", exam=exam, reason="fin du test")
+
+    def test_13_only_an_administrator_manages_keys(self):
+        administrator = self.at(ADMINISTRATOR)
+        login = {"name": "Manipulateur  CH-Avignon", "password": PASSWORD}
+        public = self.ok(Board(self.address), "POST enrol", login)["public"]
+        (candidate,) = (row for row in self.ok(administrator, "GET keys")["candidates"]
+                        if row["public"] == public)
+        confirmation = {"public": public, "person_id": 302}
+        self.assertEqual(candidate["person_id"], 302)
+        for request, body in (("GET keys", None), ("POST keys/confirm", confirmation),
+                              ("POST keys/revoke", {"id": 9})):
+            self.refused(403, "unauthorised", self.at(DUTY_HEAD), request, body)
+        own = self.ok(administrator, "GET keys")["own_key"]
+        for field, value in (("public", "x"), ("person_id", 2**32 + 302), ("until", "2020-01-01T00:00Z"),
+                             ("until", 5), ("replaces", [own]), ("replaces", "all")):
+            refusal = self.refused(400, "bad_value", administrator, "POST keys/confirm",
+                                   {**confirmation, field: value})
+            self.assertEqual(refusal["field"], field)
+        self.ok(administrator, "POST keys/confirm", {**confirmation, "until": "2099-12-31T12:00:30Z"})
+        listed = self.ok(administrator, "GET keys")
+        (key,) = (row for row in listed["keys"] + listed["candidates"] if row["public"] == public)
+        self.assertEqual((key["kind"], key["state"], key["until"]),
+                         ("account", "valid", "2099-12-31T12:00:00.000Z"))
+        user = Board(self.address)
+        self.ok(user, "POST login", login)
+        self.ok(administrator, "POST keys/revoke", {"id": key["id"]})
+        demo.wait_until("the login to end", lambda: self.send(user, "GET me").status == 401, PATIENCE)
+        self.assertEqual(self.refused(400, "bad_value", administrator, "POST keys/revoke",
+                                      {"id": 0})["field"], "id")
 
     def test_14_the_console_and_the_api_give_the_same_answers(self):
         hospital, regulator = self.at(HOSPITAL), self.at(REGULATOR)
@@ -478,7 +600,7 @@ class Api(demo.Case):
     def test_14_the_pages_repeat_no_label_and_use_no_unknown_text(self):
         labels = self.ok(self.at(READER), "GET labels")
         shared = {f"{group}_{name}" for group, names in labels.items() for name in names}
-        source = "".join(page.read_text("utf-8") for page in (ROOT / "nodes/board/pages").rglob("*.js"))
+        source = "".join(page.read_text("utf-8") for page in (ROOT / "nodes/board/pages").rglob("*.ts*"))
         own = set(re.findall(r"(?m)^  '?([\w ]+)'?:\s*\[\s*'", source))
         self.assertEqual(own & shared, set())
         self.assertEqual(set(re.findall(r"\btr(?:Count)?\(\s*'(\w+)'[,)]", source)) - own - shared, set())
@@ -519,6 +641,22 @@ class Api(demo.Case):
         self.assertEqual((whole["complete"], whole["total"], whole["matching"]), (False, 1000, 1002))
         self.assertEqual((whole["exams"][0]["exam"], whole["counts"]["p0"]["REQUESTED"]), (last, 1))
 
+    def test_16_the_audit_pages_add_up_to_the_trail(self):
+        auditor, criteria = self.at(AUDITOR), {"person_id": int(HOSPITAL), "kind": "command", "size": 400}
+        self.refused(403, "unauthorised", self.at(ADMINISTRATOR), "POST audit", {})
+        for field, value in (("exam", "?"), ("kind", "all"), ("size", 0), ("page", "1.2"), ("from", "hier"),
+                             ("order", "x" * 129), ("person_id", "anne")):
+            self.assertEqual(self.refused(400, "bad_value", auditor, "POST audit", {field: value})["field"],
+                             field)
+        pages = [self.ok(auditor, "POST audit", criteria)]
+        while pages[-1]["next"]:
+            pages.append(self.ok(auditor, "POST audit", {**criteria, "page": pages[-1]["next"]}))
+        trail = self.nodes.ask("audit", "list", "--person", HOSPITAL, config=self.nodes.person(int(AUDITOR)),
+                               patience=PATIENCE)["records"]
+        self.assertGreater(len(trail), 1000, "more than one page of a node")
+        self.assertEqual([row["sequence"] for page in pages for row in page["records"]],
+                         [row["sequence"] for row in trail if row["kind"] == "command"])
+
     def test_16_every_command_is_answered_in_each_of_its_roles(self):
         people = {}
         for person in (READER, REGULATOR, TECHNOLOGIST, HOSPITAL, DUTY_HEAD, SUPPORT, "403", "404", "406"):
@@ -526,19 +664,17 @@ class Api(demo.Case):
             people.update({role: browser for role in self.ok(browser, "GET me")["roles"]})
         exam = self.request(self.at(HOSPITAL))
         bodies = ({}, {"exam": exam}, {"exam": []})
-        for path, methods in self.ok(people["reader"], "GET openapi.json")["paths"].items():
-            if "/commands/" not in path:
+        for (_, path), operation in self.description.operations.items():
+            if not path.startswith("commands/"):
                 continue
-            roles = set(methods["post"]["description"].removeprefix("By: ").split(", ")) & set(people)
+            roles = set(operation["x-roles"]) & set(people)
             for role, body in itertools.product(sorted(roles) or ["reader"], bodies):
-                reply = self.send(people[role], f"POST {path.removeprefix('/api/v1/')}?role={role}", body)
+                reply = self.send(people[role], f"POST {path}?role={role}", body)
                 self.assertEqual(reply.status == 200, reply.json["code"] == "ok", (path, reply.json))
 
     def described(self):
         """What openapi.json lists, in the form of `exercised`."""
-        paths = self.ok(self.at(DUTY_HEAD), "GET openapi.json")["paths"]
-        return [(method.upper(), path.removeprefix("/api/v1/"), parameter)
-                for path, methods in paths.items() for method, operation in methods.items()
+        return [(method, path, parameter) for (method, path), operation in self.description.operations.items()
                 for parameter in (None, *(p["name"] for p in operation["parameters"] if p["in"] == "query"))]
 
     def test_17_nothing_was_left_out_and_the_board_stops_cleanly(self):
@@ -551,6 +687,10 @@ class Api(demo.Case):
             self.refused(403, "reason_required", self.at(READER), request, {"text": "x"})
             self.ok(self.at(READER), request + "?reason=avis", {"text": "x"})
         self.assertEqual(set(self.described()) - self.exercised, set())
+        unseen = {path for _, path in set(self.description.operations) - self.succeeded}
+        self.assertEqual({path for path in unseen if not path.startswith("commands/")},
+                         {"events", "oidc/begin", "oidc/finish"})
+        self.assertNotIn("route_not_described", self.nodes.log("board"))
         self.stop_board()
 
 

@@ -34,7 +34,7 @@ def plain(node: yaml.Node) -> Any:
     if isinstance(node, yaml.SequenceNode):
         return [plain(item) for item in node.value]
     if not node.style and not node.value:
-        raise FragmentError(f"line {node.start_mark.line + 1}: no value; within {{}}, quote a text with commas")
+        raise FragmentError(f"line {node.start_mark.line + 1}: no value; quote a text that has commas")
     is_literal = not node.style and re.fullmatch(r"true|false|null|-?(0|[1-9]\d*)(\.\d+)?", node.value)
     return json.loads(node.value) if is_literal else node.value
 
@@ -89,7 +89,8 @@ def flattened(components: Json, schema: Json) -> Json:
         return schema
     out: Json = {}
     for part in schema["allOf"]:
-        out = extended(out, flattened(components, target(components, part["$ref"])[1] if "$ref" in part else part))
+        body = target(components, part["$ref"])[1] if "$ref" in part else part
+        out = extended(out, flattened(components, body))
     return extended(out, {key: value for key, value in schema.items() if key != "allOf"})
 
 

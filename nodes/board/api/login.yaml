@@ -14,7 +14,12 @@ paths:
           password: {type: string, format: password}
           code: {type: string, description: "The authenticator's code, to pass the second factor at once."}
           post: {type: string, description: "The workstation's name, for a reader at a centre that lists its posts."}
-      x-reply: {$ref: Done}
+      responses:
+        200:
+          description: Success.
+          headers:
+            Set-Cookie: {description: Send its name and value back as `Cookie`., schema: {type: string}}
+          content: {application/json: {schema: {$ref: Done}}}
   /second-factor:
     post:
       operationId: passSecondFactor

@@ -1,4 +1,4 @@
-"""Describes the protocol's commands and structs in OpenAPI, as nodes/board/json/schema_json.cpp converts them.
+"""The protocol's commands and structs in OpenAPI, as nodes/board/json/schema_json.cpp converts them.
 
 The sources are messages/schema/vigie.capnp, read through the `capnp` tool, and messages/types/commands.inc.
 """
@@ -98,7 +98,8 @@ class Protocol:
         meaning = next((self.enumerators("Meaning")[annotation["value"]["enum"]]
                         for annotation in field.get("annotations", []) if annotation["id"] == MEANS), "")
         if "data" in field["slot"]["type"] and not meaning:
-            return {"type": "string", "maxLength": 0, "description": "Binary data, which the API leaves empty."}
+            return {"type": "string", "maxLength": 0,
+                    "description": "Binary data, which the API leaves empty."}
         return described(self.value(field["slot"]["type"], meaning), source)
 
     def value(self, capnp_type: Json, meaning: str) -> Json:
@@ -130,7 +131,8 @@ class Protocol:
         fields = {snake_case(field["name"]): field
                   for field in self.nodes[self.ids["Command"]]["struct"]["fields"]}
         paths = {}
-        for name, finds, senders, does in COMMAND_ROW.findall((ROOT / "messages/types/commands.inc").read_text()):
+        table = (ROOT / "messages/types/commands.inc").read_text("utf-8")
+        for name, finds, senders, does in COMMAND_ROW.findall(table):
             roles = [role for role in re.findall(r"\w+", senders) if role != "node"]
             if roles == ["everyone"]:
                 roles = [role for role in self.enumerators("Role") if role not in ("", "node")]

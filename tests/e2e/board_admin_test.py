@@ -1,0 +1,211 @@
+#!/usr/bin/python3
+"""The administration screen in a browser, on three centres. The tests run in the order of their names.
+
+VIGIE_PAGES=DIR serves other pages. VIGIE_PICTURES=DIR keeps pictures of the main steps.
+"""
+import os
+import re
+import socketserver
+import sys
+import threading
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+from federation.board import Board, Refused  # noqa: E402
+from federation.browser import Browser  # noqa: E402
+
+TIMEOUT = 90  # seconds; only a hang reaches it
+READER, REGULATOR, SUPPORT, ADMINISTRATOR, AUDITOR, HOSPITAL = 101, 201, 402, 403, 408, 501
+ACCOUNT = {"name": "régulateur 3", "password": "girafe tabouret violon nuage ficelle"}
+
+
+class HospitalSystem(socketserver.BaseRequestHandler):
+    """Refuses every report until `knows_patient` is set."""
+    knows_patient = False
+
+    def handle(self):
+        received = b""
+        while part := self.request.recv(65536):
+            *messages, received = (received + part).split(b"\x1c\r")
+            for message in messages:
+                answer = b"AA|%s" if self.knows_patient else b"AE|%s|Patient ROUSSEL inconnu"
+                answer %= message.split(b"|")[9]
+                self.request.sendall(b"\x0bMSH|^~\\&|||||||ACK|1|P|2.5\rMSA|" + answer + b"\r\x1c\r")
+
+
+class Administration(demo.Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.nodes = nodes = demo.Nodes("lyon", "bordeaux", "marseille")
+        cls.addClassCleanup(nodes.end)
+        nodes.set_rules(relax_any="100 ms", relax_overflow="200 ms")
+        results = nodes.toml("lyon", "site.toml")["feed"][0]["results"]
+        host, _, port = results.removeprefix("mllp://").partition(":")
+        hospital = socketserver.ThreadingTCPServer((host, int(port)), HospitalSystem)
+        hospital.daemon_threads = True
+        threading.Thread(target=hospital.serve_forever, daemon=True).start()
+        cls.addClassCleanup(hospital.server_close)
+        cls.addClassCleanup(hospital.shutdown)
+        nodes.start()
+        people = (READER, REGULATOR, SUPPORT, ADMINISTRATOR, AUDITOR, HOSPITAL)
+        pages = ("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()
+        nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"), *pages,
+                            *(word for one in people for word in ("--enter", nodes.person(one)))])
+
+        def printed():
+            links = re.findall(r"(?m)^enter (\S+) ", nodes.log("board"))
+            return len(links) == len(people) and dict(zip(people, links))
+        cls.links = demo.wait_until("the board", printed, TIMEOUT)
+        cls.address = cls.links[READER].partition("/enter/")[0]
+        cls.page = Browser(1366, 768)
+        cls.addClassCleanup(cls.page.end)
+
+    def tearDown(self):
+        self.assertEqual(self.page.complaints(), [])
+
+    def at(self, person):
+        return Board(self.address).enter(self.links[person])
+
+    def open(self, person, address):
+        self.page.open("about:blank")
+        self.page.open(self.links[person] + address)
+        self.page.reads("Journal d’audit", TIMEOUT)
+
+    def picture(self, name):
+        if folder := os.environ.get("VIGIE_PICTURES"):
+            self.page.picture(os.path.join(folder, name + ".png"))
+
+    def rows(self, region):
+        return self.page.run("return [...document.querySelectorAll(`[data-region=${arguments[0]}] tbody tr`)]"
+                             ".map((row) => row.innerText)", region)
+
+    def press_in_row(self, text, label):
+        self.page.wait(f"{label} for {text}", lambda: self.page.run("""
+            const row = [...document.querySelectorAll('.admin tr')]
+                .find((one) => one.innerText.includes(arguments[0]));
+            return [...row?.querySelectorAll('button') ?? []].find((one) => one.innerText === arguments[1]);
+            """, text, label), TIMEOUT).click()
+
+    def confirm(self, public):
+        self.press_in_row(public[:10], "Examiner")
+        self.page.reads("Vérifiez d’abord qui demande")
+        self.assertIsNone(self.page.find("Confirmer l’accès", "button:enabled"), "not before the check")
+        self.page.press("J’ai vérifié")
+        self.picture("confirm")
+        self.page.press("Confirmer l’accès")
+        self.page.reads("Accès confirmé pour régulateur 3", TIMEOUT)
+
+    def logged_in(self, account):
+        user = Board(self.address)
+        user.ask("login", account)
+        return user
+
+    def wait_for_logout(self, user):
+        def has_ended():
+            try:
+                user.ask("me")
+            except Refused as refused:
+                return refused.status == 401
+            return False
+        demo.wait_until("the login to end", has_ended, TIMEOUT)
+
+    def test_1_an_account_is_confirmed_reset_and_revoked(self):
+        public = Board(self.address).ask("enrol", ACCOUNT)["public"]
+        namesake = {**ACCOUNT, "password": "falaise tambour orange velours"}
+        other = Board(self.address).ask("enrol", namesake)["public"]
+        self.open(ADMINISTRATOR, "#admin")
+        self.page.reads("2 demandes sous ce nom", TIMEOUT)
+        self.assertEqual(self.page.run("return location.hash"), "#admin/keys")
+        self.picture("keys")
+        self.confirm(public)
+        first = self.logged_in(ACCOUNT)
+
+        again = {**ACCOUNT, "password": "sapin clavier orage mouton valise"}
+        replacement = Board(self.address).ask("reset", again)["public"]
+        self.open(ADMINISTRATOR, "#admin/keys?q=regulateur+3")
+        self.page.reads("réinitialisation", TIMEOUT)
+        self.confirm(replacement)
+        self.wait_for_logout(first)
+        second = self.logged_in(again)
+
+        self.page.wait("the new key", lambda: any(replacement[:10] in row for row in self.rows("keys")),
+                       TIMEOUT)
+        self.press_in_row(replacement[:10], "Prolonger")
+        self.page.press("Enregistrer")
+        self.page.reads("La clé de régulateur 3 est valable", TIMEOUT)
+        self.press_in_row(replacement[:10], "Réinitialiser")
+        self.picture("reset")
+        self.page.press("Révoquer l’ancien compte")
+        self.wait_for_logout(second)
+        listed = self.at(ADMINISTRATOR).ask("keys")
+        self.assertEqual([row["public"] for row in listed["candidates"]], [other])
+        self.assertEqual([row["state"] for row in listed["keys"] if row["kind"] == "account"],
+                         ["revoked"] * 2)
+
+    def sign_a_report(self):
+        exam = self.at(HOSPITAL).ask("requests", {"modality": "CT", "region": "head", "order": "CMD-77",
+                                                  "patient": {"name": "ROUSSEL", "number": "42"}})["exam"]
+        regulator, reader = self.at(REGULATOR), self.at(READER)
+        regulator.do("claim", exam=exam)
+        regulator.do("accept", exam=exam, relevance="yes", protocol="CRANE-TDM v2", urgency="p1")
+        regulator.do("acquisition_complete", exam=exam, images=12)
+        ear = reader.listen("reader")
+        self.addCleanup(ear.close)
+        reader.do("set_reader", mode="free")
+        ear.hears("ReadOffered", TIMEOUT)
+        reader.do("accept_offer", exam=exam)
+        reader.do("sign", exam=exam, text="CONCLUSION : normal.")
+        return exam
+
+    def test_2_a_refused_report_is_sent_again(self):
+        exam = self.sign_a_report()
+        for person in (SUPPORT, ADMINISTRATOR):
+            self.open(person, "#admin/feeds?state=trouble")
+            self.page.reads("refusé par l’hôpital", TIMEOUT)
+            (feed,) = self.rows("feeds")
+            self.assertRegex(feed, "(?s)Gap.*envoi refusé")
+            self.assertNotIn("ROUSSEL", self.page.shown())
+        self.picture("feeds")
+        HospitalSystem.knows_patient = True
+        self.press_in_row(exam, "Renvoyer")
+        self.page.type("Motif", "patient créé dans le RIS")
+        self.page.press("Renvoyer")
+        self.page.reads("Aucun envoi en échec", TIMEOUT)
+        hospital = self.at(HOSPITAL)
+        demo.wait_until("the delivery", lambda: hospital.ask("exams/" + exam)["state"] == "DELIVERED",
+                        TIMEOUT)
+
+    def test_3_the_directory_is_filtered_by_its_address(self):
+        self.open(SUPPORT, "#admin/audit")
+        self.page.reads("Réservé aux auditeurs")
+        self.page.press("Annuaire")
+        self.page.press("Protocoles")
+        self.page.type("Filtrer", "crane tdm")
+        self.page.wait("the address", lambda: self.page.run("return location.hash").endswith("q=crane+tdm"))
+        self.page.driver.refresh()
+        rows = self.page.wait("the protocols", lambda: self.rows("directory"), TIMEOUT)
+        self.assertTrue(any("CRANE-TDM v2" in row for row in rows) and not any("ABDO" in row for row in rows),
+                        rows)
+
+    def test_4_an_auditor_sees_every_centre_or_is_told_which_is_missing(self):
+        self.nodes.catch_up()
+        self.nodes.vigie("exam", "CMD-77", config=self.nodes.only("bordeaux", self.nodes.person(404)))
+        self.open(AUDITOR, "#admin/audit?order=CMD-77")
+        rows = self.page.wait("the records", lambda: self.rows("audit"), TIMEOUT)
+        self.picture("audit")
+        for pattern in ("signature.*Lyon", "renvoi demandé.*patient créé", "dossier de l’examen.*Bordeaux"):
+            self.assertRegex("\0".join(rows), "(?s)" + pattern.replace(".*", "[^\0]*"))
+        self.assertNotIn("Liste incomplète", self.page.shown())
+        auditor, paged, page = self.at(AUDITOR), [], None
+        while page != "":
+            reply = auditor.ask("audit", {"order": "CMD-77", "size": 4, "page": page})
+            paged, page = paged + reply["records"], reply["next"]
+        self.assertEqual(paged, auditor.ask("audit", {"order": "CMD-77"})["records"])
+        self.nodes.stop("marseille")
+        self.page.press("Interroger")
+        self.page.reads("Marseille ne répond pas", TIMEOUT)
+
+
+if __name__ == "__main__":
+    demo.main()
