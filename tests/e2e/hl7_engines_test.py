@@ -1,0 +1,85 @@
+#!/usr/bin/python3
+"""An AI engine's results, sent as HL7 to a real node: whose exam they reach, and what they do to it."""
+import os
+import socket
+import sys
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+from hl7_results_test import PATIENCE, Guard, order  # noqa: E402
+from story import hl7_text  # noqa: E402
+
+ENGINE_FEED = """
+[[feed]]
+name = "triage"
+establishments = ["ch-gap"]
+listen = "127.0.0.1:{port}"
+engine = "{engine}"
+[[feed.finding]]
+code = "bleed"
+finding = "haemorrhage"
+positive = ["YES"]
+negative = ["NO"]
+"""
+
+
+def result(accession, value, patient=None, birth="19710305"):
+    """MSH-10 is the accession number, so it repeats."""
+    return "\r".join((rf"MSH|^~\&|TRIAGE||VIGIE|CHGAP|||ORU^R01|{accession}|P|2.5",
+                      f"PID||P{patient or accession}|||ROUX^Anais||{birth}|F", f"OBR|1|{accession}",
+                      f"OBX|1|ST|bleed^^L||{value}||||||F", "")).encode()
+
+
+class Engines(Guard):
+    def start(self, engine="triage"):
+        self.nodes.edit("directory.toml", (r"\Z", '\n[[engine]]\nname = "triage"\nraises_per_hour = 9\n'
+                                                  'finding = [{ code = "haemorrhage", ceiling = "p1" }]\n'))
+        port = demo.free_base(1)
+        self.nodes.write("lyon", self.nodes.text("lyon") + ENGINE_FEED.format(port=port, engine=engine))
+        self.nodes.start()
+
+    def ordered(self, number):
+        return self.send(order(number) + f"IPC|{number}\r".encode())
+
+    def engine_sends(self, message):
+        with socket.create_connection(("127.0.0.1", self.nodes.port("lyon", "triage")), PATIENCE) as mllp:
+            mllp.sendall(hl7_text.framed(message))
+            return mllp.recv(65536).decode()
+
+    def findings(self, exam):
+        row = self.nodes.ask("exam", exam)
+        return row["urgency"], [(finding["finding"], finding["raised"]) for finding in row["findings"]]
+
+    def test_a_result_reaches_only_its_patients_exam_and_raises_it_once(self):
+        self.start()
+        exam = self.ordered("A1")
+        for other in (result("A1", "YES", patient="B7"), result("A1", "YES", birth="19990101")):
+            self.assertRegex(self.engine_sends(other), r"(?s)MSA\|AE\|.*autre patient")
+        self.assertEqual(self.findings(exam), ("p2", []))
+
+        self.assertIn("MSA|AA|", self.engine_sends(result("A1", "FAILED")))
+        self.assertEqual(self.findings(exam), ("p2", [("unrecognised", False)]))
+        self.assertIn(f"exam={exam} ack=REPLICATED", self.engine_sends(result("A1", "YES")))
+        self.assertIn(f"exam={exam} ack=DUPLICATE", self.engine_sends(result("A1", "YES")))
+        self.assertEqual(self.findings(exam), ("p1", [("unrecognised", False), ("haemorrhage", True)]))
+
+        for early in (result("A2", "YES"), result("A3", "YES", patient="B7"), result("A4", "NO")):
+            self.assertIn("|ack=REPLICATED", self.engine_sends(early))
+        self.restart()
+        self.assertEqual(self.findings(self.ordered("A2")), ("p1", [("haemorrhage", True)]))
+        self.assertEqual(self.findings(self.ordered("A3")), ("p2", []))
+        self.assertEqual(self.findings(self.ordered("A4")), ("p2", [("", False)]))
+
+        self.assertIn("MSA|AE|", self.engine_sends(order("A5")), "an engine orders nothing")
+        self.assertIn("engine_result_unrecognised", self.nodes.log("lyon"))
+        self.assertNotRegex(self.nodes.log("lyon"), "ROUX|FAILED")
+
+    def test_an_engine_that_the_directory_lacks_is_refused_and_logged(self):
+        self.start(engine="other")
+        self.assertRegex(self.engine_sends(result("A1", "YES")), r"(?s)MSA\|AE\|.*absent de l'annuaire")
+        demo.wait_until("the warning", lambda: "no [[engine]] named" in self.nodes.log("lyon"), PATIENCE)
+
+
+if __name__ == "__main__":
+    demo.main()
