@@ -128,7 +128,7 @@ class Api(demo.Case):
                 self.exercised.add((method, path, parameter))
 
     def send(self, browser, request, body=None, headers=None):
-        """Sends "METHOD path". Whatever the request, the reply is as described, uncached and no server error."""
+        """Sends "METHOD path". Any reply must be as described, uncached and no server error."""
         method, target = request.split(" ")
         data = None if body is None else json.dumps(body).encode()
         headers = {"Accept-Language": "en", **(headers or {})}

@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-import yaml  # type: ignore[import-untyped,unused-ignore]
+import yaml  # type: ignore[import]
 
 sys.dont_write_bytecode = True
 from protocol_schemas import Json, Protocol  # noqa: E402
