@@ -3,6 +3,7 @@
 
 VIGIE_PICTURES=DIR keeps screenshots there."""
 import base64
+import glob
 import itertools
 import json
 import os
@@ -10,6 +11,7 @@ import random
 import re
 import shlex
 import sys
+import tomllib
 import unittest
 
 from selenium.webdriver import ActionChains, Keys
@@ -18,11 +20,13 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import board_test  # noqa: E402
 import demo  # noqa: E402
-from federation.board import Board  # noqa: E402
+from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
 READER, COLLEAGUE, REGULATOR, TECHNOLOGIST, HEAD, HOSPITAL = "101", "104", "201", "301", "401", "501"
 TIMEOUT = 90
+VIEWER = "https://pacs.example/view?studies={studies},{priors}"
+ENGINE = "302"  # also a gateway here, to send AI results
 ORDERS = itertools.count(7001)
 
 
@@ -60,6 +64,15 @@ class Window(Browser):
         """To wherever the focus is."""
         ActionChains(self.driver).send_keys(text).perform()
 
+    def chord(self, modifier, key):
+        ActionChains(self.driver).key_down(modifier).send_keys(key).key_up(modifier).perform()
+
+    def selection(self):
+        """The selected text of the report; None if the focus is elsewhere."""
+        return self.run("""const area = document.activeElement;
+            return area.dataset.purpose === 'report' ? area.value.slice(area.selectionStart, area.selectionEnd)
+                                                     : null""")
+
     def is_enabled(self, label):
         return bool(self.find(label, "button:enabled"))
 
@@ -86,7 +99,9 @@ class ReaderScreen(board_test.Web):
     def setUpClass(cls):
         cls.nodes = demo.Nodes("lyon")
         cls.addClassCleanup(cls.nodes.end)
-        cls.nodes.edit("directory.toml", (r'(?m)^(offer_timeout\w*) = "\d+ s"', r'\1 = "120 s"'))
+        cls.nodes.edit("directory.toml", (r'(?m)^(offer_timeout\w*) = "\d+ s"', r'\1 = "120 s"'),
+                       (r'(?m)^recipients = \["ch-gap-ris"\]', f'\\g<0>\nviewer = "{VIEWER}"'),
+                       (rf'(?m)^(id = {ENGINE}\n.*\nroles = \[)', r'\1"gateway", '))
         cls.nodes.start()
         cls.nodes.listen()
         cls.doors = {"lyon": cls.serve("lyon")}
@@ -114,16 +129,18 @@ class ReaderScreen(board_test.Web):
         self.page.open(self.doors["lyon"][person])
         self.page.reads("liaison ok")
 
-    def order(self, name, **more):
+    def order(self, name, patient_number="", **more):
         """An exam that waits for a reader; `self.form` is its request."""
         number = str(next(ORDERS))
-        patient = {**board_test.FORM["patient"], "name": name, "number": number}
+        patient = {**board_test.FORM["patient"], "name": name, "number": patient_number or number}
         self.form = {**board_test.FORM, "order": number, "patient": patient, "question": "Chute", **more}
         exam = self.api(HOSPITAL).ask("requests", self.form)["exam"]
         regulator = self.api(REGULATOR)
         regulator.do("claim", exam=exam)
-        regulator.do("accept", exam=exam, relevance="yes", protocol="CRANE-TDM v2", urgency="p2")
-        self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=12)
+        regulator.do("accept", exam=exam, relevance="yes", protocol="CRANE-TDM v2", urgency="p2",
+                     instructions="Coupes fines")
+        self.api(TECHNOLOGIST).do("acquisition_complete", exam=exam, images=12,
+                                  studies=["2.25." + number], dose="PDL 850 mGy.cm")
         return exam
 
     def accept(self, exam, person=READER):
@@ -137,7 +154,7 @@ class ReaderScreen(board_test.Web):
         self.page.write("report", text)
         self.page.press("Relire et signer")
         self.page.press("Signer et envoyer")
-        self.page.wait("the editor to close", lambda: not self.page.has("textarea"))
+        self.page.wait("the editor to close", lambda: not self.page.has("[data-purpose=report]:is(textarea)"))
 
     def detail(self, exam):
         return self.api(HEAD).ask("exams/" + exam)
@@ -210,7 +227,7 @@ class ReaderScreen(board_test.Web):
         page.reads_in("reports", "Dissection aortique, à adresser", "EN ATTENTE")
         self.api(HOSPITAL).do("ack_critical", exam=first)
         page.reads_in("reports", "Accusé de réception : urgentiste ch-gap")
-        page.element("summary").click()
+        page.reads_in("timeline", "Compte rendu signé")
         page.snapshot("exam-dialog")
         self.assertEqual(re.findall(r"[A-Z][a-z]+[A-Z]\w+|undefined", page.shown()), [])
         page.press("Compléter")
@@ -429,6 +446,129 @@ class ReaderScreen(board_test.Web):
         self.enter(READER)
         page.reads_in("opinions", "Thrombose du sinus ?", "Sinus perméable.", "lecteur neuro Bordeaux")
         page.snapshot("opinion-answered")
+
+    def test_every_sample_protocol_has_its_own_normal_report(self):
+        root = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+        with open(os.path.join(root, "nodes/board/pages/reader/normal_reports.ts"), encoding="utf-8") as file:
+            known = re.findall(r"protocols: \['(.+)'\],\s+modality: '(\w+)',\s+region: '(\w+)'", file.read())
+        protocols = set()
+        for path in glob.glob(os.path.join(root, "config/samples/*/directory.toml")):
+            with open(path, "rb") as file:
+                protocols |= {(one["code"].rpartition(" v")[0], one["modality"], one["region"])
+                              for one in tomllib.load(file).get("protocol", [])}
+        self.assertEqual(protocols, set(known))
+
+    def test_the_normal_report_is_asked_for_can_be_undone_and_overwrites_nothing(self):
+        page = self.page
+        exam = self.accept(self.order("NORMAL"))
+        start = page.value("report")
+        self.assertNotIn("hémorragie", start)
+        page.press("Compte rendu normal")
+        self.assertIn("CONCLUSION :\nPas d'anomalie", page.value("report"))
+        page.chord(Keys.CONTROL, "z")
+        self.assertEqual(page.value("report"), start)
+        page.chord(Keys.CONTROL, Keys.HOME)
+        page.keys(Keys.TAB + Keys.TAB + "hématome")
+        page.press("Le reste est normal")
+        page.keys(Keys.TAB + "HSD.")
+        page.keys(Keys.TAB)
+        self.assertIsNone(page.selection(), "after the last stop, Tab leaves the field")
+        page.press("Relire et signer")
+        page.press("Signer et envoyer")
+        page.reads("signé et envoyé")
+        self.assertRegex(self.detail(exam)["reports"][0]["text"],
+                         "(?s)Parenchyme : pas d.*péricérébraux : hématome\n.*aérés.\n\nCONCLUSION :\nHSD.$")
+
+    def test_a_personal_phrase_expands_and_its_unfilled_field_needs_a_confirmation(self):
+        page, own = self.page, self.api(READER)
+        self.accept(self.order("PHRASE"))
+        page.press("Modèles et phrases")
+        page.press("Nouvelle phrase")
+        page.type("Abréviation", "hsd")
+        page.type("Texte", "Collection [côté] de [taille] mm.")
+        page.press("Enregistrer")
+        page.reads_in("phrases", "Insérer")
+        page.press("Nouveau modèle")
+        page.type("Nom du modèle", "Mon crâne")
+        page.type("Texte", "Lame de [siège].")
+        page.press("Enregistrer")
+        page.wait("the form to close", lambda: not page.has("[data-region=phrase]"))
+        page.snapshot("phrases")
+        stored = own.ask("phrases")
+        self.assertEqual(stored["templates"][0]["protocol"], "CRANE-TDM v2")
+        self.assertEqual(self.api(COLLEAGUE).ask("phrases")["phrases"], [])
+        with self.assertRaises(Refused) as refused:
+            own.ask("phrases?revision=0", {"phrases": [], "templates": []}, "PUT")
+        self.assertEqual(refused.exception.status, 409)
+        (path,) = glob.glob(self.nodes.path("lyon", "board", "phrases", "*", "*"))
+        with open(path, "rb") as file:
+            self.assertNotIn(b"Collection", file.read())
+
+        page.driver.refresh()
+        page.press("Mon crâne")
+        self.assertEqual(page.selection(), "[siège]")
+        page.keys("la faux" + Keys.TAB + "hsd")
+        page.reads_in("editor-hint", "Tab insère : Collection")
+        page.keys(Keys.TAB + Keys.TAB)
+        self.assertEqual(page.selection(), "[taille]")
+        page.chord(Keys.SHIFT, Keys.TAB)
+        page.keys("gauche" + Keys.ESCAPE + Keys.TAB)
+        self.assertIsNone(page.selection(), "after Escape, Tab leaves the field")
+        page.press("Relire et signer")
+        page.reads_in("read-back", "Lame de la faux.", "Collection gauche de", "PAS REMPLI : [taille]")
+        self.assertFalse(page.is_enabled("Signer et envoyer"))
+
+    def test_the_whole_file_is_beside_the_editor_and_the_history_leads_back_to_it(self):
+        page = self.page
+        earlier = self.accept(self.order("DOSSIER", "424242"))
+        self.sign("Méningiome de 12 mm.")
+        page.reads_in("own-reports", "DOSSIER", earlier)
+        page.reads_in("shift", "Signés pendant cette garde")
+        exam = self.order("DOSSIER", "424242", allergy="Iode : choc", side="left")
+        study = "2.25." + self.form["order"]
+        self.api(ENGINE).do("add_finding", "gateway", exam=exam, engine="aidoc", version="3", finding="haemorrhage")
+        page.element("[data-region=offer]")
+        page.snapshot("home")
+        self.accept(exam)
+        page.reads_in("patient-banner", "DOSSIER", "IPP 424242", "GAUCHE", "Iode : choc", "À rendre dans")
+        page.reads_in("reading", "Positif : hémorragie", "Coupes fines", "PDL 850 mGy.cm")
+        page.reads_in("priors", f"Autre examen · {earlier} du ", "Méningiome de 12 mm.")
+        self.assertNotIn("Méningiome", page.value("report"))
+        self.assertEqual(page.element(".patient-banner .viewer-link").get_attribute("href"),
+                         "https://pacs.example/view?studies=" + study)
+
+        page.keys("stable")
+        self.api(HOSPITAL).do("post_message", exam=earlier, message="1", to="reader", text="Merci")
+        page.reads_in("notice-strip", earlier)
+        self.assertNotIn("(!)", page.driver.title)
+        self.api(HOSPITAL).do("post_message", exam=exam, message="2", to="reader", text="Pupille en mydriase")
+        self.api(TECHNOLOGIST).do("images_progress", exam=exam, received=40)
+        page.reads_in("images-changed", "40 en tout", "Recharger la visionneuse")
+        page.keys(".")
+        self.assertIn("Parenchyme : stable.", page.value("report"))
+        page.snapshot("workplace")
+        self.assertLessEqual(page.run("return document.documentElement.scrollHeight"), 768)
+        page.press("Messages")
+        page.reads_in("messages", "Pupille en mydriase")
+        page.press("Déroulé")
+        page.reads_in("why", "Pourquoi moi ?", "Personne d’autre ne pouvait le lire")
+        page.press("Relire et signer")
+        page.element("[data-confirm=images_changed]")
+        page.press("Retour")
+        page.press("J’ai rechargé")
+        self.assertFalse(page.has("[data-region=images-changed]"))
+
+        page.press("Mes lectures")
+        page.element(f"dialog button[data-exam='{earlier}']").click()
+        pdf = page.element("[data-region=reports] a[download]").get_attribute("href")
+        self.assertIn(f"{earlier}/report.pdf?version=1", pdf)
+        self.assertEqual(page.wait_for(f"fetch('{pdf}').then((reply) => reply.text())")[:5], "%PDF-")
+        page.press("Pleine page")
+        page.reads_in("exam-page", "DOSSIER", "Méningiome de 12 mm.", "Merci")
+        page.snapshot("exam-page")
+        page.driver.back()
+        page.wait("the editor", lambda: page.field("report").is_displayed())
+        self.assertIn("Parenchyme : stable.", page.value("report"))
 
     def printed_pages(self, name):
         pdf = base64.b64decode(self.page.driver.execute_cdp_cmd("Page.printToPDF", {})["data"])

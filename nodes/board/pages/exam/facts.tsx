@@ -195,7 +195,7 @@ function Patient({sealed, hasName}: {sealed?: Sealed; hasName: boolean}) {
     .filter(Boolean)
     .join(' · ');
   return (
-    <Line label={tr(hasName ? 'patient' : 'exam_identity')}>
+    <Line label={tr('patient')}>
       {hasName && (
         <>
           <b>{patientName(sealed) || tr('unknown')}</b> {patientAge(sealed) + ' · '}

@@ -14,6 +14,8 @@ export interface FileTab {
   /** The key of its label. */
   name: string;
   count?: number;
+  /** It is known to hold nothing, so another tab opens first. */
+  isEmpty?: boolean;
   content: ReactNode;
 }
 
@@ -29,7 +31,9 @@ interface FileTabsProps {
 
 export function FileTabs({exam, link, again, priors, viewer, reason}: FileTabsProps) {
   const messageCount = exam.messages?.length ?? 0;
-  const [current, setCurrent] = useState(priors?.name ?? (messageCount > 0 ? 'thread_title' : 'story'));
+  const [chosen, setCurrent] = useState('');
+  const [second] = useState(messageCount > 0 ? 'thread_title' : 'story');
+  const current = chosen || (priors && !priors.isEmpty ? priors.name : second);
   const clinical: FileTab[] = [
     {name: 'thread_title', count: messageCount, content: <Messages link={link} exam={exam} onSent={again} />},
     {

@@ -40,7 +40,6 @@ addTexts({
   exam_file: ['Dossier de l’examen {0}', 'File of exam {0}'],
   exam_unread: ['{0} messages non lus', '{0} unread messages'],
   exam_unread_one: ['{0} message non lu', '{0} unread message'],
-  exam_identity: ['Identité', 'Identity'],
   exam_instructions: ['Consignes', 'Instructions'],
   exam_dose: ['Dose', 'Dose'],
   exam_due_at: ['Compte rendu attendu pour {0}', 'Report due at {0}'],
@@ -110,6 +109,10 @@ addTexts({
   report_replaced: ['remplacé', 'replaced'],
   delivery_version: ['Version {0} à {1}', 'Version {0} to {1}'],
   delivery_notice: ['Avis de refus ou d’annulation à {0}', 'Notice of refusal or cancellation to {0}'],
+  revise_closed: [
+    'Pour compléter ou rectifier un examen clos, demandez au chef de garde de le rouvrir.',
+    'To amend or correct a closed exam, ask the duty head to reopen it.',
+  ],
   revise_review: ['Relire', 'Read back'],
   revise_outdated: [
     'Le compte rendu a changé depuis le début de ce brouillon. Version en vigueur :',

@@ -50,10 +50,13 @@ export function timelineRows(timeline: Item[]): TimelineRow[] {
 const minuteMs = 60_000;
 const soonMs = 5 * minuteMs;
 
+/** "9 min 54", which unlike "9:54" cannot be taken for a time of day. */
+export const durationText = (ms: number) => age(ms).replace(':', ' min ');
+
 export function countdown(deadline: string, now: number): {label: string; time: string; tone: Tone} {
   const left = Date.parse(deadline) - now;
-  if (left < 0) return {label: tr('deadline_over'), time: age(-left), tone: 'bad'};
-  return {label: tr('deadline_left'), time: age(left), tone: left < soonMs ? 'warn' : 'neutral'};
+  if (left < 0) return {label: tr('deadline_over'), time: durationText(-left), tone: 'bad'};
+  return {label: tr('deadline_left'), time: durationText(left), tone: left < soonMs ? 'warn' : 'neutral'};
 }
 
 /** "il y a 8 mois". */

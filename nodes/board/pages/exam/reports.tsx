@@ -247,6 +247,7 @@ export function Reports({
 }: TextsProps & {revision?: string}) {
   const [kind, setKind] = useState(revision || '');
   if (exam.reports.length + exam.deliveries.length === 0) return null;
+  const mayAskToReopen = link.role === 'reader' && exam.state === 'CLOSED' && !exam.parent && !isReadOnly;
   const dialog = {exam, link, onDone, onClose: () => setKind('')};
   return (
     <div className="part" data-region="reports">
@@ -267,6 +268,7 @@ export function Reports({
           />
         ))}
       </div>
+      {mayAskToReopen && <p className="soft">{tr('revise_closed')}</p>}
       {kind === 'withdrawal' && <Withdrawal {...dialog} />}
       {kind && kind !== 'withdrawal' && <Revision key={kind} kind={kind} {...dialog} />}
     </div>

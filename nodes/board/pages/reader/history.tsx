@@ -8,7 +8,7 @@ import {addTexts, placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {patientAge, patientName} from '../common/patient';
 import {useMessages} from '../common/queries';
-import {age, moment} from '../common/time';
+import {moment} from '../common/time';
 import type {Me} from '../common/types';
 import {Button} from '../design/controls';
 import {Empty, Panel, Stat} from '../design/layout';
@@ -16,6 +16,7 @@ import {Table, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
 import {examText} from '../exam/facts';
 import {ReportPdfButtons} from '../exam/pdf';
+import {durationText} from '../exam/progress';
 import type {Show} from './lists';
 import {useSearch} from './search';
 import {shiftCounts} from './shift';
@@ -114,7 +115,7 @@ export function History({me, link, onShow}: {me: Me; link: Link; onShow: Show}) 
           {shift.medianMs !== null && (
             <Stat
               label={tr('history_median')}
-              value={age(shift.medianMs)}
+              value={durationText(shift.medianMs)}
               detail={tr('history_median_how')}
             />
           )}

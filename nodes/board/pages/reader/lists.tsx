@@ -7,7 +7,7 @@ import {useKeys} from '../common/keys';
 import {hasText, placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useExam, usePolling, useReply, useTicks} from '../common/queries';
-import {age, clock, moment} from '../common/time';
+import {clock, moment} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {Panel} from '../design/layout';
@@ -16,6 +16,7 @@ import {discardDraft, draftsStored} from '../drafts/drafts';
 import {Urgency} from '../exam/context';
 import {ExamDialog} from '../exam/dialog';
 import {examText, patientLine} from '../exam/facts';
+import {durationText} from '../exam/progress';
 import type {Opened} from './reading';
 import {StepDialog} from './steps';
 
@@ -35,7 +36,7 @@ export function Waiting({link, isCompact}: {link: Link; isCompact?: boolean}) {
   useTicks();
   if (!status) return null;
   const site = status.sites.find((one) => one.waiting);
-  const count = (urgency: typeof urgencies[number]) => site?.waiting?.[urgency] ?? 0;
+  const count = (urgency: (typeof urgencies)[number]) => site?.waiting?.[urgency] ?? 0;
   const elapsed = link.now() - Date.parse(status.now);
   if (isCompact) {
     return (
@@ -58,7 +59,9 @@ export function Waiting({link, isCompact}: {link: Link; isCompact?: boolean}) {
               <Urgency value={one} />
             </dt>
             <dd className={count(one) > 0 ? 'number' : 'number soft'}>{count(one)}</dd>
-            <dd className="soft">{count(one) > 0 && tr('oldest', age((site?.oldest_wait_ms?.[one] ?? 0) + elapsed))}</dd>
+            <dd className="soft">
+              {count(one) > 0 && tr('oldest', durationText((site?.oldest_wait_ms?.[one] ?? 0) + elapsed))}
+            </dd>
           </div>
         ))}
       </dl>
@@ -97,8 +100,15 @@ export function Availability({mode, aside, onResume}: {mode: string; aside: stri
           </button>
         )}
       </div>
-<div className="actions">
-        {mode !== 'away' && <Button label={tr('pause')} hint="p" kind={mode === 'free' ? 'plain' : 'quiet'} onClick={() => set('away')} />}
+      <div className="actions">
+        {mode !== 'away' && (
+          <Button
+            label={tr('pause')}
+            hint="p"
+            kind={mode === 'free' ? 'plain' : 'quiet'}
+            onClick={() => set('away')}
+          />
+        )}
         {mode !== 'rest' && <Button label={tr('sleep')} kind="quiet" onClick={() => set('rest')} />}
       </div>
       {aside && <p className="soft">{tr('pause_aside')}</p>}

@@ -50,7 +50,9 @@ function PriorReport({row, link}: {row: SearchRow; link: Link}) {
     <div className="prior-report">
       <p className="prior-mark">{tr('prior_of', row.exam, dayOf(row))}</p>
       {!exam && <p className="soft">{refused?.message ?? tr('loading')}</p>}
-      {exam && reports.length === 0 && <p className="soft">{tr('prior_no_report', tr('state_' + exam.state))}</p>}
+      {exam && reports.length === 0 && (
+        <p className="soft">{tr('prior_no_report', tr('state_' + exam.state))}</p>
+      )}
       <ReportTexts reports={reports} />
       <div className="actions">
         <OpenImages exam={exam} label={tr('prior_images')} />
@@ -65,7 +67,11 @@ function PriorReport({row, link}: {row: SearchRow; link: Link}) {
 function Prior({row, link, isFirst}: {row: SearchRow; link: Link; isFirst: boolean}) {
   const [isOpen, setIsOpen] = useState(isFirst);
   return (
-    <details className="prior" data-prior={row.exam} open={isOpen} onToggle={(event) => setIsOpen((event.target as HTMLDetailsElement).open)}>
+    <details
+      className="prior"
+      data-prior={row.exam}
+      open={isOpen}
+      onToggle={(event) => setIsOpen((event.target as HTMLDetailsElement).open)}>
       <summary>
         <b className="number">{`${dayOf(row)} ${clock(row.received_at)}`}</b>{' '}
         <span className="soft">{agoText(row.received_at, link.now())}</span>
@@ -83,6 +89,7 @@ export function usePriorsTab(exam: Exam, link: Link): FileTab {
   const {results, hasFailed, again} = useSearch({priors_of: exam.exam, size}, patient);
   // Opinions are shown with their exam, and the original of this exam with the request.
   const rows = results?.exams.filter((one) => !one.purpose && one.exam !== exam.parent) ?? [];
+  const hasNone = !!results?.complete && !results.next && rows.length === 0;
   const content = (
     <div data-region="priors">
       {hasFailed && (
@@ -91,16 +98,17 @@ export function usePriorsTab(exam: Exam, link: Link): FileTab {
         </p>
       )}
       {results && !results.complete && <p className="warn">{tr('prior_incomplete')}</p>}
-      {results?.complete && !results.next && rows.length === 0 && (
-        <p className="soft">{tr(patient ? 'prior_none' : 'prior_no_number')}</p>
-      )}
+      {hasNone && <p className="soft">{tr(patient ? 'prior_none' : 'prior_no_number')}</p>}
       {rows.map((row, index) => (
         <Prior key={row.exam} row={row} link={link} isFirst={index === 0} />
       ))}
-      {results?.next && size === sizes.first && <Button label={tr('prior_more')} kind="quiet" onClick={() => setSize(sizes.all)} />}
+      {results?.next && size === sizes.first && (
+        <Button label={tr('prior_more')} kind="quiet" onClick={() => setSize(sizes.all)} />
+      )}
       {results?.next && size === sizes.all && <p className="soft">{tr('prior_more_hidden')}</p>}
       <PacsPriors exam={exam} />
     </div>
   );
-  return {name: 'priors', count: rows.length + (exam.priors?.length ?? 0), content};
+  const count = rows.length + (exam.priors?.length ?? 0);
+  return {name: 'priors', count, isEmpty: hasNone && !!patient && count === 0, content};
 }

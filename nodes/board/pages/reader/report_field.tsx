@@ -13,7 +13,7 @@ import {fieldsOf, firstBlank, isBlank, normalEdit, phraseEdit, stopFrom, templat
 import {applyEdit, select, selectionOf} from './text_area';
 
 addTexts({
-  editor_normal: ['Insérer le normal', 'Insert the normal report'],
+  editor_normal: ['Compte rendu normal', 'Normal report'],
   editor_rest_normal: ['Le reste est normal', 'The rest is normal'],
   editor_normal_how: [
     'Remplit seulement les rubriques vides. Ctrl+Z annule.',
@@ -95,7 +95,11 @@ export function ReportField(props: ReportFieldProps) {
   const fieldCount = fieldsOf(text).length;
   const hint = fieldCount > 0 ? trCount('editor_fields', fieldCount) : tr('editor_tab');
   return (
-    <div className="report-field" ref={box} onKeyDown={onKeyDown} onSelect={() => setSelection(selectionOf(area()))}>
+    <div
+      className="report-field"
+      ref={box}
+      onKeyDown={onKeyDown}
+      onSelect={() => setSelection(selectionOf(area()))}>
       <div className="report-tools">
         {templatesFor(phrases.all, props.protocol)
           .slice(0, templateButtonsMax)
@@ -113,8 +117,18 @@ export function ReportField(props: ReportFieldProps) {
         )}
         <Button label={tr('phrases_title')} kind="quiet" isSmall onClick={openList} />
       </div>
-      <Field label={props.label} value={text} onChange={props.onChange} isLong rows={18} maxBytes={reportBytes} purpose="report" />
-      <small className={phrase || fieldCount > 0 ? 'report-hint active' : 'report-hint'} data-region="editor-hint">
+      <Field
+        label={props.label}
+        value={text}
+        onChange={props.onChange}
+        isLong
+        rows={18}
+        maxBytes={reportBytes}
+        purpose="report"
+      />
+      <small
+        className={phrase || fieldCount > 0 ? 'report-hint active' : 'report-hint'}
+        data-region="editor-hint">
         {phrase ? tr('editor_phrase', phrase.text) : hint}
       </small>
       {isListOpen && (

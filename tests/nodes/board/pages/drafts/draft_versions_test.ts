@@ -1,0 +1,12 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {combine} from 'pages/drafts/draft_versions';
+
+test('another tab’s text is kept unless this one contains it or was edited from it', () => {
+  const mine = {text: 'Début. Suite.', branch: 'a', edit: 5};
+  const kept = (theirs: object) => combine(mine, theirs).others?.map((one) => one.text);
+  assert.deepEqual(kept({text: 'Début. Fracture.', branch: 'b'}), ['Début. Fracture.']);
+  assert.deepEqual(kept({text: 'Début.', branch: 'b'}), []);
+  assert.deepEqual(kept({text: 'Effacé', branch: 'a', edit: 4}), []);
+});
