@@ -194,6 +194,9 @@ function Drawing({state, width, height}: {state: FederationState; width: number;
       viewBox={`0 0 ${layout.width} ${layout.height}`}
       role="img"
       aria-label={tr('federation_diagram')}>
+      {count <= 4 && (
+        <polygon className="centre-mesh" points={layout.places.map(({x, y}) => `${x},${y}`).join(' ')} />
+      )}
       {[...flows].reverse().map((drawn) => (
         <Arrow key={drawn.key} drawn={drawn} radius={layout.radius} />
       ))}

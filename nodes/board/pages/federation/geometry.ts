@@ -58,6 +58,7 @@ function turned({x, y}: Point, angle: number): Point {
 
 /** How much a diagram of that many pixels is magnified, so that a wall screen reads from afar. */
 export function magnification(count: number, width: number, height: number): number {
+  if (count === 1) return clamp(Math.min(width / (NARROW + 1), height / 340), 1, 2.5);
   return clamp(Math.min(width / 820, height / (count > 4 ? 620 : 540)), 1, 2.5);
 }
 
@@ -119,7 +120,7 @@ function polygon(count: number, box: Box): Point[] {
 function fewCentres(count: number, width: number, available: number): Layout {
   const isNarrow = width < NARROW;
   const radius = isNarrow ? 34 : count === 1 ? 64 : 50;
-  const height = isNarrow ? (count > 2 ? 440 : 240) : Math.max(available, 460);
+  const height = isNarrow ? (count > 2 ? 440 : 240) : Math.max(available, count > 2 ? 460 : 300);
   const side = isNarrow ? 84 : Math.max(160, (width - 1.15 * height) / 2);
   const edge = radius + GAP + LABEL_HEIGHT + 4;
   const labelWidth = Math.min(2 * side - 8, width - 2 * side - 8, 260);
@@ -136,7 +137,7 @@ function ring(count: number, width: number, available: number): Layout {
   const radius = 30,
     labelWidth = 150;
   const height = Math.max(available, 56 * count, 500);
-  const side = Math.max(radius + GAP + labelWidth + 4, (width - 1.1 * height) / 2);
+  const side = Math.max(radius + GAP + labelWidth + 4, (width - 1.25 * height) / 2);
   const edge = radius + GAP + LABEL_HEIGHT + 4;
   const points = polygon(count, {left: side, top: edge, width: width - 2 * side, height: height - 2 * edge});
   const places = points.map((at) => {
