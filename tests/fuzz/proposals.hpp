@@ -338,9 +338,39 @@ class Proposals {
     if (number == Command(StoreAccount{}).index()) {
       return StoreAccount{PublicKey{in_.byte()}, {in_.number(2)}, text()};
     }
+    if (number == Command(PostMessage{}).index()) {
+      return PostMessage{exam(), {in_.byte()}, static_cast<Role>(in_.below(8)), text()};
+    }
+    if (number == Command(ReadMessages{}).index()) return ReadMessages{exam(), {in_.byte()}};
+    if (number == Command(NoteStudy{}).index()) return note_study();
+    if (number == Command(SettleStudy{}).index()) {
+      return SettleStudy{exam(), {}, study_uid(), static_cast<StudyAction>(in_.below(4)), reason()};
+    }
+    if (number == Command(NoteFinding{}).index()) {
+      const NoteStudy of = note_study();
+      return NoteFinding{
+          of.establishment, of.accession, of.study, of.sealed,
+          "gleamer",        reason(),     "bleed",  static_cast<Verdict>(in_.below(5))};
+    }
     if (number != Command(ChangeKey{}).index()) return UnknownCommand{number};
     const UtcTime until{static_cast<std::int64_t>(in_.number(1000))};
     return ChangeKey{PublicKey{in_.byte()}, person(), {}, until, in_.chance(20), in_.chance(40)};
+  }
+  std::string study_uid() { return "1." + std::to_string(in_.below(4)); }
+  /// Mostly with the numbers and the patient of an exam.
+  NoteStudy note_study() {
+    NoteStudy c{{in_.byte()}, study_uid(), text(), "\nid.ipp=" + text()};
+    c.exam = exam();
+    if (const Exam* of = room_.state().exams().find(c.exam)) {
+      c.establishment = of->request.establishment;
+      c.patient = of->request.patient_key;
+      if (!of->request.accessions.empty()) c.accession = of->request.accessions.front();
+      if (in_.chance(70)) c.sealed = of->request.sealed;
+    }
+    c.state = static_cast<StudyState>(in_.below(5));
+    c.images = in_.byte();
+    c.seen = {in_.number(room_.applied().value)};
+    return c;
   }
   std::string reason() { return in_.chance(95) ? "r" : text(); }
   PersonId person() { return {static_cast<std::uint32_t>(in_.below(people_count + 2))}; }

@@ -39,6 +39,13 @@ bool is_for_reader(EventKind kind) {
     case EventKind::change_acked:
     case EventKind::critical_acked:
     case EventKind::report_revised:
+    case EventKind::message_posted:
+    case EventKind::message_waiting:
+    case EventKind::messages_read:
+    case EventKind::study_linked:
+    case EventKind::study_unlinked:
+    case EventKind::study_gone:
+    case EventKind::prior_found:
     case EventKind::reader_changed:
     case EventKind::session_attached:
     case EventKind::session_ended:

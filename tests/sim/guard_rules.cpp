@@ -85,7 +85,7 @@ void GuardRules::check_given(const Event& event) {
   }
 }
 
-/// A1. The text is "engine: finding".
+/// A1. The text is "engine: finding", with " ?" after a doubtful one.
 void GuardRules::check_finding(const Event& event, const Directory& directory) {
   const Board::Row* row = board_.row(event.exam);
   const std::size_t cut = event.text.find(": ");
@@ -95,7 +95,8 @@ void GuardRules::check_finding(const Event& event, const Directory& directory) {
   };
   const Engine* engine = directory.engine(event.text.substr(0, cut));
   if (!engine) return bad("an unknown engine");
-  const Ceiling* ceiling = engine->ceiling(event.text.substr(cut + 2));
+  const Ceiling* ceiling =
+      engine->ceiling(event.text.substr(cut + 2, event.text.find(" ?") - cut - 2));
   if (event.urgency > row->urgency) return bad("lowered an exam");
   Hour& hour = hours_[engine->name];
   const bool is_new_hour = !hour.since || hour.since + 1_h <= event.at;

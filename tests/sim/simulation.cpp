@@ -73,6 +73,10 @@ void Simulation::populate() {
   }
   if (!needs_level_9(cluster_.founding)) return;
   people_.push_back(make_auditor(town_));
+  people_.push_back(make_imaging_regulator(town_));
+  for (std::uint16_t i = 1; i <= pacs_gateways; ++i) {
+    people_.push_back(make_pacs_gateway(town_, person_pacs + i - 1, {i}));
+  }
   for (std::uint16_t i = 1; i <= boards; ++i) {
     people_.push_back(make_board(town_, invariants_.privacy(), person_board + i - 1, {i}));
   }

@@ -118,6 +118,11 @@ void add_privacy(Directory& directory) {
   for (std::uint32_t n = 0; n < boards; ++n) {
     add_person(directory, person_board + n, Role::board, {}, {}, false);
   }
+  for (std::uint32_t n = 0; n < pacs_gateways; ++n) {
+    add_person(directory, person_pacs + n, Role::gateway, {}, {}, false);
+  }
+  add_person(directory, person_imaging_regulator, Role::regulator, {1}, {}, false);
+  directory.engines.push_back({"triage", 6, {{"haemorrhage", Urgency::p1}}});
 }
 
 void enlarge(Directory& directory, std::uint32_t hospitals, std::uint32_t readers) {

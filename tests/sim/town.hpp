@@ -19,14 +19,16 @@ inline constexpr std::uint32_t person_hospital = 100, person_regulator = 300,
                                person_assistant = 350, person_duty_head = 360,
                                person_steering = 370, person_site_lead = 380,
                                person_requester = 600, person_technologist = 700,
-                               person_auditor = 410, person_board = 420;
+                               person_auditor = 410, person_board = 420, person_pacs = 430,
+                               person_imaging_regulator = 440;
 inline constexpr int hospitals_per_site = 1, readers_per_site = 3, regulators = 2, duty_heads = 2,
-                     boards = 2;
+                     boards = 2, pacs_gateways = 2;
 inline constexpr std::uint32_t keep_closed_days = 1;
 
 /// Everyone in it is known; version 1 is proposed by the first leader.
 Directory town_directory(int sites, Millis close_after = 5_min);
-/// Adds an auditor, boards and a retention period, so that the federation starts at level 9.
+/// Adds an auditor, boards, PACS gateways and a retention period, so that the federation starts at
+/// level 9.
 void add_privacy(Directory& directory);
 /// Adds hospitals, and readers with keys, that take no part in the run.
 void enlarge(Directory& directory, std::uint32_t hospitals, std::uint32_t readers);
@@ -80,6 +82,8 @@ std::unique_ptr<Person> make_regulator(Town& town, std::uint32_t number, SiteId 
 std::unique_ptr<Person> make_staff(Town& town, Role role, std::uint32_t number, SiteId home,
                                    EstablishmentId house = {});
 std::unique_ptr<Person> make_reader(Town& town, std::uint32_t number, SiteId home);
+std::unique_ptr<Person> make_pacs_gateway(Town& town, std::uint32_t number, SiteId home);
+std::unique_ptr<Person> make_imaging_regulator(Town& town);
 std::unique_ptr<Person> make_auditor(Town& town);
 std::unique_ptr<Person> make_board(Town& town, PrivacyRules& rules, std::uint32_t number,
                                    SiteId home);

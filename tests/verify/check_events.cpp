@@ -43,7 +43,20 @@ std::vector<std::string_view> makers_of(EventKind kind) {
     case EventKind::exam_handed_over:
       return {"hand_over"};
     case EventKind::ai_received:
-      return {"add_finding"};
+      return {
+          "add_finding",          "note_finding", "submit",       "amend", "link_order",
+          "acquisition_complete", "note_study",   "settle_study", "reopen"};  // a result may wait
+                                                                              // for its exam
+    case EventKind::message_posted:
+    case EventKind::message_waiting:
+      return {"post_message"};
+    case EventKind::messages_read:
+      return {"read_messages"};
+    case EventKind::study_gone:
+    case EventKind::prior_found:
+      return {"note_study"};
+    case EventKind::study_dismissed:
+      return {"settle_study"};
     case EventKind::site_set:
       return {"set_site"};
     case EventKind::session_attached:

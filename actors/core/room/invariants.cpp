@@ -5,6 +5,7 @@
 
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/lost_centres.hpp"
+#include "actors/core/room/rules/imaging.hpp"
 
 namespace vigie::room {
 namespace {
@@ -34,7 +35,41 @@ void check_derived_tasks(Check& check, const Exam& e) {
                "a late report beside another reader's signed one is a task", e);
 }
 
+void check_studies(Check& check, const Exam& e) {
+  const State& state = check.room.state();
+  const Imaging& imaging = e.imaging;
+  check.expect(imaging.studies.size() <= limits::studies_count &&
+                   imaging.priors.size() <= limits::priors_count &&
+                   e.messages.size() <= limits::messages_count,
+               "I19 an exam's studies, priors and messages are bounded", e);
+  for (const Study& study : imaging.studies) {
+    const bool is_theirs = study.second.empty() &&
+                           lists_patient_number(e.request.sealed, patient_number_in(study.sealed));
+    check.expect(study.linked_by || is_theirs, "I23 only a regulator links a study in doubt", e);
+    check.expect(std::ranges::count(imaging.rejected, study.uid) == 0,
+                 "I23 a rejected study is not linked", e);
+    const bool is_early =
+        imaging.is_complete && stage_of(e) < ExamState::ready && study.state == StudyState::growing;
+    check.expect(!is_early, "I23 a growing study does not complete an exam", e);
+    const Unmatched* record = state.unmatched().find(study_key(e.request.establishment, study.uid));
+    check.expect(!record || record->status == UnmatchedStatus::closed,
+                 "I23 a linked study does not wait for an exam", e);
+    const auto numbered = state.exams_numbered(e.request.establishment, {}, study.uid);
+    check.expect(std::ranges::count(numbered, e.id) == 1, "a linked study is in the index", e);
+  }
+  bool has_doubt = false, has_offer = false;
+  for (const Bits128& key : state.unmatched_of(e.request.establishment)) {
+    const Unmatched& record = *state.unmatched().find(key);
+    has_doubt |= record.exam == e.id && record.status == UnmatchedStatus::doubt;
+    has_offer |= record.exam == e.id && record.status == UnmatchedStatus::offered;
+  }
+  check.expect(has_doubt == has_task(e, TaskKind::study_identity) &&
+                   has_offer == has_task(e, TaskKind::study_offered),
+               "I23 a study in doubt or on offer is a task", e);
+}
+
 void check_exam(Check& check, const Exam& e) {
+  check_studies(check, e);
   check_derived_tasks(check, e);
   const State& state = check.room.state();
   const bool given = is_in_hand(e.state) || e.state == ExamState::offered;
@@ -79,6 +114,11 @@ std::vector<std::string> violations(const Room& room) {
   Check check{room, {}};
   const State& state = room.state();
   for (const auto& [id, slot] : state.exams().slots()) check_exam(check, slot.record);
+  for (const auto& [key, slot] : state.unmatched().slots()) {
+    if (is_candidate(slot.record) && !state.exams().find(slot.record.exam)) {
+      check.found.push_back("I23 a study waits for a decision on an exam that has left");
+    }
+  }
   std::map<ExamId, int> hands;
   for (const auto& [id, slot] : state.sessions().slots()) {
     const Session& s = slot.record;

@@ -250,7 +250,7 @@ TEST(ClientFrame, UnderstandsTheRequestOfACommandWithoutBody) {
 }
 
 TEST(ClientFrame, CarriesAQueryOfEachKind) {
-  for (int kind = 1; kind <= static_cast<int>(QueryKind::record); ++kind) {
+  for (int kind = 1; kind <= static_cast<int>(query_kind_last); ++kind) {
     const Query query{4, static_cast<QueryKind>(kind), "32768", {7}, true};
     const auto got = decode_client(encode_client({query}));
     ASSERT_TRUE(got);

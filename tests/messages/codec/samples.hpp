@@ -49,6 +49,7 @@ inline Directory directory() {
   d.sites = {{{1}, "lyon", "LYS", {11}, 4, "0472", public_key(1), true, {}, {}, 0, 0},
              {{2}, "gap", "GAP", {12}, 1, "0492", public_key(9), false, {}, {}, 0, 0}};
   d.sites[1].enrolled = {{"gap-1", PostKind::home}};
+  d.sites[1].display_name = "Gap";
   d.groups = {{{5}, "nuit", {{1}, {2}}, {{812}}}};
   Agreement a;
   a.name = "gap-nuit";
@@ -98,6 +99,9 @@ inline Directory directory() {
   d.establishments[0].viewer = "https://pacs.gap/view?study={study}";
   d.establishments[0].wado_root = "https://pacs.gap/dicom-web";
   d.establishments[0].ae_title = "GAP_PACS";
+  d.establishments[0].display_name = "Centre hospitalier de Gap";
+  d.establishments[0].address = "05000 Gap";
+  d.establishments[0].images_from_pacs = true;
   Person p{{31}, "Dr A", "10001234567", {}, {1}, {812}, {}, {}, {813}, {}};
   p.roles.add(Role::reader);
   p.privileges = {{Set<Modality>::of(Modality::mr),
@@ -175,11 +179,11 @@ inline std::vector<Command> commands() {
       ReleaseClaim{exam},
       AskInfo{exam, "sous anticoagulants ?"},
       ProvideInfo{exam_ref(), "apixaban \xe9"},
-      Accept{exam, "R1", "AVC-TDM v3", Urgency::p0, Modality::mr, Region::spine},
+      Accept{exam, "R1", "AVC-TDM v3", Urgency::p0, Modality::mr, Region::spine, "sans injection"},
       Refuse{exam, "échographie", true},
       AcquisitionStarted{exam_ref()},
       ImagesProgress{exam_ref(), 12, 1812},
-      AcquisitionComplete{exam_ref(), {"A1"}, {"1.2", "1.3"}, 1812, true},
+      AcquisitionComplete{exam_ref(), {"A1"}, {"1.2", "1.3"}, 1812, true, "PDL 850 mGy.cm"},
       SetReader{ReaderMode::rest, AcceptMode::automatic},
       AcceptOffer{exam, epoch()},
       DeclineOffer{exam, epoch(), DeclineReason::conflict},
@@ -208,7 +212,7 @@ inline std::vector<Command> commands() {
                   Membership::voter,
                   7,
                   -5}},
-      ReviseProtocol{exam, "AVC-TDM v4", "claustrophobe"},
+      ReviseProtocol{exam, "AVC-TDM v4", "claustrophobe", "prémédication"},
       AckProtocol{exam_ref(), 2},
       SetUrgency{exam_ref(), Urgency::p1, "s'aggrave"},
       Hold{exam, "attente du bloc"},
@@ -243,8 +247,25 @@ inline std::vector<Command> commands() {
       ChangeKey{{7, 0, 9}, {31}, UtcTime{60'000}, {1'767'225'600'000}, true, true, Role::board},
       MoveSite{"lyon", "[2001:db8::1]:7401"},
       WitnessAudit{{2}, 77, {9, 8, 7}, 0xfeedface},
-      Forget{{9001}, 90, {{5}, {6}}, {812}, {9002}, "demande 12"},
+      Forget{{9001}, 90, {{5}, {6}}, {812}, {9002}, "demande 12", {{1, 2}, {3, 4}}},
       StoreAccount{{7, 0, 9}, {9003}, std::string("\xff\x00", 2)},
+      PostMessage{exam, {0xfeedface}, Role::reader, "créatinine à 180"},
+      ReadMessages{exam, {0xfeedface}},
+      NoteStudy{{812},
+                "1.2.3",
+                "A1",
+                "un",
+                "deux",
+                {1, 2},
+                StudyState::prior,
+                24,
+                Modality::ct,
+                "20260301",
+                "crâne",
+                {9004},
+                exam},
+      SettleStudy{exam, {812}, "1.2.3", StudyAction::dismiss, "fantôme"},
+      NoteFinding{{812}, "A1", "1.2.3", "un", "aidoc", "3.1", "hémorragie", Verdict::unknown, "?"},
   };
 }
 
@@ -290,6 +311,7 @@ inline ExamCard card() {
   c.parent = {77};
   c.purpose = Purpose::replacement;
   c.side = Side::left;
+  c.instructions = "sans injection";
   c.priors = {"1.9"};
   c.answers = {"apixaban \xe9", "80"};
   return c;

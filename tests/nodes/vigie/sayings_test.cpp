@@ -4,6 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/message_text.hpp"
+#include "nodes/vigie/text/study_text.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -137,6 +139,41 @@ TEST(Sayings, ProceduresReportsAndChildrenAreNamedAsPeopleDo) {
   EXPECT_EQ(report_said("correction"), "rectification");
   EXPECT_EQ(child_said("infant"), "NOURRISSON");
   EXPECT_EQ(child_said("adult"), "");
+}
+
+TEST(Sayings, OnlyANegativeResultReadsAsNothingFound) {
+  const auto text = [](const char* verdict, const char* finding) {
+    const Json row = {
+        {"verdict", verdict}, {"finding", finding}, {"subject", "HSA"}, {"value", "E7"}};
+    return finding_text(row, Language::french);
+  };
+  EXPECT_EQ(text("negative", ""), "HSA, rien trouvé");
+  EXPECT_EQ(text("doubt", "HSA"), "HSA, DOUTEUX, E7");
+  EXPECT_EQ(text("unknown", "unrecognised"),
+            "HSA, RÉSULTAT NON RECONNU : voir le logiciel d'IA, E7");
+}
+
+TEST(Sayings, AStudyInDoubtShowsBothIdentities) {
+  const Json study = {
+      {"study", "1.2"},
+      {"status", "doubt"},
+      {"images", 24},
+      {"patients",
+       Json::array({Json{{"sealed", "vigie-sealed 1\nid.birth_name=MARTIN\nid.ipp=P2\n"}}})}};
+  const Json exam = {
+      {"sealed", "vigie-sealed 1\nid.birth_name=DURAND\nid.birth_date=19510423\nid.ipp=P1\n"},
+      {"candidate_studies", Json::array({study})}};
+  EXPECT_EQ(study_lines(exam, Language::french).at(0),
+            "étude 1.2, IDENTITÉ À VÉRIFIER, 24 images ; dans le PACS : MARTIN, IPP P2 ; dans la "
+            "demande : DURAND, né(e) le 1951-04-23, IPP P1");
+}
+
+TEST(Sayings, InstructionsAndAddresseesAreTakenFromATypedLine) {
+  std::string line = "AVC-TDM v3 p1 consignes : sans injection : rein unique";
+  EXPECT_EQ(take_instructions(line), "sans injection : rein unique");
+  EXPECT_EQ(line, "AVC-TDM v3 p1");
+  EXPECT_EQ(addressee_typed("Régulateur"), Role::regulator);
+  EXPECT_EQ(addressee_typed("support"), Role::none);
 }
 
 TEST(Sayings, TasksRegionsAndSkillsMayBeTypedInEitherLanguage) {

@@ -37,7 +37,7 @@ std::vector<Role> roles_for(const Command& command) {
   if (name == "revise_protocol") return {R::regulator};
   if (name == "ack_protocol") return {R::technologist, R::assistant, R::gateway};
   if (name == "ack_change") return {R::technologist, R::assistant, R::gateway, R::reader};
-  if (name == "resend_report") return {R::support, R::duty_head};
+  if (name == "resend_report") return {R::support, R::duty_head, R::administrator};
   if (name == "set_urgency") {
     return {R::requester, R::technologist, R::gateway, R::regulator, R::duty_head};
   }
@@ -62,7 +62,11 @@ std::vector<Role> roles_for(const Command& command) {
   if (name == "ask_read") return {R::reader, R::regulator, R::duty_head, R::requester};
   if (name == "take_duty" || name == "offer_duty") return {R::duty_head};
   if (name == "hand_over") return {R::requester, R::regulator, R::duty_head};
-  if (name == "add_finding") return {R::gateway};
+  if (name == "add_finding" || name == "note_finding" || name == "note_study") return {R::gateway};
+  if (name == "settle_study") return {R::regulator, R::duty_head};
+  if (name == "post_message" || name == "read_messages") {
+    return {R::requester, R::technologist, R::regulator, R::assistant, R::reader, R::duty_head};
+  }
   if (name == "set_site" || name == "set_away" || name == "set_shift") {
     return {R::site_lead, R::duty_head};
   }

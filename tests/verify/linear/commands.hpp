@@ -80,6 +80,11 @@ struct Commands {
   void operator()(const RotateKey& c);
   void operator()(const AckChange& c);
   void operator()(const ResendReport& c);
+  void operator()(const PostMessage& c);
+  void operator()(const ReadMessages& c);
+  void operator()(const NoteStudy&) { imaging(); }
+  void operator()(const SettleStudy&) { imaging(); }
+  void operator()(const NoteFinding&) { imaging(); }
   void operator()(const UnknownCommand&) { must(false, {Errc::unknown_command}); }
   /// What changes the federation itself is not predicted; it may change the directory.
   template <class C>
@@ -123,6 +128,10 @@ struct Commands {
   void set(ExamId id, Exam& exam, States to);
   /// Predicts nothing; unless the command was refused, the exam may be in any state from here on.
   void stop_following(ExamId id);
+  /// The exam, if the sender may take part in its messages.
+  Exam* thread_of(ExamId id);
+  /// Of a study or an AI result, only a refusal of its sender is predicted.
+  void imaging();
   void authorise();
   void authorise_node();
   void authorise_duty(const Model::Session& s);

@@ -165,6 +165,10 @@ void Commands::operator()(const AcquisitionComplete& c) {
   if (!exam->first_image) exam->first_image = m.at_;
   if (!exam->imaged) exam->imaged = m.at_;
   exam->images = std::max(exam->images, c.images);
+  m.add_numbers(id_, *exam, c.accessions);
+  m.add_numbers(id_, *exam, c.studies);
+  const Establishment* hospital = m.directory_.establishment(exam->request.establishment);
+  if (!p.session && hospital && hospital->images_from_pacs) return m.blur(id_, *exam);
   if ((exam->may & bits(S::acquiring, S::protocolled)) != 0) {
     const States early = bits(S::requested, S::in_regulation, S::needs_info);
     exam->trail =

@@ -191,6 +191,8 @@ void Commands::open_exam(ExamId id, const Request& r) {
   if (r.modality == Modality::us) to = bit(S::refused);  // T2
   exam.images_maybe = r.images_complete || !required;
   m.go(id, exam, to);
+  m.add_numbers(id, exam, r.accessions);
+  m.add_numbers(id, exam, r.studies);
 }
 
 /// Why it may be refused whole.
@@ -225,6 +227,8 @@ void Commands::operator()(const Submit& c) {
 }
 
 void Commands::amend(ExamId id, Exam& exam, const Request& r) {
+  m.add_numbers(id, exam, r.accessions);
+  m.add_numbers(id, exam, r.studies);
   if (r.patient_key) exam.request.patient_key = r.patient_key;
   if (exam.blurred) return;
   if (r.modality != Modality::unknown && r.modality != exam.request.modality &&

@@ -135,6 +135,7 @@ void Model::blur_named(const Proposal& p) {
   if (said.exam) {
     if (Exam* exam = find(said.exam)) blur(said.exam, *exam);
   }
+  take_imaging(p.command);
   if (std::holds_alternative<AskRead>(p.command)) ++doors_[p.door].maybe;
   if (std::holds_alternative<TakeDuty>(p.command) || std::holds_alternative<OfferDuty>(p.command)) {
     duties_.clear();

@@ -101,6 +101,12 @@ class Model {
     bool automatic = false;
     std::set<ExamId> hand;  ///< claimed, offered or held
   };
+  struct Message {
+    PersonId from;
+    Role to = Role::none;
+    std::string text;
+    bool is_sure = false;  ///< its sender was answered `ok`
+  };
   struct Exam {
     Request request;
     States may = 0;             ///< the states it may be in
@@ -143,6 +149,8 @@ class Model {
     bool handed_maybe = false;     ///< or may have been
     FedTime first_ready;           ///< since when it may wait for a reader
     bool relaxed_maybe = false;    ///< whoever is there may read it, whenever his shift ends
+    std::map<MessageId, Message> messages;
+    std::set<std::string> numbers;  ///< accession numbers and study UIDs
     bool is(ExamState s) const { return may == bit(s); }
     /// Where on its way it may be, whatever paused it.
     States stages() const {
@@ -261,6 +269,10 @@ class Model {
   /// How long it is expected to take; nothing: its protocol is not known.
   std::optional<Millis> reading_time(const Exam& exam) const;
   bool is_relaxed(const Exam& exam) const;
+  // commands_imaging.cpp
+  void take_imaging(const Command& command);
+  void add_numbers(ExamId id, Exam& exam, const std::vector<std::string>& numbers);
+  void blur_if_imaged(ExamId id, Exam& exam);
   // model_duty.cpp
   void follow_duty();
   void keep_duties(Duties duties);
@@ -279,6 +291,7 @@ class Model {
   FedTime at_;
   Level level_{1};                 ///< of the rules
   std::set<ExamId> maybe_erased_;  ///< named by a Forget, whatever its answer
+  std::set<std::pair<EstablishmentId, std::string>> imaging_numbers_;  ///< of studies and results
   Directory directory_;
   bool directory_followed_ = true;  ///< false: a command changed it that is not modelled
   std::optional<Millis> utc_offset_ = Millis{};

@@ -1,5 +1,5 @@
 // The studies that are linked to an exam. Its images are complete when it has a study and all of
-// them are quiet. What changes afterwards is shown to its reader.
+// them are quiet (T10). What changes afterwards is shown to its reader.
 #include <algorithm>
 #include <limits>
 #include <utility>

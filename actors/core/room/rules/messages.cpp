@@ -1,4 +1,4 @@
-// Messages on an exam (level 9).
+// Messages on an exam (T34).
 #include <algorithm>
 #include <optional>
 

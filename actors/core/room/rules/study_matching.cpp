@@ -1,4 +1,4 @@
-// Which exam a study belongs to, within its hospital:
+// Which exam a study belongs to, within its hospital (T33):
 //
 //   the exam's accession number or UID, and its patient    linked
 //   such a number, and another patient or two patients     doubt: task study_identity

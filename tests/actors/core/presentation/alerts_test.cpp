@@ -68,6 +68,28 @@ TEST(Alerts, ThePhoneTaskAndTheLateReportTaskSound) {
   EXPECT_EQ(opened("settle_late", Urgency::p2, Role::regulator), Alert::none);
 }
 
+TEST(Alerts, AMessageSoundsOnlyForItsAddressee) {
+  for (const Role to : addressees()) {
+    const Event posted = event_about_exam(EventKind::message_posted, std::string(name_of(to)));
+    for (int number = 1; number < role_count; ++number) {
+      const auto role = static_cast<Role>(number);
+      const bool is_for = role == to || (role == Role::assistant && to == Role::regulator);
+      EXPECT_EQ(alert_of(posted, role), is_for ? Alert::chime : Alert::none) << name_of(role);
+    }
+  }
+  EXPECT_EQ(alert_of(event_about_exam(EventKind::message_waiting, "reader"), Role::reader),
+            Alert::none);
+}
+
+TEST(Alerts, StudiesInDoubtOrWithoutARequestSoundForTheRegulator) {
+  EXPECT_EQ(task_alert(TaskKind::study_identity, Urgency::p0, false, Role::regulator),
+            Alert::alarm);
+  Event unrequested;
+  unrequested.kind = EventKind::images_unrequested;
+  EXPECT_EQ(alert_of(unrequested, Role::regulator), Alert::chime);
+  EXPECT_EQ(alert_of(event_about_exam(EventKind::study_gone), Role::reader), Alert::chime);
+}
+
 TEST(Alerts, EveryTaskReachesItsOwnerAndWhenOverdueTheDutyHead) {
   for (int number = 1; number < task_kind_count; ++number) {
     const auto task = static_cast<TaskKind>(number);

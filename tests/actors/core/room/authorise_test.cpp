@@ -68,6 +68,12 @@ std::vector<Row> table() {
       {"WitnessAudit", WitnessAudit{lyon}, "N"},
       {"Forget", Forget{}, "uN"},
       {"StoreAccount", StoreAccount{}, "b"},
+      {"ResendReport", ResendReport{}, "hsA"},
+      {"PostMessage", PostMessage{}, "qtraRh"},
+      {"ReadMessages", ReadMessages{}, "qtraRh"},
+      {"NoteStudy", NoteStudy{}, "g"},
+      {"SettleStudy", SettleStudy{}, "rh"},
+      {"NoteFinding", NoteFinding{}, "gN"},
   };
 }
 

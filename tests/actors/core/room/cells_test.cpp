@@ -4,7 +4,7 @@
 #include <set>
 #include <sstream>
 
-#include "tests/actors/core/room/privacy_night.hpp"
+#include "tests/actors/core/room/imaging_night.hpp"
 
 namespace vigie::room::test {
 namespace {
@@ -99,6 +99,8 @@ class Scene {
       if (name != "node") night.actor(who.person, who.role, who.site);
     }
     Request r = night.request("A1");
+    r.accessions = {"N1"};
+    r.sealed = payload_of("P1");
     if (phoned) r.flags = ExamFlag::phoned;
     const Answer answer = actor("assistant").say(Submit{{r}, phoned ? "PHONE-1" : "MSG-1"});
     EXPECT_EQ(answer.code, Errc::ok);
@@ -339,6 +341,24 @@ const std::map<std::string, Make>& commands() {
        [](Scene& s) {
          return AddFinding{{s.exam, {}}, "aidoc", "3.1", "haemorrhage"};
        }},
+      {"post_message",
+       [](Scene& s) {
+         return PostMessage{s.exam, {1}, Role::reader, "call me"};
+       }},
+      {"read_messages", [](Scene& s) { return ReadMessages{s.exam}; }},
+      {"note_study",
+       [](Scene&) {
+         return NoteStudy{timone, "1.1", "N1", payload_of("P1"), {}, {}, StudyState::quiet, 24};
+       }},
+      {"settle_study",
+       [](Scene& s) {
+         return SettleStudy{s.exam, {}, "1.2", StudyAction::link, "phoned"};
+       }},
+      {"note_finding",
+       [](Scene&) {
+         return NoteFinding{
+             timone, "N1", {}, payload_of("P1"), "aidoc", "3.1", "haemorrhage", Verdict::positive};
+       }},
       {"forget", [](Scene& s) { return Forget{{}, 0, {s.exam}, {}, {}, "request"}; }},
       {"close_phone_task",
        [](Scene& s) {
@@ -376,6 +396,10 @@ std::string outcome(const std::string& command, const std::string& role, const s
     scene.actor("regulator").say(SetUrgency{{scene.exam, {}}, Urgency::p1, "worse"});
     scene.night.node(lyon, SiteContact{marseille, {1}, false});
     scene.night.node(bordeaux, SiteContact{lyon, {1}, false});  // where the order was entered
+  }
+  if (command == "settle_study") {
+    scene.say("gateway",
+              NoteStudy{timone, "1.2", "N2", payload_of("P2"), {}, {}, StudyState::growing, 3});
   }
   if (command == "close_late_task") scene.actor("reader_else").sign(scene.exam, 900, Epoch{});
   if (command.starts_with("hand_over")) scene.night.wait(1_s);  // the guard is over

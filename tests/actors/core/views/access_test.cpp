@@ -144,6 +144,14 @@ TEST(AccessTable, NamesWhoMayAskEachKindOfQuery) {
       EXPECT_EQ(viewer.may_ask(kind), role != Role::none && role != Role::agency);
     }
     EXPECT_EQ(viewer.may_ask(aggregates), works_on_exams || role == Role::agency);
+    EXPECT_EQ(viewer.may_ask(federation), role != Role::none && role != Role::board);
+    const auto is_among = [&](auto... roles) { return Roles::of(roles...).contains(role); };
+    EXPECT_EQ(viewer.may_ask(studies),
+              is_among(Role::technologist, Role::regulator, Role::assistant, Role::duty_head,
+                       Role::gateway, Role::administrator, Role::node));
+    EXPECT_EQ(viewer.may_ask(statistics),
+              is_among(Role::requester, Role::technologist, Role::duty_head, Role::site_lead,
+                       Role::observer, Role::administrator, Role::node, Role::agency));
     EXPECT_EQ(viewer.may_ask(audit), role == Role::auditor);
     EXPECT_EQ(viewer.may_ask(patient), role == Role::auditor);
     EXPECT_EQ(viewer.may_ask(accounts), role == Role::board);
@@ -181,7 +189,7 @@ TEST(AccessTable, AConcentratorAsksForPeopleOfItsCentreButNotAsTheirGovernors) {
   EXPECT_EQ(through(p_hub, p_anne)->person, p_anne);
   EXPECT_TRUE(through(p_hub, p_anne)->has_caseload);
   EXPECT_EQ(through(p_hub, p_head).error().code, Errc::unauthorised) << "of Lyon";
-  EXPECT_EQ(through(p_hub, p_probe)->queries, Set<QueryKind>{});
+  EXPECT_EQ(through(p_hub, p_probe)->queries, QueryKinds{});
   EXPECT_EQ(through(p_bruno, p_head_2)->person, p_bruno) << "not a concentrator";
   EXPECT_EQ(through(p_bruno, p_head_2)->of(timone), reason_required);
 }

@@ -1,0 +1,126 @@
+// More users of a federation that was founded at level 9: two PACS gateways that report the same
+// studies from different centres, and a regulator who decides on studies and writes messages.
+#include "tests/sim/periodic_caller.hpp"
+
+namespace vigie::sim {
+namespace {
+
+constexpr EstablishmentId imaging_hospital{person_hospital};
+/// The scanner starts a study this often.
+constexpr Time study_period = 40 * second;
+
+std::string imaged_patient(std::uint64_t number) {
+  return "vigie-sealed 1\nid.birth_name=CANARY\nid.birth_date=19510423\nid.ipp=" +
+         std::to_string(number) + '\n';
+}
+
+/// What the PACS holds follows from the time, so both gateways see the same. Of every six studies,
+/// one has another patient, one has no accession number, and one is deleted later.
+class PacsGateway final : public PeriodicCaller {
+ public:
+  PacsGateway(Town& town, std::uint32_t number, SiteId home)
+      : PeriodicCaller(town, Role::gateway, number, home, 6 * second) {}
+
+ private:
+  void act(const room::Room& room) override {
+    const auto newest = static_cast<std::uint64_t>(town_.world.now() / study_period);
+    const std::uint64_t number = newest - std::min(newest, chance_.below(3));
+    const Time age = town_.world.now() - static_cast<Time>(number) * study_period;
+    const NoteStudy study = study_at(number, age, room.applied());
+    if (chance_.percent(40)) order(number);
+    caller_.send(study, [this, study](const Answer& answer) {
+      if (answer.code == Errc::ok && answer.exam && chance_.percent(20))
+        find_prior(study, answer.exam);
+    });
+    if (!chance_.percent(30)) return;
+    caller_.send(NoteFinding{imaging_hospital,
+                             accession_of(number),
+                             {},
+                             study.sealed,
+                             "triage",
+                             "1",
+                             "haemorrhage",
+                             static_cast<Verdict>(1 + number % 4)});
+  }
+
+  static std::string accession_of(std::uint64_t number) { return "PACS" + std::to_string(number); }
+  static PatientKey patient_of(std::uint64_t number) { return {person_pacs, number + 1}; }
+
+  static NoteStudy study_at(std::uint64_t number, Time age, LogIndex seen) {
+    NoteStudy study{imaging_hospital, "9." + std::to_string(number)};
+    const std::uint64_t patient = number % 6 == 1 ? number + 1000 : number;
+    if (number % 6 != 3) study.accession = accession_of(number);
+    study.sealed = imaged_patient(patient);
+    study.patient = patient_of(patient);
+    study.state = age < 20 * second ? StudyState::growing : StudyState::quiet;
+    study.images = age < 10 * second ? 8 : age < 80 * second ? 24 : 48;
+    if (number % 6 == 5 && age > 60 * second) study.state = StudyState::gone;
+    study.seen = seen;
+    return study;
+  }
+
+  void order(std::uint64_t number) {
+    Request r;
+    r.key = {LegalEntityId{imaging_hospital.value}, "PACS", std::to_string(number)};
+    r.establishment = imaging_hospital;
+    r.modality = Modality::ct;
+    r.region = Region::head;
+    r.age_class = AgeClass::adult;
+    r.accessions = {accession_of(number)};
+    r.sealed = imaged_patient(number);
+    r.patient_key = patient_of(number);
+    caller_.send(Submit{{r}, accession_of(number)});
+  }
+
+  void find_prior(NoteStudy study, ExamId exam) {
+    study.study = "8." + study.study;
+    study.accession.clear();
+    study.state = StudyState::prior;
+    study.exam = exam;
+    caller_.send(std::move(study));
+  }
+};
+
+class ImagingRegulator final : public PeriodicCaller {
+ public:
+  explicit ImagingRegulator(Town& town)
+      : PeriodicCaller(town, Role::regulator, person_imaging_regulator, {1}, 12 * second) {}
+
+ private:
+  void act(const room::Room& room) override {
+    settle(room.state());
+    const ExamId exam = town_.tracks.board().any(chance_, [](const Board::Row&) { return true; });
+    if (!exam) return;
+    const PostMessage message{
+        exam, {1 + chance_.below(4)}, addressees()[chance_.below(5)], "CANARY"};
+    caller_.send(message);
+    if (chance_.percent(30)) caller_.send(message);
+    caller_.send(ReadMessages{exam, chance_.percent(50) ? message.message : MessageId{}});
+  }
+
+  void settle(const room::State& state) {
+    for (const Bits128& key : state.unmatched_of(imaging_hospital)) {
+      const room::Unmatched& record = *state.unmatched().find(key);
+      const bool waits = record.status <= room::UnmatchedStatus::offered;
+      if (!waits || !chance_.percent(record.exam ? 50 : 10)) continue;
+      const bool links = record.exam && chance_.percent(70);
+      SettleStudy decision{record.exam, imaging_hospital, record.study.uid,
+                           links ? StudyAction::link : StudyAction::dismiss, "checked"};
+      caller_.send(decision);
+      decision.action = StudyAction::unlink;
+      if (links && chance_.percent(30)) caller_.send(decision);
+    }
+  }
+};
+
+}  // namespace
+
+std::unique_ptr<Person> make_pacs_gateway(Town& town, std::uint32_t number, SiteId home) {
+  return std::make_unique<PacsGateway>(town, number, home);
+}
+
+std::unique_ptr<Person> make_imaging_regulator(Town& town) {
+  return std::make_unique<ImagingRegulator>(town);
+}
+
+}  // namespace vigie::sim
