@@ -20,6 +20,7 @@ SECTIONS = {
     'actors/core/views/incidents.cpp': ('incidents',),
     'actors/core/views/queries.cpp': ('exams', 'kept'),
     'actors/core/views/roster_view.cpp': ('roster', 'readers'),
+    'actors/core/views/studies_view.cpp': ('studies',),
     'actors/core/views/why_view.cpp': ('why',),
     'actors/core/views/withholding.cpp': ('exams', 'exam'),
     'nodes/vigie/common/live_directory.cpp': ('directory',),

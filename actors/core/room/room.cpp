@@ -4,9 +4,9 @@
 #include <optional>
 #include <utility>
 
+#include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/patient_keys.hpp"
-#include "actors/core/room/rules/imaging.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 

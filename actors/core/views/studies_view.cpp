@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/imaging.hpp"
 #include "actors/core/views/withholding.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"

@@ -69,6 +69,8 @@ Review review_of(const KnownOrder& order, const std::string& text) {
   }
   if (read->has_empty_conclusion)
     review.doubts.push_back({"empty_conclusion", "la conclusion est vide"});
+  if (!read->unfilled_fields.empty())
+    review.doubts.push_back({"unfilled_field", "champ non rempli : " + read->unfilled_fields[0]});
   return review;
 }
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
-#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
 namespace {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
 namespace {

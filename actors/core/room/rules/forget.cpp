@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "actors/core/room/context.hpp"
-#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
 namespace {

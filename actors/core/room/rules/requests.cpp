@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
-#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/imaging.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {

@@ -4,8 +4,8 @@
 #include <tuple>
 #include <utility>
 
+#include "actors/core/room/imaging.hpp"
 #include "actors/core/room/patient_keys.hpp"
-#include "actors/core/room/rules/imaging.hpp"
 
 namespace vigie::room {
 namespace {

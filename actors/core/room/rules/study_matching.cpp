@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
 namespace {

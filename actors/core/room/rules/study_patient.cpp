@@ -1,7 +1,7 @@
 // Compares the patient of a study or an AI result with that of an exam. Both are payloads of
 // `key=value` lines (messages/hl7/payload/sealed.hpp). This is part of apply(), so it cannot share
 // the HL7 code, which may change between releases.
-#include "actors/core/room/rules/imaging.hpp"
+#include "actors/core/room/imaging.hpp"
 
 namespace vigie::room {
 namespace {

@@ -144,7 +144,7 @@ TEST(AccessTable, NamesWhoMayAskEachKindOfQuery) {
       EXPECT_EQ(viewer.may_ask(kind), role != Role::none && role != Role::agency);
     }
     EXPECT_EQ(viewer.may_ask(aggregates), works_on_exams || role == Role::agency);
-    EXPECT_EQ(viewer.may_ask(federation), role != Role::none && role != Role::board);
+    EXPECT_EQ(viewer.may_ask(federation), works_on_exams || role == Role::auditor);
     const auto is_among = [&](auto... roles) { return Roles::of(roles...).contains(role); };
     EXPECT_EQ(viewer.may_ask(studies),
               is_among(Role::technologist, Role::regulator, Role::assistant, Role::duty_head,
