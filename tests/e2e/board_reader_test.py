@@ -26,7 +26,7 @@ from federation.browser import Browser  # noqa: E402
 READER, COLLEAGUE, REGULATOR, TECHNOLOGIST, HEAD, HOSPITAL = "101", "104", "201", "301", "401", "501"
 TIMEOUT = 90
 VIEWER = "https://pacs.example/view?studies={studies},{priors}"
-ENGINE = "302"  # also a gateway here, to send AI results
+ENGINE = TECHNOLOGIST  # also a gateway here, to send AI results
 ORDERS = itertools.count(7001)
 
 
@@ -70,8 +70,8 @@ class Window(Browser):
     def selection(self):
         """The selected text of the report; None if the focus is elsewhere."""
         return self.run("""const area = document.activeElement;
-            return area.dataset.purpose === 'report' ? area.value.slice(area.selectionStart, area.selectionEnd)
-                                                     : null""")
+            if (area.dataset.purpose !== 'report') return null;
+            return area.value.slice(area.selectionStart, area.selectionEnd)""")
 
     def is_enabled(self, label):
         return bool(self.find(label, "button:enabled"))
@@ -345,10 +345,8 @@ class ReaderScreen(board_test.Web):
         storage = page.run("return JSON.stringify([localStorage, sessionStorage])")
         self.assertNotRegex(page.driver.page_source + storage, "CONFIDENTIEL|secret")
         self.assertEqual(self.drafts(exam, "402"), "[]")
-        page.press("Chercher")
-        page.keys(exam + Keys.ENTER)
-        page.reads_in("exam-dialog", "non visible pour votre rôle", "Déroulé")
-        page.press("Retour" if page.find("Retour") else "Fermer")
+        page.run("location.hash = arguments[0]", "#exam/" + exam)
+        page.reads_in("exam-page", "non visible pour votre rôle", "Déroulé")
         page.run("window.trace = true")
         page.press("Menu")
         page.press("Se déconnecter")
@@ -526,7 +524,8 @@ class ReaderScreen(board_test.Web):
         page.reads_in("shift", "Signés pendant cette garde")
         exam = self.order("DOSSIER", "424242", allergy="Iode : choc", side="left")
         study = "2.25." + self.form["order"]
-        self.api(ENGINE).do("add_finding", "gateway", exam=exam, engine="aidoc", version="3", finding="haemorrhage")
+        self.api(ENGINE).do("add_finding", "gateway", exam=exam, engine="aidoc", version="3",
+                            finding="haemorrhage")
         page.element("[data-region=offer]")
         page.snapshot("home")
         self.accept(exam)
