@@ -4,54 +4,20 @@
 import {useEffect, useRef, useState} from 'react';
 
 import {useAlarm} from '../common/alarms';
-import {eventLabel, hasText, placeName, tr} from '../common/labels';
+import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useMessages} from '../common/queries';
 import {chime} from '../common/sound';
-import {clock} from '../common/time';
 import type {Event} from '../common/types';
-import {pressingRank, type Decision} from './pending_decisions';
+import {dismissNotices, notify} from '../design/notices';
+import {isAmongDecisions, textOf, titleOf} from './event_text';
+import {alarmOf, type Decision} from './pending_decisions';
 
-/** isDecision: it is in the list of decisions, and only read out here */
-export type Notice = {id: number; index: string; at: string; text: string; exam: string; isDecision: boolean};
-
-/** What these tell stands among the decisions. */
-const decided = new Set([
-  'ExamWithoutReader',
-  'TaskOpened',
-  'TaskOverdue',
-  'ReportLate',
-  'CancelAsked',
-  'SiteUnreachable',
-  'ShiftMissed',
-]);
-/** @param event one with an alert */
-function titleOf(event: Event) {
-  if (event.kind === 'UrgencySet') return tr('task_urgency_asked');
-  if (event.kind === 'ExamWithoutReader' && event.urgency === 'p0') return tr('duty_kind_p0');
-  return event.kind === 'TaskOpened' ? tr('task_' + event.text) : eventLabel(event);
-}
-
-function textOf(event: Event) {
-  // A code has a label, a person's text is shown as it is, and a bare number is left out.
-  const text = event.kind === 'TaskOpened' ? '' : event.text || '';
-  const key = ['code_', 'task_', 'purpose_'].map((group) => group + text).find(hasText);
-  const note = key ? tr(key) : text.replace(/^(\d+|p[0-3]|[a-z]+(_[a-z]+)+)$/, '');
-  const about = event.exam
-    ? [event.exam, event.urgency.toUpperCase(), event.card && placeName(event.card.establishment)]
-    : [placeName(event.site), event.by];
-  return [titleOf(event)]
-    .concat(about as string[], note)
-    .filter(Boolean)
-    .join(' · ');
-}
-
-/** Others look on in silence. */
-const isCalled = (link: Link) => link.role === 'duty_head' || link.role === 'site_lead';
-
+/** The other roles of this screen watch in silence. */
+const calledRoles = ['duty_head', 'site_lead'];
 const reminderMs = 60000;
 
-/** Calls `onTouch` at every key and click: the person is at the screen. */
+/** Calls `onTouch` at every key and click, which show that the user is at the screen. */
 function useTouch(onTouch: () => void) {
   useEffect(() => {
     const kinds = ['keydown', 'pointerdown'];
@@ -65,62 +31,58 @@ function useTouch(onTouch: () => void) {
  * page is touched, the others once.
  */
 export function useDecisionAlarm(link: Link, decisions: Decision[]) {
-  const alertOf = (one: Decision) => {
-    if (one.kind === 'task') return one.about && one.rank <= pressingRank && one.about.alert;
-    return one.kind === 'overdue' && one.row && one.row.alert;
-  };
-  const isPressing = (one: Decision) => alertOf(one) === 'chime';
-  const vital = decisions.filter(
-    (one) => one.kind === 'p0' || one.kind === 'unregulated' || alertOf(one) === 'alarm',
-  );
-  const first = isCalled(link) ? vital[0] || decisions.find(isPressing) : undefined;
-  const id = first ? `${first.id} ${vital.length}` : '';
+  const alarm = calledRoles.includes(link.role) ? alarmOf(decisions) : null;
   const [isHeard, setIsHeard] = useState(false);
   useTouch(() => setIsHeard(true));
   useEffect(() => {
-    if (!id) return undefined;
+    if (!alarm) return undefined;
     setIsHeard(false);
-    const timer = setInterval(vital.length ? () => setIsHeard(false) : chime, reminderMs);
+    const timer = setInterval(alarm.isVital ? () => setIsHeard(false) : chime, reminderMs);
     return () => clearInterval(timer);
-  }, [id]);
-  useAlarm(first ? tr(first.group || '') : '', vital.length ? (isHeard ? '' : 'p0') : 'once', id);
+  }, [alarm?.id]);
+  useAlarm(alarm ? tr(alarm.group) : '', alarm?.isVital ? (isHeard ? '' : 'p0') : 'once', alarm?.id);
+}
+
+const keyPrefix = (index: string | undefined) => `duty ${index} `;
+
+function notifyOf(event: Event, at: number) {
+  notify({
+    key: `${keyPrefix(event.index)}${event.kind} ${event.exam}`,
+    text: textOf(event),
+    exam: event.exam,
+    at,
+    tone: event.alert === 'alarm' ? 'bad' : event.alert === 'notice' ? 'info' : 'warn',
+  });
 }
 
 /**
- * The last of what rang; `tell` adds a line, `drop` takes one away, and `isOwn` takes away what the
- * command answered with this index made happen: whoever did it knows.
+ * Sounds the alerts of events, and adds a notice for each that is not among the decisions.
+ * @returns `announcement`: the newest of those that are, for screen readers. `markOwn`: withdraws the
+ *   notices of the user's own command, by its log index.
  */
-export function useRings(link: Link) {
-  const [notices, setNotices] = useState<Notice[]>([]);
-  const own = useRef<Set<string>>(new Set()).current;
-  const lastId = useRef(0);
-  const [vital, setVital] = useState(''); // the title of a vital event that is not heard yet
-  useAlarm(vital, 'p0');
-  useTouch(() => setVital(''));
-  const add = (text: string, event: Event) => {
-    const isDecision = !!event && decided.has(event.kind);
-    const index = event && event.index ? String(event.index) : '';
-    const exam = (event && event.exam) || '';
-    const notice = {id: ++lastId.current, index, at: clock(link.now()), text, exam, isDecision};
-    setNotices((all) => [notice].concat(all).slice(0, 6));
-  };
+export function useEventAlerts(link: Link) {
+  const own = useRef(new Set<string | undefined>()).current;
+  const [announcement, setAnnouncement] = useState('');
+  const [unheard, setUnheard] = useState(''); // the title of a vital event
+  useAlarm(unheard, 'p0');
+  useTouch(() => setUnheard(''));
   useMessages(link, (message) => {
-    if (message.op !== 'events') return; // a view tells of before
-    const heard = message.events.filter((event) => !own.has(String(event.index)) && event.alert);
-    for (const event of heard) add(textOf(event), event);
-    const alarm = heard.find((event) => event.alert === 'alarm');
-    if (alarm) return setVital(titleOf(alarm));
-    if (heard.some((event) => event.alert !== 'notice')) chime();
+    if (message.op !== 'events') return; // a view is about the past
+    // The shell announces messages.
+    const alerts = message.events.filter(
+      (event) => event.alert && !own.has(event.index) && !event.kind.startsWith('Message'),
+    );
+    for (const event of alerts) {
+      if (isAmongDecisions(event)) setAnnouncement(textOf(event));
+      else notifyOf(event, link.now());
+    }
+    const alarm = alerts.find((event) => event.alert === 'alarm');
+    if (alarm) setUnheard(titleOf(alarm));
+    else if (alerts.some((event) => event.alert !== 'notice')) chime();
   });
-  const without = (isGone: (one: Notice) => boolean) =>
-    setNotices((all) => all.filter((one) => !isGone(one)));
-  return {
-    notices,
-    tell: (text: string) => add(text, null as any),
-    drop: (id: number) => without((one) => one.id === id),
-    isOwn: (index: string) => {
-      own.add(index);
-      without((one) => one.index === index);
-    },
+  const markOwn = (index: string) => {
+    own.add(index);
+    dismissNotices(({key}) => key.startsWith(keyPrefix(index)));
   };
+  return {announcement, markOwn};
 }

@@ -1,56 +1,57 @@
 // The duty screen's confirmation dialog: it states the effect, and asks for a reason and other
 // fields.
 
-import {createElement, useRef, useState, type ReactNode} from 'react';
+import {useId, useState, type FormEvent, type ReactNode} from 'react';
 
-import {tr} from '../common/labels';
+import {addTexts, tr} from '../common/labels';
 import {Dialog, Field, Trouble, useAction} from '../design/controls';
 import {DraftStatus} from '../drafts/ask_text';
 import {useDraft, type DraftHandle} from '../drafts/drafts';
-import type {Desk} from './data';
+import type {DutyView} from './view';
 
-export type Wanted = {
+addTexts({
+  duty_optional: ['facultatif', 'optional'],
+});
+
+export interface AskedField {
   key: string;
   label: string;
   value?: string;
   type?: string;
-  options?: [string, string][];
-  list?: string[];
+  options?: [value: string, text: string][];
   isOptional?: boolean;
-  isLong?: boolean;
-  hint?: string;
-};
+}
 
 /** By the fields' keys. */
-export type Values = {[key: string]: string};
+export type Values = Record<string, string>;
 
-/** text: what will happen; purpose: what is typed is saved as a draft of the exam under this name */
-export type Question = {
+interface Question {
   title: string;
-  text?: any;
-  fields: Wanted[];
+  /** What will happen. */
+  text?: ReactNode;
+  fields: AskedField[];
   confirm: string;
   kind?: 'main' | 'danger';
   isWide?: boolean;
   children?: ReactNode;
   exam?: string;
+  /** What is typed is saved as a draft of the exam, under this name. */
   purpose?: string;
-};
+}
 
-let nextForm = 1;
+interface AskProps extends Question {
+  onClose: () => void;
+  /** Must close the dialog if it succeeds. */
+  onConfirm: (values: Values) => Promise<void>;
+}
 
-export type AskProps = Question & {onClose: () => void; onConfirm: (values: Values) => Promise<any>};
-
-/**
- * The keyboard begins in the first field, and Enter confirms.
- * @param props onConfirm: closes by itself
- */
+/** The focus starts in the first field, and Enter confirms. */
 export function Ask(props: AskProps) {
-  return createElement(props.purpose ? SavedAsk : AskForm, props);
+  return props.purpose ? <SavedAsk {...props} /> : <AskForm {...props} />;
 }
 
 function SavedAsk(props: AskProps) {
-  const draft = useDraft(props.exam || '', props.purpose || '', {} as Values);
+  const draft = useDraft(props.exam ?? '', props.purpose ?? '', {} as Values);
   const onConfirm = (values: Values) => props.onConfirm(values).then(() => draft.clear());
   return <AskForm {...props} draft={draft} onConfirm={onConfirm} />;
 }
@@ -61,18 +62,18 @@ function AskForm(props: AskProps & {draft?: DraftHandle<Values>}) {
   const [local, setLocal] = useState(
     () => Object.fromEntries(props.fields.map((one) => [one.key, one.value || ''])) as Values,
   );
-  const saved = draft ? draft.value : {};
+  const saved = draft?.value ?? {};
   const values = Object.fromEntries(
     props.fields.map((one) => [one.key, (one.key in saved ? saved : local)[one.key] || '']),
   );
-  const set = (field: Wanted, value: string) => {
-    const change = (all: Values) => Object.assign({}, all, {[field.key]: value});
+  const set = (field: AskedField, value: string) => {
+    const change = (all: Values) => ({...all, [field.key]: value});
     return draft && !field.options ? draft.set(change) : setLocal(change);
   };
   const [state, run] = useAction();
-  const id = useRef('ask-' + nextForm++).current;
+  const id = useId();
   const isWhole = props.fields.every((one) => one.isOptional || values[one.key].trim());
-  const send = (event: any) => {
+  const send = (event: FormEvent) => {
     event.preventDefault();
     if (isWhole && !state.isBusy) run(() => props.onConfirm(values));
   };
@@ -80,7 +81,7 @@ function AskForm(props: AskProps & {draft?: DraftHandle<Values>}) {
     <button
       type="submit"
       form={id}
-      className={'button ' + (props.kind || 'main')}
+      className={'button ' + (props.kind ?? 'main')}
       disabled={!isWhole || state.isBusy}>
       {props.confirm}
     </button>
@@ -102,11 +103,8 @@ function AskForm(props: AskProps & {draft?: DraftHandle<Values>}) {
             value={values[one.key]}
             type={one.type}
             options={one.options}
-            list={one.list}
-            isLong={one.isLong}
-            hint={one.hint}
             isFirst={i === 0}
-            onChange={(value: string) => set(one, value)}
+            onChange={(value) => set(one, value)}
           />
         ))}
       </form>
@@ -116,21 +114,24 @@ function AskForm(props: AskProps & {draft?: DraftHandle<Values>}) {
   );
 }
 
+interface Action extends Question {
+  run: (values: Values) => Promise<void>;
+  /** The confirmation. */
+  done: (values: Values) => string;
+}
+
 /**
- * Asks, does it, says so, and closes.
- * @param make of the desk as it is while the dialog is open
+ * Asks, runs the action, confirms it, and closes.
+ * @param describe called with the newest view for as long as the dialog is open
  */
-export function openAsk(
-  desk: Desk,
-  make: (now: Desk) => Question & {run: (values: Values) => Promise<any>; done: (values: Values) => string},
-) {
-  desk.open((now) => {
-    const question = make(now);
-    const onConfirm = (values: Values) =>
-      question.run(values).then(() => {
-        now.tell(question.done(values));
-        now.open(null);
-      });
-    return <Ask onConfirm={onConfirm} onClose={() => now.open(null)} {...question} />;
+export function openAsk(view: DutyView, describe: (now: DutyView) => Action) {
+  view.open((now) => {
+    const {run, done, ...question} = describe(now);
+    const onConfirm = async (values: Values) => {
+      await run(values);
+      now.confirm(done(values));
+      now.open(null);
+    };
+    return <Ask {...question} onConfirm={onConfirm} onClose={() => now.open(null)} />;
   });
 }

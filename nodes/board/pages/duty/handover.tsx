@@ -1,11 +1,14 @@
 // The current duty head and deputy, and the handover of the duty.
 
 import {addTexts, tr} from '../common/labels';
+import {hasRole} from '../common/roles';
 import {age, moment} from '../common/time';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
-import {openAsk, type Wanted} from './confirm_dialog';
-import {isOfferedDuty, mayTake, untilTaken, type Desk} from './data';
+import {Icon} from '../design/icons';
+import {openAsk, type AskedField} from './confirm_dialog';
 import {OpenExams} from './handover_sheet';
+import {isOfferedDuty, mayTakeDuty, untilSuccession} from './situation';
+import type {DutyView, ViewProps} from './view';
 
 addTexts({
   duty_guard: ['La garde', 'Duty'],
@@ -14,13 +17,13 @@ addTexts({
   duty_guard_none: ['PERSONNE N’A LA GARDE', 'THERE IS NO DUTY HEAD'],
   duty_guard_since: ['depuis {0}', 'since {0}'],
   duty_guard_deputy: ['adjoint : {0}', 'deputy: {0}'],
-  duty_guard_no_deputy: ['PAS D’ADJOINT : nommez-en un', 'NO DEPUTY: name one'],
+  duty_guard_no_deputy: ['sans adjoint', 'no deputy'],
   duty_guard_offered: ['proposée à {0}', 'offered to {0}'],
   duty_guard_offered_you: ['LA GARDE VOUS EST PROPOSÉE par {0}', '{0} OFFERS YOU THE DUTY'],
   duty_guard_lost: ['INJOIGNABLE depuis {0}', 'UNREACHABLE for {0}'],
   duty_guard_soon: ['vous pourrez la prendre dans {0}', 'you can take over in {0}'],
   duty_guard_look: [
-    'Vous regardez : les décisions sont à celui qui a la garde.',
+    'Consultation seule : les décisions reviennent au chef de garde.',
     'View only: the duty head makes the decisions.',
   ],
   duty_take: ['Prendre la garde', 'Take the duty'],
@@ -50,133 +53,111 @@ addTexts({
   duty_nobody: ['personne', 'nobody'],
 });
 
-const seenMax = 1000; // of a command
-const headRole = 64; // of Directory's `roles`
+/** The limit of the command `take_duty`. */
+const seenMax = 1000;
 
-/** Whose duty it is, in a line with what can be done about it. */
-export function Guard({desk}: {desk: Desk}) {
+export function holderText(view: DutyView) {
+  const {duty, heads} = view;
+  if (!duty.head_id) return tr('duty_guard_none');
+  if (isOfferedDuty(view)) return tr('duty_guard_offered_you', duty.head);
+  return heads ? tr('duty_guard_mine') : tr('duty_guard_of', duty.head);
+}
+
+/** Who has the duty, and what the user can do about it. */
+export function DutyHolder({view}: ViewProps) {
   const [state, run] = useAction();
-  const {duty} = desk;
-  if (!desk.status) return null;
-  const isFree = !duty.head_id;
-  const whose = isFree
-    ? tr('duty_guard_none')
-    : isOfferedDuty(desk)
-      ? tr('duty_guard_offered_you', duty.head)
-      : desk.heads
-        ? tr('duty_guard_mine')
-        : tr('duty_guard_of', duty.head);
-  const takeBack = () => run(() => desk.send('offer_duty', {number: duty.number, to: '0'}));
+  const {duty, heads, now} = view;
+  const isOtherHead = view.role === 'duty_head' && !heads;
+  const succession = untilSuccession(view);
+  const withdrawOffer = () => run(() => view.send('offer_duty', {number: duty.number, to: '0'}));
   return (
-    <section className="panel duty-guard" aria-label={tr('duty_guard')}>
-      <p className="duty-head" role="status">
-        <b className={isFree || isOfferedDuty(desk) ? 'warn' : ''}>{whose}</b>
+    <section className="panel duty-holder" aria-label={tr('duty_guard')}>
+      <div className="duty-line" role="status">
+        <b className={!duty.head_id || isOfferedDuty(view) ? 'warn' : undefined}>
+          <Icon name="user" /> {holderText(view)}
+        </b>
         {duty.since && <span className="soft">{tr('duty_guard_since', moment(duty.since))}</span>}
         {duty.deputy && <span className="soft">{tr('duty_guard_deputy', duty.deputy)}</span>}
-        {desk.heads && !duty.deputy && <span className="warn">{tr('duty_guard_no_deputy')}</span>}
-        {duty.offered_to && !isOfferedDuty(desk) && (
+        {heads && !duty.deputy && <span className="warn">{tr('duty_guard_no_deputy')}</span>}
+        {duty.offered_to && !isOfferedDuty(view) && (
           <span className="warn">{tr('duty_guard_offered', duty.offered_to)}</span>
         )}
-        {duty.lost_since && (
-          <b className="bad">{tr('duty_guard_lost', age(desk.now - Date.parse(duty.lost_since)))}</b>
-        )}
-        {duty.lost_since && desk.link.role === 'duty_head' && !desk.heads && untilTaken(desk) > 0 && (
-          <span>{tr('duty_guard_soon', age(untilTaken(desk)))}</span>
-        )}
-        {desk.link.role === 'duty_head' && !desk.heads && (
-          <span className="soft">{tr('duty_guard_look')}</span>
-        )}
-      </p>
-      <div className="actions">
-        {mayTake(desk) && (
-          <Button label={tr('duty_take')} kind="main" hint="g" onClick={() => openGuard(desk)} />
-        )}
-        {desk.heads && <Button label={tr('duty_pass')} hint="g" onClick={() => openGuard(desk)} />}
-        {desk.heads && <Button label={tr('duty_deputy')} onClick={() => openDeputy(desk)} />}
-        {desk.heads && duty.offered_to && (
-          <Button label={tr('duty_take_back')} disabled={state.isBusy} onClick={takeBack} />
-        )}
+        {duty.lost_since && <b className="bad">{tr('duty_guard_lost', age(now - Date.parse(duty.lost_since)))}</b>}
+        {isOtherHead && duty.lost_since && succession > 0 && <span>{tr('duty_guard_soon', age(succession))}</span>}
+        {isOtherHead && <span className="soft">{tr('duty_guard_look')}</span>}
       </div>
+      {heads && (
+        <div className="actions">
+          <Button label={tr('duty_pass')} hint="g" isSmall onClick={() => openHandover(view)} />
+          <Button label={tr('duty_deputy')} isSmall onClick={() => openDeputy(view)} />
+          {duty.offered_to && (
+            <Button label={tr('duty_take_back')} isSmall disabled={state.isBusy} onClick={withdrawOffer} />
+          )}
+        </div>
+      )}
       {state.text && <Trouble text={state.text} />}
     </section>
   );
 }
 
-/** The other duty heads. */
-function others(desk: Desk): [string, string][] {
-  const people = desk.directory ? desk.directory.people : [];
-  return people
-    .filter((one) => Math.floor(one.roles / headRole) % 2 === 1 && String(one.id) !== desk.me.person)
+/** The other duty heads, as [id, name]. */
+function otherHeads({directory, me}: DutyView): [string, string][] {
+  return (directory?.people ?? [])
+    .filter((one) => hasRole(one, 'duty_head') && String(one.id) !== me.person)
     .map((one) => [String(one.id), one.name]);
 }
 
-/** To hand it over, or to take it. */
-export function openGuard(desk: Desk) {
-  if (mayTake(desk)) return desk.open((now) => <TakeDialog desk={now} />);
-  if (!desk.heads) return undefined;
-  return openAsk(desk, (now) => ({
+const nameOf = (view: DutyView, id: string) => otherHeads(view).find(([one]) => one === id)?.[1] ?? tr('duty_nobody');
+
+function personField(key: string, options: [string, string][]): AskedField {
+  return {key, label: tr('duty_person'), value: options[0]?.[0], options};
+}
+
+/** Takes the duty if the user may, or else hands it over. */
+export function openHandover(view: DutyView) {
+  if (mayTakeDuty(view)) return view.open((now) => <TakeDialog view={now} />);
+  if (!view.heads) return undefined;
+  return openAsk(view, (now) => ({
     title: tr('duty_pass'),
     text: tr('duty_pass_how'),
-    fields: [personField(now, 'to')],
+    fields: [personField('to', otherHeads(now))],
     confirm: tr('duty_pass'),
     isWide: true,
-    children: <OpenExams desk={now} />,
-    run: (values) => now.send('offer_duty', {number: now.duty.number, to: values.to}),
-    done: (values) => tr('duty_passed', nameOf(now, values.to)),
+    children: <OpenExams view={now} />,
+    run: ({to}) => now.send('offer_duty', {number: now.duty.number, to}),
+    done: ({to}) => tr('duty_passed', nameOf(now, to)),
   }));
 }
 
-function nameOf(desk: Desk, id: string) {
-  const found = others(desk).find(([one]) => one === id);
-  return found ? found[1] : tr('duty_nobody');
+function openDeputy(view: DutyView) {
+  openAsk(view, (now) => ({
+    title: tr('duty_deputy'),
+    text: tr('duty_deputy_how'),
+    fields: [personField('deputy', [...otherHeads(now), ['0', tr('duty_nobody')]])],
+    confirm: tr('duty_deputy'),
+    run: ({deputy}) => now.send('take_duty', {number: now.duty.number, deputy}),
+    done: ({deputy}) => tr('duty_deputy_named', nameOf(now, deputy)),
+  }));
 }
 
-function personField(desk: Desk, key: string): Wanted {
-  const all = others(desk);
-  return {key, label: tr('duty_person'), value: (all[0] || [''])[0], options: all};
-}
-
-function openDeputy(desk: Desk) {
-  openAsk(desk, (now) => {
-    const field = personField(now, 'deputy');
-    field.options = others(now).concat([['0', tr('duty_nobody')]]);
-    return {
-      title: tr('duty_deputy'),
-      text: tr('duty_deputy_how'),
-      fields: [field],
-      confirm: tr('duty_deputy'),
-      run: (values) => now.send('take_duty', {number: now.duty.number, deputy: values.deputy}),
-      done: (values) => tr('duty_deputy_named', nameOf(now, values.deputy)),
-    };
-  });
-}
-
-/**
- * What was shown is what was seen: an exam that comes meanwhile is added to the list, and taken
- * with it.
- */
-function TakeDialog({desk}: {desk: Desk}) {
+/** The listed exams count as seen. One that arrives meanwhile is added to the list, and taken with it. */
+function TakeDialog({view}: ViewProps) {
   const [state, run] = useAction();
+  const {duty, room} = view;
   const take = () =>
-    run(() =>
-      desk
-        .send('take_duty', {
-          number: desk.duty.number,
-          seen: desk.rows.slice(0, seenMax).map((row) => row.exam),
-        })
-        .then(() => {
-          desk.tell(tr('duty_guard_mine'));
-          desk.open(null);
-        }),
-    );
+    run(async () => {
+      await view.send('take_duty', {number: duty.number, seen: room.rows.slice(0, seenMax).map((row) => row.exam)});
+      view.confirm(tr('duty_guard_mine'));
+      view.open(null);
+    });
   return (
     <Dialog
       title={tr('duty_take')}
       isWide
-      onClose={() => desk.open(null)}
+      onClose={() => view.open(null)}
       actions={<Button label={tr('duty_take_seen')} kind="main" disabled={state.isBusy} onClick={take} />}>
-      <p>{tr(desk.duty.head ? 'duty_take_how' : 'duty_take_free', desk.duty.head)}</p>
-      <OpenExams desk={desk} />
+      <p>{tr(duty.head ? 'duty_take_how' : 'duty_take_free', duty.head)}</p>
+      <OpenExams view={view} />
       <Trouble text={state.text} />
     </Dialog>
   );

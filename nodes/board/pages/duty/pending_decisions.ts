@@ -1,61 +1,56 @@
 // Builds the duty head's list of pending decisions, most urgent first.
 
-import type {Json, Row} from '../common/types';
+import type {CentreStatus, DeliveryIncident, Roster, ShiftRow, Urgency} from '../common/api_types';
+import type {Row, Task} from '../common/types';
 import {isFinished} from '../exam/lists';
-import {classes, deadline, mayTake, type Desk, type Shift} from './data';
+import {deadlineOf, hasTask, mayTakeDuty, urgencies, waitingSince, type Situation} from './situation';
 
-/** rank: the most urgent is 0; group: its word; at: in it */
-export type Decision = {
-  id: string;
-  kind: string;
-  rank: number;
-  since: number;
-  row?: Row;
-  about?: Json;
-  group?: string;
-  at?: number;
-};
+type ExamTrouble = 'p0' | 'unregulated' | 'cancel' | 'nobody' | 'overdue';
+type IncidentKind = 'centres' | 'deliveries' | 'kept' | 'parked' | 'images';
 
-const inHand = new Set(['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED', 'IN_REGULATION']);
-const beforeReaders = new Set(['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO']);
-const unregulated = 120000; // then a vital request is the duty head's business
-
-/** Nobody at a desk may read it, free or not. */
-function hasNobody(desk: Desk, row: Row) {
-  const able = row.state === 'READY' && desk.able.get(row.exam);
-  return !!able && !able.eligible && !able.not_free && !able.reserved;
+export interface Incident {
+  /** Tells it from the other incidents of its kind. */
+  key: string;
+  exams: string[];
+  since?: string;
+  urgency?: Urgency;
+  site?: string;
+  serviceProblem?: CentreStatus['service_problem'];
+  isDraining?: boolean;
+  establishment?: string;
+  author?: string;
+  delivery?: DeliveryIncident['state'];
+  /** Only notices of a refusal or a cancellation are undelivered, and no report. */
+  isNoticeOnly?: boolean;
 }
 
-/**
- * What is wrong with an exam that has no report, if the duty head has to know.
- * @returns its kind, and how much it hurries: 0 most
- */
-function troubleOf(desk: Desk, row: Row): [string, number] | null {
-  const old = desk.now - Date.parse(row.received_at);
-  const isVital = row.urgency === 'p0';
-  const isAskedVital = isVital || row.flags.includes('urgency_lowered');
-  const isLate = deadline(row, desk.directory) < desk.now;
-  const place = classes.indexOf(row.urgency);
-  if (isVital && row.state === 'READY') return ['p0', 0];
-  if (isAskedVital && beforeReaders.has(row.state) && old > unregulated) return ['unregulated', 1];
-  if (row.flags.includes('cancel_asked')) return ['cancel', 4];
-  if (hasNobody(desk, row)) return ['nobody', 5 + place];
-  if (isLate && !inHand.has(row.state)) return ['overdue', 6 + place];
-  return null;
-}
+type Subject =
+  | {kind: 'duty'}
+  | {kind: ExamTrouble | 'late_report'; row: Row}
+  | {kind: 'task'; row: Row; task: Task}
+  | {kind: IncidentKind; incident: Incident}
+  | {kind: 'absent'; shift: ShiftRow}
+  | {kind: 'understaffed'; shortage: Roster['understaffed'][number]};
 
-function ofExams(desk: Desk): Decision[] {
-  const all: Decision[] = [];
-  for (const row of desk.rows.filter((one) => !isFinished(one))) {
-    const trouble = troubleOf(desk, row);
-    if (!trouble) continue;
-    const since = Date.parse(row.ready_at || row.received_at);
-    all.push({id: trouble[0] + row.exam, kind: trouble[0], rank: trouble[1], since, row});
-  }
-  return all;
-}
+/** The most urgent has rank 0. */
+type Ranked = Subject & {id: string; rank: number; since: number};
 
-const hurrying = new Set([
+/** `group` is the key of its title, and `place` its position among the decisions of that group. */
+export type Decision = Ranked & {group: string; place: number};
+
+export type ExamDecision = Extract<Decision, {row: Row}>;
+
+/** A decision of this rank or lower is never folded away. */
+const vitalRank = 1;
+/** A task of this rank or lower sounds again each minute. */
+const pressingRank = 3;
+export const shownPerGroup = 3;
+
+const attendedStates = ['READING', 'PRELIMINARY', 'HELD', 'SUSPENDED', 'IN_REGULATION'];
+const regulationStates = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
+/** After this long, a vital request that has no protocol is the duty head's business. */
+const unregulatedMs = 120000;
+const pressingTasks = [
   'critical_result',
   'call_reader',
   'new_report',
@@ -64,137 +59,201 @@ const hurrying = new Set([
   'ack_change',
   'phone_hospital',
   'settle_late',
-]);
-/** A task of this rank or lower sounds again each minute. */
-export const pressingRank = 3;
+];
+/** Support handles these one by one. The others see one incident for each hospital. */
+const deliveryTasks = ['undelivered', 'call_hospital'];
 
-/** Told with their hospital, by who looks after deliveries one by one. */
-const ofDelivery = new Set(['undelivered', 'call_hospital']);
-
-function ofTasks(desk: Desk): Decision[] {
-  const isSupport = desk.link.role === 'support';
-  const owed = isSupport ? [] : (desk.incidents.deliveries || []).map((one: Json) => one.exam);
-  const all: Decision[] = [];
-  for (const row of desk.tasks) {
-    for (const task of row.tasks) {
-      if (!task.alert) continue;
-      if (owed.includes(row.exam) && ofDelivery.has(task.task)) continue;
-      const ordinary = task.owner === 'duty_head' ? 8 : 10;
-      const rank = task.alert === 'alarm' ? 1 : hurrying.has(task.task) ? pressingRank : ordinary;
-      all.push({
-        id: task.task + row.exam,
-        kind: 'task',
-        rank,
-        since: Date.parse(task.due_at),
-        row,
-        about: task,
-      });
-    }
-  }
-  return all;
+/** No connected reader may read it, whether free or not. */
+function hasNoReader({eligibility}: Situation, row: Row) {
+  const readers = row.state === 'READY' && eligibility.get(row.exam);
+  return !!readers && !readers.eligible && !readers.not_free && !readers.reserved;
 }
 
-/** One for each hospital that gets no reports: it is one call, however many they are. */
-function byHospital(deliveries: Json[]): Json[] {
-  const all: Map<string, Json> = new Map();
-  for (const one of deliveries) {
-    const known = all.get(one.establishment) || Object.assign({}, one, {exams: [], hasReport: false});
-    all.set(
-      one.establishment,
-      Object.assign(known, {
-        exams: known.exams.includes(one.exam) ? known.exams : known.exams.concat(one.exam),
-        hasReport: known.hasReport || one.version > 0,
-        urgency: one.urgency < known.urgency ? one.urgency : known.urgency,
-        since: one.since < known.since ? one.since : known.since,
-      }),
-    );
+/** What is wrong with an exam that has no report, and its rank. */
+function troubleOf(situation: Situation, row: Row): [ExamTrouble, number] | null {
+  const {now, directory} = situation;
+  const isVital = row.urgency === 'p0';
+  const isAskedVital = isVital || row.flags.includes('urgency_lowered');
+  const isUnregulated = regulationStates.includes(row.state) && now - Date.parse(row.received_at) > unregulatedMs;
+  const place = urgencies.indexOf(row.urgency);
+  if (isVital && row.state === 'READY') return ['p0', 0];
+  if (isAskedVital && isUnregulated) return ['unregulated', vitalRank];
+  if (row.flags.includes('cancel_asked')) return ['cancel', 4];
+  if (hasNoReader(situation, row)) return ['nobody', 5 + place];
+  if (deadlineOf(row, directory) < now && !attendedStates.includes(row.state)) return ['overdue', 6 + place];
+  return null;
+}
+
+function ofExams(situation: Situation): Ranked[] {
+  const decision = (kind: ExamTrouble | 'late_report', rank: number, row: Row): Ranked => ({
+    id: kind + row.exam,
+    kind,
+    rank,
+    since: waitingSince(row),
+    row,
+  });
+  const troubled = situation.room.rows.flatMap((row) => {
+    const trouble = !isFinished(row) && troubleOf(situation, row);
+    return trouble ? [decision(...trouble, row)] : [];
+  });
+  const late = situation.lateReports.filter((row) => !hasTask(row, 'settle_late'));
+  return [...troubled, ...late.map((row) => decision('late_report', pressingRank, row))];
+}
+
+function rankOf(task: Task) {
+  if (task.alert === 'alarm') return vitalRank;
+  if (pressingTasks.includes(task.task)) return pressingRank;
+  return task.owner === 'duty_head' ? 8 : 10;
+}
+
+function ofTasks({role, incidents, tasks}: Situation): Ranked[] {
+  const incidentExams = new Set(role === 'support' ? [] : incidents.deliveries?.map((one) => one.exam));
+  return tasks.flatMap((row) =>
+    row.tasks
+      .filter((task) => task.alert && !(incidentExams.has(row.exam) && deliveryTasks.includes(task.task)))
+      .map((task) => ({
+        id: task.task + row.exam,
+        kind: 'task' as const,
+        rank: rankOf(task),
+        since: Date.parse(task.due_at),
+        row,
+        task,
+      })),
+  );
+}
+
+/** One incident for each hospital that gets no reports: it takes one call, however many they are. */
+function byHospital(deliveries: DeliveryIncident[]): Incident[] {
+  const least = <T extends string>(a: T | undefined, b: T | undefined) => (a && (!b || a < b) ? a : b);
+  const all = new Map<string, Incident>();
+  for (const {establishment, exam, urgency, since, state, version} of deliveries) {
+    const known = all.get(establishment);
+    all.set(establishment, {
+      key: establishment,
+      establishment,
+      exams: [...new Set([...(known?.exams ?? []), exam])],
+      urgency: least(known?.urgency, urgency),
+      since: least(known?.since, since),
+      delivery: known?.delivery ?? state,
+      isNoticeOnly: (known?.isNoticeOnly ?? true) && version === 0,
+    });
   }
-  return Array.from(all.values());
+  return [...all.values()];
+}
+
+function centreIncidents({sites, incidents}: Situation): Incident[] {
+  const stopped = sites.filter((one) => !one.in_service && one.wanted !== 'removed');
+  const draining = (incidents.centres ?? []).filter(
+    ({site, draining}) => draining && !stopped.some((one) => one.site === site),
+  );
+  return [
+    ...stopped.map(({site, service_problem}) => ({key: site, exams: [], site, serviceProblem: service_problem})),
+    ...draining.map(({site}) => ({key: site, exams: [], site, isDraining: true})),
+  ];
+}
+
+/** @param tasks an undelivered report that is among them is no incident besides */
+function ofIncidents(situation: Situation, tasks: Ranked[]): Ranked[] {
+  const {deliveries = [], kept = [], parked = [], images = []} = situation.incidents;
+  const asTask = new Set(
+    tasks.flatMap((one) => (one.kind === 'task' && deliveryTasks.includes(one.task.task) ? [one.row.exam] : [])),
+  );
+  const lists: [IncidentKind, number, Incident[]][] = [
+    ['centres', 2, centreIncidents(situation)],
+    ['deliveries', 9, byHospital(deliveries.filter(({exam}) => !asTask.has(exam)))],
+    [
+      'kept',
+      11,
+      kept.map(({exam, author, establishment, since, urgency}) => ({
+        key: exam + since,
+        exams: [exam],
+        author,
+        establishment,
+        since,
+        urgency: urgencies.find((one) => one === urgency),
+      })),
+    ],
+    ['parked', 11, parked.map(({exam, report, author, at}) => ({key: report, exams: [exam], author, since: at}))],
+    ['images', 12, images.map(({exam, establishment, since}) => ({key: exam, exams: [exam], establishment, since}))],
+  ];
+  return lists.flatMap(([kind, rank, incidents]) =>
+    incidents.map((incident) => ({
+      id: kind + incident.key,
+      kind,
+      rank: rank + urgencies.indexOf(incident.urgency ?? 'p0') / 10,
+      since: Date.parse(incident.since ?? '') || situation.now,
+      incident,
+    })),
+  );
+}
+
+function ofRoster({roster, now}: Situation): Ranked[] {
+  const absent = roster.shifts.filter((one) => one.state === 'absent');
+  return [
+    ...absent.map((shift) => ({
+      id: 'absent' + shift.reader + shift.from,
+      kind: 'absent' as const,
+      rank: 8,
+      since: Date.parse(shift.from),
+      shift,
+    })),
+    ...roster.understaffed.map((shortage) => ({
+      id: 'few' + shortage.agreement,
+      kind: 'understaffed' as const,
+      rank: 9,
+      since: now,
+      shortage,
+    })),
+  ];
+}
+
+/** Most urgent first, and the oldest first among those of one rank. */
+export function decisionsOf(situation: Situation): Decision[] {
+  const duty: Ranked[] = mayTakeDuty(situation) ? [{id: 'duty', kind: 'duty', rank: 2, since: 0}] : [];
+  const tasks = ofTasks(situation);
+  const counts = new Map<string, number>();
+  return [...duty, ...ofExams(situation), ...tasks, ...ofIncidents(situation, tasks), ...ofRoster(situation)]
+    .sort((a, b) => a.rank - b.rank || a.since - b.since)
+    .map((one) => {
+      const group = one.kind === 'task' ? 'task_' + one.task.task : 'duty_kind_' + one.kind;
+      const place = counts.get(group) ?? 0;
+      counts.set(group, place + 1);
+      return {...one, group, place};
+    });
 }
 
 /**
- * Reports, images, centres: an incident each.
- * @param told exams whose undelivered report is a task already
+ * Keeps the vital decisions, and the first few of each group.
+ * @param unfolded groups that are shown whole
+ * @returns `folded` has the number of hidden decisions, by group
  */
-function ofIncidents(desk: Desk, told: (string | undefined)[]): Decision[] {
-  const {centres = [], deliveries = [], kept = [], parked = [], images = []} = desk.incidents;
-  const stopped = (((desk.status && desk.status.sites) || []) as Json[]).filter(
-    (site) => !site.in_service && site.wanted !== 'removed',
-  );
-  const draining = centres.filter(
-    (one: Json) => one.draining && !stopped.some((site) => site.site === one.site),
-  );
-  const lost = stopped.map(({site, service_problem}) => ({site, service_problem})).concat(draining);
-  const owed = deliveries.filter((one: Json) => !told.includes(one.exam));
-  const lists: [string, number, Json[]][] = [
-    ['centres', 2, lost],
-    ['deliveries', 9, byHospital(owed)],
-    ['kept', 11, kept],
-    ['parked', 11, parked],
-    ['images', 12, images],
-  ];
-  return [].concat(
-    ...(lists.map(([kind, rank, list]) =>
-      list.map((about) => ({
-        id: [kind, about.site, about.establishment, about.report, !about.exams && about.exam].join(' '),
-        kind,
-        rank: rank + Math.max(0, classes.indexOf(about.urgency)) / 10,
-        since: Date.parse(about.since || about.at || '') || desk.now,
-        about,
-      })),
-    ) as any),
-  );
-}
-
-/** Who is missing on the roster. */
-function ofRoster(desk: Desk): Decision[] {
-  const absent = desk.roster.shifts.filter((one: Shift) => one.state === 'absent');
-  const few = desk.roster.understaffed;
-  return absent
-    .map((about: Shift) => ({
-      id: 'absent' + about.reader + about.from,
-      kind: 'absent',
-      rank: 8,
-      since: Date.parse(about.from),
-      about,
-    }))
-    .concat(
-      few.map((about: Json) => ({
-        id: 'few' + about.agreement,
-        kind: 'understaffed',
-        rank: 9,
-        since: desk.now,
-        about,
-      })),
-    );
-}
-
-/** Most urgent first; of the same urgency the oldest. */
-export function decisionsOf(desk: Desk): Decision[] {
-  const duty: Decision[] = mayTake(desk) ? [{id: 'duty', kind: 'duty', rank: 2, since: 0}] : [];
-  const hasTask = (row: Row) => row.tasks.some((one) => one.task === 'settle_late');
-  const late = desk.late
-    .filter((row) => !hasTask(row))
-    .map((row) => ({
-      id: 'late_report' + row.exam,
-      kind: 'late_report',
-      rank: 3,
-      since: Date.parse(row.ready_at || row.received_at),
-      row,
-    }));
-  const tasks = ofTasks(desk);
-  const told = tasks
-    .filter((one) => one.about && ofDelivery.has(one.about.task))
-    .map((one) => one.row && one.row.exam);
-  const incidents = ofIncidents(desk, told);
-  const all = duty
-    .concat(ofExams(desk), late, tasks, incidents, ofRoster(desk))
-    .sort((a, b) => a.rank - b.rank || a.since - b.since);
-  const count: {[kind: string]: number} = {};
+export function fold(all: Decision[], unfolded: string[]) {
+  const shown: Decision[] = [];
+  const folded = new Map<string, number>();
   for (const one of all) {
-    one.group = one.kind === 'task' && one.about ? 'task_' + one.about.task : 'duty_kind_' + one.kind;
-    one.at = count[one.group] || 0;
-    count[one.group] = one.at + 1;
+    if (one.rank <= vitalRank || one.place < shownPerGroup || unfolded.includes(one.group)) shown.push(one);
+    else folded.set(one.group, (folded.get(one.group) ?? 0) + 1);
   }
-  return all;
+  return {shown, folded};
+}
+
+const gravestGroups = ['task_new_report', 'task_phone_hospital', 'task_settle_late', 'duty_kind_centres'];
+
+export function toneOf({rank, group, kind}: Decision) {
+  if (rank <= vitalRank || gravestGroups.includes(group)) return 'bad';
+  if (kind === 'duty') return 'info';
+  return rank < 8 || kind === 'overdue' || kind === 'nobody' ? 'warn' : 'neutral';
+}
+
+function alertOf(one: Decision) {
+  if (one.kind === 'p0' || one.kind === 'unregulated') return 'alarm';
+  if (one.kind === 'task') return one.rank <= pressingRank ? one.task.alert : undefined;
+  return one.kind === 'overdue' ? one.row.alert : undefined;
+}
+
+/** The decision that sounds, if any. Its `id` changes whenever the user must hear it again. */
+export function alarmOf(all: Decision[]) {
+  const vital = all.filter((one) => alertOf(one) === 'alarm');
+  const first = vital[0] ?? all.find((one) => alertOf(one) === 'chime');
+  return first ? {id: `${first.id} ${vital.length}`, group: first.group, isVital: vital.length > 0} : null;
 }

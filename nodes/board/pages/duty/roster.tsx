@@ -1,11 +1,15 @@
 // The roster, and the dialogs that add, replace, move or remove a shift.
 
+import type {ReaderRow, ShiftRow} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {moment} from '../common/time';
-import type {Json} from '../common/types';
 import {Button, Dialog} from '../design/controls';
-import {openAsk, type Wanted} from './confirm_dialog';
-import type {Desk, Reader} from './data';
+import {Badge, Panel} from '../design/layout';
+import {openAsk, type AskedField, type Values} from './confirm_dialog';
+import {commandShift, defaultEnd, localTime, readerNames, splitShifts, utcHours} from './shifts';
+import {mayManage} from './situation';
+import {reasonField} from './steps';
+import type {DutyView, ViewProps} from './view';
 
 addTexts({
   duty_roster: ['Tableau de garde', 'Roster'],
@@ -31,7 +35,7 @@ addTexts({
     '{0} gets no more exams, but can sign the current one.',
   ],
   duty_binds: [
-    'ATTENTION : le tableau est vide en ce moment, et lit qui vient. Avec cette garde, QUI N’Y EST PAS NE REÇOIT PLUS RIEN.',
+    'ATTENTION : le tableau est vide en ce moment, donc tout lecteur connecté reçoit des examens. Avec cette garde, LES LECTEURS HORS DU TABLEAU N’EN REÇOIVENT PLUS.',
     'WARNING: the roster is empty, so every connected reader gets exams. Once this shift is added, READERS WHO ARE NOT ON THE ROSTER GET NONE.',
   ],
   duty_why_needed: ['il manque un lecteur', 'a reader is missing'],
@@ -43,179 +47,122 @@ addTexts({
   duty_until: ['À', 'Until'],
 });
 
-const readerRole = 32; // of Directory's `roles`
+const changes = ['replace', 'hours', 'strike'] as const;
+type Change = typeof changes[number];
 
-/** "2026-12-24T20:00", as the browser's field wants it, by this machine's clock. */
-function local(at: string | number) {
-  const day = new Date(at);
-  return new Date(day.getTime() - day.getTimezoneOffset() * 60000).toISOString().slice(0, 16);
-}
+const hoursText = ({from, until}: ShiftRow) => `${moment(from)} – ${moment(until)}`;
 
-/** Who is at a desk and has no guard now comes first: he can begin at once. */
-function readerNames(desk: Desk): string[] {
-  const onShift = new Set(
-    desk.roster.shifts.filter((one: Json) => one.state !== 'to come').map((one: Json) => one.reader),
-  );
-  const connected = new Set(desk.readers.map((one) => one.reader));
-  const place = (name: string) => (onShift.has(name) ? 2 : Number(!connected.has(name)));
-  const {compare} = new Intl.Collator();
-  const people = desk.directory ? desk.directory.people : [];
-  return people
-    .filter((one) => Math.floor(one.roles / readerRole) % 2 === 1)
-    .map((one) => one.name)
-    .sort((a, b) => place(a) - place(b) || compare(a, b));
-}
-
-const choices = (names: string[]): [string, string][] => names.map((one) => [one, one]);
-
-function fieldsOf(desk: Desk, what: string, shift: Json, whom: Reader | undefined): Wanted[] {
-  const names = readerNames(desk).filter((one) => one !== shift.reader);
-  const sites = (desk.directory ? desk.directory.sites : []).map((one) => one.name);
-  const own = desk.link.role === 'site_lead' ? [desk.me.site] : sites;
-  const isNew = what === 'add';
-  const hour = 3600000;
-  const hours: Wanted[] = [
-    {key: 'from', label: tr('duty_from'), type: 'datetime-local', value: local(shift.from || desk.now)},
-    {
-      key: 'until',
-      label: tr('duty_until'),
-      type: 'datetime-local',
-      value: local(shift.until || Math.ceil(desk.now / hour) * hour + 4 * hour),
-    },
+function hourFields(from: string | number, until: string | number): AskedField[] {
+  return [
+    {key: 'from', label: tr('duty_from'), type: 'datetime-local', value: localTime(from)},
+    {key: 'until', label: tr('duty_until'), type: 'datetime-local', value: localTime(until)},
   ];
-  const who: Wanted = {
-    key: 'person',
-    label: tr('duty_reader'),
-    value: whom ? whom.reader : names[0],
-    options: choices(names),
-  };
-  const where: Wanted = {
-    key: 'site',
-    label: tr('duty_site'),
-    value: whom ? whom.site : own[0],
-    options: own.map((one) => [one, placeName(one)]),
-  };
-  return ([] as Wanted[]).concat(
-    isNew || what === 'replace' ? who : [],
-    isNew ? where : [],
-    isNew || what === 'hours' ? hours : [],
-    {key: 'reason', label: tr('reason'), value: whom ? tr('duty_why_needed') : ''},
-  );
 }
 
-/** As the room knows a shift. */
-const known = (shift: Json) => ({
-  person: shift.reader,
-  site: shift.site,
-  from: shift.from,
-  until: shift.until,
-});
-
-function changeOf(what: string, shift: Json, values: {[key: string]: string}) {
-  const utc = (at: string) => new Date(at).toISOString();
-  const hours = values.from && {from: utc(values.from), until: utc(values.until)};
-  const before = what === 'add' ? undefined : known(shift);
-  const after =
-    what === 'strike'
-      ? undefined
-      : Object.assign(
-          {},
-          before,
-          hours,
-          values.person && {person: values.person},
-          values.site && {site: values.site},
-        );
-  return Object.assign({reason: values.reason}, before && {before}, after && {after});
+function readerField(names: string[], value = names[0]): AskedField {
+  return {key: 'person', label: tr('duty_reader'), value, options: names.map((one) => [one, one])};
 }
 
-/**
- * @param what add, replace, hours, strike
- * @param whom to add
- */
-export function openShift(desk: Desk, what: string, shift: Json = {}, whom?: Reader) {
-  const bindsAnew = what === 'add' && !desk.roster.binds;
-  openAsk(desk, (now) => ({
-    title: [tr('duty_shift_' + what), shift.reader].filter(Boolean).join(' · '),
+function siteField({role, me, directory}: DutyView, value?: string): AskedField {
+  const sites = role === 'site_lead' ? [me.site] : (directory?.sites.map((one) => one.name) ?? []);
+  const options = sites.map((one): [string, string] => [one, placeName(one)]);
+  return {key: 'site', label: tr('duty_site'), value: value ?? sites[0], options};
+}
+
+/** @param proposed a connected reader who is not on the roster */
+export function openNewShift(view: DutyView, proposed?: ReaderRow) {
+  const startsToBind = !view.roster.binds;
+  openAsk(view, (now) => ({
+    title: tr('duty_shift_add'),
     text: (
       <>
-        {tr('duty_shift_how_' + what, shift.reader || '')}
-        {bindsAnew && <span className="warn"> {tr('duty_binds')}</span>}
+        {tr('duty_shift_how_add')}
+        {startsToBind && <span className="warn"> {tr('duty_binds')}</span>}
       </>
     ),
-    fields: fieldsOf(now, what, shift, whom),
-    confirm: tr('duty_shift_' + what),
-    kind: what === 'strike' || bindsAnew ? 'danger' : 'main',
-    run: (values) => now.send('set_shift', changeOf(what, shift, values)),
-    done: (values) => [tr('duty_shift_' + what), shift.reader || values.person].join(' : '),
+    fields: [
+      readerField(readerNames(now), proposed?.reader),
+      siteField(now, proposed?.site),
+      ...hourFields(now.now, defaultEnd(now.now)),
+      reasonField(proposed && tr('duty_why_needed')),
+    ],
+    confirm: tr('duty_shift_add'),
+    kind: startsToBind ? 'danger' : 'main',
+    run: ({person, site, reason, ...hours}) =>
+      now.send('set_shift', {reason, after: {person, site, ...utcHours(hours)}}),
+    done: ({person}) => `${tr('duty_shift_add')} : ${person}`,
   }));
 }
 
-/** A site lead has the shifts of his own centre. */
-export function mayChange(desk: Desk, shift: Json) {
-  return desk.heads || (desk.link.role === 'site_lead' && shift.site === desk.me.site);
-}
-
-export function Roster({desk}: {desk: Desk}) {
-  const shifts = desk.roster.shifts as Json[];
-  const now = shifts
-    .filter((one) => one.state !== 'to come')
-    .sort((a, b) => a.state.localeCompare(b.state) || a.site.localeCompare(b.site));
-  const later = shifts.filter((one) => one.state === 'to come');
-  const mayAdd = desk.heads || desk.link.role === 'site_lead';
-  const list = (rows: Json[]) => (
-    <ul className="duty-list">
-      {rows.map((shift) => (
-        <ShiftRow key={shift.reader + shift.from + shift.site} desk={desk} shift={shift} />
-      ))}
-    </ul>
-  );
-  return (
-    <section className="panel" aria-labelledby="duty-roster">
-      <h2 id="duty-roster" tabIndex={-1}>
-        {tr('duty_roster')}
-      </h2>
-      {now.length === 0 && <p className="soft">{tr('duty_roster_none')}</p>}
-      {list(now)}
-      {later.length > 0 && (
-        <details>
-          <summary>{tr('duty_later', later.length)}</summary>
-          {list(later)}
-        </details>
-      )}
-      {mayAdd && (
-        <div className="actions">
-          <Button label={tr('duty_shift_add')} onClick={() => openShift(desk, 'add')} />
-        </div>
-      )}
-    </section>
-  );
-}
-
-function ShiftRow({desk, shift}: {desk: Desk; shift: Json}) {
-  const may = mayChange(desk, shift);
-  return (
-    <li>
-      <b className="duty-name">{shift.reader}</b>
-      <span className={shift.state === 'absent' ? 'bad' : 'soft'}>{tr('shift_' + shift.state)}</span>
-      <span className="soft">{`${placeName(shift.site)} ${moment(shift.from)} – ${moment(shift.until)}`}</span>
-      {may && <Button label={tr('duty_change')} onClick={() => openChoice(desk, shift)} />}
-    </li>
-  );
-}
-
-function openChoice(desk: Desk, shift: Json) {
-  const choose = (now: Desk, what: string) => {
-    now.open(null);
-    openShift(now, what, shift);
+export function openShiftChange(view: DutyView, change: Change, shift: ShiftRow) {
+  const before = commandShift(shift);
+  const after = (values: Values) => {
+    if (change === 'strike') return undefined;
+    return {...before, ...(change === 'hours' ? utcHours(values) : {person: values.person})};
   };
-  desk.open((now) => (
+  openAsk(view, (now) => ({
+    title: `${tr('duty_shift_' + change)} · ${shift.reader}`,
+    text: tr('duty_shift_how_' + change, shift.reader),
+    fields: [
+      ...(change === 'replace' ? [readerField(readerNames(now).filter((one) => one !== shift.reader))] : []),
+      ...(change === 'hours' ? hourFields(shift.from, shift.until) : []),
+      reasonField(),
+    ],
+    confirm: tr('duty_shift_' + change),
+    kind: change === 'strike' ? 'danger' : 'main',
+    run: (values) => now.send('set_shift', {reason: values.reason, before, after: after(values)}),
+    done: () => `${tr('duty_shift_' + change)} : ${shift.reader}`,
+  }));
+}
+
+function openChoice(view: DutyView, shift: ShiftRow) {
+  const choose = (now: DutyView, change: Change) => {
+    now.open(null);
+    openShiftChange(now, change, shift);
+  };
+  view.open((now) => (
     <Dialog
       title={`${shift.reader} · ${placeName(shift.site)}`}
       onClose={() => now.open(null)}
-      actions={['replace', 'hours', 'strike'].map((what) => (
-        <Button key={what} label={tr('duty_shift_' + what)} onClick={() => choose(now, what)} />
+      actions={changes.map((change) => (
+        <Button key={change} label={tr('duty_shift_' + change)} onClick={() => choose(now, change)} />
       ))}>
-      <p>{`${moment(shift.from)} – ${moment(shift.until)}`}</p>
+      <p>{hoursText(shift)}</p>
     </Dialog>
   ));
+}
+
+export function RosterPanel({view}: ViewProps) {
+  const {current, later} = splitShifts(view.roster.shifts);
+  const mayAdd = view.heads || view.role === 'site_lead';
+  const add = <Button label={tr('duty_shift_add')} icon="plus" isSmall onClick={() => openNewShift(view)} />;
+  return (
+    <Panel title={tr('duty_roster')} region="roster" actions={mayAdd && add}>
+      {current.length === 0 && <p className="duty-summary soft">{tr('duty_roster_none')}</p>}
+      <Shifts view={view} shifts={current} />
+      {later.length > 0 && (
+        <details>
+          <summary>{tr('duty_later', later.length)}</summary>
+          <Shifts view={view} shifts={later} />
+        </details>
+      )}
+    </Panel>
+  );
+}
+
+function Shifts({view, shifts}: ViewProps & {shifts: ShiftRow[]}) {
+  return (
+    <ul className="duty-list">
+      {shifts.map((shift) => (
+        <li key={shift.reader + shift.from + shift.site}>
+          <span className="duty-name">{shift.reader}</span>
+          {mayManage(view, shift.site) && (
+            <Button label={tr('duty_change')} kind="quiet" isSmall onClick={() => openChoice(view, shift)} />
+          )}
+          <Badge tone={shift.state === 'absent' ? 'bad' : 'neutral'}>{tr('shift_' + shift.state)}</Badge>
+          <span className="duty-details">{`${placeName(shift.site)} · ${hoursText(shift)}`}</span>
+        </li>
+      ))}
+    </ul>
+  );
 }

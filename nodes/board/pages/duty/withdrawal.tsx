@@ -3,8 +3,9 @@
 import {addTexts, tr} from '../common/labels';
 import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
-import type {Desk} from './data';
-import {openExam, openTask, StepButton} from './exam_actions';
+import {openTaskClosing, StepButton} from './exam_actions';
+import {ViewExam} from './parts';
+import type {ViewProps} from './view';
 
 addTexts({
   duty_replacement: ['Nouvelle lecture {0} : {1}', 'New reading {0}: {1}'],
@@ -20,31 +21,29 @@ addTexts({
  * The task can be closed by hand only when no reading is under way.
  * @param props row: of the withdrawn report
  */
-export function Replacement({desk, row, task}: {desk: Desk; row: Row; task: Task}) {
-  const children = desk.rows.filter((one) => one.parent === row.exam);
-  const child = children.find((one) => one.purpose === 'replacement') || children[0];
-  if (child) return <UnderWay desk={desk} child={child} />;
-  if (desk.room.isCut) return <p className="warn">{tr('duty_replacement_unlisted')}</p>;
+export function Replacement({view, row, task}: ViewProps & {row: Row; task: Task}) {
+  const children = view.room.rows.filter((one) => one.parent === row.exam);
+  const child = children.find((one) => one.purpose === 'replacement') ?? children[0];
+  if (child) return <UnderWay view={view} child={child} />;
+  if (view.room.isCut) return <p className="warn">{tr('duty_replacement_unlisted')}</p>;
   return (
-    <div className="duty-replacement">
-      <p className="bad">{tr('duty_replacement_none')}</p>
-      <div className="actions">
-        <StepButton desk={desk} row={row} name="read" kind="main" />
-        {desk.heads && <Button label={tr('duty_no_new_report')} onClick={() => openTask(desk, row, task)} />}
-      </div>
+    <div className="duty-line">
+      <span className="bad">{tr('duty_replacement_none')}</span>
+      <StepButton view={view} row={row} name="read" isMain />
+      {view.heads && (
+        <Button label={tr('duty_no_new_report')} isSmall onClick={() => openTaskClosing(view, row, task)} />
+      )}
     </div>
   );
 }
 
-function UnderWay({desk, child}: {desk: Desk; child: Row}) {
+function UnderWay({view, child}: ViewProps & {child: Row}) {
   const state = [tr('state_' + child.state), child.reader].filter(Boolean).join(' · ');
   return (
-    <div className="duty-replacement">
-      <p className="warn">{tr('duty_replacement', child.exam, state)}</p>
-      <div className="actions">
-        <StepButton desk={desk} row={child} name="direct" kind="main" />
-        <Button label={tr('duty_replacement_see')} onClick={() => openExam(desk, child.exam)} />
-      </div>
+    <div className="duty-line">
+      <span className="warn">{tr('duty_replacement', child.exam, state)}</span>
+      <StepButton view={view} row={child} name="direct" isMain />
+      <ViewExam exam={child.exam} label={tr('duty_replacement_see')} />
     </div>
   );
 }

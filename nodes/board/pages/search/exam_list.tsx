@@ -1,6 +1,164 @@
-import type {SectionProps} from '../shell/sections';
-import {SearchButton} from './search';
+// The exam list: open and closed exams, filtered, sorted and paged by the node.
 
-export function ExamList({link}: SectionProps) {
-  return <SearchButton link={link} />;
+import './labels';
+import './search.css';
+
+import {useRef, useState} from 'react';
+
+import type {SearchResults} from '../common/api_types';
+import {language, tr, trCount} from '../common/labels';
+import {clock} from '../common/time';
+import {Button} from '../design/controls';
+import {Empty, PageHeader} from '../design/layout';
+import {AskReason} from '../exam/dialog';
+import type {SectionProps} from '../shell/sections';
+import {pagingOf} from './cells';
+import {ExamTable} from './exam_table';
+import {FilterBar} from './filter_bar';
+import {countFilters, criteriaOf, defaultSort, noFilters, pageOf, type Filters} from './filters';
+import {useFilters, useSearch, type Search} from './use_search';
+
+const hospitalRoles = ['requester', 'technologist'];
+const patientSorts = /^-?(patient|birth_date|patient_number|procedure)$/;
+
+const grouped = (count: number) => count.toLocaleString(language());
+
+export function ExamList({me, address}: SectionProps) {
+  const {filters, isForeign, go} = useFilters(me, address.query);
+  // A reason holds for the patient that was searched for, and for no other.
+  const [stated, setStated] = useState({sealed: '', reason: ''});
+  const sealed = address.query.q ?? '';
+  const reason = stated.sealed === sealed ? stated.reason : '';
+  const search = useSearch(filters && criteriaOf(filters, reason));
+  const {results} = search;
+  const seesPatients = useRef(true);
+  if (results) seesPatients.current = results.sees_patients;
+  if (!filters) return null;
+  const total = results?.total;
+  return (
+    <div className="exam-list" data-region="search">
+      <PageHeader
+        title={tr('search_title')}
+        detail={
+          <span role="status">{total !== undefined && trCount('search_total', total, grouped(total))}</span>
+        }>
+        {search.at > 0 && <small>{tr('search_as_of', clock(search.at))}</small>}
+        <Button label={tr('search_refresh')} kind="quiet" isSmall onClick={search.refresh} />
+      </PageHeader>
+      <div className="panel flush">
+        <FilterBar
+          filters={filters}
+          onChange={go}
+          seesPatients={seesPatients.current}
+          choosesHospital={!me.establishment || !me.roles.every((role) => hospitalRoles.includes(role))}
+        />
+        <div className="filter-notes">
+          {isForeign && <p className="callout">{tr('search_foreign')}</p>}
+          {results && !results.complete && (
+            <p className="callout" role="alert">
+              {tr('search_incomplete', results.indexed_percent)}
+            </p>
+          )}
+          {results?.restricted && (
+            <Restriction filters={filters} onReason={(text) => setStated({sealed, reason: text})} />
+          )}
+          {reason && <p className="callout">{tr('search_widened', reason)}</p>}
+        </div>
+        <ExamTable
+          rows={results?.exams ?? []}
+          seesPatients={seesPatients.current}
+          sort={filters.sort || defaultSort}
+          onSort={(sort) => go({...filters, sort: sort === defaultSort ? '' : sort, page: ''})}
+        />
+        {results?.exams.length ? (
+          <Pager filters={filters} results={results} go={go} />
+        ) : (
+          <NoRows search={search} filters={filters} go={go} />
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Says what a reader cannot see, and lets them state a reason once they have named a patient or an exam. */
+function Restriction({filters, onReason}: {filters: Filters; onReason: (reason: string) => void}) {
+  const [isAsking, setIsAsking] = useState(false);
+  return (
+    <div className="callout calm">
+      {tr(patientSorts.test(filters.sort) ? 'search_restricted_sort' : 'search_restricted')}
+      {(filters.text || filters.birth_date) && (
+        <Button label={tr('search_widen')} isSmall onClick={() => setIsAsking(true)} />
+      )}
+      {isAsking && <AskReason onReason={onReason} onClose={() => setIsAsking(false)} />}
+    </div>
+  );
+}
+
+interface ListPartProps {
+  filters: Filters;
+  go: (filters: Filters) => void;
+}
+
+function NoRows({search, filters, go}: ListPartProps & {search: Search}) {
+  const {results, error} = search;
+  const clear = countFilters(filters) > 0 || filters.sort !== '';
+  const clearButton = clear && <Button label={tr('search_clear_all')} onClick={() => go(noFilters)} />;
+  if (error)
+    return (
+      <div role="alert">
+        <Empty icon="alert" title={error}>
+          <Button label={tr('search_retry')} onClick={search.refresh} /> {clearButton}
+        </Empty>
+      </div>
+    );
+  if (!results) return <p className="empty">{tr('search_busy')}</p>;
+  if (pageOf(filters) > 1)
+    return (
+      <Empty title={tr('search_past_end')}>
+        <Button label={tr('search_first')} onClick={() => go({...filters, page: ''})} />
+      </Empty>
+    );
+  if (!clear) return <Empty title={tr('search_no_exams')} />;
+  return (
+    <Empty icon="search" title={tr('search_none')}>
+      {filters.text && <p>{tr(results.sees_patients ? 'search_none_how' : 'search_none_tracking')}</p>}
+      {clearButton}
+    </Empty>
+  );
+}
+
+function Pager({filters, results, go}: ListPartProps & {results: SearchResults}) {
+  const page = pageOf(filters);
+  const total = results.total ?? 0;
+  const {first, last, lastPage, isAtLimit} = pagingOf(page, total);
+  const turn = (to: number) => {
+    go({...filters, page: to > 1 ? String(to) : ''});
+    scrollTo(0, 0);
+  };
+  return (
+    <nav className="pager" aria-label={tr('search_pages')}>
+      <span className="soft number">{tr('search_rows', grouped(first), grouped(last), grouped(total))}</span>
+      {isAtLimit && <span className="warn">{tr('search_at_limit')}</span>}
+      {lastPage > 1 && (
+        <div className="page-actions">
+          {page > 2 && <Button label={tr('search_first')} kind="quiet" isSmall onClick={() => turn(1)} />}
+          <Button
+            label={tr('search_previous')}
+            icon="left"
+            isIconOnly
+            disabled={page === 1}
+            onClick={() => turn(page - 1)}
+          />
+          <span className="number">{tr('search_page', page)}</span>
+          <Button
+            label={tr('search_next')}
+            icon="right"
+            isIconOnly
+            disabled={page >= lastPage}
+            onClick={() => turn(page + 1)}
+          />
+        </div>
+      )}
+    </nav>
+  );
 }

@@ -1,0 +1,134 @@
+// What the duty screen knows, and the figures that follow from it.
+
+import type {
+  Duty,
+  Incidents,
+  ReaderRow,
+  ReadersByFilter,
+  Roster,
+  Status,
+  Urgency,
+} from '../common/api_types';
+import type {Directory, Me, Row} from '../common/types';
+import {countOf, type ExamList} from '../exam/lists';
+
+export interface Situation {
+  me: Pick<Me, 'person' | 'site'>;
+  role: string;
+  now: number;
+  /** False while the screen does not follow the federation. */
+  isLive: boolean;
+  directory: Directory | null;
+  sites: Status['sites'];
+  duty: Duty;
+  /** The user is the duty head. */
+  heads: boolean;
+  /** The exams without a report. Its rows may be only the most urgent ones. */
+  room: ExamList;
+  /** The exams that have a task. */
+  tasks: Row[];
+  /** The exams that have a late report. */
+  lateReports: Row[];
+  readers: ReaderRow[];
+  roster: Pick<Roster, 'binds' | 'shifts' | 'understaffed'>;
+  incidents: Partial<Incidents>;
+  /** When the reading began, by exam. */
+  readingSince: Map<string, number>;
+  /** Which readers could read a waiting exam, and what excludes the others; by exam. */
+  eligibility: Map<string, ReadersByFilter>;
+}
+
+export const urgencies: Urgency[] = ['p0', 'p1', 'p2', 'p3'];
+
+const waitingStates = ['READY', 'OFFERED'];
+const readingStates = ['READING', 'PRELIMINARY'];
+const nearTargetShare = 0.6;
+
+export const isBeingRead = (row: Row) => readingStates.includes(row.state);
+export const hasTask = (row: Row, kind: string) => row.tasks.some((one) => one.task === kind);
+export const waitingSince = (row: Row) => Date.parse(row.ready_at || row.received_at);
+
+export const centreOf = ({directory}: Situation, name?: string) =>
+  directory?.sites.find((one) => one.name === name);
+export const hospitalOf = ({directory}: Situation, name?: string) =>
+  directory?.establishments.find((one) => one.name === name);
+
+/** In milliseconds; 0 until the directory has arrived. */
+function targetOf(directory: Directory | null, urgency: Urgency) {
+  return Number(directory?.rules?.[`target_${urgency}`] ?? 0);
+}
+
+/** When the exam should have been read, or taken by a regulator. */
+export function deadlineOf(row: Row, directory: Directory | null) {
+  if (row.deadline_at) return Date.parse(row.deadline_at);
+  return row.state === 'REQUESTED' ? Date.parse(row.received_at) + targetOf(directory, row.urgency) : Infinity;
+}
+
+export interface Standing {
+  waiting: number;
+  beingRead: number;
+  /** Exams that are not ready for a reader yet. */
+  upstream: number;
+  oldestMs: number;
+  targetMs: number;
+  /** Not all waiting exams are listed, so an older one may exist. */
+  isPartial: boolean;
+  verdict: 'ok' | 'tight' | 'late' | 'unlisted';
+}
+
+/** How the exams of one urgency stand against their target. */
+export function standingOf({room, directory, now, isLive}: Situation, urgency: Urgency): Standing {
+  const listed = room.rows.filter((row) => row.urgency === urgency && waitingStates.includes(row.state));
+  const oldestMs = Math.max(0, ...listed.map((row) => now - waitingSince(row)));
+  const targetMs = targetOf(directory, urgency);
+  const tightFrom = urgency === 'p0' ? 0 : targetMs * nearTargetShare; // a P0 should not wait at all
+  const verdict = !targetMs || oldestMs <= tightFrom ? 'ok' : oldestMs < targetMs ? 'tight' : 'late';
+  const waiting = countOf(room, {urgency, states: waitingStates});
+  const isPartial = waiting > listed.length;
+  return {
+    waiting,
+    beingRead: countOf(room, {urgency, states: [...readingStates, 'SUSPENDED']}),
+    upstream: countOf(room, {
+      urgency,
+      states: ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO', 'PROTOCOLLED', 'ACQUIRING', 'HELD'],
+    }),
+    oldestMs,
+    targetMs,
+    isPartial,
+    verdict: (isPartial || !isLive) && verdict !== 'late' ? 'unlisted' : verdict,
+  };
+}
+
+/** The P0 exams: without a reader, offered, and all others. `oldestMs` is null if none of the first is listed. */
+export function vitalsOf({room, now}: Situation) {
+  const count = (states?: string[]) => countOf(room, {urgency: 'p0', states});
+  const listed = room.rows.filter((row) => row.urgency === 'p0' && row.state === 'READY');
+  const waiting = count(['READY']);
+  const offered = count(['OFFERED']);
+  return {
+    waiting,
+    oldestMs: listed.length ? Math.max(0, ...listed.map((row) => now - waitingSince(row))) : null,
+    offered,
+    others: count() - waiting - offered,
+  };
+}
+
+export const isOfferedDuty = ({duty, me}: Situation) => String(duty.offered_to_id) === me.person;
+
+/** How long it is until the duty of an unreachable head may be taken, in milliseconds. */
+export function untilSuccession({duty, directory, now}: Situation) {
+  if (!duty.lost_since) return Infinity;
+  return Date.parse(duty.lost_since) + Number(directory?.rules?.duty_succession ?? 0) - now;
+}
+
+/** The duty is free, offered to the user, or its head has been unreachable for long. */
+export function mayTakeDuty(situation: Situation) {
+  const {role, heads, duty} = situation;
+  if (role !== 'duty_head' || heads) return false;
+  return !duty.head_id || isOfferedDuty(situation) || untilSuccession(situation) <= 0;
+}
+
+/** The duty head manages every centre, and a site lead their own. */
+export function mayManage({heads, role, me}: Situation, site: string) {
+  return heads || (role === 'site_lead' && site === me.site);
+}

@@ -1,0 +1,64 @@
+// The texts of the exam list's cells, of its pager and of its errors.
+
+import './labels';
+
+import type {SearchRow} from '../common/api_types';
+import {hasText, tr} from '../common/labels';
+import type {Tone} from '../design/layout';
+import {pageMax, pageSize} from './filters';
+
+/** "03/04/1959" or "04/1959". Anything but an HL7 date is shown as the hospital wrote it. */
+export function birthText(date = '') {
+  const parts = /^(\d{4})(\d\d)?(\d\d)?$/.exec(date);
+  return parts ? parts.slice(1).reverse().filter(Boolean).join('/') : date;
+}
+
+/** "18 min", "2 h 05". */
+export function turnaroundText(ms: number | null) {
+  if (ms === null) return '';
+  const minutes = Math.floor(ms / 60000);
+  if (minutes < 60) return `${minutes || '< 1'} min`;
+  return `${Math.floor(minutes / 60)} h ${String(minutes % 60).padStart(2, '0')}`;
+}
+
+const stateTones: Partial<Record<SearchRow['state'], Tone>> = {
+  NEEDS_INFO: 'warn',
+  HELD: 'warn',
+  SUSPENDED: 'warn',
+  VALIDATED: 'good',
+  DELIVERED: 'good',
+  CLOSED: 'good',
+  REFUSED: 'neutral',
+  CANCELLED: 'neutral',
+};
+
+export const stateTone = (state: SearchRow['state']) => stateTones[state] ?? 'info';
+
+/** The catalogue's label, or a shorter one where that would not fit a column. */
+export const stateText = (state: string) =>
+  tr(hasText('search_state_' + state) ? 'search_state_' + state : 'state_' + state);
+
+export interface Paging {
+  first: number;
+  last: number;
+  lastPage: number;
+  /** Rows follow that no page can reach. */
+  isAtLimit: boolean;
+}
+
+export function pagingOf(page: number, total: number): Paging {
+  return {
+    first: Math.min((page - 1) * pageSize + 1, total),
+    last: Math.min(page * pageSize, total),
+    lastPage: Math.min(Math.max(Math.ceil(total / pageSize), 1), pageMax),
+    isAtLimit: page === pageMax && total > page * pageSize,
+  };
+}
+
+/** The node explains a bad criterion in English, after its name. */
+export function errorText({code, message}: {code: string; message: string}) {
+  const subject = code === 'bad_value' && /\b(birth_date|text|period)\b/.exec(message)?.[1];
+  const key = 'search_error_' + (subject || code);
+  if (hasText(key)) return tr(key);
+  return code === 'unreachable' ? tr('unreachable') : message || code;
+}

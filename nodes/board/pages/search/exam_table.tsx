@@ -1,0 +1,119 @@
+// The rows of the exam list. Each cell has a class of its own, by which search.css lays a row out on a phone.
+
+import type {ReactNode} from 'react';
+
+import {examHref} from '../common/address';
+import type {SearchRow} from '../common/api_types';
+import {hasText, placeName, tr} from '../common/labels';
+import {patientName, procedureText} from '../common/patient';
+import {clock} from '../common/time';
+import {Badge} from '../design/layout';
+import {Table, type Column} from '../design/table';
+import {examName, Side} from '../exam/facts';
+import {birthText, stateText, stateTone, turnaroundText} from './cells';
+
+type Cell = (row: SearchRow) => ReactNode;
+
+const date: Cell = ({exam, received_at}) => (
+  <>
+    <span className="number">
+      {new Date(received_at).toLocaleDateString('fr-FR')} <span className="soft">{clock(received_at)}</span>
+    </span>
+    <small>
+      <a className="number" href={examHref(exam)}>
+        {exam}
+      </a>
+    </small>
+  </>
+);
+
+const name: Cell = ({patient}) =>
+  patient ? (
+    <b>{patientName({patient}) || tr('unknown')}</b>
+  ) : (
+    <span className="soft">{tr('search_withheld')}</span>
+  );
+
+const birth: Cell = ({patient}) => (
+  <span className="number">
+    {birthText(patient?.birth_date)}
+    {hasText('sex_' + patient?.sex) && <span className="soft">{' ' + tr('sex_' + patient?.sex)}</span>}
+  </span>
+);
+
+const procedure: Cell = (row) => {
+  const label = procedureText(row.procedure);
+  const details = [label && examName(row), row.purpose && tr('purpose_' + row.purpose)].filter(Boolean);
+  return (
+    <>
+      <span>
+        {label || examName(row)} <Side exam={row} />
+      </span>
+      {details.length > 0 && <small>{details.join(' · ')}</small>}
+    </>
+  );
+};
+
+const urgency: Cell = (row) => (
+  <span className={'urgency ' + row.urgency} title={tr('urgency_' + row.urgency)}>
+    <b>{row.urgency.toUpperCase()}</b>
+  </span>
+);
+
+const turnaround: Cell = ({turnaround_ms, late}) => (
+  <>
+    <span>{turnaroundText(turnaround_ms)}</span>
+    {late && <small className="bad">{tr('search_late')}</small>}
+  </>
+);
+
+function column(sortKey: string, cell: Cell, more?: Partial<Column<SearchRow>>): Column<SearchRow> {
+  return {
+    title: tr('search_column_' + sortKey),
+    sortKey,
+    cell: (row) => <div className={'found-' + sortKey}>{cell(row)}</div>,
+    ...more,
+  };
+}
+
+function columnsOf(seesPatients: boolean): Column<SearchRow>[] {
+  const ofPatient = [
+    column('patient', name),
+    column('birth_date', birth),
+    column('patient_number', ({patient}) => patient?.number, {from: 'tablet'}),
+  ];
+  return [
+    column('received_at', date),
+    ...(seesPatients ? ofPatient : []),
+    column('procedure', procedure, seesPatients ? {} : {sortKey: 'modality'}),
+    column('urgency', urgency),
+    column('state', ({state}) => <Badge tone={stateTone(state)}>{stateText(state)}</Badge>),
+    column('hospital', (row) => placeName(row.establishment), {from: 'tablet'}),
+    column('reader', (row) => row.reader, {from: 'laptop'}),
+    column('turnaround', turnaround, {from: 'tablet', isNumeric: true}),
+    column('accession', (row) => row.accession, {from: 'laptop'}),
+  ];
+}
+
+interface ExamTableProps {
+  rows: SearchRow[];
+  seesPatients: boolean;
+  sort: string;
+  onSort: (sort: string) => void;
+}
+
+export function ExamTable({rows, seesPatients, sort, onSort}: ExamTableProps) {
+  return (
+    <div className="found-list" data-region="found">
+      <Table
+        caption={tr('search_results')}
+        columns={columnsOf(seesPatients)}
+        rows={rows}
+        keyOf={(row) => row.exam}
+        hrefOf={(row) => examHref(row.exam)}
+        sort={sort}
+        onSort={onSort}
+      />
+    </div>
+  );
+}
