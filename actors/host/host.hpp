@@ -28,6 +28,7 @@
 #include "actors/host/clients/patient_queries.hpp"
 #include "actors/host/clients/reads.hpp"
 #include "actors/host/clients/reopening.hpp"
+#include "actors/host/clients/statistics_queries.hpp"
 #include "actors/host/clients/store_and_forward.hpp"
 #include "actors/host/clients/subscriptions.hpp"
 #include "actors/host/clients/uploads.hpp"
@@ -100,6 +101,7 @@ class Host {
   const replica::Replica& replica() const { return shell_.replica; }
   const HostSettings& settings() const { return shell_.settings; }
   const std::map<SiteId, PeerView>& peers() const { return peers_.all(); }
+  const PeerLinks& links() const { return shell_.links; }
   /// What readers wrote while nothing was decided here, on this node's disk, not in the room yet.
   std::vector<FileReport> kept_reports() const { return store_and_forward_.reports(); }
   std::vector<HospitalTrying> hospitals_trying() const { return shell_.ports.hospitals_trying(); }
@@ -208,6 +210,7 @@ class Host {
   BackgroundQueries background_{shell_, archives_};
   ArchiveQueries archive_queries_{shell_, background_};
   ExamLists exam_lists_{shell_, background_};
+  StatisticsQueries statistics_queries_{shell_, background_};
   PatientQueries patient_queries_{shell_, archives_, background_};
   Erasure erasure_{shell_, archives_};
   Expiry expiry_{shell_, peers_, archives_, local()};

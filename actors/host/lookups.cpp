@@ -5,6 +5,7 @@
 
 #include "actors/core/views/hospitals_view.hpp"
 #include "actors/core/views/queries.hpp"
+#include "actors/host/federation_status.hpp"
 #include "actors/host/node_status.hpp"
 #include "messages/types/exam_number.hpp"
 
@@ -81,6 +82,7 @@ std::vector<QueryReply> answer_query(const Host& host, const Query& query, Now n
     told = node_status(host, now);
     (*told)["hospitals_trying"] = views::hospitals_trying(view, host.hospitals_trying(), by);
   }
+  if (told && query.kind == QueryKind::federation) told = federation_status(host, now);
   if (told && query.kind == QueryKind::directory) {
     told = host.directory_query().reply(host.room().directory(), query.argument);
   }

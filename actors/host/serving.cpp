@@ -142,7 +142,7 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
     return;
   }
   if (!has_object_argument(query.kind) || query.kind == QueryKind::accounts ||
-      query.kind == QueryKind::studies) {
+      query.kind == QueryKind::studies || query.kind == QueryKind::federation) {
     for (QueryReply& reply : answer_query(*this, query, now, in.key)) {
       shell_.outbox.tell(in.connection, std::move(reply));
     }
@@ -159,6 +159,8 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
       return auditing_.answer(in.connection, in.key, query);
     case QueryKind::patient:
       return patient_queries_.ask(now, {in.connection, in.key, query});
+    case QueryKind::statistics:
+      return statistics_queries_.answer(now, {in.connection, in.key, query});
     default:
       return archive_queries_.answer(now, {in.connection, in.key, query});
   }

@@ -30,8 +30,9 @@ CommandFacts audit_facts(const Command& command) {
   return std::visit(
       []<class C>(const C& c) {
         CommandFacts facts;
-        facts.is_recorded = is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit,
-                                      ApplyDirectory, ChangeKey, RotateKey, ChangeSite, SetLevel>;
+        facts.is_recorded =
+            is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit, NoteFinding,
+                      ApplyDirectory, ChangeKey, RotateKey, ChangeSite, SetLevel>;
         if constexpr (requires { c.exam.key; }) {
           facts = {true, c.exam.id, &c.exam.key, {}};
         } else if constexpr (requires { ExamId{c.exam}; }) {

@@ -8,6 +8,7 @@
 #include "actors/core/search/entry.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/queries.hpp"
+#include "actors/core/views/studies_view.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::actors {
@@ -38,6 +39,7 @@ class PatientQueries::Reply {
     shown.push_back(audited(exam));
     const search::Patient who = search::entry_of(search::summary_of(exam), {}).patient;
     views::Json row = is_export_ ? views::exam_detail(view_, exam) : views::exam_row(view_, exam);
+    row.erase("candidate_studies");  // they may be other patients'
     row["patient"] = {{"birth_name", who.birth_name},
                       {"usual_name", who.usual_name},
                       {"given", who.given},
@@ -62,6 +64,7 @@ class PatientQueries::Reply {
   const views::View& view() const { return view_; }
 
   views::Json rows = views::Json::array();
+  views::Json unmatched = views::Json::array();
   std::vector<AuditedExam> shown;
   std::optional<PatientCursor> next;
 
@@ -108,6 +111,10 @@ void PatientQueries::ask(Now now, AskedQuery asked) {
 void PatientQueries::list_open(Now now, const AskedQuery& asked, const PatientRequest& request) {
   Reply reply({room_.state(), directory(), shell_.now(now)}, request.is_export);
   reply.next = PatientCursor{LogIndex{1}, {}};
+  if (!request.from.exam && request.exams.empty()) {
+    reply.unmatched =
+        views::unmatched_of_patient(reply.view(), request.hospital, request.number, reply.shown);
+  }
   std::size_t examined = 0;
   for (const auto& [id, slot] : room_.state().exams().slots()) {
     if (id < request.from.exam || slot.record.request.establishment != request.hospital) continue;
@@ -152,6 +159,7 @@ void PatientQueries::send(Now now, const AskedQuery& asked, const PatientRequest
   views::Json json = {{"as_of", room_.applied().value}, {"next", nullptr}};
   if (reply.next) json["next"] = {reply.next->index.value, reply.next->exam.value};
   json["exams"] = std::move(reply.rows);
+  json["unmatched"] = std::move(reply.unmatched);
   background_.reply(asked, patient_json_text(json));
 }
 
