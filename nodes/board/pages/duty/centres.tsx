@@ -55,7 +55,12 @@ const longWorkMinutes = 480;
 export function Centres({view}: ViewProps) {
   const {readers, roster, now} = view;
   const count = (state: string) => readers.filter((one) => one.state === state).length;
-  const counts = [readers.filter(hasExam).length, trCount('duty_free', count('free')), count('away'), count('rest')];
+  const counts = [
+    readers.filter(hasExam).length,
+    trCount('duty_free', count('free')),
+    count('away'),
+    count('rest'),
+  ];
   const leaving = roster.shifts.filter((one) => one.state === 'present' && leavesSoon(one, now)).length;
   return (
     <Panel title={tr('duty_readers')} count={readers.length} region="readers">
@@ -75,7 +80,9 @@ function Centre({view, site}: ViewProps & {site: CentreStatus}) {
     <section className="duty-centre" aria-label={placeName(site.site)}>
       <div className="duty-line">
         <h3 className={'duty-dot tone-' + tone}>{placeName(site.site)}</h3>
-        {!site.in_service && <b className="bad">{`${tr('link_down')} · ${tr('service_' + site.service_problem)}`}</b>}
+        {!site.in_service && (
+          <b className="bad">{`${tr('link_down')} · ${tr('service_' + site.service_problem)}`}</b>
+        )}
         {site.in_service && site.via && <Badge tone="warn">{tr('duty_relayed', placeName(site.via))}</Badge>}
         {site.closed_posts > 0 && <Badge tone="warn">{trCount('duty_closed', site.closed_posts)}</Badge>}
         {site.degraded && <Badge tone="warn">{tr('duty_works_degraded')}</Badge>}
@@ -111,7 +118,9 @@ function ReaderLine({view, reader}: ViewProps & {reader: ReaderRow}) {
   return (
     <li>
       <span className="duty-name">{reader.reader}</span>
-      {maySetAway && <Button label={tr('duty_set_away')} kind="quiet" isSmall onClick={() => openAway(view, reader)} />}
+      {maySetAway && (
+        <Button label={tr('duty_set_away')} kind="quiet" isSmall onClick={() => openAway(view, reader)} />
+      )}
       <Badge tone={hasExam(reader) ? 'info' : reader.state === 'free' && view.isLive ? 'good' : 'neutral'}>
         {tr((hasExam(reader) ? 'duty_in_' : 'mode_') + reader.state)}
       </Badge>
@@ -130,7 +139,9 @@ function ReaderLine({view, reader}: ViewProps & {reader: ReaderRow}) {
           ) : (
             <span>{tr('duty_ends', clock(shift.until))}</span>
           ))}
-        {reader.units >= longWorkMinutes && <span className="warn">{tr('duty_tired', Math.floor(reader.units / 60))}</span>}
+        {reader.units >= longWorkMinutes && (
+          <span className="warn">{tr('duty_tired', Math.floor(reader.units / 60))}</span>
+        )}
       </span>
     </li>
   );

@@ -9,9 +9,7 @@ import {DraftStatus} from '../drafts/ask_text';
 import {useDraft, type DraftHandle} from '../drafts/drafts';
 import type {DutyView} from './view';
 
-addTexts({
-  duty_optional: ['facultatif', 'optional'],
-});
+addTexts({duty_optional: ['facultatif', 'optional']});
 
 export interface AskedField {
   key: string;

@@ -92,7 +92,11 @@ export function Decisions({view, all, mayLackSome}: ViewProps & {all: Decision[]
   const {shown, folded} = fold(all, unfolded);
   const decides = view.heads || view.role === 'support';
   return (
-    <Panel title={tr(decides ? 'duty_decisions' : 'duty_watched')} count={all.length} isFlush region="decisions">
+    <Panel
+      title={tr(decides ? 'duty_decisions' : 'duty_watched')}
+      count={all.length}
+      isFlush
+      region="decisions">
       {mayLackSome && <p className="duty-calm warn">{tr('duty_may_lack')}</p>}
       {all.length === 0 && (
         <p className="duty-calm">
@@ -157,12 +161,16 @@ function DecisionCard({view, decision}: ViewProps & {decision: Decision}) {
   if ('row' in decision) return <ExamCard view={view} decision={decision} />;
   if (decision.kind === 'absent') return <AbsenceCard view={view} shift={decision.shift} />;
   if (decision.kind === 'duty') {
-    const take = <Button label={tr('duty_take')} kind="main" hint="g" isSmall onClick={() => openHandover(view)} />;
+    const take = (
+      <Button label={tr('duty_take')} kind="main" hint="g" isSmall onClick={() => openHandover(view)} />
+    );
     return <Card title={holderText(view)} actions={take} />;
   }
   if (decision.kind === 'understaffed') {
     const {agreement, readers, readers_min} = decision.shortage;
-    const add = <Button label={tr('duty_shift_add')} kind="main" isSmall onClick={() => openNewShift(view)} />;
+    const add = (
+      <Button label={tr('duty_shift_add')} kind="main" isSmall onClick={() => openNewShift(view)} />
+    );
     return (
       <Card
         title={tr(decision.group)}
@@ -208,7 +216,9 @@ function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
       }>
       {task && <TaskReason link={view.link} row={row} task={task.task} />}
       {task?.task === 'new_report' && <Replacement view={view} row={row} task={task} />}
-      {(kind === 'p0' || kind === 'nobody') && view.heads && <ReaderShortlist view={view} row={row} place={place} />}
+      {(kind === 'p0' || kind === 'nobody') && view.heads && (
+        <ReaderShortlist view={view} row={row} place={place} />
+      )}
     </Card>
   );
 }

@@ -115,9 +115,12 @@ function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
   const calmText = view.isLive ? offeredText || tr('duty_vital_none') : tr('duty_vital_unknown');
   const isGood = view.isLive && !offeredText;
   return (
-    <div className={`duty-vital ${isVital ? 'is-vital' : isGood ? 'tone-good' : 'tone-warn'}`} data-region="vital">
+    <div
+      className={`duty-vital ${isVital ? 'is-vital' : isGood ? 'tone-good' : 'tone-warn'}`}
+      data-region="vital">
       <b role={isVital ? 'alert' : 'status'}>
-        <Icon name={isGood && !isVital ? 'check' : 'alert'} /> {isVital ? tr('duty_vital_waits', waiting) : calmText}
+        <Icon name={isGood && !isVital ? 'check' : 'alert'} />{' '}
+        {isVital ? tr('duty_vital_waits', waiting) : calmText}
       </b>
       {isVital && oldestMs !== null && <b className="number">{age(oldestMs)}</b>}
       {isVital && offeredText && <span>{offeredText}</span>}

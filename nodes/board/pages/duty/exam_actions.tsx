@@ -97,7 +97,11 @@ function ExamSteps({shared, row}: {shared: DutyView; row: Row}) {
   const view = {...shared, open, confirm};
   const names = offeredSteps(view, row);
   useKeys(
-    names.map((name) => ({key: steps[name].key, label: tr('duty_step_' + name), run: () => openStep(view, row, name)})),
+    names.map((name) => ({
+      key: steps[name].key,
+      label: tr('duty_step_' + name),
+      run: () => openStep(view, row, name),
+    })),
   );
   return (
     <>

@@ -82,8 +82,12 @@ export function DutyHolder({view}: ViewProps) {
         {duty.offered_to && !isOfferedDuty(view) && (
           <span className="warn">{tr('duty_guard_offered', duty.offered_to)}</span>
         )}
-        {duty.lost_since && <b className="bad">{tr('duty_guard_lost', age(now - Date.parse(duty.lost_since)))}</b>}
-        {isOtherHead && duty.lost_since && succession > 0 && <span>{tr('duty_guard_soon', age(succession))}</span>}
+        {duty.lost_since && (
+          <b className="bad">{tr('duty_guard_lost', age(now - Date.parse(duty.lost_since)))}</b>
+        )}
+        {isOtherHead && duty.lost_since && succession > 0 && (
+          <span>{tr('duty_guard_soon', age(succession))}</span>
+        )}
         {isOtherHead && <span className="soft">{tr('duty_guard_look')}</span>}
       </div>
       {heads && (
@@ -107,7 +111,8 @@ function otherHeads({directory, me}: DutyView): [string, string][] {
     .map((one) => [String(one.id), one.name]);
 }
 
-const nameOf = (view: DutyView, id: string) => otherHeads(view).find(([one]) => one === id)?.[1] ?? tr('duty_nobody');
+const nameOf = (view: DutyView, id: string) =>
+  otherHeads(view).find(([one]) => one === id)?.[1] ?? tr('duty_nobody');
 
 function personField(key: string, options: [string, string][]): AskedField {
   return {key, label: tr('duty_person'), value: options[0]?.[0], options};
@@ -146,7 +151,10 @@ function TakeDialog({view}: ViewProps) {
   const {duty, room} = view;
   const take = () =>
     run(async () => {
-      await view.send('take_duty', {number: duty.number, seen: room.rows.slice(0, seenMax).map((row) => row.exam)});
+      await view.send('take_duty', {
+        number: duty.number,
+        seen: room.rows.slice(0, seenMax).map((row) => row.exam),
+      });
       view.confirm(tr('duty_guard_mine'));
       view.open(null);
     });

@@ -71,7 +71,9 @@ function OfUrgency({view, urgency}: ViewProps & {urgency: string}) {
     <section>
       <h3>
         <Urgency value={urgency} /> <span className="count">{count}</span>{' '}
-        {count > rows.length && <span className="warn">{trCount('duty_not_listed', count - rows.length)}</span>}
+        {count > rows.length && (
+          <span className="warn">{trCount('duty_not_listed', count - rows.length)}</span>
+        )}
       </h3>
       <ul>
         {rows.map((row) => (

@@ -76,7 +76,12 @@ export function LateReportDialog({view, number}: ViewProps & {number: string}) {
     </>
   );
   return (
-    <Dialog title={`${tr('duty_kind_late_report')} · ${number}`} exam={number} isWide onClose={close} actions={actions}>
+    <Dialog
+      title={`${tr('duty_kind_late_report')} · ${number}`}
+      exam={number}
+      isWide
+      onClose={close}
+      actions={actions}>
       {exam && (
         <>
           <PatientBanner exam={exam} />

@@ -74,7 +74,8 @@ function troubleOf(situation: Situation, row: Row): [ExamTrouble, number] | null
   const {now, directory} = situation;
   const isVital = row.urgency === 'p0';
   const isAskedVital = isVital || row.flags.includes('urgency_lowered');
-  const isUnregulated = regulationStates.includes(row.state) && now - Date.parse(row.received_at) > unregulatedMs;
+  const isUnregulated =
+    regulationStates.includes(row.state) && now - Date.parse(row.received_at) > unregulatedMs;
   const place = urgencies.indexOf(row.urgency);
   if (isVital && row.state === 'READY') return ['p0', 0];
   if (isAskedVital && isUnregulated) return ['unregulated', vitalRank];
@@ -147,7 +148,12 @@ function centreIncidents({sites, incidents}: Situation): Incident[] {
     ({site, draining}) => draining && !stopped.some((one) => one.site === site),
   );
   return [
-    ...stopped.map(({site, service_problem}) => ({key: site, exams: [], site, serviceProblem: service_problem})),
+    ...stopped.map(({site, service_problem}) => ({
+      key: site,
+      exams: [],
+      site,
+      serviceProblem: service_problem,
+    })),
     ...draining.map(({site}) => ({key: site, exams: [], site, isDraining: true})),
   ];
 }
@@ -156,7 +162,9 @@ function centreIncidents({sites, incidents}: Situation): Incident[] {
 function ofIncidents(situation: Situation, tasks: Ranked[]): Ranked[] {
   const {deliveries = [], kept = [], parked = [], images = []} = situation.incidents;
   const asTask = new Set(
-    tasks.flatMap((one) => (one.kind === 'task' && deliveryTasks.includes(one.task.task) ? [one.row.exam] : [])),
+    tasks.flatMap((one) =>
+      one.kind === 'task' && deliveryTasks.includes(one.task.task) ? [one.row.exam] : [],
+    ),
   );
   const lists: [IncidentKind, number, Incident[]][] = [
     ['centres', 2, centreIncidents(situation)],
@@ -173,8 +181,16 @@ function ofIncidents(situation: Situation, tasks: Ranked[]): Ranked[] {
         urgency: urgencies.find((one) => one === urgency),
       })),
     ],
-    ['parked', 11, parked.map(({exam, report, author, at}) => ({key: report, exams: [exam], author, since: at}))],
-    ['images', 12, images.map(({exam, establishment, since}) => ({key: exam, exams: [exam], establishment, since}))],
+    [
+      'parked',
+      11,
+      parked.map(({exam, report, author, at}) => ({key: report, exams: [exam], author, since: at})),
+    ],
+    [
+      'images',
+      12,
+      images.map(({exam, establishment, since}) => ({key: exam, exams: [exam], establishment, since})),
+    ],
   ];
   return lists.flatMap(([kind, rank, incidents]) =>
     incidents.map((incident) => ({

@@ -101,7 +101,11 @@ export function ReaderShortlist({view, row, place}: RowProps & {place: number}) 
       })}
       {spare && (
         <li>
-          <Button label={tr('duty_add_to_roster', spare.reader)} isSmall onClick={() => openNewShift(view, spare)} />
+          <Button
+            label={tr('duty_add_to_roster', spare.reader)}
+            isSmall
+            onClick={() => openNewShift(view, spare)}
+          />
           <span className="soft">{tr('duty_who_roster', offRoster.length)}</span>
         </li>
       )}

@@ -26,7 +26,7 @@ const approaches = ['free', 'rest', 'aside', 'away', 'busy'] as const;
 
 export interface Candidate {
   reader: ReaderRow;
-  approach: typeof approaches[number];
+  approach: (typeof approaches)[number];
   /** The exam that the reader has now. */
   current: Row | undefined;
 }

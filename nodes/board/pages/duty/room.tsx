@@ -37,7 +37,12 @@ addTexts({
   duty_withdrawn: ['à relire', 'to be read again'],
 });
 
-const verdictTones: Record<Standing['verdict'], Tone> = {ok: 'good', tight: 'warn', unlisted: 'warn', late: 'bad'};
+const verdictTones: Record<Standing['verdict'], Tone> = {
+  ok: 'good',
+  tight: 'warn',
+  unlisted: 'warn',
+  late: 'bad',
+};
 const openExamsShown = 15;
 
 export function UrgencyTiles({view}: ViewProps) {
@@ -100,7 +105,9 @@ function columnsOf({now, directory}: DutyView): Column<Row>[] {
       title: tr('duty_column_wait'),
       isNumeric: true,
       cell: (row) => (
-        <span className={deadlineOf(row, directory) < now ? 'bad' : undefined}>{age(now - waitingSince(row))}</span>
+        <span className={deadlineOf(row, directory) < now ? 'bad' : undefined}>
+          {age(now - waitingSince(row))}
+        </span>
       ),
     },
   ];
@@ -109,7 +116,9 @@ function columnsOf({now, directory}: DutyView): Column<Row>[] {
 export function OpenExamsPanel({view}: ViewProps) {
   const total = countOf(view.room, {});
   const rows = view.room.rows.slice(0, openExamsShown);
-  const all = <Button label={`${tr('duty_sheet')} ${total}`} hint="l" isSmall onClick={() => openSheet(view)} />;
+  const all = (
+    <Button label={`${tr('duty_sheet')} ${total}`} hint="l" isSmall onClick={() => openSheet(view)} />
+  );
   return (
     <Panel title={tr('duty_open_exams')} isFlush region="open-exams" actions={total > 0 && all}>
       {total === 0 && <p className="duty-calm">{tr('duty_open_none')}</p>}

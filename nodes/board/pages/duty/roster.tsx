@@ -48,7 +48,7 @@ addTexts({
 });
 
 const changes = ['replace', 'hours', 'strike'] as const;
-type Change = typeof changes[number];
+type Change = (typeof changes)[number];
 
 const hoursText = ({from, until}: ShiftRow) => `${moment(from)} – ${moment(until)}`;
 

@@ -1,14 +1,6 @@
 // What the duty screen knows, and the figures that follow from it.
 
-import type {
-  Duty,
-  Incidents,
-  ReaderRow,
-  ReadersByFilter,
-  Roster,
-  Status,
-  Urgency,
-} from '../common/api_types';
+import type {Duty, Incidents, ReaderRow, ReadersByFilter, Roster, Status, Urgency} from '../common/api_types';
 import type {Directory, Me, Row} from '../common/types';
 import {countOf, type ExamList} from '../exam/lists';
 
@@ -61,7 +53,9 @@ function targetOf(directory: Directory | null, urgency: Urgency) {
 /** When the exam should have been read, or taken by a regulator. */
 export function deadlineOf(row: Row, directory: Directory | null) {
   if (row.deadline_at) return Date.parse(row.deadline_at);
-  return row.state === 'REQUESTED' ? Date.parse(row.received_at) + targetOf(directory, row.urgency) : Infinity;
+  return row.state === 'REQUESTED'
+    ? Date.parse(row.received_at) + targetOf(directory, row.urgency)
+    : Infinity;
 }
 
 export interface Standing {

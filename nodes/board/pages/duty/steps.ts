@@ -90,7 +90,7 @@ const table = {
     key: 'e',
     command: 'pin',
     fields: {on: true},
-   
+
     suits: (row: Row) => !isPinned(row) && !isBeingRead(row),
   },
   unpin: {key: 'e', command: 'pin', fields: {on: false}, suits: isPinned},
@@ -118,7 +118,7 @@ const table = {
   abandon: {
     key: 'x',
     command: 'cancel',
-   
+
     isDangerous: true,
     // What has begun is cancelled when its hospital asks.
     suits: (row: Row) => ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO', 'PROTOCOLLED'].includes(row.state),

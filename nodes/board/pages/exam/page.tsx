@@ -7,6 +7,7 @@ import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {Button} from '../design/controls';
 import {Empty} from '../design/layout';
+import {DutyActions} from '../duty/exam_actions';
 import type {SectionProps} from '../shell/sections';
 import {AskReason} from './dialog';
 import {ExamView, useExamAccess} from './view';
@@ -39,7 +40,7 @@ function OneExam({number, link}: {number: string; link: Link}) {
   if (!exam)
     return refusal ? <NotShown text={`${number} : ${refusal}`} /> : <p className="soft">{tr('loading')}</p>;
   return (
-    <ExamView exam={exam} access={access} link={link}>
+    <ExamView exam={exam} access={access} link={link} actions={<DutyActions exam={exam} />}>
       {actingRoles.includes(link.role) && exam.allows.length > 0 && (
         <a className="button main" href={href(link.role, exam.exam)}>
           {tr('exam_act')}
