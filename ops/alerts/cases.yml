@@ -128,6 +128,16 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieAuditFailing",alertstate="firing"})'
         eval_time: 4m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: VigieReportPdfFails
+    interval: 30s
+    input_series:
+      - {series: 'vigie_report_pdfs_total{site="lyon",result="failed"}', values: '0x4 1x10'}
+      - {series: 'vigie_report_pdfs_total{site="lyon",result="ok"}', values: '0+1x14'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieReportPdfFails",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieReportPdfFails",alertstate="firing"})'
+        eval_time: 3m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
   - name: VigieAuditLinesLost
     interval: 30s
     input_series:

@@ -353,6 +353,13 @@ groups:
             A hospital has waited {{ humanizeDuration $value }} for a signed report. A patient's treatment may depend on
             it.
           runbook: ops/docs/runbook-alerts.md#vigiereportundelivered
+      - alert: VigieReportPdfFails
+        expr: increase(vigie_report_pdfs_total{result="failed"}[1h]) > 0
+        labels: {severity: ticket, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} could not render a report as a PDF. The hospital was sent its text instead.
+          runbook: ops/docs/runbook-alerts.md#vigiereportpdffails
       - alert: VigieFeedSilent
         # Not while the hospital is sending to another centre.
         expr: >-

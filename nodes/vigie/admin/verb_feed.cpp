@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "actors/core/delivery/report_message.hpp"
+#include "actors/core/delivery/report_printing.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
@@ -13,6 +14,7 @@
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/hospital_clocks.hpp"
 #include "nodes/mllp/mllp_client.hpp"
+#include "nodes/pdf/renderer.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "ops/telemetry/log.hpp"
@@ -102,13 +104,20 @@ Result<std::string> test_order(const settings::FeedSettings& feed, bool is_live)
   }
   order.processing_id = is_live ? "P" : "T";
   order.pid = "PID|1||ESSAI^^^VIGIE^PI||ESSAI^VIGIE^^^^^L||19000101|U";
+  if (feed.cda_format == settings::FeedCdaFormat::pdf) {  // a CDA needs the identity
+    order.identity.birth_name = order.identity.ipp = "ESSAI";
+    order.identity.given = "VIGIE";
+    order.identity.birth_date = "19000101";
+    order.procedure = "ESSAI^Message d'essai^L";
+  }
   order.pv1 = "PV1|1|E";
   order.orc2 = order.obr2 = "ESSAI^VIGIE";
   order.obr4 = "ESSAI^Message d'essai^L";
   return hl7::seal(std::move(order));
 }
 
-Result<delivery::Outgoing> test_message(const hospital::LiveFeed& live, bool is_live) {
+Result<delivery::Outgoing> test_message(const hospital::LiveFeed& live, const Directory& directory,
+                                        bool is_live) {
   auto order = test_order(live.settings, is_live);
   if (!order) return order.error();
   const UtcTime now = utc_now();
@@ -126,7 +135,15 @@ Result<delivery::Outgoing> test_message(const hospital::LiveFeed& live, bool is_
   report.at = job.record.signed_at;
   report.text = test_text;
   job.record.reports = {report};
-  return delivery::report_message(job, *live.feed, live.clock);
+  if (!delivery::needs_pdf(job, *live.feed))
+    return delivery::report_message(job, *live.feed, live.clock);
+  if (!live.feed->establishments.empty())
+    job.record.request.establishment = live.feed->establishments.front().id;
+  const auto printed =
+      delivery::printed_report(job, directory, live.clock, delivery::PrintedAs::signed_version);
+  auto pdf = printed ? pdf::render(*printed) : printed.error();
+  if (!pdf) return pdf.error();
+  return delivery::report_message(job, *live.feed, live.clock, std::move(pdf).value());
 }
 
 struct HospitalAnswer {
@@ -174,7 +191,7 @@ int test_feed(const Globals& globals, const FeedTestWish& wish) {
     clocks.set_directory(std::make_shared<Directory>(found->directory));
     live.clock = clocks.of(live.feed->establishments.front().id);
   }
-  auto message = test_message(live, wish.is_live);
+  auto message = test_message(live, found->directory, wish.is_live);
   if (!message) return complain(message.error());
   const std::string id = message->id;
   const std::string to = (found->feed.results->tls ? "mllps://" : "mllp://") +
