@@ -1,176 +1,158 @@
-// A hospital's actions on one of its exams. Each states its effect before it runs.
+// An exam's full record, with the hospital's actions on it. Each action states its effect before it runs.
 
 import {useEffect, useState} from 'react';
 
-import {addTexts, tr} from '../common/labels';
+import {examHref} from '../common/address';
+import {useKeys, type Shortcut} from '../common/keys';
+import {tr} from '../common/labels';
 import {command, type Link, type Refused} from '../common/link';
+import {navigate} from '../common/router';
 import {Button} from '../design/controls';
-import {AskText} from '../drafts/ask_text';
+import {AskText, type AskTextProps} from '../drafts/ask_text';
 import {ExamDialog} from '../exam/dialog';
-import {DialogKeys} from './alarm';
-import {nameOf, reportsOf, type HospitalExam} from './exams';
-import {Raise} from './urgency';
+import type {ExamList} from '../exam/lists';
+import {printReport} from '../exam/pdf';
+import {useAddressedExam} from '../worklist/addressed_exam';
+import {canRecordDose} from './acquisition';
+import {DoseDialog} from './completion';
+import {nameOf, reportsOf, type HospitalExam} from './exam_state';
+import {RaiseDialog} from './urgency';
+import {useSelectedExam} from './use_exams';
 
-addTexts({
-  hospital_print: ['Imprimer', 'Print'],
-  hospital_drop: ['Plus besoin de l’examen', 'Exam no longer needed'],
-  hospital_drop_before: [
-    '{0} : la demande est annulée tout de suite, l’examen n’est pas fait.',
-    '{0}: the request is cancelled immediately, and the exam is not performed.',
-  ],
-  hospital_drop_after: [
-    '{0} : l’examen a commencé. L’annulation est demandée à la garde, qui répond. Sans réponse, il est lu.',
-    '{0}: the exam has started. The on-call service is asked to cancel it. Without an answer, the exam is read.',
-  ],
-  hospital_drop_asked: [
-    '{0} : annulation demandée à la garde',
-    '{0}: cancellation requested from the on-call service',
-  ],
-  hospital_second: ['Seconde lecture', 'Second reading'],
-  hospital_second_how: [
-    'Un autre radiologue relit les images. Le premier compte rendu reste.',
-    'Another radiologist reads the images. The first report stays.',
-  ],
-  hospital_second_asked: [
-    '{0} : seconde lecture demandée, la réponse arrivera ici',
-    '{0}: second reading requested; the result will appear here',
-  ],
-  hospital_give: ['Au service de jour', 'Give to the day service'],
-  hospital_give_how: [
-    'Votre service de jour le lit à la place de la garde, qui ne le lira pas.',
-    'Your day service reads the exam. The on-call service will not.',
-  ],
-  hospital_give_to: ['Qui le lit (nom ou service)', 'Reader (name or department)'],
-  hospital_add: ['Compléter la demande', 'Add to the request'],
-  hospital_done_as: ['{0} : {1}, c’est fait', '{0}: {1}, done'],
-});
+/** The exam whose record is open, by a click or by its address. */
+export function useOpenedExam(link: Link, exams: HospitalExam[], list: ExamList) {
+  const [opened, open] = useSelectedExam(exams);
+  const openByNumber = (number: string) => {
+    const exam = exams.find((one) => one.exam === number);
+    if (exam) open(exam);
+    else navigate(examHref(number), true);
+  };
+  useAddressedExam(link.role, openByNumber, list.isLoaded);
+  return [opened, open] as const;
+}
 
-const begun = ['ACQUIRING', 'READY', 'OFFERED', 'READING', 'PRELIMINARY', 'SUSPENDED'];
+const startedStates = ['ACQUIRING', 'READY', 'OFFERED', 'READING', 'PRELIMINARY', 'SUSPENDED'];
 
-/**
- * Cancels, or has it asked for: that is no refusal to whoever asks.
- * @returns what was done
- */
-async function drop(link: Link, exam: HospitalExam, reason: string): Promise<string> {
+/** The room refuses to cancel an exam that has started, and passes the request on instead. */
+async function cancel(link: Link, exam: HospitalExam, reason: string) {
   try {
     await command('cancel', link.role, {exam: exam.exam, reason});
-    return tr('hospital_done_as', nameOf(exam), tr('state_CANCELLED'));
+    return tr('hospital_dropped', nameOf(exam));
   } catch (error) {
-    const refused = error as Refused;
-    if (!refused.body || refused.body.why !== 'cancel_asked') throw error;
+    if ((error as Refused).body?.why !== 'cancel_asked') throw error;
     return tr('hospital_drop_asked', nameOf(exam));
   }
 }
 
-/** What each of the other steps asks and does. */
-function steps(link: Link, exam: HospitalExam, onTell: (text: string) => void): {[step: string]: any} {
+/** `send` resolves to the confirmation. */
+type TextAction = Pick<AskTextProps, 'label' | 'text' | 'kind'> & {send: (text: string) => Promise<string>};
+
+function textActions(link: Link, exam: HospitalExam): Record<string, TextAction | undefined> {
   const name = nameOf(exam);
-  const tellDone = (step: string) => () => onTell(tr('hospital_done_as', name, tr('hospital_' + step)));
+  const send = (kind: string, fields: object, confirmation: string) =>
+    command(kind, link.role, {exam: exam.exam, ...fields}).then(() => tr(confirmation, name));
   return {
     drop: {
       label: tr('reason'),
-      text: tr(begun.includes(exam.state) ? 'hospital_drop_after' : 'hospital_drop_before', name),
+      text: tr(startedStates.includes(exam.state) ? 'hospital_drop_after' : 'hospital_drop_before', name),
       kind: 'danger',
-      onConfirm: (reason: string) => drop(link, exam, reason).then(onTell),
+      send: (reason) => cancel(link, exam, reason),
     },
     second: {
       label: tr('context_question'),
       text: tr('hospital_second_how'),
-      onConfirm: (question: string) =>
-        command('ask_read', link.role, {exam: exam.exam, purpose: 'second_opinion', question}).then(() =>
-          onTell(tr('hospital_second_asked', name)),
-        ),
+      send: (question) => send('ask_read', {purpose: 'second_opinion', question}, 'hospital_second_asked'),
     },
     give: {
       label: tr('hospital_give_to'),
       text: tr('hospital_give_how'),
-      onConfirm: (reason: string) =>
-        command('hand_over', link.role, {exam: exam.exam, kept: false, reason}).then(tellDone('give')),
+      send: (reason) => send('hand_over', {kept: false, reason}, 'hospital_given_away'),
     },
   };
 }
 
-/** Step, its key, the command that has to be allowed. */
-const offered: [string, string, string][] = [
-  ['raise', 'u', 'set_urgency'],
-  ['second', 'r', 'ask_read'],
-  ['give', 'j', 'hand_over'],
-  ['drop', 'x', 'cancel'],
-];
-
-/** The exam that the user has chosen. It stays when an event takes it off the list. */
-export function useShownExam(
-  exams: HospitalExam[],
-): [HospitalExam | null, (exam: HospitalExam | null) => void] {
-  const [chosen, choose] = useState<HospitalExam | null>(null);
-  const listed = chosen && exams.find((exam) => exam.exam === chosen.exam);
-  useEffect(() => {
-    if (listed) choose((before) => (before && before.exam === listed.exam ? listed : before));
-  }, [listed]);
-  return [listed || chosen, choose];
+/** The actions that are possible now, with their keys. */
+function actionsOn(exam: HospitalExam) {
+  const allows = (name: string) => !exam.parent && exam.state !== 'CANCELLED' && exam.allows.includes(name);
+  return [
+    {name: 'raise', key: 'u', isOffered: allows('set_urgency') && exam.urgency !== 'p0'},
+    {name: 'dose', key: 'd', isOffered: canRecordDose(exam)},
+    {name: 'second', key: 'r', isOffered: allows('ask_read')},
+    {name: 'give', key: 'j', isOffered: allows('hand_over')},
+    {name: 'drop', key: 'x', isOffered: allows('cancel')},
+  ].filter((one) => one.isOffered);
 }
 
-/**
- * All of an exam, and what may be done with it.
- * @param props onAdd: opens its request once more
- */
-export function OpenExam({
-  link,
-  exam,
-  phone,
-  onTell,
-  onClose,
-  onAdd,
-}: {
+function Keys({keys}: {keys: Shortcut[]}) {
+  useKeys(keys);
+  return null;
+}
+
+/** A dialog disables the shortcuts that exist when it opens, so its own are bound one render later. */
+function DialogKeys({keys}: {keys: Shortcut[]}) {
+  const [isOpen, setIsOpen] = useState(false);
+  useEffect(() => setIsOpen(true), []);
+  return isOpen ? <Keys keys={keys} /> : null;
+}
+
+interface ExamRecordProps {
   link: Link;
   exam: HospitalExam;
   phone: string;
-  onTell: (text: string) => void;
+  onConfirmed: (text: string) => void;
   onClose: () => void;
+  /** Opens the exam's request form again. */
   onAdd?: () => void;
-}) {
+}
+
+export function ExamRecord({link, exam, phone, onConfirmed, onClose, onAdd}: ExamRecordProps) {
   const [asked, setAsked] = useState('');
-  const isVital = exam.urgency === 'p0';
-  const mine = offered.filter(
-    ([step, , name]) =>
-      !exam.parent &&
-      exam.allows.includes(name) &&
-      !(step === 'raise' && isVital) &&
-      exam.state !== 'CANCELLED',
-  );
-  const keys = mine.map(([step, key]) => ({key, label: tr('hospital_' + step), run: () => setAsked(step)}));
-  if (onAdd) keys.push({key: 'c', label: tr('hospital_add'), run: onAdd});
-  if (reportsOf(exam).length) keys.push({key: 'p', label: tr('hospital_print'), run: () => print()});
-  const done = (text: string) => {
-    onTell(text);
+  const keys: Shortcut[] = [
+    ...(onAdd ? [{key: 'c', label: tr('hospital_add'), run: onAdd}] : []),
+    ...actionsOn(exam).map(({name, key}) => ({
+      key,
+      label: tr('hospital_' + name),
+      run: () => setAsked(name),
+    })),
+  ];
+  const printKeys =
+    reportsOf(exam).length > 0 ? [{key: 'p', label: tr('pdf_print'), run: () => printReport(exam.exam)}] : [];
+  const finish = (text: string) => {
+    onConfirmed(text);
     onClose();
   };
   const close = () => setAsked('');
-  const buttons = keys.map((one) => (
-    <Button
-      key={one.key}
-      label={one.label}
-      hint={one.key}
-      kind={one.key === 'x' ? 'danger' : 'plain'}
-      onClick={one.run}
-    />
-  ));
+  const textAction = textActions(link, exam)[asked];
   return (
     <>
       <ExamDialog number={exam.exam} link={link} onClose={onClose}>
-        <DialogKeys key="keys" keys={keys} />
-        {buttons}
+        <DialogKeys keys={[...keys, ...printKeys]} />
+        {keys.map(({key, label, run}) => (
+          <Button
+            key={key}
+            label={label}
+            hint={key}
+            kind={'jx'.includes(key) ? 'quiet' : 'plain'}
+            onClick={run}
+          />
+        ))}
       </ExamDialog>
-      {asked === 'raise' && <Raise link={link} exam={exam} phone={phone} onTell={done} onClose={close} />}
-      {asked && asked !== 'raise' && (
+      {asked === 'raise' && (
+        <RaiseDialog link={link} exam={exam} phone={phone} onDone={finish} onClose={close} />
+      )}
+      {asked === 'dose' && <DoseDialog link={link} exam={exam} onDone={finish} onClose={close} />}
+      {textAction && (
         <AskText
           exam={exam.exam}
           purpose={asked}
           maxBytes={128}
           title={`${tr('hospital_' + asked)} · ${nameOf(exam)}`}
+          label={textAction.label}
+          text={textAction.text}
+          kind={textAction.kind}
           confirm={tr('hospital_' + asked)}
+          onConfirm={(text) => textAction.send(text).then(finish)}
           onClose={close}
-          {...steps(link, exam, done)[asked]}
         />
       )}
     </>

@@ -1,8 +1,9 @@
 // The form that requests an exam. Sending it again updates the same request.
 
-import {useEffect, useRef, useState} from 'react';
+import {useEffect, useRef, useState, type ComponentProps, type FormEvent, type ReactNode} from 'react';
 
-import {addTexts, tr} from '../common/labels';
+import type {CommandReply, Rules} from '../common/api_types';
+import {tr} from '../common/labels';
 import {call, randomId} from '../common/link';
 import {patientAge} from '../common/patient';
 import {useDirectory} from '../common/queries';
@@ -12,105 +13,43 @@ import {DraftStatus} from '../drafts/ask_text';
 import {useDraft} from '../drafts/drafts';
 import {Urgency} from '../exam/context';
 import {sideOptions, unitOf, unitOptions} from '../exam/request_fields';
-import {whatOf, WithPhones} from './action_items';
-import {nameOf, type HospitalExam} from './exams';
+import {WithPhones} from '../worklist/columns';
+import {nameOf, procedureName, type HospitalExam} from './exam_state';
 import {
   birthDate,
-  doubleOf,
+  duplicateOf,
   kinds,
   mayBePregnant,
   missing,
-  remember,
   requestOf,
   wantsUltrasound,
   yearsOf,
   type Form,
 } from './form';
+import {idToSend, rememberSent} from './sent_requests';
 
-/** what each part of the form is given */
-export type PartProps = {form: Form; set: (key: string) => (value: string) => void};
+interface PartProps {
+  form: Form;
+  set: (key: string) => (value: string) => void;
+}
 
-addTexts({
-  hospital_new: ['Demander un examen', 'Request an exam'],
-  hospital_complete: ['Compléter la demande {0}', 'Add to request {0}'],
-  hospital_name: ['Nom de naissance', 'Birth name'],
-  hospital_given: ['Prénom', 'Given name'],
-  hospital_birth: ['Né(e) le', 'Date of birth'],
-  hospital_birth_how: ['jour/mois/année', 'day/month/year'],
-  hospital_birth_wrong: ['date non comprise', 'invalid date'],
-  hospital_number: ['N° de patient (IPP)', 'Patient number'],
-  hospital_sex: ['Sexe', 'Sex'],
-  hospital_what: ['Quel examen', 'Exam'],
-  hospital_procedure: ['Précisez, si besoin', 'Details, if needed'],
-  hospital_question: [
-    'Pourquoi : que cherchez-vous, depuis quand ?',
-    'Indication: what are you looking for, and since when?',
-  ],
-  hospital_how_soon: ['Quand', 'Urgency'],
-  hospital_soon_p0: [
-    'En danger de mort : le régulateur confirme. Téléphonez aussi.',
-    'Life-threatening: the regulator confirms. Phone as well.',
-  ],
-  hospital_soon_p1: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
-  hospital_soon_p2: ['Compte rendu {0} min après les images', 'Report {0} min after the images'],
-  hospital_soon_p3: ['Compte rendu {0} h après les images', 'Report {0} h after the images'],
-  hospital_safety: ['Avant d’injecter', 'Before contrast is given'],
-  hospital_allergy: ['Allergies (« non » si aucune)', 'Allergies (“no” if none)'],
-  hospital_creatinine: ['Créatinine', 'Creatinine'],
-  hospital_weight: ['Poids (kg)', 'Weight (kg)'],
-  hospital_pregnancy: ['Grossesse', 'Pregnancy'],
-  hospital_pregnancy_no: ['non', 'no'],
-  hospital_pregnancy_maybe: ['possible', 'possible'],
-  hospital_pregnancy_yes: ['oui', 'yes'],
-  hospital_not_said: ['non précisé', 'not specified'],
-  hospital_history: ['Antécédents, traitements', 'History, treatments'],
-  hospital_you: ['Pour vous joindre', 'How to reach you'],
-  hospital_requester: ['Votre nom', 'Your name'],
-  hospital_phone: ['Téléphone où vous répondez', 'Phone number where you can be reached'],
-  hospital_send: ['Envoyer la demande', 'Send the request'],
-  hospital_resumed: ['Brouillon repris. Est-ce le même patient ?', 'Draft resumed. Is it the same patient?'],
-  hospital_other_patient: ['Non : repartir à vide', 'No: start a new form'],
-  hospital_later: ['Plus tard', 'Later'],
-  hospital_clear: ['Vider', 'Clear'],
-  hospital_missing: ['Il manque : {0}', 'Missing: {0}'],
-  hospital_sent_more: ['{0} : demande complétée, {1}', '{0}: request updated, {1}'],
-  hospital_sent: ['{0} : demande envoyée, {1}', '{0}: request sent, {1}'],
-  hospital_double: [
-    '{0} a déjà un examen en cours, demandé à {1} : {2}',
-    '{0} already has an exam in progress, requested at {1}: {2}',
-  ],
-  hospital_ultrasound: [
-    'Une échographie ne se lit pas à distance. Adressez le patient à :',
-    'An ultrasound cannot be read remotely. Refer the patient to:',
-  ],
-  hospital_ultrasound_first: [
-    'Une échographie aurait été préférée, mais n’est pas possible ici',
-    'An ultrasound would have been preferred, but is not possible here',
-  ],
-});
-
-/** @param more of a Field */
-function field({form, set}: PartProps, key: string, more?: any) {
+function field({form, set}: PartProps, key: string, more?: Partial<ComponentProps<typeof Field>>) {
   const label = tr('hospital_' + key);
   return <Field label={label} value={form[key] || ''} onChange={set(key)} {...more} />;
 }
 
-/** One of a few, each a button. */
-function Choice({
-  label,
-  value,
-  options,
-  onChange,
-  className,
-}: {
+interface ChoiceProps {
   label: string;
   value: string;
-  options: [string, any][];
-  onChange: (value: string) => void;
+  options: [string, ReactNode][];
   className?: string;
-}) {
+  onChange: (value: string) => void;
+}
+
+/** Radio buttons that look like buttons. */
+function Choice({label, value, options, className = '', onChange}: ChoiceProps) {
   return (
-    <fieldset className={'hospital-choice ' + (className || '')}>
+    <fieldset className={'hospital-choice ' + className}>
       <legend>{label}</legend>
       {options.map(([one, text]) => (
         <label key={one} className="button" data-on={one === value || undefined}>
@@ -121,12 +60,11 @@ function Choice({
   );
 }
 
-/** @param prefix of their words */
 function choices(keys: string[], prefix: string): [string, string][] {
   return keys.map((one) => [one, tr(prefix + one)]);
 }
 
-/** What was understood of the date, before anything is sent. */
+/** How the typed date was understood. */
 function birthHint(typed: string) {
   const date = birthDate(typed);
   if (!date) return tr(typed.length > 5 ? 'hospital_birth_wrong' : 'hospital_birth_how');
@@ -135,9 +73,10 @@ function birthHint(typed: string) {
 
 function Patient(props: PartProps & {exams: HospitalExam[]}) {
   const {form, set, exams} = props;
-  const double = doubleOf(form, exams);
+  const duplicate = duplicateOf(form, exams);
   return (
     <>
+      <h3>{tr('hospital_patient')}</h3>
       <div className="fields">
         {field(props, 'name', {isFirst: true, isWanted: true})}
         {field(props, 'given')}
@@ -153,9 +92,9 @@ function Patient(props: PartProps & {exams: HospitalExam[]}) {
         />
       </div>
       <div role="status">
-        {double && (
+        {duplicate && (
           <p className="warn">
-            {tr('hospital_double', nameOf(double), clock(double.received_at), whatOf(double))}
+            {tr('hospital_double', nameOf(duplicate), clock(duplicate.received_at), procedureName(duplicate))}
           </p>
         )}
       </div>
@@ -163,14 +102,12 @@ function Patient(props: PartProps & {exams: HospitalExam[]}) {
   );
 }
 
-/** Where an ultrasound is made instead. */
+/** Where an ultrasound is performed instead. */
 function Recourse({hospital, isChild}: {hospital: string; isChild: boolean}) {
-  const directory = useDirectory();
-  const own = (directory && directory.establishments.find((one) => one.name === hospital)) as any;
-  const all = ((own && own.recourses) || []) as any[];
+  const all = useDirectory()?.establishments.find((one) => one.name === hospital)?.recourses ?? [];
   const fitting = all.filter((one) => !!one.paediatric === isChild);
   return (
-    <div className="hospital-recourse" role="status">
+    <div className="callout" role="status">
       <p>{tr('hospital_ultrasound')}</p>
       {(fitting.length ? fitting : all).map((one) => (
         <p key={one.name}>
@@ -191,12 +128,13 @@ function What(props: PartProps & {hospital: string}) {
       <Choice
         label={tr('hospital_what')}
         value={kind}
+        className="grid"
         options={choices(kinds, 'hospital_ask_')}
         onChange={set('kind')}
       />
       {kind.startsWith('US') && <Recourse hospital={hospital} isChild={years >= 0 && years < 18} />}
       {wantsUltrasound(form) && (
-        <label className="hospital-check">
+        <label className="check">
           <input type="checkbox" checked={!!form.instead} onChange={toggle} />{' '}
           {tr('hospital_ultrasound_first')}
         </label>
@@ -213,24 +151,26 @@ function What(props: PartProps & {hospital: string}) {
   );
 }
 
-/** When it will be read, as the guard's own rules have it. */
-function soon(urgency: string, rules: any) {
-  const minutes = rules ? Number(rules['target_' + urgency]) / 60000 : 0;
+const urgencies = ['p0', 'p1', 'p2', 'p3'] as const;
+
+/** How soon the report is due, by the federation's rules. */
+function targetText(urgency: (typeof urgencies)[number], rules?: Rules) {
+  const minutes = Number(rules?.[`target_${urgency}`] ?? 0) / 60000;
   const text = tr('hospital_soon_' + urgency, urgency === 'p3' ? minutes / 60 : minutes);
   return urgency === 'p0' || minutes > 0 ? text : '';
 }
 
 function HowSoon({form, set}: PartProps) {
-  const directory = useDirectory() as any;
-  const texts = ['p0', 'p1', 'p2', 'p3'].map(
-    (one) =>
-      [
-        one,
-        <span>
-          <Urgency value={one} /> {soon(one, directory && directory.rules)}
-        </span>,
-      ] as [string, any],
-  );
+  const rules = useDirectory()?.rules;
+  const texts = urgencies.map((one): [string, ReactNode] => [
+    one,
+    <>
+      <span className="hospital-level">
+        <Urgency value={one} />
+      </span>
+      <span>{targetText(one, rules)}</span>
+    </>,
+  ]);
   return (
     <Choice
       label={tr('hospital_how_soon')}
@@ -243,15 +183,11 @@ function HowSoon({form, set}: PartProps) {
 }
 
 function Safety(props: PartProps) {
-  const answers = choices(['no', 'maybe', 'yes'], 'hospital_pregnancy_').map(([, text]) => [text, text]);
-  const {form} = props;
-  const isListed = !form.pregnancy || answers.some(([one]) => one === form.pregnancy);
-  const pregnancy = {
-    options: [['', tr('hospital_not_said')]].concat(
-      answers,
-      isListed ? [] : [[form.pregnancy, form.pregnancy]],
-    ),
-  };
+  const {pregnancy} = props.form;
+  const answers = ['no', 'maybe', 'yes'].map((one) => tr('hospital_pregnancy_' + one));
+  // A request that is added to may hold another text, which stays a choice.
+  const texts = [...new Set(['', ...answers, pregnancy ?? ''])];
+  const options = texts.map((one): [string, string] => [one, one || tr('hospital_not_said')]);
   return (
     <>
       <h3>{tr('hospital_safety')}</h3>
@@ -261,18 +197,18 @@ function Safety(props: PartProps) {
         {field(props, 'creatinine')}
         {field(props, 'creatinine_unit', {
           label: tr('request_unit'),
-          value: unitOf(form),
+          value: unitOf(props.form),
           options: unitOptions(),
         })}
         {field(props, 'weight')}
-        {mayBePregnant(props.form) && field(props, 'pregnancy', pregnancy)}
+        {mayBePregnant(props.form) && field(props, 'pregnancy', {options})}
       </div>
       {field(props, 'history')}
     </>
   );
 }
 
-function You(props: PartProps) {
+function Contact(props: PartProps) {
   return (
     <>
       <h3>{tr('hospital_you')}</h3>
@@ -295,11 +231,6 @@ function useEscape(onClose: () => void) {
   });
 }
 
-function goToMissing(box: HTMLElement | null) {
-  const first = box && box.querySelector('input:invalid, textarea:invalid');
-  if (first) (first as HTMLElement).focus();
-}
-
 /** The new request that this person has begun. */
 export function useRequestDraft() {
   return useDraft('', 'request', {} as Form);
@@ -307,11 +238,11 @@ export function useRequestDraft() {
 
 /** The form's values: what was typed, over those of the request that is completed or the defaults. */
 function useForm(known: Form | undefined) {
-  const draft = useDraft(known ? known.exam : '', 'request', {} as Form);
+  const draft = useDraft(known?.exam ?? '', 'request', {} as Form);
   const lastPhone = useDraft('', 'callback_phone', '');
-  const form = Object.assign({urgency: 'p2', phone: lastPhone.value}, known, draft.value);
+  const form: Form = {urgency: 'p2', phone: lastPhone.value, ...known, ...draft.value};
   const set = (key: string) => (value: string) =>
-    draft.set((before) => Object.assign({id: known ? known.id : randomId()}, before, {[key]: value}));
+    draft.set((before) => ({id: known?.id ?? randomId(), ...before, [key]: value}));
   const finish = () => {
     if (form.phone !== lastPhone.value) lastPhone.set(form.phone);
     draft.clear();
@@ -319,20 +250,16 @@ function useForm(known: Form | undefined) {
   return {draft, form, set, finish};
 }
 
-/** @param props known: the request to complete, as it was sent */
-export function RequestForm({
-  hospital,
-  exams,
-  known,
-  onSent,
-  onClose,
-}: {
+interface RequestFormProps {
   hospital: string;
   exams: HospitalExam[];
+  /** The request to add to, as it was sent. */
   known?: Form;
-  onSent: (text: string) => void;
+  onSent: (confirmation: string) => void;
   onClose: () => void;
-}) {
+}
+
+export function RequestForm({hospital, exams, known, onSent, onClose}: RequestFormProps) {
   const {draft, form, set, finish} = useForm(known);
   const [state, run] = useAction();
   const [isTried, setIsTried] = useState(false);
@@ -340,9 +267,9 @@ export function RequestForm({
   const box = useRef<HTMLFormElement>(null);
   useEscape(onClose);
   const send = async () => {
-    const request = requestOf(form);
-    const answer = await call('requests', request);
-    remember(answer.exam, request.id);
+    const request = requestOf(form, idToSend(form));
+    const answer = await call<CommandReply>('requests', request);
+    rememberSent(answer.exam ?? '', request.id);
     finish();
     const more = /^[a-z_]*$/.test(answer.text || '') ? '' : answer.text; // a code is for programs
     onSent(
@@ -358,12 +285,11 @@ export function RequestForm({
     draft.clear();
   };
   const lacks = missing(form);
-  const submit = (event: any) => {
+  const submit = (event: FormEvent) => {
     event.preventDefault();
     setIsTried(true);
-    if (lacks.length) return goToMissing(box.current);
-    run(send);
-    return undefined;
+    if (lacks.length > 0) box.current?.querySelector<HTMLElement>(':is(input, textarea):invalid')?.focus();
+    else run(send);
   };
   const title = form.exam ? tr('hospital_complete', form.exam) : tr('hospital_new');
   const part = {form, set};
@@ -377,7 +303,7 @@ export function RequestForm({
       aria-label={title}>
       <h2>{title}</h2>
       {isResumed && (
-        <p className="warn">
+        <p className="callout warn">
           {tr('hospital_resumed')} <Button label={tr('hospital_other_patient')} onClick={clear} />
         </p>
       )}
@@ -389,20 +315,20 @@ export function RequestForm({
         <div>
           {!known && <HowSoon {...part} />}
           <Safety {...part} />
-          <You {...part} />
+          <Contact {...part} />
         </div>
       </div>
-      <DraftStatus draft={draft} />
-      <Trouble text={isTried && lacks.length ? tr('hospital_missing', lacks.join(', ')) : state.text} />
-      <div className="actions">
-        <button type="submit" className="button main big" disabled={state.isBusy}>
+      <div className="actions hospital-send">
+        <button type="submit" className="button main" disabled={state.isBusy}>
           {tr('hospital_send')}
         </button>
         <button type="button" className="button" onClick={onClose}>
           {tr('hospital_later')}
           <kbd aria-hidden>ESC</kbd>
         </button>
-        <Button label={tr('hospital_clear')} onClick={clear} />
+        <Button label={tr('hospital_clear')} kind="quiet" onClick={clear} />
+        <Trouble text={isTried && lacks.length ? tr('hospital_missing', lacks.join(', ')) : state.text} />
+        <DraftStatus draft={draft} />
       </div>
     </form>
   );

@@ -1,261 +1,213 @@
-// The technologist's screen: the current exam in large type, the next ones, and cancelled ones.
+// The technologist's screen: the current exam, the next ones, the performed ones, and those that were stopped.
 
 import {useEffect, useState} from 'react';
 
 import {useKeys} from '../common/keys';
-import {addTexts, tr} from '../common/labels';
+import {placeName, tr, trCount} from '../common/labels';
 import {useDirectory, useTicks} from '../common/queries';
+import {moment} from '../common/time';
 import {Button} from '../design/controls';
-import {Urgency} from '../exam/context';
+import {Badge, Empty, Panel} from '../design/layout';
+import {Notices} from '../design/notices';
 import {protocolText} from '../exam/facts';
 import {CutNote} from '../exam/lists';
+import {UnreadBadge} from '../messages/thread';
 import {PendingList} from '../shell/outage';
 import type {ScreenProps} from '../shell/sections';
-import {Needs, Who} from './action_items';
-import {OpenExam, useShownExam} from './actions';
-import {Top, useRinging, useTold, type Alarm} from './alarm';
-import {isToMake, moreOf, Now} from './current_exam';
-import {because, isGiven, nameOf, questionOf, since, useExams, useSeen, type HospitalExam} from './exams';
-import {useGuardPhone} from './urgency';
+import {column, UrgencyCode} from '../worklist/columns';
+import {Confirmation, useConfirmation} from '../worklist/confirmation';
+import {joined} from '../worklist/text';
+import {
+  alarmOf,
+  alarmsToPerform,
+  canRecordDose,
+  imagesWanted,
+  isPerformed,
+  isStopped,
+  isToPerform,
+  stopKey,
+  stopText,
+} from './acquisition';
+import {ExamRecord, useOpenedExam} from './actions';
+import {AlarmBar, useRinging} from './alarm';
+import {CardHeader, ExamTable} from './columns';
+import {CurrentExam} from './current_exam';
+import {isHandedOver, nameOf, reasonText, type HospitalExam} from './exam_state';
+import {NeedCards} from './need_cards';
+import {questionNeed} from './needs';
+import {OnCallPhone, useOnCallPhone} from './urgency';
+import {useExams, useSeen, useSelectedExam} from './use_exams';
 
-addTexts({
-  making_now: ['À réaliser', 'To perform'],
-  making_next: ['Ensuite', 'Next'],
-  making_none: [
-    'Rien à réaliser. Le prochain examen sonnera ici.',
-    'No exam to perform. The next one will ring here.',
-  ],
-  making_none_next: ['Rien d’autre', 'Nothing else'],
-  making_protocol: ['Protocole', 'Protocol'],
-  making_changed: ['PROTOCOLE CHANGÉ, version {0}', 'PROTOCOL CHANGED, version {0}'],
-  making_seen: ['Protocole vu', 'Acknowledge the protocol'],
-  making_begin: ['Commencer l’examen', 'Start the exam'],
-  making_begun: ['Commencé à {0}', 'Started at {0}'],
-  making_images: ['Nombre d’images', 'Number of images'],
-  making_accession: ['N° d’accession', 'Accession number'],
-  making_complete: ['Images complètes', 'Images complete'],
-  making_complete_how: [
-    'Toutes les images sont là : l’examen part aux radiologues.',
-    'All images have been sent: the exam goes to the radiologists.',
-  ],
-  making_so_far: ['{0} images reçues', '{0} images received'],
-  making_so_far_one: ['{0} image reçue', '{0} image received'],
-  making_count: ['un nombre, s’il vous plaît', 'enter a number'],
-  making_more: ['UN RADIOLOGUE ATTEND DES IMAGES', 'A RADIOLOGIST IS WAITING FOR IMAGES'],
-  making_unreadable: [
-    'Images illisibles ou absentes à la lecture ({0}) : renvoyez-les, puis « Images complètes »',
-    'The radiologist found images missing or unreadable ({0}). Send them again, then press “Images complete”.',
-  ],
-  making_stop: ['NE PAS RÉALISER', 'DO NOT PERFORM'],
-  making_still: ['À RÉALISER QUAND MÊME, lu par {0}', 'PERFORM ANYWAY, to be read by {0}'],
-  making_day: ['le service de jour', 'the day service'],
-  making_understood: ['Compris', 'Understood'],
-  making_cancel_asked: [
-    'ANNULATION DEMANDÉE : la garde répond, attendez si vous le pouvez',
-    'CANCELLATION REQUESTED: wait for the on-call service’s answer if you can',
-  ],
-  making_urgent: ['Plus urgent : {0}', 'More urgent: {0}'],
-  making_look: ['Le prendre', 'Switch to it'],
-  making_sent: [
-    '{0} : images complètes, parti aux radiologues',
-    '{0}: images complete, sent to the radiologists',
-  ],
-  making_whole: ['Tout l’examen', 'Full record'],
-  making_changed_request: ['DEMANDE MODIFIÉE', 'REQUEST CHANGED'],
-  making_ack_first: [
-    'Prenez connaissance de la modification avant de continuer.',
-    'Acknowledge the change before you continue.',
-  ],
-  making_over: ['Cet examen n’est plus à réaliser : {0}', 'This exam is no longer to be performed: {0}'],
-  making_go_on: ['Examen suivant', 'Next exam'],
-});
-
-const recent = 2 * 3600 * 1000;
-
-/** Accepted, and then stopped: somebody may be about to make it. */
-function isStopped(exam: HospitalExam, now: number) {
-  const isOff = exam.state === 'CANCELLED' || exam.state === 'HELD';
-  return isOff && !!exam.protocol && exam.reason !== 'joined' && now - Date.parse(since(exam)) < recent;
-}
-
-const lastEntry = (exam: HospitalExam) => Math.max(0, ...(exam.timeline || []).map((one) => one.index));
-
-export function Making({me, link}: ScreenProps) {
-  useTicks(10000);
-  const [all, list] = useExams(link, me.establishment);
-  const [isSeen, see] = useSeen();
-  // The exam on screen changes only by the technologist's own action, whatever becomes of it.
-  const [current, choose] = useShownExam(all);
-  const [shown, setShown] = useShownExam(all);
-  const [done, setDone] = useState<HospitalExam | null>(null);
-  const [told, setTold] = useTold();
-  const phone = useGuardPhone(me.site);
-  // An exam that was just finished stays listed until the news of it arrives.
-  const isStale = (exam: HospitalExam) =>
-    !!done && done.exam === exam.exam && lastEntry(done) === lastEntry(exam);
-  const queue = all.filter((exam) => isToMake(exam) && !isStale(exam));
-  useEffect(() => {
-    if (!current && queue.length) choose(queue[0]);
-  }, [current, queue[0]]);
-  const goOn = () => {
-    setDone(current);
-    choose(null);
-  };
-  const stopped = all.filter((exam) => isStopped(exam, link.now()) && !isSeen(stopKey(exam)));
-  const questions = all
-    .filter((exam) => exam.timeline && questionOf(exam))
-    .map((exam) => ({
-      kind: 'question' as 'question',
-      key: `${exam.exam} question ${(exam.answers || []).length}`,
-      exam,
-    }));
-  const alarms = stopped
-    .map((exam) => alarm(exam, stopKey(exam), stopText(exam)))
-    .concat(queue.flatMap(alarmsOf))
-    .concat(questions.map((one) => alarm(one.exam, one.key, tr('hospital_need_question'))));
-  const [ringing, hear] = useRinging(alarms);
-  const first = queue[0];
-  const isLess = !!current && !!first && first.urgency < current.urgency;
-  const rest = queue.filter((exam) => !current || exam.exam !== current.exam);
-  return (
-    <>
-      <Top ringing={ringing} onHeard={hear} told={told} />
-      <div className="hospital-needs">
-        {stopped.map((exam) => (
-          <Stopped key={exam.exam} exam={exam} onSeen={() => see(stopKey(exam))} />
-        ))}
-      </div>
-      {isLess && (
-        <p className="hospital-ring vital" role="alert">
-          {tr('making_urgent', nameOf(first))} <Urgency value={first.urgency} />{' '}
-          <Button label={tr('making_look')} onClick={() => choose(first)} />
-        </p>
-      )}
-      <CutNote lists={[list]} />
-      {!list.isLoaded && <PendingList link={link} />}
-      {list.isLoaded && (
-        <div className="hospital-making">
-          {current ? (
-            <Now
-              key={current.exam}
-              link={link}
-              exam={current}
-              isSeen={isSeen}
-              see={see}
-              onHeard={hear}
-              onOpen={() => setShown(current)}
-              onTell={setTold}
-              onNext={goOn}
-            />
-          ) : (
-            <section className="panel empty">
-              <p className="big">{tr('making_none')}</p>
-              <Silence hear={hear} />
-            </section>
-          )}
-          <div>
-            <Needs
-              link={link}
-              needs={questions}
-              phone=""
-              onSeen={see}
-              onOpen={(need: any) => setShown(need.exam)}
-            />
-            <Next exams={rest} onChoose={choose} />
-          </div>
-        </div>
-      )}
-      {shown && (
-        <OpenExam
-          key={shown.exam}
-          link={link}
-          exam={shown}
-          phone={phone}
-          onTell={setTold}
-          onClose={() => setShown(null)}
-        />
-      )}
-    </>
-  );
-}
-
-/** An exam that the day service reads is made all the same. */
-function stopText(exam: HospitalExam) {
-  if (!isGiven(exam)) return tr('making_stop');
-  return tr('making_still', exam.given_to || tr('making_day'));
-}
-
-function stopKey(exam: HospitalExam) {
-  return `${exam.exam} stopped ${since(exam)}`;
-}
-
-function alarm(exam: HospitalExam, key: string, what: string): Alarm {
-  const isVital = exam.alert === 'alarm';
-  return {key, title: what, patient: nameOf(exam), isVital};
-}
-
-/** What rings of an exam that is to be made: itself, another protocol, another urgency, more images. */
-function alarmsOf(exam: HospitalExam): Alarm[] {
-  if (exam.flags.includes('unacked_change')) {
-    const values = [exam.modality, exam.side, exam.procedure].join(' ');
-    return [alarm(exam, `${exam.exam} changed ${values}`, tr('making_changed_request'))];
-  }
-  if (exam.flags.includes('cancel_asked'))
-    return [alarm(exam, `${exam.exam} cancel asked`, tr('making_cancel_asked'))];
-  const more = moreOf(exam);
-  if (more) return [alarm(exam, `${exam.exam} ${more}`, tr('making_more'))];
-  const version = exam.protocol_version || 0;
-  const key = `${exam.exam} make ${exam.urgency} ${version}`;
-  return exam.state === 'PROTOCOLLED' && version > 0 ? [alarm(exam, key, tr('making_now'))] : [];
-}
-
-/** Only the key: the button is in the bar that says what rings. */
-function Silence({hear}: {hear: () => void}) {
-  useKeys([{key: 's', label: tr('hospital_heard'), run: hear}]);
-  return null;
+interface ListProps {
+  exams: HospitalExam[];
+  onOpen: (exam: HospitalExam) => void;
 }
 
 function Stopped({exam, onSeen}: {exam: HospitalExam; onSeen: () => void}) {
   return (
-    <article className="panel hospital-need cancelled" role="alert" data-exam={exam.exam}>
-      <header>
-        <h2>{stopText(exam)}</h2>
-        <Who exam={exam} />
-        <Button label={tr('making_understood')} onClick={onSeen} />
-      </header>
-      <p className="hospital-question">
-        {isGiven(exam) ? '' : `${tr('state_' + exam.state)} : ${because(exam.reason)}`}
-      </p>
-    </article>
+    <div className="panel attention tone-bad" role="alert" data-exam={exam.exam} data-region="stopped">
+      <CardHeader title={stopText(exam)} exam={exam} />
+      {!isHandedOver(exam) && (
+        <p className="hospital-question">{`${tr('state_' + exam.state)} : ${reasonText(exam)}`}</p>
+      )}
+      <div className="actions">
+        <Button label={tr('making_understood')} icon="check" onClick={onSeen} />
+      </div>
+    </div>
   );
 }
 
-function Next({exams, onChoose}: {exams: HospitalExam[]; onChoose: (exam: HospitalExam) => void}) {
+function Upcoming({exams, onOpen}: ListProps) {
   const directory = useDirectory();
+  const status = (exam: HospitalExam) => (
+    <>
+      <small>{tr('making_protocol_of', protocolText(exam.protocol, directory))}</small>
+      <div className="hospital-badges">
+        {exam.flags.includes('unacked_change') && <Badge tone="bad">{tr('making_changed_request')}</Badge>}
+        {imagesWanted(exam) && <Badge tone="warn">{tr('making_more')}</Badge>}
+        {exam.state === 'ACQUIRING' && <Badge tone="info">{tr('state_ACQUIRING')}</Badge>}
+        {exam.instructions && <Badge tone="warn">{tr('making_has_instructions')}</Badge>}
+        <UnreadBadge row={exam} />
+      </div>
+    </>
+  );
+  const title = tr('making_next');
   return (
-    <section className="panel">
-      <h2>{`${tr('making_next')} · ${exams.length}`}</h2>
-      {exams.length === 0 && <p className="soft">{tr('making_none_next')}</p>}
-      <ul className="hospital-list">
-        {exams.map((exam) => (
-          <li key={exam.exam} data-exam={exam.exam}>
-            <button type="button" className="hospital-row" onClick={() => onChoose(exam)}>
-              <Who exam={exam} />
-              <Urgency value={exam.urgency} />
-              <span className="hospital-stand">
-                {protocolText(exam.protocol, directory)}{' '}
-                {exam.flags.includes('unacked_change') && (
-                  <b className="warn">{tr('making_changed_request') + ' '}</b>
-                )}
-                {moreOf(exam) && <b className="warn">{tr('making_more')}</b>}
-                {exam.state === 'ACQUIRING' && !moreOf(exam) && (
-                  <span className="soft">{tr('state_ACQUIRING')}</span>
-                )}
-              </span>
-            </button>
-          </li>
+    <Panel title={title} count={exams.length} region="upcoming" isFlush>
+      {exams.length > 0 ? (
+        <ExamTable caption={title} exams={exams} columns={[column('status', status)]} onOpen={onOpen} />
+      ) : (
+        <p className="panel-note">{tr('making_none_next')}</p>
+      )}
+    </Panel>
+  );
+}
+
+function Performed({exams, onOpen}: ListProps) {
+  if (exams.length === 0) return null;
+  const status = (exam: HospitalExam) => (
+    <>
+      <small>
+        {joined(!!exam.images && trCount('making_so_far', exam.images), tr('progress_' + exam.state))}
+      </small>
+      <div className="hospital-badges">
+        {canRecordDose(exam) && exam.timeline && !exam.dose && <Badge>{tr('making_no_dose')}</Badge>}
+        <UnreadBadge row={exam} />
+      </div>
+    </>
+  );
+  const columns = [column('status', status), column<HospitalExam>('time', (exam) => moment(exam.ready_at))];
+  const sorted = [...exams].sort(
+    (a, b) => Number(!!b.unread) - Number(!!a.unread) || b.ready_at.localeCompare(a.ready_at),
+  );
+  const title = tr('making_performed');
+  return (
+    <Panel title={title} count={exams.length} region="performed" isFlush>
+      <ExamTable caption={title} exams={sorted} columns={columns} firstCount={4} onOpen={onOpen} />
+    </Panel>
+  );
+}
+
+const lastEntry = ({timeline = []}: HospitalExam) => timeline[timeline.length - 1]?.index;
+
+export function Technologist({me, link}: ScreenProps) {
+  useTicks(10000);
+  const [exams, list] = useExams(link, me.establishment);
+  const [isSeen, markSeen] = useSeen();
+  // The exam on screen changes only by the technologist's own action, whatever becomes of it.
+  const [current, select] = useSelectedExam(exams);
+  const [opened, open] = useOpenedExam(link, exams, list);
+  const [finished, setFinished] = useState<HospitalExam | null>(null);
+  const [confirmation, confirm] = useConfirmation();
+  const phone = useOnCallPhone(me.site);
+
+  // An exam that was just finished keeps its old state until its event arrives.
+  const isOutdated = (exam: HospitalExam) =>
+    finished?.exam === exam.exam && lastEntry(finished) === lastEntry(exam);
+  const queue = exams.filter((exam) => isToPerform(exam) && !isOutdated(exam));
+  const first = queue.find(Boolean);
+  useEffect(() => {
+    if (!current && first) select(first);
+  }, [current, first]);
+  const next = () => {
+    setFinished(current);
+    select(null);
+  };
+
+  const stopped = exams.filter((exam) => isStopped(exam, link.now()) && !isSeen(stopKey(exam)));
+  const questions = exams.flatMap((exam) => questionNeed(exam) ?? []);
+  const alarms = useRinging([
+    ...stopped.map((exam) => alarmOf(exam, stopKey(exam), stopText(exam))),
+    ...queue.flatMap(alarmsToPerform),
+    ...questions.map(({exam, key}) => alarmOf(exam, key, tr('hospital_need_question'))),
+  ]);
+  useKeys([{key: 's', label: tr('hospital_heard'), run: alarms.silence}]);
+
+  return (
+    <>
+      <AlarmBar {...alarms} />
+      <div className="toolbar">
+        <h2>{placeName(me.establishment)}</h2>
+        <Notices count={1} />
+        <OnCallPhone phone={phone} />
+      </div>
+      <div className="attention-list hospital-needs">
+        {stopped.map((exam) => (
+          <Stopped key={exam.exam} exam={exam} onSeen={() => markSeen(stopKey(exam))} />
         ))}
-      </ul>
-    </section>
+      </div>
+      {current && first && first.urgency < current.urgency && (
+        <p className="hospital-ring vital" role="alert">
+          <UrgencyCode value={first.urgency} /> <b>{tr('making_urgent', nameOf(first))}</b>
+          <Button label={tr('making_look')} isSmall onClick={() => select(first)} />
+        </p>
+      )}
+      <CutNote lists={[list]} />
+      {list.isLoaded ? (
+        <div className="hospital-making">
+          {current ? (
+            <CurrentExam
+              key={current.exam}
+              link={link}
+              exam={current}
+              isSeen={isSeen}
+              onSeen={markSeen}
+              onOpen={() => open(current)}
+              onConfirmed={confirm}
+              onNext={next}
+            />
+          ) : (
+            <div className="panel">
+              <Empty icon="check" title={tr('making_none')}>
+                <p>{tr('making_none_how')}</p>
+              </Empty>
+            </div>
+          )}
+          <div>
+            <NeedCards link={link} needs={questions} phone={phone} onSeen={markSeen} onOpen={open} />
+            <div className="stack hospital-list">
+              <Upcoming exams={queue.filter((exam) => exam.exam !== current?.exam)} onOpen={select} />
+              <Performed
+                exams={exams.filter((exam) => isPerformed(exam) && exam.exam !== current?.exam)}
+                onOpen={open}
+              />
+            </div>
+          </div>
+        </div>
+      ) : (
+        <PendingList link={link} />
+      )}
+      <Confirmation text={confirmation} />
+      {opened && (
+        <ExamRecord
+          key={opened.exam}
+          link={link}
+          exam={opened}
+          phone={phone}
+          onConfirmed={confirm}
+          onClose={() => open(null)}
+        />
+      )}
+    </>
   );
 }

@@ -1,80 +1,45 @@
-// A hospital's request for a higher urgency, and its outcome. The hospital may set P1 itself; only
-// a regulator grants P0.
+// A hospital's request for a higher urgency. The hospital may set P1 itself; only a regulator grants P0.
 
 import {useState} from 'react';
 
-import {addTexts, tr} from '../common/labels';
+import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
 import {Button} from '../design/controls';
+import {Icon} from '../design/icons';
 import {AskText} from '../drafts/ask_text';
-import {nameOf, type HospitalExam} from './exams';
+import {PhoneLink} from '../worklist/columns';
+import {nameOf, type HospitalExam} from './exam_state';
 
-addTexts({
-  hospital_raise: ['Plus urgent', 'Raise the urgency'],
-  hospital_raise_how: [
-    'Une urgence se relève, elle ne redescend pas d’ici.',
-    'You can raise the urgency here, but not lower it.',
-  ],
-  hospital_raise_p1: ['P1 très urgent : appliqué tout de suite', 'P1 very urgent: applies immediately'],
-  hospital_raise_p0: [
-    'P0 vital : le régulateur décide, P1 en attendant',
-    'P0 life-threatening: the regulator decides; P1 meanwhile',
-  ],
-  hospital_raise_why: ['Ce qui a changé', 'What has changed'],
-  hospital_raised_p1: ['passé en P1', 'raised to P1'],
-  hospital_raised_p0: [
-    'P0 demandé, pas encore accordé : l’examen est en P1. C’est vital ? Téléphonez à la régulation. {0}',
-    'P0 requested, not granted yet: the exam is P1. If a life is at risk, phone the regulator. {0}',
-  ],
-  hospital_p0_declined: [
-    'P0 non retenu par la régulation : l’examen reste en {0}.',
-    'The regulator did not grant P0: the exam stays {0}.',
-  ],
-});
-
-/** The phone of the centre that the board is of: somebody answers. */
-export function useGuardPhone(site: string) {
-  const directory = useDirectory();
-  const own = directory && directory.sites.find((one) => one.name === site);
-  return own ? own.phone : '';
+/** The phone number of this board's centre. */
+export function useOnCallPhone(site: string) {
+  return useDirectory()?.sites.find((one) => one.name === site)?.phone ?? '';
 }
 
-/** What became of the hospital's request for P0; nothing if it made none, or it was granted. */
-export function UrgencyAnswer({exam, phone}: {exam: HospitalExam; phone: string}) {
-  const line = (text: string) => <span className="hospital-stand warn">{text}</span>;
-  if (exam.tasks.some((one) => one.task === 'urgency_asked')) return line(tr('hospital_raised_p0', phone));
-  const timeline = exam.timeline || [];
-  // The entry that sets an urgency opens a task only for this request.
-  const wasAsked = timeline.some(
-    (one) =>
-      one.event === 'TaskOpened' &&
-      timeline.some((set) => set.event === 'UrgencySet' && set.index === one.index),
+export function OnCallPhone({phone}: {phone: string}) {
+  if (!phone) return null;
+  return (
+    <span className="soft number hospital-phone">
+      <Icon name="phone" /> {tr('hospital_on_call')} <PhoneLink phone={phone} />
+    </span>
   );
-  return wasAsked && exam.urgency !== 'p0'
-    ? line(tr('hospital_p0_declined', exam.urgency.toUpperCase()))
-    : null;
 }
 
-export function Raise({
-  link,
-  exam,
-  phone,
-  onTell,
-  onClose,
-}: {
+interface RaiseDialogProps {
   link: Link;
   exam: HospitalExam;
   phone: string;
-  onTell: (text: string) => void;
+  onDone: (confirmation: string) => void;
   onClose: () => void;
-}) {
+}
+
+export function RaiseDialog({link, exam, phone, onDone, onClose}: RaiseDialogProps) {
   const [levels] = useState(exam.urgency === 'p1' ? ['p0'] : ['p1', 'p0']);
   const [urgency, setUrgency] = useState(levels[0]);
-  const send = (reason: string) =>
-    command('set_urgency', link.role, {exam: exam.exam, urgency, reason}).then(() =>
-      onTell(`${nameOf(exam)} : ${tr('hospital_raised_' + urgency, phone)}`),
-    );
+  const send = async (reason: string) => {
+    await command('set_urgency', link.role, {exam: exam.exam, urgency, reason});
+    onDone(`${nameOf(exam)} : ${tr('hospital_raised_' + urgency, phone)}`);
+  };
   return (
     <AskText
       exam={exam.exam}
@@ -86,7 +51,7 @@ export function Raise({
       confirm={tr('hospital_raise')}
       onConfirm={send}
       onClose={onClose}>
-      <div className="hospital-choices" role="group">
+      <div className="hospital-levels" role="group" aria-label={tr('hospital_how_soon')}>
         {levels.map((one) => (
           <Button
             key={one}

@@ -1,27 +1,22 @@
 // Keyboard shortcuts of the regulation screen.
 
+import type {Urgency} from '../common/api_types';
 import {useKeys, type Shortcut} from '../common/keys';
 
-/** What the keys 0 to 3 write on a French keyboard without Shift. */
-const french = ['à', '&', 'é', '"'];
+export const urgencies: Urgency[] = ['p0', 'p1', 'p2', 'p3'];
+
+/** What the keys 0 to 3 type on a French keyboard without Shift. */
+const azertyDigits = ['à', '&', 'é', '"'];
 
 /** P0 to P3 by their digit. */
-export function urgencyKeys(run: (urgency: string) => void): Shortcut[] {
-  return ['0', '1', '2', '3', ...french].map((key, i) => {
-    const urgency = 'p' + (i % 4);
+export function urgencyKeys(run: (urgency: Urgency) => void): Shortcut[] {
+  return ['0', '1', '2', '3', ...azertyDigits].map((key, i) => {
+    const urgency = urgencies[i % 4];
     return {key, label: urgency.toUpperCase() + (i > 3 ? ' (AZERTY)' : ''), run: () => run(urgency)};
   });
 }
 
-/** Like `useKeys`; but what lies under an open dialog does nothing. */
-export function useDeskKeys(all: Shortcut[]) {
-  useKeys(
-    all.map((one) =>
-      Object.assign({}, one, {
-        run: () => {
-          if (!document.querySelector('dialog[open]')) one.run();
-        },
-      }),
-    ),
-  );
+/** Like `useKeys`, but inactive while any dialog is open, even one that opened before the component. */
+export function useScreenKeys(shortcuts: Shortcut[]) {
+  useKeys(shortcuts.map((one) => ({...one, run: () => document.querySelector('dialog[open]') || one.run()})));
 }

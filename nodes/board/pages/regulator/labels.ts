@@ -3,10 +3,12 @@
 import {addTexts} from '../common/labels';
 
 addTexts({
-  // What is to be regulated.
+  // The queue.
   reg_waiting: ['À réguler', 'To regulate'],
-  reg_elsewhere: ['ailleurs {0}', 'elsewhere {0}'],
-  reg_none: ['Aucune demande n’attend.', 'No request is waiting.'],
+  reg_elsewhere: ['Prises par un collègue : {0}', 'With a colleague: {0}'],
+  reg_none: ['Aucune demande en attente', 'No request is waiting'],
+  reg_none_how: ['La prochaine demande sonnera ici.', 'The next request will ring here.'],
+  reg_unread: ['Message non lu', 'Unread message'],
   reg_next: ['Prendre la plus urgente', 'Take the most urgent'],
   reg_phone: ['Appel', 'Call'],
   reg_phone_vital: ['Appel P0', 'P0 call'],
@@ -18,16 +20,16 @@ addTexts({
   reg_by_other: ['déjà pris', 'already taken'],
   reg_answered: ['RÉPONSE REÇUE', 'ANSWERED'],
   reg_lost: ['{0} n’est plus à réguler par vous : {1}', '{0} is no longer yours to regulate: {1}'],
-  reg_rings: ['{0} : {1}', '{0}: {1}'],
+  reg_notice: ['{0} : {1}', '{0}: {1}'],
 
-  // The request that was taken.
+  // The claimed request.
   reg_idle: [
-    'Aucune demande en main. N prend la plus urgente.',
-    'No request is open. Press N to take the most urgent.',
+    'Aucune demande ouverte. Choisissez-en une dans la file, ou appuyez sur N pour la plus urgente.',
+    'No request is open. Select one in the queue, or press N for the most urgent.',
   ],
   reg_idle_assistant: [
-    'Choisissez une demande pour la lire et rappeler l’hôpital. T : un appel.',
-    'Select a request to read it and call the hospital. Press T to enter a phone request.',
+    'Choisissez une demande pour la lire et rappeler l’hôpital, ou appuyez sur T pour saisir un appel.',
+    'Select a request to read it and call the hospital, or press T to enter a phone request.',
   ],
   reg_exchange: ['Questions et réponses', 'Questions and answers'],
   reg_question: ['Question', 'Question'],
@@ -47,7 +49,7 @@ addTexts({
     '{0} est pour {1}, la demande est {2}. L’hôpital recevrait ce protocole-là.',
     '{0} is for {1}, but the request is for {2}. The hospital would receive this protocol.',
   ],
-  reg_doubt_title: ['Ce protocole-là ?', 'Confirm this protocol?'],
+  reg_doubt_title: ['Confirmer le protocole : {0}', 'Confirm the protocol: {0}'],
   reg_risks_contrast: ['{0} : injection prévue ou possible', '{0}: contrast is or may be given'],
   reg_risks: ['{0} : à vérifier', '{0}: check first'],
   reg_risks_seen: ['J’en ai tenu compte', 'I have taken this into account'],
@@ -82,24 +84,26 @@ addTexts({
   reg_why_clinic: ['Non indiqué cliniquement', 'Not clinically indicated'],
   reg_why_done: ['Déjà réalisé', 'Already performed'],
   reg_why_later: ['Peut attendre le service de jour', 'Can wait for the day service'],
-  reg_hold_it: ['Mettre en attente', 'Put on hold'],
   reg_hold_how: [
     'Personne ne s’en occupe tant qu’il n’est pas repris, en bas de cet écran.',
     'The request waits until it is resumed, at the bottom of this screen.',
   ],
   reg_held_now: ['{0} mis en attente', '{0} put on hold'],
-  reg_give_back: ['Rendre à la file', 'Return to the queue'],
-  reg_gave_back: ['{0} rendu à la file', '{0} returned to the queue'],
-  reg_more: ['Dossier complet', 'Full record'],
+  reg_release: ['Rendre à la file', 'Return to the queue'],
+  reg_released: ['{0} rendu à la file', '{0} returned to the queue'],
+  reg_record: ['Dossier complet', 'Full record'],
   reg_ask_creatinine: ['Créatinine ?', 'Creatinine?'],
   reg_ask_pregnancy: ['Grossesse possible ?', 'Possibly pregnant?'],
   reg_ask_since: ['Depuis quelle heure ?', 'Since what time?'],
   reg_ask_side: ['Quel côté ?', 'Which side?'],
   reg_ask_allergy: ['Allergie à l’iode ?', 'Allergic to iodine?'],
 
-  // What else is to be done.
-  reg_needs_info: ['Attend une réponse', 'Waiting for an answer'],
+  // Tasks and follow-up.
+  reg_needs_info: ['En attente d’une réponse de l’hôpital', 'Waiting for the hospital’s answer'],
   reg_since: ['depuis {0}', 'for {0}'],
+  reg_requested_ago: ['demandé il y a {0}', 'requested {0} ago'],
+  reg_messages: ['Messages non lus', 'Unread messages'],
+  reg_read: ['Lire et répondre', 'Read and reply'],
   reg_protocolled: ['Protocolés, pas commencés', 'Protocol assigned, not started'],
   reg_tasks: ['Tâches', 'Tasks'],
   reg_late: ['EN RETARD', 'OVERDUE'],
@@ -131,11 +135,11 @@ addTexts({
   reg_cancels: ['L’hôpital demande à annuler', 'Cancellation requested by the hospital'],
   reg_ultrasound: ['Échographies refusées par le système', 'Ultrasound requests refused automatically'],
   reg_ultrasound_how: [
-    'Une échographie ne se lit pas à distance. Le demandeur a été orienté vers :',
-    'An ultrasound cannot be read remotely. The requester was referred to:',
+    'Une échographie ne se lit pas à distance. Le demandeur a été orienté vers le recours indiqué.',
+    'An ultrasound cannot be read remotely. The requester was referred to the hospital shown.',
   ],
   reg_instead: ['Scanner à la place', 'CT instead'],
-  reg_announced: ['Images ou examens sans demande', 'Images or exams without a request'],
+  reg_announced: ['Examens annoncés sans demande', 'Exams announced without a request'],
   reg_announced_how: [
     'Leur hôpital en a seulement informé la garde. Rien n’est lu tant que personne ne les prend.',
     'The hospital only announced these exams. They are not read unless a regulator takes them.',
@@ -143,17 +147,103 @@ addTexts({
   reg_for_us: ['C’est pour la garde', 'Take for the on-call service'],
   reg_to_join: ['Demandes par téléphone, prescription non reçue', 'Phone requests, order not received'],
   reg_join: ['Rattacher', 'Merge'],
-  reg_held: ['En attente', 'On hold'],
-  reg_show_all: ['Voir les {0} autres', 'Show {0} more'],
-  reg_show_all_one: ['Voir le dernier', 'Show {0} more'],
+  reg_held: ['Mis en attente', 'On hold'],
 
-  // Joining two exams.
+  // Studies in the PACS.
+  reg_study: ['Images', 'Images'],
+  reg_study_to_check: ['Images à vérifier', 'Images to check'],
+  reg_study_unrequested: ['Images sans demande', 'Images without a request'],
+  reg_study_dismissed: ['Images écartées', 'Dismissed images'],
+  reg_study_results: ['Résultats d’IA en attente de leur examen', 'AI results waiting for their exam'],
+  reg_study_cut: [
+    'LISTE INCOMPLÈTE : toutes les images sans demande ne sont pas affichées.',
+    'INCOMPLETE LIST: not all images without a request are shown.',
+  ],
+  reg_study_doubt: ['Identité différente', 'Different identity'],
+  reg_study_doubt_how: [
+    'Les images portent le numéro de cet examen, mais pas l’identité de son patient. Elles ne sont pas rattachées : appelez le manipulateur.',
+    'The images have this exam’s number, but not its patient’s identity. They are not linked: call the technologist.',
+  ],
+  reg_study_two_patients: [
+    'Le PACS range ces images sous deux patients. Faites-les corriger par le manipulateur avant de les rattacher.',
+    'The PACS files these images under two patients. Have the technologist correct them before you link them.',
+  ],
+  reg_study_offered: ['Rattachement proposé', 'Link offered'],
+  reg_study_offered_how: [
+    'Ce patient a un examen qui attend des images. Vérifiez qu’il s’agit bien de celles-ci.',
+    'This patient has an exam that is waiting for images. Check that these are the right ones.',
+  ],
+  reg_study_gone: ['Images supprimées du PACS', 'Images deleted from the PACS'],
+  reg_study_gone_how: [
+    'Le radiologue ne peut plus les ouvrir. Demandez au manipulateur de les renvoyer, ou détachez-les.',
+    'The radiologist can no longer open them. Ask the technologist to send them again, or unlink them.',
+  ],
+  reg_study_request: ['Demande {0}', 'Request {0}'],
+  reg_study_side: ['Images du PACS', 'Images in the PACS'],
+  reg_study_second: ['Second patient du PACS', 'Second patient in the PACS'],
+  reg_study_accession: ['accession {0}', 'accession {0}'],
+  reg_study_images: ['{0} images', '{0} images'],
+  reg_study_images_one: ['{0} image', '{0} image'],
+  reg_study_since: ['Sans demande depuis {0}', 'No request since {0}'],
+  reg_study_enter: ['Saisir la demande', 'Enter the request'],
+  reg_study_link: ['Rattacher…', 'Link…'],
+  reg_study_link_here: ['Rattacher à cet examen', 'Link to this exam'],
+  reg_study_link_other: ['Chercher un autre examen', 'Find another exam'],
+  reg_study_link_confirm: ['Rattacher les images', 'Link the images'],
+  reg_study_link_how: [
+    'Le radiologue lira ces images comme celles du patient de la demande.',
+    'The radiologist will read these images as those of the request’s patient.',
+  ],
+  reg_study_link_done: ['Images rattachées à {0}', 'Images linked to {0}'],
+  reg_study_checked: [
+    'Les identités ne concordent pas : j’ai vérifié auprès de l’hôpital que c’est le même patient',
+    'The identities do not match: I have checked with the hospital that this is the same patient',
+  ],
+  reg_study_reject: ['Pas cet examen', 'Not this exam'],
+  reg_study_reject_how: [
+    'Les images ne seront plus proposées pour cet examen. Elles restent parmi les images sans demande.',
+    'The images are no longer offered for this exam. They stay among the images without a request.',
+  ],
+  reg_study_unlink: ['Détacher', 'Unlink'],
+  reg_study_unlink_confirm: ['Détacher les images', 'Unlink the images'],
+  reg_study_unlink_how: [
+    'Ces images ne font plus partie de l’examen. Son radiologue, s’il en a un, est prévenu.',
+    'These images are no longer part of the exam. Its radiologist, if it has one, is notified.',
+  ],
+  reg_study_unlink_done: ['Images détachées de {0}', 'Images unlinked from {0}'],
+  reg_study_dismiss: ['Écarter', 'Dismiss'],
+  reg_study_dismiss_confirm: ['Écarter les images', 'Dismiss the images'],
+  reg_study_dismiss_how: [
+    'La garde ne lira pas ces images. Elles restent dans le PACS.',
+    'The on-call service will not read these images. They stay in the PACS.',
+  ],
+  reg_study_dismiss_done: ['Images écartées', 'Images dismissed'],
+  reg_study_linked: ['Images rattachées', 'Linked images'],
+  reg_study_linked_by: ['rattachées par {0}', 'linked by {0}'],
+  reg_study_find: ['Trouver l’examen de ces images', 'Find the exam of these images'],
+  reg_study_search: [
+    'Nom, date de naissance, IPP ou numéro d’examen',
+    'Name, date of birth, patient number or exam number',
+  ],
+  reg_study_search_go: ['Chercher', 'Search'],
+  reg_study_compare: ['Comparer avec {0}', 'Compare with {0}'],
+  reg_study_no_exam: [
+    'Aucun examen de cet hôpital ne convient. Cherchez autrement, ou saisissez la demande.',
+    'No exam of this hospital fits. Try another search, or enter the request.',
+  ],
+  reg_study_narrow: [
+    'D’autres examens existent : précisez la recherche.',
+    'There are more exams: narrow the search.',
+  ],
+
+  // Merging two exams.
   reg_join_title: ['Rattacher {0}', 'Merge {0}'],
   reg_join_how: [
     'Les deux ne font plus qu’un examen. Cela ne se défait pas : comparez les patients.',
     'The two become one exam. This cannot be undone: compare the patients.',
   ],
   reg_join_which: ['C’est le même examen que :', 'It is the same exam as:'],
+  reg_joined: ['{0} rattaché', '{0} merged'],
   reg_join_both: ['Un seul examen', 'Merge into one exam'],
   reg_ct_of: ['TDM {0}', 'CT {0}'],
   reg_join_this: ['C’est le même : {0}', 'Same exam: {0}'],
@@ -162,10 +252,9 @@ addTexts({
     'Ou le numéro de la prescription, si elle n’est pas encore arrivée',
     'Or the order number, if the order has not arrived yet',
   ],
-  reg_join_number: ['Numéro de la demande à l’hôpital', 'The hospital’s order number'],
   reg_join_authority: ['Logiciel qui l’a numérotée', 'System that assigned the number'],
 
-  // A request on the phone.
+  // Phone requests.
   reg_phoned: ['Demande par téléphone', 'Phone request'],
   reg_hospital: ['Hôpital (quelques lettres)', 'Hospital (a few letters)'],
   reg_examination: [
@@ -177,7 +266,7 @@ addTexts({
   reg_given: ['Prénom', 'Given name'],
   reg_birth: ['Né(e) le (jj/mm/aaaa)', 'Date of birth (dd/mm/yyyy)'],
   reg_sex: ['Sexe', 'Sex'],
-  reg_who_calls: ['Qui appelle', 'Caller'],
+  reg_caller: ['Qui appelle', 'Caller'],
   reg_phone_number: ['Téléphone de rappel', 'Call-back phone'],
   reg_modality: ['Modalité', 'Modality'],
   reg_region: ['Région', 'Region'],
@@ -189,6 +278,7 @@ addTexts({
   reg_number: ['Numéro du patient à l’hôpital', 'The hospital’s patient number'],
   reg_order: ['Numéro de la demande à l’hôpital', 'The hospital’s order number'],
   reg_send: ['Enregistrer, puis accepter', 'Save, then accept'],
+  reg_send_assistant: ['Enregistrer', 'Save'],
   reg_resume_call: ['Reprendre l’appel : {0}', 'Resume the call: {0}'],
   reg_discard_call: ['Jeter ce brouillon', 'Discard this draft'],
   reg_no_match: ['aucun ne correspond', 'no match'],
@@ -200,7 +290,9 @@ addTexts({
   reg_entered: ['{0} enregistré', '{0} saved'],
   reg_not_read: ['ÉCHOGRAPHIE : REFUSÉE. À dire au demandeur :', 'ULTRASOUND: REFUSED. Tell the requester:'],
 
-  // What else can be done with an exam.
+  // Actions on an exam.
+  reg_more_actions: ['Autres actions', 'More actions'],
+  reg_action_done: ['{0} : « {1} », c’est fait', '{0}: “{1}” is done'],
   reg_act_claim: ['Prendre', 'Take'],
   reg_act_provide_info: ['Noter la réponse', 'Record the answer'],
   reg_act_provide_info_how: [
@@ -208,7 +300,7 @@ addTexts({
     'The requester’s answer, in their words.',
   ],
   reg_act_set_urgency: ['Changer l’urgence', 'Change the urgency'],
-  reg_act_revise_protocol: ['Autre protocole', 'Change the protocol'],
+  reg_act_revise_protocol: ['Changer le protocole', 'Change the protocol'],
   reg_act_revise_protocol_how: [
     'L’hôpital reçoit le nouveau protocole et doit le confirmer.',
     'The hospital receives the new protocol and must confirm it.',
@@ -258,6 +350,7 @@ addTexts({
     'L’hôpital le lit lui-même : ici il est terminé. Appelez-le d’abord.',
     'The hospital reads the exam itself, and it ends here. Call the hospital first.',
   ],
+  reg_field_instructions: ['Consignes pour le manipulateur', 'Instructions for the technologist'],
   reg_field_reason: ['Motif', 'Reason'],
   reg_field_text: ['Texte', 'Text'],
   reg_field_to: ['À qui (fonction)', 'To whom (job title)'],
@@ -266,5 +359,5 @@ addTexts({
   reg_field_purpose: ['Pour', 'Type of reading'],
   reg_field_skill: ['Compétence', 'Subspecialty'],
   reg_field_reader: ['Lecteur', 'Reader'],
-  reg_whoever: ['le mieux placé', 'best available reader'],
+  reg_any_reader: ['le mieux placé', 'best available reader'],
 });

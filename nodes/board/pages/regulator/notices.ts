@@ -1,24 +1,25 @@
-// The one-line notices of the regulation screen. The board decides which events have an alert.
-import {eventLabel, hasText, tr} from '../common/labels';
+// The notices of the regulation screen. The board decides which events have an alert.
+
+import {eventLabel, hasText, placeName, tr} from '../common/labels';
+import type {Notice} from '../common/notice_list';
 import type {Event} from '../common/types';
-import type {Item} from './worklist';
+import type {Item} from './requests';
 
 export function taskText(task: string) {
   return tr('task_' + task);
 }
 
 function describe(event: Event, item: Item | undefined) {
-  const text = event.text || '';
-  const answers = (item && item.card.answers) || [];
+  const {text = ''} = event;
   switch (event.kind) {
     case 'TaskOpened':
       return taskText(text);
     case 'TaskOverdue':
       return `${taskText(text)} (${tr('reg_late')})`;
-    case 'TaskClosed':
-      return `${eventLabel(event)} (${taskText(text)})`;
     case 'InfoProvided':
-      return `${tr('reg_answered')} ${answers[answers.length - 1] || ''}`;
+      return `${tr('reg_answered')} ${item?.card.answers?.slice(-1)[0] ?? ''}`;
+    case 'ImagesUnrequested':
+      return `${tr('reg_study_unrequested')} · ${placeName(text)}`;
     case 'UrgencySet':
       return tr('flag_asked_stat');
     default:
@@ -26,7 +27,20 @@ function describe(event: Event, item: Item | undefined) {
   }
 }
 
-/** The notice of an event; empty if it has no alert. */
-export function newsOf(event: Event, item: Item | undefined) {
-  return event.alert ? tr('reg_rings', event.exam || '', describe(event, item)) : '';
+/** The events of one task share a key, so that its closing removes its notice. */
+export function noticeKey({exam = '', kind, text}: Event) {
+  return kind.startsWith('Task') ? `${exam} task ${text}` : `${exam || text} ${kind}`;
+}
+
+/** New requests show in the queue, and the shell announces messages. */
+const shownElsewhere = ['RequestSubmitted', 'TaskClosed', 'MessagePosted'];
+
+export function noticeOf(event: Event, item: Item | undefined): Pick<Notice, 'key' | 'text' | 'tone'> | null {
+  if (!event.alert || shownElsewhere.includes(event.kind)) return null;
+  const what = describe(event, item);
+  return {
+    key: noticeKey(event),
+    text: event.exam ? tr('reg_notice', event.exam, what) : what,
+    tone: event.alert === 'alarm' ? 'bad' : event.alert === 'notice' ? 'info' : 'warn',
+  };
 }

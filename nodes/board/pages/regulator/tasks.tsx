@@ -1,112 +1,83 @@
-// The tasks of the regulation screen. Those whose alert rings stand above everything else.
+// The tasks of the regulation screen: their alarm, their answers, and the cards of the pressing ones.
 
-import {createElement, useState} from 'react';
+import {useState} from 'react';
 
 import {useAlarm} from '../common/alarms';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {useDirectory, useMessages} from '../common/queries';
-import type {Row, Task} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {AskText} from '../drafts/ask_text';
-import {kindText, TaskReason} from '../exam/brief';
-import {Urgency} from '../exam/context';
+import {ExamBrief, kindText, TaskReason} from '../exam/brief';
 import {Side} from '../exam/facts';
-import {ExamActs, type OpenDialog} from './actions';
+import {PhoneLink, UrgencyCode} from '../worklist/columns';
+import {joined} from '../worklist/text';
+import {ExamActions} from './actions';
+import {reasonBytes} from './claimed_dialogs';
+import type {Screen} from './context';
 import {taskText} from './notices';
+import type {Todo} from './task_list';
 
-export type Todo = {row: Row; task: Task; key: string};
-
-/** onOpen: shows the whole exam */
-export type TodoProps = {
+export interface TodoProps {
+  screen: Screen;
   todo: Todo;
-  link: Link;
-  open: OpenDialog;
-  onOpen: (exam: string) => void;
   onDone: () => void;
-};
-
-const isPressing = (task: Task) => task.alert === 'ring' || task.alert === 'alarm';
-
-/**
- * The tasks of the regulator and the assistant, most urgent exam first.
- * @returns first: the pressing ones
- */
-export function tasksOf(rows: Row[]): {first: Todo[]; others: Todo[]} {
-  const all = rows
-    .flatMap((row) => row.tasks.map((task) => ({row, task, key: `${row.exam} ${task.task} ${task.due_at}`})))
-    .sort((a, b) => a.row.urgency.localeCompare(b.row.urgency) || a.task.due_at.localeCompare(b.task.due_at));
-  const having = (alert: string) => all.filter(({task}) => task.alert === alert);
-  return {
-    first: having('alarm').concat(having('ring')),
-    others: all.filter(({task}) => task.alert && !isPressing(task)),
-  };
 }
 
-/**
- * Rings until the task is closed or muted; a repeated request or change rings again.
- * @returns whether it rings, and what mutes it
- */
-export function useTaskAlarm(link: Link, todos: Todo[]): [boolean, () => void] {
+/** Rings until the task is closed or muted. A repeated request or change rings again. */
+export function useTaskAlarm(link: Link, todos: Todo[]) {
   const [muted, setMuted] = useState<string[]>([]);
   useMessages(link, (message) => {
     if (message.op !== 'events') return;
-    const again = message.events.filter((one) => ['UrgencySet', 'ProcedureChanged'].includes(one.kind));
-    if (again.length)
-      setMuted((all) => all.filter((key) => !again.some((one) => key.startsWith(one.exam + ' '))));
+    const repeats = message.events.filter((one) => ['UrgencySet', 'ProcedureChanged'].includes(one.kind));
+    const isRepeated = (key: string) => repeats.some((one) => key.startsWith(one.exam + ' '));
+    if (repeats.length > 0) setMuted((all) => all.filter((key) => !isRepeated(key)));
   });
   const ringing = todos.find((one) => !muted.includes(one.key));
-  const shown = ringing || todos[0];
+  const shown = ringing ?? todos.find(Boolean);
   const sound = !ringing ? '' : ringing.task.alert === 'alarm' ? 'p0' : 'p1';
-  useAlarm(shown ? taskText(shown.task.task) : '', sound, shown && shown.key);
-  return [!!ringing, () => setMuted(todos.map((one) => one.key))];
+  useAlarm(shown ? taskText(shown.task.task) : '', sound, shown?.key);
+  return {isRinging: !!ringing, mute: () => setMuted(todos.map((one) => one.key))};
 }
 
-/** Closes a task with a reason. */
-export function CloseTask({
-  todo: {row, task},
-  link,
-  open,
-  onDone,
-  label,
-  text,
-}: TodoProps & {label: string; text?: string}) {
-  const ask = () => (
+interface CloseTaskProps extends TodoProps {
+  label: string;
+  /** What closing the task means. */
+  text?: string;
+  isSmall?: boolean;
+}
+
+export function CloseTask({screen, todo: {row, task}, onDone, label, text, isSmall}: CloseTaskProps) {
+  const {link} = screen;
+  const dialog = () => (
     <AskText
       exam={row.exam}
       purpose={'close_' + task.task}
       title={`${taskText(task.task)} · ${row.exam}`}
       text={text}
-      label={tr(task.task in answerers ? 'reason' : 'reg_done_how')}
-      maxBytes={128}
+      label={tr(task.task in decisions ? 'reason' : 'reg_done_how')}
+      maxBytes={reasonBytes}
       confirm={label}
-      onClose={() => open(null)}
-      onConfirm={(reason: string) =>
+      onClose={screen.closeDialog}
+      onConfirm={(reason) =>
         command('close_task', link.role, {exam: row.exam, task: task.task, reason}).then(onDone)
-      }
-    />
+      }>
+      <ExamBrief link={link} row={row} />
+    </AskText>
   );
-  return <Button label={label} onClick={() => open(ask)} />;
+  return <Button label={label} isSmall={isSmall} onClick={() => screen.openDialog(dialog)} />;
 }
 
-function AnswerUrgency(props: TodoProps) {
-  const {
-    todo: {row},
-    link,
-    onDone,
-  } = props;
+function UrgencyAnswers(props: TodoProps) {
+  const {exam, urgency} = props.todo.row;
   const [state, run] = useAction();
-  const grant = () =>
-    run(() =>
-      command('set_urgency', link.role, {exam: row.exam, urgency: 'p0', reason: tr('reg_grant_why')}).then(
-        onDone,
-      ),
-    );
+  const fields = {exam, urgency: 'p0', reason: tr('reg_grant_why')};
+  const grant = () => run(() => command('set_urgency', props.screen.link.role, fields).then(props.onDone));
   return (
     <>
       <Button label={tr('reg_grant_p0')} kind="danger" disabled={state.isBusy} onClick={grant} />
       <CloseTask
-        label={tr('reg_keep_urgency', row.urgency.toUpperCase())}
+        label={tr('reg_keep_urgency', urgency.toUpperCase())}
         text={tr('reg_keep_urgency_how')}
         {...props}
       />
@@ -115,67 +86,65 @@ function AnswerUrgency(props: TodoProps) {
   );
 }
 
-function AnswerChange(props: TodoProps) {
-  const {
-    todo: {row},
-    link,
-    open,
-    onDone,
-  } = props;
+function ChangeAnswers(props: TodoProps) {
+  const {screen, todo, onDone} = props;
   return (
     <>
-      <ExamActs exam={row} link={link} open={open} only={['revise_protocol']} onDone={onDone} />
+      <ExamActions screen={screen} exam={todo.row} only={['revise_protocol']} onDone={onDone} />
       <CloseTask label={tr('reg_keep_protocol')} text={tr('reg_keep_protocol_how')} {...props} />
     </>
   );
 }
 
-function AnswerCall(props: TodoProps) {
-  const {
-    todo: {row},
-    link,
-    open,
-    onDone,
-  } = props;
+function CallAnswers(props: TodoProps) {
+  const {screen, todo, onDone} = props;
   return (
     <>
       <CloseTask label={tr('reg_called')} {...props} />
-      <ExamActs exam={row} link={link} open={open} only={['complete']} onDone={onDone} />
+      <ExamActions screen={screen} exam={todo.row} only={['complete']} onDone={onDone} />
     </>
   );
 }
 
-/** The tasks that are decisions. */
-const answerers: {[task: string]: (props: TodoProps) => any} = {
-  urgency_asked: AnswerUrgency,
-  review_change: AnswerChange,
+const decisions: Record<string, (props: TodoProps) => JSX.Element> = {
+  urgency_asked: UrgencyAnswers,
+  review_change: ChangeAnswers,
 };
 
-export function PressingTask(props: TodoProps) {
-  const {
-    todo: {row, task},
-    link,
-    onOpen,
-  } = props;
+export function useHospitalPhones() {
   const directory = useDirectory();
-  const hospital = directory && directory.establishments.find((one) => one.name === row.establishment);
-  const answers = answerers[task.task] || AnswerCall;
+  return (hospital?: string) => directory?.establishments.find((one) => one.name === hospital)?.phone;
+}
+
+export function PressingTask(props: TodoProps) {
+  const {screen, todo} = props;
+  const {row, task} = todo;
+  const phoneOf = useHospitalPhones();
+  const Answers = decisions[task.task] ?? CallAnswers;
   return (
-    <section className={'panel reg-pressing ' + task.alert} data-exam={row.exam} data-region={task.task}>
-      <header className="reg-first">
-        <h2 role="alert">{taskText(task.task)}</h2>
-        <Urgency value={row.urgency} />
+    <section
+      className={'panel attention ' + (task.alert === 'alarm' ? 'tone-bad' : 'tone-warn')}
+      data-exam={row.exam}
+      data-region={task.task}>
+      <header>
+        <div role="alert">
+          <h2>{taskText(task.task)}</h2>
+        </div>
+        <UrgencyCode value={row.urgency} />
         <Side exam={row} />
-        <span>{[kindText(row), tr('state_' + row.state), placeName(row.establishment)].join(' · ')}</span>
-        {hospital && hospital.phone && (
-          <a href={'tel:' + hospital.phone.replace(/[^+\d]/g, '')}>{hospital.phone}</a>
-        )}
+        <span>{joined(kindText(row), tr('state_' + row.state), placeName(row.establishment))}</span>
+        <PhoneLink phone={phoneOf(row.establishment)} />
       </header>
-      <TaskReason link={link} row={row} task={task.task} />
+      <TaskReason link={screen.link} row={row} task={task.task} />
       {task.task === 'phone_hospital' && <p>{tr('reg_call_how')}</p>}
       <div className="actions">
-        {task.may_close ? createElement(answers, props) : <p className="soft">{tr('reg_for_physician')}</p>}
-        <Button label={`${tr('reg_more')} ${row.exam}`} onClick={() => onOpen(row.exam)} />
+        {task.may_close ? <Answers {...props} /> : <p className="soft">{tr('reg_for_physician')}</p>}
+        <Button
+          label={`${tr('reg_record')} ${row.exam}`}
+          kind="quiet"
+          icon="document"
+          onClick={() => screen.openRecord(row.exam)}
+        />
       </div>
     </section>
   );

@@ -1,0 +1,56 @@
+// The columns that the hospital's and the technologist's tables share.
+
+import type {ReactNode} from 'react';
+
+import {patientAge} from '../common/patient';
+import type {Column} from '../design/table';
+import {Side} from '../exam/facts';
+import {column, ExamCell, PatientCell, UrgencyCode, WorkTable} from '../worklist/columns';
+import {joined} from '../worklist/text';
+import {nameOf, procedureName, type HospitalExam} from './exam_state';
+
+interface ExamTableProps {
+  caption: string;
+  exams: HospitalExam[];
+  /** They follow the urgency, the patient and the exam. */
+  columns: Column<HospitalExam>[];
+  firstCount?: number;
+  onOpen: (exam: HospitalExam) => void;
+}
+
+export function ExamTable({exams, columns, ...table}: ExamTableProps) {
+  const all = [
+    column<HospitalExam>('urgency', (exam) => <UrgencyCode value={exam.urgency} />),
+    column<HospitalExam>('patient', (exam) => (
+      <PatientCell sealed={exam.sealed} fallback={exam.exam} onOpen={() => table.onOpen(exam)} />
+    )),
+    column<HospitalExam>('exam', (exam) => <ExamCell exam={exam} text={procedureName(exam)} />),
+    ...columns,
+  ];
+  const numberOf = (exam: HospitalExam) => exam.exam;
+  return <WorkTable rows={exams} columns={all} keyOf={numberOf} examOf={numberOf} {...table} />;
+}
+
+/** The header of a card about one exam. */
+export function CardHeader({
+  title,
+  exam,
+  children,
+}: {
+  title: string;
+  exam: HospitalExam;
+  children?: ReactNode;
+}) {
+  return (
+    <header>
+      <h2>{title}</h2>
+      <UrgencyCode value={exam.urgency} />
+      <span>
+        <b>{nameOf(exam)}</b>{' '}
+        <span className="soft">{joined(patientAge(exam.sealed), procedureName(exam))}</span>
+      </span>
+      <Side exam={exam} />
+      {children}
+    </header>
+  );
+}

@@ -1,0 +1,96 @@
+// What a hospital's screens read from an exam.
+
+import {tr} from '../common/labels';
+import {patientName, procedureText} from '../common/patient';
+import type {Exam, Report, Row} from '../common/types';
+import {kindText} from '../exam/brief';
+
+/** A list row, with the exam's details once they are loaded. */
+export type HospitalExam = Row & Partial<Exam>;
+
+export function hasDetails(exam: HospitalExam): exam is Exam {
+  return !!exam.timeline;
+}
+
+/** The timeline events that bring an exam into each state. */
+const entries: Record<string, string[]> = {
+  REQUESTED: ['RequestSubmitted', 'InfoProvided', 'RegulationReleased'],
+  IN_REGULATION: ['RegulationClaimed'],
+  NEEDS_INFO: ['InfoRequested'],
+  PROTOCOLLED: ['ProtocolAssigned'],
+  ACQUIRING: ['AcquisitionStarted', 'ImagesWanted'],
+  READY: ['ExamReady'],
+  OFFERED: ['ExamReady'],
+  READING: ['ReadAccepted'],
+  PRELIMINARY: ['ReportPreliminary'],
+  SUSPENDED: ['ReadSuspended'],
+  HELD: ['ExamHeld'],
+  VALIDATED: ['ReportValidated', 'ReportRevised'],
+  DELIVERED: ['ReportValidated', 'ReportRevised'],
+  REFUSED: ['ExamRefused', 'RequestRefusedByRule'],
+  CANCELLED: ['ExamCancelled'],
+};
+
+/** When the exam entered its state. */
+export function since({state, timeline = [], received_at}: HospitalExam) {
+  return timeline.filter((one) => entries[state]?.includes(one.event)).pop()?.at ?? received_at;
+}
+
+export function reasonText({reason = ''}: HospitalExam) {
+  return reason === 'joined' ? tr('code_joined') : reason;
+}
+
+export function nameOf(exam: HospitalExam) {
+  return patientName(exam.sealed) || exam.exam;
+}
+
+/** What is examined, in the hospital's own words. */
+export function procedureName(exam: HospitalExam) {
+  const text = procedureText(exam.procedure) || kindText(exam);
+  if (!exam.parent) return text;
+  return `${tr(exam.purpose === 'replacement' ? 'hospital_replacement' : 'hospital_second')} · ${text}`;
+}
+
+export function isSigned(exam: Row) {
+  return ['VALIDATED', 'DELIVERED', 'CLOSED'].includes(exam.state);
+}
+
+export function isOver(exam: Row) {
+  return isSigned(exam) || ['REFUSED', 'CANCELLED'].includes(exam.state);
+}
+
+/** The exam has ended for the on-call service only: the hospital's day service reads it. */
+export function isHandedOver({state, given_to, timeline = []}: HospitalExam) {
+  return state === 'CANCELLED' && (!!given_to || timeline.some((one) => one.event === 'ExamHandedOver'));
+}
+
+/** The regulator's unanswered question. The exam may have moved on without the answer. */
+export function questionOf(exam: HospitalExam) {
+  const asked = exam.notes?.filter((one) => one.event === 'InfoRequested') ?? [];
+  const last = asked[asked.length - 1]?.text ?? '';
+  if (exam.state === 'NEEDS_INFO') return last || exam.reason || '?';
+  return !isOver(exam) && asked.length > (exam.answers?.length ?? 0) ? last : '';
+}
+
+/** The reports that were sent to the hospital, the newest first. */
+export function reportsOf({reports = []}: HospitalExam): Report[] {
+  return reports.filter((one) => one.kind !== 'late').reverse();
+}
+
+export function lastReport(exam: HospitalExam): Report | undefined {
+  return reportsOf(exam)[0];
+}
+
+export function isWithdrawn(exam: HospitalExam) {
+  return lastReport(exam)?.kind === 'withdrawal';
+}
+
+/** What became of the hospital's request for P0; empty if it made none, or it was granted. */
+export function vitalRequestState({tasks, urgency, timeline = []}: HospitalExam) {
+  if (tasks.some((one) => one.task === 'urgency_asked')) return 'pending';
+  // The log entry that sets an urgency opens a task only for this request.
+  const opensTask = (index: unknown) =>
+    timeline.some((one) => one.event === 'TaskOpened' && one.index === index);
+  const wasAsked = timeline.some((one) => one.event === 'UrgencySet' && opensTask(one.index));
+  return wasAsked && urgency !== 'p0' ? 'declined' : '';
+}

@@ -1,0 +1,76 @@
+// The items that need action at the hospital: critical results, withdrawals, questions, refusals,
+// cancellations and new reports.
+
+import {isSigned, isWithdrawn, lastReport, questionOf, since, type HospitalExam} from './exam_state';
+
+/** The most pressing first. */
+const kinds = [
+  'critical',
+  'withdrawn',
+  'question',
+  'replaced',
+  'refused',
+  'cancelled',
+  'second',
+  'report',
+] as const;
+
+export type NeedKind = (typeof kinds)[number];
+
+export interface Need {
+  kind: NeedKind;
+  /** Under which it is remembered as seen. */
+  key: string;
+  exam: HospitalExam;
+  /** A withdrawal has been noted, or a question answered by a colleague. */
+  isNoted?: boolean;
+  /** The new reading that follows a withdrawal. */
+  replacement?: HospitalExam;
+}
+
+export type IsSeen = (key: string) => boolean;
+
+/** The key of the exam's newest report; empty without a report. */
+export function reportKey(exam: HospitalExam) {
+  const report = lastReport(exam);
+  return report ? `${exam.exam} report ${report.report}` : '';
+}
+
+function need(exam: HospitalExam, kind: NeedKind, about: string | number = ''): Need {
+  return {kind, key: `${exam.exam} ${kind} ${about}`, exam};
+}
+
+export function questionNeed(exam: HospitalExam) {
+  return exam.timeline && questionOf(exam) ? need(exam, 'question', exam.answers?.length ?? 0) : null;
+}
+
+/** An end or a report that the user may dismiss. A user who cancels an exam needs no notice of it. */
+function newsOf(exam: HospitalExam, user: string): Need | null {
+  const isOwnCancellation = exam.timeline?.some((one) => one.event === 'ExamCancelled' && one.by === user);
+  if (exam.state === 'REFUSED') return need(exam, 'refused', since(exam));
+  if (exam.state === 'CANCELLED' && !isOwnCancellation) return need(exam, 'cancelled', since(exam));
+  const report = lastReport(exam);
+  if (!report || !(isSigned(exam) || report.kind === 'preliminary')) return null;
+  const kind = exam.parent ? 'second' : report.kind === 'correction' ? 'replaced' : 'report';
+  return {kind, key: reportKey(exam), exam};
+}
+
+export function needsOf(exams: HospitalExam[], isSeen: IsSeen, user: string): Need[] {
+  const needOf = (exam: HospitalExam): Need | null => {
+    if (!exam.timeline) return null;
+    const report = lastReport(exam)?.report;
+    if (isWithdrawn(exam)) {
+      const withdrawn = need(exam, 'withdrawn', report);
+      const replacement = exams.find((one) => one.parent === exam.exam && one.purpose === 'replacement');
+      return {...withdrawn, isNoted: isSeen(withdrawn.key), replacement};
+    }
+    if (exam.flags.includes('critical')) return need(exam, 'critical', report);
+    const news = newsOf(exam, user);
+    return questionNeed(exam) ?? (news && !isSeen(news.key) ? news : null);
+  };
+  return exams
+    .flatMap((exam) => needOf(exam) ?? [])
+    .sort(
+      (a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind) || since(b.exam).localeCompare(since(a.exam)),
+    );
+}

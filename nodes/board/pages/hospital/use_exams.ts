@@ -1,0 +1,139 @@
+// Loads a hospital's exams with their details, and remembers which items the user has seen on this
+// computer.
+
+import {useEffect, useMemo, useState} from 'react';
+
+import {call, personalKey, type Link} from '../common/link';
+import {useMessages} from '../common/queries';
+import type {Exam, Row} from '../common/types';
+import {isFinished, useExamList, type ExamList} from '../exam/lists';
+import type {HospitalExam} from './exam_state';
+import type {IsSeen} from './needs';
+
+const requestsMax = 4;
+const repeatPauseMs = 500;
+
+/** Loads exams a few at a time, and pauses between two requests for the same exam. */
+class DetailLoader {
+  private wanted = new Set<string>();
+  private readonly paused = new Set<string>();
+  private requests = 0;
+
+  constructor(
+    private readonly role: string,
+    private readonly onLoaded: (exam: Exam) => void,
+  ) {}
+
+  loadUnlessRecent(number: string) {
+    if (!this.paused.has(number)) this.load(number);
+  }
+
+  /** @param isUrgent It goes before the backlog of a long list. */
+  load(number: string, isUrgent = false) {
+    this.wanted = isUrgent ? new Set([number, ...this.wanted]) : this.wanted.add(number);
+    this.next();
+  }
+
+  private next() {
+    const number = [...this.wanted].find((one) => !this.paused.has(one));
+    if (!number || this.requests >= requestsMax) return;
+    this.wanted.delete(number);
+    this.paused.add(number);
+    this.requests += 1;
+    const finish = () => {
+      this.requests -= 1;
+      setTimeout(() => {
+        this.paused.delete(number);
+        this.next();
+      }, repeatPauseMs);
+      this.next();
+    };
+    call<Exam>(`exams/${number}?role=${this.role}`).then(this.onLoaded).then(finish, finish);
+    this.next();
+  }
+}
+
+/**
+ * Opinions between readers are not the hospital's business. A second reading is; so is a
+ * replacement, until its text has become the next version of the withdrawn report.
+ */
+function concernsHospital(row: Row) {
+  return (
+    !row.parent || row.purpose === 'second_opinion' || (row.purpose === 'replacement' && !isFinished(row))
+  );
+}
+
+const versionOf = (row: Row) =>
+  JSON.stringify([row.state, row.urgency, row.flags, row.side, row.tasks.length, row.unread]);
+
+const isPressing = (row: Row) =>
+  row.flags.includes('critical') ||
+  row.tasks.length > 0 ||
+  row.state === 'NEEDS_INFO' ||
+  (row.urgency === 'p0' && !isFinished(row));
+
+/** The hospital's exams, the most urgent first, and the list that they come from. */
+export function useExams(link: Link, hospital: string): [HospitalExam[], ExamList] {
+  const [details, setDetails] = useState<Record<string, Exam>>({});
+  const loader = useMemo(
+    () => new DetailLoader(link.role, (exam) => setDetails((all) => ({...all, [exam.exam]: exam}))),
+    [link],
+  );
+  const list = useExamList(link, hospital, (event) => !!event.exam);
+  // A cut list keeps open exams first: it may lack a critical result or a withdrawal.
+  const tasks = useExamList(link, list.isCut ? 'tasks' : '', (event) => !!event.exam);
+  const rows = useMemo(() => {
+    const listed = new Set(list.rows.map((row) => row.exam));
+    const unlisted = tasks.rows.filter((row) => row.establishment === hospital && !listed.has(row.exam));
+    return [...list.rows, ...unlisted].filter(concernsHospital);
+  }, [list, tasks]);
+  useEffect(() => {
+    // Details that lag behind their row are loaded again: a request may have failed.
+    const outdated = rows.filter(
+      (row) => !details[row.exam] || versionOf(details[row.exam]) !== versionOf(row),
+    );
+    outdated.filter(isPressing).forEach((row) => loader.load(row.exam, true));
+    outdated.forEach((row) => loader.loadUnlessRecent(row.exam));
+  }, [rows]);
+  useMessages(link, (message) => {
+    if (message.op === 'view') Object.keys(details).forEach((number) => loader.load(number));
+    if (message.op === 'events') message.events.forEach(({exam}) => exam && loader.load(exam, true));
+  });
+  const exams = useMemo(() => rows.map((row) => ({...row, ...details[row.exam]})), [rows, details]);
+  return [exams, list];
+}
+
+/** The exam that the user has selected. It stays when an event takes it off the list. */
+export function useSelectedExam(
+  exams: HospitalExam[],
+): [HospitalExam | null, (exam: HospitalExam | null) => void] {
+  const [selected, select] = useState<HospitalExam | null>(null);
+  const listed = exams.find((exam) => exam.exam === selected?.exam);
+  useEffect(() => {
+    if (listed) select((before) => (before?.exam === listed.exam ? listed : before));
+  }, [listed]);
+  return [listed ?? selected, select];
+}
+
+const seenKey = 'vigie.hospital_seen';
+const seenMax = 1000;
+
+/** Earlier releases kept one list for the computer, under the bare key. */
+function readSeen(): string[] {
+  try {
+    return JSON.parse(localStorage.getItem(personalKey(seenKey)) || localStorage.getItem(seenKey) || '[]');
+  } catch {
+    return [];
+  }
+}
+
+/** What this person has read or dismissed on this computer. The keys hold numbers, never a name. */
+export function useSeen(): [IsSeen, (...keys: string[]) => void] {
+  const [seen, setSeen] = useState(() => new Set(readSeen()));
+  const markSeen = (...keys: string[]) => {
+    const all = [...new Set([...readSeen(), ...keys.filter(Boolean)])].slice(-seenMax);
+    localStorage.setItem(personalKey(seenKey), JSON.stringify(all));
+    setSeen(new Set(all));
+  };
+  return [(key) => seen.has(key), markSeen];
+}

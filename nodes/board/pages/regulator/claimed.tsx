@@ -1,0 +1,297 @@
+// The claimed request: patient, indication and messages, then protocol, urgency and instructions.
+
+import {useEffect, useRef, useState} from 'react';
+
+import type {Shortcut} from '../common/keys';
+import {tr} from '../common/labels';
+import {command, type Link} from '../common/link';
+import {useDirectory, useExam} from '../common/queries';
+import {moment} from '../common/time';
+import type {Card} from '../common/types';
+import {Button, excessBytes, Field, Trouble, useAction} from '../design/controls';
+import {DraftStatus} from '../drafts/ask_text';
+import {useDraft} from '../drafts/drafts';
+import {ExamFacts, Flags} from '../exam/facts';
+import {PatientBanner} from '../exam/patient_banner';
+import {MessagesPart} from '../worklist/messages_part';
+import {ProtocolChoice, protocolKeys, UrgencyChoice} from './choices';
+import {DoubtDialog, HoldDialog, QuestionDialog, RefuseDialog} from './claimed_dialogs';
+import {urgencyKeys, useScreenKeys} from './keys';
+import {arrangeProtocols, instructionsBytes, isDoubtful} from './protocols';
+import {isVital, withCurrentFlags, type Item} from './requests';
+import {RiskSummary} from './risk_list';
+import {exchangesOf, risksOf, type Exchange} from './risks';
+
+const renewalMs = 60000;
+/** A user who has touched nothing for this long has left. */
+const presenceMs = 150000;
+
+/**
+ * Renews the claim while the user is present. It expires otherwise, and the request returns to the queue.
+ * @param exam Empty: nothing is claimed.
+ */
+function useClaimRenewal(link: Link, exam: string) {
+  useEffect(() => {
+    if (!exam) return undefined;
+    let touchedAt = performance.now();
+    const touch = () => {
+      touchedAt = performance.now();
+    };
+    const kinds = ['keydown', 'pointermove', 'pointerdown'];
+    kinds.forEach((kind) => addEventListener(kind, touch));
+    const timer = setInterval(() => {
+      // A failed renewal shows as a lost claim.
+      if (performance.now() - touchedAt < presenceMs) command('claim', link.role, {exam}).catch(() => {});
+    }, renewalMs);
+    return () => {
+      clearInterval(timer);
+      kinds.forEach((kind) => removeEventListener(kind, touch));
+    };
+  }, [link, exam]);
+}
+
+/** Focuses the element when it mounts, and scrolls to it if its top is not in view. */
+function useInitialFocus() {
+  const element = useRef<HTMLElement>(null);
+  useEffect(() => {
+    element.current?.focus({preventScroll: true});
+    const top = element.current?.getBoundingClientRect().top ?? 0;
+    if (top < 0 || top >= innerHeight / 2) element.current?.scrollIntoView({block: 'start'});
+  }, []);
+  return element;
+}
+
+function Exchanges({exchanges}: {exchanges: Exchange[]}) {
+  if (exchanges.length === 0) return null;
+  return (
+    <table className="reg-exchange" aria-label={tr('reg_exchange')}>
+      <thead>
+        <tr>
+          <th scope="col">{tr('reg_question')}</th>
+          <th scope="col">{tr('reg_answer')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {exchanges.map((one, i) => (
+          <tr key={i}>
+            <td>
+              <span className="soft">{moment(one.at)}</span> {one.question}
+            </td>
+            <td>{one.answer ? <b>{one.answer}</b> : <span className="soft">{tr('reg_no_answer')}</span>}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** Everything that a protocol is chosen by, for comparison. */
+function essentials({modality, region, procedure, side, sealed}: Card) {
+  return JSON.stringify([modality, region, procedure, side, sealed]);
+}
+
+interface ClaimedProps {
+  link: Link;
+  item: Item;
+  /** The urgency that the caller of a phone request was promised. */
+  promised: string;
+  /** Why the request can no longer be decided here. */
+  lost: string;
+  screenKeys: Shortcut[];
+  onConfirmed: (text: string) => void;
+  onOpenRecord: () => void;
+  onLeave: () => void;
+}
+
+export function Claimed(props: ClaimedProps) {
+  const {link, item, lost, screenKeys, onOpenRecord, onLeave} = props;
+  const {exam} = item;
+  const [details, reload] = useExam(link, exam);
+  const directory = useDirectory();
+  const [state, run] = useAction();
+  const [code, setCode] = useState('');
+  const [wanted, setWanted] = useState(props.promised);
+  const instructions = useDraft(exam, 'instructions', '');
+  const [dialog, setDialog] = useState<'' | 'question' | 'refuse' | 'hold' | 'doubt'>('');
+  // The user's own decision ends the claim too, and must not show as a loss.
+  const [isDeciding, setIsDeciding] = useState(false);
+  const panel = useInitialFocus();
+  const card = withCurrentFlags(item.card);
+  const [firstSeen] = useState(essentials(card));
+  useClaimRenewal(link, lost ? '' : exam);
+
+  const isPhysician = link.role === 'regulator';
+  const {suggested, others} = arrangeProtocols(directory?.protocols ?? [], card);
+  const protocol = directory?.protocols.find((one) => one.code === code) ?? suggested.find(Boolean);
+  const urgency = protocol?.vital ? 'p0' : wanted || item.urgency;
+  const exchanges = details
+    ? exchangesOf(details)
+    : (card.answers ?? []).map((answer) => ({at: '', question: '', answer}));
+  const risks = protocol ? risksOf(protocol, [card.sealed, details?.sealed], exchanges) : [];
+  const isChanged = essentials(card) !== firstSeen;
+  // Without their questions, the answers cannot be checked for risks.
+  const isUnchecked = !details && exchanges.length > 0;
+  const canAccept = !state.isBusy && !excessBytes(instructions.value.trim(), instructionsBytes);
+
+  const decide = async (name: string, fields: object, confirmation: string) => {
+    setIsDeciding(true);
+    await command(name, link.role, {exam, ...fields}).finally(() => setIsDeciding(false));
+    props.onConfirmed(confirmation);
+    onLeave();
+  };
+  const accept = () => {
+    if (!protocol) return;
+    const fields = {
+      relevance: 'pertinent',
+      protocol: protocol.code,
+      urgency,
+      modality: card.modality ? undefined : protocol.modality,
+      region: card.region ? undefined : protocol.region,
+      instructions: instructions.value.trim() || undefined,
+    };
+    const confirmation = tr('reg_accepted', exam, protocol.name, urgency.toUpperCase());
+    run(async () => {
+      await decide('accept', fields, confirmation);
+      if (instructions.value) instructions.clear();
+    });
+  };
+  const tryAccept = () => {
+    if (!protocol || !canAccept) return;
+    if (!isDoubtful(protocol, card) && risks.length === 0 && !isChanged && !isUnchecked) return accept();
+    setCode(protocol.code);
+    setDialog('doubt');
+  };
+  const release = () => !state.isBusy && run(() => decide('release_claim', {}, tr('reg_released', exam)));
+  const focusInstructions = () =>
+    panel.current?.querySelector<HTMLElement>('[data-purpose=instructions]')?.focus();
+
+  const physicianKeys: Shortcut[] = [
+    {key: 'v', label: tr('reg_accept'), run: tryAccept},
+    {key: 'r', label: tr('reg_refuse'), run: () => setDialog('refuse')},
+    {key: 'h', label: tr('reg_act_hold'), run: () => setDialog('hold')},
+    {key: 'o', label: tr('reg_field_instructions'), run: focusInstructions},
+    ...suggested.map((one, i) => ({key: protocolKeys[i], label: one.name, run: () => setCode(one.code)})),
+    ...urgencyKeys(setWanted),
+  ];
+  const ownKeys: Shortcut[] = [
+    ...(isPhysician ? physicianKeys : []),
+    {key: 'q', label: tr('reg_ask'), run: () => setDialog('question')},
+    {key: 'x', label: tr('reg_release'), run: release},
+    {key: 'i', label: tr('reg_record'), run: onOpenRecord},
+  ];
+  useScreenKeys(lost ? screenKeys : [...ownKeys, ...screenKeys]);
+
+  const flags =
+    isVital(item) && item.urgency !== 'p0' ? [...new Set(['asked_stat', ...card.flags])] : card.flags;
+  const close = () => setDialog('');
+  return (
+    <section className="panel reg-taken" ref={panel} tabIndex={-1} aria-label={exam} data-exam={exam}>
+      <PatientBanner exam={{...card, urgency: item.urgency}}>
+        <Button label={tr('reg_record')} hint="i" kind="quiet" icon="document" onClick={onOpenRecord} />
+      </PatientBanner>
+      {lost && !isDeciding && (
+        <p className="callout reg-lost" role="alert">
+          <b>{lost}</b> <Button label={tr('reg_put_away')} kind="main" onClick={onLeave} />
+        </p>
+      )}
+      <div className="reg-halves">
+        <div>
+          <div className="reg-warnings">
+            <Flags exam={{...card, flags}} />
+          </div>
+          {/* Answers stand beside their questions, not among the facts. */}
+          <ExamFacts
+            exam={{...card, answers: []}}
+            details={details && withCurrentFlags({...details, answers: []})}
+            hasBanner
+          />
+          <Exchanges exchanges={exchanges} />
+          {details && <MessagesPart link={link} exam={details} onSent={reload} />}
+        </div>
+        {isPhysician ? (
+          <div className="reg-decision">
+            <ProtocolChoice
+              suggested={suggested}
+              others={others}
+              code={protocol?.code ?? ''}
+              onChoose={setCode}
+            />
+            <UrgencyChoice urgency={urgency} isFixed={protocol?.vital} onChoose={setWanted} />
+            <Field
+              label={`${tr('reg_field_instructions')} (O)`}
+              value={instructions.value}
+              onChange={instructions.set}
+              isLong
+              rows={2}
+              maxBytes={instructionsBytes}
+              purpose="instructions"
+            />
+            <DraftStatus draft={instructions} />
+          </div>
+        ) : (
+          <p className="callout calm">{tr('reg_physician')}</p>
+        )}
+      </div>
+      <div className="actions reg-decide" hidden={!!lost}>
+        {state.text && <Trouble text={state.text} />}
+        {isPhysician && protocol && <RiskSummary protocol={protocol} risks={risks} />}
+        {isPhysician && (
+          <Button
+            label={protocol ? tr('reg_accept_as', protocol.name, urgency.toUpperCase()) : tr('reg_accept')}
+            hint="v"
+            kind="main"
+            disabled={!protocol || !canAccept}
+            onClick={tryAccept}
+          />
+        )}
+        <Button
+          label={tr('reg_ask')}
+          hint="q"
+          kind={isPhysician ? 'plain' : 'main'}
+          onClick={() => setDialog('question')}
+        />
+        {isPhysician && <Button label={tr('reg_refuse')} hint="r" onClick={() => setDialog('refuse')} />}
+        <span className="page-actions">
+          {isPhysician && (
+            <Button label={tr('reg_act_hold')} hint="h" kind="quiet" onClick={() => setDialog('hold')} />
+          )}
+          <Button label={tr('reg_release')} hint="x" kind="quiet" onClick={release} />
+        </span>
+      </div>
+      {dialog === 'question' && (
+        <QuestionDialog
+          card={card}
+          onClose={close}
+          onConfirm={(question) => decide('ask_info', {question}, tr('reg_asked', exam))}
+        />
+      )}
+      {dialog === 'refuse' && (
+        <RefuseDialog
+          card={card}
+          onClose={close}
+          onConfirm={(reason) => decide('refuse', {reason, called_back: true}, tr('reg_refused', exam))}
+        />
+      )}
+      {dialog === 'hold' && (
+        <HoldDialog
+          card={card}
+          onClose={close}
+          onConfirm={(reason) => decide('hold', {reason}, tr('reg_held_now', exam))}
+        />
+      )}
+      {dialog === 'doubt' && protocol && (
+        <DoubtDialog
+          protocol={protocol}
+          card={card}
+          risks={risks}
+          isChanged={isChanged}
+          onClose={close}
+          onConfirm={() => {
+            close();
+            accept();
+          }}
+        />
+      )}
+    </section>
+  );
+}

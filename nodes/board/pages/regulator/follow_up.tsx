@@ -1,0 +1,277 @@
+// The tables below the claimed request: what waits for the regulator, then what they only follow.
+
+import {useEffect, type ReactNode} from 'react';
+
+import {placeName, tr} from '../common/labels';
+import {command, type Link} from '../common/link';
+import {procedureText} from '../common/patient';
+import {useExam, useTicks} from '../common/queries';
+import {age} from '../common/time';
+import type {Card, Row} from '../common/types';
+import {Button, Trouble, useAction} from '../design/controls';
+import {Badge, Panel} from '../design/layout';
+import {kindText, TaskReason} from '../exam/brief';
+import {countOf, CutNote, useExamList} from '../exam/lists';
+import {UnreadBadge} from '../messages/thread';
+import {
+  column,
+  ExamCell,
+  PatientCell,
+  PhoneLink,
+  UrgencyCode,
+  WithPhones,
+  WorkTable,
+} from '../worklist/columns';
+import {ExamActions} from './actions';
+import type {Screen} from './context';
+import {MergeButton} from './merge';
+import {taskText} from './notices';
+import {insteadOfUltrasound, type CallForm} from './phone_form';
+import {inState, isAnnounced, type Item, type Requests} from './requests';
+import type {Todo} from './task_list';
+import {CloseTask, useHospitalPhones, type TodoProps} from './tasks';
+
+const answerMs = 600000;
+/** The regulator gets no event for what technologists do. */
+const reloadMs = 30000;
+/** In these states, the reader answers a cancellation. */
+const readingStates = ['READING', 'PRELIMINARY', 'SUSPENDED'];
+
+interface Entry {
+  key: string;
+  exam: Row | Card;
+  status: ReactNode;
+  actions?: ReactNode;
+}
+
+/** A list row has no patient, so the exam is loaded. */
+function Patient({screen, exam}: {screen: Screen; exam: Row | Card}) {
+  const known = 'sealed' in exam ? exam.sealed : undefined;
+  const [details] = useExam(screen.link, known ? '' : exam.exam);
+  return (
+    <PatientCell
+      sealed={known ?? details?.sealed}
+      fallback={exam.exam}
+      onOpen={() => screen.openRecord(exam.exam)}
+    />
+  );
+}
+
+interface EntriesProps {
+  screen: Screen;
+  name: string;
+  entries: Entry[];
+  /** Of the whole waiting room, if the list may be cut. */
+  count?: number;
+  note?: string;
+  firstCount?: number;
+}
+
+function Entries({screen, name, entries, count, note, firstCount = 6}: EntriesProps) {
+  const phoneOf = useHospitalPhones();
+  if (entries.length === 0 && !count) return null;
+  const title = tr('reg_' + name);
+  const columns = [
+    column<Entry>('urgency', ({exam}) => <UrgencyCode value={exam.urgency} />),
+    column<Entry>('patient', ({exam}) => <Patient screen={screen} exam={exam} />),
+    column<Entry>('exam', ({exam}) => <ExamCell exam={exam} text={kindText(exam)} />),
+    column<Entry>('place', ({exam}) => (
+      <>
+        {placeName(exam.establishment)}
+        <small>
+          <PhoneLink
+            phone={('callback_phone' in exam && exam.callback_phone) || phoneOf(exam.establishment)}
+          />
+        </small>
+      </>
+    )),
+    column<Entry>('status', ({status}) => status),
+    column<Entry>('actions', ({actions}) => <div className="row-actions">{actions}</div>),
+  ];
+  return (
+    <Panel title={title} count={count || entries.length} region={name} isFlush>
+      {note && <p className="panel-note">{note}</p>}
+      <WorkTable
+        caption={title}
+        columns={columns}
+        rows={entries}
+        keyOf={({key}) => key}
+        examOf={({exam}) => exam.exam}
+        onOpen={({exam}) => screen.openRecord(exam.exam)}
+        firstCount={firstCount}
+      />
+    </Panel>
+  );
+}
+
+function taskEntry(props: TodoProps): Entry {
+  const {screen, todo, onDone} = props;
+  const {row, task, key} = todo;
+  const lateMs = screen.link.now() - Date.parse(task.due_at);
+  const isIdentity = task.task === 'identity';
+  const closing = isIdentity
+    ? {label: tr('reg_two_patients'), text: tr('reg_two_how')}
+    : {label: tr('reg_done')};
+  return {
+    key,
+    exam: row,
+    status: (
+      <>
+        {taskText(task.task)}{' '}
+        {(task.overdue || lateMs > 0) && <Badge tone="bad">{`${tr('reg_late')} ${age(lateMs)}`}</Badge>}
+        <TaskReason link={screen.link} row={row} task={task.task} />
+      </>
+    ),
+    actions: (
+      <>
+        {isIdentity && <MergeButton screen={screen} exam={row} isSmall onDone={onDone} />}
+        {task.may_close && <CloseTask {...closing} {...props} isSmall />}
+      </>
+    ),
+  };
+}
+
+/** A page that was opened after a reminder has not received the question, and loads it. */
+function OpenQuestion({link, item}: {link: Link; item: Item}) {
+  const [exam] = useExam(link, item.question ? '' : item.exam);
+  const note = exam?.notes?.filter((one) => one.event === 'InfoRequested').pop();
+  const waitedMs = link.now() - (note ? Date.parse(note.at) : item.since);
+  const isLate = waitedMs > answerMs;
+  return (
+    <>
+      {item.question || (note?.text ?? '…')}
+      <small className={isLate ? 'bad' : undefined}>
+        {(isLate ? '! ' : '') + tr('reg_since', age(waitedMs))}
+      </small>
+    </>
+  );
+}
+
+function TakeAnnounced({link, exam}: {link: Link; exam: string}) {
+  const [state, run] = useAction();
+  const take = () => run(() => command('resume', link.role, {exam}));
+  return (
+    <>
+      <Button label={tr('reg_for_us')} isSmall disabled={state.isBusy} onClick={take} />
+      {state.text && <Trouble text={state.text} />}
+    </>
+  );
+}
+
+function Reason({link, exam}: {link: Link; exam: string}) {
+  const [details] = useExam(link, exam);
+  return <WithPhones text={details?.reason ?? ''} />;
+}
+
+function CtInstead({link, exam, onCall}: {link: Link; exam: string; onCall: (form: CallForm) => void}) {
+  const [details] = useExam(link, exam);
+  if (!details) return null;
+  return <Button label={tr('reg_instead')} isSmall onClick={() => onCall(insteadOfUltrasound(details))} />;
+}
+
+interface FollowUpProps {
+  screen: Screen;
+  requests: Requests;
+  todos: Todo[];
+  unread: Row[];
+  onTasksChanged: () => void;
+  onCall: (form: CallForm) => void;
+}
+
+export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCall}: FollowUpProps) {
+  useTicks(5000);
+  const {link} = screen;
+  const open = useExamList(link, 'open');
+  const refused = useExamList(link, 'REFUSED');
+  const {rows, reload} = open;
+  useEffect(() => {
+    const timer = setInterval(() => {
+      reload();
+      onTasksChanged();
+    }, reloadMs);
+    return () => clearInterval(timer);
+  }, [reload, onTasksChanged]);
+
+  const entry = (exam: Row | Card, status: ReactNode, actions?: ReactNode) => ({
+    key: exam.exam,
+    exam,
+    status,
+    actions,
+  });
+  const cardOf = ({card, urgency}: Item) => ({...card, urgency});
+  const progress = (row: Row) => (
+    <>
+      {tr('progress_' + row.state)}
+      <small>{tr('reg_requested_ago', age(link.now() - Date.parse(row.received_at)))}</small>
+    </>
+  );
+  const actions = (row: Row, ...only: string[]) => (
+    <ExamActions screen={screen} exam={row} only={only} isSmall onDone={reload} />
+  );
+
+  const cancellations = rows
+    .filter((row) => row.flags.includes('cancel_asked') && !readingStates.includes(row.state))
+    .map((row) => entry(row, progress(row), actions(row, 'grant', 'maintain')));
+  const tasks = todos.map((todo) => taskEntry({screen, todo, onDone: onTasksChanged}));
+  const messages = unread.map((row) =>
+    entry(
+      row,
+      <UnreadBadge row={row} />,
+      <Button label={tr('reg_read')} isSmall onClick={() => screen.openRecord(row.exam)} />,
+    ),
+  );
+  const questions = inState(requests, 'NEEDS_INFO').map((item) =>
+    entry(cardOf(item), <OpenQuestion link={link} item={item} />),
+  );
+  const announced = [...requests.values()]
+    .filter(isAnnounced)
+    .map((item) =>
+      entry(
+        cardOf(item),
+        procedureText(item.card.procedure),
+        link.role === 'regulator' && <TakeAnnounced link={link} exam={item.exam} />,
+      ),
+    );
+  const protocolled = rows
+    .filter((row) => row.state === 'PROTOCOLLED')
+    .map((row) => entry(row, progress(row)));
+  const phoned = rows
+    .filter((row) => row.flags.includes('phoned'))
+    .map((row) =>
+      entry(row, progress(row), <MergeButton screen={screen} exam={row} isSmall onDone={reload} />),
+    );
+  const ultrasounds = refused.rows
+    .filter((row) => row.modality === 'US')
+    .sort((a, b) => b.received_at.localeCompare(a.received_at))
+    .map((row) =>
+      entry(
+        row,
+        <Reason link={link} exam={row.exam} />,
+        <CtInstead link={link} exam={row.exam} onCall={onCall} />,
+      ),
+    );
+  const held = rows
+    .filter((row) => row.state === 'HELD' && !row.flags.includes('announced'))
+    .map((row) => entry(row, <Reason link={link} exam={row.exam} />, actions(row, 'resume')));
+
+  return (
+    <>
+      <CutNote lists={[open]} />
+      <Entries screen={screen} name="cancels" entries={cancellations} />
+      <Entries screen={screen} name="tasks" entries={tasks} />
+      <Entries screen={screen} name="messages" entries={messages} />
+      <Entries screen={screen} name="needs_info" entries={questions} />
+      <Entries screen={screen} name="announced" entries={announced} note={tr('reg_announced_how')} />
+      <Entries screen={screen} name="ultrasound" entries={ultrasounds} note={tr('reg_ultrasound_how')} />
+      <Entries screen={screen} name="held" entries={held} firstCount={3} />
+      <Entries
+        screen={screen}
+        name="protocolled"
+        entries={protocolled}
+        count={countOf(open, {states: ['PROTOCOLLED']})}
+        firstCount={3}
+      />
+      <Entries screen={screen} name="to_join" entries={phoned} firstCount={3} />
+    </>
+  );
+}

@@ -1,0 +1,141 @@
+// Merges two exams: a phone request and its order, or one patient's request under two numbers.
+
+import {useState, type FormEvent} from 'react';
+
+import {tr} from '../common/labels';
+import {command, type Link} from '../common/link';
+import {patientAge, patientName} from '../common/patient';
+import {useDirectory, useExam} from '../common/queries';
+import {moment} from '../common/time';
+import type {Exam, Row} from '../common/types';
+import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
+import {examText} from '../exam/facts';
+import {isFinished, useExamList} from '../exam/lists';
+import {UrgencyCode} from '../worklist/columns';
+import {joined} from '../worklist/text';
+import type {Screen} from './context';
+import {IdentityComparison} from './identities';
+
+const candidatesMax = 8;
+
+/** The hospital gave the exam its number, and not the federation. */
+function hasOrder(row: Row) {
+  return !['phone', 'board', ''].includes(row.order_authority ?? '');
+}
+
+/** The same order number first, then the exams with an order, then the newest. */
+function candidatesFor(exam: Row, rows: Row[]) {
+  const rank = (one: Row) => 2 * Number(one.placer_order === exam.placer_order) + Number(hasOrder(one));
+  return rows
+    .filter((one) => one.establishment === exam.establishment && one.exam !== exam.exam)
+    .filter((one) => !one.parent && !isFinished(one))
+    .sort((a, b) => rank(b) - rank(a) || b.received_at.localeCompare(a.received_at));
+}
+
+const describe = (exam: Exam) =>
+  joined(examText(exam), moment(exam.received_at), hasOrder(exam) && exam.placer_order);
+
+function Candidate({number, link, onChoose}: {number: string; link: Link; onChoose?: (exam: Exam) => void}) {
+  const [exam] = useExam(link, number);
+  if (!exam) return <p className="soft">{number}</p>;
+  return (
+    <div className="reg-row" data-exam={number}>
+      <UrgencyCode value={exam.urgency} />
+      <div>
+        <b>{patientName(exam.sealed) || tr('unknown')}</b> {patientAge(exam.sealed)}
+        <small>{joined(number, describe(exam))}</small>
+      </div>
+      {onChoose && <Button label={tr('reg_join_this', number)} isSmall onClick={() => onChoose(exam)} />}
+    </div>
+  );
+}
+
+interface MergeProps {
+  screen: Screen;
+  exam: Row;
+  onDone: () => void;
+}
+
+function MergeDialog({screen, exam, onDone}: MergeProps) {
+  const {link} = screen;
+  const [details] = useExam(link, exam.exam);
+  const candidates = candidatesFor(exam, useExamList(link, exam.establishment).rows);
+  const hospital = useDirectory()?.establishments.find((one) => one.name === exam.establishment);
+  const [order, setOrder] = useState('');
+  const [typedAuthority, setTypedAuthority] = useState('');
+  const [other, setOther] = useState<Exam | null>(null);
+  const [state, run] = useAction();
+  const authorities = [...new Set(candidates.filter(hasOrder).map((one) => one.order_authority ?? ''))];
+  const authority = typedAuthority || authorities[0] || '';
+  const isPhoned = exam.flags.includes('phoned');
+  const title = tr('reg_join_title', exam.exam);
+
+  const send = (fields: object) =>
+    run(async () => {
+      await command('link_order', link.role, fields);
+      screen.closeDialog();
+      screen.confirm(tr('reg_joined', exam.exam));
+      onDone();
+    });
+  const sendKey = (name: string | undefined, number: string) =>
+    send({exam: exam.exam, key: {legal_entity: hospital?.legal_entity ?? 0, authority: name, number}});
+  const mergeWith = (second: Exam) =>
+    isPhoned && hasOrder(second)
+      ? sendKey(second.order_authority, second.placer_order)
+      : send({exam: second.exam, same: exam.exam});
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    if (order.trim()) sendKey(authority, order.trim());
+  };
+
+  if (other && details) {
+    const sideOf = (one: Exam) => ({title: one.exam, detail: describe(one), patient: one.sealed?.patient});
+    const confirm = (
+      <Button
+        label={tr('reg_join_both')}
+        kind="danger"
+        disabled={state.isBusy}
+        onClick={() => mergeWith(other)}
+      />
+    );
+    return (
+      <Dialog key="confirm" exam={exam.exam} title={title} onClose={() => setOther(null)} actions={confirm}>
+        <p className="warn">{tr('reg_join_how')}</p>
+        <IdentityComparison sides={[sideOf(details), sideOf(other)]} />
+        <Trouble text={state.text} />
+      </Dialog>
+    );
+  }
+  return (
+    <Dialog title={title} exam={exam.exam} onClose={screen.closeDialog} isWide>
+      <Candidate number={exam.exam} link={link} />
+      <h3 className="part">{tr(candidates.length ? 'reg_join_which' : 'reg_join_none')}</h3>
+      {candidates.slice(0, candidatesMax).map((one) => (
+        <Candidate key={one.exam} number={one.exam} link={link} onChoose={setOther} />
+      ))}
+      {isPhoned && (
+        <form className="part" onSubmit={submit}>
+          <h3>{tr('reg_join_typed')}</h3>
+          <div className="fields">
+            <Field label={tr('reg_order')} value={order} onChange={setOrder} />
+            <Field
+              label={tr('reg_join_authority')}
+              value={authority}
+              onChange={setTypedAuthority}
+              list={authorities}
+            />
+          </div>
+          <button className="button" type="submit" disabled={!order.trim() || state.isBusy}>
+            {tr('reg_join')}
+          </button>
+        </form>
+      )}
+      <Trouble text={state.text} />
+    </Dialog>
+  );
+}
+
+export function MergeButton({isSmall, ...props}: MergeProps & {isSmall?: boolean}) {
+  const open = () => props.screen.openDialog(() => <MergeDialog {...props} />);
+  return <Button label={tr('reg_join')} isSmall={isSmall} onClick={open} />;
+}

@@ -1,0 +1,74 @@
+// The state of the regulation screen: the requests, those that ring, and the request on screen.
+
+import {eventLabel, tr} from '../common/labels';
+import type {Event} from '../common/types';
+import {applyToRequests, inState, isVital, type Item, type Requests} from './requests';
+
+export class RegulationState {
+  readonly requests: Requests = new Map();
+  readonly ringing = new Set<string>();
+  /** The last known state of the request on screen. Only the user replaces it. */
+  current: Item | undefined;
+  /** Why the request on screen is no longer this user's; empty while it is. */
+  lost = '';
+  /** False until the first message from the board has been applied. */
+  isLoaded = false;
+  private chosen = '';
+
+  constructor(private readonly user: string) {}
+
+  /** @param exam Empty: no request is on screen. */
+  choose(exam: string) {
+    this.chosen = exam;
+    this.current = undefined;
+    this.lost = '';
+    this.followChosen('');
+  }
+
+  leave(exam: string) {
+    if (exam === this.chosen) this.choose('');
+  }
+
+  /** @param isView The events describe all requests, as they do after a reconnection. */
+  apply(events: Event[], isView: boolean) {
+    if (isView) this.keepOnly(new Set(events.map((event) => event.exam)));
+    for (const event of events) this.applyEvent(event);
+    if (isView) this.followChosen(tr('reg_by_other'));
+    if (!this.isLoaded && !this.chosen) {
+      // After a reload, the user continues with the request that they had claimed.
+      const own = inState(this.requests, 'IN_REGULATION').find((one) => one.by === this.user);
+      if (own) this.choose(own.exam);
+    }
+    this.isLoaded = true;
+  }
+
+  private keepOnly(exams: Set<string | undefined>) {
+    for (const exam of this.requests.keys()) {
+      if (exams.has(exam)) continue;
+      this.requests.delete(exam);
+      this.ringing.delete(exam);
+    }
+  }
+
+  /** Requests that were waiting before the page opened ring only if they are vital. */
+  private applyEvent(event: Event) {
+    const {exam = ''} = event;
+    const isNew = !this.requests.has(exam) || event.kind === 'RegulationOverdue';
+    applyToRequests(this.requests, event);
+    const item = this.requests.get(exam);
+    if (item?.state !== 'REQUESTED') this.ringing.delete(exam);
+    else if (isNew && (this.isLoaded || isVital(item))) this.ringing.add(exam);
+    if (exam === this.chosen) this.followChosen(eventLabel(event));
+  }
+
+  /** A lost request stays on screen, with its open dialog. */
+  private followChosen(cause: string) {
+    const item = this.requests.get(this.chosen);
+    if (item?.state === 'IN_REGULATION' && (!item.by || item.by === this.user)) {
+      this.current = item;
+      this.lost = '';
+    } else if (this.current && !this.lost) {
+      this.lost = tr('reg_lost', this.chosen, cause);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+// The requests in regulation, built from events.
+
+import type {Urgency} from '../common/api_types';
+import type {Card, Event} from '../common/types';
+
+export interface Item {
+  exam: string;
+  card: Card;
+  state: string;
+  urgency: Urgency;
+  /** Who has claimed the request, or asked the question. */
+  by: string;
+  question: string;
+  /** When it entered this state, in milliseconds. */
+  since: number;
+}
+
+export type Requests = Map<string, Item>;
+
+const regulatedStates = ['REQUESTED', 'IN_REGULATION', 'NEEDS_INFO'];
+const vitalClaimMs = 30000;
+const claimMs = 120000;
+
+/** The hospital performs the exam and has only announced it. */
+export function isAnnounced({state, card}: Pick<Item, 'state' | 'card'>) {
+  return state === 'HELD' && card.flags.includes('announced');
+}
+
+/** P0, or requested as P0 and not yet regulated. */
+export function isVital(item: Item) {
+  // The urgency is the latest event's, which may have come without a card.
+  return item.card.alert === 'alarm' || item.urgency === 'p0';
+}
+
+export function applyToRequests(requests: Requests, event: Event) {
+  const {exam, state = ''} = event;
+  if (!exam) return;
+  const before = requests.get(exam);
+  const card = event.card ?? before?.card;
+  if (!card || !(regulatedStates.includes(state) || isAnnounced({state, card}))) {
+    requests.delete(exam);
+    return;
+  }
+  const unchanged = before?.state === state ? before : undefined;
+  const namesHolder = event.kind === 'RegulationClaimed' || event.kind === 'InfoRequested';
+  requests.set(exam, {
+    exam,
+    card,
+    state,
+    urgency: event.urgency || card.urgency,
+    by: (namesHolder ? event.by : unchanged?.by) ?? '',
+    question: (event.kind === 'InfoRequested' ? event.text : before?.question) ?? '',
+    since: unchanged?.since ?? Date.parse(event.at),
+  });
+}
+
+export function receivedAt(item: Item) {
+  return Date.parse(item.card.received_at ?? '') || item.since;
+}
+
+/** Vital requests first, then by urgency, then by arrival. */
+export function inState(requests: Requests, state: string) {
+  const rank = (one: Item) => (isVital(one) ? 'p0' : one.urgency);
+  return [...requests.values()]
+    .filter((one) => one.state === state)
+    .sort((a, b) => rank(a).localeCompare(rank(b)) || receivedAt(a) - receivedAt(b));
+}
+
+export function isOverdue(item: Item, now: number) {
+  return item.state === 'REQUESTED' && now - receivedAt(item) > (isVital(item) ? vitalClaimMs : claimMs);
+}
+
+/** The room keeps the flag `modality_unknown` after a regulator has set the modality. */
+export function withCurrentFlags<T extends Pick<Card, 'flags' | 'modality'>>(exam: T): T {
+  return {...exam, flags: exam.flags.filter((flag) => !(exam.modality && flag === 'modality_unknown'))};
+}

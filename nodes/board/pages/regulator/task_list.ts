@@ -1,0 +1,26 @@
+// Arranges the tasks of the regulator and the assistant.
+
+import type {Row, Task} from '../common/types';
+import {studyTasks} from './study_list';
+
+export interface Todo {
+  row: Row;
+  task: Task;
+  key: string;
+}
+
+/** Pressing tasks ring, and stand above everything else. A task without an alert is another role's. */
+export function arrangeTasks(rows: Row[]) {
+  const all: Todo[] = rows
+    .flatMap((row) => row.tasks.map((task) => ({row, task, key: `${row.exam} ${task.task} ${task.due_at}`})))
+    .sort((a, b) => a.row.urgency.localeCompare(b.row.urgency) || a.task.due_at.localeCompare(b.task.due_at));
+  const having = (...alerts: string[]) => all.filter(({task}) => alerts.includes(task.alert ?? ''));
+  const ringing = [...having('alarm'), ...having('ring')];
+  const isOfStudy = ({task}: Todo) => studyTasks.includes(task.task);
+  return {
+    ringing,
+    pressing: ringing.filter((one) => !isOfStudy(one)),
+    others: having('chime', 'notice').filter((one) => !isOfStudy(one)),
+    ofStudies: all.filter(isOfStudy),
+  };
+}

@@ -1,0 +1,27 @@
+// Confirms what the user has just done. Unlike a notice, it disappears by itself.
+
+import {useEffect, useState} from 'react';
+
+import {Icon} from '../design/icons';
+
+const shownMs = 12000;
+
+export function useConfirmation(): [string, (text: string) => void] {
+  // An object, so that the same text twice starts the timer again.
+  const [shown, setShown] = useState({text: ''});
+  useEffect(() => {
+    if (!shown.text) return undefined;
+    const timer = setTimeout(() => setShown({text: ''}), shownMs);
+    return () => clearTimeout(timer);
+  }, [shown]);
+  return [shown.text, (text) => setShown({text})];
+}
+
+export function Confirmation({text}: {text: string}) {
+  return (
+    <p className="confirmation" role="status">
+      {text && <Icon name="check" />}
+      {text}
+    </p>
+  );
+}

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {
+  alarmsToPerform,
+  canRecordDose,
+  doseText,
+  isStopped,
+  pacsProgress,
+  parseImageCount,
+} from 'pages/hospital/acquisition';
+
+const exam = {exam: 'A', state: 'PROTOCOLLED', urgency: 'p2', modality: 'CT', flags: [], protocol_version: 1};
+
+test('a dose has its unit and its device', () => {
+  const dose = (value, unit, device = '') => doseText({value, unit, device});
+  assert.equal(dose(' 850,5 ', 'mGy.cm', 'Scanner 2'), 'PDL 850,5 mGy.cm ; appareil : Scanner 2');
+  assert.equal(dose('12', 'cGy.cm²'), 'PDS 12 cGy.cm²');
+  assert.equal(dose('CTDIvol 45 mGy', 'mGy.cm'), 'CTDIvol 45 mGy');
+  assert.equal(dose('12', ''), null);
+  assert.equal(dose('', 'mGy.cm', 'Scanner 2'), '');
+});
+
+test('a dose alone never completes an exam that still waits for images', () => {
+  const ready = {...exam, state: 'READY', ready_at: '1', allows: ['acquisition_complete']};
+  const cases = [{}, {state: 'ACQUIRING'}, {state: 'HELD'}, {modality: 'MR'}, {allows: []}];
+  assert.deepEqual(
+    cases.map((more) => canRecordDose({...ready, ...more})),
+    [true, false, false, false, false],
+  );
+});
+
+test('the images of all linked studies are counted', () => {
+  const linked_studies = [
+    {images: 24, state: 'quiet'},
+    {images: 3, state: 'growing'},
+  ];
+  assert.deepEqual(pacsProgress({linked_studies}), {images: 27, isGrowing: true, isDeleted: false});
+});
+
+test('an image count is a positive whole number', () => {
+  assert.deepEqual([' 540', '0', '1,5', '', '1234567'].map(parseImageCount), [540, null, null, null, null]);
+});
+
+test('a silenced exam rings again for a new protocol, urgency or side', () => {
+  const changed = {flags: ['unacked_change']};
+  const cases = [
+    {},
+    {protocol_version: 2},
+    {urgency: 'p1'},
+    {...changed, side: 'left'},
+    {...changed, side: 'right'},
+  ];
+  assert.equal(new Set(cases.map((more) => alarmsToPerform({...exam, ...more})[0].key)).size, cases.length);
+  assert.deepEqual(alarmsToPerform({...exam, state: 'ACQUIRING'}), []);
+});
+
+test('a cancellation stops the technologist only if the exam had a protocol and was not merged', () => {
+  const cancelled = {...exam, state: 'CANCELLED', protocol: 'P', received_at: '2026-01-05T22:00:00Z'};
+  const now = Date.parse('2026-01-05T22:30:00Z');
+  assert.deepEqual(
+    [{}, {protocol: ''}, {reason: 'joined'}].map((more) => isStopped({...cancelled, ...more}, now)),
+    [true, false, false],
+  );
+});

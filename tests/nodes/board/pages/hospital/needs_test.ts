@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {vitalRequestState} from 'pages/hospital/exam_state';
+import {birthDate, duplicateOf, missing, requestOf} from 'pages/hospital/form';
+import 'pages/hospital/labels';
+import {needsOf} from 'pages/hospital/needs';
+
+const exam = (number, state, more = {}) => ({
+  exam: number,
+  state,
+  received_at: '1',
+  flags: [],
+  tasks: [],
+  timeline: [],
+  ...more,
+});
+const signed = (number, kind, more = {}) =>
+  exam(number, 'DELIVERED', {reports: [{report: '7', kind}], ...more});
+const kindsOf = (exams, isSeen) => needsOf(exams, () => isSeen, 'me').map((one) => one.kind);
+
+const night = [
+  signed('A', 'final'),
+  exam('B', 'REFUSED'),
+  signed('C', 'correction'),
+  exam('D', 'NEEDS_INFO'),
+  signed('E', 'withdrawal'),
+  signed('F', 'final', {flags: ['critical']}),
+  signed('G', 'final', {parent: 'A'}),
+  exam('H', 'READING'),
+];
+
+test('the most pressing need comes first', () => {
+  assert.deepEqual(kindsOf(night, false), [
+    'critical',
+    'withdrawn',
+    'question',
+    'replaced',
+    'refused',
+    'second',
+    'report',
+  ]);
+});
+
+test('a critical result, a withdrawal and a question cannot be dismissed', () => {
+  assert.deepEqual(kindsOf(night, true), ['critical', 'withdrawn', 'question']);
+});
+
+test('a cancellation is news, except to the user who made it', () => {
+  const cancelled = (by) => exam('A', 'CANCELLED', {timeline: [{event: 'ExamCancelled', by, at: '2'}]});
+  assert.deepEqual(
+    [kindsOf([cancelled('me')], false), kindsOf([cancelled('other')], false)],
+    [[], ['cancelled']],
+  );
+});
+
+test('a request for P0 is pending while its task is open, and declined afterwards', () => {
+  const timeline = ['UrgencySet', 'TaskOpened'].map((event) => ({event, index: 4}));
+  const asked = exam('A', 'READY', {urgency: 'p1', timeline});
+  const cases = [{tasks: [{task: 'urgency_asked'}]}, {}, {urgency: 'p0'}, {timeline: timeline.slice(0, 1)}];
+  assert.deepEqual(
+    cases.map((more) => vitalRequestState({...asked, ...more})),
+    ['pending', 'declined', '', ''],
+  );
+});
+
+test('a date of birth is read as people type it, and must be possible', () => {
+  for (const typed of ['3/4/59', '03041959', '1959-04-03']) assert.equal(birthDate(typed), '1959-04-03');
+  for (const typed of ['31/2/1959', '1/1/2999', 'hier']) assert.equal(birthDate(typed), '');
+});
+
+test('a limb needs its side, and a man gets no pregnancy', () => {
+  const form = {name: 'A', kind: 'CT_limb', question: 'Chute', phone: '1', sex: 'M', pregnancy: 'oui'};
+  assert.deepEqual([missing(form), missing({...form, side: 'left'})], [['le côté'], []]);
+  const {modality, region, pregnancy} = requestOf(form, '1');
+  assert.deepEqual([modality, region, pregnancy], ['CT', 'limb', '']);
+});
+
+test('an open exam of the same patient is pointed out', () => {
+  const sealed = {patient: {birth_name: 'MARTIN', birth_date: '19590403'}};
+  const exams = [exam('A', 'DELIVERED', {sealed}), exam('B', 'READY', {sealed})];
+  assert.equal(duplicateOf({name: 'martin ', birth: '3/4/1959'}, exams).exam, 'B');
+  assert.equal(duplicateOf({name: 'martin', birth: '4/4/1959'}, exams), undefined);
+});

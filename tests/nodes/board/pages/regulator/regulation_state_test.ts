@@ -1,0 +1,101 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import 'pages/regulator/labels';
+import {noticeKey, noticeOf} from 'pages/regulator/notices';
+import {RegulationState} from 'pages/regulator/regulation_state';
+import {inState, isOverdue} from 'pages/regulator/requests';
+import {arrangeTasks} from 'pages/regulator/task_list';
+
+const at = (minute) => `2026-01-05T22:0${minute}:00Z`;
+const submitted = (exam, urgency = 'p2', minute = 0, more = {}) => ({
+  kind: 'RequestSubmitted',
+  state: 'REQUESTED',
+  exam,
+  urgency,
+  at: at(minute),
+  card: {exam, flags: [], received_at: at(minute), ...more},
+});
+const claimed = (exam, by) => ({kind: 'RegulationClaimed', state: 'IN_REGULATION', exam, by, at: at(5)});
+
+function opened(...events) {
+  const state = new RegulationState('me');
+  state.apply(events, true);
+  return state;
+}
+
+test('a request that asks for P0 comes first, then urgency, then arrival', () => {
+  const {requests} = opened(
+    submitted('late', 'p2', 2),
+    submitted('early', 'p2', 1),
+    submitted('urgent', 'p1', 3),
+    submitted('vital', 'p2', 4, {alert: 'alarm'}),
+  );
+  assert.deepEqual(
+    inState(requests, 'REQUESTED').map((one) => one.exam),
+    ['vital', 'urgent', 'early', 'late'],
+  );
+});
+
+test('a vital request is overdue sooner than another', () => {
+  const {requests} = opened(submitted('A', 'p0'), submitted('B'));
+  assert.deepEqual(
+    [...requests.values()].map((one) => isOverdue(one, Date.parse(at(1)))),
+    [true, false],
+  );
+});
+
+test('only vital requests ring when the page opens, and every later one does until it is claimed', () => {
+  const state = opened(submitted('A'), submitted('B', 'p0'));
+  state.apply([submitted('C')], false);
+  assert.deepEqual([...state.ringing], ['B', 'C']);
+  state.apply([claimed('B', 'colleague')], false);
+  assert.deepEqual([...state.ringing], ['C']);
+});
+
+test('a request that left during a disconnection stops ringing', () => {
+  const state = opened(submitted('A', 'p0'));
+  state.apply([], true);
+  assert.deepEqual([state.requests.size, state.ringing.size], [0, 0]);
+});
+
+test('a reload continues with the own claim, and a lost request stays on screen', () => {
+  const state = opened(submitted('A'), claimed('A', 'me'), submitted('B'), claimed('B', 'me'));
+  assert.deepEqual([state.current.exam, state.lost], ['A', '']);
+  state.apply([{kind: 'ExamCancelled', state: 'CANCELLED', exam: 'A', at: at(6)}], false);
+  assert.equal(state.current.exam, 'A');
+  assert.match(state.lost, /A n’est plus à réguler/);
+  state.leave('A');
+  assert.equal(state.current, undefined);
+});
+
+test('a message on a claimed request does not change who holds it', () => {
+  const state = opened(submitted('A'), claimed('A', 'me'));
+  state.apply([{kind: 'MessagePosted', state: 'IN_REGULATION', exam: 'A', by: 'hospital', at: at(6)}], false);
+  assert.deepEqual([state.current.by, state.lost], ['me', '']);
+});
+
+test('closing a task names the notice of its opening, and makes none', () => {
+  const event = {exam: 'A', text: 'identity', alert: 'notice'};
+  const closed = {...event, kind: 'TaskClosed'};
+  assert.equal(noticeOf({...event, kind: 'TaskOpened'}).key, noticeKey(closed));
+  assert.equal(noticeOf(closed), null);
+  assert.equal(noticeOf({exam: 'A', kind: 'RequestAmended'}), null);
+});
+
+test('a task on a study rings, but is listed with the studies', () => {
+  const row = (exam, task, alert) => ({exam, urgency: 'p2', tasks: [{task, alert, due_at: at(0)}]});
+  const todos = arrangeTasks([
+    row('A', 'study_identity', 'ring'),
+    row('B', 'urgency_asked', 'alarm'),
+    row('C', 'call_reader', 'chime'),
+    row('D', 'undelivered'),
+  ]);
+  const exams = (list) => list.map((one) => one.row.exam).join('');
+  assert.deepEqual([todos.ringing, todos.pressing, todos.others, todos.ofStudies].map(exams), [
+    'BA',
+    'B',
+    'C',
+    'A',
+  ]);
+});
