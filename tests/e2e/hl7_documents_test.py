@@ -127,7 +127,7 @@ class Documents(Guard):
         self.assertTrue(pdf == downloaded, "the same bytes")
         (page,) = self.pages()
         signer = self.nodes.ask("exam", self.exam)["reports"][-1]["author"]
-        (rpps,) = [one["rpps"] for one in self.nodes.toml("directory.toml")["person"] if one["name"] == signer]
+        rpps = {one["name"]: one.get("rpps") for one in self.nodes.toml("directory.toml")["person"]}[signer]
         for part in ("Centre hospitalier de Gap", "ROUX Anaïs", "05/03/1971", "P7", "271030512345678",
                      self.exam, "CÔTÉ GAUCHE", "DÉFINITIF · VERSION 1", "enfoncement de 6 mm.", signer,
                      f"RPPS {rpps}", "PDL total : 310 mGy.cm", "Scanner des urgences", "365 jours",

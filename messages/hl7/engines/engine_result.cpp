@@ -95,7 +95,7 @@ Checked<NoteFinding> subject_of_result(const Group& group) {
   out.engine = group.feed->engine->name;
   const std::string version = group.message->get("SFT", 2);
   out.version =
-      version.empty() ? group.feed->engine->version : shortened(version, limits::name_bytes);
+      version.empty() ? group.feed->engine->version : hl7::shortened(version, limits::name_bytes);
   return out;
 }
 
@@ -149,7 +149,7 @@ class ResultList {
                  bool is_usable, NoteFinding result) {
     std::string shown = code + "=" + value + (is_usable ? "" : " (statut non exploitable)");
     std::ranges::replace(shown, '\n', ' ');
-    result.value = shortened(shown, limits::name_bytes);
+    result.value = hl7::shortened(shown, limits::name_bytes);
     std::vector<const FindingRule*> rules;
     for (const FindingRule& rule : engine.findings) {
       if (same_text(rule.code, code)) rules.push_back(&rule);
