@@ -3,7 +3,7 @@
 import {tr} from '../common/labels';
 import {patientName, procedureText} from '../common/patient';
 import type {Exam, Report, Row} from '../common/types';
-import {kindText} from '../exam/brief';
+import {examName} from '../exam/facts';
 
 /** A list row, with the exam's details once they are loaded. */
 export type HospitalExam = Row & Partial<Exam>;
@@ -46,7 +46,7 @@ export function nameOf(exam: HospitalExam) {
 
 /** What is examined, in the hospital's own words. */
 export function procedureName(exam: HospitalExam) {
-  const text = procedureText(exam.procedure) || kindText(exam);
+  const text = procedureText(exam.procedure) || examName(exam);
   if (!exam.parent) return text;
   return `${tr(exam.purpose === 'replacement' ? 'hospital_replacement' : 'hospital_second')} · ${text}`;
 }
