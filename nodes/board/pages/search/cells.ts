@@ -57,7 +57,7 @@ export function pagingOf(page: number, total: number): Paging {
 
 /** The node explains a bad criterion in English, after its name. */
 export function errorText({code, message}: {code: string; message: string}) {
-  const subject = code === 'bad_value' && /\b(birth_date|text|period)\b/.exec(message)?.[1];
+  const subject = code === 'bad_value' && /\b(birth_date(?=:)|text(?=:)|period)/.exec(message)?.[1];
   const key = 'search_error_' + (subject || code);
   if (hasText(key)) return tr(key);
   return code === 'unreachable' ? tr('unreachable') : message || code;

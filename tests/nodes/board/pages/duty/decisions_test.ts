@@ -1,0 +1,72 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import type {DeliveryIncident} from 'pages/common/api_types';
+import {alarmOf, decisionsOf, fold} from 'pages/duty/pending_decisions';
+import type {Situation} from 'pages/duty/situation';
+
+import {ago, night, row, task} from './night';
+
+const idsOf = (situation: Situation) => decisionsOf(situation).map((one) => one.id);
+
+test('decisions are ordered by urgency, and an exam that needs none has none', () => {
+  const rows = [
+    row('A', {deadline_at: ago(5)}),
+    row('B', {deadline_at: ago(5), state: 'READING'}),
+    row('C', {tasks: [task('critical_result')], state: 'READING'}),
+    row('D', {urgency: 'p1', flags: ['urgency_lowered'], state: 'REQUESTED', received_at: ago(3)}),
+    row('E', {urgency: 'p0', state: 'REQUESTED', received_at: ago(1)}),
+    row('F', {urgency: 'p0'}),
+    row('G', {flags: ['cancel_asked']}),
+    row('H'),
+    row('I'),
+  ];
+  const eligibility = new Map<string, Record<string, string[]>>([
+    ['H', {skill: ['Anne']}],
+    ['I', {not_free: ['Anne']}],
+  ]);
+  assert.deepEqual(idsOf(night(rows, {eligibility})), [
+    'p0F',
+    'unregulatedD',
+    'critical_resultC',
+    'cancelG',
+    'nobodyH',
+    'overdueA',
+  ]);
+});
+
+test('undelivered reports are one incident for a hospital, but single tasks for support', () => {
+  const rows = ['A', 'B'].map((exam) => row(exam, {state: 'VALIDATED', tasks: [task('undelivered')]}));
+  const deliveries = [
+    {exam: 'A', establishment: 'ch-gap', urgency: 'p2', since: ago(9), version: 0, state: 'failed'},
+    {exam: 'B', establishment: 'ch-gap', urgency: 'p1', since: ago(2), version: 1, state: 'failed'},
+  ] as DeliveryIncident[];
+  const [only, ...others] = decisionsOf(night(rows, {incidents: {deliveries}}));
+  assert.ok(only.kind === 'deliveries' && others.length === 0);
+  const {exams, urgency, since, isNoticeOnly} = only.incident;
+  assert.deepEqual([exams, urgency, since, isNoticeOnly], [['A', 'B'], 'p1', ago(9), false]);
+  const support = night(rows, {incidents: {deliveries}, role: 'support', heads: false});
+  assert.deepEqual(idsOf(support), ['undeliveredA', 'undeliveredB']);
+});
+
+test('a late report is listed once, with or without its task', () => {
+  const rows = [row('A', {state: 'DELIVERED', tasks: [task('settle_late')]}), row('B', {state: 'READING'})];
+  assert.deepEqual(idsOf(night(rows, {lateReports: rows})).sort(), ['late_reportB', 'settle_lateA']);
+});
+
+test('folding hides the fourth of a group, but never a P0', () => {
+  const five = (prefix: string, more: object) => [1, 2, 3, 4, 5].map((i) => row(prefix + i, more));
+  const all = decisionsOf(night([...five('V', {urgency: 'p0'}), ...five('L', {deadline_at: ago(1)})]));
+  const {shown, folded} = fold(all, []);
+  assert.deepEqual([shown.length, [...folded]], [8, [['duty_kind_overdue', 2]]]);
+  assert.equal(fold(all, ['duty_kind_overdue']).shown.length, 10);
+});
+
+test('a second P0 is a new alarm, and an ordinary task is silent', () => {
+  const alarm = (...rows: ReturnType<typeof row>[]) => alarmOf(decisionsOf(night(rows)));
+  const [first, second] = ['A', 'B'].map((exam) => row(exam, {urgency: 'p0'}));
+  assert.equal(alarm(first)?.isVital, true);
+  assert.notEqual(alarm(first)?.id, alarm(first, second)?.id);
+  assert.equal(alarm(row('C', {tasks: [task('critical_result')]}))?.isVital, false);
+  assert.equal(alarm(row('D', {tasks: [task('find_patient')]})), null);
+});
