@@ -9,7 +9,7 @@ from walk_oracle import FORM
 
 #: Never pressed: they discard text on purpose, merge two exams, or leave the screens.
 AVOIDED = re.compile("Menu|Jeter|Vider|Supprimer|Écarter|Ignorer|Abandonner|Relier|Joindre|Même patient|"
-                     "Imprimer|Au repos|Pause|Passer la garde|Activer")
+                     "Modèles|Imprimer|Au repos|Pause|Passer la garde|Activer")
 #: Pressed more often: they lead to text, or move an exam on.
 FAVOURED = re.compile(r"Recevoir|Accepter|Prendre|Compléter|Rectifier|Résultat dit|Demander un|Continuer|"
                       r"Question|Plus urgent|Seconde|Appel$|Tout l|Voir|.*LYS-|.*PATIENT")
