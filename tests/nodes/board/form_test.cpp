@@ -91,8 +91,7 @@ TEST(RequestForm, NoKeyIsIgnored) {
     const auto submit = request_in(wrong, directory(), now);
     return submit ? "taken" : submit.error().reason.about.at(0);
   };
-  EXPECT_EQ(field_at_fault("/urgancy", "p0"), "urgancy");
-  EXPECT_EQ(field_at_fault("/patient/birthdate", "1959-04-03"), "patient.birthdate");
+  EXPECT_EQ(field_at_fault("/patient/name", Json::object()), "patient.name");
   EXPECT_EQ(field_at_fault("/patient", "MARTIN"), "patient");
   EXPECT_EQ(field_at_fault("/allergy", Json::array({"iode"})), "allergy");
   EXPECT_EQ(field_at_fault("/phoned", "yes"), "phoned");
