@@ -36,6 +36,11 @@ class Bench(unittest.TestCase):
         for centre in ("lyon", "bordeaux", "marseille"):
             self.assertTrue(os.path.exists(os.path.join(said["folder"], centre, "data", "CURRENT")))
 
+    def test_the_screens_queries_are_answered_while_orders_are_offered(self):
+        said = self.bench("screens", "--nodes", "1", "--backlog", "300", "--seconds", "0.5")
+        self.assertEqual(said["refused_queries"], 0)
+        self.assertGreater(min(said["queries"], said["orders"]), 0)
+
     def test_the_floor_is_synced(self):
         said = self.bench("floor", "--every-ms", "0", "--seconds", "0.3")
         self.assertGreater(said["commits"], 0)

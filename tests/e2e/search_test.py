@@ -91,15 +91,21 @@ class Search(demo.Case):
                              (("--birth-date", "03/04/1959"), both), (("--accession", "ACC-2"), [self.other]),
                              (("lefevre", "--reader", "neuro bordeaux"), [self.prior]),
                              (("lefevre", "--from", before, "--until", after), both),
+                             (("3", "avril", "1959"), both), (("P2",), [self.other]),
+                             ((self.other,), [self.other]), (("--status", "open"), [self.today]),
+                             (("--sort=-patient", "--modality", "CT"),
+                              [self.erased, self.other, self.today, self.prior]),
                              (("--until", before), []), (("--hospital", "ch-pau"), [])):
             with self.subTest(words):
                 self.assertEqual(self.found(ASSISTANT, *words), exams)
         text = self.run_as(ASSISTANT, "search", "lefevre", "--size", "1").stdout
         self.assertRegex(text, self.today + r" .*LEFÈVRE Éléonore +1959-04-03 +P1 ")
+        self.assertIn("(2 in all)", text)
+        self.assertEqual(self.found(SIGNER, "--mine"), [self.erased, self.other, self.prior])
         self.assertEqual(self.found(ASSISTANT, "lefevre", "--size", "1", "--page", text.split()[-1]),
                          [self.prior])
         wrong = self.run_as(ASSISTANT, "search", "--birth-date", "1959-02-30")
-        self.assertEqual((wrong.returncode, "birth_date: must be a day" in wrong.stderr), (64, True))
+        self.assertEqual((wrong.returncode, "birth_date: must be a year" in wrong.stderr), (64, True))
 
     def test_2_a_closed_exam_is_read_from_the_archive(self):
         for name in (self.prior, self.prior.lower().replace("-", ""), "ORD-1"):
@@ -113,8 +119,10 @@ class Search(demo.Case):
 
     def test_3_other_keys_learn_nothing_of_the_patient(self):
         for person in (PAU, READER):
-            replies = [self.world.api(person).ask("search", {"name": name}) for name in ("orsted", "absent")]
-            self.assertEqual(*({**reply, "as_of": 0} for reply in replies))
+            for key in ("name", "text"):
+                replies = [self.world.api(person).ask("search", {key: name, "count": True})
+                           for name in ("orsted", "absent")]
+                self.assertEqual(*({**reply, "as_of": 0} for reply in replies))
         self.assertEqual(self.refusal(PAU, "exams/" + self.other), "unknown_exam")
         self.assertEqual(self.refusal(READER, "exams/" + self.other), "reason_required")
         self.assertEqual(self.refusal(SUPPORT, "search", {"name": "orsted"}), "unauthorised")
@@ -133,7 +141,7 @@ class Search(demo.Case):
         self.assertIn('"search"', trail.stdout)
         self.assertNotIn("rsted", trail.stdout.lower())
 
-    def test_5_a_reader_opens_a_prior_and_gives_a_reason_for_another_patient(self):
+    def test_5_the_exam_list_has_addresses_and_asks_a_reader_for_a_reason(self):
         def picture(name):
             if folder := os.environ.get("VIGIE_PICTURES"):
                 browser.picture(os.path.join(folder, name + ".png"))
@@ -142,30 +150,54 @@ class Search(demo.Case):
             browser.open(self.world.links[READER])
             browser.reads("liaison ok", TIMEOUT)
             self.give(READER, self.today)
-            browser.reads(self.prior, TIMEOUT)
-            picture("priors")
-            browser.press(self.prior)
-            browser.reads(PRIOR_REPORT)
-            picture("prior")
-            browser.press("Fermer")
-            browser.press("Rechercher")
-            browser.type("Nom du patient", "orsted\n")
+            browser.wait("the prior", lambda: self.prior in browser.run("return document.body.innerHTML"))
+            browser.press("Examens")
+            self.lists(browser, [self.today, self.erased, self.other, self.prior])
+            self.assertNotIn("ØRSTED", browser.shown())
+            picture("newest")
+            browser.type("Patient ou numéro", "orsted\n")
             browser.reads("Aucun examen trouvé")
             browser.press("Étendre à tous les patients")
             browser.type("Motif", "avis\n")
             browser.reads("ØRSTED Hans")
             picture("search")
+            browser.type("Patient ou numéro", "lefevre\n", replace=True)
+            self.lists(browser, [self.today, self.prior])
+            self.assertNotIn("Motif enregistré", browser.shown())
+            browser.press("Demande")
+            self.lists(browser, [self.prior, self.today])
+            address = browser.run("return location.hash")
+            self.assertNotIn("lefevre", address.lower())
+            browser.press(self.prior)
+            browser.reads(PRIOR_REPORT)
+            browser.run("history.back()")
+            self.lists(browser, [self.prior, self.today])
+
             browser.run("localStorage.setItem('vigie.language', 'en'); location.reload()")
-            browser.press("Search")
-            browser.type("Accession number", "ACC-2\n")
+            browser.reads("Turnaround")
+            self.lists(browser, [self.prior, self.today])
+            browser.type("Patient or number", "ACC-2\n", replace=True)
+            self.lists(browser, [self.other])
             browser.press(self.other)
             browser.reads("Reason for access")
             self.assertNotIn("ØRSTED", browser.shown())
-            picture("reason")
             browser.type("Reason", "opinion\n")
             browser.reads("ØRSTED Hans")
             browser.reads("Closed exam of")
             self.assertEqual(browser.complaints(), [])
+
+            browser.open("about:blank")
+            browser.open(self.world.links[SUPPORT] + address)
+            browser.reads("only its author can read which")
+            self.lists(browser, [self.prior, self.other, self.erased, self.today])
+            self.assertNotIn("LEFÈVRE", browser.shown())
+            picture("support")
+
+    @staticmethod
+    def lists(browser, exams):
+        rows = """return [...document.querySelectorAll('[data-region=found] tbody tr')]
+                      .map((row) => row.dataset.key)"""
+        browser.wait(f"the rows {exams}", lambda: browser.run(rows) == exams)
 
     def index_files(self):
         return list(pathlib.Path(self.nodes.path(SITE, "data", "search")).iterdir())

@@ -194,7 +194,7 @@ function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
   const when = task ? tr('duty_owner', tr('role_' + task.owner)) : timeText(view, decision);
   return (
     <Card
-      urgency={row.urgency}
+      urgency={kind === 'p0' ? undefined : row.urgency}
       title={
         <>
           {tr(isNotice ? 'duty_notice_undelivered' : group)}{' '}
@@ -204,7 +204,7 @@ function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
       facts={
         <>
           <Side exam={row} />
-          <span>{joined([examName(row), placeName(row.establishment), tr('state_' + row.state), when])}</span>
+          <span>{joined([examName(row), placeName(row.establishment), kind !== 'p0' && tr('state_' + row.state), when])}</span>
           {task && <Phone number={hospitalOf(view, row.establishment)?.phone} />}
         </>
       }

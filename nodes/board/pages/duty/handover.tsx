@@ -70,6 +70,7 @@ export function DutyHolder({view}: ViewProps) {
   const isOtherHead = view.role === 'duty_head' && !heads;
   const succession = untilSuccession(view);
   const withdrawOffer = () => run(() => view.send('offer_duty', {number: duty.number, to: '0'}));
+  if (isOtherHead && !duty.head_id) return null; // the decisions offer the duty
   return (
     <section className="panel duty-holder" aria-label={tr('duty_guard')}>
       <div className="duty-line" role="status">

@@ -43,7 +43,7 @@ const verdictTones: Record<Standing['verdict'], Tone> = {
   unlisted: 'warn',
   late: 'bad',
 };
-const openExamsShown = 15;
+const openExamsShown = 20;
 
 export function UrgencyTiles({view}: ViewProps) {
   return (
