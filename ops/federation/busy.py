@@ -4,9 +4,16 @@ from collections.abc import Callable
 
 from .board import Board, Refused
 
-PATIENTS = (("VAN DEN BROECK-DE LA ROCHEFOUCAULD-MONTMORENCY-LUXEMBOURG", "Marie-Antoinette Éléonore"),
-            ("MARTIN", "Léa"), ("NGUYEN", "Hông Ánh"), ("D'ALMEIDA", "João"), ("LE GALL", "Yann"),
-            ("INCONNU", "X"), ("BENALI", "Sofiane"), ("ŒUVRARD", "Noël"))
+#: Family name, given name, sex. The first is long, to test layouts.
+PATIENTS = (("VAN DEN BROECK-DE LA ROCHEFOUCAULD-MONTMORENCY-LUXEMBOURG", "Marie-Antoinette Éléonore", "F"),
+            ("MARTIN", "Léa", "F"), ("NGUYEN", "Hông Ánh", "F"), ("D'ALMEIDA", "João", "M"),
+            ("LE GALL", "Yann", "M"), ("INCONNU", "X", "M"), ("BENALI", "Sofiane", "M"),
+            ("ŒUVRARD", "Noël", "M"))
+#: Combined into the other patients.
+FAMILIES = ("BERNARD", "PETIT", "GARCIA", "ROUSSEL", "DIALLO", "LEFÈVRE", "MOREAU", "FAURE", "CHEVALIER",
+            "BLANC", "MARCHAND")
+GIVEN = (("Camille", "F"), ("Louis", "M"), ("Inès", "F"), ("Marc", "M"), ("Odile", "F"), ("Hugo", "M"),
+         ("Nadia", "F"))
 #: Modality, region, what is asked, why, protocol.
 EXAMS = (("CT", "head", "TDM cérébral sans injection", "Traumatisme crânien, Glasgow 13, sous apixaban",
           "CRANE-TDM v2"),
@@ -30,15 +37,17 @@ def busy_night(at: Callable[[str], Board], count: int = 40) -> list[str]:
     technologists: dict[str, Board] = {}
     exams = []
     for i in range(count):
-        family, given = PATIENTS[i % len(PATIENTS)]
+        other = (FAMILIES[i % len(FAMILIES)], *GIVEN[i % len(GIVEN)])
+        family, given, sex = PATIENTS[i] if i < len(PATIENTS) else other
         modality, region, procedure, question, protocol = EXAMS[i % len(EXAMS)]
         place = chance.choice(["ch-gap", *PLACES])
         born = f"{chance.randint(1930, 2020)}-0{chance.randint(1, 9)}-1{chance.randint(0, 9)}"
         exam = str(assistant.ask("requests", {
-            "id": f"night {i}", "phoned": True, "establishment": place, "modality": modality,
+            "id": f"night {i}", "phoned": i % 7 == 3, "establishment": place, "modality": modality,
             "region": region, "procedure": procedure, "question": question, "phone": "04 92 00 00 00",
+            "side": "left" if region == "limb" else "",
             "urgency": chance.choice(["p1", "p2", "p2", "p3"]), "allergy": chance.choice(["non", "iode"]),
-            "patient": {"name": family, "given": given, "birth_date": born, "sex": chance.choice("MF"),
+            "patient": {"name": family, "given": given, "birth_date": born, "sex": sex,
                         "number": str(100000 + i)}})["exam"])
         exams.append(exam)
         regulator = regulators[i % 2]

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A whole exam through five people at five browsers: asked, regulated, imaged, read in another centre,
+"""A whole exam through five people at their browsers: asked, regulated, imaged, read in another centre,
 delivered, acknowledged. The reader's node is killed meanwhile, then his board, then his browser with half a
 report typed. In the end the last centre is cut off."""
 import os
@@ -55,10 +55,13 @@ class People(board_test.Web):
         regulator = self.window("201")
         regulator.press("Prendre la plus urgente")
         regulator.reads("D'ALMEIDA <b>")
+        regulator.type("Consignes", "Coupes fines sur les rochers")
         regulator.press("Accepter")
 
         technologist = self.window("301", "marseille")
+        technologist.reads("Coupes fines sur les rochers")
         technologist.press("Commencer l’examen")
+        technologist.type("Dose", "850")
         technologist.type("Nombre d’images", "540")
         technologist.press("Images complètes")
 
@@ -66,6 +69,7 @@ class People(board_test.Web):
         self.log_in(reader)
         reader.press("Recevoir un examen")
         reader.press("Accepter")
+        reader.reads("PDL 850 mGy.cm")
         reader.type("Compte rendu", "Pas de saignement.")
         reader.reads("enregistré")
 
@@ -129,7 +133,8 @@ class People(board_test.Web):
             hospital.reads(text)
         hospital.press("J’ai lu ce résultat")
 
-        head = self.window("401")
+        head = technologist  # starting another browser takes seconds
+        head.open(self.doors["lyon"]["401"])
         (exam,) = self.at("lyon", "401").ask("exams?of=ch-gap")["exams"]
         demo.wait_until("the report to be delivered", lambda: self.at("lyon", "401").ask(
             "exams/" + exam["exam"])["state"] == "DELIVERED")
@@ -144,7 +149,7 @@ class People(board_test.Web):
         console.hears("rings", event="TaskClosed", exam=stranded["exam"])
 
         self.check_cut_off(hospital, head, console)
-        for browser in (hospital, regulator, technologist, again, head):
+        for browser in (hospital, regulator, again, head):
             self.assertEqual(browser.complaints(), [])
 
     def check_cut_off(self, hospital, head, console):
@@ -156,7 +161,7 @@ class People(board_test.Web):
             sites = self.nodes.toml("directory.toml")["site"]
             (phone,) = (site["phone"] for site in sites if site["name"] == "marseille")
             hospital.reads("TÉLÉPHONEZ " + phone, 60)
-            head.reads("CH Gap ESSAIE D’ENVOYER", 60)
+            head.reads("Centre hospitalier de Gap ESSAIE D’ENVOYER", 60)
             console.hears("hospital_trying", 60, establishment="ch-gap")
         hospital.driver.refresh()
         hospital.reads("CENTRE COUPÉ", 60)

@@ -2,7 +2,8 @@
 """The hospital's, technologist's, regulator's and duty screens in Chromium: each workflow is followed to the
 screen at its other end. One browser plays one person at a time; the others act through the API.
 
-With VIGIE_PICTURES=DIR the screens are kept there as pictures."""
+With VIGIE_PICTURES=DIR the screens are kept there as pictures. VIGIE_PAGES=DIR serves the compiled pages
+from there."""
 import base64
 import glob
 import itertools
@@ -17,12 +18,18 @@ from concurrent.futures import ThreadPoolExecutor
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from federation import gateway  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 from login_rig import PASSWORD  # noqa: E402
+from mock_qido import MockQido, Study  # noqa: E402
+from pacs_rig import FAST, order_message  # noqa: E402
 
 HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE = "501", "301", "201", "202"
 HEAD, DEPUTY, SUPPORT, READER, SECOND_READER = "401", "405", "402", "101", "104"
+OTHER_HOSPITAL = "502"
+PEOPLE = (HOSPITAL, OTHER_HOSPITAL, TECHNOLOGIST, REGULATOR, COLLEAGUE, HEAD, DEPUTY, SUPPORT, READER,
+          SECOND_READER)
 SECONDS = 90
 ESCAPE = "\ue00c"
 #: What must never be on a French screen: unfilled values, directory identifiers, event and task codes.
@@ -42,10 +49,10 @@ class Screens(demo.Case):
     def setUp(self):
         self.nodes = self.federation("lyon")
         self.nodes.start()
-        people = sorted(glob.glob(self.nodes.path("people", "*.toml")))
-        pages = os.path.join(demo.OPS, "..", "nodes", "board", "pages")
+        people = [glob.glob(self.nodes.path("people", person + "-*.toml"))[0] for person in PEOPLE]
+        pages = ("--pages", os.environ["VIGIE_PAGES"]) if os.environ.get("VIGIE_PAGES") else ()
         self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml"),
-                                 "--pages", pages, *(word for file in people for word in ("--enter", file))])
+                                 *pages, *(word for file in people for word in ("--enter", file))])
 
         def links():
             found = re.findall(r"(?m)^enter (\S+) (.*)$", self.nodes.log("board"))
@@ -75,6 +82,13 @@ class Screens(demo.Case):
                 "question": "Céphalées", "phone": "04 92 11 22 33",
                 "patient": {"name": name, "given": "Anne", "birth_date": "1961-02-03", "sex": "F"}}
         return self.api(HOSPITAL).ask("requests", {**form, **more})["exam"]
+
+    def submit(self, message):
+        path = self.nodes.path("order.hl7")
+        with open(path, "wb") as file:
+            file.write(message)
+        (row,) = self.nodes.rows("submit", "--hl7", path, "--establishment", "ch-gap")
+        return row["exam"]
 
     def accept(self, exam, protocol="CRANE-TDM v2", urgency="p2"):
         self.api(COLLEAGUE).do("claim", exam=exam)
@@ -181,14 +195,14 @@ class Screens(demo.Case):
         self.reads("Il manque : le côté")
         self.press("gauche")
         self.saved()
-        self.become("502")
+        self.become(OTHER_HOSPITAL)
         self.press("Demander un examen")
         self.assertNotRegex(self.typed(), "VASSEUR|IODE|55 66")
         self.become(HOSPITAL)
         self.until("the form to come back", lambda: "VASSEUR" in self.typed())
         self.look("request-form")
         self.press("Envoyer la demande")
-        self.reads("GAUCHE", ".hospital-row")
+        self.reads("GAUCHE", ".hospital-list tr")
         self.press("Demander un examen")
         self.assertEqual(self.typed().split("\n").count("04 92 55 66 77"), 1)
         self.assertNotRegex(self.typed(), "VASSEUR|IODE|310")
@@ -198,6 +212,8 @@ class Screens(demo.Case):
         self.press("Prendre la plus urgente")
         self.reads("310 µmol/L", "[data-region=safety]")
         self.reads("injection prévue ou possible", "[data-region=risks]")
+        self.shortcut("o")
+        self.keys("Sans injection, <b>deux</b> mollets")
         self.look("regulator-risks")
         self.shortcut("v")
         self.reads("IODE : choc", "dialog")
@@ -213,6 +229,118 @@ class Screens(demo.Case):
         self.become(TECHNOLOGIST)
         self.reads("IODE : choc", "[data-region=safety]")
         self.reads("GAUCHE", ".hospital-now")
+        self.reads("Sans injection, <b>deux</b> mollets", "[data-region=instructions]")
+        self.check_messages_and_new_instructions(row["exam"])
+        for label, text in (("Nombre d’images", "320"), ("Dose", "412,5"), ("Appareil", "Scanner 2\n")):
+            self.browser.type(label, text)
+        self.reads("VASSEUR", "[data-region=performed]")
+        self.assertEqual(self.exam(row["exam"])["dose"], "PDL 412,5 mGy.cm ; appareil : Scanner 2")
+
+    def check_messages_and_new_instructions(self, exam):
+        """The technologist has the exam on screen, before and after."""
+        self.press("Écrire un message")
+        self.browser.type("Nouveau message", "Le patient ne tient pas allongé.")
+        self.press("Envoyer le message")
+        self.reads("non lu", ".hospital-now [data-region=messages]")
+        self.become(REGULATOR)
+        self.reads("VASSEUR", "[data-region=messages]")
+        self.look("regulator-follow-up")
+        self.press("Lire et répondre")
+        self.reads("ne tient pas allongé", "dialog")
+        self.browser.type("Nouveau message", "Un seul mollet, alors.")
+        self.press("Envoyer le message")
+        self.lacks("Messages non lus")
+        self.look("regulator-record")
+        self.press("Changer le protocole")
+        self.until("the old instructions", lambda: "<b>deux</b>" in self.typed())
+        self.browser.type("Protocole", "TDM d'un membre")
+        self.browser.type("Consignes", "Mollet gauche seul", replace=True)
+        self.browser.type("Motif", "douleur")
+        self.press("J’en ai tenu compte")
+        self.look("regulator-new-protocol")
+        self.press("Changer le protocole")
+        self.until("the new version", lambda: self.exam(exam)["protocol_version"] == 2)
+        self.become(TECHNOLOGIST)
+        self.reads("Mollet gauche seul", "[data-region=instructions]")
+        self.reads("PROTOCOLE CHANGÉ", "[data-region=protocol]")
+        self.reads("Un seul mollet, alors.", ".hospital-now")
+        self.look("technologist-instructions")
+
+    def start_pacs(self):
+        pacs = MockQido()
+        self.addCleanup(pacs.end)
+        gateway.enable(self.nodes, ["ch-gap"])
+        hospitals = [{"name": "ch-gap", "issuers": ["GAP"], "quiet": "1 s"}]
+        port = self.nodes.port("lyon", "client_listen") + 6  # `vigie init` uses four of a centre's ten ports
+        gateway.Gateway(self.nodes, "pacs", port, {"url": pacs.url, **FAST}, hospitals).start()
+        return pacs
+
+    def decide(self, button, reason):
+        self.browser.type("Motif", reason)
+        self.press(button)
+        self.lacks("Motif", "[data-region=study-decision]")
+
+    def test_the_regulator_decides_on_studies_with_both_patients_in_view(self):
+        pacs = self.start_pacs()
+        own = self.accept(self.submit(order_message("N1", "A0", "71")))
+        other = self.accept(self.submit(order_message("N2", "A2", "72").replace("LEBŒUF".encode(), b"ROUX")))
+        pacs.studies += [Study("2.25.1", "A1", "71", [1, 24]), Study("2.25.2", "A2", "99"),
+                         Study("2.25.3", "A3", "98")]
+        self.become(REGULATOR)
+        self.rings("")
+        self.reads("ROUX", "[data-region=study-doubt] .different")
+        self.assertRegex(self.text("[data-region=study-doubt] .different"), r"(?s)ROUX\s+LEBŒUF.*72\s+99")
+        self.reads(own, "[data-region=study-offered]")
+        self.assertEqual(self.text("[data-region=study-offered] .different"), "")
+        self.reads("A3", "[data-region=studies-unrequested]")
+        self.look("regulator-studies")
+
+        self.click("[data-region=study-offered] .main")
+        self.decide("Rattacher les images", "même patiente")
+        self.until("its images", lambda: self.exam(own)["state"] == "READY")
+        self.lacks(own, "[data-region=studies-to-check]")
+        self.press("Écarter")
+        self.reads("ROUX", "dialog")
+        self.decide("Écarter les images", "patient du service de jour")
+        self.reads("service de jour", "[data-region=studies-dismissed]")
+
+        self.click("[data-region=studies-unrequested] .row-actions button")
+        self.browser.type("Nom, date", "roux\n")
+        self.lacks(own, "dialog")
+        self.look("regulator-find-exam")
+        self.press("Comparer avec " + other)
+        self.browser.type("Motif", "erreur à la console\n")  # Enter alone does not link another patient
+        self.reads("98", "dialog .different")
+        self.look("regulator-link")
+        self.assertEqual(self.exam(other)["linked_studies"], [])
+        self.press("Les identités ne concordent pas")
+        self.press("Rattacher les images")
+        self.until("the link", lambda: self.exam(other)["linked_studies"])
+        self.lacks("Images sans demande")
+
+        del pacs.studies[0]
+        self.reads(own, "[data-region=study-gone]")
+        self.press("Détacher")
+        self.decide("Détacher les images", "supprimées")
+        self.assertEqual(self.exam(own)["linked_studies"], [])
+        self.browser.run("location.hash = arguments[0]", "#exam/" + other)
+        self.press("Agir sur cet examen")
+        self.press("Images rattachées")
+        self.press("Détacher")
+        self.decide("Détacher les images", "finalement non")
+        self.reads("A3", "[data-region=studies-unrequested]")
+
+        self.become(TECHNOLOGIST)
+        self.reads("0 image reçue par le PACS", "[data-region=received-images]")
+        exam = self.browser.run("return document.querySelector('.hospital-now').dataset.exam")
+        accession, patient = ("A0", "71") if exam == own else ("A2", "72")
+        pacs.studies.append(Study("2.25.4", accession, patient, [1, 30]))
+        self.reads("30 images reçues par le PACS", "[data-region=received-images]")
+        self.reads("n’est plus à réaliser", ".hospital-now")
+        self.look("technologist-pacs")
+        self.press("Saisir la dose")
+        self.browser.type("Dose", "850\n")
+        self.until("the dose", lambda: self.exam(exam)["dose"] == "PDL 850 mGy.cm")
 
     def test_a_phone_call_is_a_draft_that_the_next_call_does_not_inherit(self):
         self.become(REGULATOR)
@@ -233,6 +361,26 @@ class Screens(demo.Case):
         self.reads("LAMBERT", ".reg-taken")
         self.reads("DROIT", ".reg-taken")
         self.lacks("Reprendre l’appel")
+        self.shortcut("h")
+        self.keys("rappelle\n")
+        self.reads("LAMBERT", "[data-region=held]")
+        self.check_fields_without_a_place()
+
+    def check_fields_without_a_place(self):
+        """The regulator is at the browser, and nothing waits."""
+        exam = self.submit("\r".join((
+            "MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M1|P|2.5.1|||||FRA|UNICODE UTF-8",
+            "PID|||7001^^^CH-GAP^PI||ETIENNE^Paul||19500607|M", "ORC|NW|CMD7001",
+            "OBR|1|CMD7001||^Scanner du crâne|||||||||Chute|||||||||||CT",
+            "ZXY|1|Venir avec son tuteur")).encode())
+        self.press("Prendre la plus urgente")
+        self.reads("Venir avec son tuteur", ".reg-taken")
+        self.reads("Autres informations de la demande", ".reg-taken")
+        self.shortcut("v")  # one key is enough without a risk
+        self.reads(exam + " accepté")
+        self.become(TECHNOLOGIST)
+        self.reads("Venir avec son tuteur", ".hospital-now")
+        self.reads("Autres informations de la demande", ".hospital-now")
 
     def test_events_do_not_change_the_exam_under_a_regulators_keys(self):
         first, second = self.request("AUBRY"), self.request("BRUNET")
@@ -290,25 +438,6 @@ class Screens(demo.Case):
         self.keys("même protocole\n")
         self.lacks("CARON", "[data-region=review_change]")
 
-    def test_fields_without_a_place_are_shown_to_regulator_and_technologist(self):
-        path = self.nodes.path("order.hl7")
-        with open(path, "w", encoding="utf-8", newline="") as file:
-            file.write("\r".join((
-                "MSH|^~\\&|RIS|CH-GAP|VIGIE|GARDE|20260105220000||ORM^O01|M1|P|2.5.1|||||FRA|UNICODE UTF-8",
-                "PID|||7001^^^CH-GAP^PI||ETIENNE^Paul||19500607|M", "ORC|NW|CMD7001",
-                "OBR|1|CMD7001||^Scanner du crâne|||||||||Chute|||||||||||CT",
-                "ZXY|1|Venir avec son tuteur")))
-        (row,) = self.nodes.rows("submit", "--hl7", path, "--establishment", "ch-gap")
-        self.become(REGULATOR)
-        self.press("Prendre la plus urgente")
-        self.reads("Venir avec son tuteur", ".reg-taken")
-        self.reads("Autres informations de la demande", ".reg-taken")
-        self.shortcut("v")  # one key is enough without a risk
-        self.reads(row["exam"] + " accepté")
-        self.become(TECHNOLOGIST)
-        self.reads("Venir avec son tuteur", ".hospital-now")
-        self.reads("Autres informations de la demande", ".hospital-now")
-
     def test_a_locked_screen_rings_without_receiving_the_patient(self):
         account = {"name": self.api(REGULATOR).ask("me")["name"], "password": PASSWORD}
         address = self.api(REGULATOR).address
@@ -333,11 +462,11 @@ class Screens(demo.Case):
         exam = self.ready("FABRE")
         self.start_reading(READER)
         self.become(HOSPITAL)
-        self.click(f"[data-exam='{exam}'] .hospital-row")
+        self.click(f"tr[data-exam='{exam}'] .row-opener")
         self.press("Plus urgent")
         self.press("P0 vital")
         self.browser.type("Ce qui a changé", "Glasgow 7\n")
-        self.reads("P0 demandé, pas encore accordé", ".hospital-row")
+        self.reads("P0 demandé, pas encore accordé", ".hospital-list tr")
         self.look("hospital-p0-asked")
 
         self.become(REGULATOR)
@@ -348,7 +477,7 @@ class Screens(demo.Case):
         self.keys("déjà en lecture\n")
         self.lacks("Glasgow 7")
         self.become(HOSPITAL)
-        self.reads("P0 non retenu", ".hospital-row")
+        self.reads("P0 non retenu", ".hospital-list tr")
 
         self.become(REGULATOR)
         self.api(HOSPITAL).do("set_urgency", exam=exam, urgency="p0", reason="mydriase")
@@ -407,14 +536,18 @@ class Screens(demo.Case):
         self.ready("IMBERT")
         exam = self.sign(READER, "\n".join(f"Ligne {i}" for i in range(150)))
         self.become(HOSPITAL)
-        self.click(f"[data-exam='{exam}'] .hospital-row")
+        self.reads("IMBERT", "[data-region=new-reports]")
+        self.look("hospital-reports")
+        download = "fetch(document.querySelector('[data-region=new-reports] a[download]').href)"
+        self.assertRegex(self.browser.wait_for(download + ".then((reply) => reply.text())"), "^%PDF-")
+        self.click(f"tr[data-exam='{exam}'] .row-opener")
         self.reads("Ligne 149", "dialog")
         self.look("hospital-exam")
         pdf = base64.b64decode(self.browser.driver.execute_cdp_cmd("Page.printToPDF", {})["data"])
         self.assertGreaterEqual(len(re.findall(rb"/Type /Page\b", pdf)), 3)  # 150 lines need three
         self.press("Seconde lecture")
         self.browser.type("Question", "Fracture du rocher ?\n")
-        self.reads("Votre question : Fracture du rocher ?", ".hospital-row")
+        self.reads("Votre question : Fracture du rocher ?", ".hospital-list tr")
         self.sign(SECOND_READER, "Oui, à gauche.")
         self.reads("Oui, à gauche.", "[data-region=second]")
         self.reads("Fracture du rocher ?", "[data-region=second]")
@@ -525,8 +658,8 @@ class Screens(demo.Case):
         self.press("J’ai vu, je prends la garde")
         self.reads("La garde est à vous")
         self.become(HOSPITAL)
-        self.reads("Examens en cours · 1006")
-        self.reads("LEROY", ".hospital-list li:first-child")
+        self.reads("1006", "[data-region=in-progress] .count")
+        self.reads("LEROY", "[data-region=in-progress] tbody tr:first-child")
 
 
 class Rejecting(socketserver.ThreadingTCPServer):

@@ -45,12 +45,12 @@ export function CardHeader({
     <header>
       <h2>{title}</h2>
       <UrgencyCode value={exam.urgency} />
+      {children}
       <span>
         <b>{nameOf(exam)}</b>{' '}
-        <span className="soft">{joined(patientAge(exam.sealed), procedureName(exam))}</span>
+        <span className="soft">{joined(patientAge(exam.sealed), procedureName(exam))}</span>{' '}
+        <Side exam={exam} />
       </span>
-      <Side exam={exam} />
-      {children}
     </header>
   );
 }

@@ -34,7 +34,7 @@ addTexts({
   hospital_need_withdrawn: ['COMPTE RENDU RETIRÉ', 'REPORT WITHDRAWN'],
   hospital_need_replaced: ['COMPTE RENDU MODIFIÉ', 'REPORT CHANGED'],
   hospital_need_second: ['Réponse à la seconde lecture', 'Result of the second reading'],
-  hospital_need_question: ['LE RÉGULATEUR DEMANDE', 'QUESTION FROM THE REGULATOR'],
+  hospital_need_question: ['Question du régulateur', 'Question from the regulator'],
   hospital_need_refused: ['EXAMEN REFUSÉ', 'EXAM REFUSED'],
   hospital_need_cancelled: ['EXAMEN ANNULÉ', 'EXAM CANCELLED'],
   hospital_need_report: ['Comptes rendus arrivés', 'New reports'],

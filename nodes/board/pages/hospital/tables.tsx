@@ -55,7 +55,7 @@ function Progress({exam, now, phone}: {exam: HospitalExam; now: number; phone: s
 }
 
 function Deadline({exam: {deadline_at}, now}: {exam: HospitalExam; now: number}) {
-  if (!deadline_at) return null;
+  if (!deadline_at) return <span className="soft">–</span>;
   if (Date.parse(deadline_at) >= now) return <>{tr('hospital_until', clock(deadline_at))}</>;
   return <Badge tone="warn">{tr('hospital_late', clock(deadline_at))}</Badge>;
 }

@@ -165,33 +165,33 @@ export function Technologist({me, link}: ScreenProps) {
       <CutNote lists={[list]} />
       {list.isLoaded ? (
         <div className="hospital-making">
-          {current ? (
-            <CurrentExam
-              key={current.exam}
-              link={link}
-              exam={current}
-              isSeen={isSeen}
-              onSeen={markSeen}
-              onOpen={() => open(current)}
-              onConfirmed={confirm}
-              onNext={next}
-            />
-          ) : (
-            <div className="panel">
-              <Empty icon="check" title={tr('making_none')}>
-                <p>{tr('making_none_how')}</p>
-              </Empty>
-            </div>
-          )}
           <div>
-            <NeedCards link={link} needs={questions} phone={phone} onSeen={markSeen} onOpen={open} />
-            <div className="stack hospital-list">
-              <Upcoming exams={queue.filter((exam) => exam.exam !== current?.exam)} onOpen={select} />
-              <Performed
-                exams={exams.filter((exam) => isPerformed(exam) && exam.exam !== current?.exam)}
-                onOpen={open}
+            {current ? (
+              <CurrentExam
+                key={current.exam}
+                link={link}
+                exam={current}
+                isSeen={isSeen}
+                onSeen={markSeen}
+                onOpen={() => open(current)}
+                onConfirmed={confirm}
+                onNext={next}
               />
-            </div>
+            ) : (
+              <div className="panel">
+                <Empty icon="check" title={tr('making_none')}>
+                  <p>{tr('making_none_how')}</p>
+                </Empty>
+              </div>
+            )}
+            <NeedCards link={link} needs={questions} phone={phone} onSeen={markSeen} onOpen={open} />
+          </div>
+          <div className="stack hospital-list">
+            <Upcoming exams={queue.filter((exam) => exam.exam !== current?.exam)} onOpen={select} />
+            <Performed
+              exams={exams.filter((exam) => isPerformed(exam) && exam.exam !== current?.exam)}
+              onOpen={open}
+            />
           </div>
         </div>
       ) : (

@@ -60,11 +60,11 @@ function Request({item, now, isMine, isCurrent, isRinging, hasUnread, onOpen}: R
       <span className={classes('number', isLate && 'bad')} title={isLate ? tr('reg_too_long') : undefined}>
         {(isLate ? '! ' : '') + age(now - receivedAt(item))}
       </span>
-      <span className="reg-cut">
-        <Side exam={card} /> {joined(kindText(card), placeName(card.establishment))}
+      <span className="reg-cut reg-wide">
+        <Side exam={card} /> {joined(kindText(card), question ?? procedureText(card.procedure))}
       </span>
+      <small className="reg-cut">{placeName(card.establishment)}</small>
       <small className="number">{item.exam}</small>
-      <small className="reg-cut reg-wide">{question ?? procedureText(card.procedure)}</small>
       <span className="reg-wide reg-warnings">
         {isVital(item) && item.urgency !== 'p0' && <Badge tone="bad">{tr('flag_asked_stat')}</Badge>}
         {state === 'REQUESTED' && !!card.answers?.length && <Badge tone="good">{tr('reg_answered')}</Badge>}

@@ -14,7 +14,7 @@ const submitted = (exam, urgency = 'p2', minute = 0, more = {}) => ({
   exam,
   urgency,
   at: at(minute),
-  card: {exam, flags: [], received_at: at(minute), ...more},
+  card: {exam, urgency, flags: [], received_at: at(minute), ...more},
 });
 const claimed = (exam, by) => ({kind: 'RegulationClaimed', state: 'IN_REGULATION', exam, by, at: at(5)});
 
