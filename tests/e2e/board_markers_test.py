@@ -36,12 +36,12 @@ LOOK = """
 const [exam, isWhole] = arguments;
 const own = `[data-exam="${exam}"]`;
 const dialog = [...document.querySelectorAll('dialog[open]')].pop();
-const regions = [...document.querySelectorAll(own)].filter((one) => !one.matches('li, .reg-row, button'));
+const regions = [...document.querySelectorAll(own)].filter((one) => !one.matches('li, tr, .reg-row, button'));
 const isOpen = dialog || !isWhole && regions.some((one) => one.querySelector('dl'));
 if (!isOpen) {
   const buttons = [...document.querySelectorAll('main button')];
   const wanted = buttons.find((one) => one.innerText.includes(isWhole ? 'Tout l’examen' : exam)) ||
-      buttons.find((one) => one.matches(`li${own} button`) || /^Examen suivant/.test(one.innerText));
+      buttons.find((one) => one.matches(`:is(li, tr)${own} button`) || /^Examen suivant/.test(one.innerText));
   if (wanted) wanted.click();
   return '';
 }
