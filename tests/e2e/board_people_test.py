@@ -169,7 +169,7 @@ class People(board_test.Web):
         hospital.reads("D'ALMEIDA <b>")
         head.reads("P0 : SITUATION INCONNUE")
         self.assertNotIn("Aucun P0", head.shown())
-        self.assertIsNone(head.find("ok", ".duty-room td"))
+        self.assertNotIn("dans les temps", head.shown())
         for browser in (hospital, head):
             self.assertNotIn("liaison ok", browser.shown())
 
