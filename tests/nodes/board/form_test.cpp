@@ -84,7 +84,7 @@ TEST(RequestForm, EverySafetyAnswerIsShownUnderItsOwnCode) {
   EXPECT_EQ(context_texts(sealed, "creatinine"), "310 µmol/L");
 }
 
-TEST(RequestForm, NoKeyIsIgnored) {
+TEST(RequestForm, AValueOfTheWrongTypeIsRefusedByName) {
   const auto field_at_fault = [](const char* pointer, const Json& value) {
     Json wrong = form();
     wrong[Json::json_pointer(pointer)] = value;
