@@ -78,7 +78,7 @@ class Service(demo.Nodes):
 
     def unmatched(self, uid):
         """The regulator's row for a study that is not linked; {} if there is none."""
-        rows = self.rows("regulate", "--person", "203", "--say", "etudes")
+        rows = self.rows("duty", "--person", "401", "--say", "etudes")
         return next((row for row in rows if row["op"] == "study" and row["study"] == uid), {})
 
     def reader_of(self, exam):

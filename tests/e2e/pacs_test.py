@@ -179,9 +179,11 @@ class Acceptance(WithOrthanc):
         self.orthanc.delete(study.uid)
         reader.hears("heard", TIMEOUT, exam=exam, event="StudyGone")
         self.assertEqual(tasks_of(self.service.exam(exam)), ["study_gone"])
-        self.service.vigie("regulate", "--person", "202", "--say", f"detacher {exam} {study.uid} erreur")
-        detail = self.service.exam(exam)
-        self.assertEqual((linked(detail), detail["studies"], tasks_of(detail)), ([], [], []))
+        regulator = self.desk(self.service, "regulate", "--person", "202")
+        regulator.hears("attached", TIMEOUT)
+        regulator.type(f"detacher {exam} {study.uid} envoi erroné")
+        detail = self.service.wait_for(exam, "no link", lambda one: not linked(one))
+        self.assertEqual((detail["studies"], tasks_of(detail)), ([], []))
         self.sign(reader, exam)
 
     def test_11_the_log_has_no_patient_and_only_searches_reach_the_pacs(self):

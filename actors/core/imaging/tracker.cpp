@@ -176,6 +176,12 @@ void Tracker::observe(const StudyKey& key, const Running& running, BootTime now)
   } else if (auto rows = rows_for(policy_, key.first, key.second, search.studies()); rows.empty()) {
     study.watch.on_missing();
   } else {
+    // A note has one accession number. Of two patients' rows it must be the one that an exam has.
+    const auto ordered = std::ranges::find_if(rows, [&](const StudyRow& row) {
+      return hospital_of(policy_, row) == key.first &&
+             by_accession_.contains({key.first, row.accession});
+    });
+    if (ordered != rows.end()) std::iter_swap(rows.begin(), ordered);
     study.accession = rows.front().accession;
     study.date = rows.front().date;
     study.watch.on_found(std::move(rows), search.started(), policy_.poll);
@@ -201,7 +207,8 @@ std::optional<StudyNote> Tracker::news_of(const StudyKey& key, const Followed& s
   // A second patient is reported before the series are counted, which a PACS may then refuse.
   const bool is_counted = state != StudyState::none;
   if (!is_counted && (rows.size() < 2 || study.watch.is_missing())) return std::nullopt;
-  if (!is_reportable(key.first, rows.front())) return std::nullopt;
+  const auto may_report = [&](const StudyRow& row) { return is_reportable(key.first, row); };
+  if (std::ranges::none_of(rows, may_report)) return std::nullopt;
   StudyNote note = describe_study(key.first, rows);
   NoteStudy& command = note.command;
   command.state = is_counted ? state : StudyState::growing;

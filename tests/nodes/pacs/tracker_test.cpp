@@ -231,8 +231,9 @@ TEST(Tracker, TheFirstNoteOfAUidWithTwoPatientsNamesBoth) {
   world.rows = {study("1.1", "A1", "P2"), study("1.1", "B7", "P1", "20200101")};
   world.run(3_s);
   ASSERT_FALSE(world.notes.empty());
-  EXPECT_EQ(hl7::unsealed(world.notes[0].command.sealed).identity.ipp, "P1");
-  EXPECT_EQ(hl7::unsealed(world.notes[0].command.second).identity.ipp, "P2");
+  EXPECT_EQ(hl7::unsealed(world.notes[0].command.sealed).identity.ipp, "P2");
+  EXPECT_EQ(hl7::unsealed(world.notes[0].command.second).identity.ipp, "P1");
+  EXPECT_EQ(world.notes[0].command.accession, "A1");
 }
 
 TEST(Tracker, RowsThatWereNotAskedForAreIgnored) {
