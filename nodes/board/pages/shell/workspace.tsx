@@ -100,7 +100,9 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
   }, [role, isHome, address.section, home]);
   const title = role ? tr(section ? 'section_' + section.name : 'screen_' + role) : '';
   useEffect(() => setScreenTitle([title, 'Vigie'].filter(Boolean).join(' · ')), [title]);
-  useEffect(() => window.scrollTo(0, 0), [address.section, address.item]);
+  useEffect(() => {
+    window.scrollTo(0, 0); // it may return a promise, which React would take for a cleanup
+  }, [address.section, address.item]);
   useWakefulTab();
   return (
     <>
