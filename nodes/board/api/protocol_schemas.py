@@ -16,6 +16,7 @@ MEANS = 0xe2b7c41d09f5a863  # the annotation's id
 MEANINGS = {"exam": "ExamNumber", "moment": "Timestamp", "person": "DirectoryName", "site": "DirectoryName",
             "establishment": "DirectoryName", "file": "PatientPayload"}
 BOARD_COMMANDS = ("attach", "detach")  # the board opens and closes sessions itself
+REPORT_COMMANDS = ("sign", "preliminary", "revise_report")  # stored locally while there is no leader
 TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|<[^>]*>|[-+.\w]+|[()\[\]]')
 COMMAND_ROW = re.compile(r'^COMMAND\(\w+, (\w+), (\w+),\s+\(([^)]*)\),\s+((?:"[^"]*"\s*)+),', re.MULTILINE)
 
@@ -144,7 +145,7 @@ class Protocol:
                 "operationId": fields[name]["name"], "tags": ["Commands"], "x-roles": roles,
                 "summary": summary[0].upper() + summary[1:], "description": "By: " + ", ".join(roles),
                 "parameters": [{"$ref": "role"}], "x-body": body, "x-reply": {"$ref": "CommandReply"},
-                "x-errors": [202, 409] if name in ("sign", "preliminary", "revise_report") else [409]}}
+                "x-errors": [202, 404, 409] if name in REPORT_COMMANDS else [404, 409]}}
             if name in BOARD_COMMANDS:
                 paths["/commands/" + name]["post"].update(
                     deprecated=True, summary="Always refused: the board manages sessions itself")
