@@ -37,7 +37,7 @@ class WithOrthanc(demo.Case):
         cls.service = Service(*cls.SITES)
         cls.addClassCleanup(cls.service.end)
         for site in cls.SITES:
-            cls.service.edit(f"{site}/site.toml", (r'name = "ch-gap-ris"\n', r"\g<0>cda = true\n"))
+            cls.service.edit(f"{site}/site.toml", ("cda = false", "cda = true"))
         cls.orthanc = Orthanc(cls.service, cls.service.pacs_port)
         cls.orthanc.start("--verbose-http")
         cls.service.listen()
