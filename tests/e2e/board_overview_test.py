@@ -6,12 +6,13 @@ import datetime
 import glob
 import os
 import re
+import shlex
 import sys
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
-from board_test import FORM  # noqa: E402
+from board_test import FORM, PASSWORD  # noqa: E402
 from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
@@ -63,7 +64,7 @@ class Overview(demo.Case):
         return refused.exception
 
     def test_both_pages(self):
-        self.open(SUPPORT, "#federation?wall=1")
+        self.open_the_wall()
         self.browser.reads("3 centres en service sur 3", TIMEOUT)
         self.lock_the_wall()
         self.watch_an_exam()
@@ -74,6 +75,16 @@ class Overview(demo.Case):
         self.sees(FLOW)
         demo.kill(self.nodes.running.pop("board-marseille"))
         self.browser.reads("AFFICHAGE FIGÉ depuis", TIMEOUT)
+
+    def open_the_wall(self):
+        """With a password, because a login by link never locks."""
+        address = self.links[SUPPORT].partition("/enter/")[0]
+        command = Board(address).ask("enrol", {"name": "support technique", "password": PASSWORD})["command"]
+        self.nodes.vigie(*shlex.split(command)[1:], patience=50)
+        self.nodes.catch_up()
+        self.browser.open(address + "/#federation?wall=1")
+        self.browser.type("Nom", "support technique")
+        self.browser.type("Mot de passe", PASSWORD + "\n")
 
     def lock_the_wall(self):
         self.assertIsNone(self.browser.find("", "nav"))

@@ -16,6 +16,10 @@ addTexts({
     'Session verrouillée : seul cet écran reste affiché.',
     'The login is locked: only this screen stays visible.',
   ],
+  federation_not_locked: [
+    'SESSION NON VERROUILLÉE : il faut une connexion par mot de passe.',
+    'NOT LOCKED: that needs a login with a password.',
+  ],
   federation_log_in: ['Se connecter', 'Log in'],
 
   // Warnings.

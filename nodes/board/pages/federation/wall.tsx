@@ -7,19 +7,29 @@ import {useEffect, useState} from 'react';
 
 import {setScreenTitle} from '../common/alarms';
 import {tr} from '../common/labels';
-import {call} from '../common/link';
+import {call, type Refused} from '../common/link';
 import {Button, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {FederationView} from './federation';
 
+/** @returns the key of the text that says whether it is locked: a login by link has no password, and never is */
+async function lockLogin() {
+  await call('lock', {});
+  const code = await call('me').then(
+    () => '',
+    (error: Refused) => error.code,
+  );
+  return code === 'locked' ? 'federation_locked' : 'federation_not_locked';
+}
+
 export function Wall() {
-  const [isLocked, setLocked] = useState(false);
+  const [outcome, setOutcome] = useState('');
   const [locking, run] = useAction();
   useEffect(() => setScreenTitle(`${tr('federation_title')} · Vigie`));
-  const lock = () => run(() => call('lock', {}).then(() => setLocked(true)));
+  const lock = () => run(() => lockLogin().then(setOutcome));
   const actions = (
     <>
-      <small role="status">{isLocked ? tr('federation_locked') : locking.text}</small>
+      <small role="status">{locking.text || (outcome && tr(outcome))}</small>
       <Button label={tr('federation_lock')} kind="quiet" icon="key" isIconOnly onClick={lock} />
       {document.fullscreenEnabled && (
         <Button
