@@ -16,7 +16,7 @@ from federation.board import Board, Refused  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 
 TIMEOUT = 90  # seconds; only a hang reaches it
-READER, REGULATOR, SUPPORT, ADMINISTRATOR, AUDITOR, HOSPITAL = 101, 201, 402, 403, 408, 501
+READER, REGULATOR, SUPPORT, ADMINISTRATOR, ASSISTANT, AUDITOR, HOSPITAL = 101, 201, 402, 403, 404, 408, 501
 ACCOUNT = {"name": "régulateur 3", "password": "girafe tabouret violon nuage ficelle"}
 
 
@@ -190,7 +190,9 @@ class Administration(demo.Case):
 
     def test_4_an_auditor_sees_every_centre_or_is_told_which_is_missing(self):
         self.nodes.catch_up()
-        self.nodes.vigie("exam", "CMD-77", config=self.nodes.only("bordeaux", self.nodes.person(404)))
+        elsewhere = self.nodes.only("bordeaux", self.nodes.person(ASSISTANT))
+        self.nodes.edit(elsewhere, (r'(?m)^site = "lyon"', 'site = "bordeaux"'))
+        self.nodes.vigie("exam", "CMD-77", config=elsewhere)
         self.open(AUDITOR, "#admin/audit?order=CMD-77")
         rows = self.page.wait("the records", lambda: self.rows("audit"), TIMEOUT)
         self.picture("audit")

@@ -602,6 +602,7 @@ class Api(demo.Case):
         shared = {f"{group}_{name}" for group, names in labels.items() for name in names}
         source = "".join(page.read_text("utf-8") for page in (ROOT / "nodes/board/pages").rglob("*.ts*"))
         own = set(re.findall(r"(?m)^  '?([\w ]+)'?:\s*\[\s*'", source))
+        own |= set(re.findall(r"(\w+): \['", "".join(re.findall(r"addTexts\(\{.*", source))))
         self.assertEqual(own & shared, set())
         self.assertEqual(set(re.findall(r"\btr(?:Count)?\(\s*'(\w+)'[,)]", source)) - own - shared, set())
         for group in re.findall(r"\btr\(\s*'(\w+_)' \+", source):

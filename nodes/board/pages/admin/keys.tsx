@@ -82,7 +82,7 @@ function Candidates({list, open}: {list: KeyList; open: Open}) {
 function KeyActions({row, open}: {row: KeyRow; open: Open}) {
   if (row.state === 'revoked') return null;
   const button = (name: 'extend' | 'reset' | 'revoke') => (
-    <Button label={tr('admin_do_' + name)} kind="quiet" isSmall onClick={() => open({name, key: row})} />
+    <Button label={tr(name === 'extend' && !row.until ? 'admin_do_limit' : 'admin_do_' + name)} kind="quiet" isSmall onClick={() => open({name, key: row})} />
   );
   return (
     <div className="admin-actions">

@@ -90,6 +90,7 @@ addTexts({
   admin_current_end: ['Échéance actuelle', 'Current expiry'],
   admin_no_end: ['sans échéance', 'no expiry'],
   admin_do_extend: ['Prolonger', 'Extend'],
+  admin_do_limit: ['Limiter', 'Set expiry'],
   admin_do_reset: ['Réinitialiser', 'Reset'],
   admin_do_revoke: ['Révoquer', 'Revoke'],
   admin_do_confirm: ['Confirmer l’accès', 'Confirm access'],
@@ -114,8 +115,8 @@ addTexts({
   admin_choose: ['Choisir…', 'Choose…'],
   admin_gives_roles: ['Accès donnés : {0}', 'Access given: {0}'],
   admin_replaces: [
-    'Son compte actuel (clé n° {0}) sera révoqué : ses sessions prennent fin, et ses brouillons et son second facteur sont perdus.',
-    'Their current account (key {0}) will be revoked: their logins end, and their drafts and second factor are lost.',
+    'Son compte actuel (clé n° {0}) sera révoqué : ses sessions prennent fin, et ses brouillons, ses phrases personnelles et son second facteur sont perdus.',
+    'Their current account (key {0}) will be revoked: their logins end, and their drafts, personal phrases and second factor are lost.',
   ],
   admin_confirmed_account: [
     'Accès confirmé pour {0}, jusqu’au {1}. Demandez-lui de se connecter maintenant : tant que le compte n’a pas de second facteur, le mot de passe suffit à en créer un.',
@@ -128,7 +129,7 @@ addTexts({
     'La révocation est définitive. Les sessions de cette clé prennent fin aussitôt dans tous les centres, même pendant une lecture.',
     'Revocation is permanent. This key’s sessions end at once at every centre, even during a reading.',
   ],
-  admin_drafts_lost: ['Les brouillons du compte sont perdus.', 'The account’s drafts are lost.'],
+  admin_drafts_lost: ['Les brouillons et les phrases personnelles du compte sont perdus.', 'The account’s drafts and personal phrases are lost.'],
   admin_revoke_own: ['C’est la clé de votre propre session.', 'This is the key of your own login.'],
   admin_revoke_now: ['Révoquer définitivement', 'Revoke permanently'],
   admin_revoked: ['La clé n° {1} de {0} est révoquée.', 'Key {1} of {0} is revoked.'],

@@ -42,7 +42,7 @@ const isUsable = (key: KeyRow) => key.state !== 'expired' && key.state !== 'revo
 export function listedKeys(keys: KeyRow[], filter: string, state: string) {
   return keys
     .filter((key) => (state ? state === 'all' || key.state === state : isUsable(key)))
-    .filter((key) => matches(filter, [key.person, key.id, key.public]))
+    .filter((key) => matches(filter, [key.person]) || String(key.id) === filter || key.public.startsWith(filter))
     .sort(
       (a, b) =>
         stateOrder.indexOf(a.state) - stateOrder.indexOf(b.state) || a.person.localeCompare(b.person, 'fr'),
