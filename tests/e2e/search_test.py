@@ -150,7 +150,7 @@ class Search(demo.Case):
             browser.open(self.world.links[READER])
             browser.reads("liaison ok", TIMEOUT)
             self.give(READER, self.today)
-            browser.wait("the prior", lambda: self.prior in browser.run("return document.body.innerHTML"))
+            browser.reads(PRIOR_REPORT, TIMEOUT)
             browser.press("Examens")
             self.lists(browser, [self.today, self.erased, self.other, self.prior])
             self.assertNotIn("ØRSTED", browser.shown())

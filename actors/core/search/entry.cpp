@@ -15,8 +15,9 @@ namespace vigie::search {
 
 template <class F, room::Is<Entry> T>
 void fields(F&& f, T& x) {
-  f(x.exam, x.patient.birth_name, x.patient.usual_name, x.patient.given, x.patient.birth_date,
-    x.patient.sex, x.patient.numbers, x.archived_at);
+  // The exam comes last, because its optional tail ends only where the bytes do.
+  f(x.patient.birth_name, x.patient.usual_name, x.patient.given, x.patient.birth_date,
+    x.patient.sex, x.patient.numbers, x.archived_at, x.exam);
 }
 
 namespace {
