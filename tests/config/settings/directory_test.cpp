@@ -220,10 +220,9 @@ TEST_F(DirectoryFile, EachBadValueSaysWhatIsAllowed) {
       "of ms, s, min or h)");
   EXPECT_EQ(said_with("\"after\"", "\"never\""),
             "agreement[1].regulation: got \"never\"; allowed: \"required\", \"after\", \"none\"");
-  EXPECT_EQ(
-      said_with("posts = 16", "places = 16"),
-      "site[1].places: got an unknown key; allowed: area, code, draining, id, name, node_key, "
-      "phone, post, posts");
+  EXPECT_EQ(said_with("posts = 16", "places = 16"),
+            "site[1].places: got an unknown key; allowed: area, code, display_name, draining, id, "
+            "name, node_key, phone, post, posts");
 }
 
 TEST_F(DirectoryFile, IdsNamesAndNumbersAreUsedOnce) {
@@ -319,7 +318,7 @@ TEST_F(DirectoryFile, AHospitalsViewerIsAUrlThatNamesTheExam) {
         "https:///{study}", "https://pacs.gap/", "https://pacs.gap/{patient}",
         "https://pacs.gap/{study}/{x}", "https://pacs.gap/{study} b", ""}) {
     const std::string what = said(with("viewer = \"" + std::string(url) + "\""));
-    EXPECT_NE(what.find("allowed: an http or https URL with {accession} or {study} in it"),
+    EXPECT_NE(what.find("allowed: an http or https URL with {accession}, {study} or {studies}"),
               std::string::npos)
         << url << ": " << what;
   }
