@@ -21,7 +21,7 @@ from federation import AUDITOR  # noqa: E402
 from federation.board import Board  # noqa: E402
 from hl7_results_test import FEED, PATIENCE, Guard, observations, text_of  # noqa: E402
 
-READER, OTHER_READER, SUPPORT, HOSPITAL, OTHER_HOSPITAL = "101", "103", "402", "501", "502"
+OTHER_READER, SUPPORT, HOSPITAL, OTHER_HOSPITAL = "103", "402", "501", "502"
 NAMESPACES = {"": "urn:hl7-org:v3"}
 VIEWER = "https://images.example.org/IHEInvokeImageDisplay?requestType=STUDY&studyUID=2.25.77"
 PATIENT = ("PID|1||P7^^^CHGAP^PI~271030512345678^^^INS&1.2.250.1.213.1.4.8&ISO^INS||ROUX^Anaïs^^^^^L||"
@@ -30,13 +30,13 @@ HEADER = "MSH|^~\\&|RIS|CHGAP|VIGIE|GARDE|||{}|{}|P|2.5.1||||||UNICODE UTF-8"
 ORDER = "\r".join((
     HEADER.format("ORM^O01", "M1"), PATIENT, "PV1|1|E",
     "ORC|NW|D1" + "|" * 10 + "810101010101^BLANC^Ève^^^DR^^^^^^^IDNPS",
-    "OBR|1|D1||NZQK002^TDM du genou gauche^CCAM" + "|" * 20 + "CT", "")).encode()
+    "OBR|1|D1||NZQK002^TDM du genou gauche^CCAM" + "|" * 20 + "CT",
+    "OBX|1|CE|REGION_ANATOMIQUE|1.1|61685007^membre inférieur^SCT", "")).encode()
 DONE = "\r".join((
     HEADER.format("OMI^O23", "M2"), PATIENT, "ORC|SR|D1", "TQ1||||||365^jours|20260314125000",
     "OBR||D1||COMPLEMENT_POST_ACTE^^TLR_OBR_PROCEDURE",
     "OBX|1|ED|URL_PARTIELLE_VIEWER||^TEXT^^Base64^" + base64.b64encode(VIEWER.encode()).decode(),
-    "OBX|2|CE|REGION_ANATOMIQUE|1.1|61685007^membre inférieur^SCT",
-    "OBX|3|TX|APPAREIL_IMAGERIE|1.1|Scanner des urgences", "OBX|4|NM|113813^DLP^DCM||310|mGy.cm",
+    "OBX|2|TX|APPAREIL_IMAGERIE|1.1|Scanner des urgences", "OBX|3|NM|113813^DLP^DCM||310|mGy.cm",
     "IPC|N1^^1.2.250.1.999.2^ISO||2.25.77", "")).encode()
 REPORT = "Technique : hélice sans injection. Résultats : enfoncement de 6 mm. Conclusion : fracture gauche."
 
@@ -186,7 +186,7 @@ class Documents(Guard):
         self.assertRegex(self.received(1)[1].decode(), r"(?s)^Technique.*gauche\.\n\nDose : PDL total")
         self.assertEqual(text_of(self.hospital.about("D1")[0]), REPORT)
         self.settles(self.exam)
-        self.assertEqual(self.nodes.metric("lyon", 'vigie_report_pdfs_total{result="failed"'), 1)
+        self.assertEqual(self.nodes.metric("lyon", 'vigie_report_pdfs_total{site="lyon",result="failed"'), 1)
         status, _, body = self.download()
         self.assertEqual((status, b"pdf_failed" in body), (500, True))
         for log in ("lyon", "board"):

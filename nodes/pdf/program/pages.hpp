@@ -1,4 +1,4 @@
-// Distributes the rows of a report over A4 pages and draws them with Cairo.
+// Distributes the rows of a report over pages and draws them with Cairo.
 #pragma once
 
 #include <cstddef>

@@ -10,7 +10,7 @@
 
 namespace vigie::pdf {
 
-inline constexpr double page_width = 595.276, page_height = 841.89;  // A4
+inline constexpr double page_width = 595.276, page_height = 841.89;  // 210 x 297 mm
 inline constexpr double page_margin = 56, text_width = page_width - 2 * page_margin;
 
 /// Horizontal positions start at the left margin.
