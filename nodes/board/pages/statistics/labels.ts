@@ -33,7 +33,7 @@ addTexts({
   statistics_nothing_to_draw: ['Pas assez d’examens pour un graphique.', 'Too few exams for a chart.'],
 
   statistics_requests: ['Demandes', 'Requests'],
-  statistics_unread: ['{0} refusées · {1} annulées', '{0} refused · {1} cancelled'],
+  statistics_unread: ['refusées : {0} · annulées : {1}', '{0} refused · {1} cancelled'],
   statistics_reported: ['Comptes rendus', 'Reports'],
   statistics_open_now: ['{0} en cours, dont {1} hors délai', '{0} open, {1} of them overdue'],
   statistics_median: ['Délai médian', 'Median turnaround'],
