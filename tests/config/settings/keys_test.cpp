@@ -56,7 +56,8 @@ std::set<std::string> keys_in(const std::string& complaints) {
   for (const auto& [table, known] : tables) {
     for (const std::string& key : known) {
       // `site` of a person names one of the file's tables; `post` of a site is one.
-      const bool is_table = tables.contains(key) && (table.empty() || !tables[""].contains(key));
+      const bool is_table =
+          key != table && tables.contains(key) && (table.empty() || !tables[""].contains(key));
       if (!is_table) keys.insert((table.empty() ? "" : table + ".") + key);
     }
   }
