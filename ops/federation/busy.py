@@ -58,7 +58,11 @@ def busy_night(at: Callable[[str], Board], count: int = 40) -> list[str]:
             if i % 5 == 1:
                 regulator.do("ask_info", exam=exam, question="Créatinine, et heure du dernier repas ?")
                 continue
-            regulator.do("accept", exam=exam, relevance="yes", protocol=protocol, urgency=f"p{1 + i % 3}")
+            regulator.do("accept", exam=exam, relevance="yes", protocol=protocol, urgency=f"p{1 + i % 3}",
+                         instructions="Couvrir jusqu'à C2, reconstructions fines" if i % 6 == 0 else "")
+            if i % 4 == 0:
+                regulator.do("post_message", exam=exam, message=str(i + 1), to="requester",
+                             text="Merci de nous envoyer le bilan biologique.")
             if i % 5 == 2:
                 continue
             if place not in technologists:

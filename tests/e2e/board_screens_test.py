@@ -313,7 +313,7 @@ class Screens(demo.Case):
         self.reads("98", "dialog .different")
         self.look("regulator-link")
         self.assertEqual(self.exam(other)["linked_studies"], [])
-        self.press("Les identités ne concordent pas")
+        self.press("Identités différentes")
         self.press("Rattacher les images")
         self.until("the link", lambda: self.exam(other)["linked_studies"])
         self.lacks("Images sans demande")
@@ -338,7 +338,6 @@ class Screens(demo.Case):
         self.reads("30 images reçues par le PACS", "[data-region=received-images]")
         self.reads("n’est plus à réaliser", ".hospital-now")
         self.look("technologist-pacs")
-        self.press("Saisir la dose")
         self.browser.type("Dose", "850\n")
         self.until("the dose", lambda: self.exam(exam)["dose"] == "PDL 850 mGy.cm")
 
@@ -565,7 +564,7 @@ class Screens(demo.Case):
         self.reads("Déjà dit au téléphone", "dialog")
         self.reads("hématome extradural", "dialog")
         self.browser.type("Motif", "injoignable\n")
-        self.reads("en attente d’un lecteur", "[data-region=exam-page]")
+        self.reads("En attente d’un lecteur", "[data-region=exam-page]")
         self.press("Retour")
         self.start_reading(SECOND_READER)
         with self.assertRaises(Refused):  # it is kept as a late report

@@ -51,15 +51,18 @@ function useDose(exam: HospitalExam) {
       <Field label={tr('making_device')} value={dose.device} onChange={set('device')} />
     </>
   );
-  return {
-    fields,
-    text: text ?? '',
-    error: text === null ? tr('making_no_unit') : excess > 0 ? trCount('too_long', excess) : '',
-    finish() {
-      if (draft.value.device !== undefined) devices.set((all) => ({...all, [exam.modality]: dose.device}));
-      draft.clear();
-    },
+  const finish = () => {
+    if (draft.value.device !== undefined) devices.set((all) => ({...all, [exam.modality]: dose.device}));
+    draft.clear();
   };
+  /** Sends the dose alone, and resolves to the confirmation. */
+  const send = async (link: Link) => {
+    await command('acquisition_complete', link.role, {exam: exam.exam, dose: text});
+    finish();
+    return tr('making_dose_saved', nameOf(exam));
+  };
+  const error = text === null ? tr('making_no_unit') : excess > 0 ? trCount('too_long', excess) : '';
+  return {fields, text: text ?? '', error, finish, send};
 }
 
 /** How many images the PACS has received. It is left out for a hospital without a gateway. */
@@ -94,6 +97,7 @@ interface CompletionProps {
   onDone: (confirmation: string) => void;
 }
 
+/** Once the PACS or the scanner has completed the exam, the form sends only the dose. */
 export function CompletionForm({link, exam, isBlocked, onDone}: CompletionProps & {isBlocked: boolean}) {
   const draft = useDraft<{images?: string; accession?: string}>(exam.exam, 'images', {});
   const dose = useDose(exam);
@@ -102,13 +106,19 @@ export function CompletionForm({link, exam, isBlocked, onDone}: CompletionProps 
   const {images = '', accession = exam.accession} = draft.value;
   const set = (key: string) => (value: string) => draft.set((before) => ({...before, [key]: value}));
   const count = parseImageCount(images);
-  const error = count ? dose.error : tr('making_count');
+  const isDoseOnly = canRecordDose(exam);
+  const canSend = !state.isBusy && (isDoseOnly ? !!dose.text || !!dose.error : !isBlocked);
+  const error = count || isDoseOnly ? dose.error : tr('making_count');
   const received = pacsProgress(exam).images;
   const send = (event: FormEvent) => {
     event.preventDefault();
-    if (isBlocked || state.isBusy) return;
+    if (!canSend) return;
     setIsTried(true);
     if (error) return;
+    if (isDoseOnly) {
+      run(() => dose.send(link).then(onDone));
+      return;
+    }
     const accessions = accession.trim() ? [accession.trim()] : [];
     const fields = {exam: exam.exam, images: count, accessions, dose: dose.text || undefined};
     run(async () => {
@@ -126,22 +136,30 @@ export function CompletionForm({link, exam, isBlocked, onDone}: CompletionProps 
           value={images}
           onChange={set('images')}
           purpose="images"
+          isReadOnly={isDoseOnly}
           isWanted
         />
-        <Field label={tr('making_accession')} value={accession} onChange={set('accession')} />
+        <Field
+          label={tr('making_accession')}
+          value={accession}
+          onChange={set('accession')}
+          isReadOnly={isDoseOnly}
+        />
         {dose.fields}
       </div>
-      {!!count && !!exam.linked_studies?.length && received < count && (
+      {!isDoseOnly && !!count && !!exam.linked_studies?.length && received < count && (
         <p className="warn">{tr('making_pacs_fewer', received, count)}</p>
       )}
       <div className="actions">
         <button
           type="submit"
-          className={exam.state === 'ACQUIRING' ? 'button main big' : 'button big'}
-          disabled={state.isBusy || isBlocked}>
-          {tr('making_complete')}
+          className={
+            exam.state === 'ACQUIRING' || (isDoseOnly && dose.text) ? 'button main big' : 'button big'
+          }
+          disabled={!canSend}>
+          {tr(isDoseOnly ? 'making_dose_save' : 'making_complete')}
         </button>
-        <small>{tr('making_complete_how')}</small>
+        {!isDoseOnly && <small>{tr('making_complete_how')}</small>}
       </div>
       {((isTried && error) || state.text) && <Trouble text={(isTried && error) || state.text} />}
     </form>
@@ -153,13 +171,7 @@ export function DoseDialog({link, exam, onDone, onClose}: CompletionProps & {onC
   const dose = useDose(exam);
   const [state, run] = useAction();
   const isReady = !!dose.text && !dose.error && canRecordDose(exam) && !state.isBusy;
-  const send = () =>
-    isReady &&
-    run(async () => {
-      await command('acquisition_complete', link.role, {exam: exam.exam, dose: dose.text});
-      dose.finish();
-      onDone(tr('making_dose_saved', nameOf(exam)));
-    });
+  const send = () => isReady && run(() => dose.send(link).then(onDone));
   const submit = (event: FormEvent) => {
     event.preventDefault();
     send();

@@ -1,7 +1,5 @@
 // The technologist's current exam, from its protocol to its last image.
 
-import {useState} from 'react';
-
 import {useKeys, type Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
 import {command, type Link} from '../common/link';
@@ -24,7 +22,7 @@ import {
   isToPerform,
   protocolKey,
 } from './acquisition';
-import {CompletionForm, DoseDialog, ReceivedImages} from './completion';
+import {CompletionForm, ReceivedImages} from './completion';
 import {hasDetails, since, type HospitalExam} from './exam_state';
 import type {IsSeen} from './needs';
 
@@ -85,7 +83,6 @@ interface CurrentExamProps {
 
 export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, onNext}: CurrentExamProps) {
   const [state, run] = useAction();
-  const [isAskingDose, setIsAskingDose] = useState(false);
   const protocol = useDirectory()?.protocols.find((one) => one.code === exam.protocol);
   const isNew = isProtocolNew(exam, isSeen);
   const isStarted = exam.state === 'ACQUIRING';
@@ -127,9 +124,7 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
           className={isPerformed(exam) ? 'callout calm hospital-over' : 'callout hospital-over'}
           role="alert">
           <b>{tr('making_over', tr('state_' + exam.state))}</b>
-          {canRecordDose(exam) && !exam.dose && (
-            <Button label={tr('hospital_dose')} onClick={() => setIsAskingDose(true)} />
-          )}
+          {canRecordDose(exam) && !exam.dose && <span className="warn">{tr('making_no_dose')}</span>}
           <Button label={tr('making_go_on')} hint="n" kind="main" onClick={onNext} />
         </div>
       )}
@@ -177,9 +172,6 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
           <CompletionForm link={link} exam={exam} isBlocked={isBlocked} onDone={finish} />
         </div>
       </div>
-      {isAskingDose && (
-        <DoseDialog link={link} exam={exam} onDone={finish} onClose={() => setIsAskingDose(false)} />
-      )}
     </section>
   );
 }

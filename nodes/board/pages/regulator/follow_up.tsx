@@ -201,7 +201,7 @@ export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCal
   const cardOf = ({card, urgency}: Item) => ({...card, urgency});
   const progress = (row: Row) => (
     <>
-      {tr('progress_' + row.state)}
+      {tr('state_' + row.state)}
       <small>{tr('reg_requested_ago', age(link.now() - Date.parse(row.received_at)))}</small>
     </>
   );

@@ -27,6 +27,10 @@ addTexts({
     'Aucune demande ouverte. Choisissez-en une dans la file, ou appuyez sur N pour la plus urgente.',
     'No request is open. Select one in the queue, or press N for the most urgent.',
   ],
+  reg_idle_empty: [
+    'Rien à réguler. Si un hôpital téléphone, appuyez sur T pour saisir sa demande.',
+    'Nothing to regulate. If a hospital phones, press T to enter its request.',
+  ],
   reg_idle_assistant: [
     'Choisissez une demande pour la lire et rappeler l’hôpital, ou appuyez sur T pour saisir un appel.',
     'Select a request to read it and call the hospital, or press T to enter a phone request.',
@@ -184,7 +188,7 @@ addTexts({
   reg_study_accession: ['accession {0}', 'accession {0}'],
   reg_study_images: ['{0} images', '{0} images'],
   reg_study_images_one: ['{0} image', '{0} image'],
-  reg_study_since: ['Sans demande depuis {0}', 'No request since {0}'],
+  reg_study_since: ['depuis {0}', 'since {0}'],
   reg_study_enter: ['Saisir la demande', 'Enter the request'],
   reg_study_link: ['Rattacher…', 'Link…'],
   reg_study_link_here: ['Rattacher à cet examen', 'Link to this exam'],
@@ -196,8 +200,8 @@ addTexts({
   ],
   reg_study_link_done: ['Images rattachées à {0}', 'Images linked to {0}'],
   reg_study_checked: [
-    'Les identités ne concordent pas : j’ai vérifié auprès de l’hôpital que c’est le même patient',
-    'The identities do not match: I have checked with the hospital that this is the same patient',
+    'Identités différentes ou incomplètes : j’ai vérifié auprès de l’hôpital que c’est le même patient',
+    'The identities differ or are incomplete: I have checked with the hospital that this is the same patient',
   ],
   reg_study_reject: ['Pas cet examen', 'Not this exam'],
   reg_study_reject_how: [

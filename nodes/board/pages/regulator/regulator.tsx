@@ -166,7 +166,12 @@ export function Regulator({me, link}: ScreenProps) {
               onLeave={() => leave(current.exam)}
             />
           ) : (
-            <Idle screenKeys={screenKeys} text={tr(isPhysician ? 'reg_idle' : 'reg_idle_assistant')} />
+            <Idle
+              screenKeys={screenKeys}
+              text={tr(
+                waiting.length === 0 ? 'reg_idle_empty' : isPhysician ? 'reg_idle' : 'reg_idle_assistant',
+              )}
+            />
           )}
           <PendingStudies screen={screen} studies={studies} todos={todos.ofStudies} onCall={openCall} />
           <FollowUp
