@@ -131,7 +131,7 @@ class Search(demo.Case):
         seen = json.dumps(self.world.api(SUPPORT).ask("exams/" + self.other), ensure_ascii=False)
         self.assertNotRegex(seen, "RSTED|Hypodensité")
         self.assertEqual(self.run_as(AUDITOR, "search").returncode, 77)
-        for body in ({"from": "hier"}, {"exam": self.other}, {"reason": "x" * 201}, {"size": 1000}):
+        for body in ({"from": "hier"}, {"sort": "name"}, {"reason": "x" * 201}, {"size": 1000}):
             self.assertEqual(self.refusal(ASSISTANT, "search", body), "bad_value")
 
     def test_4_a_search_is_recorded_with_its_reason_and_without_the_name(self):

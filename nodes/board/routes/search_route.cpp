@@ -20,9 +20,6 @@ Result<void> convert_timestamp(Json& criteria, const std::string& key) {
 }
 
 Result<Query> search_query(Json criteria) {
-  if (criteria.contains("exam") || criteria.contains("why")) {
-    return bad_value("to read one exam, use GET exams/NUMBER or GET why/NUMBER");
-  }
   Query query;
   query.kind = QueryKind::search;
   if (const auto reason = criteria.find("reason"); reason != criteria.end()) {
