@@ -169,8 +169,10 @@ void Board::dispatch(const WebRequest& request, Json body, const Reply& reply) {
     if (!warnings) return reply(field_refusal(request, warnings.error()));
     auto kept = std::make_shared<WebRequest>(request);
     kept->body.clear();
-    if (!warnings->empty()) kept->headers.erase("accept-encoding");  // they go into the plain body
-    Reply respond = with_warnings(reply, *warnings);
+    const bool is_in_body =
+        !warnings->empty() && description_.has_warnings_member(route.method, path);
+    if (is_in_body) kept->headers.erase("accept-encoding");
+    Reply respond = with_warnings(reply, *warnings, is_in_body);
     if (request.method == "GET") respond = while_logged_in(kept, std::move(respond));
     return route.handle(
         {*services_, kept, *kept, respond, *user, std::move(body), std::move(*name)});

@@ -311,9 +311,10 @@ class Api(demo.Case):
             ("unknown_parameter", "trace"), ("unknown_field", "patient.room"), ("unknown_field", "ward")])
         self.assertEqual((reply.status, reply.headers["X-Vigie-Ignored"]), (200, "trace, patient.room, ward"))
         exam = reply.json["exam"]
-        for request in ("GET exams?patient=1", "GET labels?patient=1", f"GET exams/{exam}?patient=1"):
+        for request in ("GET exams?patient=1", "GET directory?patient=1", f"GET exams/{exam}?patient=1"):
             reply = self.ok(hospital, request, None, {"Accept-Encoding": "gzip"})
             self.assertEqual(reply["request_warnings"][0]["text"], "patient: unknown parameter, ignored")
+        self.assertEqual(self.send(hospital, "GET labels?patient=1").headers["X-Vigie-Ignored"], "patient")
         change = {"exam": exam, "urgency": "p1", "reason": "Glasgow 12"}
         refusal = self.refused(400, "bad_value", hospital, "POST commands/set_urgency",
                                {**change, "raeson": "x"})

@@ -134,9 +134,8 @@ def allow_warnings(components: Json, responses: Json) -> None:
         schema = response.get("content", {}).get("application/json", {}).get("schema", {})
         if "$ref" in schema:
             schema = target(components, schema["$ref"])[1]
-        if "properties" in schema or "additionalProperties" in schema:
-            schema.setdefault("properties", {})["request_warnings"] = {
-                "$ref": "#/components/schemas/RequestWarnings"}
+        if "properties" in schema:
+            schema["properties"]["request_warnings"] = {"$ref": "#/components/schemas/RequestWarnings"}
 
 
 def read_fragments() -> tuple[Json, list[tuple[str, Json]]]:

@@ -170,9 +170,17 @@ Result<RequestWarnings> ApiDescription::check(const WebRequest& request, std::st
   return std::move(check.warnings);
 }
 
-Reply with_warnings(Reply reply, RequestWarnings warnings) {
+bool ApiDescription::has_warnings_member(std::string_view method, std::string_view path) const {
+  const Json* node = operation(method, path);
+  if (!node) return false;
+  for (const char* key : {"responses", "200", "content", "application/json", "schema"})
+    node = &member_of(*node, key);
+  return member_of(resolved(document_, *node), "properties").contains("request_warnings");
+}
+
+Reply with_warnings(Reply reply, RequestWarnings warnings, bool has_member) {
   if (warnings.empty()) return reply;
-  return [reply = std::move(reply), warnings = std::move(warnings)](WebAnswer answer) {
+  return [reply = std::move(reply), warnings = std::move(warnings), has_member](WebAnswer answer) {
     std::string names;
     Json rows = Json::array();
     for (const RequestWarning& warning : warnings) {
@@ -180,7 +188,7 @@ Reply with_warnings(Reply reply, RequestWarnings warnings) {
       rows.push_back({{"code", warning.code}, {"name", warning.name}, {"text", warning.text}});
     }
     answer.headers.emplace_back("X-Vigie-Ignored", std::move(names));
-    if (answer.type == "application/json" && answer.body.starts_with('{')) {
+    if (has_member && answer.type == "application/json" && answer.body.starts_with('{')) {
       const char* separator = answer.body == "{}" ? "" : ",";
       answer.body.insert(1, "\"request_warnings\":" + dumped(rows) + separator);
     }

@@ -36,6 +36,9 @@ class ApiDescription {
   /// unknown query parameters. @param path Below /api/v1/.
   /// @errors bad_value: a field is a misspelling of a known one; its name is in `about`.
   Result<RequestWarnings> check(const WebRequest& request, std::string_view path, Json& body) const;
+  /// False for a reply that is a map, such as the labels: a client would take the warnings for an
+  /// entry.
+  bool has_warnings_member(std::string_view method, std::string_view path) const;
 
  private:
   /// Null: not described.
@@ -45,8 +48,8 @@ class ApiDescription {
   std::string text_;
 };
 
-/// Adds the warnings to a reply: their names in the header X-Vigie-Ignored and, if it is an
-/// uncompressed JSON object, the member `request_warnings`.
-Reply with_warnings(Reply reply, RequestWarnings warnings);
+/// Adds the warnings to a reply: their names in the header X-Vigie-Ignored and, if `has_member` and
+/// it is an uncompressed JSON object, the member `request_warnings`.
+Reply with_warnings(Reply reply, RequestWarnings warnings, bool has_member = true);
 
 }  // namespace vigie::board

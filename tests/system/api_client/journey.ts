@@ -3,7 +3,7 @@
 
 import {HttpError} from '@oazapfts/runtime';
 
-import * as api from './generated';
+import * as api from './generated.js';
 
 declare const process: {env: Record<string, string>};
 
