@@ -53,7 +53,8 @@ function Centre({state, centre, place, radius}: CentreProps) {
   const status = centreStatus(state, centre);
   const band = radius / 7;
   const hasCaption = radius >= 50;
-  const count = `${centre.readers.busy}/${readerCount(centre)}`;
+  const readers = readerCount(centre);
+  const count = readers ? `${centre.readers.busy}/${readers}` : '0';
   const size = Math.min(radius * 0.48, (radius * 2.2) / count.length);
   return (
     <g className={'centre tone-' + status.tone} data-centre={centre.site}>
@@ -71,7 +72,7 @@ function Centre({state, centre, place, radius}: CentreProps) {
         </text>
         {hasCaption && (
           <text className="centre-caption" fontSize={Math.max(radius * 0.23, 10)} y={radius * 0.4}>
-            {tr('federation_busy_of')}
+            {tr(readers ? 'federation_busy_of' : 'federation_no_reader')}
           </text>
         )}
         {status.isLeader && (

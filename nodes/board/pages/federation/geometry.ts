@@ -58,7 +58,7 @@ function turned({x, y}: Point, angle: number): Point {
 
 /** How much a diagram of that many pixels is magnified, so that a wall screen reads from afar. */
 export function magnification(count: number, width: number, height: number): number {
-  if (count === 1) return clamp(Math.min(width / (NARROW + 1), height / 340), 1, 2.5);
+  if (count === 1) return clamp(Math.min(width / (NARROW + 1), height / 340), 1, 1.8);
   return clamp(Math.min(width / 820, height / (count > 4 ? 620 : 540)), 1, 2.5);
 }
 

@@ -56,6 +56,7 @@ addTexts({
   federation_origin_of_delays: ['point de mesure', 'measured from here'],
   federation_delay: ['liaison {0} ms', 'link {0} ms'],
   federation_delay_via: ['{0} ms via {1}', '{0} ms via {1}'],
+  federation_no_reader: ['radiologue', 'radiologists'],
   federation_busy_of: ['occupés', 'busy'],
 
   // The diagram and its tables.
