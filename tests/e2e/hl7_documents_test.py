@@ -21,7 +21,8 @@ from federation import AUDITOR  # noqa: E402
 from federation.board import Board  # noqa: E402
 from hl7_results_test import FEED, PATIENCE, Guard, observations, text_of  # noqa: E402
 
-OTHER_READER, SUPPORT, HOSPITAL, OTHER_HOSPITAL = "103", "402", "501", "502"
+READER, OTHER_READER, TECHNOLOGIST = "101", "103", "301"
+SUPPORT, HOSPITAL, OTHER_HOSPITAL = "402", "501", "502"
 NAMESPACES = {"": "urn:hl7-org:v3"}
 VIEWER = "https://images.example.org/IHEInvokeImageDisplay?requestType=STUDY&studyUID=2.25.77"
 PATIENT = ("PID|1||P7^^^CHGAP^PI~271030512345678^^^INS&1.2.250.1.213.1.4.8&ISO^INS||ROUX^Anaïs^^^^^L||"
@@ -71,7 +72,7 @@ class Documents(Guard):
         self.reader.hears("reading", PATIENCE, exam=self.exam)
 
     def start_board(self):
-        people = (OTHER_READER, SUPPORT, HOSPITAL, OTHER_HOSPITAL)
+        people = (READER, OTHER_READER, TECHNOLOGIST, SUPPORT, HOSPITAL, OTHER_HOSPITAL)
         logins = [word for person in people for word in ("--enter", self.nodes.person(person))]
         self.nodes.run("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml"),
                                  *logins])
@@ -113,6 +114,7 @@ class Documents(Guard):
         self.start()
         self.start_board()
         self.assertEqual(self.download()[0], 404)
+        self.logins[TECHNOLOGIST].do("acquisition_complete", exam=self.exam, dose="PDL 315 mGy.cm")
         self.reader.type("preliminaire Fracture gauche probable.")
         self.hospital.about("D1")
         self.assertIn("COMPTE RENDU PRÉLIMINAIRE", self.pages()[0])
@@ -131,7 +133,7 @@ class Documents(Guard):
         for part in ("Centre hospitalier de Gap", "ROUX Anaïs", "05/03/1971", "P7", "271030512345678",
                      self.exam, "CÔTÉ GAUCHE", "DÉFINITIF · VERSION 1", "enfoncement de 6 mm.", signer,
                      f"RPPS {rpps}", "PDL total : 310 mGy.cm", "Scanner des urgences", "365 jours",
-                     "14/03/2026 à 12:50", "2.25.77", "Page 1 / 1"):
+                     "14/03/2026 à 12:50", "2.25.77", "PDL 315 mGy.cm", "Page 1 / 1"):
             self.assertIn(part, page)
         link = f"{VIEWER}&idCDA={cda.find('id', NAMESPACES).get('root')}"
         self.assertIn(link, page.replace(" ", ""))
@@ -157,6 +159,17 @@ class Documents(Guard):
             self.assertEqual(font.split()[-5], "yes", font)
         self.assertIn("REMPLACÉ · VERSION 1", self.pages("version=1")[0])
         self.assertEqual([self.download("version=" + text)[0] for text in ("9", "x", "-1")], [404, 400, 400])
+
+        self.logins[READER].do("revise_report", exam=self.exam, report="77", kind="withdrawal",
+                               text="Erreur de patient")
+        (page,) = pages_of(self.received(4)[1])
+        self.assertRegex(page, "COMPTE RENDU RETIRÉ .*Erreur de patient")
+        self.assertNotIn("enfoncement", page)
+        self.assertIn("RETIRÉ : NE PAS UTILISER", self.pages("version=1")[0])
+
+        self.nodes.vigie("feed", "test", FEED, "--site", self.nodes.settings("lyon"))
+        (document,) = observations(self.hospital.received[-1], "ED")
+        self.assertIn(b'"application/pdf"', base64.b64decode(str(document[5]).rpartition("^")[2]))
 
     def test_a_closed_exams_pdf_is_within_rights_and_audited(self):
         self.nodes.set_rules(close_after="1 s")
