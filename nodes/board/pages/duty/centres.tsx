@@ -15,10 +15,9 @@ import type {DutyView, ViewProps} from './view';
 
 addTexts({
   duty_readers: ['Lecteurs', 'Readers'],
-  duty_counts: [
-    '{0} en lecture · {1} · absents : {2} · {3} au repos',
-    '{0} reading · {1} · {2} away · {3} resting',
-  ],
+  duty_counts: ['{0} en lecture · {1} · {2} · {3} au repos', '{0} reading · {1} · {2} · {3} resting'],
+  duty_away: ['{0} absents', '{0} away'],
+  duty_away_one: ['{0} absent', '{0} away'],
   duty_free: ['{0} libres', '{0} available'],
   duty_free_one: ['{0} libre', '{0} available'],
   duty_leaving: ['Fin de garde dans l’heure : {0}', 'Shift ends within the hour: {0}'],
@@ -58,7 +57,7 @@ export function Centres({view}: ViewProps) {
   const counts = [
     readers.filter(hasExam).length,
     trCount('duty_free', count('free')),
-    count('away'),
+    trCount('duty_away', count('away')),
     count('rest'),
   ];
   const leaving = roster.shifts.filter((one) => one.state === 'present' && leavesSoon(one, now)).length;

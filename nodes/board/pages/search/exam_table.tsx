@@ -46,10 +46,10 @@ const procedure: Cell = (row) => {
   const details = [label && examName(row), row.purpose && tr('purpose_' + row.purpose)].filter(Boolean);
   return (
     <>
-      <span>
-        {label || examName(row)} <Side exam={row} />
-      </span>
-      {details.length > 0 && <small>{details.join(' · ')}</small>}
+      <span>{label || examName(row)}</span>
+      <small>
+        <Side exam={row} /> {details.join(' · ')}
+      </small>
     </>
   );
 };
