@@ -547,6 +547,9 @@ class ReaderScreen(board_test.Web):
         self.assertIn("Parenchyme : stable.", page.value("report"))
         page.snapshot("workplace")
         self.assertLessEqual(page.run("return document.documentElement.scrollHeight"), 768)
+        editor = page.element(".editor")
+        self.assertLessEqual(editor.get_property("scrollHeight"), editor.get_property("clientHeight"),
+                             "the button that signs is in view")
         page.press("Messages")
         page.reads_in("messages", "Pupille en mydriase")
         page.press("Déroulé")

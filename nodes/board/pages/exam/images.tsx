@@ -39,16 +39,23 @@ interface OpenImagesProps {
   /** Its keyboard shortcut. */
   hint?: string;
   label?: string;
+  isSmall?: boolean;
   onOpen?: () => void;
 }
 
-export function OpenImages({exam, hint, label = tr('open_images'), onOpen}: OpenImagesProps) {
+export function OpenImages({exam, hint, label = tr('open_images'), isSmall, onOpen}: OpenImagesProps) {
   const url = useViewerUrl(exam);
   const link = useRef<HTMLAnchorElement>(null);
   useKeys(hint && url ? [{key: hint.toLowerCase(), label, run: () => link.current?.click()}] : []);
   if (!url) return null;
   return (
-    <a className="button viewer-link" ref={link} href={url} target="_blank" rel="noreferrer" onClick={onOpen}>
+    <a
+      className={isSmall ? 'button small' : 'button viewer-link'}
+      ref={link}
+      href={url}
+      target="_blank"
+      rel="noreferrer"
+      onClick={onOpen}>
       <Icon name="image" />
       {label}
       {hint && <kbd aria-hidden>{hint}</kbd>}

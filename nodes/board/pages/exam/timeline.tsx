@@ -20,7 +20,7 @@ export function Deadline({exam, link}: {exam: Card | Exam; link: Link}) {
   if (!deadline || !awaitingReport.includes(exam.state)) return null;
   const {label, time, tone} = countdown(deadline, link.now());
   return (
-    <div className={'deadline tone-' + tone} role="timer" title={tr('exam_due_at', clock(deadline))}>
+    <div className={'due-in tone-' + tone} role="timer" title={tr('exam_due_at', clock(deadline))}>
       <span>{label}</span>
       <b className="number">{time}</b>
     </div>

@@ -97,7 +97,7 @@ addTexts({
     'Images were deleted from the PACS or unlinked from this exam ({0}). They may be another patient’s.',
   ],
   reader_images_reload_how: [
-    'Une visionneuse déjà ouverte n’est plus à jour : rechargez-la avant de signer.',
+    'Une visionneuse déjà ouverte n’est plus à jour. Rechargez-la avant de signer.',
     'A viewer that is already open is out of date: reload it before you sign.',
   ],
   reader_images_reload: ['Recharger la visionneuse', 'Reload the viewer'],

@@ -17,6 +17,7 @@ import {Urgency} from '../exam/context';
 import {ExamDialog} from '../exam/dialog';
 import {examText, patientLine} from '../exam/facts';
 import {durationText} from '../exam/progress';
+import {UnreadBadge} from '../messages/thread';
 import type {Opened} from './reading';
 import {StepDialog} from './steps';
 
@@ -126,7 +127,7 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
   ];
   return (
     <button type="button" className="button" data-exam={row.exam} onClick={() => onShow(row.exam)}>
-      {label.filter(Boolean).join(' · ')}
+      {label.filter(Boolean).join(' · ')} <UnreadBadge row={row} />
       {row.flags.includes('unacked_change') && (
         <span className="warn">{' ' + tr('flag_unacked_change')}</span>
       )}
@@ -137,19 +138,27 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
   );
 }
 
-/** Exams that this reader has reported and that need another look. */
-export function News({link, onShow}: {link: Link; onShow: Show}) {
-  const [news, again] = useReply<{exams: Row[]}>(link, 'exams?of=mine');
+/**
+ * Exams that this reader has reported and that need another look.
+ * @param props openExam while there is one, the list is folded
+ */
+export function News({link, openExam, onShow}: {link: Link; openExam?: string; onShow: Show}) {
+  const [news, again] = useReply<{exams: Row[]}>(link, 'exams?of=mine&role=reader');
   usePolling(again);
-  const rows = news?.exams ?? [];
+  const rows = news?.exams.filter((row) => row.exam !== openExam) ?? [];
   if (rows.length === 0) return null;
-  return (
-    <section className="panel news" aria-label={tr('news')} data-region="news">
-      <h2>{tr('news')}</h2>
-      {rows.map((row) => (
-        <ExamButton key={row.exam} row={row} onShow={onShow} />
-      ))}
-    </section>
+  const buttons = rows.map((row) => <ExamButton key={row.exam} row={row} onShow={onShow} />);
+  return openExam ? (
+    <details className="to-review" data-region="news">
+      <summary>
+        {tr('news')} <span className="count">{rows.length}</span>
+      </summary>
+      {buttons}
+    </details>
+  ) : (
+    <Panel title={tr('news')} count={rows.length} region="news">
+      <div className="to-review">{buttons}</div>
+    </Panel>
   );
 }
 
@@ -207,14 +216,20 @@ function DraftRow({
 }) {
   const heading = [draft.exam, tr('draft_' + draft.kind), draft.content.about, moment(draft.kept_at)];
   return (
-    <article data-exam={draft.exam} data-purpose={draft.kind}>
-      <h3>{heading.filter(Boolean).join(' · ')}</h3>
-      <div className="excerpt" tabIndex={0}>
-        <DraftTexts draft={draft} />
+    <article className="draft-row" data-exam={draft.exam} data-purpose={draft.kind}>
+      <div>
+        <h3>{heading.filter(Boolean).join(' · ')}</h3>
+        {versionsOf(draft.content).map((one, index) => (
+          <small key={index}>{one.text}</small>
+        ))}
       </div>
       <div className="actions">
-        <Button label={tr(resumable.includes(draft.kind) ? 'go_on' : 'reader_view')} onClick={onContinue} />
-        <Button label={tr('throw_away')} kind="quiet" onClick={onDiscard} />
+        <Button
+          label={tr(resumable.includes(draft.kind) ? 'go_on' : 'reader_view')}
+          isSmall
+          onClick={onContinue}
+        />
+        <Button label={tr('throw_away')} kind="quiet" isSmall onClick={onDiscard} />
       </div>
     </article>
   );

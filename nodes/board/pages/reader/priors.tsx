@@ -21,7 +21,7 @@ addTexts({
   prior_of: ['Autre examen · {0} du {1}', 'Another exam · {0} of {1}'],
   prior_no_report: ['Pas de compte rendu : examen {0}.', 'No report. State: {0}.'],
   prior_open: ['Tout le dossier', 'Whole file'],
-  prior_images: ['Images de cet examen', 'This exam’s images'],
+  prior_images: ['Images du {0}', 'Images of {0}'],
   prior_none: [
     'Aucun autre examen sous cet IPP dans Vigie. Le PACS de l’établissement peut en avoir.',
     'No other exam under this patient number in Vigie. The hospital’s PACS may have some.',
@@ -55,7 +55,7 @@ function PriorReport({row, link}: {row: SearchRow; link: Link}) {
       )}
       <ReportTexts reports={reports} />
       <div className="actions">
-        <OpenImages exam={exam} label={tr('prior_images')} />
+        <OpenImages exam={exam} label={tr('prior_images', dayOf(row))} isSmall />
         <Button label={tr('prior_open')} isSmall onClick={() => setIsWhole(true)} />
       </div>
       {isWhole && <ExamDialog number={row.exam} link={link} isReadOnly onClose={() => setIsWhole(false)} />}

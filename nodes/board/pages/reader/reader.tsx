@@ -32,7 +32,7 @@ function useConfirmation() {
     return () => clearTimeout(timer);
   }, [shown]);
   const line = (
-    <p className="confirmation" role="status">
+    <p className="last-action" role="status">
       {shown.text}
     </p>
   );
@@ -108,7 +108,11 @@ export function Reader({me, link}: ScreenProps) {
   const {assignment, mode, aside, markSigned} = useRoom(link, (event, before) => {
     const notice = noticeOf(before, event);
     if (notice) {
-      notify({...notice, at: link.now(), onOpen: () => notice.exam !== openExam.current && show(notice.exam)});
+      notify({
+        ...notice,
+        at: link.now(),
+        onOpen: () => notice.exam !== openExam.current && show(notice.exam),
+      });
       const sound = soundOf(event, openExam.current);
       if (sound) raise(tr('reader_news_alarm'), sound);
     }
@@ -135,14 +139,23 @@ export function Reader({me, link}: ScreenProps) {
     setOpened(draft);
   };
   const offered = offer && (
-    <Offer key={offer.exam} link={link} offer={offer} isCompact={!!opened} onAccept={() => setWanted(offer.exam)} />
+    <Offer
+      key={offer.exam}
+      link={link}
+      offer={offer}
+      isCompact={!!opened}
+      onAccept={() => setWanted(offer.exam)}
+    />
   );
   return (
     <div className={opened ? 'reader at-work' : 'reader'}>
-      {held && urgent && <AsideRequest link={link} held={held} urgent={urgent} onDone={() => setUrgent('')} />}
+      {held && urgent && (
+        <AsideRequest link={link} held={held} urgent={urgent} onDone={() => setUrgent('')} />
+      )}
       {held && opened && !isAssigned && (
         <div className="banner sticky" role="alert">
-          {tr('reader_assigned')} <Button label={tr('reader_open', held.exam)} onClick={() => setWanted(held.exam)} />
+          {tr('reader_assigned')}{' '}
+          <Button label={tr('reader_open', held.exam)} onClick={() => setWanted(held.exam)} />
         </div>
       )}
       {opened && (
@@ -163,7 +176,7 @@ export function Reader({me, link}: ScreenProps) {
             markSigned(opened);
             close(opened.exam);
           }}>
-          <News link={link} onShow={show} />
+          <News link={link} openExam={opened.exam} onShow={show} />
           <Notices count={2} />
           {confirmation}
           <Waiting link={link} isCompact />
@@ -177,7 +190,12 @@ export function Reader({me, link}: ScreenProps) {
             {!assignment && <Availability mode={mode} aside={aside} onResume={() => setWanted(aside)} />}
             {confirmation}
             <Waiting link={link} />
-            <Button label={tr('phrases_title')} icon="settings" kind="quiet" onClick={() => setDialog('phrases')} />
+            <Button
+              label={tr('phrases_title')}
+              icon="settings"
+              kind="quiet"
+              onClick={() => setDialog('phrases')}
+            />
             <Notices count={5} />
           </div>
           <div>
@@ -193,7 +211,9 @@ export function Reader({me, link}: ScreenProps) {
           <History me={me} link={link} onShow={show} />
         </Dialog>
       )}
-      {shown.exam && <OwnExam key={shown.exam} link={link} shown={shown} confirm={confirm} onClose={() => show('')} />}
+      {shown.exam && (
+        <OwnExam key={shown.exam} link={link} shown={shown} confirm={confirm} onClose={() => show('')} />
+      )}
     </div>
   );
 }

@@ -103,10 +103,23 @@ export function Reading(props: ReadingProps) {
       </div>
       <div className="workplace-steps">
         {!isAssigned && <Button label={tr('back')} icon="left" isSmall onClick={props.onBack} />}
-        <Steps exam={exam} details={details} epoch={opened.epoch} isAssigned={isAssigned} isPausing={props.isPausing} onDone={onDone} />
+        <Steps
+          exam={exam}
+          details={details}
+          epoch={opened.epoch}
+          isAssigned={isAssigned}
+          isPausing={props.isPausing}
+          onDone={onDone}
+        />
         <div className="page-actions">
           {isAssigned && <Reserved link={link} />}
-          <Button label={tr('history_title')} icon="document" kind="quiet" isSmall onClick={props.onHistory} />
+          <Button
+            label={tr('history_title')}
+            icon="document"
+            kind="quiet"
+            isSmall
+            onClick={props.onHistory}
+          />
         </div>
       </div>
     </div>
@@ -115,7 +128,15 @@ export function Reading(props: ReadingProps) {
 
 function ReaderTabs({exam, link, me, again}: {exam: Exam; link: Link; me: Me; again: () => void}) {
   const priors = usePriorsTab(exam, link);
-  return <FileTabs exam={exam} link={link} again={again} priors={exam.archived ? undefined : priors} viewer={me.name} />;
+  return (
+    <FileTabs
+      exam={exam}
+      link={link}
+      again={again}
+      priors={exam.archived ? undefined : priors}
+      viewer={me.name}
+    />
+  );
 }
 
 function useIsHeld(link: Link) {
@@ -143,11 +164,13 @@ function ImagesChanged({exam, change, onSeen}: {exam: Exam | null; change: Image
   return (
     <div className="callout alert" role="alert" data-region="images-changed">
       {change.hasRemoved && <p className="bad">{tr('reader_images_removed', clock(change.at))}</p>}
-      {change.hasAdded && <p className="bad">{tr('reader_images_added', clock(change.at), exam?.images ?? 0)}</p>}
+      {change.hasAdded && (
+        <p className="bad">{tr('reader_images_added', clock(change.at), exam?.images ?? 0)}</p>
+      )}
       <p>{tr('reader_images_reload_how')}</p>
       <div className="actions">
-        <OpenImages exam={exam} label={tr('reader_images_reload')} onOpen={onSeen} />
-        <Button label={tr('reader_images_seen')} onClick={onSeen} />
+        <OpenImages exam={exam} label={tr('reader_images_reload')} isSmall onOpen={onSeen} />
+        <Button label={tr('reader_images_seen')} isSmall onClick={onSeen} />
       </div>
     </div>
   );

@@ -115,14 +115,14 @@ export function ReportField(props: ReportFieldProps) {
             onClick={() => toNormal && applyEdit(area(), toNormal)}
           />
         )}
-        <Button label={tr('phrases_title')} kind="quiet" isSmall onClick={openList} />
       </div>
+      <Button label={tr('phrases_title')} kind="quiet" isSmall onClick={openList} />
       <Field
         label={props.label}
         value={text}
         onChange={props.onChange}
         isLong
-        rows={18}
+        rows={6}
         maxBytes={reportBytes}
         purpose="report"
       />
