@@ -19,6 +19,7 @@ import type {Me} from '../common/types';
 import {followTheme} from '../design/theme';
 import {useAddress} from '../common/router';
 import {Wall} from '../federation/wall';
+import {screens} from './sections';
 import {identify, logOut, pagePerson, root, startAfresh} from './session';
 import {Workspace} from './workspace';
 
@@ -89,7 +90,7 @@ function Board() {
       {(hasFailed || code === 'loading') && (
         <p className="empty">{tr(hasFailed ? 'unreachable' : 'loading')}</p>
       )}
-      {me && <SoundBanner />}
+      {me?.roles.some((role) => screens.get(role)) && <SoundBanner />}
     </>
   );
 }

@@ -17,7 +17,7 @@ import {TopBar} from './top_bar';
 
 addTexts({
   shell_skip: ['Aller au contenu', 'Skip to content'],
-  shell_return: ['Revenir à l’écran « {0} »', 'Return to the {0} screen'],
+  shell_return: ['Revenir à l’écran', 'Back to your screen'],
   shell_no_page: [
     'Cette page n’existe pas, ou votre rôle n’y donne pas accès.',
     'This page does not exist, or your role has no access to it.',
@@ -71,8 +71,8 @@ function AlarmBanner({role}: {role: string}) {
   const titles = useAlarmTitles();
   if (titles.length === 0) return null;
   return (
-    <div className="banner sticky" role="alert" data-region="hidden-alarms">
-      {titles.join(' · ')} <a href={href(role)}>{tr('shell_return', tr('screen_' + role))}</a>
+    <div className="banner sticky hidden-alarms" role="alert" data-region="hidden-alarms">
+      <span>{titles.join(' · ')}</span> <a href={href(role)}>{tr('shell_return')}</a>
     </div>
   );
 }
