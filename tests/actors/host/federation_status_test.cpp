@@ -27,7 +27,7 @@ TEST(FederationStatus, MeasuresTheRoundTripToEachOtherCentre) {
   const auto centres = federation_at(c, lyon)["centres"];
   EXPECT_TRUE(centres[0]["round_trip_ms"].is_null());
   EXPECT_LT(centres[1]["round_trip_ms"].get<int>(), 20);
-  EXPECT_NEAR(centres[2]["round_trip_ms"].get<int>(), 90, 10);
+  EXPECT_NEAR(centres[2]["round_trip_ms"].get<int>(), 80, 5);
 }
 
 TEST(FederationStatus, ShowsALostCentreAndItsReturnFromBothSides) {
