@@ -6,11 +6,12 @@ import {href} from '../common/address';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useTicks} from '../common/queries';
-import {age, clock, moment} from '../common/time';
+import {clock, moment} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Empty, Panel} from '../design/layout';
 import {countUnfinished, type ExamList} from '../exam/lists';
 import {ReportPdfButtons} from '../exam/pdf';
+import {durationText} from '../exam/progress';
 import {UnreadBadge} from '../messages/thread';
 import {column} from '../worklist/columns';
 import {folded, joined} from '../worklist/text';
@@ -42,7 +43,7 @@ function Progress({exam, now, phone}: {exam: HospitalExam; now: number; phone: s
       <small>
         {joined(
           exam.state === 'READING' && exam.reader,
-          tr('hospital_since', age(now - Date.parse(since(exam)))),
+          tr('hospital_since', durationText(now - Date.parse(since(exam)))),
         )}
       </small>
       {vitalRequest === 'pending' && <p className="warn">{tr('hospital_raised_p0', phone)}</p>}

@@ -88,7 +88,7 @@ function Performed({exams, onOpen}: ListProps) {
   const status = (exam: HospitalExam) => (
     <>
       <small>
-        {joined(!!exam.images && trCount('making_so_far', exam.images), tr('progress_' + exam.state))}
+        {joined(!!exam.images && trCount('making_so_far', exam.images), tr('state_' + exam.state))}
       </small>
       <div className="hospital-badges">
         {canRecordDose(exam) && exam.timeline && !exam.dose && <Badge>{tr('making_no_dose')}</Badge>}

@@ -6,12 +6,12 @@ import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
 import {procedureText} from '../common/patient';
 import {useExam, useTicks} from '../common/queries';
-import {age} from '../common/time';
 import type {Card, Row} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {Badge, Panel} from '../design/layout';
 import {kindText, TaskReason} from '../exam/brief';
 import {countOf, CutNote, useExamList} from '../exam/lists';
+import {durationText} from '../exam/progress';
 import {UnreadBadge} from '../messages/thread';
 import {
   column,
@@ -93,7 +93,7 @@ function Entries({screen, name, entries, count, note, firstCount = 6}: EntriesPr
       {note && <p className="panel-note">{note}</p>}
       <WorkTable
         caption={title}
-        columns={columns}
+        columns={entries.some(({actions}) => actions) ? columns : columns.slice(0, -1)}
         rows={entries}
         keyOf={({key}) => key}
         examOf={({exam}) => exam.exam}
@@ -118,7 +118,9 @@ function taskEntry(props: TodoProps): Entry {
     status: (
       <>
         {taskText(task.task)}{' '}
-        {(task.overdue || lateMs > 0) && <Badge tone="bad">{`${tr('reg_late')} ${age(lateMs)}`}</Badge>}
+        {(task.overdue || lateMs > 0) && (
+          <Badge tone="bad">{`${tr('reg_late')} ${durationText(lateMs)}`}</Badge>
+        )}
         <TaskReason link={screen.link} row={row} task={task.task} />
       </>
     ),
@@ -141,7 +143,7 @@ function OpenQuestion({link, item}: {link: Link; item: Item}) {
     <>
       {item.question || (note?.text ?? '…')}
       <small className={isLate ? 'bad' : undefined}>
-        {(isLate ? '! ' : '') + tr('reg_since', age(waitedMs))}
+        {(isLate ? '! ' : '') + tr('reg_since', durationText(waitedMs))}
       </small>
     </>
   );
@@ -202,7 +204,7 @@ export function FollowUp({screen, requests, todos, unread, onTasksChanged, onCal
   const progress = (row: Row) => (
     <>
       {tr('state_' + row.state)}
-      <small>{tr('reg_requested_ago', age(link.now() - Date.parse(row.received_at)))}</small>
+      <small>{tr('reg_requested_ago', durationText(link.now() - Date.parse(row.received_at)))}</small>
     </>
   );
   const actions = (row: Row, ...only: string[]) => (
