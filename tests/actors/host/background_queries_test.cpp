@@ -44,8 +44,13 @@ class BackgroundQueriesTest : public PartRig, public ::testing::Test, search::In
   BackgroundQueries background{shell, archives};
 
  private:
-  Result<void> find(const search::Selection&,
-                    const std::function<bool(const search::Entry&)>&) override {
+  Result<void> scan(const search::Selection&,
+                    const std::function<bool(const search::Row&)>&) override {
+    return {};
+  }
+  Result<search::Entry> entry(ExamId) override { return Error{Errc::unknown_exam, {}}; }
+  Result<void> scan_outcomes(FedTime, search::Position,
+                             const std::function<bool(const kpi::Outcome&)>&) override {
     return {};
   }
   Result<void> find_order(std::string_view,
