@@ -48,6 +48,10 @@ addTexts({
   exam_open_page: ['Pleine page', 'Full page'],
   exam_act: ['Agir sur cet examen', 'Act on this exam'],
   exam_to_list: ['Chercher dans la liste des examens', 'Search the list of exams'],
+  exam_unknown: [
+    'Cet examen n’existe pas, ou vous n’y avez pas accès.',
+    'This exam does not exist, or you have no access to it.',
+  ],
   exam_bad_number: ['Cette adresse ne contient pas de numéro d’examen.', 'This address has no exam number.'],
   access_needed: ['L’accès à {0} demande un motif.', 'Access to {0} needs a reason.'],
   access_state: ['Indiquer un motif', 'State a reason'],

@@ -30,19 +30,22 @@ export interface TimelineRow extends Item {
 
 /** Bookkeeping that accompanies another item. */
 const hidden = ['TaskOpened', 'TaskClosed', 'DeliveryOwed', 'MessagesRead'];
+/** The room does these by itself, and records whose command happened to cause them. */
+const automatic = ['ExamReady', 'ExamRelaxed', 'ExamWithoutReader', 'ExamDelivered', 'ExamClosed'];
 const milestones = ['RequestSubmitted', 'ProtocolAssigned', 'ExamReady', 'ReportValidated', 'ExamDelivered'];
 
 export function timelineRows(timeline: Item[]): TimelineRow[] {
   const rows: TimelineRow[] = [];
   for (const item of timeline.filter((one) => !hidden.includes(one.event))) {
+    const by = automatic.includes(item.event) ? '' : item.by;
     const last = rows[rows.length - 1];
-    if (last?.event === item.event && last.by === item.by) {
+    if (last?.event === item.event && last.by === by) {
       last.count++;
       continue;
     }
     const text = eventLabel(item);
     const label = text.charAt(0).toUpperCase() + text.slice(1);
-    rows.push({...item, label, count: 1, isMilestone: milestones.includes(item.event)});
+    rows.push({...item, by, label, count: 1, isMilestone: milestones.includes(item.event)});
   }
   return rows;
 }

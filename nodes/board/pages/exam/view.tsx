@@ -16,6 +16,8 @@ import {PatientBanner} from './patient_banner';
 import {Reports} from './reports';
 import {Deadline} from './timeline';
 
+const refusalTexts: Record<string, string> = {erased: 'exam_erased', unknown_exam: 'exam_unknown'};
+
 export type ExamAccess = ReturnType<typeof useExamAccess>;
 
 /**
@@ -39,7 +41,7 @@ export function useExamAccess(link: Link, number: string, givenReason?: string) 
     reason,
     needsReason: code === 'reason_required',
     stateReason: (text: string) => setStated({number, reason: text}),
-    refusal: code === 'erased' ? tr('exam_erased') : (refused?.message ?? ''),
+    refusal: code in refusalTexts ? tr(refusalTexts[code]) : (refused?.message ?? ''),
   };
 }
 

@@ -196,9 +196,9 @@ export function Reader({me, link}: ScreenProps) {
               kind="quiet"
               onClick={() => setDialog('phrases')}
             />
-            <Notices count={5} />
           </div>
           <div>
+            <Notices />
             <News link={link} onShow={show} />
             <DraftList link={link} onOpen={reopen} onShow={show} />
             <History me={me} link={link} onShow={show} />
