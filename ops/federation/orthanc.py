@@ -34,6 +34,7 @@ class Orthanc:
             "HttpPort": self.port, "DicomPort": self.port + 1, "DicomAet": "PACS", "DefaultEncoding": "Utf8",
             "RemoteAccessAllowed": False, "AuthenticationEnabled": False, "ExecuteLuaEnabled": False,
             "RestApiWriteToFileSystemEnabled": False, "SyncStorageArea": False, "HttpThreadsCount": 16,
+            "StableAge": 1,  # until then the viewer shows a spinner
             "Plugins": [f"/usr/share/orthanc/plugins/lib{name}.so" for name in PLUGINS],
             "ServeFolders": {"/vigie": os.path.join(HERE, "viewer")}}, indent=1), "utf-8")
         self.federation.run("orthanc", [sys.executable, "-I", os.path.join(HERE, "confine.py"),

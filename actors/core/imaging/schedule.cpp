@@ -1,6 +1,6 @@
-// Tracker's choice of the next request. Three queues share the rate limit: the studies of open
-// exams, the accession numbers of open exams, and the background (priors, the sweep by date, all
-// other studies). When all are busy they get a half, a quarter and a quarter of the searches.
+// Tracker's choice of the next request. The queues take turns within the rate limit. A PACS may
+// serve one request at a time, so the other queues keep few searches running: a study that is
+// arriving must not wait behind them.
 #include <algorithm>
 
 #include "actors/core/imaging/tracker.hpp"
@@ -8,8 +8,8 @@
 namespace vigie::imaging {
 namespace {
 
-constexpr std::size_t values_per_search = 25;  // 25 UIDs keep the URL under 2 KiB
-constexpr std::size_t searches_max = 6, background_searches_max = 2;
+constexpr std::size_t values_per_search = 25;         // 25 UIDs keep the URL under 2 KiB
+constexpr std::size_t searches_max[] = {3, 1, 1, 2};  // running at once, by Queue
 constexpr std::int64_t burst_requests = 3;
 
 /// The first `count` values of `candidates`, the earliest first.
@@ -40,21 +40,42 @@ std::optional<PageRequest> Tracker::next_request(BootTime now) {
 /// A search that waits for its next page; 0: none.
 std::uint64_t Tracker::next_page(bool is_background) const {
   for (const auto& [number, running] : running_) {
-    if (!running.is_sent && running.is_background == is_background) return number;
+    if (!running.is_sent && (running.queue == Queue::background) == is_background) return number;
   }
   return 0;
 }
 
 std::uint64_t Tracker::next_search(BootTime now) {
-  if (running_.size() >= searches_max) return next_page(true);
-  std::uint64_t number = 0;
-  if (turn_ % 4 == 1) number = search_accessions(now);
-  if (turn_ % 4 == 3) number = search_background(now);
-  if (number == 0) number = search_studies(true, now);
-  if (number == 0) number = search_accessions(now);
-  if (number == 0) number = search_background(now);
-  if (number != 0) ++turn_;
+  using enum Queue;
+  constexpr Queue turns[] = {arriving, open, accessions, arriving, open, background};
+  for (const Queue queue :
+       {turns[turn_ % std::size(turns)], arriving, open, accessions, background}) {
+    if (const std::uint64_t number = search_in(queue, now)) {
+      ++turn_;
+      return number;
+    }
+  }
+  return 0;
+}
+
+std::uint64_t Tracker::search_in(Queue queue, BootTime now) {
+  if (const std::uint64_t number = queue == Queue::background ? next_page(true) : 0) return number;
+  const auto count =
+      std::ranges::count(running_, queue, [](const auto& entry) { return entry.second.queue; });
+  if (static_cast<std::size_t>(count) >= searches_max[static_cast<std::size_t>(queue)]) return 0;
+  const std::uint64_t number = queue == Queue::accessions   ? search_accessions(now)
+                               : queue == Queue::background ? search_background(now)
+                                                            : search_studies(queue, now);
+  if (number != 0) running_.at(number).queue = queue;
   return number;
+}
+
+Tracker::Queue Tracker::queue_of(const StudyKey& key, const Followed& study) const {
+  if (!study.demand.is_open) return Queue::background;
+  const bool is_growing =
+      !study.watch.rows().empty() && study.watch.time_to_quiet(quiet_time(key, study)) > 0_ms;
+  return !study.asked_at || is_growing || study.watch.needs_series() ? Queue::arriving
+                                                                     : Queue::open;
 }
 
 /// Nothing: only a sweep that finds it changed makes it due.
@@ -74,11 +95,11 @@ std::optional<BootTime> Tracker::due_at(const StudyKey& key, const Followed& stu
   return *study.asked_at + policy_.sweep;
 }
 
-std::uint64_t Tracker::search_studies(bool is_open, BootTime now) {
+std::uint64_t Tracker::search_studies(Queue queue, BootTime now) {
   std::vector<std::pair<BootTime, StudyKey>> candidates;
   bool is_due = false;
   for (const auto& [key, study] : studies_) {
-    if (study.is_running || study.demand.is_open != is_open) continue;
+    if (study.is_running || queue_of(key, study) != queue) continue;
     if (study.watch.needs_series()) return start_for(SearchKind::series, {key}, now);
     const auto due = due_at(key, study);
     if (!due || *due > now + policy_.poll / 2) continue;
@@ -117,19 +138,13 @@ std::uint64_t Tracker::search_accessions(BootTime now) {
 }
 
 std::uint64_t Tracker::search_background(BootTime now) {
-  if (const std::uint64_t number = next_page(true)) return number;
-  const auto count =
-      std::ranges::count_if(running_, [](const auto& entry) { return entry.second.is_background; });
-  if (static_cast<std::size_t>(count) >= background_searches_max) return 0;
   std::uint64_t number = search_priors(now);
   const bool is_sweep_due = !sweep_.asked_at || *sweep_.asked_at + policy_.sweep <= now;
   if (number == 0 && is_sweep_due && !sweep_.is_running) {
     sweep_ = {now, true};
     number = start(SearchKind::dates, {days_.first, days_.last}, now);
   }
-  if (number == 0) number = search_studies(false, now);
-  if (number != 0) running_.at(number).is_background = true;
-  return number;
+  return number != 0 ? number : search_studies(Queue::background, now);
 }
 
 std::uint64_t Tracker::search_priors(BootTime now) {

@@ -62,6 +62,9 @@ class Tracker {
   using StudyKey =
       std::pair<std::size_t, std::string>;  // a hospital, and a UID or accession number
 
+  /// arriving: an open exam's study that is new or not quiet yet. open: the other studies of open
+  /// exams. background: priors, the sweep by date and all other studies.
+  enum class Queue : std::uint8_t { arriving, open, accessions, background };
   struct Demand {
     bool is_wanted = false, is_open = false, is_hurried = false;
     void add(const Demand& other);
@@ -92,7 +95,7 @@ class Tracker {
     LogIndex seen;
     std::vector<StudyKey> studies = {};
     ExamId exam = {};  ///< whose priors are sought
-    bool is_background = false;
+    Queue queue = Queue::arriving;
     bool is_sent = false;
   };
 
@@ -112,9 +115,11 @@ class Tracker {
 
   // schedule.cpp
   std::optional<BootTime> due_at(const StudyKey& key, const Followed& study) const;
+  Queue queue_of(const StudyKey& key, const Followed& study) const;
+  std::uint64_t search_in(Queue queue, BootTime now);
   std::uint64_t next_page(bool is_background) const;
   std::uint64_t next_search(BootTime now);
-  std::uint64_t search_studies(bool is_open, BootTime now);
+  std::uint64_t search_studies(Queue queue, BootTime now);
   std::uint64_t search_accessions(BootTime now);
   std::uint64_t search_background(BootTime now);
   std::uint64_t search_priors(BootTime now);
