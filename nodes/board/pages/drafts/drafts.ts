@@ -8,7 +8,15 @@ import {useEffect, useMemo} from 'react';
 import {call, randomId, type Refused} from '../common/link';
 import {Signal, useSignal} from '../common/signal';
 import type {Me} from '../common/types';
-import {combine, isEarlier, valueOf, versionsOf, type Content, type Details, type Version} from './draft_versions';
+import {
+  combine,
+  isEarlier,
+  valueOf,
+  versionsOf,
+  type Content,
+  type Details,
+  type Version,
+} from './draft_versions';
 import {openStash, stash, unstash} from './stash';
 
 const saveDelayMs = 300;
@@ -97,9 +105,7 @@ export class Draft {
     // Where this tab's text is kept beside another tab's, it stays the one that is edited here.
     const others = found.content?.others ?? [];
     const mine = others.some((one) => one.branch === this.branch) && this.content;
-    this.content = this.stored = mine
-      ? combine({...mine, others: []}, found.content)
-      : found.content;
+    this.content = this.stored = mine ? combine({...mine, others: []}, found.content) : found.content;
     this.revision = found.revision;
     this.savedAt = found.kept_at || '';
     if (!mine) this.branch = randomId();

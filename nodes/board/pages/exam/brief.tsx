@@ -90,7 +90,15 @@ export function ExamLine({exam}: {exam: Row | Exam | Card}) {
  * Says in a dialog which patient it is about.
  * @param props more: drawn below, once the details are loaded
  */
-export function ExamBrief({link, row, more: More}: {link: Link; row: Row; more?: ComponentType<{exam: Exam}>}) {
+export function ExamBrief({
+  link,
+  row,
+  more: More,
+}: {
+  link: Link;
+  row: Row;
+  more?: ComponentType<{exam: Exam}>;
+}) {
   const [exam] = useExam(link, row.exam);
   return (
     <>

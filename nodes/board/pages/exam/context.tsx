@@ -19,9 +19,7 @@ export function Urgency(props: {value: string}) {
  */
 export function Context(props: {sealed?: Sealed; answers?: string[]; without?: string[]}) {
   const warningCodes = emphasised('context', 'warning');
-  const items = (props.sealed?.context ?? []).filter(
-    (one) => !props.without?.includes(one.code),
-  );
+  const items = (props.sealed?.context ?? []).filter((one) => !props.without?.includes(one.code));
   const isBareCode = (one: {code: string; text: string}) => one.code === 'region' && /^\d+$/.test(one.text);
   const others = items.filter((one) => one.code === 'other' || isBareCode(one));
   const rows = items.filter((one) => !others.includes(one));

@@ -57,12 +57,26 @@ export function ExamDialog({number, link, onClose, revision, reason, isReadOnly,
   const access = useExamAccess(link, number, reason);
   const {exam, refusal} = access;
   if (access.needsReason) {
-    return <AskReason exam={number} onReason={access.stateReason} onClose={(isGiven) => isGiven || onClose()} />;
+    return (
+      <AskReason exam={number} onReason={access.stateReason} onClose={(isGiven) => isGiven || onClose()} />
+    );
   }
   return (
-    <Dialog title={`${tr('exam')} ${number}`} exam={number} region="exam-dialog" onClose={onClose} isWide actions={children}>
+    <Dialog
+      title={`${tr('exam')} ${number}`}
+      exam={number}
+      region="exam-dialog"
+      onClose={onClose}
+      isWide
+      actions={children}>
       {exam && (
-        <ExamView key={number} exam={exam} access={access} link={link} revision={revision} isReadOnly={isReadOnly}>
+        <ExamView
+          key={number}
+          exam={exam}
+          access={access}
+          link={link}
+          revision={revision}
+          isReadOnly={isReadOnly}>
           <a className="button quiet" href={examHref(number)} onClick={onClose}>
             <Icon name="expand" />
             {tr('exam_open_page')}

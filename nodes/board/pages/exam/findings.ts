@@ -40,7 +40,8 @@ function verdictOf({verdict, finding, subject}: EngineResult): {text: string; to
   const given = finding === 'unrecognised' ? 'unknown' : verdict || (finding ? 'positive' : 'negative');
   if (given === 'positive') return {text: tr('ai_positive', name), tone: 'bad'};
   if (given === 'doubt') return {text: tr('ai_doubt', name), tone: 'warn'};
-  if (given === 'negative') return {text: tr(name ? 'ai_negative_for' : 'ai_negative', name), tone: 'neutral'};
+  if (given === 'negative')
+    return {text: tr(name ? 'ai_negative_for' : 'ai_negative', name), tone: 'neutral'};
   return {text: tr('ai_unknown'), tone: 'warn'};
 }
 

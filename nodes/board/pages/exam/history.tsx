@@ -65,11 +65,7 @@ export function AckChange({exam, link, onDone}: {exam: Exam | null; link: Link; 
 export function Question({exam}: {exam: Exam | null}) {
   if (!exam?.parent) return null;
   const note = (exam.notes ?? []).find((one) => one.event === 'ReadAsked');
-  const heading = [
-    tr('purpose_' + exam.purpose),
-    exam.parent,
-    note?.by && tr('opinion_asked_by', note.by),
-  ];
+  const heading = [tr('purpose_' + exam.purpose), exam.parent, note?.by && tr('opinion_asked_by', note.by)];
   return (
     <div className="callout calm" data-region="question">
       <b>{heading.filter(Boolean).join(' · ')}</b>
@@ -131,4 +127,3 @@ export function ExamNotes({exam, without}: {exam: Exam; without?: string[]}) {
     </div>
   );
 }
-

@@ -245,7 +245,9 @@ export function ReadBack(props: ReadBackProps) {
       isWide
       onClose={props.onClose}
       actions={actions}>
-      <PatientBanner exam={exam}><Flags exam={exam} /></PatientBanner>
+      <PatientBanner exam={exam}>
+        <Flags exam={exam} />
+      </PatientBanner>
       <AckChange exam={details} link={link} onDone={again} />
       {details && !props.isSigned && <AlreadySaid exam={details} />}
       <p className={kind === 'late' || kind === 'correction' ? 'warn' : ''}>{destination(exam, kind)}</p>

@@ -5,14 +5,20 @@ import {addTexts, placeName, tr, trCount} from '../common/labels';
 import {moment} from '../common/time';
 
 addTexts({
-  why_waits: ['L’examen attend un radiologue depuis {0}.', 'The exam has been waiting for a reader since {0}.'],
+  why_waits: [
+    'L’examen attend un radiologue depuis {0}.',
+    'The exam has been waiting for a reader since {0}.',
+  ],
   why_reserved: ['Il est réservé à {0}.', 'It is reserved for {0}.'],
   why_no_reader: ['Aucun radiologue n’est connecté.', 'No reader is connected.'],
   why_unassigned: ['L’examen est {0}.', 'The exam’s state: {0}.'],
   why_directed: ['Le chef de garde ({1}) l’a confié à {0}.', 'The duty head ({1}) assigned it to {0}.'],
   why_directed_you: ['Le chef de garde ({1}) vous l’a confié.', 'The duty head ({1}) assigned it to you.'],
   why_reason: ['Motif : {0}', 'Reason: {0}'],
-  why_free: ['Il a été proposé à {0}, qui venait de se libérer.', 'It went to {0}, who had just become free.'],
+  why_free: [
+    'Il a été proposé à {0}, qui venait de se libérer.',
+    'It went to {0}, who had just become free.',
+  ],
   why_free_you: ['Vous veniez de vous libérer.', 'You had just become free.'],
   why_first: [
     'C’était le premier examen attribuable parmi les {0} en attente.',
@@ -20,7 +26,10 @@ addTexts({
   ],
   why_first_one: ['C’était le seul examen en attente.', 'It was the only exam that was waiting.'],
   why_only: ['Seul {0} pouvait le lire à ce moment.', 'Only {0} could read it at that time.'],
-  why_only_you: ['Personne d’autre ne pouvait le lire à ce moment.', 'No other reader could read it at that time.'],
+  why_only_you: [
+    'Personne d’autre ne pouvait le lire à ce moment.',
+    'No other reader could read it at that time.',
+  ],
   why_best: [
     'Plusieurs radiologues pouvaient le lire ; il a été proposé à {0}.',
     'Several readers could read it, and it went to {0}.',
@@ -84,7 +93,10 @@ export function whySentences(why: Why, viewer: string): string[] {
   if (!decision || why.since) return [tr('why_unassigned', tr('state_' + why.state))];
   const you = decision.reader === viewer ? '_you' : '';
   const choice = directed
-    ? [tr('why_directed' + you, decision.reader, directed.by), directed.reason && tr('why_reason', directed.reason)]
+    ? [
+        tr('why_directed' + you, decision.reader, directed.by),
+        directed.reason && tr('why_reason', directed.reason),
+      ]
     : choiceSentences(decision, you);
   return [
     ...choice,

@@ -41,10 +41,9 @@ export function assignmentAfter(before: Assignment | null, event: Event): Assign
   const same = before?.exam === event.exam ? before : null;
   if (event.kind === 'ReadOffered' || event.kind === 'ReadAccepted') {
     const card = event.card ?? same?.card ?? null;
-    const until =
-      card?.offered_until
-        ? performance.now() + Date.parse(card.offered_until) - Date.parse(event.at)
-        : 0;
+    const until = card?.offered_until
+      ? performance.now() + Date.parse(card.offered_until) - Date.parse(event.at)
+      : 0;
     const isAccepted = event.kind === 'ReadAccepted';
     return {exam: event.exam || '', epoch: event.epoch || {}, card, isAccepted, until};
   }
@@ -69,7 +68,9 @@ export function noticeOf(before: Assignment | null, event: Event): ExamNotice | 
   if (endedByReader.has(kind)) return null;
   if (endedByOthers.has(kind)) return notice(tr('taken_away', exam, eventLabel(event)), 'info');
   if (shownElsewhere.test(kind)) return null;
-  const text = [`${exam} : ${eventLabel(event)}`, withText.has(kind) && event.text].filter(Boolean).join(' · ');
+  const text = [`${exam} : ${eventLabel(event)}`, withText.has(kind) && event.text]
+    .filter(Boolean)
+    .join(' · ');
   return notice(text, event.alert === 'alarm' ? 'bad' : 'info');
 }
 

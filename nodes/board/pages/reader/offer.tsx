@@ -34,8 +34,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
     onAccept();
     run(() => command('accept_offer', 'reader', base));
   };
-  const decline = (reason: string) =>
-    run(() => command('decline_offer', 'reader', {...base, reason}));
+  const decline = (reason: string) => run(() => command('decline_offer', 'reader', {...base, reason}));
   useKeys([
     {key: 'a', label: tr('accept'), run: accept, isUnasked: true},
     {key: 'd', label: tr('decline'), run: () => setIsDeclining(true), isUnasked: true},
@@ -57,7 +56,9 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
       {exam && !isCompact && (
         <>
           <PatientBanner exam={exam} />
-          <div className="standing"><Flags exam={exam} /></div>
+          <div className="standing">
+            <Flags exam={exam} />
+          </div>
           <Question exam={details} />
           <ExamFacts exam={exam} hasBanner />
         </>

@@ -18,7 +18,12 @@ export const noPhrases: Phrases = {phrases: [], templates: []};
 export function entriesOf({phrases, templates}: Phrases): Entry[] {
   return [
     ...templates.map(({name, protocol = '', text}): Entry => ({kind: 'templates', name, protocol, text})),
-    ...phrases.map(({abbreviation, text}): Entry => ({kind: 'phrases', name: abbreviation, protocol: '', text})),
+    ...phrases.map(({abbreviation, text}): Entry => ({
+      kind: 'phrases',
+      name: abbreviation,
+      protocol: '',
+      text,
+    })),
   ];
 }
 
@@ -27,7 +32,11 @@ function phrasesOf(entries: Entry[]): Phrases {
     entries.filter((one) => one.kind === kind).sort((a, b) => a.name.localeCompare(b.name, 'fr'));
   return {
     phrases: sorted('phrases').map(({name, text}): Phrase => ({abbreviation: name, text})),
-    templates: sorted('templates').map(({name, protocol, text}): PersonalTemplate => ({name, protocol, text})),
+    templates: sorted('templates').map(({name, protocol, text}): PersonalTemplate => ({
+      name,
+      protocol,
+      text,
+    })),
   };
 }
 
@@ -49,7 +58,12 @@ export function withImported(all: Phrases, imported: Phrases) {
 export function parseExport(json: string): Phrases | null {
   try {
     const entries = entriesOf(JSON.parse(json));
-    if (!entries.every(({name, protocol, text}) => [name, protocol, text].every((one) => typeof one === 'string'))) return null;
+    if (
+      !entries.every(({name, protocol, text}) =>
+        [name, protocol, text].every((one) => typeof one === 'string'),
+      )
+    )
+      return null;
     // A text area has no carriage returns, and the editor counts positions in its text.
     return phrasesOf(entries.map((one) => ({...one, text: one.text.replace(/\r\n?/g, '\n')})));
   } catch {

@@ -9,7 +9,15 @@ import {useDirectory, useReply} from '../common/queries';
 import {Button, Dialog, Field, Trouble, useAction} from '../design/controls';
 import {protocolText} from '../exam/facts';
 import {normalReportFor} from './normal_reports';
-import {entriesOf, noPhrases, parseExport, withEntry, withImported, type Entry, type EntryKind} from './phrase_list';
+import {
+  entriesOf,
+  noPhrases,
+  parseExport,
+  withEntry,
+  withImported,
+  type Entry,
+  type EntryKind,
+} from './phrase_list';
 import {normalText} from './report_text';
 
 addTexts({
@@ -43,7 +51,10 @@ addTexts({
   phrases_abandon: ['Abandonner les modifications', 'Discard the changes'],
   phrases_export: ['Exporter', 'Export'],
   phrases_import: ['Importer', 'Import'],
-  phrases_bad_file: ['Ce fichier n’est pas un export de modèles et phrases.', 'This file is not an export of templates and phrases.'],
+  phrases_bad_file: [
+    'Ce fichier n’est pas un export de modèles et phrases.',
+    'This file is not an export of templates and phrases.',
+  ],
   phrases_where: [
     'Conservés chiffrés sur ce serveur, pour vous seul. Exportez-les pour un autre centre, ou pour les retrouver après un mot de passe oublié.',
     'Stored encrypted on this server, for you alone. Export them for another centre, or to get them back after a forgotten password.',
@@ -101,8 +112,12 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
         disabled={!name.trim() || !text.trim() || state.isBusy}
         onClick={() => save({...form, name: name.trim()})}
       />
-      {entry.name && asked !== 'delete' && <Button label={tr('phrases_delete')} onClick={() => setAsked('delete')} />}
-      {asked === 'delete' && <Button label={tr('phrases_delete_now')} kind="danger" onClick={() => save(null)} />}
+      {entry.name && asked !== 'delete' && (
+        <Button label={tr('phrases_delete')} onClick={() => setAsked('delete')} />
+      )}
+      {asked === 'delete' && (
+        <Button label={tr('phrases_delete_now')} kind="danger" onClick={() => save(null)} />
+      )}
       {asked === 'abandon' && <Button label={tr('phrases_abandon')} kind="danger" onClick={onClose} />}
     </>
   );
@@ -113,7 +128,12 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
       onClose={() => (form === entry ? onClose() : setAsked('abandon'))}
       actions={actions}>
       <div className="fields">
-        <Field label={tr(`phrases_${kind}_name`)} value={name} onChange={(typed) => set({name: typed})} isFirst />
+        <Field
+          label={tr(`phrases_${kind}_name`)}
+          value={name}
+          onChange={(typed) => set({name: typed})}
+          isFirst
+        />
         {kind === 'templates' && (
           <Field
             label={tr('protocol')}
@@ -131,7 +151,9 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
         isLong
         rows={kind === 'templates' ? 12 : 4}
       />
-      {normal && !text && <Button label={tr('phrases_from_normal')} isSmall onClick={() => set({text: normalText(normal)})} />}
+      {normal && !text && (
+        <Button label={tr('phrases_from_normal')} isSmall onClick={() => set({text: normalText(normal)})} />
+      )}
       <Trouble text={asked === 'abandon' ? tr('phrases_unsaved') : state.text} />
     </Dialog>
   );
@@ -139,7 +161,9 @@ function EntryDialog({entry, store, onClose}: EntryDialogProps) {
 
 function download({phrases, templates}: Phrases) {
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([JSON.stringify({phrases, templates}, null, 2)], {type: 'application/json'}));
+  link.href = URL.createObjectURL(
+    new Blob([JSON.stringify({phrases, templates}, null, 2)], {type: 'application/json'}),
+  );
   link.download = 'vigie-phrases.json';
   link.click();
   URL.revokeObjectURL(link.href);
@@ -175,7 +199,9 @@ export function PhrasesDialog({store, protocol = '', onInsert, onClose}: Phrases
             label={tr(`phrases_${kind}_new`)}
             icon="plus"
             isSmall
-            onClick={() => setEdited({kind, name: '', protocol: kind === 'templates' ? protocol : '', text: ''})}
+            onClick={() =>
+              setEdited({kind, name: '', protocol: kind === 'templates' ? protocol : '', text: ''})
+            }
           />
         </div>
       </div>
@@ -198,7 +224,12 @@ export function PhrasesDialog({store, protocol = '', onInsert, onClose}: Phrases
   );
   const actions = (
     <>
-      <Button label={tr('phrases_export')} icon="download" disabled={entries.length === 0} onClick={() => download(store.all)} />
+      <Button
+        label={tr('phrases_export')}
+        icon="download"
+        disabled={entries.length === 0}
+        onClick={() => download(store.all)}
+      />
       <Button label={tr('phrases_import')} onClick={() => picker.current?.click()} />
     </>
   );

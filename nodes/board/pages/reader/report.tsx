@@ -14,7 +14,14 @@ import {DraftStatus} from '../drafts/ask_text';
 import {useDraft} from '../drafts/drafts';
 import {examName, patientLine, protocolText} from '../exam/facts';
 import {owesAck} from '../exam/history';
-import {isOpinion, ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from '../exam/read_back';
+import {
+  isOpinion,
+  ReadBack,
+  reportBytes,
+  snapshotOf,
+  useForgetSigned,
+  type Snapshot,
+} from '../exam/read_back';
 import {normalReportFor, regionParts, type NormalReport} from './normal_reports';
 import type {PhraseStore} from './phrases';
 import {ReportField} from './report_field';
@@ -47,7 +54,9 @@ addTexts({
 const templatePurposes = ['replacement', 'second_opinion', 'region'];
 
 function skeletonOf(exam: Card | Exam, directory: Directory | null, normal?: NormalReport) {
-  const questions = (exam.sealed?.context ?? []).filter((one) => one.code === 'question').map((one) => one.text);
+  const questions = (exam.sealed?.context ?? [])
+    .filter((one) => one.code === 'question')
+    .map((one) => one.text);
   const name = protocolText(exam.protocol, directory);
   const technique = name !== (exam.protocol ?? '') ? name : examName(exam);
   const labels = normal?.parts.map(([label]) => label) ?? regionParts[exam.region ?? ''] ?? [];

@@ -32,7 +32,10 @@ export function skeleton(indication: string, technique: string, labels: string[]
 }
 
 export function normalText({parts, conclusion}: NormalReport) {
-  return findingsText(parts.map(([label, normal]) => `- ${label} : ${normal}`), conclusion);
+  return findingsText(
+    parts.map(([label, normal]) => `- ${label} : ${normal}`),
+    conclusion,
+  );
 }
 
 function linesOf(text: string) {
@@ -106,7 +109,9 @@ export function templateEdit(text: string, untouched: string, template: string, 
   const start = headingAt(text, heading);
   const isUntouched =
     start >= 0 &&
-    (heading === 'RÉSULTATS' ? isBlank(text) : text.slice(start).trim() === untouched.slice(headingAt(untouched, heading)).trim());
+    (heading === 'RÉSULTATS'
+      ? isBlank(text)
+      : text.slice(start).trim() === untouched.slice(headingAt(untouched, heading)).trim());
   if (!isUntouched) return {start: cursor, end: cursor, text: template};
   const body = first ? template : `RÉSULTATS :\n${template}`;
   const hasConclusion = /^\s*conclusion/im.test(body);

@@ -21,10 +21,29 @@ interface Step {
 /** The steps that need a text, by the purpose of their draft. */
 const steps: Record<string, Step> = {
   // "Dr Roux : hématome" starts with the person who was called.
-  told: {command: 'tell_result', label: 'told_to', fields: (text) => ({to: text.split(/[,:]/)[0].trim() || text, text})},
-  opinion: {command: 'ask_read', label: 'context_question', how: 'opinion_how', fields: (question) => ({purpose: 'opinion', question})},
-  more_images: {command: 'want_images', label: 'reason', how: 'more_images_how', fields: (reason, epoch) => ({reason, epoch})},
-  give_back: {command: 'release', label: 'reason', how: 'give_back_how', fields: (reason, epoch) => ({reason, epoch})},
+  told: {
+    command: 'tell_result',
+    label: 'told_to',
+    fields: (text) => ({to: text.split(/[,:]/)[0].trim() || text, text}),
+  },
+  opinion: {
+    command: 'ask_read',
+    label: 'context_question',
+    how: 'opinion_how',
+    fields: (question) => ({purpose: 'opinion', question}),
+  },
+  more_images: {
+    command: 'want_images',
+    label: 'reason',
+    how: 'more_images_how',
+    fields: (reason, epoch) => ({reason, epoch}),
+  },
+  give_back: {
+    command: 'release',
+    label: 'reason',
+    how: 'give_back_how',
+    fields: (reason, epoch) => ({reason, epoch}),
+  },
 };
 
 const doneText = (number: string, step: string) => `${number} : ${tr(step)}, ${tr('done')}`;
@@ -65,7 +84,11 @@ export function CancelRequest({exam, onDone}: {exam: Exam; onDone: (text: string
   if (!exam.flags.includes('cancel_asked')) return null;
   const answer = (step: 'grant' | 'refuse') =>
     run(async () => {
-      await command('answer_cancel', 'reader', {exam: exam.exam, granted: step === 'grant', reason: tr(step)});
+      await command('answer_cancel', 'reader', {
+        exam: exam.exam,
+        granted: step === 'grant',
+        reason: tr(step),
+      });
       onDone(doneText(exam.exam, step));
     });
   return (
@@ -94,20 +117,42 @@ export function Steps({exam, details, epoch, isAssigned, isPausing, onDone}: Ste
   const [purpose, setPurpose] = useState('');
   const [state, run] = useAction();
   const number = exam.exam;
-  const suspend = () => run(() => command('suspend', 'reader', {exam: number, epoch}).then(() => onDone(doneText(number, 'aside'))));
+  const suspend = () =>
+    run(() =>
+      command('suspend', 'reader', {exam: number, epoch}).then(() => onDone(doneText(number, 'aside'))),
+    );
   const togglePause = () => run(() => command('set_reader', 'reader', {mode: isPausing ? 'free' : 'away'}));
-  const maySuspend = isAssigned && details?.allows.includes('suspend') && ['p2', 'p3'].includes(details.urgency);
-  const offered = isAssigned ? Object.keys(steps).filter((one) => one !== 'opinion' || !exam.parent) : ['told'];
+  const maySuspend =
+    isAssigned && details?.allows.includes('suspend') && ['p2', 'p3'].includes(details.urgency);
+  const offered = isAssigned
+    ? Object.keys(steps).filter((one) => one !== 'opinion' || !exam.parent)
+    : ['told'];
   return (
     <>
       {offered.map((one) => (
-        <Button key={one} label={tr(one)} icon={one === 'told' ? 'phone' : undefined} kind="quiet" isSmall onClick={() => setPurpose(one)} />
+        <Button
+          key={one}
+          label={tr(one)}
+          icon={one === 'told' ? 'phone' : undefined}
+          kind="quiet"
+          isSmall
+          onClick={() => setPurpose(one)}
+        />
       ))}
       {maySuspend && <Button label={tr('aside')} kind="quiet" isSmall onClick={suspend} />}
-      {isAssigned && <Button label={tr('pause_after')} kind="quiet" isSmall isPressed={isPausing} onClick={togglePause} />}
+      {isAssigned && (
+        <Button label={tr('pause_after')} kind="quiet" isSmall isPressed={isPausing} onClick={togglePause} />
+      )}
       {state.text && <Trouble text={state.text} />}
       {purpose && (
-        <StepDialog purpose={purpose} number={number} patient={patientLine(exam)} epoch={epoch} onDone={onDone} onClose={() => setPurpose('')} />
+        <StepDialog
+          purpose={purpose}
+          number={number}
+          patient={patientLine(exam)}
+          epoch={epoch}
+          onDone={onDone}
+          onClose={() => setPurpose('')}
+        />
       )}
     </>
   );

@@ -2,7 +2,10 @@
 
 import {selectionAfter, type Edit, type Span} from './report_text';
 
-export const selectionOf = (area: HTMLTextAreaElement): Span => ({start: area.selectionStart, end: area.selectionEnd});
+export const selectionOf = (area: HTMLTextAreaElement): Span => ({
+  start: area.selectionStart,
+  end: area.selectionEnd,
+});
 
 export function select(area: HTMLTextAreaElement, {start, end}: Span) {
   if (area.scrollHeight > area.clientHeight) {
