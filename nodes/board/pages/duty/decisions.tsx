@@ -204,7 +204,14 @@ function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
       facts={
         <>
           <Side exam={row} />
-          <span>{joined([examName(row), placeName(row.establishment), kind !== 'p0' && tr('state_' + row.state), when])}</span>
+          <span>
+            {joined([
+              examName(row),
+              placeName(row.establishment),
+              (kind === 'overdue' || row.state !== 'READY') && tr('state_' + row.state),
+              when,
+            ])}
+          </span>
           {task && <Phone number={hospitalOf(view, row.establishment)?.phone} />}
         </>
       }

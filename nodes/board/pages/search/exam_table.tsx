@@ -4,7 +4,7 @@ import type {ReactNode} from 'react';
 
 import {examHref} from '../common/address';
 import type {SearchRow} from '../common/api_types';
-import {hasText, placeName, tr} from '../common/labels';
+import {hasText, modalityText, placeName, tr} from '../common/labels';
 import {patientName, procedureText} from '../common/patient';
 import {clock} from '../common/time';
 import {Badge} from '../design/layout';
@@ -43,7 +43,8 @@ const birth: Cell = ({patient}) => (
 
 const procedure: Cell = (row) => {
   const label = procedureText(row.procedure);
-  const details = [label && examName(row), row.purpose && tr('purpose_' + row.purpose)].filter(Boolean);
+  const kind = row.side ? modalityText(row.modality) : examName(row); // the side takes the region's place
+  const details = [label && kind, row.purpose && tr('purpose_' + row.purpose)].filter(Boolean);
   return (
     <>
       <span>{label || examName(row)}</span>
