@@ -483,7 +483,8 @@ class Api(demo.Case):
 
         route = f"POST exams/{exam}/read-back"
         self.assertEqual(self.ok(reader, route, {"text": "Hématome gauche."}),
-                         {"text": "Hématome gauche.", "altered": False, "warnings": [], "unfilled_fields": []})
+                         {"text": "Hématome gauche.", "altered": False, "warnings": [],
+                          "unfilled_fields": []})
         read = self.ok(reader, route, {"text": "Hématome droit.\r\nCONCLUSION :"})
         self.assertEqual((read["altered"], read["warnings"]), (True, ["opposite_side", "empty_conclusion"]))
         self.refused(400, "bad_value", reader, route, {"text": 1})

@@ -1,25 +1,19 @@
 // An exam from its request to its PDF, through a client that is generated from the board's OpenAPI document.
 // The environment has BOARD, PASSWORD, and the names REQUESTER, REGULATOR and READER. It prints the PDF in Base64.
 
-import {HttpError} from '@oazapfts/runtime';
-
-import * as api from './generated.js';
+import * as api from './generated';
+import {createClient} from './generated/client';
 
 declare const process: {env: Record<string, string>};
 
 const {BOARD, PASSWORD, REQUESTER, REGULATOR, READER} = process.env;
-api.defaults.baseUrl = BOARD;
 
 /** Request options that carry this person's cookie, as a browser would. */
 async function logIn(name: string) {
-  const headers: Record<string, string> = {};
-  const keepCookie: typeof fetch = async (url, init) => {
-    const response = await fetch(url, init);
-    headers.cookie = response.headers.get('set-cookie')?.split(';')[0] ?? '';
-    return response;
-  };
-  await api.logIn({name, password: PASSWORD}, {}, {fetch: keepCookie});
-  return {headers};
+  const client = createClient({baseUrl: BOARD});
+  const {response} = await api.logIn({client, body: {name, password: PASSWORD}, throwOnError: true});
+  client.setConfig({headers: {cookie: response.headers.get('set-cookie')?.split(';')[0]}});
+  return {client, throwOnError: true as const};
 }
 
 async function main() {
@@ -28,23 +22,22 @@ async function main() {
   const form: api.ExamForm = {modality: 'CT', region: 'head', urgency: 'p1', question: 'Céphalée brutale', patient};
 
   const impossible = {...form, patient: {...patient, birth_date: '1961-02-30'}};
-  const refusal: unknown = await api.requestExam(impossible, {}, requester).catch((error) => error);
-  if (!(refusal instanceof HttpError) || refusal.data.field !== 'patient.birth_date') {
-    throw new Error('an impossible birth date was not refused by name');
-  }
+  const {error} = await api.requestExam({client: requester.client, body: impossible});
+  if (error?.field !== 'patient.birth_date') throw new Error('an impossible birth date was not refused by name');
 
-  const {exam} = await api.requestExam(form, {}, requester);
+  const {exam} = (await api.requestExam({...requester, body: form})).data;
   if (!exam) throw new Error('the reply names no exam');
-  await api.claim({exam}, {}, regulator);
-  await api.accept({exam, relevance: 'yes', protocol: 'CRANE-TDM v2', urgency: 'p1'}, {}, regulator);
-  await api.acquisitionComplete({exam, images: 120}, {}, regulator);
+  await api.claim({...regulator, body: {exam}});
+  await api.accept({...regulator, body: {exam, relevance: 'yes', protocol: 'CRANE-TDM v2', urgency: 'p1'}});
+  await api.acquisitionComplete({...regulator, body: {exam, images: 120}});
 
-  await api.setReader({mode: 'free', accept: 'automatic'}, {}, reader);
-  let held = await api.getExam(exam, {}, requester);
-  while (held.state !== 'READING') held = await api.getExam(exam, {}, requester);
-  await api.sign({exam, epoch: held.epoch, text: 'CONCLUSION : pas de saignement intracrânien.'}, {}, reader);
+  await api.setReader({...reader, body: {mode: 'free', accept: 'automatic'}});
+  const current = async () => (await api.getExam({...requester, path: {name: exam}})).data;
+  let held = await current();
+  while (held.state !== 'READING') held = await current();
+  await api.sign({...reader, body: {exam, epoch: held.epoch, text: 'CONCLUSION : pas de saignement intracrânien.'}});
 
-  const pdf = await api.getReportPdf(exam, {}, requester);
+  const pdf = (await api.getReportPdf({...requester, path: {name: exam}})).data;
   console.log(btoa(Array.from(new Uint8Array(await pdf.arrayBuffer()), (byte) => String.fromCharCode(byte)).join('')));
 }
 

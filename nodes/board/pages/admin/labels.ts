@@ -4,13 +4,13 @@ import {addTexts} from '../common/labels';
 
 addTexts({
   // The tabs, and who may open them.
-  admin_tab_keys: ['Comptes et clés', 'Accounts and keys'],
-  admin_tab_feeds: ['Flux et envois', 'Feeds and deliveries'],
+  admin_tab_keys: ['Comptes', 'Accounts'],
+  admin_tab_feeds: ['Flux', 'Feeds'],
   admin_tab_audit: ['Journal d’audit', 'Audit trail'],
   admin_tab_directory: ['Annuaire', 'Directory'],
   admin_only_keys: ['Réservé aux administrateurs', 'For administrators only'],
   admin_how_keys: [
-    'Seul le rôle « administrateur » confirme un compte, réinitialise un accès ou révoque une clé. L’annuaire indique qui a ce rôle.',
+    'Seul le rôle « administrateur » confirme un compte, réinitialise un accès ou révoque une clé. L’annuaire indique qui a ce rôle.',
     'Only the role “administrator” can confirm an account, reset a login or revoke a key. The directory shows who has that role.',
   ],
   admin_only_feeds: [
@@ -20,7 +20,7 @@ addTexts({
   admin_how_feeds: ['L’annuaire indique qui a ces rôles.', 'The directory shows who has these roles.'],
   admin_only_audit: ['Réservé aux auditeurs', 'For auditors only'],
   admin_how_audit: [
-    'Seul le rôle « auditeur » lit le journal, qui trace aussi les administrateurs et les chefs de garde. L’annuaire indique qui a ce rôle.',
+    'Seul le rôle « auditeur » lit le journal, qui trace aussi les administrateurs et les chefs de garde. L’annuaire indique qui a ce rôle.',
     'Only the role “auditor” can read the trail, which also records administrators and duty heads. The directory shows who has that role.',
   ],
 
@@ -42,7 +42,7 @@ addTexts({
   // Keys.
   admin_candidates: ['Demandes d’accès à confirmer', 'Access requests to confirm'],
   admin_no_candidates: [
-    'Aucune demande. Une personne apparaît ici après « Première connexion ? » ou « Mot de passe oublié ? », sur la page de connexion.',
+    'Aucune demande. Une personne apparaît ici après « Première connexion ? » ou « Mot de passe oublié ? », sur la page de connexion.',
     'No requests. A person appears here after “First login?” or “Forgot your password?” on the login page.',
   ],
   admin_candidates_warning: [
@@ -135,12 +135,12 @@ addTexts({
   admin_revoked: ['La clé n° {1} de {0} est révoquée.', 'Key {1} of {0} is revoked.'],
   admin_reset_title: ['Réinitialiser un accès', 'Reset a login'],
   admin_reset_steps: [
-    'La personne choisit ensuite un nouveau mot de passe par « Mot de passe oublié ? », et sa demande apparaît ici. Si rien ne presse, attendez cette demande : la confirmer révoque l’ancien compte.',
+    'La personne choisit ensuite un nouveau mot de passe par « Mot de passe oublié ? », et sa demande apparaît ici. Si rien ne presse, attendez cette demande : la confirmer révoque l’ancien compte.',
     'The person then chooses a new password with “Forgot your password?”, and their request appears here. If there is no hurry, wait for that request: confirming it revokes the old account.',
   ],
   admin_reset_now: ['Révoquer l’ancien compte', 'Revoke the old account'],
   admin_was_reset: [
-    'L’ancien compte de {0} est révoqué. Sa nouvelle demande apparaîtra ici après « Mot de passe oublié ? ».',
+    'L’ancien compte de {0} est révoqué. Sa nouvelle demande apparaîtra ici après « Mot de passe oublié ? ».',
     'The old account of {0} is revoked. Their new request will appear here after “Forgot your password?”.',
   ],
 
