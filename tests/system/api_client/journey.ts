@@ -17,13 +17,24 @@ async function logIn(name: string) {
 }
 
 async function main() {
-  const [requester, regulator, reader] = [await logIn(REQUESTER), await logIn(REGULATOR), await logIn(READER)];
+  const [requester, regulator, reader] = [
+    await logIn(REQUESTER),
+    await logIn(REGULATOR),
+    await logIn(READER),
+  ];
   const patient = {name: 'ROUSSEL', given: 'Anaïs', birth_date: '1961-08-12', sex: 'F'};
-  const form: api.ExamForm = {modality: 'CT', region: 'head', urgency: 'p1', question: 'Céphalée brutale', patient};
+  const form: api.ExamForm = {
+    modality: 'CT',
+    region: 'head',
+    urgency: 'p1',
+    question: 'Céphalée brutale',
+    patient,
+  };
 
   const impossible = {...form, patient: {...patient, birth_date: '1961-02-30'}};
   const {error} = await api.requestExam({client: requester.client, body: impossible});
-  if (error?.field !== 'patient.birth_date') throw new Error('an impossible birth date was not refused by name');
+  if (error?.field !== 'patient.birth_date')
+    throw new Error('an impossible birth date was not refused by name');
 
   const {exam} = (await api.requestExam({...requester, body: form})).data;
   if (!exam) throw new Error('the reply names no exam');
@@ -35,10 +46,15 @@ async function main() {
   const current = async () => (await api.getExam({...requester, path: {name: exam}})).data;
   let held = await current();
   while (held.state !== 'READING') held = await current();
-  await api.sign({...reader, body: {exam, epoch: held.epoch, text: 'CONCLUSION : pas de saignement intracrânien.'}});
+  await api.sign({
+    ...reader,
+    body: {exam, epoch: held.epoch, text: 'CONCLUSION : pas de saignement intracrânien.'},
+  });
 
   const pdf = (await api.getReportPdf({...requester, path: {name: exam}})).data;
-  console.log(btoa(Array.from(new Uint8Array(await pdf.arrayBuffer()), (byte) => String.fromCharCode(byte)).join('')));
+  console.log(
+    btoa(Array.from(new Uint8Array(await pdf.arrayBuffer()), (byte) => String.fromCharCode(byte)).join('')),
+  );
 }
 
 main();

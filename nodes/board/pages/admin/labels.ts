@@ -129,7 +129,10 @@ addTexts({
     'La révocation est définitive. Les sessions de cette clé prennent fin aussitôt dans tous les centres, même pendant une lecture.',
     'Revocation is permanent. This key’s sessions end at once at every centre, even during a reading.',
   ],
-  admin_drafts_lost: ['Les brouillons et les phrases personnelles du compte sont perdus.', 'The account’s drafts and personal phrases are lost.'],
+  admin_drafts_lost: [
+    'Les brouillons et les phrases personnelles du compte sont perdus.',
+    'The account’s drafts and personal phrases are lost.',
+  ],
   admin_revoke_own: ['C’est la clé de votre propre session.', 'This is the key of your own login.'],
   admin_revoke_now: ['Révoquer définitivement', 'Revoke permanently'],
   admin_revoked: ['La clé n° {1} de {0} est révoquée.', 'Key {1} of {0} is revoked.'],
