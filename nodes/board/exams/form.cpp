@@ -134,7 +134,7 @@ Result<void> add_safety_items(const Json& form, Request& request) {
 
 Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime now,
                           Language language) {
-  if (const auto checked = check_keys(form, language); !checked) return checked.error();
+  if (const auto checked = check_types(form, language); !checked) return checked.error();
   const auto born =
       birth_date_in(text_of(form.value("patient", Json()), "birth_date"), now, language);
   if (!born) return born.error();

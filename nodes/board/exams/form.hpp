@@ -8,7 +8,7 @@
 
 namespace vigie::board {
 
-/// nodes/board/README.md lists the keys of `form`; only modality and establishment are required.
+/// nodes/board/api/request.yaml lists the keys of `form`.
 /// @errors unknown_establishment; bad_value: see field_error().
 Result<Submit> request_in(const Json& form, const Directory& directory, UtcTime now,
                           Language language = Language::english);

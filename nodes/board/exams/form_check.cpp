@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <charconv>
 #include <optional>
-#include <span>
 #include <string_view>
 #include <vector>
 
@@ -12,29 +11,6 @@
 namespace vigie::board {
 namespace {
 
-constexpr std::string_view form_keys[] = {"establishment",
-                                          "order",
-                                          "id",
-                                          "patient",
-                                          "modality",
-                                          "region",
-                                          "side",
-                                          "procedure",
-                                          "question",
-                                          "history",
-                                          "allergy",
-                                          "pregnancy",
-                                          "implant",
-                                          "precaution",
-                                          "creatinine",
-                                          "creatinine_unit",
-                                          "weight",
-                                          "requester",
-                                          "phone",
-                                          "urgency",
-                                          "phoned",
-                                          "instead_of_ultrasound"};
-constexpr std::string_view patient_keys[] = {"name", "given", "birth_date", "sex", "number"};
 constexpr std::string_view decimal_digits = "0123456789";
 constexpr int age_years_max = 130;
 
@@ -54,14 +30,8 @@ std::string type_fault(std::string_view key, const Json& value, Language languag
   return value.is_structured() ? in_language(language, "expected text", "texte attendu") : "";
 }
 
-Result<void> check_object(const Json& object, std::span<const std::string_view> keys,
-                          const std::string& prefix, Language language) {
+Result<void> check_object(const Json& object, const std::string& prefix, Language language) {
   for (const auto& [key, value] : object.items()) {
-    if (std::find(keys.begin(), keys.end(), key) == keys.end()) {
-      std::string cause = in_language(language, "unknown key; known:", "clé inconnue ; connues :");
-      for (const std::string_view known : keys) cause.append(" ").append(known);
-      return field_error(prefix + key, cause);
-    }
     const std::string fault = type_fault(key, value, language);
     if (!fault.empty()) return field_error(prefix + key, fault);
   }
@@ -117,12 +87,12 @@ Error field_error(const std::string& field, const std::string& cause) {
   return {Errc::bad_value, field + ": " + cause, {Why::none, {field}}};
 }
 
-Result<void> check_keys(const Json& form, Language language) {
+Result<void> check_types(const Json& form, Language language) {
   if (!form.is_object()) return bad_value("the form must be a JSON object");
-  if (const auto checked = check_object(form, form_keys, "", language); !checked) return checked;
+  if (const auto checked = check_object(form, "", language); !checked) return checked;
   const auto patient = form.find("patient");
   if (patient == form.end() || patient->is_null()) return {};
-  return check_object(*patient, patient_keys, "patient.", language);
+  return check_object(*patient, "patient.", language);
 }
 
 Result<std::string> birth_date_in(const std::string& typed, UtcTime now, Language language) {

@@ -13,8 +13,8 @@ namespace vigie::board {
 /// bad_value with the text "FIELD: CAUSE", and the field as the only item of `reason.about`.
 Error field_error(const std::string& field, const std::string& cause);
 
-/// Every key is known and has a value of its type; null counts as not given.
-Result<void> check_keys(const Json& form, Language language);
+/// Null counts as not given. The keys were checked against the API description (ApiDescription).
+Result<void> check_types(const Json& form, Language language);
 
 /// "1959-04-03", "3/4/1959", "3.4.59", "19590403" and "03041959" as HL7's "19590403". A year alone
 /// and an estimate in words ("environ 80 ans") are returned as typed.
