@@ -47,7 +47,7 @@ def start_pacs(federation: Demonstration, teller: Teller) -> Orthanc:
     orthanc.start()
     teller.line("pacs", f"Orthanc runs in a network namespace of its own, and is relayed to {orthanc.url}")
     gateway.enable(federation, [generator.STAR], orthanc.viewer)
-    gateway.Gateway(federation, "pacs", port, {"url": orthanc.dicomweb, "accession_lists": True},
+    gateway.Gateway(federation, "pacs", port, {"url": orthanc.dicomweb},
                     [{"name": generator.STAR, "issuers": [ISSUER], "quiet": QUIET}]).start()
     teller.line("pacs", f"vigie-pacs polls it by QIDO-RS; the exams of {generator.STAR} now wait for images")
     return orthanc

@@ -57,7 +57,7 @@ class Acceptance(WithOrthanc):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        cls.gateway = cls.service.gateway(cls.orthanc.dicomweb, accession_lists=True, **FAST)
+        cls.gateway = cls.service.gateway(cls.orthanc.dicomweb, **FAST)
 
     def pass_a_quiet_time(self):
         """Until a study that is sent now has been found by a sweep, and has become quiet."""

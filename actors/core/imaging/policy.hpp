@@ -27,7 +27,8 @@ struct Policy {
   Millis poll = 2_s;
   Millis sweep = 60_s;
   std::uint32_t requests_per_second = 15;
-  bool has_accession_lists = false;  ///< AccessionNumber=A,B finds both, which is not standard
+  /// AccessionNumber=A,B finds both, which is not standard. Nothing: the tracker tries it.
+  std::optional<bool> has_accession_lists;
   std::vector<HospitalPolicy> hospitals;
 };
 

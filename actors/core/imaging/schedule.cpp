@@ -118,7 +118,7 @@ std::uint64_t Tracker::search_studies(Queue queue, BootTime now) {
 std::uint64_t Tracker::search_accessions(BootTime now) {
   // When there are too many for the rate limit, a hurried exam is asked for four times as often.
   constexpr std::int64_t hurried_weight = 4;
-  const bool has_lists = policy_.has_accession_lists;
+  const bool has_lists = policy_.has_accession_lists.value_or(probe_.has_passed);
   std::vector<std::pair<BootTime, std::string>> candidates;
   bool is_due = false;
   for (const auto& [number, accession] : accessions_) {
@@ -137,8 +137,20 @@ std::uint64_t Tracker::search_accessions(BootTime now) {
   return start(SearchKind::accessions, std::move(numbers), now);
 }
 
+/// The known number stands in the middle, because a PACS may read only one end of a list.
+std::uint64_t Tracker::probe_lists(BootTime now) {
+  constexpr Millis retry_after = 1_h;
+  const bool is_settled = policy_.has_accession_lists.has_value() || probe_.has_passed;
+  const bool is_due = !probe_.asked_at || *probe_.asked_at + retry_after <= now;
+  if (is_settled || !is_due || probe_.accession.empty()) return 0;
+  probe_.asked_at = now;
+  probe_.search = start(SearchKind::accessions, {"VIGIE-1", probe_.accession, "VIGIE-2"}, now);
+  return probe_.search;
+}
+
 std::uint64_t Tracker::search_background(BootTime now) {
-  std::uint64_t number = search_priors(now);
+  std::uint64_t number = probe_lists(now);
+  if (number == 0) number = search_priors(now);
   const bool is_sweep_due = !sweep_.asked_at || *sweep_.asked_at + policy_.sweep <= now;
   if (number == 0 && is_sweep_due && !sweep_.is_running) {
     sweep_ = {now, true};

@@ -109,6 +109,7 @@ Result<void> Tracker::on_page(std::uint64_t number, Page page, BootTime now) {
   }
   if (progress == Search::Progress::complete) {
     release(running);
+    if (number == probe_.search) probe_.has_passed = !running.search.studies().empty();
     complete(running, now);
     running_.erase(number);
   }
@@ -151,6 +152,7 @@ void Tracker::complete(const Running& running, BootTime now) {
 
 void Tracker::discover(const std::vector<StudyRow>& rows) {
   for (const StudyRow& row : rows) {
+    if (is_searchable(row.accession)) probe_.accession = row.accession;
     const auto hospital = hospital_of(policy_, row);
     if (!hospital || !is_reportable(*hospital, row)) continue;
     const StudyKey key{*hospital, row.uid};

@@ -90,6 +90,13 @@ class Tracker {
     std::string study;  ///< the linked study whose patient is searched for
     bool is_done = false;
   };
+  /// Whether the PACS takes lists of accession numbers, if the settings do not say.
+  struct ListProbe {
+    std::string accession;  ///< of a study that the PACS has
+    std::optional<BootTime> asked_at;
+    std::uint64_t search = 0;
+    bool has_passed = false;
+  };
   struct Running {
     Search search;
     LogIndex seen;
@@ -123,6 +130,7 @@ class Tracker {
   std::uint64_t search_accessions(BootTime now);
   std::uint64_t search_background(BootTime now);
   std::uint64_t search_priors(BootTime now);
+  std::uint64_t probe_lists(BootTime now);
   std::uint64_t start(SearchKind kind, std::vector<std::string> values, BootTime now);
   std::uint64_t start_for(SearchKind kind, std::vector<StudyKey> studies, BootTime now);
 
@@ -135,6 +143,7 @@ class Tracker {
   std::map<std::string, Accession> accessions_;
   std::map<ExamId, PriorSearch> priors_;
   Lookup sweep_;
+  ListProbe probe_;
   std::map<Sender, std::uint32_t> unknown_senders_;
   std::map<std::uint64_t, Running> running_;
   std::uint64_t searches_ = 0, turn_ = 0;

@@ -106,7 +106,9 @@ void read_server(TableReader& reader, GatewaySettings& gateway, std::set<std::st
   reader.duration("poll", server.policy.poll, 100_ms, 1_min);
   reader.duration("sweep", server.policy.sweep, 500_ms, 10_min);
   reader.integer<std::uint32_t>("requests_per_second", server.policy.requests_per_second, 4, 200);
-  reader.boolean("accession_lists", server.policy.has_accession_lists);
+  if (bool has_lists = false; reader.boolean("accession_lists", has_lists)) {
+    server.policy.has_accession_lists = has_lists;
+  }
   reader.tables(required("hospital"), limits::establishments_count,
                 [&](TableReader& table) { read_hospital(table, server.policy, hospitals); });
   gateway.servers.push_back(std::move(server));

@@ -68,7 +68,7 @@ class World {
   std::map<std::string, std::map<std::string, SeriesRow>> series;
   std::vector<StudyNote> notes;
   std::vector<std::string> targets;
-  bool is_down = false, is_stalled = false, ignores_filters = false;
+  bool is_down = false, is_stalled = false, ignores_filters = false, takes_lists = true;
   BootTime now{1'000'000};
 
  private:
@@ -109,7 +109,8 @@ class World {
     const std::string query = request.target.substr(0, request.target.find('&')) + ',';
     for (StudyRow row : request.kind == SearchKind::series ? std::vector<StudyRow>{} : rows) {
       const auto is_named = [&](const std::string& value) {
-        return query.find(value + ',') != std::string::npos;
+        const bool is_first_only = !takes_lists && request.kind == SearchKind::accessions;
+        return query.find((is_first_only ? "=" : "") + value + ',') != std::string::npos;
       };
       const bool is_found = ignores_filters || request.kind == SearchKind::dates ||
                             is_named(row.uid) || is_named(row.accession) ||
@@ -293,6 +294,24 @@ TEST(Tracker, PriorsAreTheNewestSixteenOfTheSamePatientAndHospital) {
   EXPECT_EQ(world.notes.front().command.study, "2.2018");
   EXPECT_EQ(world.notes.back().command.study, "2.2003");
   EXPECT_EQ(world.notes.back().command.state, StudyState::prior);
+}
+
+TEST(Tracker, UsesListsOfAccessionNumbersOnlyWhereTheyWork) {
+  for (const bool takes_lists : {true, false}) {
+    World world;
+    world.takes_lists = takes_lists;
+    for (int n = 0; n < 200; ++n) world.order("A" + std::to_string(n));
+    world.rows = {study("1.1", "B1")};
+    world.run(10_s);
+    world.rows.push_back(study("9.77", "A77"));
+    world.store("9.77", "AXIAL", 24);
+    world.run(takes_lists ? 3_s : 20_s);
+    EXPECT_EQ(world.record("9.77").images, 24u) << takes_lists;
+    const auto lists = std::ranges::count_if(world.targets, [](const std::string& target) {
+      return parameter(target, "AccessionNumber").find(',') != std::string::npos;
+    });
+    EXPECT_EQ(lists > 1, takes_lists);
+  }
 }
 
 TEST(Tracker, TwoHundredExamsStayUnderTheRateLimitAndNoneIsStarved) {
