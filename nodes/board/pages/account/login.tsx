@@ -2,7 +2,7 @@
 
 import './account.css';
 
-import {useEffect, useRef, useState} from 'react';
+import {useEffect, useRef, useState, type ReactNode} from 'react';
 
 import {useAlarmTitles} from '../common/alarms';
 import {useKeys} from '../common/keys';
@@ -28,7 +28,7 @@ function PasswordForm({
   onIn,
   onStep,
 }: {
-  nameField: any;
+  nameField: ReactNode;
   name: string;
   onIn: () => void;
   onStep: (step: Step) => void;
@@ -58,7 +58,7 @@ function NewAccountForm({
   path,
   onStep,
 }: {
-  nameField: any;
+  nameField: ReactNode;
   name: string;
   path: string;
   onStep: (step: Step) => void;

@@ -1,6 +1,6 @@
 // Shows whether the board and its centre are in service. During an outage it tells a hospital to
 // phone, and tells everyone else which hospitals are trying to send an order.
-import {useEffect, useState} from 'react';
+import {useEffect, useState, type ReactNode} from 'react';
 
 import {useAlarm} from '../common/alarms';
 import {placeName, tr} from '../common/labels';
@@ -98,7 +98,7 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
   const silentMs = performance.now() - state.heard;
   const isAtHospital = hospitalRoles.includes(link.role);
   const advice = isAtHospital && <PhoneAdvice site={site} />;
-  const banner = (...parts: any[]) => (
+  const banner = (...parts: ReactNode[]) => (
     <div className="banner" role="alert" data-region="service">
       {parts}
     </div>
