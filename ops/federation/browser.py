@@ -84,7 +84,8 @@ class Browser:
             const all = [...document.querySelectorAll(kind)].filter(isShown);
             const top = [...document.querySelectorAll('dialog[open]')].pop();
             const name = (one) => one.innerText.trim() || one.getAttribute('aria-label') || '';
-            return all.find((one) => name(one).startsWith(text) && (!top || top.contains(one))) || null;""", text, kind)
+            return all.find((one) => name(one).startsWith(text) && (!top || top.contains(one)))
+                || null;""", text, kind)
 
     def press(self, text: str, seconds: float = 20) -> None:
         """Waits for the button, choice or link whose name begins with this text, and clicks it."""

@@ -58,9 +58,7 @@ class Messages(demo.Case):
 
     def open_thread(self, person, exam):
         page = self.at(person, "#exam/" + exam)
-        page.wait("the thread", lambda: page.find("Messages", ".tabs button") or page.find("", ".thread"), TIMEOUT)
-        if tab := page.find("Messages", ".tabs button"):
-            tab.click()
+        page.wait("the tab", lambda: page.find("Messages", ".tabs button"), TIMEOUT).click()
         return page
 
     def test_a_message_waits_silently_for_a_busy_reader_and_is_answered(self):
@@ -95,7 +93,7 @@ class Messages(demo.Case):
         page.wait("no notice", lambda: not page.find("Notifications : "), TIMEOUT)
         page.press("Lecture")
         page.wait("the draft", lambda: page.run(
-            "return document.querySelector('textarea[data-purpose=report]')?.value.includes('Début')"), TIMEOUT)
+            "return document.querySelector('[data-purpose=report]')?.value.includes('Début')"), TIMEOUT)
 
         page = self.at(HOSPITAL)
         page.reads("Je relis les images.", TIMEOUT)

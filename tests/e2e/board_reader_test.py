@@ -468,7 +468,7 @@ class ReaderScreen(board_test.Web):
         page.chord(Keys.CONTROL, Keys.HOME)
         page.keys(Keys.TAB + Keys.TAB + "hématome")
         page.press("Le reste est normal")
-        page.keys(Keys.TAB + "HSD.")
+        page.keys("HSD.")
         page.keys(Keys.TAB)
         self.assertIsNone(page.selection(), "after the last stop, Tab leaves the field")
         page.press("Relire et signer")

@@ -42,6 +42,11 @@ std::string french_time(hl7::LocalTime time) {
   return ts.empty() ? ts : french_date(ts) + " à " + ts.substr(8, 2) + ":" + ts.substr(10, 2);
 }
 
+/// The board makes up a number for a request that has none.
+bool has_hospital_number(const OrderKey& key) {
+  return key.authority != "board" && key.authority != "phone";
+}
+
 /// At most two empty lines in a row, so that a held Enter key does not print blank pages.
 std::string with_short_gaps(std::string_view text) {
   std::string out;
@@ -185,7 +190,7 @@ class Printer {
     field(Printed::exam_field, "N° d’accession", joined_by(", ", exam_.request.accessions));
     if (exam_.parent) {
       add(Printed::exam_field, "Examen d’origine", exam_number(directory_, exam_.parent));
-    } else {
+    } else if (has_hospital_number(exam_.request.key)) {
       field(Printed::exam_field, "N° de demande", exam_.request.key.number);
     }
     field(Printed::exam_field, "Demandé par",
@@ -248,7 +253,7 @@ class Printer {
     const std::string rpps = person ? person->rpps : is_of_job ? job_.author_rpps : "";
     add(Printed::signature, name.empty() ? "Signataire absent de l’annuaire" : name,
         (rpps.empty() ? "RPPS non renseigné" : "RPPS " + rpps) + "\nSigné le " +
-            french_time(signed_at(report)));
+            french_time(signed_at(report)) + " (heure locale)");
   }
 
   void details() {

@@ -203,3 +203,10 @@ export function placeName(name: string | undefined) {
 export function eventLabel(event: {kind?: string; event?: string}) {
   return tr('event_' + (event.kind || event.event));
 }
+
+/** A refusal names an exam's state as the protocol does, such as DELIVERED. */
+export function withStateLabels(text: string) {
+  return text.replace(/\b[A-Z][A-Z_]{3,}\b/g, (name) =>
+    hasText('state_' + name) ? tr('state_' + name) : name,
+  );
+}

@@ -3,7 +3,7 @@
 // The page's heartbeat keeps its session alive. An assigned exam is reserved until `heldUntil`,
 // counted on a monotonic clock from when the heartbeat was sent.
 
-import {language} from './labels';
+import {language, withStateLabels} from './labels';
 import type {Event, Json, LinkState, Message} from './types';
 
 const beatEvery = 2000;
@@ -73,7 +73,7 @@ export async function call<T = Json>(
   // Without a person the request is part of a login, and its caller handles the refusal.
   const code = ['other_person', 'second_factor'].includes(json.code) ? 'log_in' : json.code;
   if (person && sentIn === login && (code === 'log_in' || code === 'locked')) changeAccess(code, json.why);
-  if (!answer.ok) throw new Refused(json.code, json.text, json);
+  if (!answer.ok) throw new Refused(json.code, withStateLabels(json.text ?? ''), json);
   return json as T;
 }
 

@@ -145,7 +145,7 @@ function byHospital(deliveries: DeliveryIncident[]): Incident[] {
 function centreIncidents({sites, incidents}: Situation): Incident[] {
   const stopped = sites.filter((one) => !one.in_service && one.wanted !== 'removed');
   const draining = (incidents.centres ?? []).filter(
-    ({site, draining}) => draining && !stopped.some((one) => one.site === site),
+    (centre) => centre.draining && !stopped.some((one) => one.site === centre.site),
   );
   return [
     ...stopped.map(({site, service_problem}) => ({

@@ -17,10 +17,14 @@ export function Urgency(props: {value: string}) {
  * What the hospital sent, a row per item whatever its code: warnings and the question first, the
  * fields that have no place of their own last.
  */
-export function Context(props: {sealed?: Sealed; answers?: string[]; without?: string[]}) {
+export function Context(props: {sealed?: Sealed; answers?: string[]; without?: string[]; region?: string}) {
   const warningCodes = emphasised('context', 'warning');
-  const items = (props.sealed?.context ?? []).filter((one) => !props.without?.includes(one.code));
   const isBareCode = (one: {code: string; text: string}) => one.code === 'region' && /^\d+$/.test(one.text);
+  // The banner names a known region, so its code would add nothing.
+  const hasRegion = !!props.region && props.region !== 'unknown';
+  const items = (props.sealed?.context ?? []).filter(
+    (one) => !props.without?.includes(one.code) && !(hasRegion && isBareCode(one)),
+  );
   const others = items.filter((one) => one.code === 'other' || isBareCode(one));
   const rows = items.filter((one) => !others.includes(one));
   const rank = (code: string) => (warningCodes.includes(code) ? 0 : code === 'question' ? 1 : 2);

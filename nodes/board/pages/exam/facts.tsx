@@ -288,7 +288,12 @@ export function ExamFacts({exam, details, hasBanner}: ExamFactsProps) {
       <dl>
         <NoteLines notes={notes} event="UrgencySet" label={tr('exam_urgency_reason')} />
         <NoteLines notes={notes} event="ResultTold" label={tr('exam_phoned')} />
-        <Context sealed={sealed} answers={answers} without={[...safetyCodes(), 'changed']} />
+        <Context
+          sealed={sealed}
+          region={known.region}
+          answers={answers}
+          without={[...safetyCodes(), 'changed']}
+        />
         <Findings findings={known.findings} />
         {rowsOf(known, directory).map(([word, text]) => (
           <Line key={word} label={tr(word)}>

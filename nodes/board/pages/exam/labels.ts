@@ -8,7 +8,7 @@ addTexts({
   protocol: ['Protocole', 'Protocol'],
   images: ['Images', 'Images'],
   images_partial: ['INCOMPLÈTES', 'INCOMPLETE'],
-  priors: ['Antériorités', 'Priors'],
+  priors: ['Antériorités (PACS)', 'Priors (PACS)'],
   findings: ['IA', 'AI'],
   requester: ['Demandeur', 'Requester'],
   notes: ['Notes', 'Notes'],

@@ -54,7 +54,7 @@ addTexts({
     'The version written in another tab is not in this text. I sign without it.',
   ],
   goes_final: [
-    'Ce texte devient le compte rendu et part à {0}. Il pourra être complété ou rectifié, jamais effacé.',
+    'Ce texte devient le compte rendu et part à l’hôpital ({0}). Il pourra être complété ou rectifié, jamais effacé.',
     'This text becomes the report and is sent to {0}. It can be amended or corrected, but never deleted.',
   ],
   goes_late: [
@@ -66,15 +66,15 @@ addTexts({
     '{0} sees this text on its board as a preliminary result. You still have to sign the report.',
   ],
   goes_addendum: [
-    'Cet addendum s’ajoute au compte rendu et part à {0}.',
+    'Cet addendum s’ajoute au compte rendu et part à l’hôpital ({0}).',
     'This addendum is added to the report and goes to {0}.',
   ],
   goes_correction: [
-    'Ce texte REMPLACE TOUT le compte rendu et part à {0}.',
+    'Ce texte REMPLACE TOUT le compte rendu et part à l’hôpital ({0}).',
     'This text REPLACES THE WHOLE report and goes to {0}.',
   ],
   goes_replacement: [
-    'Ce texte remplace le compte rendu retiré de {1} et part à {0}.',
+    'Ce texte remplace le compte rendu retiré de {1} et part à l’hôpital ({0}).',
     'This text replaces the withdrawn report of {1} and goes to {0}.',
   ],
   goes_opinion: [

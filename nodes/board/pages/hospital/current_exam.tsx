@@ -134,7 +134,12 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
           <ProtocolCard exam={exam} name={protocol?.name} isNew={isNew} />
           <Safety sealed={exam.sealed} isContrast={!!protocol && mayUseContrast(protocol)} />
           <dl>
-            <Context sealed={exam.sealed} answers={exam.answers} without={[...safetyCodes(), 'changed']} />
+            <Context
+              sealed={exam.sealed}
+              region={exam.region}
+              answers={exam.answers}
+              without={[...safetyCodes(), 'changed']}
+            />
           </dl>
           {hasDetails(exam) && <MessagesPart link={link} exam={exam} />}
         </div>

@@ -22,6 +22,7 @@ export function UnreadNotices({link}: {link: Link}) {
   const [reply] = useReply<{exams: Row[]}>(link, path, ({kind}) =>
     /^(Message|ReadAccepted|Signed)/.test(kind),
   );
+  const isAtHospital = ['requester', 'technologist'].includes(link.role);
   const announced = useRef(new Map<string, number>());
   const [alerted, setAlerted] = useState('');
   useMessages(link, (message) => {
@@ -40,7 +41,9 @@ export function UnreadNotices({link}: {link: Link}) {
       notify({
         key: prefix + exam,
         exam,
-        text: `${trCount('thread_count', unread)} · ${exam} · ${placeName(establishment)}`,
+        text: [trCount('thread_count', unread), exam, !isAtHospital && placeName(establishment)]
+          .filter(Boolean)
+          .join(' · '),
       });
     }
     announced.current = counts;

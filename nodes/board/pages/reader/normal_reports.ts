@@ -416,6 +416,9 @@ export function normalReportFor(exam: {protocol?: string; modality?: string; reg
   const modality = exam.modality === 'DX' ? 'CR' : exam.modality;
   const family = protocolFamily(exam.protocol ?? '');
   const region = exam.region === 'unknown' ? '' : exam.region;
+  // If the protocol is for another region than the exam, either text could describe what was not imaged.
+  const own = normalReports.filter((one) => one.protocols.includes(family));
+  if (region && own.length > 0 && !own.some((one) => one.region === region)) return undefined;
   const candidates = normalReports.filter(
     (one) => one.modality === modality && (!region || one.region === region),
   );

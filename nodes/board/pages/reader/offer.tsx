@@ -35,6 +35,8 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
     run(() => command('accept_offer', 'reader', base));
   };
   const decline = (reason: string) => run(() => command('decline_offer', 'reader', {...base, reason}));
+  // The waiting room withdraws the offer of a reader who pauses.
+  const pause = () => run(() => command('set_reader', 'reader', {mode: 'away'}));
   useKeys([
     {key: 'a', label: tr('accept'), run: accept, isUnasked: true},
     {key: 'd', label: tr('decline'), run: () => setIsDeclining(true), isUnasked: true},
@@ -69,6 +71,7 @@ export function Offer({link, offer, isCompact, onAccept}: OfferProps) {
           <kbd aria-hidden>A</kbd>
         </button>
         <Button label={tr('decline')} hint="d" onClick={() => setIsDeclining(true)} />
+        {!isCompact && <Button label={tr('pause')} kind="quiet" onClick={pause} />}
         {left > 0 && <span className="soft number">{tr('offered_left', left)}</span>}
         {state.text && <Trouble text={state.text} />}
       </div>

@@ -73,6 +73,12 @@ export function ReportField(props: ReportFieldProps) {
   }, [chosen]);
 
   const toNormal = normal && normalEdit(text, normal);
+  const insertNormal = () => {
+    if (!toNormal) return;
+    applyEdit(area(), toNormal);
+    const {value} = area();
+    if (/CONCLUSION :\s*$/.test(value)) select(area(), {start: value.length, end: value.length});
+  };
   const normalLabel = tr(isBlank(text) || !text.trim() ? 'editor_normal' : 'editor_rest_normal');
   const openList = () => setIsListOpen(true);
   useKeys([{key: 'm', label: tr('phrases_title'), run: openList}]);
@@ -112,7 +118,7 @@ export function ReportField(props: ReportFieldProps) {
             title={tr('editor_normal_how')}
             isSmall
             disabled={!toNormal}
-            onClick={() => toNormal && applyEdit(area(), toNormal)}
+            onClick={insertNormal}
           />
         )}
       </div>

@@ -69,7 +69,7 @@ TEST_F(Printing, NamesThePatientTheSideAndTheSigner) {
             "Née le 29/02/1980  ·  IPP 88123  ·  Examen MRS-7K2Q  ·  CÔTÉ GAUCHE");
   EXPECT_EQ(report.first(PrintedPart::side).label, "CÔTÉ GAUCHE");
   EXPECT_EQ(report.first(PrintedPart::signature).text,
-            "RPPS 10000000001\nSigné le 14/03/2026 à 13:05");
+            "RPPS 10000000001\nSigné le 14/03/2026 à 13:05 (heure locale)");
   EXPECT_EQ(report.first(PrintedPart::metadata).text, "Compte rendu MRS-7K2Q") << "a tab's title";
 }
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {placeName, setPlaceNames, trCount} from 'pages/common/labels';
+import {loadCatalogue, placeName, setPlaceNames, trCount, withStateLabels} from 'pages/common/labels';
 import {patientAge, patientName} from 'pages/common/patient';
 import {age} from 'pages/common/time';
 
@@ -27,4 +27,9 @@ test("the directory's display name comes before a guessed one", () => {
 
 test('French counts of one take the singular', () => {
   assert.equal(trCount('too_long', 1), 'Texte trop long d’un caractère');
+});
+
+test('a refusal names a state in French, and leaves other capitals alone', () => {
+  loadCatalogue({state: {DELIVERED: {fr: 'remis', en: 'delivered'}}});
+  assert.equal(withStateLabels('MARTIN : l’examen est DELIVERED'), 'MARTIN : l’examen est remis');
 });

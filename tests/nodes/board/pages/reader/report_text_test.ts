@@ -33,7 +33,8 @@ test('a protocol has its own template in any version, unless the exam is of anot
   assert.equal(first({protocol: 'EP-TDM v9', modality: 'CT', region: 'chest'}), 'Artères pulmonaires');
   assert.equal(first({protocol: 'EP-TDM v2', modality: 'CT'}), 'Artères pulmonaires');
   assert.equal(first({protocol: 'LOCAL', modality: 'CT', region: 'chest'}), 'Parenchyme pulmonaire');
-  assert.equal(first({protocol: 'POLYTRAUMA v4', modality: 'CT', region: 'head'}), 'Parenchyme');
+  assert.equal(first({protocol: 'POLYTRAUMA v4', modality: 'CT', region: 'head'}), undefined);
+  assert.equal(first({protocol: 'CRANE-TDM v2', modality: 'CT', region: 'neck'}), undefined);
   assert.equal(first({modality: 'DX', region: 'chest'}), 'Poumons');
   assert.equal(first({modality: 'CT'}), undefined);
   assert.equal(first({protocol: 'CRANE-TDM v2', modality: 'US', region: 'head'}), undefined);
