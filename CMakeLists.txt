@@ -114,7 +114,7 @@ vigie_module(nodes/audit DEPS messages/types ops/telemetry PRIVATE_DEPS messages
              actors/core/search EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json Threads::Threads)
 # Reports as PDF. Only the program links Pango, Cairo and qpdf; the module runs it.
 vigie_module(nodes/pdf DEPS messages/types actors/core/delivery)
-vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf EXTERNAL PkgConfig::pdf PkgConfig::pugixml)
+vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf ops/telemetry EXTERNAL PkgConfig::pdf PkgConfig::pugixml)
 # From HL7 messages to commands, and the MLLP sockets that carry them.
 vigie_module(nodes/hospital FOLDERS plan intake
              DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery

@@ -10,13 +10,14 @@
 #include <string>
 
 #include "nodes/pdf/program/pdfa.hpp"
+#include "ops/telemetry/version.hpp"
 
 namespace vigie::pdf {
 namespace {
 
 constexpr char usage[] =
     "vigie-pdf renders reports as PDF for vigied and vigie-board, which run it themselves.\n"
-    "It takes no options. See ops/docs/report-document.md.\n";
+    "It takes only --help and --version. See ops/docs/report-document.md.\n";
 
 /// Dispatching has priority, and the process ends even if its caller has died. A core file would
 /// hold patient data, and these variables would change the choice of fonts.
@@ -59,6 +60,10 @@ Result<std::string> render_input() {
 }  // namespace vigie::pdf
 
 int main(int count, char** arguments) {
+  if (count == 2 && std::string(arguments[1]) == "--version") {
+    std::puts(("vigie-pdf " + vigie::telemetry::version()).c_str());
+    return EX_OK;
+  }
   if (count > 1 || ::isatty(STDIN_FILENO)) {
     std::fputs(vigie::pdf::usage, stdout);
     return count == 2 && std::string(arguments[1]) == "--help" ? EX_OK : EX_USAGE;
