@@ -178,7 +178,7 @@ class Keys(demo.Case):
         with open(path, encoding="utf-8") as file:
             text = file.read()
         with open(path, "w", encoding="utf-8") as file:
-            file.write(text.replace('name = "ch-gap"\nlegal', f'name = "ch-gap"\n{self.VIEWER}\nlegal', 1))
+            file.write(text.replace('"ch-gap"\ndisplay', f'"ch-gap"\n{self.VIEWER}\ndisplay', 1))
         self.nodes.start()
         demo.wait_until("the level and all of the file",
                         lambda: self.VIEWER in self.nodes.vigie("directory", "show", code=None))
