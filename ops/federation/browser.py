@@ -20,6 +20,7 @@ class Browser:
         options: Any = webdriver.ChromeOptions()
         for word in QUIET:
             options.add_argument(word)
+        options.add_argument("--force-prefers-reduced-motion")  # without a GPU, animations take a whole core
         if trusted_key:
             options.add_argument("--ignore-certificate-errors-spki-list=" + trusted_key)
         if os.geteuid() == 0:

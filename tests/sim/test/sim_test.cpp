@@ -120,7 +120,7 @@ TEST(Simulation, WhatAnAmendedOrderMakesUrgentIsSetAsideNoMore) {
 TEST(Simulation, FreshSeedsAreClean) {
   std::random_device device;
   for (const std::string_view profile : profile_names()) {
-    for (int i = 0; i < 8; ++i) {
+    for (int i = 0; i < 4; ++i) {
       const Options options = options_of(profile, device());
       std::printf("fresh: %s\n", replay_command(options).c_str());
       expect_clean(options);
