@@ -353,7 +353,7 @@ class Api(demo.Case):
         self.assertGreater(printed["javascript"].count(" REQUESTED true "), 50)
 
         login, browser = {"name": "régulateur 4", "password": PASSWORD}, Board(self.address)
-        key = self.ok(browser, "POST enrol", login)["public"]
+        key = shlex.split(self.ok(browser, "POST enrol", login)["command"])[4]  # it may start with a dash
         mine = {"Dr A. MARTIN": login["name"], "PUBLIC KEY": key, "2027-12-31": "2099-12-31"}
         self.nodes.vigie(*(mine.get(word, word) for word in shlex.split(blocks[""])[1:]), patience=PATIENCE)
         self.ok(browser, "POST login", login)
