@@ -66,7 +66,7 @@ components:
       properties:
         as_of: {$ref: LogIndex}
         now: {$ref: Timestamp}
-        binds: {type: boolean, description: "Somebody is on the roster now, so other readers get no offers."}
+        binds: {type: boolean, description: "A reader is on the roster now, so other readers get no offers."}
         understaffed:
           type: array
           items:

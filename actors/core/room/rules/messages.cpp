@@ -87,7 +87,7 @@ Answer on_post_message(Context& ctx, const PostMessage& command) {
   }
   Exam& exam = ctx.state.edit_exam(found.id);
   exam.messages.push_back({command.message, ctx.by, ctx.role, command.to, ctx.at, command.text});
-  // A reader's note is for whoever reads the exam after them.
+  // A reader's note is for the exam's next reader.
   const bool is_note =
       ctx.role == Role::reader && command.to == Role::reader && exam.reader == ctx.by;
   if (is_note) exam.messages.back().read.push_back({ctx.by, ctx.at});

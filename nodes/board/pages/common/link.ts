@@ -47,7 +47,7 @@ export function personalKey(name: string) {
  * Asks the board. Rejects with `Refused`; `unreachable` when it does not answer.
  * @param path behind /api/v1/
  * @param body makes it a POST
- * @param person empty: whoever is logged in
+ * @param person empty: the person who is logged in
  */
 export async function call<T = Json>(
   path: string,

@@ -33,5 +33,5 @@ export interface LinkState {
   majority: boolean; // false: the centre is out of service
   since: number; // since when, UTC in ms
   heldUntil: number; // what is in hand is nobody else's until then, by performance.now(); 0: not
-  lost: string; // why this desk is no longer this page's; empty: it is
+  lost: string; // why the page lost its session; empty: it has not
 }
