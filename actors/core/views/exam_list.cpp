@@ -83,7 +83,7 @@ Choice with_words(const View& v, const std::string& words) {
   };
 }
 
-/// "tasks": what somebody has to do, "open": what has no report yet, "late": and should have one,
+/// "tasks": exams with an open task, "open": what has no report yet, "late": and should have one,
 /// "left", "mine": what the viewer wrote of and something came of since, "messages": what has one
 /// unread for them. Null: `filter` names nothing that there is or could be.
 Choice choice_of(const View& v, const std::string& filter, const Viewer& viewer) {

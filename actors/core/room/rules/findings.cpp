@@ -1,5 +1,5 @@
 // What AI engines say: kept beside the report, raising an exam up to the finding's ceiling, never
-// lowering it, and not more often than its engine may (domain A1 to A3).
+// lowering it, and not more often than its engine may (rules A1 to A3).
 #include <algorithm>
 #include <optional>
 #include <utility>
