@@ -1,0 +1,43 @@
+// A table to be written as CSV or XLSX. A text cell stays text in a spreadsheet: it keeps its
+// leading zeros and is never evaluated as a formula.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "messages/types/result.hpp"
+
+namespace vigie::sheets {
+
+/// Empty, UTF-8 text, or a number.
+using Value = std::variant<std::monostate, std::string, std::int64_t, double>;
+
+struct Table {
+  std::string name;  ///< of its worksheet: at most 31 characters, and none of []:*?/ or backslash
+  std::vector<std::vector<Value>> rows;  ///< the first is the header
+};
+
+enum class Format : std::uint8_t { csv, xlsx };
+/// By the extension, in any case. Nothing: it is neither .csv nor .xlsx.
+std::optional<Format> format_of(std::string_view file_name);
+
+enum class CsvStyle : std::uint8_t {
+  french,   ///< for a spreadsheet: byte-order mark, semicolons, decimal commas
+  english,  ///< for a spreadsheet: byte-order mark, commas
+  plain     ///< for R or pandas: RFC 4180; only text that would be a formula gets an apostrophe
+};
+
+/// An apostrophe precedes text that a spreadsheet would read as a number, a date or a formula.
+std::string write_csv(const Table& table, CsvStyle style);
+/// Removes the apostrophes that write_csv() added to a cell.
+std::string without_text_marks(std::string_view cell);
+
+/// The bytes of a workbook with one worksheet for each table. Uses temporary files.
+/// @errors Errc::bad_value: a name, a text or a table that XLSX cannot hold. Errc::io_error.
+Result<std::string> write_xlsx(const std::vector<Table>& tables);
+
+}  // namespace vigie::sheets

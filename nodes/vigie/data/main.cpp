@@ -1,0 +1,18 @@
+// `vigie-data`: the subcommands that `vigie` forwards (nodes/vigie/data_subcommands.hpp). They are
+// a program of their own so that `vigie` does not load their libraries.
+#include <CLI/CLI.hpp>
+
+#include "nodes/vigie/common/program.hpp"
+#include "ops/telemetry/version.hpp"
+
+int main(int argc, char** argv) {
+  using namespace vigie::cli;
+  CLI::App app{
+      "The subcommands of `vigie` for spreadsheets, staffing advice and research data.\n"
+      "`vigie` runs this program for them; there is no need to run it directly.",
+      "vigie"};
+  begin_program(app, "vigie-data " + vigie::telemetry::version());
+  Globals globals;
+  int code = Exit::ok;
+  return run_program(app, globals, code, argc, argv);
+}
