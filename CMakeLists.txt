@@ -43,6 +43,9 @@ pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)
 pkg_check_modules(pdf REQUIRED IMPORTED_TARGET pangocairo fontconfig freetype2 libqpdf)
+pkg_check_modules(spreadsheets REQUIRED IMPORTED_TARGET liborcus-0.17 libzip xlsxwriter)
+find_library(CSV_LIBRARY csv REQUIRED)
+pkg_check_modules(ical REQUIRED IMPORTED_TARGET libical)
 enable_testing()
 
 # Messages: value types, the wire format, calendars and HL7. None of them does I/O.
@@ -148,6 +151,11 @@ include(VigieSamples)
 vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors/core/kpi actors/core/replica
              storage/rocks)
 vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/admin nodes/vigie/journal)
+
+# Spreadsheets, and the subcommands that `vigie` leaves to `vigie-data`. Neither vigied nor vigie links any of it.
+vigie_module(nodes/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets ${CSV_LIBRARY})
+vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
+              DEPS nodes/vigie/common nodes/sheets ops/telemetry)
 
 # The web board: a client of the nodes that serves browsers.
 vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL ZLIB::ZLIB)
@@ -343,7 +351,7 @@ set(hot messages_types messages_codec messages_hl7 actors_core_routing actors_co
         nodes_site storage_journal storage_memory storage_wal storage_rocks storage_search tests_verify_linear tests_sim
         tests_sim_night)
 list(TRANSFORM hot PREPEND vigie_)
-vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie_nodes_vigie_.*|vigie-scenarios)$"
+vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie-data|vigie_nodes_vigie_.*|vigie-scenarios)$"
               UNOPTIMISED vigie-pdf vigie-hl7 vigie-forge vigie-journal-dump vigie-fuzz-seeds vigie-example)
 if(VIGIE_OPTIMISE)
   set(room messages/types messages/codec actors/core/room storage/journal)

@@ -7,8 +7,8 @@ include(GNUInstallDirs)
 set(doc "${CMAKE_INSTALL_DATAROOTDIR}/doc/vigie")
 set(packaging "${CMAKE_SOURCE_DIR}/ops/packaging")
 
-install(TARGETS vigied vigie vigie-board vigie-pacs vigie-pdf RUNTIME COMPONENT vigie)
-foreach(program vigied vigie vigie-board vigie-pacs vigie-pdf)
+install(TARGETS vigied vigie vigie-data vigie-board vigie-pacs vigie-pdf RUNTIME COMPONENT vigie)
+foreach(program vigied vigie vigie-data vigie-board vigie-pacs vigie-pdf)
   target_link_options(${program} PRIVATE LINKER:-z,relro,-z,now)
 endforeach()
 install(FILES "${packaging}/vigied.service" "${packaging}/vigie-board.service" "${packaging}/vigie-pacs.service"
