@@ -25,6 +25,8 @@ struct Timing {
   Millis heartbeat{50};
   Millis election_min{300}, election_max{600};
   Millis site_unreachable_after{2000};
+  Millis work_alone_after{60'000};  ///< without service, before the local room may open
+  Millis return_after{60'000};      ///< of uninterrupted service, before its exams are handed over
   bool operator==(const Timing&) const = default;
 };
 /// The design's timings for `profile`.
@@ -86,6 +88,14 @@ struct SiteSettings {
 
 /// The folder of the audit trail.
 std::filesystem::path audit_dir(const SiteSettings& site);
+/// What a centre stores while it works alone. It is beside `data_dir`, so that it stays when that
+/// folder is replaced.
+std::filesystem::path local_dir(const std::filesystem::path& data_dir);
+inline std::filesystem::path local_dir(const SiteSettings& site) {
+  return local_dir(site.data_dir);
+}
+/// The local room's journal, inside local_dir(). It exists only while there is a local room.
+std::filesystem::path local_room_dir(const std::filesystem::path& data_dir);
 
 /// Reads and checks `path`. Paths in the result that were relative begin at the file's folder.
 /// @errors Errc::not_found: no such file. Errc::bad_configuration: all problems at once, a line

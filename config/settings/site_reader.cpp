@@ -57,6 +57,8 @@ void read_timing(TableReader& reader, Timing& timing) {
   reader.duration("election_min", timing.election_min, 100_ms, 60_s);
   reader.duration("election_max", timing.election_max, 200_ms, 120_s);
   reader.duration("site_unreachable_after", timing.site_unreachable_after, 500_ms, 60_s);
+  reader.duration("work_alone_after", timing.work_alone_after, 1_s, 1_h);
+  reader.duration("return_after", timing.return_after, 1_s, 1_h);
   // Raft, section 5.6: broadcast time well below the election time-out, and a spread that ends
   // ties.
   if (timing.election_min < timing.heartbeat * 3) {
@@ -214,6 +216,14 @@ std::filesystem::path audit_dir(const SiteSettings& site) {
   if (!site.audit.dir.empty()) return site.audit.dir;
   const auto& data = site.data_dir;
   return (data.has_filename() ? data : data.parent_path()).string() + ".audit";
+}
+
+std::filesystem::path local_dir(const std::filesystem::path& data_dir) {
+  return (data_dir.has_filename() ? data_dir : data_dir.parent_path()).string() + ".local";
+}
+
+std::filesystem::path local_room_dir(const std::filesystem::path& data_dir) {
+  return local_dir(data_dir) / "room";
 }
 
 Result<SiteSettings> load_site(const std::filesystem::path& path) {

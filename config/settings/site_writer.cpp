@@ -46,6 +46,13 @@ void write_timing(TomlWriter& out, const SiteSettings& site) {
   out.text("election_min", duration_text(site.timing.election_min));
   out.text("election_max", duration_text(site.timing.election_max));
   out.text("site_unreachable_after", duration_text(site.timing.site_unreachable_after));
+  // Left out by default, because earlier releases refuse the keys.
+  if (site.timing.work_alone_after != usual.work_alone_after) {
+    out.text("work_alone_after", duration_text(site.timing.work_alone_after));
+  }
+  if (site.timing.return_after != usual.return_after) {
+    out.text("return_after", duration_text(site.timing.return_after));
+  }
 }
 
 void write_limits(TomlWriter& out, const SiteLimits& limits) {

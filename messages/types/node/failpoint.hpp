@@ -58,6 +58,9 @@
   X(room_install_after, "room_install.after") X(gap_found, "gap.found")                        \
   X(gap_fetched, "gap.fetched") X(gap_closed, "gap.closed")                                    \
   X(leading_begun, "leading.begun")                                                            \
+  /* actors/host/rooms: the local room and its return */                                       \
+  X(local_created, "local.created") X(local_moved, "local.moved")                              \
+  X(local_imported, "local.imported") X(local_emptied, "local.emptied")                        \
   /* nodes/site/guard_file: the file beside the data folder */                                 \
   X(guard_before, "guard.before") X(guard_opened, "guard.opened")                              \
   X(guard_written, "guard.written") X(guard_synced, "guard.synced")                            \
@@ -85,6 +88,11 @@ constexpr std::string_view name_of(Failpoint point) {
 
 /// Those of the guard file, which no journal knows: its own test dies at each.
 constexpr bool is_of_guard_file(Failpoint point) { return point >= Failpoint::guard_before; }
+
+/// Those that only a centre with a local room reaches: its own test dies at each.
+constexpr bool is_of_local_room(Failpoint point) {
+  return point >= Failpoint::local_created && point <= Failpoint::local_emptied;
+}
 
 using FailpointHook = void (*)(Failpoint);
 /// Set by tests only, while no thread runs that may reach a failpoint. It may throw.

@@ -142,6 +142,7 @@ TEST(CrashMatrixFloor, EveryFailpointIsReachedInEveryRoleThatCanReachIt) {
   telemetry::start_log(telemetry::LogLevel::info, "");
   for (std::size_t i = 0; i < failpoint_count; ++i) {
     if (is_of_guard_file(static_cast<Failpoint>(i))) continue;
+    if (is_of_local_room(static_cast<Failpoint>(i))) continue;
     bool in_some_role = false;
     for (const CrashRole role : crash_roles) {
       const CrashPlace place{static_cast<Failpoint>(i), role};
