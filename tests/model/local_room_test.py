@@ -1,0 +1,120 @@
+#!/usr/bin/env python3
+"""The model of the local room has no violation with all its rules, and has one without any single rule.
+
+With -v, prints the size of each scenario and the shortest trace to each violation.
+"""
+import collections
+import sys
+import unittest
+
+sys.dont_write_bytecode = True
+from local_room import RULES, Model, Scenario, State  # noqa: E402
+
+SCENARIOS = {s.name: s for s in (
+    Scenario("proposal in flight", ("complete",), 1, {"kill", "in_flight"}),
+    Scenario("ready elsewhere", ("order", "complete"), 1, {"kill", "pacs"}),
+    Scenario("second cut", ("complete",), 1, {"delayed_import", "read_here", "lost_ack"}),
+    Scenario("two entries", ("complete",), 2, {"lost_ack"}),
+    Scenario("addenda", ("complete",), 1, {"addendum", "correct", "delayed_import"}),
+    Scenario("stored report", ("complete",), 1, {"held_here"}),
+    Scenario("change", ("complete", 1), 1, {"read_here"}),
+    Scenario("two changes", ("order", 1, 2), 1, {"delayed_import"}),
+    Scenario("change before images", ("order", 1, "complete", 2), 1, set()),
+    Scenario("changes at two entries", ("order", 1, 2), 2, set()),
+    Scenario("cancellation", ("complete", "cancel"), 1, {"read_here"}),
+    Scenario("decisions elsewhere", ("order", "complete"), 1, {"cancel", "change"}),
+)}
+
+Result = collections.namedtuple("Result", "violation trace states stuck")
+
+
+def search(model):
+    """Breadth first, so the trace is a shortest one. `stuck` counts the states that can never settle."""
+    parents, sources, queue = {State(): None}, collections.defaultdict(list), collections.deque([State()])
+    while queue:
+        state = queue.popleft()
+        for step, after in model.moves(state):
+            sources[after].append(state)
+            if after in parents:
+                continue
+            parents[after] = (step, state)
+            if violation := model.violation(after):
+                return Result(violation, trace_to(after, parents), len(parents), None)
+            queue.append(after)
+    todo = [state for state in parents if model.is_settled(state)]
+    can_settle = set(todo)
+    while todo:
+        for source in sources[todo.pop()]:
+            if source not in can_settle:
+                can_settle.add(source)
+                todo.append(source)
+    return Result(None, [], len(parents), len(parents) - len(can_settle))
+
+
+def trace_to(state, parents):
+    steps = []
+    while parents[state]:
+        step, state = parents[state]
+        steps.insert(0, step)
+    return steps
+
+
+# For each rule: a scenario that needs it, words of the violation, and the length of the shortest trace.
+WITHOUT = {
+    "single_entry": ("two entries", "two readings", 9),
+    "known_order": ("ready elsewhere", "two readings", 10),
+    "in_doubt": ("proposal in flight", "two readings", 10),
+    "restart_doubts_all": ("proposal in flight", "two readings", 11),
+    "copy_index": ("ready elsewhere", "two readings", 12),
+    "list_dropped": ("proposal in flight", "two readings", 14),
+    "messages_follow": ("second cut", "two readings", 10),
+    "stored_applied": ("change", "does not see a change", 5),
+    "stored_first": ("two changes", "change was lost", 7),
+    "replay_before_import": ("change before images", "change was lost", 11),
+    "replay_conflict": ("changes at two entries", "change was lost", 7),
+    "mark": ("proposal in flight", "two readings", 11),
+    "mark_ends_final": ("second cut", "two readings", 12),
+    "mark_ends_delivery": ("addenda", "last message", 12),
+    "remove_after_import": ("proposal in flight", "acknowledged order", 6),
+    "remove_unchanged": ("ready elsewhere", "acknowledged order", 8),
+    "revision": ("two changes", "change was lost", 11),
+    "newer_import": ("ready elsewhere", "acknowledged order", 9),
+    "import_changes": ("change before images", "or its images", 12),
+    "import_conflict": ("changes at two entries", "change was lost", 10),
+    "import_tasks": ("change", "another identity", 11),
+    "late_if_signed": ("proposal in flight", "two current reports", 11),
+    "late_if_changed": ("decisions elsewhere", "was lost without a task", 12),
+    "late_addendum": ("addenda", "had not seen", 14),
+    "final_after_import": ("proposal in flight", "never got the current report", 11),
+    "late_task": ("proposal in flight", "no task", 14),
+    "late_notice": ("proposal in flight", "was not told", 14),
+    "stored_report_preliminary": ("stored report", "two readings", 8),
+}
+
+
+def show(text):
+    if "-v" in sys.argv:
+        print(text)
+
+
+class LocalRoomModel(unittest.TestCase):
+    def test_all_rules_give_no_violation_and_every_state_can_settle(self):
+        for name, scenario in SCENARIOS.items():
+            with self.subTest(name):
+                result = search(Model(scenario))
+                show(f"{name}: {result.states} states")
+                self.assertIsNone(result.violation, " > ".join(result.trace))
+                self.assertEqual(result.stuck, 0)
+
+    def test_each_rule_is_needed(self):
+        self.assertEqual(set(WITHOUT), set(RULES))
+        for rule, (scenario, words, steps) in WITHOUT.items():
+            with self.subTest(rule):
+                result = search(Model(SCENARIOS[scenario], without=[rule]))
+                show(f"without {rule}: {result.violation}\n  " + "\n  ".join(result.trace))
+                self.assertIn(words, result.violation or "no violation")
+                self.assertEqual(len(result.trace), steps, " > ".join(result.trace))
+
+
+if __name__ == "__main__":
+    unittest.main()
