@@ -9,9 +9,9 @@ import sys
 
 sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
-sys.path[:0] = [str(HERE), str(HERE.parent / "system")]
+sys.path[:0] = [str(HERE)]
 import demo  # noqa: E402
-from wide_area import HOST, WideArea  # noqa: E402
+from federation.wide_area import HOST, WideArea  # noqa: E402
 
 SITES = ("lyon", "bordeaux", "marseille")
 

@@ -8,8 +8,8 @@ import time
 import unittest
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
-from wide_area import HOST, WideArea  # noqa: E402
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "ops"))
+from federation.wide_area import HOST, WideArea  # noqa: E402
 
 ROUND_TRIP = 0.04
 
