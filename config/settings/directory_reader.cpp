@@ -190,6 +190,8 @@ class DirectoryReader {
     r.text("phone", site.phone, 0, limits::name_bytes);
     r.public_key("node_key", site.node_key);
     r.boolean("draining", site.draining);
+    r.choice("works_alone", site.works_alone,
+             {{"confirm", WorksAlone::confirm}, {"automatic", WorksAlone::automatic}});
     sites_.add(r, site.name, site.id);
     once_.add(r, "code", site.code);
   }

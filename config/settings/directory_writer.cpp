@@ -64,6 +64,7 @@ void write_sites(TomlWriter& out, const Directory& d) {
     out.tables_if("post", enrolled).text_if("phone", site.phone);
     if (site.node_key != PublicKey{}) out.text("node_key", text_of(site.node_key));
     if (site.draining) out.boolean("draining", true);
+    if (site.works_alone != WorksAlone::confirm) out.text("works_alone", name_of(site.works_alone));
   }
   for (const Calendar& calendar : d.calendars) {
     out.item("calendar").number("id", calendar.id.value).text("name", calendar.name);

@@ -15,6 +15,7 @@ void put(const Hello& from, ClientBody to) {
   out.setVersionMin(from.version_min);
   out.setVersionMax(from.version_max);
   out.setProgram(text(from.program));
+  out.setRoom(from.room);
 }
 
 void put(const ClientRequest& from, ClientBody to) {
@@ -66,6 +67,7 @@ void take(schema::Hello::Reader from, Hello& to) {
   to.version_min = from.getVersionMin();
   to.version_max = from.getVersionMax();
   to.program = take_name(from.getProgram(), "program");
+  to.room = from.getRoom();
 }
 
 /// No hospital is to get a report that says nothing.

@@ -479,6 +479,109 @@ void put(const NoteFinding& from, CommandSlot to) { write(from, to.initNoteFindi
 
 void take(s::NoteFinding::Reader from, NoteFinding& to) { read(from, to); }
 
+void put(const FoundLocalRoom& from, CommandSlot to) {
+  auto out = to.initFoundLocalRoom();
+  out.setRoom(from.room);
+  write(from.directory, out.initDirectory());
+  write_bits(from.patient_secret, out.initPatientSecret());
+  out.setUtcOffsetMs(from.utc_offset.value);
+  out.setLastSequence(from.last_sequence);
+}
+
+void take(s::FoundLocalRoom::Reader from, FoundLocalRoom& to) {
+  to.room = from.getRoom();
+  read(from.getDirectory(), to.directory);
+  to.patient_secret = take_bits(from.getPatientSecret());
+  to.utc_offset = {from.getUtcOffsetMs()};
+  to.last_sequence = from.getLastSequence();
+}
+
+void put(const ReadHere& from, CommandSlot to) {
+  auto out = to.initReadHere();
+  out.setExam(from.exam.value);
+  out.setReason(text(from.reason));
+  out.setRecord(data(from.record));
+}
+
+void take(s::ReadHere::Reader from, ReadHere& to) {
+  to.exam = {from.getExam()};
+  to.reason = take_name(from.getReason(), "reason");
+  to.record = take_data(from.getRecord(), limits::entry_bytes, "record");
+}
+
+void put(const MoveExams& from, CommandSlot to) {
+  write_ids(from.exams, to.initMoveExams().initExams(count(from.exams)));
+}
+
+void take(s::MoveExams::Reader from, MoveExams& to) {
+  read_ids(from.getExams(), limits::returned_exams_count, "exams", to.exams);
+}
+
+void put(const ImportExams& from, CommandSlot to) {
+  auto records = to.initImportExams().initRecords(count(from.records));
+  for (unsigned i = 0; i < records.size(); ++i) records.set(i, data(from.records[i]));
+}
+
+void take(s::ImportExams::Reader from, ImportExams& to) {
+  read_list(from.getRecords(), limits::returned_exams_count, "records", to.records,
+            [](capnp::Data::Reader item, std::string& record) {
+              record = take_data(item, limits::large_entry_bytes, "records");
+            });
+}
+
+void put(const RemoveExams& from, CommandSlot to) {
+  auto out = to.initRemoveExams();
+  write_list(from.exams, out.initExams(count(from.exams)), [](const RemovedExam& one, auto slot) {
+    slot.setExam(one.exam.value);
+    write_bits(one.hash, slot.initHash());
+  });
+  write_ids(from.reports, out.initReports(count(from.reports)));
+}
+
+void take(s::RemoveExams::Reader from, RemoveExams& to) {
+  read_list(from.getExams(), limits::returned_exams_count, "exams", to.exams,
+            [](s::RemovedExam::Reader item, RemovedExam& one) {
+              one = {{item.getExam()}, take_bits(item.getHash())};
+            });
+  read_ids(from.getReports(), limits::returned_exams_count, "reports", to.reports);
+}
+
+void put(const NoteRefusedMessage& from, CommandSlot to) {
+  auto out = to.initNoteRefusedMessage();
+  out.setExam(from.exam.value);
+  out.setText(text(from.text));
+}
+
+void take(s::NoteRefusedMessage::Reader from, NoteRefusedMessage& to) {
+  to.exam = {from.getExam()};
+  to.text = take_text(from.getText(), limits::message_bytes, "text");
+}
+
+void put(const PublishRoster& from, CommandSlot to) {
+  auto out = to.initPublishRoster();
+  out.setVersion(from.version);
+  auto removed = out.initRemoved(count(from.removed));
+  for (unsigned i = 0; i < removed.size(); ++i) removed.set(i, from.removed[i]);
+  write_list(from.added, out.initAdded(count(from.added)), write_shift);
+}
+
+void take(s::PublishRoster::Reader from, PublishRoster& to) {
+  to.version = from.getVersion();
+  read_ids(from.getRemoved(), limits::roster_count, "removed", to.removed);
+  read_list(from.getAdded(), limits::published_shifts_count, "added", to.added, read_shift);
+}
+
+void put(const SetObjection& from, CommandSlot to) {
+  auto out = to.initSetObjection();
+  write_bits(from.patient, out.initPatient());
+  out.setObjects(from.objects);
+  out.setReason(text(from.reason));
+}
+
+void take(s::SetObjection::Reader from, SetObjection& to) {
+  to = {take_bits(from.getPatient()), from.getObjects(), take_name(from.getReason(), "reason")};
+}
+
 template <class C, class Slot>
 void put_any(const C& from, CommandSlot to, Slot slot) {
   if constexpr (requires { put(from, to); }) {

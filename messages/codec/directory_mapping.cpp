@@ -89,6 +89,7 @@ void put(const Site& from, schema::Site::Builder to) {
   to.setGeneration(from.generation);
   to.setPriority(from.priority);
   write_list(from.enrolled, to.initEnrolled(count(from.enrolled)), write_part);
+  to.setWorksAlone(number<schema::WorksAlone>(from.works_alone));
   if (!from.display_name.empty()) to.setDisplayName(text(from.display_name));
 }
 
@@ -107,6 +108,7 @@ void take(schema::Site::Reader from, Site& to) {
   to.priority = from.getPriority();
   read_list(from.getEnrolled(), posts_count, "site.enrolled", to.enrolled, read_part);
   to.display_name = take_name(from.getDisplayName(), "site.displayName");
+  to.works_alone = take_enum(from.getWorksAlone(), WorksAlone::automatic, WorksAlone::confirm);
 }
 
 void put(const LegalEntity& from, schema::LegalEntity::Builder to) {
@@ -492,6 +494,12 @@ void write(const Directory& from, schema::Directory::Builder to) {
   write_list(from.protocols, to.initProtocols(count(from.protocols)), write_item);
   write_list(from.engines, to.initEngines(count(from.engines)), write_item);
   write_list(from.roster, to.initRoster(count(from.roster)), write_shift);
+  if (!from.swaps.empty()) {
+    write_list(from.swaps, to.initSwaps(count(from.swaps)), [](const RosterSwap& swap, auto slot) {
+      write_shift(swap.before, slot.initBefore());
+      write_shift(swap.after, slot.initAfter());
+    });
+  }
   put(from.rules, to.initRules());
 }
 
@@ -511,6 +519,11 @@ void read(schema::Directory::Reader from, Directory& to) {
   read_list(from.getProtocols(), directory_items_count, "protocols", to.protocols, read_item);
   read_list(from.getEngines(), limits::engines_count, "engines", to.engines, read_item);
   read_list(from.getRoster(), limits::roster_count, "roster", to.roster, read_shift);
+  read_list(from.getSwaps(), limits::roster_count, "swaps", to.swaps,
+            [](schema::RosterSwap::Reader item, RosterSwap& swap) {
+              read_shift(item.getBefore(), swap.before);
+              read_shift(item.getAfter(), swap.after);
+            });
   if (from.hasRules()) take(from.getRules(), to.rules);
 }
 

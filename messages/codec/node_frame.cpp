@@ -25,6 +25,7 @@ void put(const Welcome& from, NodeBody to) {
   out.setKeyRole(number<schema::Role>(from.key_role));
   out.setKeyUntil(from.key_until.value);
   out.setNodeLevel(from.node_level.value);
+  out.setRoom(from.room);
   if (from.centres.empty()) return;
   write_list(from.centres, out.initCentres(count(from.centres)),
              [](const CentreKeys& centre, auto slot) {
@@ -100,6 +101,12 @@ void put(const CentreNews& from, NodeBody to) {
   auto out = to.initNews();
   out.setHasLeader(from.has_leader);
   out.setSince(from.since.value);
+  if (from.local == LocalStatus{}) return;
+  auto local = out.initLocal();
+  local.setState(number<schema::LocalState>(from.local.state));
+  local.setRoom(from.local.room);
+  local.setSince(from.local.since.value);
+  local.setSharedAsOf(from.local.shared_as_of.value);
 }
 
 void put(const UploadAck& from, NodeBody to) {
@@ -131,6 +138,7 @@ void take(schema::Welcome::Reader from, Welcome& to) {
   to.key_role = take_enum(from.getKeyRole(), Role::board, Role::none);
   to.key_until = {from.getKeyUntil()};
   to.node_level = {from.getNodeLevel()};
+  to.room = from.getRoom();
   read_list(from.getCentres(), limits::sites_count, "centres", to.centres,
             [](schema::CentreKeys::Reader item, CentreKeys& centre) {
               centre.site = take_name(item.getSite(), "site");
@@ -198,6 +206,11 @@ void take(schema::QueryReply::Reader from, QueryReply& to) {
 void take(schema::CentreNews::Reader from, CentreNews& to) {
   to.has_leader = from.getHasLeader();
   to.since = {from.getSince()};
+  const auto local = from.getLocal();
+  to.local = {take_enum(local.getState(), LocalState::returning, LocalState::closed),
+              local.getRoom(),
+              {local.getSince()},
+              {local.getSharedAsOf()}};
 }
 
 void take(schema::UploadAck::Reader from, UploadAck& to) {

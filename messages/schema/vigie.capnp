@@ -117,6 +117,10 @@ struct Hello {
 
   program @3 :Text;
   # Name and version, for the node's log.
+
+  room @4 :UInt64;
+  # 0: the shared room. Otherwise CentreNews.local.room: this connection then serves that local room.
+  # Any other id gets the complaint wrong_state.
 }
 
 struct Renew {
@@ -230,6 +234,13 @@ enum QueryKind {
   # The centres, the waiting room by urgency, and which centre reads whose exams. No patient data.
   statistics @18;
   # Turnaround and volume over a period, within the caller's rights. No patient data.
+  local @19;
+  # The state of this centre's local room. With {"confirm": true}: confirms that the centre works
+  # alone. Needs no quorum and no session.
+  workload @20;
+  # Arrival and reading times of past and open exams, without patient or reader identities.
+  research @21;
+  # For an auditor: the pseudonymised export.
 }
 
 struct NodeFrame {
@@ -284,6 +295,8 @@ struct Welcome {
   # When the client's key ends: UTC, ms. 0: never, or not provided.
   nodeLevel @15 :UInt16;
   # The highest level that this node supports. 0: level 8 or below.
+  room @16 :UInt64;
+  # The room that this connection serves, as in Hello.
 }
 
 struct CentreKeys {
@@ -400,6 +413,27 @@ struct CentreNews {
   hasLeader @0 :Bool;
   since @1 :Int64 $means(moment);
   # UTC, in milliseconds: the time as of which this node's data is current. 0 while it is in service.
+  local @2 :LocalStatus;
+  # Also sent when this changes. Absent: the centre has no local room.
+}
+
+enum LocalState {
+  closed @0;
+  awaiting @1;
+  # The centre is cut off, and a person must confirm that it works alone.
+  open @2;
+  returning @3;
+  # The local room takes nothing new, and hands its exams to the shared room.
+}
+
+struct LocalStatus {
+  state @0 :LocalState;
+  room @1 :UInt64;
+  # The id of this opening, for Hello. It is never reused.
+  since @2 :Int64 $means(moment);
+  # UTC, ms: when this state began.
+  sharedAsOf @3 :Int64 $means(moment);
+  # UTC, ms: the time of this node's copy of the shared room.
 }
 
 struct UploadAck {
@@ -508,6 +542,14 @@ struct Command {
     noteStudy @70 :NoteStudy;
     settleStudy @71 :SettleStudy;
     noteFinding @72 :NoteFinding;
+    foundLocalRoom @73 :FoundLocalRoom;
+    readHere @74 :ReadHere;
+    moveExams @75 :MoveExams;
+    importExams @76 :ImportExams;
+    removeExams @77 :RemoveExams;
+    noteRefusedMessage @78 :NoteRefusedMessage;
+    publishRoster @79 :PublishRoster;
+    setObjection @80 :SetObjection;
   }
 }
 
@@ -877,6 +919,14 @@ enum TaskKind {
   # The PACS no longer has a study that is linked to the exam.
   unreadMessage @19;
   # A message on a reported exam has been unread for 30 minutes.
+  phonePreliminary @20;
+  # A report that was signed in a local room went out as preliminary. Phone the hospital.
+  reviewLocal @21;
+  # A reader regulated or steered the exam in a local room.
+  localConflict @22;
+  # A local room and the shared room disagree about the exam. Its notes say on what.
+  refusedMessage @23;
+  # An HL7 message was acknowledged locally, and refused after the return.
 }
 
 struct CloseTask {
@@ -1237,6 +1287,79 @@ struct NoteFinding {
   # The engine's own words.
 }
 
+struct FoundLocalRoom {
+  # From level 9 on, like the next seven. From a node: makes an empty room its local room. Sent again
+  # with the same `room`, it only replaces an older directory.
+  room @0 :UInt64;
+  # The id of this opening: its time, in UTC milliseconds.
+  directory @1 :Directory;
+  patientSecret @2 :Bits128;
+  utcOffsetMs @3 :Int64;
+  # As in the shared room.
+  lastSequence @4 :UInt64;
+  # The highest sequence number of this centre's local exams that the shared room knows.
+}
+
+struct ReadHere {
+  # To a local room: copies an exam of the shared room, or takes a moved local exam back. The answer's
+  # `exam` is the local exam. Its report goes out as preliminary.
+  exam @0 :UInt64 $means(exam);
+  reason @1 :Text;
+  # Required from a person; stored with the exam.
+  record @2 :Data;
+  # Clients leave this empty; the node adds the exam from its copy of the shared room.
+}
+
+struct MoveExams {
+  # From a node, to its local room: these exams are no longer offered or delivered there.
+  exams @0 :List(UInt64) $means(exam);
+  # At most 1,024.
+}
+
+struct ImportExams {
+  # From a node, to the shared room. A record that is not newer than one already imported is ignored.
+  records @0 :List(Data);
+  # At most 1,024. Each is a moved exam with its child exams (ops/docs/format-history.md).
+}
+
+struct RemovedExam {
+  exam @0 :UInt64 $means(exam);
+  hash @1 :Bits128;
+  # Of the export that was imported.
+}
+
+struct RemoveExams {
+  # From a node, to its local room: removes the exams that have not changed since their import.
+  exams @0 :List(RemovedExam);
+  reports @1 :List(UInt64);
+  # Reports without an exam that the shared room has received. At most 1,024 of each.
+}
+
+struct NoteRefusedMessage {
+  # From a node: an HL7 message was acknowledged while its centre worked alone, and refused afterwards.
+  exam @0 :UInt64 $means(exam);
+  text @1 :Text;
+  # Without patient data; at most `details`.
+}
+
+struct PublishRoster {
+  # From the duty head or a site lead: applies an imported roster, whole or not at all.
+  version @0 :UInt32;
+  # Of the directory from which it was computed. Any other gets `stale`.
+  removed @1 :List(UInt16);
+  # Ascending positions in that directory's roster.
+  added @2 :List(Shift);
+  # At most 2,000.
+}
+
+struct SetObjection {
+  # From an auditor: records or withdraws a patient's objection to research use.
+  patient @0 :Bits128;
+  objects @1 :Bool;
+  reason @2 :Text;
+  # Required: the reference of the patient's request.
+}
+
 struct Tick {
   # From the leader: fires the deadlines that are due.
   newLeader @0 :Bool;
@@ -1389,7 +1512,7 @@ struct ExamRef {
   # Names an exam by its id or, if the id is 0, by its hospital's order number.
   id @0 :UInt64 $means(exam);
   # Bits 44 and up: the entry node's site id. Lower bits: that node's sequence number. It is displayed
-  # as an exam number such as `LYS-7K2Q`.
+  # as an exam number such as `LYS-7K2Q`. Bit 43 is set if the exam was created in a local room.
   key @1 :OrderKey;
   patient :group {
     # When the exam is named by its order number: the patient to whom it must belong, as in
@@ -1467,7 +1590,9 @@ struct ExamCard {
   # hospital without a request for a reading, 4194304 another patient's exam has the same order
   # number, 8388608 the hospital requested a higher urgency than it may set (p1 until a regulator
   # decides), 33554432 the order changed after the protocol and the change is not acknowledged
-  # (AckChange).
+  # (AckChange), 134217728 it is or was in a local room, 268435456 its reports go out as preliminary,
+  # 536870912 it is being moved to the shared room, 1073741824 a reader regulated or steered it,
+  # 2147483648 two readers read it.
   establishment @9 :UInt32 $means(establishment);
   placerOrder @10 :Text;
   procedure @11 :Text;
@@ -1606,6 +1731,15 @@ enum EventKind {
   studiesChanged @96;
   # Without an exam: the reply to the query `studies` has changed. The text is the hospital's name.
   doseRecorded @97;
+  examCopied @98;
+  # In a local room: ReadHere.
+  examMoved @99;
+  examImported @100;
+  examRemoved @101;
+  # In a local room: the shared room has the exam now.
+  readTwice @102;
+  # To each reader of an exam that was read twice because a centre was cut off.
+  messageRefused @103;
 }
 
 struct Event {
@@ -1696,6 +1830,14 @@ struct Directory {
   # current value stays. So an older client, which cannot see them, does not switch them off.
   patientSecret @16 :Bits128;
   # Only in the log entry that founds a federation; ignored elsewhere, and never sent to a client.
+  swaps @17 :List(RosterSwap);
+  # From level 9 on: what SetShift changed, the oldest first; at most 8,192. Ignored in applyDirectory.
+}
+
+struct RosterSwap {
+  before @0 :Shift;
+  after @1 :Shift;
+  # As in SetShift.
 }
 
 struct Shift {
@@ -1799,6 +1941,14 @@ struct Site {
   # counted. At most 1,024.
   displayName @13 :Text;
   # From level 9 on: its name on screens and documents.
+  worksAlone @14 :WorksAlone;
+  # From level 9 on.
+}
+
+enum WorksAlone {
+  # How a centre that is cut off opens its local room.
+  confirm @0;
+  automatic @1;
 }
 
 enum PostKind {

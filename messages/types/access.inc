@@ -15,23 +15,23 @@
 //
 // `follows`: may subscribe to the events of the whole waiting room, which are stripped by the same rule.
 // `waiting_room` stands for status, exams, exam, why, readers, directory, roster, incidents, aggregates,
-// kept, search and federation.
+// kept, search, federation and local.
 //
 // With the directory's `need_to_know`, a person has what any of their roles gives. Without it the third column
 // counts, a `hospital` role without an `establishment` sees all, and of the roles above `auditor` only a
 // person's first in this table counts.
-ACCESS(duty_head,     all,       all,      true,  (waiting_room, studies, statistics))
-ACCESS(assistant,     all,       all,      true,  (waiting_room, studies))
+ACCESS(duty_head,     all,       all,      true,  (waiting_room, studies, statistics, workload))
+ACCESS(assistant,     all,       all,      true,  (waiting_room, studies, workload))
 ACCESS(regulator,     qualified, all,      true,  (waiting_room, studies))
 ACCESS(reader,        caseload,  all,      true,  (waiting_room))
-ACCESS(site_lead,     tracking,  all,      true,  (waiting_room, statistics))
-ACCESS(administrator, tracking,  all,      true,  (waiting_room, studies, statistics))
+ACCESS(site_lead,     tracking,  all,      true,  (waiting_room, statistics, workload))
+ACCESS(administrator, tracking,  all,      true,  (waiting_room, studies, statistics, workload))
 ACCESS(observer,      observed,  all,      true,  (waiting_room, statistics))
-ACCESS(node,          all,       all,      true,  (waiting_room, studies, statistics))
-ACCESS(agency,        none,      none,     false, (aggregates, statistics))
+ACCESS(node,          all,       all,      true,  (waiting_room, studies, statistics, workload))
+ACCESS(agency,        none,      none,     false, (aggregates, statistics, local))
 ACCESS(support,       tracking,  tracking, false, (waiting_room))
 ACCESS(requester,     hospital,  hospital, true,  (waiting_room, statistics))
 ACCESS(technologist,  hospital,  hospital, true,  (waiting_room, studies, statistics))
 ACCESS(gateway,       hospital,  hospital, true,  (waiting_room, studies))
-ACCESS(auditor,       none,      none,     false, (status, directory, audit, patient, federation))
-ACCESS(board,         none,      none,     false, (status, directory, accounts, record))
+ACCESS(auditor,       none,      none,     false, (status, directory, audit, patient, federation, local, research))
+ACCESS(board,         none,      none,     false, (status, directory, accounts, record, local))

@@ -80,6 +80,8 @@ class AuditRecorder {
   virtual void record(const Accessor& who, const Access& access) = 0;
   /// Writes the buffer to the file, without a sync. The node calls it before replies leave.
   virtual void flush() = 0;
+  /// True while lines cannot be written. Care goes on then, but a research export must not.
+  virtual bool is_failing() const { return false; }
   /// The last log entry with a line. A node that replays its log records only later entries.
   virtual LogIndex last_entry() const = 0;
   /// The last checkpoint line that is synced, for the other centres to witness.

@@ -17,6 +17,7 @@
 #include "messages/types/guard_command.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/imaging_command.hpp"
+#include "messages/types/local_command.hpp"
 #include "messages/types/privacy_command.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/time.hpp"

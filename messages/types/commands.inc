@@ -224,3 +224,27 @@ COMMAND(SettleStudy, settle_study, nothing, (regulator, duty_head),
 COMMAND(NoteFinding, note_finding, nothing, (gateway, node),
         "reports an AI engine's result, which is matched as a study is and waits for its exam",
         "")
+COMMAND(FoundLocalRoom, found_local_room, nothing, (node),
+        "founds the local room of a centre that works alone, or updates its directory",
+        "")
+COMMAND(ReadHere, read_here, nothing, (requester, technologist, regulator, assistant, reader, duty_head, node),
+        "copies an exam of the shared room into the local room, or takes a moved exam back",
+        "examen repris dans la salle locale")
+COMMAND(MoveExams, move_exams, nothing, (node),
+        "marks exams of the local room as moved, before their import",
+        "")
+COMMAND(ImportExams, import_exams, nothing, (node),
+        "imports exams of a local room into the shared room",
+        "")
+COMMAND(RemoveExams, remove_exams, nothing, (node),
+        "removes imported exams from the local room",
+        "")
+COMMAND(NoteRefusedMessage, note_refused_message, exam, (node),
+        "opens a task for an HL7 message that was acknowledged locally and refused after the return",
+        "")
+COMMAND(PublishRoster, publish_roster, nothing, (site_lead, duty_head),
+        "removes and adds many shifts, all or none; a site lead can only for their own centre",
+        "tableau publié")
+COMMAND(SetObjection, set_objection, nothing, (auditor),
+        "records or withdraws a patient's objection to research use",
+        "")

@@ -46,10 +46,14 @@ Role owner_of(TaskKind kind) {
       return Role::regulator;
     case TaskKind::images_after_report:
     case TaskKind::ack_change:
+    case TaskKind::phone_preliminary:
       return Role::reader;
     case TaskKind::new_report:
     case TaskKind::hand_over:
     case TaskKind::settle_late:
+    case TaskKind::review_local:
+    case TaskKind::local_conflict:
+    case TaskKind::refused_message:
       return Role::duty_head;
     case TaskKind::none:
     case TaskKind::call_technologist:

@@ -41,6 +41,12 @@ struct Post {
   bool operator==(const Post&) const = default;
 };
 
+/// How a centre that is cut off opens its local room. Numbers are stable.
+enum class WorksAlone : std::uint8_t { confirm, automatic };
+constexpr std::string_view name_of(WorksAlone how) {
+  return how == WorksAlone::automatic ? "automatic" : "confirm";
+}
+
 /// A guard centre, and the node that runs there.
 struct Site {
   SiteId id;
@@ -58,6 +64,7 @@ struct Site {
   /// By name, `posts` of them: a reader sits down at one that nobody uses. Empty: counted only.
   std::vector<Post> enrolled = {};
   std::string display_name = {};  ///< for screens and documents; empty: `name`. Level 9
+  WorksAlone works_alone = WorksAlone::confirm;  ///< level 9
   bool operator==(const Site&) const = default;
 };
 
@@ -296,7 +303,8 @@ struct Directory {
   std::vector<LegalEntity> entities;
   std::vector<Area> areas;
   std::vector<Engine> engines;
-  std::vector<Shift> roster;  ///< by when they begin
+  std::vector<Shift> roster;           ///< by when they begin
+  std::vector<RosterSwap> swaps = {};  ///< the oldest first; not in the file. Level 9
   DirectoryIndex index = {};
   bool operator==(const Directory&) const = default;
 

@@ -19,6 +19,7 @@ std::string level_9_feature(const Directory& directory) {
   }
   for (const Site& site : directory.sites) {
     if (!site.display_name.empty()) return "display_name";
+    if (site.works_alone != WorksAlone::confirm) return "works_alone";
   }
   for (const Establishment& hospital : directory.establishments) {
     if (hospital.images_from_pacs) return "images_from_pacs";
@@ -38,7 +39,11 @@ void drop_level_9_fields(Directory& directory) {
   directory.rules.need_to_know = directory.rules.second_factor = false;
   directory.rules.keep_closed = 0;
   for (Key& key : directory.keys) key.role = Role::none;
-  for (Site& site : directory.sites) site.display_name.clear();
+  for (Site& site : directory.sites) {
+    site.display_name.clear();
+    site.works_alone = WorksAlone::confirm;
+  }
+  directory.swaps.clear();
   for (Establishment& hospital : directory.establishments) {
     hospital.display_name.clear();
     hospital.address.clear();
@@ -62,6 +67,7 @@ void inherit_level_9_fields(const Directory& live, Directory& wanted) {
   for (Site& site : wanted.sites) {
     const Site* known = live.site(site.id);
     if (known && site.display_name.empty()) site.display_name = known->display_name;
+    if (known && site.works_alone == WorksAlone::confirm) site.works_alone = known->works_alone;
   }
   for (Establishment& hospital : wanted.establishments) {
     const Establishment* known = live.establishment(hospital.id);

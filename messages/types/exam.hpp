@@ -92,6 +92,11 @@ enum class ExamFlag : std::uint32_t {
   canary = 16777216,               ///< a centre tries whether orders come through: of no patient
   unacked_change = 33554432,       ///< the order changed after the protocol; see AckChange
   centre_lost = 67108864,          ///< got its phone_hospital task during this outage; not shown
+  local = 134217728,               ///< it is or was in a local room
+  goes_preliminary = 268435456,    ///< local room only: its reports are sent as preliminary
+  moved = 536870912,               ///< local room only: it is being handed to the shared room
+  reader_regulated = 1073741824,   ///< a reader regulated or steered it in a local room
+  read_twice = 2147483648,         ///< two readers read it, because a centre was cut off
 };
 constexpr ExamFlag operator|(ExamFlag a, ExamFlag b) {
   return static_cast<ExamFlag>(static_cast<std::uint32_t>(a) | static_cast<std::uint32_t>(b));
@@ -207,9 +212,13 @@ enum class TaskKind : std::uint8_t {
   study_identity,       ///< a study has the exam's number, but not clearly its patient
   study_offered,        ///< a study of its patient has none of its numbers: link it?
   study_gone,           ///< the PACS no longer has a linked study
-  unread_message        ///< a message on a reported exam has not been read
+  unread_message,       ///< a message on a reported exam has not been read
+  phone_preliminary,    ///< a report signed in a local room went out as preliminary: phone it
+  review_local,         ///< a reader regulated or steered the exam in a local room
+  local_conflict,       ///< a local room and the shared room disagree; the notes say on what
+  refused_message       ///< an HL7 message was acknowledged locally, and refused after the return
 };
-inline constexpr int task_kind_count = 20;
+inline constexpr int task_kind_count = 24;
 /// Open until somebody of its owner's role (owner_of()), or what it waited for, closes it; past
 /// `due` it rings at the duty head's, once.
 struct Task {
@@ -312,6 +321,17 @@ struct Decision {
   bool operator==(const Decision&) const = default;
 };
 
+/// What an exam has to do with a local room. The shared room keeps only `numbers`.
+struct LocalFacts {
+  std::uint64_t room = 0;       ///< the local room that holds this record; 0: the shared room does
+  ExamId shared;                ///< the shared exam of which it is a copy; 0: none
+  Bits128 shared_order;         ///< hash of that exam's order when it was copied
+  bool was_held = false;        ///< a moved exam was on hold before
+  ReportVersion final_through;  ///< of a moved exam: the last version that was sent as final
+  std::vector<ExamId> numbers;  ///< local exams that were joined to it; the newest last
+  bool operator==(const LocalFacts&) const = default;
+};
+
 /// An open exam: one record of the room.
 struct Exam {
   ExamId id;
@@ -369,6 +389,7 @@ struct Exam {
   std::string dose;                   ///< with its unit, as the technologist or hospital gave it
   std::vector<ExamMessage> messages;  ///< the oldest first; at most limits::messages_count
   Imaging imaging;
+  LocalFacts local;
   bool operator==(const Exam&) const = default;
 };
 

@@ -7,6 +7,8 @@ namespace vigie {
 namespace {
 
 constexpr std::string_view signs = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+/// Not one of the signs, so no number of the shared room can be read as a local one.
+constexpr std::string_view local_mark = "U";
 
 // Times x^4 in the field of 32 elements, modulo x^5 + x^4 + x^3 + x + 1.
 unsigned times_weight(unsigned v) {
@@ -40,7 +42,8 @@ Result<ExamId> parse_id(const Directory& directory, std::string_view digits) {
   const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), id.value);
   const bool is_whole = read.ec == std::errc{} && read.ptr == digits.data() + digits.size();
   constexpr std::uint64_t sequence_max = std::uint64_t{1} << 36;  // see skipped_sequence_max
-  const bool is_id = is_whole && directory.site(door_of(id)) && sequence_of(id) - 1 < sequence_max;
+  const bool is_in_range = is_local_exam(id) || sequence_of(id) - 1 < sequence_max;
+  const bool is_id = is_whole && directory.site(door_of(id)) && is_in_range;
   return is_id ? Result<ExamId>(id) : Error{Errc::bad_value, "not an exam id"};
 }
 
@@ -48,10 +51,13 @@ Result<ExamId> parse_id(const Directory& directory, std::string_view digits) {
 
 std::string exam_number(std::string_view code, ExamId id) {
   std::string digits;
-  for (std::uint64_t n = sequence_of(id); n != 0; n /= 32) digits += signs[n % 32];
+  for (std::uint64_t n = sequence_of(id) & ~local_sequence_bit; n != 0; n /= 32) {
+    digits += signs[n % 32];
+  }
   while (digits.size() < 3) digits += '0';
   std::reverse(digits.begin(), digits.end());
-  return std::string(code) + '-' + digits + check_sign(code, digits);
+  const std::string mark(is_local_exam(id) ? local_mark : "");
+  return std::string(code) + '-' + mark + digits + check_sign(std::string(code) + mark, digits);
 }
 
 std::string exam_number(const Directory& directory, ExamId id) {
@@ -63,13 +69,16 @@ Result<ExamId> parse_exam_number(const Directory& directory, std::string_view te
   const Error error{Errc::bad_value, "not an exam number"};
   const bool is_decimal = text.find_first_not_of("0123456789") == std::string_view::npos;
   if (is_decimal) return parse_id(directory, text);
-  if (text.size() < 8 || text.size() > 14 || text[3] != '-') return error;
+  if (text.size() < 8 || text.size() > 15 || text[3] != '-') return error;
   std::string code(text.substr(0, 3));
   for (char& c : code) c = upper(c);
   const auto site = std::find_if(directory.sites.begin(), directory.sites.end(),
                                  [&](const Site& s) { return s.code == code; });
   if (site == directory.sites.end()) return Error{Errc::bad_value, "no centre has this code"};
-  std::string digits(text.substr(4));
+  const bool is_local = upper(text[4]) == local_mark.front();
+  if (is_local) code += local_mark;
+  std::string digits(text.substr(is_local ? 5 : 4));
+  if (digits.size() < 4 || digits.size() > 10) return error;
   std::uint64_t sequence = 0;
   for (char& c : digits) {
     c = canonical(c);
@@ -79,7 +88,8 @@ Result<ExamId> parse_exam_number(const Directory& directory, std::string_view te
   digits.pop_back();
   for (char c : digits) sequence = sequence * 32 + signs.find(c);
   if (check != check_sign(code, digits)) return Error{Errc::bad_value, "wrong check character"};
-  return make_exam_id(site->id, sequence);
+  if (is_local && sequence >= local_sequence_bit) return error;
+  return make_exam_id(site->id, is_local ? sequence | local_sequence_bit : sequence);
 }
 
 std::string as_exam_number(std::string_view typed) {

@@ -1,5 +1,6 @@
 // The speakable exam number: `MRS-7K2Q`. Three letters of the door, then the exam's number at that
 // door in base 32 without I, L, O, U (Crockford), at least three signs, then one check sign.
+// An exam that was created in a local room has a U after the hyphen: `MRS-UQ7K2Q9C`.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +18,12 @@ constexpr ExamId make_exam_id(SiteId site, std::uint64_t sequence) {
 }
 constexpr SiteId door_of(ExamId id) { return {static_cast<std::uint16_t>(id.value >> 44)}; }
 constexpr std::uint64_t sequence_of(ExamId id) { return id.value & ((1ull << 44) - 1); }
+
+/// Set in the sequence of an exam that was created in a local room. The shared room's own sequences
+/// stay far below it.
+inline constexpr std::uint64_t local_sequence_bit = std::uint64_t{1} << 43;
+/// The exam keeps its id when it is imported, so this does not say which room holds it now.
+constexpr bool is_local_exam(ExamId id) { return (id.value & local_sequence_bit) != 0; }
 
 /// `code` is the door's three letters.
 std::string exam_number(std::string_view code, ExamId id);

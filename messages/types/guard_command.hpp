@@ -48,6 +48,13 @@ struct SetShift {
   std::string reason;
   bool operator==(const SetShift&) const = default;
 };
+/// Applies an imported roster, whole or not at all. From level 9 on.
+struct PublishRoster {
+  std::uint32_t version = 0;           ///< of the directory from which it was computed
+  std::vector<std::uint16_t> removed;  ///< ascending positions in that directory's roster
+  std::vector<Shift> added;            ///< at most limits::published_shifts_count
+  bool operator==(const PublishRoster&) const = default;
+};
 /// Offered nothing until he says that he is free; an offer goes on to another; who reads stays.
 struct SetAway {
   PersonId reader;

@@ -65,13 +65,14 @@ inline constexpr std::size_t calendar_turns_count = 8192;  ///< some six years
 inline constexpr std::size_t holidays_count = 64;          ///< of one calendar, as rules
 inline constexpr std::size_t timeline_count = 256;
 inline constexpr std::size_t reports_per_exam = 32;
-inline constexpr std::size_t children_count = 8;      ///< readings once more, of one exam
-inline constexpr std::size_t notes_count = 16;        ///< reasons kept with an exam
-inline constexpr std::size_t findings_count = 16;     ///< of engines, kept with an exam
-inline constexpr std::size_t engines_count = 64;      ///< of the directory
-inline constexpr std::size_t ceilings_count = 64;     ///< of an engine
-inline constexpr std::size_t roster_count = 8192;     ///< shifts of the directory
-inline constexpr std::size_t hand_over_count = 1000;  ///< open exams that a list shows
+inline constexpr std::size_t children_count = 8;             ///< readings once more, of one exam
+inline constexpr std::size_t notes_count = 16;               ///< reasons kept with an exam
+inline constexpr std::size_t findings_count = 16;            ///< of engines, kept with an exam
+inline constexpr std::size_t engines_count = 64;             ///< of the directory
+inline constexpr std::size_t ceilings_count = 64;            ///< of an engine
+inline constexpr std::size_t roster_count = 8192;            ///< shifts of the directory
+inline constexpr std::size_t published_shifts_count = 2000;  ///< added by one PublishRoster
+inline constexpr std::size_t hand_over_count = 1000;         ///< open exams that a list shows
 inline constexpr std::size_t closed_keys_count = 1u << 20;
 inline constexpr std::int64_t closed_keys_days = 90;
 inline constexpr std::size_t messages_count = 64;          ///< on one exam
@@ -82,11 +83,17 @@ inline constexpr std::size_t unmatched_count = 512;
 /// Of all hospitals, with the closed and dismissed studies that are remembered.
 inline constexpr std::size_t unmatched_total_count = 65'536;
 
+// Local rooms.
+inline constexpr std::size_t returned_exams_count = 1024;    ///< of one command of the return
+inline constexpr std::size_t import_records_count = 16'384;  ///< the oldest is forgotten
+inline constexpr std::size_t local_numbers_count = 8;        ///< of one shared exam
+
 // Erasure. The lists fit the first chunk of a snapshot.
 inline constexpr std::uint32_t keep_closed_days = 36'500;
 inline constexpr std::size_t forget_exams_count = 1024;     ///< of one command
 inline constexpr std::size_t forgotten_exams_count = 8192;  ///< within the retention period
 inline constexpr std::size_t forgotten_hospitals_count = 256;
+inline constexpr std::size_t objections_count = 65'536;  ///< to research use
 
 // Board accounts. A candidate is an account whose key is not in the directory.
 inline constexpr std::size_t account_bytes = 2048;

@@ -32,6 +32,14 @@ struct Forget {
   bool operator==(const Forget&) const = default;
 };
 
+/// Records or withdraws a patient's objection to research use. Exports leave that patient out.
+struct SetObjection {
+  PatientKey patient;       ///< search::objection_key(); never 0
+  bool objects = true;      ///< false: withdraws it
+  std::string reason = {};  ///< the reference of the request, for the audit trail
+  bool operator==(const SetObjection&) const = default;
+};
+
 /// Stores a board account, so that every centre's board has it. The room does not read the blob.
 struct StoreAccount {
   PublicKey key{};    ///< the person's

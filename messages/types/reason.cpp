@@ -296,6 +296,24 @@ constexpr std::array reasons = {
     ReasonRow{Why::unmatched_full, "unmatched_full",
               "too many studies or results of this hospital wait for an exam",
               "trop d'études ou de résultats de cet établissement attendent un examen"},
+    ReasonRow{
+        Why::not_in_local_room, "not_in_local_room",
+        "%1 is not possible in a local room: wait until the centre has rejoined the federation",
+        "%1 : impossible tant que le centre fonctionne en autonomie"},
+    ReasonRow{Why::no_local_room, "no_local_room", "this centre does not work alone",
+              "ce centre ne fonctionne pas en autonomie"},
+    ReasonRow{Why::sent_preliminary, "sent_preliminary",
+              "the report goes out as preliminary, because another centre may read this exam too: "
+              "phone the hospital",
+              "le compte rendu part comme préliminaire, car un autre centre peut aussi lire cet "
+              "examen : téléphonez à l'hôpital"},
+    ReasonRow{
+        Why::not_readable_here, "not_readable_here",
+        "the last known shared room has no such exam that awaits a report",
+        "la dernière copie de la salle commune n'a pas cet examen en attente de compte rendu"},
+    ReasonRow{Why::objections_full, "objections_full",
+              "too many objections to research use are recorded",
+              "trop d'oppositions à la recherche sont enregistrées"},
     ReasonRow{Why::not_tried, "not_tried", "not tried yet", "pas encore essayé"},
 };
 

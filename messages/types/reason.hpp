@@ -138,6 +138,11 @@ enum class Why : std::uint16_t {
   study_is_linked = 134,
   studies_full = 135,
   unmatched_full = 136,
+  not_in_local_room = 137,
+  no_local_room = 138,
+  sent_preliminary = 139,
+  not_readable_here = 140,
+  objections_full = 141,
   // Why a client left a node.
   no_answer = 90,
   node_silent = 91,

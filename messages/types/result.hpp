@@ -53,6 +53,7 @@ enum class Errc : std::uint16_t {
   other_patient = 41,
   reason_required = 42,
   erased = 43,
+  moved = 44,
   // Not now (50..69): try again, with the same request number.
   no_leader = 50,
   busy = 51,

@@ -20,6 +20,12 @@ struct Shift {
 };
 inline constexpr Millis shift_max = 24_h;
 
+/// A change that SetShift made to the published roster; person 0: none. An import keeps it.
+struct RosterSwap {
+  Shift before, after;
+  bool operator==(const RosterSwap&) const = default;
+};
+
 /// What a roster says of somebody at a moment.
 struct OnRoster {
   bool anybody = false;        ///< somebody is on it

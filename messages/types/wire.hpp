@@ -47,7 +47,8 @@ using Connection = std::uint64_t;
 struct Hello {
   std::string federation;  ///< empty: any
   std::uint16_t version_min = protocol_version_min, version_max = protocol_version;
-  std::string program;  ///< name and version, for logs
+  std::string program;     ///< name and version, for logs
+  std::uint64_t room = 0;  ///< LocalStatus::room; 0: the shared room
   bool operator==(const Hello&) const = default;
 };
 /// A numbered command of a session (or Attach, which opens it).
@@ -109,15 +110,19 @@ enum class QueryKind : std::uint8_t {
   record,
   studies,
   federation,
-  statistics
+  statistics,
+  local,
+  workload,
+  research
 };
-inline constexpr QueryKind query_kind_last = QueryKind::statistics;
+inline constexpr QueryKind query_kind_last = QueryKind::research;
 using QueryKinds = Set<QueryKind, std::uint32_t>;
 constexpr std::string_view name_of(QueryKind kind) {
   constexpr std::string_view names[] = {
-      "none",     "status",    "exams",      "exam",       "why",       "readers", "directory",
-      "roster",   "incidents", "aggregates", "kept",       "search",    "audit",   "patient",
-      "accounts", "record",    "studies",    "federation", "statistics"};
+      "none",       "status",  "exams",     "exam",       "why",     "readers",
+      "directory",  "roster",  "incidents", "aggregates", "kept",    "search",
+      "audit",      "patient", "accounts",  "record",     "studies", "federation",
+      "statistics", "local",   "workload",  "research"};
   static_assert(std::size(names) == static_cast<std::size_t>(query_kind_last) + 1);
   return names[static_cast<std::size_t>(kind)];
 }
@@ -173,6 +178,7 @@ struct Welcome {
   Role key_role = Role::none;            ///< to which the client's key is limited
   UtcTime key_until = {};                ///< when that key ends; 0: never, or an older node
   Level node_level = level_max;          ///< the highest that the node supports; 0: 8 or below
+  std::uint64_t room = 0;                ///< of this connection, as in Hello
   bool operator==(const Welcome&) const = default;
 };
 struct ClientAnswer {
@@ -211,10 +217,30 @@ struct QueryReply {
   std::string json;
   bool operator==(const QueryReply&) const = default;
 };
+/// Numbers are stable.
+enum class LocalState : std::uint8_t {
+  closed,
+  awaiting,  ///< the centre is cut off, and a person must confirm that it works alone
+  open,
+  returning  ///< the local room takes nothing new, and hands its exams to the shared room
+};
+constexpr std::string_view name_of(LocalState state) {
+  constexpr std::string_view names[] = {"closed", "awaiting", "open", "returning"};
+  return names[static_cast<std::size_t>(state)];
+}
+/// The local room of a centre.
+struct LocalStatus {
+  LocalState state = LocalState::closed;
+  std::uint64_t room = 0;     ///< the id of this opening, never reused; 0: there is no room
+  UtcTime since = {};         ///< of this state
+  UtcTime shared_as_of = {};  ///< the time of this node's copy of the shared room
+  bool operator==(const LocalStatus&) const = default;
+};
 /// Does this centre reach the majority? Told when that changes, and to who comes while it does not.
 struct CentreNews {
   bool has_leader = false;
   UtcTime since;  ///< of what this node shows, when it has none: older than that nothing is
+  LocalStatus local = {};
   bool operator==(const CentreNews&) const = default;
 };
 /// What was wrong with a frame that cannot be answered otherwise.

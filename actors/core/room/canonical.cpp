@@ -23,6 +23,14 @@ template <class F, Is<Imaging> T>
 void fields(F&& f, T& x) {
   f(x.studies, x.rejected, x.priors, x.reported_at, x.is_complete);
 }
+template <class F, Is<LocalFacts> T>
+void fields(F&& f, T& x) {
+  f(x.room, x.shared, x.shared_order, x.was_held, x.final_through, x.numbers);
+}
+template <class F, Is<RosterSwap> T>
+void fields(F&& f, T& x) {
+  f(x.before, x.after);
+}
 
 namespace {
 
@@ -126,7 +134,34 @@ bool take_places_tail(const PlacesTail& tail, Directory& directory) {
     hospital->address = details.address;
     hospital->images_from_pacs = details.images_from_pacs;
   }
-  return tail != PlacesTail{} && places_tail_of(directory) == tail;
+  return places_tail_of(directory) == tail;
+}
+
+/// It follows the PlacesTail.
+struct GuardTail {
+  std::vector<SiteId> automatic;  ///< the sites with WorksAlone::automatic
+  std::vector<RosterSwap> swaps;
+  bool operator==(const GuardTail&) const = default;
+};
+template <class F, Is<GuardTail> T>
+void fields(F&& f, T& x) {
+  f(x.automatic, x.swaps);
+}
+
+GuardTail guard_tail_of(const Directory& directory) {
+  GuardTail tail{{}, directory.swaps};
+  for (const Site& site : directory.sites) {
+    if (site.works_alone == WorksAlone::automatic) tail.automatic.push_back(site.id);
+  }
+  return tail;
+}
+
+bool take_guard_tail(const GuardTail& tail, Directory& directory) {
+  for (Site& site : directory.sites) {
+    if (std::ranges::count(tail.automatic, site.id) > 0) site.works_alone = WorksAlone::automatic;
+  }
+  directory.swaps = tail.swaps;
+  return tail != GuardTail{} && guard_tail_of(directory) == tail;
 }
 
 bool has_tail(const Exam& exam) {
@@ -179,11 +214,14 @@ void put_tails(Writer& writer, const Directory& directory) {
   const DirectoryTail tail = tail_of(directory);
   const PrivacyTail privacy = privacy_tail_of(directory);
   const PlacesTail places = places_tail_of(directory);
-  const bool has_places = places != PlacesTail{};
+  const GuardTail guard = guard_tail_of(directory);
+  const bool has_guard = guard != GuardTail{};
+  const bool has_places = has_guard || places != PlacesTail{};
   const bool has_privacy = has_places || privacy != PrivacyTail{};
   if (has_privacy || tail != DirectoryTail{}) writer.put(tail);
   if (has_privacy) writer.put(privacy);
   if (has_places) writer.put(places);
+  if (has_guard) writer.put(guard);
 }
 
 bool get_tails(Reader& reader, Directory& directory) {
@@ -198,17 +236,26 @@ bool get_tails(Reader& reader, Directory& directory) {
   if (reader.at_end()) return privacy != PrivacyTail{};
   PlacesTail places;
   reader.get(places);
-  return reader.ok() && take_places_tail(places, directory);
+  if (!reader.ok() || !take_places_tail(places, directory)) return false;
+  if (reader.at_end()) return places != PlacesTail{};
+  GuardTail guard;
+  reader.get(guard);
+  return reader.ok() && take_guard_tail(guard, directory);
 }
 
 void put_tail(Writer& writer, const Exam& exam) {
-  if (has_tail(exam)) tail_fields(writer, exam);
+  const bool has_local = exam.local != LocalFacts{};
+  if (has_local || has_tail(exam)) tail_fields(writer, exam);
+  if (has_local) writer.put(exam.local);
 }
 
 bool get_tail(Reader& reader, Exam& exam) {
+  exam.local = {};
   if (!reader.at_end()) {
     tail_fields(reader, exam);
-    return reader.ok() && has_tail(exam);
+    if (reader.at_end()) return reader.ok() && has_tail(exam);
+    reader.get(exam.local);
+    return reader.ok() && exam.local != LocalFacts{};
   }
   exam.instructions.clear();
   exam.dose.clear();

@@ -374,7 +374,7 @@ constexpr Skill last_of(Skill) { return Skill::paediatric; }
 constexpr ExamState last_of(ExamState) { return ExamState::suspended; }
 constexpr ExamFlag last_of(ExamFlag) { return ExamFlag{0xffff'ffff}; }
 constexpr ReportKind last_of(ReportKind) { return ReportKind::withdrawal; }
-constexpr TaskKind last_of(TaskKind) { return TaskKind::unread_message; }
+constexpr TaskKind last_of(TaskKind) { return TaskKind::refused_message; }
 constexpr Verdict last_of(Verdict) { return Verdict::unknown; }
 constexpr StudyState last_of(StudyState) { return StudyState::gone; }
 constexpr Filter last_of(Filter) { return Filter::shift_end; }
@@ -404,6 +404,8 @@ class Reader {
   /// False once something was missing or a count was absurd; values read since are meaningless.
   bool ok() const { return ok_; }
   bool at_end() const { return at_ == in_.size(); }
+  /// For bytes that can be read, but would be written otherwise.
+  void require(bool holds) { ok_ = ok_ && holds; }
   template <class... Ts>
   void operator()(Ts&... xs) {
     (get(xs), ...);

@@ -190,5 +190,11 @@ constexpr bool witnesses_audit(Level level) { return level >= of_privacy; }
 constexpr bool forgets(Level level) { return level >= of_privacy; }
 /// The room knows `store_account`.
 constexpr bool stores_accounts(Level level) { return level >= of_privacy; }
+/// A local room starts at this level, and the shared room imports its exams from it on.
+inline constexpr Level of_local_rooms{9};
+/// Both readers are notified when a forwarded report turns out to be a second reading.
+constexpr bool notifies_second_reading(Level level) { return level >= of_local_rooms; }
+/// The directory remembers what `set_shift` changed, so that an imported roster can keep it.
+constexpr bool records_swaps(Level level) { return level >= Level{9}; }
 
 }  // namespace vigie::room::levels

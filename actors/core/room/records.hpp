@@ -181,6 +181,45 @@ void fields(F&& f, T& x) {
   f(x.engine, x.since, x.raised);
 }
 
+/// What the shared room remembers of a local exam that it has imported. It holds no patient data.
+struct ImportRecord {
+  ExamId local;
+  ExamId exam;  ///< in the shared room: the same id, or the exam to which it was joined
+  std::uint64_t room = 0;
+  LogIndex revision;              ///< the local room's index at the export
+  Bits128 content;                ///< hash of the exported exam
+  Bits128 order;                  ///< order_version() of the exported exam
+  std::vector<ReportId> reports;  ///< all that were imported, except preliminary ones
+  LogIndex index;                 ///< of the import
+};
+template <class F, Is<ImportRecord> T>
+void fields(F&& f, T& x) {
+  f(x.local, x.exam, x.room, x.revision, x.content, x.order, x.reports, x.index);
+}
+
+/// A patient who objects to research use, by the stored form of the key.
+struct Objection {
+  PatientKey patient;
+};
+template <class F, Is<Objection> T>
+void fields(F&& f, T& x) {
+  f(x.patient);
+}
+
+/// Empty until a local room is founded, or an exam of one is imported.
+struct LocalScalars {
+  std::uint64_t room = 0;  ///< 0: this is the shared room
+  SiteId site;             ///< whose local room this is
+  /// The highest local sequence of each centre: issued by a local room, imported by the shared one.
+  std::vector<DoorCounter> sequences;
+  std::uint64_t removed = 0;  ///< exams that a local room has handed over
+  bool is_empty() const { return room == 0 && sequences.empty(); }
+};
+template <class F, Is<LocalScalars> T>
+void fields(F&& f, T& x) {
+  f(x.room, x.site, x.sequences, x.removed);
+}
+
 /// What there is one of.
 struct Scalars {
   LogIndex index;     ///< last applied
@@ -201,6 +240,7 @@ struct Scalars {
   std::vector<EngineCount> engine_counts;
   std::vector<GroupId> overflowing;  ///< whose overflow is open (O12), ascending
   UtcTime roster_seen;               ///< until when the roster's turns were followed (O21)
+  LocalScalars local;
 };
 template <class F, Is<Member> T>
 void fields(F&& f, T& x) {
@@ -211,6 +251,13 @@ void fields(F&& f, T& x) {
   f(x.index, x.at, x.utc_offset, x.level, x.doors, x.unreachable, x.archive_hash, x.archived,
     x.submitted, x.reopened, x.members, x.duty, x.site_work, x.guard_counts, x.engine_counts,
     x.overflowing, x.roster_seen);
+  // Last, and only if it is not empty: other rooms keep the bytes that they always had.
+  if constexpr (std::is_const_v<T>) {
+    if (!x.local.is_empty()) f(x.local);
+  } else if (!f.at_end()) {
+    f(x.local);
+    f.require(!x.local.is_empty());
+  }
 }
 
 /// Digest's and index's name of an order key.

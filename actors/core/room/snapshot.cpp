@@ -10,6 +10,9 @@
 //
 // Format 9 is written while the room holds unmatched studies or AI results. It is format 8 with
 // their count at the end of the PrivacyBlock, and their records after the accounts.
+//
+// Format 10 is written once the room has import records or objections. It is format 9 with their
+// two counts at the end of the PrivacyBlock, and their records after the unmatched ones.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -21,8 +24,8 @@ namespace vigie::room {
 namespace {
 
 constexpr std::uint32_t magic = 0x45494756;  // "VGIE"
-constexpr std::uint32_t format = 7, privacy_format = 8, unmatched_format = 9;
-constexpr int table_count = 6;
+constexpr std::uint32_t format = 7, privacy_format = 8, unmatched_format = 9, imports_format = 10;
+constexpr int table_count = 8;
 /// The sections of a SnapshotLoader after the head, the scalars and the directory.
 constexpr int first_table_section = 3, seal_section = first_table_section + table_count;
 
@@ -41,7 +44,8 @@ struct PrivacyBlock {
   Forgotten forgotten;
   Bits128 patient_secret;
   std::uint64_t accounts = 0;
-  std::uint64_t unmatched = 0;  ///< written only in format 9
+  std::uint64_t unmatched = 0;                ///< written from format 9 on
+  std::uint64_t imports = 0, objections = 0;  ///< written in format 10
   bool operator==(const PrivacyBlock&) const = default;
 };
 template <class F, Is<PrivacyBlock> T>
@@ -50,23 +54,28 @@ void fields(F&& f, T& x) {
 }
 
 bool has_known_format(const Head& head) {
-  return head.format_number >= format && head.format_number <= unmatched_format;
+  return head.format_number >= format && head.format_number <= imports_format;
 }
 
 std::uint32_t format_for(const PrivacyBlock& privacy) {
+  if (privacy.imports > 0 || privacy.objections > 0) return imports_format;
   if (privacy.unmatched > 0) return unmatched_format;
   return privacy == PrivacyBlock{} ? format : privacy_format;
 }
 
 std::string privacy_bytes(const PrivacyBlock& privacy) {
-  return canonical_bytes(privacy) +
-         (privacy.unmatched > 0 ? canonical_bytes(privacy.unmatched) : std::string());
+  Writer writer;
+  writer.put(privacy);
+  if (format_for(privacy) >= unmatched_format) writer.put(privacy.unmatched);
+  if (format_for(privacy) >= imports_format) writer(privacy.imports, privacy.objections);
+  return std::string(writer.bytes());
 }
 
 bool read_privacy(std::string_view block, std::uint32_t format_number, PrivacyBlock& privacy) {
   Reader reader(block);
   reader.get(privacy);
-  if (format_number == unmatched_format) reader.get(privacy.unmatched);
+  if (format_number >= unmatched_format) reader.get(privacy.unmatched);
+  if (format_number >= imports_format) reader(privacy.imports, privacy.objections);
   return reader.ok() && reader.at_end() && format_for(privacy) == format_number;
 }
 
@@ -112,8 +121,9 @@ void Room::begin_snapshot() {
   head.digest = digest();
   head.counts = {state_.exams().size(), state_.sessions().size(), state_.orders().size(),
                  state_.parked().size()};
-  const PrivacyBlock privacy{state_.forgotten(), state_.patient_secret(), state_.accounts().size(),
-                             state_.unmatched().size()};
+  const PrivacyBlock privacy{state_.forgotten(),       state_.patient_secret(),
+                             state_.accounts().size(), state_.unmatched().size(),
+                             state_.imports().size(),  state_.objections().size()};
   head.format_number = format_for(privacy);
   Writer writer(photograph_->head);
   writer.put(canonical_bytes(head));
@@ -144,6 +154,8 @@ std::string Room::next_snapshot_piece(std::size_t bytes_max) {
     if (p.table == 3) over = state_.parked_for_walk().walk(piece, bytes_max);
     if (p.table == 4) over = state_.accounts_for_walk().walk(piece, bytes_max);
     if (p.table == 5) over = state_.unmatched_for_walk().walk(piece, bytes_max);
+    if (p.table == 6) over = state_.imports_for_walk().walk(piece, bytes_max);
+    if (p.table == 7) over = state_.objections_for_walk().walk(piece, bytes_max);
     if (over) ++p.table;
   }
   for_each_block(piece, [&](std::string_view block) { return add_to_seal(p.seal, block), true; });
@@ -198,6 +210,8 @@ Result<void> SnapshotLoader::take_privacy(std::string_view block) {
   room_.state_.set_patient_secret(privacy.patient_secret);
   counts_[4] = privacy.accounts;
   counts_[5] = privacy.unmatched;
+  counts_[6] = privacy.imports;
+  counts_[7] = privacy.objections;
   return {};
 }
 
@@ -281,6 +295,24 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
       }
       state.put_unmatched(std::move(record));
       --counts_[5];
+      break;
+    }
+    case 9: {
+      ImportRecord record;
+      if (!from_canonical(block, record) || state.imports().find(record.local)) {
+        return corrupt("import record");
+      }
+      state.put_import(std::move(record));
+      --counts_[6];
+      break;
+    }
+    case 10: {
+      Objection objection;
+      if (!from_canonical(block, objection) || state.has_objected(objection.patient)) {
+        return corrupt("objection");
+      }
+      state.insert_objection(objection.patient);
+      --counts_[7];
       break;
     }
     case seal_section:

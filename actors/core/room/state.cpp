@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
@@ -162,6 +163,20 @@ void State::insert_account(StoredAccount account) {
   accounts_.insert(key, std::move(account));
 }
 
+void State::put_import(ImportRecord record) {
+  const ExamId local = record.local;
+  if (imports_.find(local)) {
+    imports_.edit(local) = std::move(record);
+  } else {
+    imports_.insert(local, std::move(record));
+  }
+}
+
+ExamId State::resolve(ExamId id) const {
+  const ImportRecord* record = is_local_exam(id) ? imports_.find(id) : nullptr;
+  return record ? record->exam : id;
+}
+
 void State::set_forgotten(Forgotten forgotten) {
   forgotten_ = std::move(forgotten);
   forgotten_hash_ = forgotten_ == Forgotten{} ? Bits128{} : hash_canonical(forgotten_);
@@ -229,6 +244,8 @@ void State::settle() {
   parked_.settle();
   accounts_.settle();
   unmatched_.settle();
+  imports_.settle();
+  objections_.settle();
 }
 
 void State::leave_place(ExamId id, const Indexed& place) {
@@ -328,6 +345,7 @@ SiteWork State::work_of(SiteId site) const {
 }
 
 bool State::is_reachable(SiteId door) const {
+  if (local_room()) return door == scalars_.local.site;
   const auto& lost = scalars_.unreachable;
   if (std::find(lost.begin(), lost.end(), door) != lost.end()) return false;
   const Site* site = directory_.site(door);
@@ -371,7 +389,7 @@ void State::bring_up_to_date(routing::ReaderView& view, const SiteNow& door,
   view.site_degraded = site.is_degraded;
   if (directory_.roster.empty()) return;
   const OnRoster roster = on_roster(directory_.roster, view.person, view.utc);
-  view.off_roster = roster.anybody && !roster.own;
+  view.off_roster = roster.anybody && !roster.own && !local_room();
   view.shift_until = roster.own ? roster.own->until : UtcTime{};
 }
 
@@ -449,16 +467,24 @@ Bits128 State::singles_digest() const {
 }
 
 Bits128 State::digest() const {
-  return plus(
-      plus(plus(exams_.digest(), sessions_.digest()), unmatched_.digest()),
-      plus(plus(orders_.digest(), parked_.digest()), plus(accounts_.digest(), singles_digest())));
+  Bits128 sum = singles_digest();
+  for (const Bits128& part :
+       {exams_.digest(), sessions_.digest(), orders_.digest(), parked_.digest(), accounts_.digest(),
+        unmatched_.digest(), imports_.digest(), objections_.digest()}) {
+    sum = plus(sum, part);
+  }
+  return sum;
 }
 
 Bits128 State::recomputed_digest() const {
-  return plus(plus(plus(exams_.recomputed_digest(), sessions_.recomputed_digest()),
-                   unmatched_.recomputed_digest()),
-              plus(plus(orders_.recomputed_digest(), parked_.recomputed_digest()),
-                   plus(accounts_.recomputed_digest(), singles_digest())));
+  Bits128 sum = singles_digest();
+  for (const Bits128& part :
+       {exams_.recomputed_digest(), sessions_.recomputed_digest(), orders_.recomputed_digest(),
+        parked_.recomputed_digest(), accounts_.recomputed_digest(), unmatched_.recomputed_digest(),
+        imports_.recomputed_digest(), objections_.recomputed_digest()}) {
+    sum = plus(sum, part);
+  }
+  return sum;
 }
 
 void State::begin_walk() {
@@ -468,6 +494,8 @@ void State::begin_walk() {
   parked_.begin_walk();
   accounts_.begin_walk();
   unmatched_.begin_walk();
+  imports_.begin_walk();
+  objections_.begin_walk();
 }
 
 void State::end_walk() {
@@ -477,6 +505,8 @@ void State::end_walk() {
   parked_.end_walk();
   accounts_.end_walk();
   unmatched_.end_walk();
+  imports_.end_walk();
+  objections_.end_walk();
 }
 
 }  // namespace vigie::room

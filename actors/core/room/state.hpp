@@ -41,6 +41,14 @@ class State {
   const Bits128& patient_secret() const { return patient_secret_; }
   /// Empty below level 9.
   const Table<Bits128, Unmatched>& unmatched() const { return unmatched_; }
+  /// By local exam. Empty below level 9, like the objections.
+  const Table<ExamId, ImportRecord>& imports() const { return imports_; }
+  const Table<PatientKey, Objection>& objections() const { return objections_; }
+  bool has_objected(const PatientKey& stored) const { return objections_.find(stored) != nullptr; }
+  /// The id of this local room; 0: this is the shared room.
+  std::uint64_t local_room() const { return scalars_.local.room; }
+  /// The exam that an id means here: for a local exam that was joined to a shared one, that exam.
+  ExamId resolve(ExamId id) const;
   const Scalars& scalars() const { return scalars_; }
   const Directory& directory() const { return directory_; }
 
@@ -77,6 +85,11 @@ class State {
   /// Inserts or replaces the record. Both keep its indexes up to date at once.
   void put_unmatched(Unmatched record);
   void erase_unmatched(Bits128 key);
+  /// Inserts or replaces the record.
+  void put_import(ImportRecord record);
+  void erase_import(ExamId local) { imports_.erase(local); }
+  void insert_objection(const PatientKey& stored) { objections_.insert(stored, {stored}); }
+  void erase_objection(const PatientKey& stored) { objections_.erase(stored); }
   /// Cost: linear in its lists.
   void set_forgotten(Forgotten forgotten);
   void set_patient_secret(const Bits128& secret) { patient_secret_ = secret; }
@@ -164,6 +177,8 @@ class State {
   Table<ReportId, ParkedReport>& parked_for_walk() { return parked_; }
   Table<PublicKey, StoredAccount>& accounts_for_walk() { return accounts_; }
   Table<Bits128, Unmatched>& unmatched_for_walk() { return unmatched_; }
+  Table<ExamId, ImportRecord>& imports_for_walk() { return imports_; }
+  Table<PatientKey, Objection>& objections_for_walk() { return objections_; }
 
   /// Sum of what every record alone says: equals digest() unless something is broken.
   Bits128 recomputed_digest() const;
@@ -220,6 +235,8 @@ class State {
   Table<ReportId, ParkedReport> parked_;
   Table<PublicKey, StoredAccount> accounts_;
   Table<Bits128, Unmatched> unmatched_;
+  Table<ExamId, ImportRecord> imports_;
+  Table<PatientKey, Objection> objections_;
   Forgotten forgotten_;
   Bits128 forgotten_hash_;  ///< 0 while nothing is forgotten
   Bits128 patient_secret_;

@@ -266,6 +266,14 @@ inline std::vector<Command> commands() {
                 exam},
       SettleStudy{exam, {812}, "1.2.3", StudyAction::dismiss, "fantôme"},
       NoteFinding{{812}, "A1", "1.2.3", "un", "aidoc", "3.1", "hémorragie", Verdict::unknown, "?"},
+      FoundLocalRoom{1'767'225'600'000, directory(), {1, 2}, {-250}, 77},
+      ReadHere{exam, "AVC en cours", std::string("\xff\x00", 2)},
+      MoveExams{{exam, {6}}},
+      ImportExams{{std::string("\xff\x00", 2), "deux"}},
+      RemoveExams{{{exam, {1, 2}}}, {{99}}},
+      NoteRefusedMessage{exam, "annulation refusée"},
+      PublishRoster{7, {0, 3}, directory().roster},
+      SetObjection{{1, 2}, false, "demande 12"},
   };
 }
 
@@ -278,7 +286,7 @@ inline ClientRequest client_request(Command command) {
 }
 
 inline std::vector<ClientMessage> client_messages() {
-  return {Hello{"vigie-demo", 1, 2, "vigie 0.1"},
+  return {Hello{"vigie-demo", 1, 2, "vigie 0.1", 77},
           client_request(Claim{{5}}),
           Renew{{0xabcdef}, {3}, 123456789},
           Subscribe{4, Desk::regulator, {0xabcdef}, {8000}, {31}},
