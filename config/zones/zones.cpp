@@ -37,6 +37,11 @@ Result<std::vector<calendar::Offset>> offsets_of(const std::string& zone, UtcTim
   return offsets;
 }
 
+std::optional<Millis> offset_at(const std::string& zone, UtcTime at) {
+  const auto offsets = offsets_of(zone, at, at);
+  return offsets ? std::optional(offsets->front().ahead) : std::nullopt;
+}
+
 Result<void> expand_calendars(Directory& directory, UtcTime now) {
   const date::sys_days today = date::floor<date::days>(seconds_of(now));
   const date::sys_days first = today - date::days{7}, last = today + date::days{horizon_days};

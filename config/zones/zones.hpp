@@ -2,6 +2,7 @@
 // for what is proposed, never in apply: what is found travels in the log (calendar.hpp).
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,8 @@ namespace vigie::zones {
 /// The offsets of `zone` that are needed for `[from, to)`.
 /// @errors Errc::bad_value: the system knows no such zone, or has no tzdata.
 Result<std::vector<calendar::Offset>> offsets_of(const std::string& zone, UtcTime from, UtcTime to);
+/// How far the clocks of `zone` are ahead of UTC at `at`. Nothing: the system knows no such zone.
+std::optional<Millis> offset_at(const std::string& zone, UtcTime at);
 /// How far calendars reach from when they are expanded.
 inline constexpr int horizon_days = 400;
 

@@ -36,10 +36,10 @@ int roster(const Globals& globals, const std::string& who, unsigned days) {
 }  // namespace
 
 void add_roster(CLI::App& app, Globals& globals, int& code) {
-  auto* verb =
-      app.add_subcommand("roster",
-                         "show the readers' shifts and absences\nOne row for each current or "
-                         "upcoming shift. Change shifts with `vigie duty` or `vigie lead`.");
+  auto* verb = app.add_subcommand(
+      "roster",
+      "show the readers' shifts and absences\nOne row for each current or "
+      "upcoming shift. Change shifts with `vigie duty` or `vigie lead`, or import them.");
   auto who = std::make_shared<std::string>();
   verb->add_option("--person", *who,
                    "act as this person: id or name (default: the client file's owner)");
