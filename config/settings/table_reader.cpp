@@ -177,20 +177,30 @@ bool TableReader::date(Key key, UtcTime& out) {
   return true;
 }
 
-bool TableReader::moment(Key key, UtcTime& out) {
+bool TableReader::clock_time(Key key, UtcTime& out, std::optional<Millis>& ahead) {
   constexpr std::string_view allowed =
-      "a date and time in whole minutes with its UTC offset, without quotes: "
-      "2026-11-22T18:00:00+01:00";
+      "a date and time in whole minutes, without quotes: 2026-11-22T18:00:00+01:00";
   const toml::node* node = find(key, allowed);
   if (!node) return false;
   const auto said = node->value_exact<toml::date_time>();
   const auto midnight =
       said ? utc_midnight(said->date.year, said->date.month, said->date.day) : std::nullopt;
-  const bool is_whole =
-      midnight && said->offset && said->time.second == 0 && said->time.nanosecond == 0;
+  const bool is_whole = midnight && said->time.second == 0 && said->time.nanosecond == 0;
   if (!is_whole) return refuse(key.name, *node, allowed);
-  out = *midnight + 1_h * said->time.hour + 1_min * (said->time.minute - said->offset->minutes);
+  ahead = said->offset ? std::optional(1_min * said->offset->minutes) : std::nullopt;
+  out = *midnight + 1_h * said->time.hour + 1_min * said->time.minute - ahead.value_or(0_ms);
   return true;
+}
+
+bool TableReader::moment(Key key, UtcTime& out) {
+  UtcTime at;
+  std::optional<Millis> ahead;
+  if (!clock_time(key, at, ahead)) return false;
+  if (ahead) return out = at, true;
+  problem(key.name, shown(key.name),
+          "a date and time in whole minutes with its UTC offset, without quotes: "
+          "2026-11-22T18:00:00+01:00");
+  return false;
 }
 
 bool TableReader::day_or_moment(Key key, UtcTime& out) {

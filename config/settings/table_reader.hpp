@@ -126,6 +126,8 @@ class TableReader {
   bool date(Key key, UtcTime& out);
   /// A TOML offset date-time of these years, to the minute.
   bool moment(Key key, UtcTime& out);
+  /// The same, or a local date-time: then `ahead` is nothing, and `out` is that time in UTC.
+  bool clock_time(Key key, UtcTime& out, std::optional<Millis>& ahead);
   /// Either of the two: a day where that is enough.
   bool day_or_moment(Key key, UtcTime& out);
   bool size(Key key, std::uint64_t& out, std::uint64_t min, std::uint64_t max);
