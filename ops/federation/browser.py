@@ -8,13 +8,15 @@ from typing import Any
 from . import Trouble, wait_until
 
 #: These options stop Chromium from contacting Google's servers at each start.
-QUIET = ("--headless=new", "--disable-gpu", "--no-first-run", "--disable-background-networking",
+QUIET = ("--disable-gpu", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync")
 
 
 class Browser:
-    def __init__(self, width: int = 1280, height: int = 900, trusted_key: str = ""):
-        """@param trusted_key SHA-256, in base64, of the public key of a test server's certificate."""
+    def __init__(self, width: int = 1280, height: int = 900, trusted_key: str = "", full: bool = False):
+        """@param trusted_key SHA-256, in base64, of the public key of a test server's certificate.
+        @param full The whole browser, as with VIGIE_BROWSER=full. The default is Chromium's headless shell,
+          which has the same engine and takes less than half the CPU time, but has no notifications."""
         from selenium import webdriver  # python3-selenium
         from selenium.webdriver.chrome.service import Service
         options: Any = webdriver.ChromeOptions()
@@ -25,7 +27,10 @@ class Browser:
             options.add_argument("--ignore-certificate-errors-spki-list=" + trusted_key)
         if os.geteuid() == 0:
             options.add_argument("--no-sandbox")  # else it does not start as root
-        options.binary_location = shutil.which("chromium") or ""
+        full = full or os.environ.get("VIGIE_BROWSER") == "full"
+        if full:
+            options.add_argument("--headless=new")
+        options.binary_location = shutil.which("chromium" if full else "chromium-headless-shell") or ""
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
         service = Service(shutil.which("chromedriver") or "chromedriver")
         self.driver: Any = webdriver.Chrome(service=service, options=options)

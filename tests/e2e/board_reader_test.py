@@ -129,6 +129,14 @@ class ReaderScreen(board_test.Web):
         self.page.open(self.doors["lyon"][person])
         self.page.reads("liaison ok")
 
+    def use_full_browser(self):
+        """For tests of notifications and of a closed page's locks, in which the headless shell differs."""
+        self.page.open("about:blank")
+        self.page = Window(1366, 768, full=True)
+        self.addCleanup(self.page.end)
+        self.enter(READER)
+        return self.page
+
     def order(self, name, patient_number="", **more):
         """An exam that waits for a reader; `self.form` is its request."""
         number = str(next(ORDERS))
@@ -164,7 +172,7 @@ class ReaderScreen(board_test.Web):
                            if one["exam"] == exam], ensure_ascii=False)
 
     def test_an_offer_is_never_silent(self):
-        page = self.page
+        page = self.use_full_browser()
         page.driver.execute_cdp_cmd("Browser.grantPermissions", {"permissions": ["notifications"]})
         page.driver.refresh()
         page.reads_in("sound-blocked", "LE SON EST BLOQUÉ")
@@ -329,7 +337,7 @@ class ReaderScreen(board_test.Web):
         self.page.wait("it to be saved", lambda: "Texte d'hier. Suite." in self.drafts(exam))
 
     def test_the_next_login_sees_nothing_and_unsaved_text_waits_for_its_author(self):
-        page = self.page
+        page = self.use_full_browser()
         support = {"name": "support technique", "password": board_test.PASSWORD}
         self.nodes.vigie(*shlex.split(Board(self.address("lyon")).ask("enrol", support)["command"])[1:])
         exam = self.accept(self.order("CONFIDENTIEL"))
