@@ -151,13 +151,18 @@ void Replica::send_synced() {
   }
 }
 
-// Tells a commit at once when no Append on its way, or coming back, will.
+// Tells a commit at once. A distant peer has not acknowledged the entries yet, and waiting for that
+// would cost it a round trip, so it gets an empty Append behind them.
 void Replica::send_commit(Progress& peer) {
   const LogIndex counted =
       counts_with_us(peer) ? std::min(peer.synced_sent, peer.match) : LogIndex{};
   if (counted >= term_start_) peer.commit_sent = std::max(peer.commit_sent, counted);
-  const bool is_due = peer.commit_sent < std::min(peer.match, commit_);
-  if (is_due && peer.state == PeerState::replicate && peer.inflight.empty()) send_heartbeat(peer);
+  if (peer.state != PeerState::replicate) return;
+  if (peer.inflight.empty()) {
+    if (peer.commit_sent < std::min(peer.match, commit_)) send_heartbeat(peer);
+  } else if (!counts_with_us(peer) && peer.commit_sent < std::min(previous(peer.next), commit_)) {
+    send_entries(peer, true);
+  }
 }
 
 void Replica::send_chunk(Progress& peer) {

@@ -27,6 +27,19 @@ TEST(Replication, CommandsReachEverySiteInOneOrder) {
   }
 }
 
+TEST(Replication, ADistantPeerLearnsOfACommitBeforeItsAcknowledgementArrives) {
+  for (const auto& [voters, learners] : {std::pair{5, 0}, {3, 1}, {7, 2}}) {
+    Cluster c(voters, learners);
+    c.elect(1);
+    const int distant = voters + learners;
+    c.cut_one_way(distant, 1);
+    const LogIndex index = *c.propose(1, "stroke");
+    c.deliver();
+    EXPECT_LT(c.match(1, distant), index);
+    EXPECT_EQ(c[distant].commit(), index) << voters << " voters";
+  }
+}
+
 TEST(Replication, ABatchGetsConsecutiveIndexes) {
   Cluster c(1);
   c.tick(1);
