@@ -119,7 +119,7 @@ vigie_module(nodes/audit DEPS messages/types ops/telemetry PRIVATE_DEPS messages
 vigie_module(nodes/pdf DEPS messages/types actors/core/delivery)
 vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf ops/telemetry EXTERNAL PkgConfig::pdf PkgConfig::pugixml)
 # From HL7 messages to commands, and the MLLP sockets that carry them.
-vigie_module(nodes/hospital FOLDERS plan intake
+vigie_module(nodes/hospital FOLDERS plan intake alone
              DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              actors/core/room PRIVATE_DEPS config/zones EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
