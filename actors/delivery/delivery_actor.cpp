@@ -108,13 +108,14 @@ class DeliveryActor final : public DeliveryHandle::base {
   }
 
   /// Protocols and preliminary reports that some feeds want to hear of, as they happen; and
-  /// cancellations, which outdate such notices.
+  /// cancellations and moves, which outdate such notices. A copied exam needs its stored messages.
   void notify(const AppliedBatch& batch) {
     if (batch.fresh || !batch.live) return;
     for (const Event& event : batch.events) {
       const bool told =
           event.kind == EventKind::protocol_assigned || event.kind == EventKind::protocol_revised ||
-          event.kind == EventKind::report_preliminary || event.kind == EventKind::exam_cancelled;
+          event.kind == EventKind::report_preliminary || event.kind == EventKind::exam_cancelled ||
+          event.kind == EventKind::exam_moved || event.kind == EventKind::exam_copied;
       if (told) sender_.notify(event.exam, event.kind);
     }
   }
@@ -135,6 +136,9 @@ bool concerns_hospitals(const Event& event, const DeliverySetup& setup) {
     case EventKind::delivery_acked:
     case EventKind::delivery_failed:
     case EventKind::exam_closed:
+    case EventKind::exam_copied:
+    case EventKind::exam_moved:
+    case EventKind::exam_removed:
       return true;
     case EventKind::exam_delivered:
     case EventKind::exam_cancelled:

@@ -17,6 +17,12 @@ bool is_not_now(Errc code) {
          code == Errc::unauthorised;
 }
 
+/// Once a local exam is moved, only the shared room sends its reports.
+bool ends_deliveries(EventKind kind) {
+  return kind == EventKind::exam_delivered || kind == EventKind::exam_closed ||
+         kind == EventKind::exam_moved || kind == EventKind::exam_removed;
+}
+
 DeliveryResult result_of(DeliveryKey key, DeliveryOutcome outcome, std::string detail) {
   return {key.exam, key.version, key.recipient, outcome, std::move(detail)};
 }
@@ -32,7 +38,7 @@ void Ledger::applied(const AppliedBatch& batch, Effects& out) {
     }
   }
   for (const Event& event : batch.events) {
-    if (event.kind == EventKind::exam_delivered || event.kind == EventKind::exam_closed) {
+    if (ends_deliveries(event.kind)) {
       forget_exam(event.exam, out);
     } else if (event.kind == EventKind::delivery_owed && event.site != self_) {
       const auto from = entries_.lower_bound({event.exam, {}, 0});

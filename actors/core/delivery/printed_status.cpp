@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/delivery/provisional_report.hpp"
 #include "actors/core/delivery/report_printing.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 
@@ -31,6 +32,10 @@ PrintedStatus status_as_signed(const Exam& exam, const Report& report) {
   if (report.kind == ReportKind::withdrawal) {
     return {"RETIRÉ" + version, "RETIRÉ", PrintedTone::danger, "COMPTE RENDU RETIRÉ",
             "Ne tenez compte d’aucune version précédente de ce compte rendu."};
+  }
+  if (is_provisional(exam)) {
+    return {"PRÉLIMINAIRE", "PRÉLIMINAIRE", PrintedTone::caution, std::string(provisional_headline),
+            std::string(provisional_explanation)};
   }
   if (report.kind == ReportKind::addendum) {
     return {"ADDENDUM" + version,

@@ -4,8 +4,10 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 #include <vector>
 
+#include "actors/core/delivery/provisional_report.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 #include "actors/core/delivery/resend.hpp"
 #include "messages/hl7/payload/sealed.hpp"
@@ -56,6 +58,20 @@ void set_texts(const Exam& exam, const Report& report, const hl7::Feed& feed,
   if (content.critical.empty() && feed.addendum == FeedAddendum::whole) {
     content.critical = critical_before(exam, report);
   }
+}
+
+/// Whatever the version is, the hospital gets the whole current text with status P. It replaces no
+/// document, because the hospital may have another centre's final one.
+void make_provisional(const Exam& exam, const Report& report, hl7::ReportContent& content) {
+  if (report.kind == ReportKind::withdrawal) content.text = "COMPTE RENDU RETIRÉ : " + content.text;
+  if (report.kind == ReportKind::addendum) {
+    content.text = hl7::with_addendum(std::exchange(content.addendum, {}), content.text);
+    if (content.critical.empty()) content.critical = critical_before(exam, report);
+  }
+  content.text = std::string(provisional_headline) + ". " + std::string(provisional_explanation) +
+                 "\n\n" + content.text;
+  content.event = hl7::ReportEvent::preliminary;
+  content.document.replaces = 0;
 }
 
 hl7::ReportHistory history_of(const Exam& exam, const Report& report, const hl7::Feed& feed) {
@@ -203,7 +219,8 @@ std::string id_of(const DeliveryJob& job) {
   return message_id(job.exam_number, job.version, job.feed,
                     "received@" + std::to_string(job.record.received_at.value) +
                         (job.has_dated_id ? " written@" + std::to_string(written.value) : "") +
-                        (resent ? " resent@" + std::to_string(resent.value) : ""));
+                        (resent ? " resent@" + std::to_string(resent.value) : "") +
+                        (report && is_provisional(job.record) ? " preliminary" : ""));
 }
 
 /// Version 0: CR if the hospital asked for the cancellation, else OC.
@@ -249,8 +266,9 @@ std::string message_id(std::string_view exam_number, ReportVersion version,
 }
 
 std::string document_series(const DeliveryJob& job) {
+  const std::string kind = is_provisional(job.record) ? "preliminary document" : "document";
   return message_id(job.exam_number, {}, job.feed,
-                    "document, received@" + std::to_string(job.record.received_at.value));
+                    kind + ", received@" + std::to_string(job.record.received_at.value));
 }
 
 bool needs_pdf(const DeliveryJob& job, const hl7::Feed& feed) {
@@ -279,6 +297,7 @@ Result<Outgoing> report_message(const DeliveryJob& job, const hl7::Feed& feed,
   if (feed.cda) content.document = document_of(job, *report);
   content.document.images_at = clock.at(to_utc(job.record.images_at, utc_offset));
   content.document.pdf = std::move(pdf);
+  if (is_provisional(job.record)) make_provisional(job.record, *report, content);
   return build(job.record, std::move(content), feed, history_of(job.record, *report, feed));
 }
 

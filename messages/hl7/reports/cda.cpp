@@ -75,6 +75,7 @@ class CdaWriter {
     const std::string_view words = piece(procedure(), '^', 2);
     const std::string asked = words.empty() ? procedure() : std::string(words);
     std::string title = "CR d'imagerie médicale" + (asked.empty() ? "" : " - " + asked);
+    if (content_.event == ReportEvent::preliminary) title.insert(0, "PRÉLIMINAIRE - ");
     if (content_.side != Side::none) title += " - " + std::string(side_words(content_.side));
     root.add("realmCode", {{"code", "FR"}});
     root.add("typeId", {{"root", "2.16.840.1.113883.1.3"}, {"extension", "POCD_HD000040"}});

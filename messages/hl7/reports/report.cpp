@@ -399,13 +399,15 @@ class ReportWriter {
     return out;
   }
 
-  /// Only what is signed is published, and only what was published is taken back.
+  bool is_preliminary() const { return content_.event == ReportEvent::preliminary; }
+
+  /// Only a signed report has a document, and only what was published is taken back.
   bool has_document() const {
-    if (!feed_.cda || is_answer(content_.event) || content_.event == ReportEvent::preliminary) {
+    if (!feed_.cda || is_answer(content_.event)) {
       return false;
     }
     if (!content_.cda.empty()) {
-      return true;
+      return !is_preliminary();
     }
     const ReportDocument& document = content_.document;
     return !document.series.empty() && can_have_document(sealed_) &&
@@ -414,7 +416,7 @@ class ReportWriter {
 
   /// OBX-11 of the document: new, in the place of another, or taken back.
   std::string_view document_status() const {
-    if (!content_.cda.empty() || content_.event == ReportEvent::withdrawn) {
+    if (!content_.cda.empty() || content_.event == ReportEvent::withdrawn || is_preliminary()) {
       return row_.observation;
     }
     return content_.document.replaces > 0 ? "C" : "F";
@@ -437,7 +439,7 @@ class ReportWriter {
     out += sender();
     const bool lacks_ins = feed_.cda_pdf && !bearer_of(sealed_).is_qualified();
     for (const auto& [code, label, is_default] : document_marks) {
-      const bool is_set = is_default && !(code == "DESTDMP" && lacks_ins);
+      const bool is_set = is_default && !(code == "DESTDMP" && (lacks_ins || is_preliminary()));
       out += observation("CE", std::string(code) + "^" + std::string(label) + "^MetaDMPMSS", "",
                          std::string(is_set ? "Y" : "N") + "^^expandedYes-NoIndicator", "F")
                  .text();

@@ -22,7 +22,7 @@ enum class ReportEvent : std::uint8_t {
   refused,        ///< OC, OBR-25 X; recourse in ORC-16.2
   cancelled,      ///< as asked: CR, X
   cannot_cancel,  ///< UC
-  preliminary,    ///< RE, P
+  preliminary,    ///< RE, P; with a document only if it is signed, and then not for the DMP
   validated,      ///< RE, F
   corrected,      ///< RE, C
   addendum,       ///< whole: C, addendum first; append: F with suffix &ADT

@@ -204,6 +204,12 @@ TEST_F(LedgerTest, AnExamThatIsGoneTakesItsJobsAlong) {
   EXPECT_TRUE(only<Withdraw>());
 }
 
+TEST_F(LedgerTest, ALocalExamThatIsMovedIsNoLongerSent) {
+  batch({first});
+  batch({}, {about(EventKind::exam_moved, first.exam)});
+  EXPECT_TRUE(only<Withdraw>());
+}
+
 TEST_F(LedgerTest, WhatWasOwedBeforeTheStartIsSent) {
   batch({first}, {}, true);  // the first thing that it is told
   EXPECT_TRUE(only<Send>());

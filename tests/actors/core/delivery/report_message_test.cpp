@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "actors/core/delivery/provisional_report.hpp"
+#include "actors/core/delivery/report_printing.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/syntax/message.hpp"
 
@@ -362,6 +364,51 @@ TEST(ReportMessage, RtfThatOlderRulesLetThroughIsSentWithANotice) {
   const hl7::Message message = message_of(rich);
   EXPECT_TRUE(message.text(&message.segments().back(), 5)
                   .starts_with("{\\rtf1 Normal}\n(Ce compte rendu a été signé au format RTF"));
+}
+
+TEST(ReportMessage, AProvisionalReportIsPreliminaryEverywhereAndHasItsOwnIds) {
+  hl7::Feed publishes = feed();
+  publishes.cda = true;
+  hl7::Sealed sealed;
+  sealed.identity.birth_date = "19400101";
+  DeliveryJob shared = job();
+  shared.record.request.sealed = *hl7::seal(sealed);
+  DeliveryJob local = shared;
+  local.record.flags = ExamFlag::goes_preliminary;
+  const Outgoing sent = report_message(local, publishes).value();
+  EXPECT_EQ(message_of(local, publishes).get("OBR", 25), "P");
+  for (const char* part :
+       {"va vous téléphoner", "Pas de saignement.", "|ED|18748-4^", "DMP^MetaDMPMSS||N"}) {
+    EXPECT_NE(sent.bytes.find(part), std::string::npos) << part;
+  }
+  EXPECT_EQ(sent.bytes.find("|||F|||"), std::string::npos) << sent.bytes;
+  EXPECT_NE(sent.id, report_message(shared, publishes)->id);
+  EXPECT_NE(document_series(local), document_series(shared));
+  const PrintedReport printed = printed_report(local, {}, {}, PrintedAs::signed_version).value();
+  EXPECT_EQ(printed.first(PrintedPart::status).text, "PRÉLIMINAIRE");
+  EXPECT_NE(printed.first(PrintedPart::notice).text.find("téléphoner"), std::string::npos);
+}
+
+TEST(ReportMessage, AStoredAddendumIsPreliminaryWithTheWholeTextAndAStoredLateReportIsNotSent) {
+  Directory directory;
+  Establishment& hospital = directory.establishments.emplace_back();
+  hospital.id = {1};
+  hospital.recipients = {"ch-alpes-ris"};
+  directory.build_index();
+  Exam exam = job().record;
+  exam.id = job().exam;
+  exam.state = ExamState::delivered;
+  exam.request.establishment = hospital.id;
+  const auto jobs = stored_report_jobs(
+      exam,
+      {{{}, FedTime{5}, Sign{exam.id, {}, ReportId{8}, "Autre avis."}},
+       {{}, FedTime{6}, ReviseReport{exam.id, ReportId{9}, ReportKind::addendum, "Fracture."}}},
+      directory, {});
+  ASSERT_EQ(jobs.size(), 1u);
+  EXPECT_EQ(message_of(*jobs[0]).get("OBR", 25), "P");
+  const std::string bytes = report_message(*jobs[0], feed())->bytes;
+  EXPECT_LT(bytes.find("Fracture."), bytes.find("Pas de saignement."));
+  EXPECT_NE(bytes.find("Pas de saignement."), std::string::npos);
 }
 
 }  // namespace
