@@ -7,15 +7,17 @@
 #include <atomic>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <thread>
-#include <tuple>
 #include <utility>
 
+#include "actors/core/delivery/provisional_report.hpp"
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_printing.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/hospital/alone/message_router.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/hospital_clocks.hpp"
 #include "nodes/hospital/intake/trial_room.hpp"
@@ -29,6 +31,7 @@
 #include "nodes/mllp/mllp_server.hpp"
 #include "nodes/mllp/pdf_queue.hpp"
 #include "nodes/mllp/recipient_rules.hpp"
+#include "nodes/mllp/stored_report_sender.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::door {
@@ -54,6 +57,15 @@ bool wants_notice(const settings::FeedSettings& feed, EventKind event) {
                                   : event == EventKind::report_preliminary && feed.preliminary;
 }
 
+enum class Origin { shared_room, local_room };
+
+/// An imported exam keeps its id, so both rooms can have a job with the same key at once.
+delivery::DeliveryKey queue_key(Origin origin, delivery::DeliveryKey key) {
+  constexpr std::uint8_t local_bit = 0x80;  // a hospital has at most eight recipients
+  if (origin == Origin::local_room) key.recipient |= local_bit;
+  return key;
+}
+
 /// Most changes of a directory are keys, people and shifts, on which no feed depends.
 bool concerns_feeds(const Directory& before, const Directory& after) {
   return before.establishments != after.establishments || before.sites != after.sites ||
@@ -65,10 +77,22 @@ bool concerns_feeds(const Directory& before, const Directory& after) {
 DoorSettings door_settings(const settings::SiteSettings& site, AuditRecorder& audit) {
   DoorSettings door{site.id, site.site, site.federation, site.mode, site.feeds, {}, site.data_dir};
   door.audit = &audit;
+  door.stored_messages = settings::local_dir(site) / stored_messages_folder;
   return door;
 }
 
 struct MllpDoor::Implementation {
+  /// Passes one room's jobs and notices to the listener's thread.
+  struct RoomSender final : ReportSender {
+    RoomSender(Implementation& owner, Origin of) : door(owner), origin(of) {}
+    void send(std::shared_ptr<const DeliveryJob> job, MllpClient::Done done) override;
+    void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) override;
+    void notify(ExamId exam, EventKind event) override;
+
+    Implementation& door;
+    Origin origin;
+  };
+
   Implementation(DoorSettings given, Intake& intake, ExamLookup& exam_lookup,
                  telemetry::DoorMetrics& door_metrics)
       : settings(std::move(given)),
@@ -92,18 +116,22 @@ struct MllpDoor::Implementation {
         if (wants_notice(feed, event)) wanted_events.insert(event);
       }
     }
+    if (settings.local_room) allow_working_alone({intake, exam_lookup, loop.inbox()});
   }
 
+  void allow_working_alone(const hospital::OrderRun::Ports& shared);
   Result<void> open();
   void renew(const std::string& feed, FeedCertificates certificates);
   void set_directory(std::shared_ptr<const Directory> directory);
   void map(hospital::LiveFeed& feed);
   void store_learned_sets();
-  void send(const std::shared_ptr<const DeliveryJob>& job, MllpClient::Done done);
+  void send(delivery::DeliveryKey key, const std::shared_ptr<const DeliveryJob>& job,
+            MllpClient::Done done);
   std::string count_pdf(const DeliveryJob& job, Result<std::string> pdf);
-  void enqueue(const DeliveryJob& job, MllpClient::Done done, std::string pdf);
-  void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient);
-  void notify(const Exam& exam, EventKind event);
+  void enqueue(delivery::DeliveryKey key, const DeliveryJob& job, MllpClient::Done done,
+               std::string pdf);
+  void withdraw(delivery::DeliveryKey key);
+  void notify(const Exam& exam, EventKind event, Origin origin);
   void tell(hospital::LiveFeed& feed, const hospital::Notice& notice, bool tries);
   void withdraw_notices(ExamId exam);
   hospital::LiveFeed* feed_named(std::string_view name);
@@ -123,6 +151,9 @@ struct MllpDoor::Implementation {
   hospital::TrialRoom trial;
   hospital::SendAttempts attempts;
   hospital::FeedIntake feed_intake;
+  RoomSender shared_sender{*this, Origin::shared_room}, local_sender{*this, Origin::local_room};
+  std::optional<hospital::MessageRouter> router;
+  std::optional<StoredReportSender> stored_reports;
   std::vector<std::unique_ptr<hospital::LiveFeed>> feeds;
   std::map<std::string_view, hospital::LiveFeed*> feeds_by_name;
   std::map<const hospital::LiveFeed*, std::unique_ptr<MllpClient>> clients;
@@ -131,12 +162,27 @@ struct MllpDoor::Implementation {
   hospital::Clocks clocks;
   std::atomic<std::int64_t> utc_offset_ms{0};
   /// Jobs in the clients' hands: what withdraw() knows them by, and their MSH-10.
-  std::map<std::tuple<ExamId, ReportVersion, std::uint8_t>, std::pair<MllpClient*, std::string>>
-      jobs;
+  std::map<delivery::DeliveryKey, std::pair<MllpClient*, std::string>> jobs;
   /// Notices that a cancellation would outdate, by exam and MSH-10.
   std::map<std::pair<ExamId, std::string>, MllpClient*> notices;
   std::thread thread;
 };
+
+void MllpDoor::Implementation::allow_working_alone(const hospital::OrderRun::Ports& shared) {
+  const auto parse = [this](const hospital::StoredMessage& stored) -> Result<hospital::Received> {
+    hospital::LiveFeed* feed = feed_named(stored.feed);
+    if (feed == nullptr) return Error{Errc::not_found, "site.toml no longer has this feed"};
+    return feed_intake.parse(*feed, stored.content, stored.positions);
+  };
+  router.emplace(settings.self, shared, *settings.local_room, settings.stored_messages,
+                 settings.federation, parse,
+                 [this](hospital::LiveFeed& feed, const hospital::Notice& notice) {
+                   tell(feed, notice, false);
+                 });
+  router->load();
+  feed_intake.set_router(*router);
+  stored_reports.emplace(*settings.local_room, lookup, local_sender, loop.inbox());
+}
 
 Result<void> MllpDoor::Implementation::open() {
   std::vector<hospital::LiveFeed*> listening;
@@ -214,11 +260,12 @@ MllpClient* MllpDoor::Implementation::client_of(const hospital::LiveFeed& feed) 
   return at == clients.end() ? nullptr : at->second.get();
 }
 
-void MllpDoor::Implementation::send(const std::shared_ptr<const DeliveryJob>& job,
+void MllpDoor::Implementation::send(delivery::DeliveryKey key,
+                                    const std::shared_ptr<const DeliveryJob>& job,
                                     MllpClient::Done done) {
   const hospital::LiveFeed* feed = feed_named(job->feed);
   if (feed == nullptr || !feed->feed || !delivery::needs_pdf(*job, *feed->feed)) {
-    return enqueue(*job, std::move(done), {});
+    return enqueue(key, *job, std::move(done), {});
   }
   auto render = [job, names = directory, clock = clocks.of(job->record.request.establishment),
                  render_pdf = settings.render_pdf]() -> Result<std::string> {
@@ -226,11 +273,11 @@ void MllpDoor::Implementation::send(const std::shared_ptr<const DeliveryJob>& jo
         delivery::printed_report(*job, *names, clock, delivery::PrintedAs::signed_version);
     return report ? render_pdf(*report) : report.error();
   };
-  auto rendered = [this, job, done = std::move(done)](std::optional<Result<std::string>> pdf) {
-    pdf ? enqueue(*job, done, count_pdf(*job, std::move(*pdf))) : done(SendOutcome::withdrawn, {});
+  auto rendered = [this, key, job, done = std::move(done)](std::optional<Result<std::string>> pdf) {
+    pdf ? enqueue(key, *job, done, count_pdf(*job, std::move(*pdf)))
+        : done(SendOutcome::withdrawn, {});
   };
-  pdfs.add(job->feed,
-           {{job->exam, job->version, job->recipient}, std::move(render), std::move(rendered)});
+  pdfs.add(job->feed, {key, std::move(render), std::move(rendered)});
 }
 
 /// @return Empty after a failure: the report must arrive all the same, so its CDA gets the text.
@@ -244,8 +291,8 @@ std::string MllpDoor::Implementation::count_pdf(const DeliveryJob& job, Result<s
   return {};
 }
 
-void MllpDoor::Implementation::enqueue(const DeliveryJob& job, MllpClient::Done done,
-                                       std::string pdf) {
+void MllpDoor::Implementation::enqueue(delivery::DeliveryKey key, const DeliveryJob& job,
+                                       MllpClient::Done done, std::string pdf) {
   hospital::LiveFeed* feed = feed_named(job.feed);
   if (feed != nullptr && feed->feed && delivery::is_told_by_acknowledgement(job, *feed->feed)) {
     return done(SendOutcome::delivered, "told in the acknowledgement");
@@ -265,23 +312,24 @@ void MllpDoor::Implementation::enqueue(const DeliveryJob& job, MllpClient::Done 
                          {{"exam", job.exam_number}, {"code", message.error().code}});
     return done(SendOutcome::failed, std::string(errc_name(message.error().code)));
   }
-  const auto key = std::tuple(job.exam, job.version, job.recipient);
   jobs[key] = {client, message->id};
-  done = record_delivery(*settings.audit, job.version ? "report" : "ending", job.record, job.feed,
-                         job.version, std::move(done));
-  client->enqueue(message->id, job.exam, std::move(message->bytes),
-                  [this, key, id = message->id, done = std::move(done)](SendOutcome outcome,
-                                                                        std::string detail) {
-                    const auto at = jobs.find(key);  // a resend may have taken its place
-                    if (at != jobs.end() && at->second.second == id) jobs.erase(at);
-                    done(outcome, std::move(detail));
-                  });
+  const bool is_preliminary = job.version && delivery::is_provisional(job.record);
+  const char* what = is_preliminary ? "preliminary" : job.version ? "report" : "ending";
+  done = record_delivery(*settings.audit, what, job.record, job.feed, job.version, std::move(done));
+  client->enqueue(
+      message->id, job.exam, std::move(message->bytes),
+      [this, key, id = message->id, done = std::move(done)](SendOutcome outcome,
+                                                            std::string detail) {
+        const auto at = jobs.find(key);  // a resend may have taken its place
+        if (at != jobs.end() && at->second.second == id) jobs.erase(at);
+        done(outcome, std::move(detail));
+      },
+      is_preliminary);
 }
 
-void MllpDoor::Implementation::withdraw(ExamId exam, ReportVersion version,
-                                        std::uint8_t recipient) {
-  pdfs.withdraw({exam, version, recipient});
-  const auto at = jobs.find({exam, version, recipient});
+void MllpDoor::Implementation::withdraw(delivery::DeliveryKey key) {
+  pdfs.withdraw(key);
+  const auto at = jobs.find(key);
   if (at == jobs.end()) return;
   const auto [client, id] = at->second;
   client->withdraw(id);
@@ -324,7 +372,8 @@ void MllpDoor::Implementation::tell(hospital::LiveFeed& feed, const hospital::No
   client->enqueue(message->id, notice.exam.id, std::move(message->bytes), done, true);
 }
 
-/// "It will be read" must not reach a hospital after another centre's "it is cancelled".
+/// "It will be read" must not reach a hospital after another centre's "it is cancelled", and a
+/// local room's notice not after the shared room's report.
 void MllpDoor::Implementation::withdraw_notices(ExamId exam) {
   std::vector<std::pair<std::string, MllpClient*>> waiting;  // withdraw() changes `notices`
   for (auto at = notices.lower_bound({exam, {}}); at != notices.end() && at->first.first == exam;
@@ -334,10 +383,11 @@ void MllpDoor::Implementation::withdraw_notices(ExamId exam) {
   for (const auto& [id, client] : waiting) client->withdraw(id);
 }
 
-void MllpDoor::Implementation::notify(const Exam& exam, EventKind event) {
+void MllpDoor::Implementation::notify(const Exam& exam, EventKind event, Origin origin) {
   const Establishment* e =
       directory ? directory->establishment(exam.request.establishment) : nullptr;
-  if (e == nullptr || e->doors.empty() || e->doors.front() != settings.self) return;
+  if (e == nullptr || e->doors.empty()) return;
+  if (origin == Origin::shared_room && e->doors.front() != settings.self) return;
   const bool protocol = is_protocol_event(event);
   for (const std::string& recipient : e->recipients) {
     hospital::LiveFeed* feed = feed_named(recipient);
@@ -345,6 +395,35 @@ void MllpDoor::Implementation::notify(const Exam& exam, EventKind event) {
     tell(*feed, {exam, protocol ? hl7::ReportEvent::accepted : hl7::ReportEvent::preliminary},
          false);
   }
+}
+
+void MllpDoor::Implementation::RoomSender::send(std::shared_ptr<const DeliveryJob> job,
+                                                MllpClient::Done done) {
+  door.loop.inbox()->post([this, job = std::move(job), done = std::move(done)] {
+    door.send(queue_key(origin, {job->exam, job->version, job->recipient}), job, done);
+  });
+}
+
+void MllpDoor::Implementation::RoomSender::withdraw(ExamId exam, ReportVersion version,
+                                                    std::uint8_t recipient) {
+  door.loop.inbox()->post(
+      [this, key = queue_key(origin, {exam, version, recipient})] { door.withdraw(key); });
+}
+
+void MllpDoor::Implementation::RoomSender::notify(ExamId exam, EventKind event) {
+  const auto inbox = door.loop.inbox();
+  if (event == EventKind::exam_cancelled || event == EventKind::exam_moved)
+    inbox->post([this, exam] { door.withdraw_notices(exam); });
+  if (event == EventKind::exam_copied && origin == Origin::local_room) {
+    inbox->post([this, exam] { door.router->on_read_here(exam); });
+  }
+  if (!door.wanted_events.contains(event)) return;  // saves a lookup for each exam
+  ExamLookup& room = origin == Origin::local_room ? *door.settings.local_room : door.lookup;
+  room.find({{{exam, {}}, {}}}, [this, event, inbox](auto found) {
+    if (found.empty() || found.front().empty()) return;
+    inbox->post(
+        [this, event, record = found.front().front()] { door.notify(record, event, origin); });
+  });
 }
 
 MllpDoor::MllpDoor(DoorSettings settings, Intake& intake, ExamLookup& lookup,
@@ -389,6 +468,10 @@ void MllpDoor::second_passed() {
       hospital::watch_silence(*feed, implementation_->metrics);
     implementation_->store_learned_sets();
     implementation_->warnings.confirm();
+    if (!implementation_->router || !implementation_->directory) return;
+    implementation_->router->second_passed();
+    implementation_->stored_reports->update(implementation_->directory,
+                                            Millis{implementation_->utc_offset_ms.load()});
   });
 }
 
@@ -410,29 +493,27 @@ std::uint16_t MllpDoor::port_of(std::string_view feed) const {
   return implementation_->server ? implementation_->server->port_of(feed) : std::uint16_t{0};
 }
 
+ReportSender& MllpDoor::local_sender() { return implementation_->local_sender; }
+
+std::size_t MllpDoor::stored_messages() const {
+  return implementation_->router ? implementation_->router->stored_messages() : 0;
+}
+
+std::uint64_t MllpDoor::failed_replays() const {
+  return implementation_->router ? implementation_->router->failed_replays() : 0;
+}
+
 void MllpDoor::send(std::shared_ptr<const DeliveryJob> job,
                     std::function<void(SendOutcome, std::string)> done) {
-  implementation_->loop.inbox()->post(
-      [this, job = std::move(job), done = std::move(done)] { implementation_->send(job, done); });
+  implementation_->shared_sender.send(std::move(job), std::move(done));
 }
 
 void MllpDoor::withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) {
-  implementation_->loop.inbox()->post(
-      [this, exam, version, recipient] { implementation_->withdraw(exam, version, recipient); });
+  implementation_->shared_sender.withdraw(exam, version, recipient);
 }
 
 void MllpDoor::notify(ExamId exam, EventKind event) {
-  if (event == EventKind::exam_cancelled) {
-    implementation_->loop.inbox()->post([this, exam] { implementation_->withdraw_notices(exam); });
-  }
-  if (!implementation_->wanted_events.contains(event)) return;  // saves a lookup for each exam
-  implementation_->lookup.find({{{exam, {}}, {}}},
-                               [this, event, inbox = implementation_->loop.inbox()](auto found) {
-                                 if (found.empty() || found.front().empty()) return;
-                                 inbox->post([this, event, record = found.front().front()] {
-                                   implementation_->notify(record, event);
-                                 });
-                               });
+  implementation_->shared_sender.notify(exam, event);
 }
 
 }  // namespace vigie::door

@@ -4,7 +4,8 @@
 //   delivery actor -> ReportSender -> MllpClient -> hospital   until it is acknowledged
 //
 // It knows the feeds of the settings, the directory as last told, and two ports into the room. It
-// decides nothing about an exam.
+// decides nothing about an exam. While the centre works alone, nodes/hospital/alone chooses the
+// room.
 #pragma once
 
 #include <cstdint>
@@ -19,6 +20,7 @@
 #include "messages/types/node/exam_lookup.hpp"
 #include "messages/types/node/hospital_trying.hpp"
 #include "messages/types/node/intake.hpp"
+#include "messages/types/node/local_room_port.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/mllp/door_times.hpp"
@@ -39,6 +41,9 @@ struct DoorSettings {
   NameResolver::Lookup name_lookup = NameResolver::system_lookup;
   AuditRecorder* audit = &no_audit();  ///< must outlive the door
   pdf::Renderer render_pdf = pdf::render;
+  LocalRoomPort* local_room =
+      nullptr;  ///< must outlive the door; null: the centre never works alone
+  std::filesystem::path stored_messages = {};  ///< their folder; required with `local_room`
 };
 /// The part of a site's settings that the door needs.
 DoorSettings door_settings(const settings::SiteSettings& site, AuditRecorder& audit = no_audit());
@@ -75,6 +80,13 @@ class MllpDoor : public ReportSender {
   std::vector<HospitalTrying> hospitals_trying() const;
   /// The port that `feed` listens on; 0: it does not. For settings with port 0. After start().
   std::uint16_t port_of(std::string_view feed) const;
+
+  /// For the local room's delivery actor. Only with DoorSettings::local_room.
+  ReportSender& local_sender();
+  /// Acknowledged messages that wait for the shared room. Any thread.
+  std::size_t stored_messages() const;
+  /// Those that the shared room then refused, or that were unreadable. Any thread.
+  std::uint64_t failed_replays() const;
 
   void send(std::shared_ptr<const DeliveryJob> job,
             std::function<void(SendOutcome, std::string)> done) override;

@@ -12,7 +12,7 @@
 
 namespace vigie {
 
-/// In the node's data folder: the HL7 messages that were acknowledged and wait for the shared room.
+/// In settings::local_dir(): the HL7 messages that were acknowledged and wait for the shared room.
 inline constexpr std::string_view stored_messages_folder = "stored-messages";
 
 /// The local room of whichever opening is current. While there is none, propose() answers

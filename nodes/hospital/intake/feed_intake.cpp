@@ -11,7 +11,6 @@
 #include "messages/hl7/orders/map.hpp"
 #include "messages/hl7/syntax/ack.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/intake/result_run.hpp"
 #include "nodes/hospital/intake/trial_room.hpp"
 #include "nodes/hospital/refusals.hpp"
 #include "nodes/hospital/steady_time.hpp"
@@ -96,9 +95,8 @@ class NamedHospital {
 };
 
 SendAttempts::Outcome outcome_of(const Verdict& verdict) {
-  const auto* answer = std::get_if<hl7::Answer>(&verdict.answer);
-  if (!answer) return SendAttempts::Outcome::failed;
-  const auto* taken = std::get_if<hl7::Taken>(answer);
+  if (std::holds_alternative<Errc>(verdict.answer)) return SendAttempts::Outcome::failed;
+  const hl7::Taken* taken = taken_in(verdict);
   return taken && taken->stored != hl7::Stored::nothing ? SendAttempts::Outcome::answered
                                                         : SendAttempts::Outcome::irrelevant;
 }
@@ -185,6 +183,7 @@ Prepared FeedIntake::prepare(const std::vector<LiveFeed*>& candidates, const Fra
   chosen.sender = sender_of(chosen, candidates.size() == 1);
   if (chosen.written) chosen.feed->feed->written = chosen.written;
   metrics_.feed_messages.of(chosen.feed->settings.name).add();
+  if (router_) chosen.bytes = frame.content;
   chosen.arrived = std::chrono::steady_clock::now();
   chosen.feed->last_message = chosen.arrived;
   return chosen;
@@ -242,29 +241,58 @@ void FeedIntake::decide(const std::shared_ptr<Prepared>& prepared,
   if (const auto* refusal = std::get_if<hl7::Refusal>(&prepared->content)) {
     return done({hl7::Answer(*refusal), {}});
   }
-  LiveFeed* feed = prepared->feed;
-  const bool trial = feed->settings.trial;
-  if (auto* results = std::get_if<std::vector<NoteFinding>>(&prepared->content)) {
-    log_unrecognised(*feed, *results);
-    return run_results(ports_of(*feed), trial ? trial_.directory() : directory_,
-                       std::move(*results), std::move(done));
-  }
-  auto& orders = std::get<std::vector<hl7::Order>>(prepared->content);
-  const std::string cancel = name_of_cancel(prepared->header.control_id, orders);
+  Received message = received_in(*prepared);
+  LiveFeed* feed = message.feed;
+  log_unrecognised(*feed, message.results);
+  const std::string cancel = name_of_cancel(message.control_id, message.orders);
   for (const auto& [name, answer] : feed->cancels) {
     if (name == cancel) return done({hl7::Answer(answer), {}});
   }
+  auto decided = [feed, cancel, done = std::move(done)](Verdict verdict) {
+    const hl7::Taken* taken = taken_in(verdict);
+    if (taken && !cancel.empty()) remember_cancel(*feed, cancel, *taken);
+    done(std::move(verdict));
+  };
+  if (router_ && !feed->settings.trial && router_->is_needed()) {
+    return router_->run(std::move(message), std::move(prepared->bytes), std::move(decided));
+  }
+  run_in(ports_of(*feed), std::move(message), std::move(decided));
+}
+
+/// Moves the orders or results out of `prepared`.
+Received FeedIntake::received_in(Prepared& prepared) {
+  LiveFeed* feed = prepared.feed;
+  const bool trial = feed->settings.trial;
   OrderRun::Context context{trial ? trial_.directory() : directory_, federation_, feed->can_tell(),
                             feed->settings.unknown_status};
   context.time = {[feed](UtcTime utc) { return feed->clock.offset_minutes(utc); }, utc_now()};
   context.merges = trial ? nullptr : &merges_;
-  std::make_shared<OrderRun>(ports_of(*feed), std::move(context), std::move(orders))
-      ->start([feed, cancel, done = std::move(done)](Verdict verdict) {
-        const auto* answer = std::get_if<hl7::Answer>(&verdict.answer);
-        const auto* taken = answer ? std::get_if<hl7::Taken>(answer) : nullptr;
-        if (taken && !cancel.empty()) remember_cancel(*feed, cancel, *taken);
-        done(std::move(verdict));
-      });
+  Received message{feed, std::move(context), prepared.header.control_id, {}, {}};
+  if (auto* results = std::get_if<std::vector<NoteFinding>>(&prepared.content)) {
+    message.results = std::move(*results);
+  } else {
+    message.orders = std::get<std::vector<hl7::Order>>(std::move(prepared.content));
+  }
+  return message;
+}
+
+Result<Received> FeedIntake::parse(LiveFeed& feed, const std::string& content,
+                                   const std::vector<std::size_t>& positions) {
+  Prepared prepared = understand(feed, {content, false});
+  if (const auto* code = std::get_if<Errc>(&prepared.content)) {
+    return Error{*code, "the feed is inactive"};
+  }
+  if (const auto* refusal = std::get_if<hl7::Refusal>(&prepared.content)) {
+    return Error{Errc::bad_value, refusal->place.text() + " is refused"};
+  }
+  Received message = received_in(prepared);
+  std::vector<hl7::Order> orders;
+  for (const std::size_t position : positions) {
+    if (position >= message.orders.size()) return Error{Errc::bad_value, "an order is missing"};
+    orders.push_back(std::move(message.orders[position]));
+  }
+  message.orders = std::move(orders);
+  return message;
 }
 
 OrderRun::Ports FeedIntake::ports_of(const LiveFeed& feed) const {

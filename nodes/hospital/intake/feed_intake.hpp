@@ -14,7 +14,7 @@
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/hospital/frame.hpp"
-#include "nodes/hospital/intake/order_run.hpp"
+#include "nodes/hospital/intake/received.hpp"
 #include "nodes/hospital/live_feed.hpp"
 #include "nodes/hospital/plan/merged_patients.hpp"
 #include "nodes/hospital/send_attempts.hpp"
@@ -34,6 +34,7 @@ struct Prepared {
   /// It must run alone, after what came before it: it reads what that changes.
   bool alone = false;
   bool too_long = false;
+  std::string bytes;                    ///< the message as received, if the node can work alone
   std::optional<hl7::Charset> written;  ///< of a message beyond ASCII
   std::chrono::steady_clock::time_point arrived;
 };
@@ -58,6 +59,13 @@ class FeedIntake {
     directory_ = std::move(directory);
   }
 
+  /// Lets the centre work alone. @param router Outlives it.
+  void set_router(Router& router) { router_ = &router; }
+  /// Parses a stored message of `feed` again. @param positions Of the orders that are wanted.
+  /// @errors Errc::busy: there is no directory yet; any other: the feed no longer accepts it.
+  Result<Received> parse(LiveFeed& feed, const std::string& content,
+                         const std::vector<std::size_t>& positions);
+
   /// Among feeds that share a listener and a source, the one whose identifiers the message fits.
   /// @param candidates Not empty.
   Prepared prepare(const std::vector<LiveFeed*>& candidates, const Frame& frame);
@@ -69,6 +77,7 @@ class FeedIntake {
   Prepared choose_feed(const std::vector<LiveFeed*>& candidates, const Frame& frame) const;
   std::optional<SendAttempts::Sender> sender_of(const Prepared& prepared, bool is_only_feed) const;
   void decide(const std::shared_ptr<Prepared>& prepared, std::function<void(Verdict)> done);
+  Received received_in(Prepared& prepared);
   OrderRun::Ports ports_of(const LiveFeed& feed) const;
   Reply reply_to(const Prepared& prepared, const Verdict& verdict);
   std::string next_id();
@@ -80,6 +89,7 @@ class FeedIntake {
   telemetry::DoorMetrics& metrics_;
   Tell tell_;
   std::shared_ptr<const Directory> directory_;
+  Router* router_ = nullptr;
   MergedPatients merges_;
   std::uint64_t answers_ = 0;
 };

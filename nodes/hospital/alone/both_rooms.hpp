@@ -1,0 +1,62 @@
+// Matches the orders of one HL7 message against the exams of the local room and of the shared copy
+// together, so that a second patient or procedure under one order number is never confused.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "nodes/hospital/alone/message_store.hpp"
+#include "nodes/hospital/intake/order_run.hpp"
+#include "nodes/hospital/plan/order_matches.hpp"
+
+namespace vigie::hospital {
+
+/// The subjects of any message about this order, or of an ADT message about its patient.
+std::vector<Subject> subjects_of(const hl7::Order& order, std::string_view federation);
+std::vector<Subject> subjects_of(const Exam& exam, std::string_view federation);
+Subject subject_of_engine(std::string_view feed, std::string_view federation);
+
+/// Orders are named by their position in the message.
+class BothRooms {
+ public:
+  using Done = std::function<void(const std::shared_ptr<const BothRooms>&)>;
+
+  /// @param shared Only its lookup and inbox are used. @param done Runs on the listener's thread.
+  static void look_up(ExamLookup& local, const OrderRun::Ports& shared, OrderRun::Context context,
+                      std::vector<hl7::Order> orders, Done done);
+
+  BothRooms(OrderRun::Context context, std::vector<hl7::Order> orders);
+  BothRooms(const BothRooms&) = delete;
+  BothRooms& operator=(const BothRooms&) = delete;
+
+  /// Where both rooms have an order, only the local exam takes part.
+  const OrderMatches& matches() const { return *matches_; }
+  /// The exams that the order refers to; for an ADT message, those of its patient.
+  std::vector<const Exam*> exams_of(std::size_t i) const;
+  bool is_local(const Exam& exam) const;
+  /// The shared copy's exam with the same order key; nullptr: none.
+  const Exam* in_shared_copy(const Exam& exam) const;
+  /// The order as received.
+  const hl7::Order& received(std::size_t i) const { return received_[i]; }
+  /// received(), for a new local exam: under a key that no other exam of either room has, and with
+  /// the allergies and implants that the patient's shared exams record.
+  hl7::Order as_new_order(std::size_t i) const;
+
+ private:
+  using Found = std::vector<std::vector<Exam>>;
+  void match(const Found& local, const Found& shared, Level level);
+
+  OrderRun::Context context_;
+  std::vector<hl7::Order> received_, orders_;
+  OrderQueries queries_;
+  std::vector<Exam> local_, shared_;
+  std::vector<Looked> looked_;
+  std::optional<Surroundings> around_;
+  std::optional<OrderMatches> matches_;
+};
+
+}  // namespace vigie::hospital

@@ -1,0 +1,144 @@
+#include "nodes/hospital/alone/message_replay.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "messages/types/event.hpp"
+#include "nodes/hospital/plan/exam_progress.hpp"
+#include "nodes/hospital/refusals.hpp"
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+bool overwrites(const hl7::Order& order) {
+  return order.states_order || order.action == hl7::Action::submit ||
+         order.action == hl7::Action::amend || order.action == hl7::Action::amend_identity;
+}
+
+/// A person or another centre has changed the order after log entry `seen`.
+bool was_changed(const Exam& exam, LogIndex seen, SiteId self) {
+  return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
+    const auto kind = static_cast<EventKind>(item.event);
+    return item.index > seen && (item.by || item.site != self) &&
+           (kind == EventKind::request_amended || kind == EventKind::procedure_changed);
+  });
+}
+
+std::string kind_in_french(const Received& message) {
+  switch (message.orders.front().action) {
+    case hl7::Action::cancel:
+      return "annulation";
+    case hl7::Action::submit:
+      return "demande";
+    case hl7::Action::amend:
+      return "modification";
+    case hl7::Action::amend_identity:
+    case hl7::Action::update_context:
+      return "mise à jour du patient";
+    default:
+      return "changement de statut";
+  }
+}
+
+}  // namespace
+
+MessageReplay::MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local,
+                             MessageStore& store, Parse parse, Tell tell)
+    : self_(self),
+      shared_(std::move(shared)),
+      local_(local),
+      store_(store),
+      parse_(std::move(parse)),
+      tell_(std::move(tell)) {}
+
+void MessageReplay::resume() {
+  using Phase = LocalRoomPort::Phase;
+  if (under_way_ || store_.all().empty()) return;
+  const Phase phase = local_.phase();
+  const auto& [number, stored] = *store_.all().begin();
+  if ((phase != Phase::returning && phase != Phase::closed) || !store_.is_synced(number)) return;
+  auto message = parse_(stored);
+  if (!message && message.error().code == Errc::busy) return;
+  under_way_ = number;
+  if (!message) {
+    log_failure("-", message.error().what);
+    return finish();
+  }
+  if (message->orders.empty()) return run(*message, {});
+  BothRooms::look_up(local_, shared_, message->context, message->orders,
+                     [this, message = *message](const std::shared_ptr<const BothRooms>& rooms) {
+                       on_found(message, *rooms);
+                     });
+}
+
+void MessageReplay::on_found(const Received& message, const BothRooms& rooms) {
+  const LogIndex seen = store_.all().at(under_way_).seen;
+  std::vector<ExamId> exams;
+  bool is_conflict = false;
+  for (std::size_t i = 0; i < message.orders.size(); ++i) {
+    for (const Exam* exam : rooms.exams_of(i)) {
+      const Exam* shared = rooms.in_shared_copy(*exam);
+      if (shared == nullptr || has_left(*shared)) continue;
+      exams.push_back(shared->id);
+      is_conflict =
+          is_conflict || (overwrites(message.orders[i]) && was_changed(*shared, seen, self_));
+    }
+  }
+  if (!is_conflict) return run(message, exams);
+  report_refusal(message, {{}, {}, "La demande a été modifiée entre-temps par une autre voie"},
+                 exams);
+}
+
+void MessageReplay::run(const Received& message, const std::vector<ExamId>& exams) {
+  run_in(shared_, message, [this, message, exams](const Verdict& verdict) {
+    if (const hl7::Refusal* refusal = refusal_in(verdict)) {
+      return report_refusal(message, *refusal, exams);
+    }
+    if (!taken_in(verdict)) {
+      under_way_ = 0;
+      return;
+    }
+    for (const Notice& notice : verdict.notices) tell_(*message.feed, notice);
+    finish();
+  });
+}
+
+/// The hospital believes that the message was accepted, so each of its exams gets a task.
+void MessageReplay::report_refusal(const Received& message, const hl7::Refusal& refusal,
+                                   std::vector<ExamId> exams) {
+  if (exams.empty()) {
+    log_failure(message.control_id, refusal.text);
+    return finish();
+  }
+  const ExamId exam = exams.back();
+  exams.pop_back();
+  const std::string text = "Message HL7 (" + kind_in_french(message) +
+                           ") acquitté pendant l'autonomie, puis refusé : " + refusal.text;
+  shared_.intake.propose(NoteRefusedMessage{exam, text},
+                         [=, this, inbox = shared_.inbox](const Answer& answer) {
+                           inbox->post([=, this, code = answer.code] {
+                             if (!is_not_now(code)) return report_refusal(message, refusal, exams);
+                             under_way_ = 0;
+                           });
+                         });
+}
+
+void MessageReplay::log_failure(std::string_view control_id, std::string_view why) {
+  ++failures_;
+  telemetry::log_error(
+      "stored_message_refused",
+      {{"feed", store_.all().at(under_way_).feed},
+       {"message", control_id},
+       {"why", why},
+       {"advice", "phone the hospital: it was told that the message was accepted"}});
+}
+
+void MessageReplay::finish() {
+  store_.remove(std::exchange(under_way_, 0));
+  if (store_.all().empty()) telemetry::log_info("stored_messages_replayed", {});
+  shared_.inbox->post([this] { resume(); });
+}
+
+}  // namespace vigie::hospital

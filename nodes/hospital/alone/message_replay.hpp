@@ -1,0 +1,52 @@
+// Replays the stored messages against the shared room, one at a time and oldest first, whenever the
+// local room is not open. A message is deleted once the shared room has accepted or refused it.
+// The node imports the local exams afterwards, because they have the newer changes.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <string_view>
+#include <vector>
+
+#include "messages/types/node/local_room_port.hpp"
+#include "nodes/hospital/alone/both_rooms.hpp"
+#include "nodes/hospital/intake/received.hpp"
+
+namespace vigie::hospital {
+
+/// On the listener's thread, except failures().
+class MessageReplay {
+ public:
+  /// The stored orders of a message. @errors Errc::busy: not yet; any other: never.
+  using Parse = std::function<Result<Received>(const StoredMessage&)>;
+  using Tell = std::function<void(LiveFeed&, const Notice&)>;
+
+  MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local, MessageStore& store,
+                Parse parse, Tell tell);
+
+  /// Goes on unless a message is under way. Call once a second, which also paces the retries.
+  void resume();
+  void count_failures(std::uint64_t count) { failures_ += count; }
+  /// Acknowledged messages that were refused or unreadable, since the process started. Any thread.
+  std::uint64_t failures() const { return failures_; }
+
+ private:
+  void on_found(const Received& message, const BothRooms& rooms);
+  void run(const Received& message, const std::vector<ExamId>& exams);
+  void report_refusal(const Received& message, const hl7::Refusal& refusal,
+                      std::vector<ExamId> exams);
+  void log_failure(std::string_view control_id, std::string_view why);
+  void finish();
+
+  SiteId self_;
+  OrderRun::Ports shared_;
+  LocalRoomPort& local_;
+  MessageStore& store_;
+  Parse parse_;
+  Tell tell_;
+  std::uint64_t under_way_ = 0;  ///< the message's number; 0: none
+  std::atomic<std::uint64_t> failures_ = 0;
+};
+
+}  // namespace vigie::hospital

@@ -1,0 +1,128 @@
+#include "nodes/hospital/alone/message_store.hpp"
+
+#include <pthread.h>
+
+#include <algorithm>
+#include <charconv>
+#include <system_error>
+#include <utility>
+
+#include "nodes/hospital/alone/message_file.hpp"
+#include "ops/telemetry/log.hpp"
+
+namespace vigie::hospital {
+namespace {
+
+/// A short message counts as 1 KiB, which also limits the number of files.
+std::size_t stored_size(const StoredMessage& message) {
+  return std::max<std::size_t>(message.content.size(), 1024);
+}
+
+void log_file_failure(const Result<void>& result) {
+  if (!result) telemetry::log_error("stored_message_disk_error", {{"why", result.error().what}});
+}
+
+}  // namespace
+
+MessageStore::MessageStore(std::filesystem::path folder, std::shared_ptr<Inbox> inbox,
+                           std::size_t bytes_max)
+    : folder_(std::move(folder)), inbox_(std::move(inbox)), bytes_max_(bytes_max) {}
+
+MessageStore::~MessageStore() {
+  {
+    const std::lock_guard lock(mutex_);
+    is_stopping_ = true;
+  }
+  has_job_.notify_one();
+  if (writer_.joinable()) writer_.join();
+}
+
+std::size_t MessageStore::load() {
+  std::error_code error;
+  std::vector<std::filesystem::path> files;
+  for (std::filesystem::directory_iterator at(folder_, error), end; !error && at != end;
+       at.increment(error)) {
+    files.push_back(at->path());
+  }
+  std::size_t damaged = 0;
+  if (error && error != std::errc::no_such_file_or_directory) {
+    log_file_failure(Error{Errc::io_error, folder_.string() + ": " + error.message()});
+    ++damaged;
+  }
+  for (const std::filesystem::path& file : files) {
+    const std::string name = file.filename().string();
+    std::uint64_t number = 0;
+    const char* end = std::from_chars(name.data(), name.data() + name.size(), number).ptr;
+    if (name.ends_with(".new")) std::filesystem::remove(file, error);  // never acknowledged
+    last_number_ = std::max(last_number_, number);
+    if (end != name.data() + name.size()) continue;
+    if (auto message = read_message_file(file)) {
+      insert(number, std::move(*message));
+      continue;
+    }
+    telemetry::log_error("stored_message_damaged", {{"file", file.string() + ".damaged"}});
+    std::filesystem::rename(file, file.string() + ".damaged", error);
+    ++damaged;
+  }
+  return damaged;
+}
+
+void MessageStore::insert(std::uint64_t number, StoredMessage message) {
+  bytes_ += stored_size(message);
+  subjects_.insert(message.subjects.begin(), message.subjects.end());
+  messages_.emplace(number, std::move(message));
+  count_ = messages_.size();
+}
+
+void MessageStore::add(StoredMessage message, std::function<void(Errc)> done) {
+  if (bytes_ + stored_size(message) > bytes_max_) return done(Errc::limit_reached);
+  const std::uint64_t number = ++last_number_;
+  insert(number, message);
+  unsynced_.insert(number);
+  run_on_writer([this, number, message = std::move(message), done = std::move(done)] {
+    const auto written = write_message_file(folder_ / std::to_string(number), message);
+    log_file_failure(written);
+    inbox_->post([this, number, done, is_written = static_cast<bool>(written)] {
+      unsynced_.erase(number);
+      if (!is_written) remove(number);
+      done(is_written ? Errc::ok : Errc::io_error);
+    });
+  });
+}
+
+void MessageStore::remove(std::uint64_t number) {
+  const auto node = messages_.extract(number);
+  bytes_ -= stored_size(node.mapped());
+  for (const Subject subject : node.mapped().subjects) subjects_.erase(subjects_.find(subject));
+  count_ = messages_.size();
+  run_on_writer(
+      [this, number] { log_file_failure(remove_message_file(folder_ / std::to_string(number))); });
+}
+
+bool MessageStore::has_any(const std::vector<Subject>& subjects) const {
+  return std::ranges::any_of(subjects, [this](Subject one) { return subjects_.contains(one); });
+}
+
+void MessageStore::run_on_writer(std::function<void()> job) {
+  {
+    const std::lock_guard lock(mutex_);
+    jobs_.push_back(std::move(job));
+  }
+  has_job_.notify_one();
+  if (!writer_.joinable()) writer_ = std::thread([this] { write_until_stopped(); });
+}
+
+void MessageStore::write_until_stopped() {
+  ::pthread_setname_np(::pthread_self(), "vigie-messages");
+  while (true) {
+    std::unique_lock lock(mutex_);
+    has_job_.wait(lock, [this] { return is_stopping_ || !jobs_.empty(); });
+    if (jobs_.empty()) return;
+    const std::function<void()> job = std::move(jobs_.front());
+    jobs_.pop_front();
+    lock.unlock();
+    job();
+  }
+}
+
+}  // namespace vigie::hospital

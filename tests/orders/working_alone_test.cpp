@@ -1,0 +1,263 @@
+// Which room gets a hospital's message while its centre works alone, and the replay afterwards.
+#include <poll.h>
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "nodes/hospital/alone/message_router.hpp"
+#include "tests/orders/hospital_line.hpp"
+
+namespace vigie::orders {
+namespace {
+
+using Phase = LocalRoomPort::Phase;
+
+/// A second, ordinary room stands for the local one.
+struct SecondRoom final : LocalRoomPort {
+  explicit SecondRoom(Hospital& of) : shared(of) {}
+  Phase phase() const override { return current; }
+  void propose(Command command, std::function<void(const Answer&)> done) override {
+    room.propose(std::move(command), std::move(done));
+  }
+  void find(std::vector<ExamQuery> queries,
+            std::function<void(std::vector<std::vector<Exam>>)> done) override {
+    room.find(std::move(queries), std::move(done));
+  }
+  void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
+  Level level() const override { return room.level(); }
+  void stored_reports(std::function<void(std::vector<FileReport>)> done) override { done({}); }
+  void take_over(ExamId id, std::function<void(const Answer&)> done) override {
+    const Exam exam = room::look_up(shared.night.room.state(), {{{id, {}}, {}}}).at(0).at(0);
+    const Answer answer = room.night.submit(room::test::marseille, exam.request, exam.message_id);
+    if (!exam.protocol.empty()) room.night.accepted(answer.exam);
+    done(answer);
+  }
+
+  Hospital& shared;
+  Hospital room;
+  Phase current = Phase::open;
+};
+
+class WorkingAlone : public testing::Test {
+ protected:
+  WorkingAlone() {
+    std::string name = testing::TempDir() + "vigie-alone-XXXXXX";
+    folder = ::mkdtemp(name.data());
+    restart();
+  }
+  ~WorkingAlone() override {
+    router.reset();
+    ::close(wake_fd);
+    std::filesystem::remove_all(folder);
+  }
+
+  void restart() {
+    router.reset();
+    inbox->take();
+    router.emplace(
+        room::test::marseille, hospital::OrderRun::Ports{shared, shared, inbox}, local,
+        folder / "messages", "test",
+        [this](const hospital::StoredMessage& message) -> Result<hospital::Received> {
+          hospital::Received all = received(message.content), some = all;
+          some.orders.clear();
+          for (const std::size_t i : message.positions) some.orders.push_back(all.orders.at(i));
+          return some;
+        },
+        [](hospital::LiveFeed&, const hospital::Notice&) {});
+    router->load();
+  }
+
+  hospital::Received received(const std::string& content) {
+    const auto message = hl7::Message::parse(content, {});
+    return {&feed,
+            {std::make_shared<Directory>(shared.night.room.directory()), "test", false},
+            "M",
+            hl7::map_message(*message, shared.feed, {2026, 3, 14}).value(),
+            {}};
+  }
+
+  hospital::Verdict verdict_on(const std::string& segments, const std::string& type) {
+    const std::string content = "MSH|^~\\&|RIS|TIMONE|VIGIE|GARDE|20260314210000||" + type + "|L" +
+                                std::to_string(++sent) + "|P|2.5.1\r" + segments;
+    std::optional<hospital::Verdict> verdict;
+    router->run(received(content), content, [&](hospital::Verdict v) { verdict = std::move(v); });
+    while (!verdict) {
+      pollfd posted{wake_fd, POLLIN, 0};
+      if (!run_posted()) ::poll(&posted, 1, -1);  // waits for the store's thread
+    }
+    return *verdict;
+  }
+  hl7::Stored send(const std::string& segments, const std::string& type = "ORM^O01") {
+    return stored(std::get<hl7::Answer>(verdict_on(segments, type).answer));
+  }
+  bool run_posted() {
+    const auto posted = inbox->take();
+    for (const auto& work : posted) work();
+    return !posted.empty();
+  }
+  void settle() {
+    while (run_posted()) {
+    }
+  }
+  void start_return() {
+    local.current = Phase::returning;
+    router->second_passed();
+    settle();
+  }
+  /// The shared room has Léa's left ankle, at that stage.
+  void ordered_before(ExamState state) {
+    shared.order(lea + limb("NW", "L"));
+    bring_to(shared, state);
+  }
+
+  Hospital shared;
+  SecondRoom local{shared};
+  hospital::LiveFeed feed;
+  std::filesystem::path folder;
+  int wake_fd = ::eventfd(0, EFD_NONBLOCK), sent = 0;
+  std::shared_ptr<hospital::Inbox> inbox = std::make_shared<hospital::Inbox>(wake_fd);
+  std::optional<hospital::MessageRouter> router;
+};
+
+TEST_F(WorkingAlone, ANewOrderAndItsLaterMessagesGoToTheLocalRoomAlsoDuringTheReturn) {
+  EXPECT_EQ(send(lea + limb("NW", "L")), hl7::Stored::local);
+  EXPECT_EQ(send(lea + limb("NW", "L")), hl7::Stored::duplicate);
+  start_return();
+  EXPECT_EQ(send(lea + limb("XO", "R")), hl7::Stored::local);
+  EXPECT_EQ(local.room.exams().at(0).request.side, Side::right);
+  EXPECT_TRUE(shared.exams().empty());
+  EXPECT_EQ(send(noe + orc("NW", "B1")), hl7::Stored::replicated);
+  EXPECT_EQ(shared.exams().size(), 1u);
+  EXPECT_EQ(local.room.exams().size(), 1u);
+}
+
+TEST_F(WorkingAlone, ImagesCompleteMakeASharedOrderReadyOnlyLocallyAndWithItsStoredAllergy) {
+  ordered_before(ExamState::protocolled);
+  EXPECT_EQ(send("EVN|A08\r" + lea + "AL1|1||^Iode\r", "ADT^A08"), hl7::Stored::local);
+  EXPECT_TRUE(local.room.exams().empty());
+  EXPECT_EQ(send(lea + limb("SC^CM", "")), hl7::Stored::local);
+  const Exam exam = local.room.exams().at(0);
+  EXPECT_EQ(exam.state, ExamState::ready);
+  EXPECT_EQ(exam.request.side, Side::left);
+  EXPECT_TRUE(shows(exam, {}, "Iode"));
+  start_return();
+  EXPECT_TRUE(shows(shared.exams().at(0), {}, "Iode"));
+  EXPECT_EQ(shared.exams().at(0).state, ExamState::protocolled);
+}
+
+TEST_F(WorkingAlone, ImagesCompleteOfAnUnknownOrderMakeARequest) {
+  EXPECT_EQ(send(lea + orc("SC^CM", "A9")), hl7::Stored::local);
+  EXPECT_EQ(local.room.exams().at(0).state, ExamState::requested);
+  EXPECT_FALSE(has(local.room.exams().at(0).flags, ExamFlag::announced));
+}
+
+TEST_F(WorkingAlone, MessagesAboutAReadyExamSurviveARestartAndAreReplayedInOrder) {
+  ordered_before(ExamState::ready);
+  for (const char* side : {"B", "R"}) EXPECT_EQ(send(lea + limb("XO", side)), hl7::Stored::local);
+  EXPECT_EQ(send(lea + limb("SC^CM", "")), hl7::Stored::local);
+  restart();
+  router->second_passed();
+  settle();
+  EXPECT_EQ(router->stored_messages(), 3u);
+  EXPECT_TRUE(local.room.exams().empty());
+  EXPECT_EQ(shared.exams().at(0).request.side, Side::left);
+  start_return();
+  EXPECT_EQ(shared.exams().at(0).request.side, Side::right);
+  EXPECT_EQ(router->failed_replays(), 0u);
+  restart();
+  EXPECT_TRUE(std::filesystem::is_empty(folder / "messages"));
+}
+
+TEST_F(WorkingAlone, ANewerMessageWaitsBehindAStoredOneAboutItsOrder) {
+  ordered_before(ExamState::ready);
+  send(lea + limb("XO", "B"));
+  local.current = Phase::closed;
+  EXPECT_EQ(send(noe + orc("NW", "B1")), hl7::Stored::replicated);
+  EXPECT_EQ(send(lea + limb("XO", "R")), hl7::Stored::local);
+  settle();
+  EXPECT_EQ(shared.exams().at(0).request.side, Side::right);
+  EXPECT_FALSE(router->is_needed());
+}
+
+TEST_F(WorkingAlone, AnExamThatIsReadHereGetsTheStoredAndTheLaterChanges) {
+  ordered_before(ExamState::ready);
+  send(lea + limb("XO", "R"));
+  local.take_over(shared.exams().at(0).id, [&](const Answer& a) { router->on_read_here(a.exam); });
+  settle();
+  EXPECT_EQ(local.room.exams().at(0).request.side, Side::right);
+  send(lea + limb("XO", "B"));
+  EXPECT_EQ(local.room.exams().at(0).request.side, Side::both);
+  start_return();
+  EXPECT_EQ(shared.exams().at(0).request.side, Side::both);
+}
+
+TEST_F(WorkingAlone, AnotherPatientUnderASharedExamsNumberGetsAnotherKey) {
+  ordered_before(ExamState::ready);
+  EXPECT_EQ(send(noe + limb("NW", "L")), hl7::Stored::local);
+  EXPECT_NE(local.room.exams().at(0).request.key, shared.exams().at(0).request.key);
+  send(lea + limb("XO", "B"));
+  send(noe + limb("XO", "R"));
+  ASSERT_EQ(local.room.exams().size(), 1u);
+  EXPECT_EQ(Hospital::patient_of(local.room.exams()[0]), "Noé");
+  EXPECT_EQ(local.room.exams()[0].request.side, Side::right);
+  EXPECT_EQ(router->stored_messages(), 1u);
+}
+
+TEST_F(WorkingAlone, OneMessageIsSplitBetweenTheRooms) {
+  shared.order(lea + "AL1|1||^Iode\r" + limb("NW", "L"));
+  bring_to(shared, ExamState::ready);
+  EXPECT_EQ(send(lea + limb("XO", "R") + orc("NW", "A2")), hl7::Stored::local);
+  ASSERT_EQ(local.room.exams().size(), 1u);
+  EXPECT_TRUE(shows(local.room.exams()[0], {}, "Iode"));
+  start_return();
+  ASSERT_EQ(shared.exams().size(), 1u);
+  EXPECT_EQ(shared.exams()[0].request.side, Side::right);
+}
+
+TEST_F(WorkingAlone, ARefusedReplayOpensATask) {
+  ordered_before(ExamState::reading);
+  EXPECT_EQ(send(lea + limb("CA", "")), hl7::Stored::local);
+  start_return();
+  EXPECT_TRUE(has_task(shared.exams().at(0), TaskKind::refused_message));
+  EXPECT_EQ(router->failed_replays(), 1u);
+  EXPECT_EQ(router->stored_messages(), 0u);
+}
+
+TEST_F(WorkingAlone, AStoredChangeDoesNotOverwriteOneFromAnotherCentre) {
+  ordered_before(ExamState::ready);
+  send(lea + limb("XO", "R"));
+  Request both =
+      room::look_up(shared.night.room.state(), {{{shared.exams()[0].id, {}}, {}}})[0][0].request;
+  both.side = Side::both;
+  ASSERT_EQ(shared.night.node(room::test::lyon, Amend{both, "LYON"}).code, Errc::ok);
+  start_return();
+  EXPECT_EQ(shared.exams().at(0).request.side, Side::both);
+  EXPECT_TRUE(has_task(shared.exams().at(0), TaskKind::refused_message));
+}
+
+TEST_F(WorkingAlone, AMessageThatCannotBeWrittenIsNotAcknowledged) {
+  std::ofstream(folder / "messages") << "a file in the place of the folder";
+  EXPECT_EQ(std::get<Errc>(verdict_on(lea + orc("CA", "A9"), "ORM^O01").answer), Errc::io_error);
+  EXPECT_EQ(router->stored_messages(), 0u);
+}
+
+TEST_F(WorkingAlone, ADamagedFileIsCountedAndKept) {
+  send(lea + orc("CA", "A9"));
+  std::ofstream(folder / "messages" / "1", std::ios::app) << 'x';
+  restart();
+  EXPECT_EQ(router->stored_messages(), 0u);
+  EXPECT_EQ(router->failed_replays(), 1u);
+  EXPECT_TRUE(std::filesystem::exists(folder / "messages" / "1.damaged"));
+}
+
+TEST_F(WorkingAlone, AFullStoreRefusesAMessage) {
+  hospital::MessageStore small(folder / "small", inbox, 1000);
+  Errc code = Errc::ok;
+  small.add({"RIS", {}, {1}, {}, "MSH"}, [&](Errc result) { code = result; });
+  EXPECT_EQ(code, Errc::limit_reached);
+}
+
+}  // namespace
+}  // namespace vigie::orders
