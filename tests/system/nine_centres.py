@@ -6,14 +6,14 @@ from pathlib import Path
 import hl7_sender
 from federation import Federation, Trouble, kill, wait_until
 from federation.ports import free_base
-from wide_area import HOST, WideArea
+from federation.wide_area import HOST, WideArea
 
 VOTERS = ("lyon", "bordeaux", "marseille", "toulouse", "nantes", "lille", "paris")
 OVERSEAS = "reunion"
 LEARNERS = ("brest", OVERSEAS)
 MAINLAND_ROUND_TRIP, OVERSEAS_ROUND_TRIP = 0.020, 0.220
 #: One reader of the demonstration directory for each centre where offers are timed.
-READERS = {VOTERS[0]: 101, OVERSEAS: 102}
+READERS = {VOTERS[0]: 101, VOTERS[1]: 104, OVERSEAS: 102}
 
 
 def round_trip(one: str, other: str) -> float:
