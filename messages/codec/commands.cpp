@@ -582,6 +582,10 @@ void take(s::SetObjection::Reader from, SetObjection& to) {
   to = {take_bits(from.getPatient()), from.getObjects(), take_name(from.getReason(), "reason")};
 }
 
+void put(const Batch& from, CommandSlot to) { write(from, to.initBatch()); }
+
+void take(s::Batch::Reader from, Batch& to) { read(from, to); }
+
 template <class C, class Slot>
 void put_any(const C& from, CommandSlot to, Slot slot) {
   if constexpr (requires { put(from, to); }) {

@@ -22,6 +22,8 @@ void write(const NoteStudy& from, schema::NoteStudy::Builder to);
 void read(schema::NoteStudy::Reader from, NoteStudy& to);
 void write(const NoteFinding& from, schema::NoteFinding::Builder to);
 void read(schema::NoteFinding::Reader from, NoteFinding& to);
+void write(const Batch& from, schema::Batch::Builder to);
+void read(schema::Batch::Reader from, Batch& to);
 
 void write(const Command& from, schema::Command::Builder to);
 /// A command that this build does not know becomes an UnknownCommand with its number.

@@ -550,6 +550,7 @@ struct Command {
     noteRefusedMessage @78 :NoteRefusedMessage;
     publishRoster @79 :PublishRoster;
     setObjection @80 :SetObjection;
+    batch @81 :Batch;
   }
 }
 
@@ -1358,6 +1359,35 @@ struct SetObjection {
   objects @1 :Bool;
   reason @2 :Text;
   # Required: the reference of the patient's request.
+}
+
+struct Batch {
+  # From a node: the commands of one HL7 message, applied all or none.
+  steps @0 :List(BatchStep);
+  lookups @1 :List(BatchLookup);
+  # What the node looked up in its own copy of the waiting room to plan the steps.
+  found @2 :Bits128;
+  # A checksum of the results. If the same lookups now give another, the answer is `stale`.
+}
+
+struct BatchStep {
+  # One command of a batch. If it is refused, the steps before it are undone.
+  command @0 :Command;
+  # submit, amend, cancel, hold, resume, acquisitionStarted or acquisitionComplete.
+  optional @1 :Bool;
+  # The batch goes on after any refusal of this step.
+  allowsProgress @2 :Bool;
+  # The batch goes on after `wrong_state` and `acquisition_begun`.
+}
+
+struct BatchLookup {
+  # Finds one exam, or the open exams of a patient.
+  exam @0 :ExamRef;
+  patient @1 :Bits128;
+  allPatients @2 :Bool;
+  # Finds the exams of all patients that have the order number.
+  payloadHas @3 :Data;
+  # Finds the exams of renumbered patients whose payload contains these bytes.
 }
 
 struct Tick {

@@ -289,6 +289,33 @@ struct FileReport {
 };
 ReportId report_of(const FileReport& kept);
 ExamId exam_of(const FileReport& kept);
+/// One exam by `ref`, or all open exams of a patient when `patient` is set. Of an exam that has
+/// left the room only number and key are known; its state is closed.
+struct ExamQuery {
+  ExamRef ref;
+  PatientKey patient;
+  bool everybodys = false;  ///< all open exams with the number of `ref.key`, in its legal entity
+  /// The exams of `ref.key.legal_entity` whose patient had other numbers (has_former_numbers()),
+  /// and whose payload contains these bytes.
+  std::string sealed_has = {};
+  bool operator==(const ExamQuery&) const = default;
+};
+struct BatchStep {
+  using Command =
+      std::variant<Submit, Amend, Cancel, Hold, Resume, AcquisitionStarted, AcquisitionComplete>;
+  Command command;
+  bool is_optional = false;      ///< no refusal of it ends the batch
+  bool allows_progress = false;  ///< wrong_state and acquisition_begun do not end the batch
+  bool operator==(const BatchStep&) const = default;
+};
+/// The commands of one HL7 message, applied all or none. The entry node planned them from its own
+/// copy of the room; the room repeats the lookups, and answers `stale` if it finds something else.
+struct Batch {
+  std::vector<BatchStep> steps;
+  std::vector<ExamQuery> lookups = {};
+  Bits128 found = {};  ///< room::fingerprint() of their results
+  bool operator==(const Batch&) const = default;
+};
 /// A command of a newer protocol: answered `unknown_command`, never dropped.
 struct UnknownCommand {
   std::uint16_t number = 0;
@@ -351,6 +378,8 @@ struct Answer {
   std::string text;           ///< details for people, such as the recourse centre
   std::vector<ExamId> exams;  ///< of Submit with several orders
   Reason reason = {};         ///< why it was refused: `text` in code. Not remembered on disk
+  /// Of a Batch, for its entry node only: one for each command, up to the one that ended it.
+  std::vector<Answer> steps = {};
   bool operator==(const Answer&) const = default;
 };
 

@@ -248,3 +248,6 @@ COMMAND(PublishRoster, publish_roster, nothing, (site_lead, duty_head),
 COMMAND(SetObjection, set_objection, nothing, (auditor),
         "records or withdraws a patient's objection to research use",
         "")
+COMMAND(Batch, batch, nothing, (node),
+        "applies the commands of one HL7 message, all or none, if its lookups still find the same",
+        "")

@@ -70,7 +70,10 @@ class Hospital final : public Intake, public ExamLookup {
     done(is_behind ? std::vector<std::vector<Exam>>(queries.size())
                    : room::look_up(night.room.state(), queries));
   }
-  void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
+  void catch_up(std::function<void(Errc)> done) override {
+    ++barriers;
+    done(Errc::ok);
+  }
   Level level() const override { return night.room.level(); }
 
   std::vector<Exam> exams() const {
@@ -88,6 +91,7 @@ class Hospital final : public Intake, public ExamLookup {
   hl7::Feed feed;
   std::string sent_at = "20260314210000";  ///< MSH-7 of what is sent next
   hospital::MergedPatients merges;
+  int barriers = 0;
   bool behind = false;              ///< the door's node has not applied anything yet, at one look
   std::function<void()> meanwhile;  ///< happens once, between a door's look and its command
   std::vector<hospital::Notice> told;  ///< beside the last answer

@@ -330,6 +330,11 @@ void find_door(Context& ctx, SessionId session);
 /// @param roster_turned Others may read than before this entry.
 void fire_deadlines(Context& ctx, bool roster_turned);
 void restart_offers(Context& ctx);
+// room.cpp
+
+/// Authorises the command of `ctx.proposal`, and applies its rule.
+Answer execute(Context& ctx);
+
 // authorise.cpp
 /// May this key, in this role, send this command? Deny by default (design D10).
 Errc authorise(const State& state, const Proposal& proposal, const Session* session);

@@ -23,14 +23,16 @@ Exam told(const State& state, const Exam& exam) {
   return copy;
 }
 
-/// Looks at each exam of the room.
 std::vector<Exam> everybodys(const State& state, const OrderKey& key) {
   std::vector<Exam> found;
-  for (const auto& [id, slot] : state.exams().slots()) {
-    const OrderKey& other = slot.record.request.key;
+  const std::uint32_t hash = order_number_hash(key.number);
+  state.briefs().each([&](const ExamBrief& brief) {
+    if (brief.order_hash != hash) return;
+    const Exam& exam = *state.exams().find(brief.id);
+    const OrderKey& other = exam.request.key;
     const bool is_same = other.number == key.number && other.legal_entity == key.legal_entity;
-    if (is_same) found.push_back(told(state, slot.record));
-  }
+    if (is_same) found.push_back(told(state, exam));
+  });
   return found;
 }
 
@@ -66,6 +68,18 @@ std::vector<std::vector<Exam>> look_up(const State& state, const std::vector<Exa
     }
   }
   return found;
+}
+
+Bits128 fingerprint(const std::vector<std::vector<Exam>>& found) {
+  Bits128 sum;
+  for (const std::vector<Exam>& list : found) {
+    sum = hash_canonical(sum, static_cast<std::uint64_t>(list.size()));
+    for (const Exam& exam : list) {
+      sum = hash_canonical(sum, exam.id, exam.state, exam.held_from, exam.flags,
+                           exam.first_image_at, exam.request);
+    }
+  }
+  return sum;
 }
 
 }  // namespace vigie::room

@@ -177,6 +177,8 @@ constexpr bool opens_late_report_task(Level level) { return level >= Level{9}; }
 /// A protocol can have instructions, an exam a dose, and a new centre a display name. Messages,
 /// studies and matched AI results need no predicate: only commands of this level create them.
 constexpr bool keeps_added_texts(Level level) { return level >= Level{9}; }
+/// The room knows `batch`.
+constexpr bool knows_batches(Level level) { return level >= Level{9}; }
 /// The level of the rules below. A federation whose first directory needs them starts at it.
 inline constexpr Level of_privacy{9};
 /// The roles auditor and board exist, and the directory has need_to_know, keep_closed,

@@ -188,7 +188,7 @@ void take_directory(Context& ctx, Directory directory) {
   announce(ctx, EventKind::directory_applied, std::to_string(ctx.directory().version));
 }
 
-Answer Room::execute(Context& ctx) {
+Answer execute(Context& ctx) {
   const Session* session = ctx.state.sessions().find(ctx.proposal.session);
   const bool opens = std::holds_alternative<Attach>(ctx.proposal.command);
   if (opens) session = nullptr;

@@ -67,7 +67,6 @@ class Room {
   struct Photograph;
 
   Answer answer_request(Context& ctx);
-  Answer execute(Context& ctx);
   void count_archived(Effects& out, std::size_t from);
 
   State state_;

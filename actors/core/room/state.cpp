@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/savepoint.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/sealed_marks.hpp"
@@ -55,6 +56,7 @@ bool is_late(const Exam& exam, const Directory& directory, FedTime now) {
 }
 
 Exam& State::edit_exam(ExamId id) {
+  if (savepoint_) savepoint_->save_exam(id);
   Exam& exam = exams_.edit(id);
   const auto [at, is_first] = changed_.try_emplace(id);
   if (is_first) at->second = place_of(exam);
@@ -63,6 +65,7 @@ Exam& State::edit_exam(ExamId id) {
 
 Exam& State::insert_exam(Exam exam) {
   const ExamId id = exam.id;
+  if (savepoint_) savepoint_->save_exam(id);
   changed_.try_emplace(id);
   if (exam.request.patient_key) by_patient_.insert(exam.request.patient_key, id);
   return exams_.insert(id, std::move(exam));
@@ -82,6 +85,7 @@ bool State::waits_for_long(const Exam& exam) const {
 }
 
 void State::erase_exam(ExamId id) {
+  VIGIE_ASSERT(!savepoint_ && "no command of a batch removes an exam");
   const Exam* exam = exams_.find(id);
   VIGIE_ASSERT(exam != nullptr);
   const auto changed = changed_.extract(id);
@@ -97,6 +101,11 @@ const ExamBriefs& State::briefs() const {
     if (const Exam* exam = exams_.find(id)) briefs_.put(brief_of(*exam));
   }
   return briefs_;
+}
+
+Session& State::edit_session(SessionId id) {
+  if (savepoint_) savepoint_->save_session(id);
+  return sessions_.edit(id);
 }
 
 Session& State::insert_session(Session session) {
@@ -116,6 +125,7 @@ void State::erase_session(SessionId id) {
 
 OrderRecord& State::insert_order(OrderRecord record) {
   const ExamId exam = record.exam;
+  if (savepoint_) savepoint_->save_order(exam);
   by_order_.insert(record.key, exam);
   return orders_.insert(exam, std::move(record));  // settle() lists it if it is closed
 }
@@ -128,6 +138,7 @@ void State::load_order(OrderRecord record, std::string_view bytes) {
 }
 
 void State::erase_order(ExamId exam) {
+  if (savepoint_) savepoint_->save_order(exam);
   const OrderRecord* record = orders_.find(exam);
   VIGIE_ASSERT(record != nullptr);
   if (record->closed_at) closed_orders_.erase({record->closed_at, exam});
@@ -183,6 +194,7 @@ void State::set_forgotten(Forgotten forgotten) {
 }
 
 OrderRecord& State::edit_order(ExamId exam) {
+  if (savepoint_) savepoint_->save_order(exam);
   const OrderRecord* record = orders_.find(exam);
   if (record && record->closed_at) closed_orders_.erase({record->closed_at, exam});
   return orders_.edit(exam);  // settle() lists it again if it is still closed

@@ -21,6 +21,8 @@
 
 namespace vigie::room {
 
+class Savepoint;
+
 class State {
  public:
   /// Some megabytes of exams are in use at a time; no guard has as many.
@@ -65,7 +67,7 @@ class State {
   void erase_exam(ExamId id);
   /// Changes an exam's patient key, in the record and in the index.
   void set_patient(ExamId id, const PatientKey& patient);
-  Session& edit_session(SessionId id) { return sessions_.edit(id); }
+  Session& edit_session(SessionId id);
   Session& insert_session(Session session);
   void erase_session(SessionId id);
   OrderRecord& edit_order(ExamId exam);
@@ -96,6 +98,9 @@ class State {
   Scalars& edit_scalars() { return scalars_; }
   /// Cost: linear in the exams when the rules or the protocols changed.
   void set_directory(Directory directory);
+
+  /// For Savepoint; null: there is none.
+  void report_changes_to(Savepoint* savepoint) { savepoint_ = savepoint; }
 
   /// Ends an entry: digest and indexes follow the edits. Call before reading any index below.
   void settle();
@@ -270,6 +275,7 @@ class State {
   std::set<std::pair<EstablishmentId, Bits128>> unmatched_by_hospital_;
   std::set<std::pair<FedTime, Bits128>> unmatched_due_;
   mutable ExamBriefs briefs_;
+  Savepoint* savepoint_ = nullptr;
 };
 
 /// A P0 or P1 that has its protocol and waits for images.

@@ -10,17 +10,6 @@
 
 namespace vigie {
 
-/// One exam by `ref`, or all open exams of a patient when `patient` is set. Of an exam that has
-/// left the room only number and key are known; its state is closed.
-struct ExamQuery {
-  ExamRef ref;
-  PatientKey patient;
-  bool everybodys = false;  ///< all open exams with the number of `ref.key`, in its legal entity
-  /// The exams of `ref.key.legal_entity` whose patient had other numbers (has_former_numbers()),
-  /// and whose payload contains these bytes.
-  std::string sealed_has = {};
-};
-
 /// Reads the room as this node has applied it. It may lag behind other nodes: what is found is a
 /// copy to build a command from, and `apply` decides.
 class ExamLookup {

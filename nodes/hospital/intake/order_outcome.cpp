@@ -13,21 +13,22 @@ bool lists_exam(const std::vector<ExamId>& ids, ExamId id) {
   return std::ranges::find(ids, id) != ids.end();
 }
 
-/// The step reports a fact. If the room answers wrong_state, the exam was already past it, or it
-/// has begun and still waits for its protocol.
+bool is_harmless_refusal(const Step& step, Errc code) {
+  if (code == Errc::ok) return false;
+  return may_be_refused(step) || (code == Errc::wrong_state && reports_progress(step));
+}
+
+}  // namespace
+
+bool may_be_refused(const Step& step) {
+  return step.is_optional || hl7::is_about_patient(step.order->action);
+}
+
 bool reports_progress(const Step& step) {
   const hl7::Action action = step.order->action;
   return std::holds_alternative<Cancel>(step.command) ||
          action == hl7::Action::acquisition_started || action == hl7::Action::acquisition_complete;
 }
-
-bool is_harmless_refusal(const Step& step, Errc code) {
-  if (code == Errc::ok) return false;
-  return step.is_optional || hl7::is_about_patient(step.order->action) ||
-         (code == Errc::wrong_state && reports_progress(step));
-}
-
-}  // namespace
 
 void OrderOutcome::begin(std::vector<ExamId> unchanged) {
   exams_ = std::move(unchanged);

@@ -25,6 +25,12 @@ struct Verdict {
   std::vector<Notice> notices;
 };
 
+/// True if the message is accepted whatever the room answers to this step.
+bool may_be_refused(const Step& step);
+/// The step reports a fact. If the room answers wrong_state, the exam was already past it, or it
+/// has begun and still waits for its protocol.
+bool reports_progress(const Step& step);
+
 class OrderOutcome {
  public:
   /// @param can_notify The feed takes notices of refusals and cancellations as messages.

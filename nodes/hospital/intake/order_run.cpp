@@ -4,7 +4,10 @@
 #include <utility>
 #include <variant>
 
+#include "actors/core/room/exam_lookup.hpp"
+#include "actors/core/room/levels.hpp"
 #include "messages/types/assert.hpp"
+#include "messages/types/batch.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/refusals.hpp"
 
@@ -36,6 +39,18 @@ bool is_conflict(const Step& step, Errc code) {
                              action == hl7::Action::hold || action == hl7::Action::release;
   return code == Errc::other_patient || code == Errc::stale ||
          (code == Errc::wrong_state && changes_order && !step.is_optional);
+}
+
+bool is_unknown_order(const std::variant<Plan, hl7::Refusal>& planned) {
+  const auto* refusal = std::get_if<hl7::Refusal>(&planned);
+  return refusal && refusal->code == hl7::ErrorCode::unknown_key;
+}
+
+BatchStep batched(const Step& step) {
+  BatchStep result = batch_step(step.command).value();
+  result.is_optional = may_be_refused(step);
+  result.allows_progress = reports_progress(step);
+  return result;
 }
 
 }  // namespace
@@ -75,19 +90,30 @@ void OrderRun::look_up() {
   ports_.lookup.find(queries_.all(), await(State::looking_up, &OrderRun::on_found));
 }
 
+std::variant<Plan, hl7::Refusal> OrderRun::plan_for(const std::vector<Looked>& looked,
+                                                    bool is_sure) const {
+  return plan(looked, {*context_.directory, context_.federation, ports_.lookup.level(), is_sure,
+                       new_orders_ == NewOrders::differ, context_.unknown_status, context_.time});
+}
+
 void OrderRun::on_found(const Found& found) {
   const std::vector<Looked> looked = queries_.by_order(found, context_.merges);
   const bool is_sure = replica_ == Replica::caught_up;
-  auto planned =
-      plan(looked, {*context_.directory, context_.federation, ports_.lookup.level(), is_sure,
-                    new_orders_ == NewOrders::differ, context_.unknown_status, context_.time});
-  if (auto* refusal = std::get_if<hl7::Refusal>(&planned)) {
-    const bool may_exist = refusal->code == hl7::ErrorCode::unknown_key && !is_sure;
-    return may_exist ? catch_up() : refuse(std::move(*refusal));
+  const bool may_batch =
+      entries_ == Entries::one && room::levels::knows_batches(ports_.lookup.level());
+  auto planned = plan_for(looked, is_sure);
+  const bool assumes_absence = !is_sure && is_unknown_order(planned);
+  if (assumes_absence) {
+    if (may_batch) planned = plan_for(looked, true);
+    // Without an entry in the log, only a read barrier shows that the order is unknown.
+    const auto* assumed = std::get_if<Plan>(&planned);
+    if (!assumed || assumed->steps.empty()) return catch_up();
   }
+  if (auto* refusal = std::get_if<hl7::Refusal>(&planned)) return refuse(std::move(*refusal));
   plan_ = std::get<Plan>(std::move(planned));
   step_ = 0;
   outcome_.begin(std::move(plan_.unchanged));
+  if (may_batch && (assumes_absence || plan_.steps.size() > 1)) return propose_batch(found);
   propose_next();
 }
 
@@ -110,13 +136,52 @@ void OrderRun::propose_next() {
   read_back();
 }
 
-void OrderRun::on_answer(const Answer& answer) {
-  const Step& step = plan_.steps[step_];
-  if (is_plan_outdated(step, answer.code)) return look_up();
-  if (is_not_now(answer.code)) return finish({answer.code, {}});
-  if (!outcome_.add(step, answer)) return refuse(refusal_of(answer.code));
-  ++step_;
+void OrderRun::propose_batch(const Found& found) {
+  Batch batch;
+  for (const Step& step : plan_.steps) batch.steps.push_back(batched(step));
+  Found results;
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    if (std::ranges::count(batch.lookups, queries_.all()[i]) > 0) continue;
+    batch.lookups.push_back(queries_.all()[i]);
+    results.push_back(found[i]);
+  }
+  batch.found = room::fingerprint(results);
+  ports_.intake.propose(std::move(batch), await(State::proposing, &OrderRun::on_batch_answer));
+}
+
+void OrderRun::on_batch_answer(const Answer& answer) {
+  if (answer.steps.empty()) {  // no command was tried
+    const bool is_outdated = answer.code == Errc::stale;
+    if (!is_outdated && is_not_now(answer.code)) return finish({answer.code, {}});
+    if (!is_outdated || ++outdated_batches_ == conflicts_max) entries_ = Entries::one_per_command;
+    return look_up();
+  }
+  // After a refusal only the last answer counts: the commands before it were undone.
+  if (answer.code != Errc::ok) step_ = answer.steps.size() - 1;
+  while (step_ < answer.steps.size()) {
+    if (!take_answer(answer.steps[step_])) return;
+  }
+  VIGIE_ASSERT(answer.code == Errc::ok && "a refusal that ends a batch also ends its plan");
   propose_next();
+}
+
+void OrderRun::on_answer(const Answer& answer) {
+  if (take_answer(answer)) propose_next();
+}
+
+bool OrderRun::take_answer(const Answer& answer) {
+  const Step& step = plan_.steps[step_];
+  if (is_plan_outdated(step, answer.code)) {
+    look_up();
+  } else if (is_not_now(answer.code)) {
+    finish({answer.code, {}});
+  } else if (!outcome_.add(step, answer)) {
+    refuse(refusal_of(answer.code));
+  } else {
+    ++step_;
+    return true;
+  }
+  return false;
 }
 
 /// Also records what the refusal has taught. Each reason applies a bounded number of times.

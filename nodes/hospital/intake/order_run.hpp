@@ -1,14 +1,18 @@
-// Takes one HL7 message through the waiting room: looks up its exams, plans commands, proposes them
-// in order, and decides what the hospital is answered.
+// Takes one HL7 message through the waiting room: looks up its exams in this node's copy, plans
+// commands, proposes them as one log entry, and decides what the hospital is answered.
 //
 //   state        waits for            next state
-//   looking_up   the exams            proposing; catching_up if an order's exam was not found
+//   looking_up   the exams            proposing; catching_up before an order is called unknown
 //   catching_up  a read barrier       looking_up
-//   proposing    a command's answer   proposing; looking_up if the plan was outdated; reading_back
+//   proposing    the room's answer    reading_back; looking_up if the plan was outdated
 //   reading_back the changed exams    done
 //
-// Every state can also end in done, with a refusal or an error. The message's new requests are one
-// command and come first. If a later command is refused, the answer is AE and the earlier ones
+// Every state can also end in done, with a refusal or an error. A plan that has several commands,
+// or relies on an exam being absent, is a Batch: the room repeats the lookups and applies all or
+// none.
+//
+// Below level 9, and when a batch is too large or outdated three times, the commands are proposed
+// one by one, new requests first. If a later one is refused, the answer is AE and the earlier ones
 // stay: sending the message again repeats nothing.
 #pragma once
 
@@ -57,11 +61,13 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   enum class Replica { may_lag, caught_up };
   /// A new order is first sent unmerged; see Surroundings::is_news.
   enum class NewOrders { may_be_repeats, differ };
+  enum class Entries { one, one_per_command };
   using Found = std::vector<std::vector<Exam>>;
 
   // Each of these enters its state and starts the operation that the state waits for.
   void look_up();
   void catch_up();
+  void propose_batch(const Found& found);
   void propose_next();
   void read_back();
   void finish(Verdict verdict);
@@ -69,12 +75,16 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   // The results of those operations.
   void on_found(const Found& found);
   void on_caught_up(const Errc& code);
+  void on_batch_answer(const Answer& answer);
   void on_answer(const Answer& answer);
   void on_read_back(const Found& found);
 
   /// Enters `state`. @return a callback for any thread, which runs `handler` on the listener's.
   template <class Value>
   std::function<void(Value)> await(State state, void (OrderRun::*handler)(const Value&));
+  std::variant<Plan, hl7::Refusal> plan_for(const std::vector<Looked>& looked, bool is_sure) const;
+  /// The answer to the step under way. @return false: the run has entered another state.
+  bool take_answer(const Answer& answer);
   bool is_plan_outdated(const Step& step, Errc code);
   void refuse(hl7::Refusal refusal) { finish({hl7::Answer(std::move(refusal)), {}}); }
 
@@ -87,6 +97,8 @@ class OrderRun : public std::enable_shared_from_this<OrderRun> {
   State state_ = State::idle;
   Replica replica_ = Replica::may_lag;
   NewOrders new_orders_ = NewOrders::may_be_repeats;
+  Entries entries_ = Entries::one;
+  int outdated_batches_ = 0;
   int conflicts_ = 0;  ///< plans that another change to their exams outdated
   Plan plan_;
   std::size_t step_ = 0;  ///< of plan_, under way

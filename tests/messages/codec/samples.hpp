@@ -274,6 +274,9 @@ inline std::vector<Command> commands() {
       NoteRefusedMessage{exam, "annulation refusée"},
       PublishRoster{7, {0, 3}, directory().roster},
       SetObjection{{1, 2}, false, "demande 12"},
+      Batch{{{Cancel{{ExamId{7}, {}}, "erreur"}, false, true}, {Resume{ExamId{8}}, true, false}},
+            {{{{}, {LegalEntityId{1}, "RIS", "A1"}}, {3, 4}, true, "88123"}},
+            {5, 6}},
   };
 }
 
