@@ -9,6 +9,7 @@
 //   t TERM 0 TIME EXAM    nothing; a posting
 //   o TERM 0 TIME EXAM    the hospital; TERM is the order number. Erasure leaves these keys, as it
 //                         leaves the order number in the archive.
+//   x HOSPITAL TIME EXAM  nothing; an erased exam. Its blank in the archive has the same facts.
 #pragma once
 
 #include <algorithm>
@@ -76,6 +77,9 @@ inline std::uint64_t day_of_block(std::string_view key) { return number_in(key.s
 inline std::string outcome(const search::Position& at) {
   return std::string(outcomes) + position(at);
 }
+
+/// What the keys of a hospital's erased exams start with.
+inline std::string erased(EstablishmentId hospital) { return 'x' + descending(hospital.value); }
 
 /// What the postings of all terms that start with `prefix` start with.
 inline std::string postings_starting(const search::Term& prefix) { return 't' + prefix; }

@@ -7,6 +7,7 @@
 
 #include <utility>
 
+#include "actors/core/kpi/timeline.hpp"
 #include "actors/core/room/canonical.hpp"
 #include "storage/search/index_keys.hpp"
 #include "storage/search/row_scan.hpp"
@@ -121,6 +122,10 @@ Result<void> IndexStore::put(const search::Entry& added,
   if (*earlier) {
     if (auto removed = remove(**earlier); !removed) return removed;
   }
+  if (kpi::first_of(added.exam, EventKind::exam_reopened)) {  // its earlier record may be erased
+    batch_->Delete(index_key::erased(added.exam.request.establishment) +
+                   index_key::position(added.position()));
+  }
   batch_->Put(index_key::entry(added.exam.id), search::encode(added));
   for (const std::string& key : posting_keys(added)) batch_->Put(key, {});
   if (outcome) {
@@ -160,6 +165,10 @@ void IndexStore::put_order(std::string_view number, const search::Position& at,
   batch_->Put(index_key::orders(number) + index_key::position(at), room::canonical_bytes(hospital));
 }
 
+void IndexStore::put_erased(const search::Position& at, EstablishmentId hospital) {
+  batch_->Put(index_key::erased(hospital) + index_key::position(at), {});
+}
+
 Result<void> IndexStore::commit(const IndexMark& mark) {
   for (const auto& [key, block] : std::exchange(blocks_, {})) {
     block.empty() ? batch_->Delete(key) : batch_->Put(key, block);
@@ -189,6 +198,20 @@ Result<void> IndexStore::scan_outcomes(
     StoredOutcome stored;
     if (!room::from_canonical(it->value().ToStringView(), stored)) return undecodable("an outcome");
     if (stored.outcome.received_at < from || !visit(stored.outcome, stored.archived_at)) break;
+  }
+  return to_result(it->status());
+}
+
+Result<void> IndexStore::scan_erased(
+    EstablishmentId hospital, FedTime from, FedTime until,
+    const std::function<void(const search::Position&)>& visit) const {
+  const std::string prefix = index_key::erased(hospital);
+  const std::unique_ptr<rocksdb::Iterator> it(db_->NewIterator({}));
+  it->Seek(prefix + index_key::position({until, {}}));
+  for (; it->Valid() && it->key().starts_with(prefix); it->Next()) {
+    const search::Position at = index_key::position_in(it->key().ToStringView());
+    if (at.received_at < from) break;
+    visit(at);
   }
   return to_result(it->status());
 }

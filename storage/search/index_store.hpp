@@ -20,7 +20,7 @@ class WriteBatchWithIndex;
 namespace vigie::storage {
 
 /// Change it whenever keys, entries or terms change: every node then rebuilds its index.
-inline constexpr std::uint32_t index_format = 2;
+inline constexpr std::uint32_t index_format = 3;
 
 /// Which archive the index is of, and how far it has followed it.
 struct IndexMark {
@@ -48,6 +48,7 @@ class IndexStore {
   Result<void> put(const search::Entry& entry, const std::optional<kpi::Outcome>& outcome);
   Result<void> remove(const search::Entry& entry);
   void put_order(std::string_view number, const search::Position& at, EstablishmentId hospital);
+  void put_erased(const search::Position& at, EstablishmentId hospital);
   Result<void> commit(const IndexMark& mark);
 
   // As in search::Index, but these know nothing of erasures.
@@ -59,6 +60,9 @@ class IndexStore {
                              const std::function<bool(const kpi::Outcome&, LogIndex)>& visit) const;
   Result<void> find_order(std::string_view number,
                           const std::function<bool(ExamId, EstablishmentId)>& visit) const;
+  /// Those of put_erased().
+  Result<void> scan_erased(EstablishmentId hospital, FedTime from, FedTime until,
+                           const std::function<void(const search::Position&)>& visit) const;
   /// All entries, by descending exam id, from `first` on.
   Result<void> scan_entries(ExamId first,
                             const std::function<bool(const search::Entry&)>& visit) const;

@@ -124,13 +124,16 @@ Result<void> SearchIndex::add(const ArchiveRecord& record) {
     const auto trace = room::trace_of(record.bytes);
     if (!trace) return {};
     store_->put_order(trace->order_number, {trace->received_at, record.exam}, trace->hospital);
+    store_->put_erased({trace->received_at, record.exam}, trace->hospital);
     return {};
   }
   Exam exam;
   if (!room::from_canonical(record.bytes, exam) || has(exam.flags, ExamFlag::canary)) return {};
   const search::Entry entry = search::entry_of(search::summary_of(exam), record.index);
   store_->put_order(exam.request.key.number, entry.position(), exam.request.establishment);
-  return is_covered(entry) ? Result<void>{} : store_->put(entry, kpi::outcome_of(exam));
+  if (!is_covered(entry)) return store_->put(entry, kpi::outcome_of(exam));
+  store_->put_erased(entry.position(), exam.request.establishment);
+  return {};
 }
 
 bool SearchIndex::is_covered(const search::Entry& entry) const {
@@ -164,6 +167,7 @@ Result<SearchIndex::Pace> SearchIndex::remove_covered() {
       erasure_->next = entry.exam.id;
     } else if (is_covered(entry)) {
       removed = store_->remove(entry);
+      store_->put_erased(entry.position(), entry.exam.request.establishment);
     }
     return removed && !erasure_->next;
   });
@@ -200,6 +204,23 @@ Result<void> SearchIndex::scan_outcomes(FedTime from, search::Position below,
   return checked(store_->scan_outcomes(from, below, [&](const kpi::Outcome& one, LogIndex at) {
     return target_.forgotten->covers(at, one.exam, one.hospital) || visit(one);
   }));
+}
+
+Result<void> SearchIndex::scan_erased(EstablishmentId hospital, FedTime from, FedTime until,
+                                      const std::function<void(const search::Position&)>& visit) {
+  if (!store_) return {};
+  if (auto removed = checked(store_->scan_erased(hospital, from, until, visit)); !removed) {
+    return removed;
+  }
+  if (mark_.erased == target_.forgotten->changed) return {};
+  // An erasure is under way, so some covered exams still have their outcomes.
+  return checked(
+      store_->scan_outcomes(from, {until, {}}, [&](const kpi::Outcome& one, LogIndex at) {
+        if (one.hospital == hospital && target_.forgotten->covers(at, one.exam, hospital)) {
+          visit({one.received_at, one.exam});
+        }
+        return true;
+      }));
 }
 
 Result<void> SearchIndex::find_order(std::string_view number,

@@ -55,6 +55,8 @@ class SearchIndex final : public search::Index {
                              const std::function<bool(const kpi::Outcome&)>& visit) override;
   Result<void> find_order(std::string_view number,
                           const std::function<bool(ExamId, EstablishmentId)>& visit) override;
+  Result<void> scan_erased(EstablishmentId hospital, FedTime from, FedTime until,
+                           const std::function<void(const search::Position&)>& visit) override;
   search::Progress progress() const override;
 
  private:

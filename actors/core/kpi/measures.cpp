@@ -1,19 +1,16 @@
 #include "actors/core/kpi/measures.hpp"
 
 #include <algorithm>
+#include <utility>
+
+#include "actors/core/kpi/incidents.hpp"
+#include "actors/core/kpi/timeline.hpp"
+#include "messages/types/exam_number.hpp"
 
 namespace vigie::kpi {
 namespace {
 
 std::size_t number_of(Urgency urgency) { return static_cast<std::size_t>(urgency); }
-
-/// When `kind` first happened to the exam, as its timeline has it. A full timeline keeps its
-/// beginning.
-const TimelineItem* first_of(const Exam& exam, EventKind kind) {
-  const auto at =
-      std::ranges::find(exam.timeline, static_cast<std::uint8_t>(kind), &TimelineItem::event);
-  return at == exam.timeline.end() ? nullptr : &*at;
-}
 
 /// The first of its kind, or just another?
 bool is_first(const Exam& exam, const Event& event) {
@@ -24,6 +21,14 @@ bool is_first(const Exam& exam, const Event& event) {
 bool was_delivered(const Exam& exam) {
   if (exam.state == ExamState::delivered) return true;
   return exam.state == ExamState::validated && first_of(exam, EventKind::exam_delivered);
+}
+
+/// True if the report was counted from an earlier entry than the import `event`.
+bool was_signed_here(const Exam& exam, const Event& event) {
+  return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
+    return item.event == static_cast<std::uint8_t>(EventKind::report_validated) &&
+           item.index < event.index;
+  });
 }
 
 /// What its reader set aside, and takes up again: no offer, and no new reading.
@@ -57,6 +62,11 @@ void Measures::begin(const room::State& state) {
   for (const ExamId id : state.reported()) {
     if (was_delivered(*state.exams().find(id))) delivered_.insert(id);
   }
+  imported_.clear();
+  for (const auto& [local, slot] : state.imports().slots()) {
+    const Exam* exam = state.exams().find(slot.record.exam);
+    if (exam) imported_[exam->id] = static_cast<bool>(exam->signed_at);
+  }
 }
 
 void Measures::take(const room::State& state, std::span<const Event> entry) {
@@ -78,6 +88,7 @@ void Measures::count(const room::State& state, std::span<const Event> entry, con
       event.kind == EventKind::request_submitted || event.kind == EventKind::order_linked ||
       event.kind == EventKind::regulation_claimed || event.kind == EventKind::protocol_assigned ||
       event.kind == EventKind::report_validated || event.kind == EventKind::exam_delivered ||
+      event.kind == EventKind::exam_imported ||
       (event.kind == EventKind::read_accepted && !is_resumed(event));
   const Exam* exam = of_exam ? state.exams().find(event.exam) : nullptr;
   if (!exam || exam->parent) return;  // a reading once more is not its hospital's
@@ -94,7 +105,10 @@ void Measures::count(const room::State& state, std::span<const Event> entry, con
       return recent_reads_.add(
           {event.at, {exam->origin_site, exam->reading_site}, exam->urgency, false});
     case EventKind::report_validated:
+      recent_reads_.add({event.at, {exam->origin_site, exam->reading_site}, exam->urgency, true});
       return read(*exam);
+    case EventKind::exam_imported:
+      return imported(state, *exam, event);
     default:
       return delivered(*exam, event.at);
   }
@@ -153,13 +167,42 @@ void Measures::protocolled(const Exam& exam, const Event& event) {
 }
 
 void Measures::read(const Exam& exam) {
+  if (was_in_local_room(exam) && std::exchange(imported_[exam.id], true)) return;
   ++figures_.flows[{exam.origin_site, exam.reading_site}];
-  recent_reads_.add({exam.signed_at, {exam.origin_site, exam.reading_site}, exam.urgency, true});
   ++figures_.establishments[exam.request.establishment].reports;
   auto at = figures_.agreements.find(exam.agreement);
   if (at == figures_.agreements.end()) at = figures_.agreements.emplace(exam.agreement, 0).first;
   ++at->second;
   add(Span::ready_to_signed, exam.urgency, exam.signed_at - exam.ready_at);
+}
+
+/// What happened in the local room has no events in this log, so it is counted from the record.
+void Measures::imported(const room::State& state, const Exam& exam, const Event& event) {
+  constexpr std::size_t sweep_every = 256;
+  const auto [known, is_new] = imported_.emplace(exam.id, false);
+  if (is_new && is_local_exam(exam.id) && !first_of(exam, EventKind::exam_reopened)) {
+    requested(exam);
+    count_local_regulation(exam);
+  } else if (is_new) {
+    known->second = was_signed_here(exam, event);
+  }
+  if (exam.signed_at) read(exam);
+  if (const TimelineItem* delivery = first_of(exam, EventKind::exam_delivered)) {
+    delivered(exam, delivery->at);
+  }
+  if (is_new && imported_.size() % sweep_every == 0) {
+    std::erase_if(imported_, [&](const auto& one) { return !state.exams().find(one.first); });
+  }
+}
+
+void Measures::count_local_regulation(const Exam& exam) {
+  if (const TimelineItem* claim = first_of(exam, EventKind::regulation_claimed)) {
+    add(Span::request_to_touch, exam.urgency, claim->at - exam.received_at);
+  }
+  const TimelineItem* protocol = first_of(exam, EventKind::protocol_assigned);
+  if (protocol && exam.regulator) {
+    add(Span::request_to_protocol, exam.urgency, protocol->at - exam.received_at);
+  }
 }
 
 void Measures::delivered(const Exam& exam, FedTime at) {

@@ -4,7 +4,7 @@
 // The same code in the running node and in `vigie journal replay --kpi`, fed entry by entry, so
 // that both come to the same figures. It only looks: the room knows nothing of it, and no decision
 // depends on it. Memory: by establishment, agreement, pair of centres, live reader, and exam that
-// is delivered and not yet closed; of events, only the last few readings.
+// is delivered or imported and not yet closed; of events, only the last few readings.
 #pragma once
 
 #include <map>
@@ -56,6 +56,8 @@ class Measures {
   void touched(const Exam& exam, const Event& event);
   void protocolled(const Exam& exam, const Event& event);
   void read(const Exam& exam);
+  void imported(const room::State& state, const Exam& exam, const Event& event);
+  void count_local_regulation(const Exam& exam);
   void delivered(const Exam& exam, FedTime at);
   void follow(const room::State& state, SessionId session);
   void follow_holder(const room::State& state, const Event& event);
@@ -65,6 +67,9 @@ class Measures {
   RecentReads recent_reads_;
   std::map<SessionId, Seat> seats_;  ///< of live readers
   std::set<ExamId> delivered_;       ///< and not yet closed: each counts once, whatever is added
+  /// The room's exams that came from a local room, and whether their report has been counted. An
+  /// exam can be imported several times.
+  std::map<ExamId, bool> imported_;
 };
 
 }  // namespace vigie::kpi

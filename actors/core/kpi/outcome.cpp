@@ -1,5 +1,7 @@
 #include "actors/core/kpi/outcome.hpp"
 
+#include "actors/core/kpi/timeline.hpp"
+
 namespace vigie::kpi {
 namespace {
 
@@ -23,7 +25,11 @@ std::optional<Outcome> outcome_of(const Exam& exam) {
                  .received_at = exam.received_at,
                  .first_image_at = exam.first_image_at,
                  .deadline = exam.deadline,
-                 .signed_at = exam.signed_at};
+                 .signed_at = exam.signed_at,
+                 .delivered_at = first_time_of(exam, EventKind::exam_delivered),
+                 .modality = exam.request.modality,
+                 .critical = critical_result_of(exam),
+                 .incidents = incidents_of(exam)};
 }
 
 }  // namespace vigie::kpi

@@ -47,16 +47,20 @@ StatisticsCounter::StatisticsCounter(Period period, Millis utc_offset, FedTime n
   counted_.by_day.resize(period_.days);
 }
 
-void StatisticsCounter::add(const Outcome& outcome) {
-  const UtcTime received{(outcome.received_at + utc_offset_).value};
-  const Millis local =
-      received + period_.ahead_at(received) - (UtcTime{} + 24_h * period_.first_day);
-  if (local < 0_ms) return;
+std::optional<std::size_t> StatisticsCounter::hour_of(FedTime at) const {
+  const UtcTime utc{(at + utc_offset_).value};
+  const Millis local = utc + period_.ahead_at(utc) - (UtcTime{} + 24_h * period_.first_day);
+  if (local < 0_ms) return std::nullopt;
   const auto hour = static_cast<std::size_t>(local.value / (1_h).value);
+  return hour / 24 < period_.days ? std::optional(hour) : std::nullopt;
+}
+
+void StatisticsCounter::add(const Outcome& outcome) {
+  const auto hour = hour_of(outcome.received_at);
   const auto urgency = static_cast<std::size_t>(outcome.urgency);
-  if (hour / 24 >= period_.days || urgency >= urgency_count) return;
-  ++counted_.by_hour[hour % 24][urgency];
-  ++counted_.by_day[hour / 24][urgency];
+  if (!hour || urgency >= urgency_count) return;
+  ++counted_.by_hour[*hour % 24][urgency];
+  ++counted_.by_day[*hour / 24][urgency];
   count_end(counted_.all, outcome);
   count_end(counted_.by_urgency[urgency], outcome);
   if (outcome.end != Outcome::End::signed_) return;

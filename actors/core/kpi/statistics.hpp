@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <vector>
 
 #include "actors/core/kpi/figures.hpp"
@@ -67,6 +68,7 @@ class StatisticsCounter {
   /// @param utc_offset UTC minus federation time.
   StatisticsCounter(Period period, Millis utc_offset, FedTime now);
 
+  bool is_in_period(FedTime received_at) const { return hour_of(received_at).has_value(); }
   /// Ignores an exam that was received outside the period.
   void add(const Outcome& outcome);
   /// Cost: linear in the signed exams.
@@ -74,6 +76,8 @@ class StatisticsCounter {
   const Period& period() const { return period_; }
 
  private:
+  /// Local hours since the period began. Nothing: outside the period.
+  std::optional<std::size_t> hour_of(FedTime at) const;
   void count_end(Turnaround& row, const Outcome& outcome) const;
 
   Period period_;

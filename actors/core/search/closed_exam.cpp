@@ -25,6 +25,21 @@ Result<ClosedRecord> find_by_id(ExamId id, EstablishmentId hospital, const ReadR
   return record;
 }
 
+/// A local exam that was joined to a shared one has no record of its own.
+Result<ClosedRecord> find_by_number(ExamId id, EstablishmentId hospital, Index& index,
+                                    const ReadRecord& read) {
+  auto found = find_by_id(id, hospital, read);
+  if (!is_unknown(found) || !is_local_exam(id)) return found;
+  Selection selection;
+  selection.clauses.push_back({{exam_term(id)}});
+  ExamId joined;
+  (void)index.scan(selection, [&](const Row& row) {
+    joined = row.exam;
+    return false;
+  });  // after a failure the index is incomplete
+  return find_by_id(joined, hospital, read);
+}
+
 Result<ClosedRecord> find_by_order(const ExamName& name, Index& index, const ReadRecord& read) {
   std::vector<ExamId> exams;
   (void)index.find_order(name.typed, [&](ExamId exam, EstablishmentId hospital) {
@@ -63,9 +78,9 @@ ExamName exam_name(const Directory& directory, const std::string& typed, Establi
 }
 
 Result<ClosedRecord> find_closed(const ExamName& name, Index& index, const ReadRecord& read) {
-  auto found = find_by_id(name.exact, name.hospital, read);
+  auto found = find_by_number(name.exact, name.hospital, index, read);
   if (is_unknown(found)) found = find_by_order(name, index, read);
-  if (is_unknown(found)) found = find_by_id(name.loose, name.hospital, read);
+  if (is_unknown(found)) found = find_by_number(name.loose, name.hospital, index, read);
   if (!is_unknown(found) || index.progress().is_complete()) return found;
   return Error{Errc::busy,
                "not found, but this centre is still building its search index: give the exam "

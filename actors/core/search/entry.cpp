@@ -113,6 +113,7 @@ Exam summary_of(const Exam& exam) {
   summary.parent = exam.parent;
   summary.children = exam.children;
   summary.timeline = exam.timeline;
+  summary.local.numbers = exam.local.numbers;
   for (const Report& report : exam.reports) {
     Report& kept = summary.reports.emplace_back();
     kept.kind = report.kind;
@@ -141,7 +142,10 @@ std::vector<Term> terms_in_fields(const Entry& entry, std::string_view fields) {
   const Exam& exam = entry.exam;
   const Patient& patient = entry.patient;
   std::vector<Term> terms;
-  if (wants('e')) terms.push_back(exam_term(exam.id));
+  if (wants('e')) {
+    terms.push_back(exam_term(exam.id));
+    std::ranges::transform(exam.local.numbers, std::back_inserter(terms), exam_term);
+  }
   if (wants('h')) terms.push_back(hospital_term(exam.request.establishment));
   if (wants('o')) terms.push_back(order_term(exam.request.key.number));
   if (wants('b')) terms.push_back(birth_date_term(patient.birth_date));

@@ -65,6 +65,7 @@ Term reader_term(PersonId reader);
 Term own_term(PersonId reader);
 /// Those of reader_term(), and the people who requested, regulated or performed the exam.
 Term worker_term(PersonId person);
+/// An exam also has the terms of the local exams that were joined to it.
 Term exam_term(ExamId exam);
 /// Only an exam with a parent or a child has this term.
 Term relative_term(ExamId exam);

@@ -43,6 +43,13 @@ class Index {
   /// `below`, newest first, until `visit` returns false.
   virtual Result<void> scan_outcomes(FedTime from, Position below,
                                      const std::function<bool(const kpi::Outcome&)>& visit) = 0;
+  /// Visits the hospital's erased exams that were received in [from, until), in any order. An index
+  /// without erasures need not override it.
+  virtual Result<void> scan_erased(EstablishmentId /*hospital*/, FedTime /*from*/,
+                                   FedTime /*until*/,
+                                   const std::function<void(const Position&)>& /*visit*/) {
+    return {};
+  }
   virtual Progress progress() const = 0;
 };
 

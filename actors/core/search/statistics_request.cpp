@@ -62,15 +62,22 @@ Result<StatisticsRequest> parse_statistics_request(std::string_view json) {
       request.period.offsets = std::move(*offsets);
       continue;
     }
+    if (key == "service") {
+      if (!member->is_boolean()) return bad_value("service: must be true or false");
+      request.wants_service = member->get<bool>();
+      continue;
+    }
     std::string* const text = key == "from"       ? &request.from
                               : key == "to"       ? &request.to
                               : key == "hospital" ? &request.hospital
                                                   : nullptr;
-    if (!text) return bad_value("unknown member; use from, to, hospital or offsets");
+    if (!text) return bad_value("unknown member; use from, to, hospital, offsets or service");
     if (!member->is_string()) return bad_value(key + ": must be a text");
     *text = member->get<std::string>();
   }
   if (const auto days = set_days(request); !days) return days.error();
+  if (request.wants_service && request.hospital.empty())
+    return bad_value("service: needs a hospital");
   return request;
 }
 

@@ -5,7 +5,8 @@
 //
 // `from` and `to` are local days, both included. `offsets` describes the time zone, because a core
 // has no zone database: from each UTC millisecond on, local time is that many minutes ahead.
-// Without it the days are UTC. `hospital` is optional.
+// Without it the days are UTC. `hospital` is optional. With it, `"service": true` adds the
+// figures of the monthly service report.
 #pragma once
 
 #include <string>
@@ -20,6 +21,7 @@ struct StatisticsRequest {
   std::string from, to;  ///< as given
   kpi::Period period;
   std::string hospital;  ///< its name in the directory; empty: all that the sender may count
+  bool wants_service = false;
 };
 
 /// @errors bad_value: names the member and what is allowed.

@@ -77,6 +77,30 @@ views::Json urgency_rows(const Rules& rules, const kpi::Statistics& result, Stat
   return rows;
 }
 
+views::Json service_json(const kpi::ServiceCounts& counts, const Rules& rules,
+                         std::uint32_t erased) {
+  views::Json modalities = views::Json::array(), incidents = views::Json::object();
+  for (const auto& [modality, requests] : counts.requests) {
+    modalities.push_back({{"modality", name_of(modality)}, {"requests", requests}});
+  }
+  for (std::size_t i = 0; i < kpi::incident_count; ++i) {
+    incidents[std::string(kpi::name_of(static_cast<kpi::Incident>(i)))] = counts.incidents[i];
+  }
+  incidents["delivery_delayed"] = counts.delivery_delayed;
+  return {{"erased", erased},
+          {"modalities", std::move(modalities)},
+          {"critical",
+           {{"exams", counts.critical},
+            {"target_seconds", rules.critical_ack.value / 1000},
+            {"acknowledged_in_time", counts.acknowledged_in_time},
+            {"acknowledged_late", counts.acknowledged_late},
+            {"closed", counts.closed},
+            {"pending", counts.pending}}},
+          {"with_incident", counts.with_incident},
+          {"delivery_target_seconds", rules.undelivered.value / 1000},
+          {"incidents", std::move(incidents)}};
+}
+
 }  // namespace
 
 StatisticsRun::StatisticsRun(const views::View& view, StatisticsRequest request,
@@ -84,8 +108,11 @@ StatisticsRun::StatisticsRun(const views::View& view, StatisticsRequest request,
     : request_(std::move(request)),
       scope_(scope),
       counter_(request_.period, view.state.scalars().utc_offset, view.now),
+      rules_(view.directory.rules),
+      now_(view.now),
       from_(view.state.fed(request_.period.earliest())),
-      below_{view.state.fed(request_.period.latest()), {}} {
+      until_(view.state.fed(request_.period.latest())),
+      below_{until_, {}} {
   if (!scope_.area) return;
   for (const Establishment& hospital : view.directory.establishments) {
     if (view.directory.path_of(hospital.area).has(scope_.area)) {
@@ -110,6 +137,17 @@ void StatisticsRun::add(const kpi::Outcome& outcome) {
   if (scope_.hospital && outcome.hospital != scope_.hospital) return;
   if (scope_.area && !std::ranges::binary_search(area_hospitals_, outcome.hospital)) return;
   counter_.add(outcome);
+  if (request_.wants_service && counter_.is_in_period(outcome.received_at)) {
+    service_.add(outcome, rules_, now_);
+  }
+}
+
+void StatisticsRun::count_erased(Index& index) {
+  const auto scanned = index.scan_erased(scope_.hospital, from_, until_, [&](const Position& at) {
+    const bool is_reopened = std::ranges::binary_search(open_, at.exam);
+    if (!is_reopened && counter_.is_in_period(at.received_at)) ++erased_;
+  });
+  is_complete_ = is_complete_ && scanned;
 }
 
 // The index is read last, so an exam that closes meanwhile is found in one or the other.
@@ -123,7 +161,9 @@ void StatisticsRun::count(Index& index, std::size_t closed_max) {
     return ++read < closed_max;
   });
   is_complete_ = is_complete_ && scanned && index.progress().is_complete();
-  if (!scanned || read < closed_max) result_ = counter_.result();
+  if (scanned && read == closed_max) return;
+  if (request_.wants_service) count_erased(index);
+  result_ = counter_.result();
 }
 
 views::Json StatisticsRun::reply(const views::View& view) const {
@@ -143,19 +183,21 @@ views::Json StatisticsRun::reply(const views::View& view) const {
                      {"reading", view.site(flow.reading)},
                      {"exams", write.count(exams)}});
   }
-  return {{"as_of", view.as_of().value},
-          {"from", request_.from},
-          {"to", request_.to},
-          {"scope", scope_json(view.directory, scope_)},
-          {"complete", is_complete_},
-          {"masked_below", write.masks ? views::figures_least : 0},
-          {"retention_days", view.directory.rules.keep_closed},
-          {"all", write.turnaround(result_->all)},
-          {"urgencies", urgency_rows(view.directory.rules, *result_, write)},
-          {"hours", std::move(hours)},
-          {"days", std::move(days)},
-          {"centres", centre_labels(view.directory)},
-          {"flows", std::move(flows)}};
+  views::Json json = {{"as_of", view.as_of().value},
+                      {"from", request_.from},
+                      {"to", request_.to},
+                      {"scope", scope_json(view.directory, scope_)},
+                      {"complete", is_complete_},
+                      {"masked_below", write.masks ? views::figures_least : 0},
+                      {"retention_days", view.directory.rules.keep_closed},
+                      {"all", write.turnaround(result_->all)},
+                      {"urgencies", urgency_rows(view.directory.rules, *result_, write)},
+                      {"hours", std::move(hours)},
+                      {"days", std::move(days)},
+                      {"centres", centre_labels(view.directory)},
+                      {"flows", std::move(flows)}};
+  if (request_.wants_service) json["service"] = service_json(service_, rules_, erased_);
+  return json;
 }
 
 }  // namespace vigie::search

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "actors/core/kpi/service_counts.hpp"
 #include "actors/core/kpi/statistics.hpp"
 #include "actors/core/search/index.hpp"
 #include "actors/core/search/statistics_request.hpp"
@@ -31,16 +32,21 @@ class StatisticsRun {
 
  private:
   void add(const kpi::Outcome& outcome);
+  void count_erased(Index& index);
 
   StatisticsRequest request_;
   StatisticsScope scope_;
   std::vector<EstablishmentId> area_hospitals_;  ///< ascending
   kpi::StatisticsCounter counter_;
+  Rules rules_;
+  FedTime now_;
+  kpi::ServiceCounts service_;  ///< this and the next only if the request wants them
+  std::uint32_t erased_ = 0;
   std::optional<ExamId> next_open_ = ExamId{};
   std::vector<kpi::Outcome> copied_;
   std::vector<ExamId>
       open_;  ///< ascending; the index may have an outdated record of a reopened one
-  FedTime from_;
+  FedTime from_, until_;
   Position below_;  ///< the index has been read down to here
   bool is_complete_ = true;
   std::optional<kpi::Statistics> result_;

@@ -8,6 +8,7 @@
 #include <sstream>
 #include <utility>
 
+#include "actors/core/search/research/objection.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
@@ -24,7 +25,7 @@ namespace {
 struct PatientFlags {
   PatientSelection selection;
   std::string file;
-  bool as_text = false, is_confirmed = false;
+  bool as_text = false, is_confirmed = false, withdraws = false;
   int forget_wait_s = 120, status_wait_s = 0;
 };
 
@@ -249,11 +250,15 @@ bool is_erasure_confirmed(std::size_t count) {
   return std::getline(std::cin, typed) && typed == std::to_string(count);
 }
 
-Result<LogIndex> send_forget(const Globals& globals, Live& live, Forget forget) {
+Result<client::Session*> attach_auditor(const Globals& globals, Live& live) {
   client::SessionWish wish;
   wish.person = live.place.client.person;
   wish.role = Role::auditor;
-  const auto session = attach(globals, *live.client, wish);
+  return attach(globals, *live.client, wish);
+}
+
+Result<LogIndex> send_forget(const Globals& globals, Live& live, Forget forget) {
+  const auto session = attach_auditor(globals, live);
   if (!session) return session.error();
   const auto answer = send(globals, *live.client, **session, std::move(forget));
   if (!answer) {
@@ -299,6 +304,69 @@ int show_erasure(const Globals& globals, const PatientFlags& flags) {
   return report_erasure(globals, **client, flags.status_wait_s);
 }
 
+// Object
+
+/// A patient's older exams may carry only a former number, so an objection covers every number of
+/// their exams. A withdrawal covers only the typed one: another may be another patient's too.
+std::set<std::string> objecting_numbers(const PatientFlags& flags, const std::vector<Json>& exams) {
+  std::set<std::string> numbers = {flags.selection.number};
+  if (flags.withdraws) return numbers;
+  for (const Json& exam : exams) {
+    if (!exam.contains("patient")) continue;
+    for (const Json& number : exam.at("patient").at("numbers"))
+      numbers.insert(number.get<std::string>());
+  }
+  return numbers;
+}
+
+Result<void> send_objections(const Globals& globals, Live& live, const PatientFlags& flags,
+                             const std::set<std::string>& numbers) {
+  const EstablishmentId hospital = selected_hospital(live, flags.selection).value();
+  const auto session = attach_auditor(globals, live);
+  if (!session) return session.error();
+  Result<void> sent;
+  for (auto number = numbers.begin(); sent && number != numbers.end(); ++number) {
+    const auto answer = send(globals, *live.client, **session,
+                             SetObjection{search::objection_key(hospital, *number),
+                                          !flags.withdraws, flags.selection.reason});
+    if (!answer) return Error{answer.error().code, "no reply; run this again, which is harmless"};
+    if (answer->code != Errc::ok) sent = Error{answer->code, answer->text};
+  }
+  (void)send(globals, *live.client, **session, Detach{});
+  return sent;
+}
+
+int set_objection(const Globals& globals, const PatientFlags& flags) {
+  auto live = connect_as_auditor(globals);
+  if (!live) return complain(live.error());
+  const auto found =
+      list_patient_exams(globals, *live, flags.selection, [](const Json&) { return true; });
+  if (!found) return complain(found.error());
+  const std::set<std::string> numbers = objecting_numbers(flags, found->rows);
+  if (const auto sent = send_objections(globals, *live, flags, numbers); !sent)
+    return complain(sent.error());
+  std::string text = found->rows.empty()
+                         ? "No stored exam has this patient number at this hospital: check it.\n"
+                         : patient_table(found->rows);
+  text += flags.withdraws ? "The objection is withdrawn for:"
+                          : "Research exports now leave out the patient numbers:";
+  for (const std::string& number : numbers) text += ' ' + on_one_line(number);
+  tell(globals,
+       {{"objects", !flags.withdraws}, {"numbers", numbers}, {"exams", found->rows.size()}}, text);
+  return Exit::ok;
+}
+
+void add_objection_options(CLI::App& verb, PatientFlags& flags) {
+  verb.add_option("HOSPITAL", flags.selection.hospital, "the hospital's name in the directory")
+      ->required();
+  verb.add_option("NUMBER", flags.selection.number, "the patient's number (IPP) at that hospital")
+      ->required();
+  verb.add_option("--reason", flags.selection.reason,
+                  "the request's reference, such as DPO-2026-014, for the audit trail")
+      ->required();
+  verb.add_flag("--withdraw", flags.withdraws, "the patient no longer objects");
+}
+
 void add_patient_selection(CLI::App& verb, PatientSelection& selection) {
   verb.add_option("HOSPITAL", selection.hospital, "the hospital's name in the directory")
       ->required();
@@ -318,10 +386,11 @@ void add_patient_selection(CLI::App& verb, PatientSelection& selection) {
 }  // namespace
 
 void add_patient(CLI::App& app, Globals& globals, int& code) {
-  auto* patient = app.add_subcommand(
-      "patient",
-      "find, export or erase a patient's or a hospital's exams\nFor the auditor. Every use is "
-      "recorded in the audit trail. See ops/docs/runbook-erasure.md.");
+  auto* patient =
+      app.add_subcommand("patient",
+                         "find, export or erase a patient's or a hospital's exams, or record an "
+                         "objection\nFor the auditor. Every use is "
+                         "recorded in the audit trail. See ops/docs/runbook-erasure.md.");
   patient->require_subcommand(1);
   auto flags = std::make_shared<PatientFlags>();
   const auto add = [&](const char* name, const char* help, auto run) {
@@ -351,6 +420,13 @@ void add_patient(CLI::App& app, Globals& globals, int& code) {
   forget
       ->add_option("--wait", flags->forget_wait_s, "seconds to wait for the centres (default 120)")
       ->check(CLI::Range(0, 86'400));
+
+  add_objection_options(*add("object",
+                             "record that a patient objects to research use\n`vigie export "
+                             "--pseudonymise` then leaves "
+                             "out their past and future exams. See ops/docs/data-exports.md.",
+                             set_objection),
+                        *flags);
 
   add("status", "show which centres have completed the latest erasure\nExit code 75: not all have.",
       show_erasure)

@@ -10,10 +10,15 @@ import {Field} from '../design/controls';
 import {Tabs} from '../design/layout';
 import {presetOf, PRESETS, problemOf, type Period} from './period';
 
-function HospitalChoice({query}: {query: Query}) {
-  const hospitals = (useDirectory()?.establishments ?? [])
+/** Options for a list of hospitals, by their real names. */
+export function useHospitals() {
+  return (useDirectory()?.establishments ?? [])
     .map(({name}): [string, string] => [name, placeName(name)])
     .sort((a, b) => a[1].localeCompare(b[1]));
+}
+
+function HospitalChoice({query}: {query: Query}) {
+  const hospitals = useHospitals();
   return (
     <Field
       label={tr('statistics_hospital')}

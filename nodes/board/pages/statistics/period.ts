@@ -42,3 +42,16 @@ export function problemOf({from, to}: Period) {
 export function dayText(day: string) {
   return day.split('-').reverse().join('/');
 }
+
+/** That day's month and those before it, such as 2026-03, the newest first. */
+export function monthsUpTo(day: string, count: number) {
+  const [year, month] = day.split('-').map(Number);
+  return Array.from({length: count}, (_, back) => written(Date.UTC(year, month - 1 - back)).slice(0, 7));
+}
+
+/** "mars 2026"; anything that is no month stays as it is. */
+export function monthText(month: string, language: string) {
+  const first = Date.parse(month + '-01');
+  if (!/^\d{4}-\d\d$/.test(month) || Number.isNaN(first)) return month;
+  return new Date(first).toLocaleDateString(language, {month: 'long', year: 'numeric', timeZone: 'UTC'});
+}

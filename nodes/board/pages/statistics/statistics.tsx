@@ -4,10 +4,12 @@ import './statistics.css';
 
 import {useMemo} from 'react';
 
+import {href} from '../common/address';
 import {language, tr} from '../common/labels';
 import {useReply} from '../common/queries';
 import type {StatisticsReply} from '../common/api_types';
 import {Button} from '../design/controls';
+import {Icon} from '../design/icons';
 import {Empty, PageHeader, Panel, Stat} from '../design/layout';
 import {Table} from '../design/table';
 import type {SectionProps} from '../shell/sections';
@@ -16,6 +18,7 @@ import {csvOf, type Cell} from './csv';
 import {cellText, countCell, durationText, exportOf, figuresOf, scopeName, type Figure} from './figures';
 import {Filters} from './filters';
 import {dayText, localDay, periodOf, problemOf} from './period';
+import {ServiceReportPage} from './service_report';
 
 function download(reply: StatisticsReply, figure: Figure) {
   const {fileName, rows} = exportOf(reply, figure);
@@ -145,7 +148,12 @@ function Results({reply, now}: {reply: StatisticsReply; now: number}) {
   );
 }
 
-export function Statistics({link, address: {query}}: SectionProps) {
+function reportHref({scope}: StatisticsReply, mayChooseHospital: boolean) {
+  const hospital = scope.kind === 'hospital' ? scope.name : '';
+  return href('statistics', 'report', {hospital, own: mayChooseHospital ? '' : '1'});
+}
+
+function Overview({link, address: {query}}: SectionProps) {
   const period = periodOf(query, localDay(link.now()));
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
   const parameters = new URLSearchParams({
@@ -166,6 +174,12 @@ export function Statistics({link, address: {query}}: SectionProps) {
           reply &&
           tr('statistics_detail', scopeName(reply), dayText(reply.from), dayText(reply.to), reply.zone)
         }>
+        {reply && !reply.masked_below && (
+          <a className="button" href={reportHref(reply, mayChooseHospital)}>
+            <Icon name="document" />
+            {tr('statistics_report')}
+          </a>
+        )}
         <Button label={tr('statistics_refresh')} onClick={refresh} />
       </PageHeader>
       <Filters query={query} period={period} mayChooseHospital={mayChooseHospital} />
@@ -178,4 +192,9 @@ export function Statistics({link, address: {query}}: SectionProps) {
       {path && !reply && !refusal && <p className="empty">{tr('loading')}</p>}
     </div>
   );
+}
+
+export function Statistics(props: SectionProps) {
+  const {item, query} = props.address;
+  return item === 'report' ? <ServiceReportPage link={props.link} query={query} /> : <Overview {...props} />;
 }

@@ -1,0 +1,92 @@
+paths:
+  /service-report:
+    get:
+      operationId: getServiceReport
+      tags: [Service]
+      summary: A hospital's monthly service report, ready to be laid out
+      description: >-
+        Volume, turnaround against targets, critical results and incidents of the exams received in one of the
+        hospital's local months. For those who may see that hospital's statistics.
+      parameters:
+        - {$ref: report_hospital}
+        - {$ref: report_month}
+        - {$ref: report_language}
+      x-reply: {$ref: ServiceReport}
+  /service-report.xlsx:
+    get:
+      operationId: getServiceReportWorkbook
+      tags: [Service]
+      summary: The same report as a workbook
+      parameters:
+        - {$ref: report_hospital}
+        - {$ref: report_month}
+        - {$ref: report_language}
+      responses:
+        "200":
+          description: One worksheet.
+          headers:
+            Content-Disposition:
+              description: A file name with the hospital and the month.
+              schema: {type: string, example: 'attachment; filename="rapport-ch-gap-2027-01.xlsx"'}
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema: {type: string, format: binary}
+
+components:
+  parameters:
+    report_hospital:
+      name: hospital
+      in: query
+      required: true
+      description: Its name in the directory.
+      schema: {type: string, maxLength: 200}
+      example: ch-gap
+    report_month:
+      name: month
+      in: query
+      description: The default is the last month that has ended at the hospital.
+      schema: {type: string, pattern: '^\d{4}-\d{2}$'}
+      example: "2026-03"
+    report_language:
+      name: language
+      in: query
+      description: Of the report's texts.
+      schema: {type: string, enum: [fr, en], default: fr}
+      example: en
+  schemas:
+    ServiceReport:
+      type: object
+      x-optional: []
+      properties:
+        hospital: {type: string}
+        month: {type: string}
+        title: {type: string}
+        period: {type: string, description: "Says which exams are counted, and in which time zone."}
+        warnings:
+          type: array
+          description: Why the figures are incomplete, such as erased exams. Show them with the report.
+          items: {type: string}
+        sections:
+          type: array
+          items: {$ref: ServiceReportSection}
+    ServiceReportSection:
+      type: object
+      x-optional: []
+      properties:
+        name: {type: string, enum: [turnaround, volume, critical, incidents]}
+        title: {type: string}
+        note: {type: string}
+        columns:
+          type: array
+          description: The heading of the labels, then one for each value.
+          items: {type: string}
+        rows:
+          type: array
+          items:
+            type: object
+            x-optional: []
+            properties:
+              label: {type: string}
+              values:
+                type: array
+                items: {type: number, nullable: true}

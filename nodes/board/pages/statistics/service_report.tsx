@@ -1,0 +1,117 @@
+// A hospital's monthly service report, to print or download. The board supplies all its texts.
+
+import {href, type Query} from '../common/address';
+import type {ServiceReport, ServiceReportSection} from '../common/api_types';
+import {language, tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {useReply} from '../common/queries';
+import {navigate} from '../common/router';
+import {Button, Field} from '../design/controls';
+import {Icon} from '../design/icons';
+import {Empty, PageHeader, Panel} from '../design/layout';
+import {Table} from '../design/table';
+import {cellText} from './figures';
+import {useHospitals} from './filters';
+import {localDay, monthsUpTo, monthText} from './period';
+
+const MONTHS_OFFERED = 36;
+
+function Section({section: {name, title, note, columns, rows}}: {section: ServiceReportSection}) {
+  const hasFractions = (column: number) => rows.some(({values}) => Number(values[column]) % 1 > 0);
+  return (
+    <Panel title={title} region={'service-report-' + name}>
+      <Table<ServiceReportSection['rows'][number]>
+        caption={title}
+        rows={rows}
+        keyOf={(row) => row.label}
+        columns={columns.map((heading, i) => ({
+          title: heading,
+          cell: (row) => (i === 0 ? row.label : cellText(row.values[i - 1], hasFractions(i - 1) ? 1 : 0)),
+          isNumeric: i > 0,
+        }))}
+      />
+      {note && <p className="figure-note">{note}</p>}
+    </Panel>
+  );
+}
+
+function Choices({link, query, month}: {link: Link; query: Query; month: string}) {
+  const hospitals = useHospitals();
+  const months = [...new Set([...monthsUpTo(localDay(link.now()), MONTHS_OFFERED), month])];
+  const choose = (changed: Query) => navigate(href('statistics', 'report', {...query, ...changed}));
+  return (
+    <div className="statistics-filters">
+      {!query.own && (
+        <Field
+          label={tr('statistics_hospital')}
+          value={query.hospital ?? ''}
+          options={[['', '–'], ...hospitals]}
+          onChange={(hospital) => choose({hospital})}
+        />
+      )}
+      <Field
+        label={tr('statistics_month')}
+        value={month}
+        options={months.map((one) => [one, monthText(one, language()) || '–'])}
+        onChange={(chosen) => choose({month: chosen})}
+      />
+    </div>
+  );
+}
+
+/** `query.own` hides the choice of hospital from a person who sees only one; the node enforces that. */
+export function ServiceReportPage({link, query}: {link: Link; query: Query}) {
+  const parameters = new URLSearchParams({
+    hospital: query.hospital ?? '',
+    language: language(),
+    ...(query.month ? {month: query.month} : {}),
+  });
+  const path = query.hospital ? 'service-report?' + parameters : '';
+  const [report, , refusal] = useReply<ServiceReport>(link, path, () => false);
+  return (
+    <div className="statistics service-report" data-region="service-report">
+      <PageHeader title={report?.title ?? tr('statistics_report')}>
+        <a className="button quiet" href={href('statistics')}>
+          <Icon name="left" />
+          {tr('statistics_title')}
+        </a>
+        {report && (
+          <>
+            <a className="button" href={'/api/v1/service-report.xlsx?' + parameters} download>
+              <Icon name="download" />
+              {tr('statistics_workbook')}
+            </a>
+            <Button label={tr('statistics_print')} icon="print" kind="main" onClick={() => window.print()} />
+          </>
+        )}
+      </PageHeader>
+      <Choices link={link} query={query} month={query.month ?? report?.month ?? ''} />
+      {refusal && (
+        <p className="callout alert" role="alert">
+          {refusal.message}
+        </p>
+      )}
+      {report?.warnings.map((warning) => (
+        <p key={warning} className="callout" role="status">
+          {warning}
+        </p>
+      ))}
+      {report && (
+        <>
+          <div className="figures">
+            {report.sections.map((section) => (
+              <Section key={section.name} section={section} />
+            ))}
+          </div>
+          <p className="figure-note">{report.period}</p>
+        </>
+      )}
+      {!path && (
+        <div className="panel">
+          <Empty icon="document" title={tr('statistics_choose_hospital')} />
+        </div>
+      )}
+      {path && !report && !refusal && <p className="empty">{tr('loading')}</p>}
+    </div>
+  );
+}

@@ -1,0 +1,125 @@
+#include "nodes/vigie/data/research/export_rows.hpp"
+
+#include <algorithm>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "actors/core/search/research/columns.hpp"
+#include "actors/core/search/words.hpp"
+#include "messages/types/limits.hpp"
+#include "messages/types/utf8.hpp"
+
+namespace vigie::cli {
+namespace {
+
+using ExportRow = std::vector<sheets::Value>;
+
+Result<Json> export_argument(const search::StudyKey& key, const ExportSelection& selection) {
+  constexpr std::size_t cursor_bytes_max = 64;
+  if (selection.reason.size() > limits::name_bytes || !is_utf8(selection.reason)) {
+    return bad_value("--reason takes at most 128 bytes of UTF-8");
+  }
+  Json argument = {{"study", key.study()}, {"secret", key.secret_text()}};
+  if (!selection.from.empty()) argument["from"] = selection.from;
+  if (!selection.until.empty()) argument["until"] = selection.until;
+  if (!selection.hospitals.empty()) argument["hospitals"] = selection.hospitals;
+  const std::string text = argument.dump(-1, ' ', false, Json::error_handler_t::replace);
+  if (text.size() + cursor_bytes_max > limits::query_object_bytes) {
+    return bad_value(
+        "too many hospitals, or too long an option; without --hospital all are exported");
+  }
+  return Json::parse(text);
+}
+
+std::vector<std::string> export_column_names() {
+  std::vector<std::string> names;
+  for (const search::ResearchColumn& column : search::research_columns())
+    names.emplace_back(column.name);
+  return names;
+}
+
+bool is_export_page(const Json& page) {
+  const std::vector<std::string> names = export_column_names();
+  const auto is_row = [&](const Json& row) {
+    return row.is_array() && row.size() == names.size() &&
+           std::all_of(row.begin(), row.end(), [](const Json& cell) { return cell.is_string(); });
+  };
+  if (!page.is_object() || !page.contains("rows") || !page.contains("next")) return false;
+  return page.value("columns", Json()) == Json(names) &&
+         std::all_of(page["rows"].begin(), page["rows"].end(), is_row);
+}
+
+ExportRow typed_export_row(const Json& cells) {
+  const auto columns = search::research_columns();
+  ExportRow row(columns.size());
+  for (std::size_t i = 0; i < columns.size(); ++i) {
+    const auto& text = cells[i].get_ref<const std::string&>();
+    if (std::int64_t number = 0; columns[i].is_number() && search::read_number(text, number)) {
+      row[i] = number;
+    } else if (!text.empty()) {
+      row[i] = text;
+    }
+  }
+  return row;
+}
+
+Result<Json> ask_for_export_page(const Globals& globals, Live& live, const Json& argument,
+                                 const std::string& reason) {
+  Query query{0, QueryKind::research, argument.dump(), {}};
+  query.reason = reason;
+  query.linearizable = true;  // so that every objection and erasure so far counts
+  auto page = ask(globals, *live.client, query);
+  if (is_stopped()) return Error{Errc::stopping, "interrupted"};
+  if (!page && page.error().code == Errc::unauthorised) {
+    return Error{Errc::unauthorised, "only an auditor may run `vigie export --pseudonymise`"};
+  }
+  if (!page || is_export_page(*page)) return page;
+  return Error{Errc::malformed, "the node exports other columns; use the `vigie` of its release"};
+}
+
+}  // namespace
+
+Result<ExportedRows> fetch_export_rows(const Globals& globals, Live& live,
+                                       const search::StudyKey& key,
+                                       const ExportSelection& selection) {
+  auto argument = export_argument(key, selection);
+  if (!argument) return argument.error();
+  ExportedRows exported;
+  std::map<std::string, ExportRow> by_exam;
+  do {
+    const auto page = ask_for_export_page(globals, live, *argument, selection.reason);
+    if (!page) return page.error();
+    for (const Json& cells : page->at("rows"))
+      by_exam[cells[0].get<std::string>()] = typed_export_row(cells);
+    if (by_exam.size() > export_rows_max) {
+      return Error{Errc::limit_reached,
+                   "more than " + std::to_string(export_rows_max) +
+                       " exams match. Export shorter periods with --from and --until: the same key "
+                       "gives the same pseudonyms"};
+    }
+    exported.objected += page->value("objected", std::size_t{0});
+    exported.erased += page->value("erased", std::size_t{0});
+    (*argument)["page"] = page->at("next");
+  } while (!argument->at("page").is_null());
+  const std::vector<std::string> names = export_column_names();
+  exported.table = {"exams", {ExportRow(names.begin(), names.end())}};
+  for (auto& [exam, row] : by_exam) exported.table.rows.push_back(std::move(row));
+  return exported;
+}
+
+sheets::Table data_dictionary(const Directory& directory) {
+  const search::KnownCodes codes(directory);
+  sheets::Table table{"dictionary", {ExportRow{"column", "type", "meaning", "values"}}};
+  for (const search::ResearchColumn& column : search::research_columns()) {
+    std::string values;
+    for (const std::string& code :
+         column.allowed ? column.allowed(codes) : std::vector<std::string>{}) {
+      values.append(values.empty() ? "" : search::code_separator).append(code);
+    }
+    table.rows.push_back({std::string(column.name), std::string(search::name_of(column.type)),
+                          std::string(column.meaning), std::move(values)});
+  }
+  return table;
+}
+
+}  // namespace vigie::cli

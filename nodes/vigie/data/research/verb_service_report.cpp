@@ -1,0 +1,116 @@
+// vigie service-report: one hospital's volume, turnaround, critical results and incidents of a
+// month.
+#include <CLI/CLI.hpp>
+#include <array>
+#include <charconv>
+#include <iostream>
+#include <nlohmann/json.hpp>
+
+#include "nodes/service_report/report.hpp"
+#include "nodes/vigie/common/atomic_file.hpp"
+#include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/data/research/verbs.hpp"
+
+namespace vigie::cli {
+namespace {
+
+struct ServiceReportFlags {
+  std::string hospital, month, file, language_code = "fr";
+
+  Language language() const { return language_code == "fr" ? Language::french : Language::english; }
+};
+
+std::string report_cell_text(const sheets::Value& cell, Language language) {
+  if (const auto* text = std::get_if<std::string>(&cell)) return *text;
+  if (const auto* count = std::get_if<std::int64_t>(&cell)) return std::to_string(*count);
+  const auto* minutes = std::get_if<double>(&cell);
+  if (!minutes) return "-";
+  std::array<char, 32> digits{};
+  std::string text(
+      digits.data(),
+      std::to_chars(digits.begin(), digits.end(), *minutes, std::chars_format::fixed, 1).ptr);
+  if (language == Language::french) std::ranges::replace(text, '.', ',');
+  return text;
+}
+
+void print_service_report(const service_report::Report& report, Language language) {
+  std::cout << on_one_line(report.title) << '\n' << on_one_line(report.period) << '\n';
+  for (const std::string& warning : report.warnings) std::cout << warning << '\n';
+  for (const service_report::Section& section : report.sections) {
+    std::vector<std::vector<std::string>> rows;
+    for (const auto& cells : section.table.rows) {
+      auto& row = rows.emplace_back();
+      for (const sheets::Value& cell : cells) row.push_back(report_cell_text(cell, language));
+    }
+    std::cout << '\n' << section.table.name << '\n';
+    print_table(rows);
+    if (!section.note.empty()) std::cout << section.note << '\n';
+  }
+}
+
+Result<void> write_service_report(const service_report::Report& report,
+                                  const ServiceReportFlags& flags) {
+  const auto format = sheets::format_of(flags.file);
+  if (!format) return bad_value("--to: the file's name must end with .csv or .xlsx");
+  const sheets::Table table = service_report::as_one_table(report);
+  const auto style =
+      flags.language() == Language::french ? sheets::CsvStyle::french : sheets::CsvStyle::english;
+  const Result<std::string> bytes = *format == sheets::Format::xlsx
+                                        ? sheets::write_xlsx({table})
+                                        : Result<std::string>(sheets::write_csv(table, style));
+  if (!bytes) return bytes.error();
+  AtomicFile file;
+  if (auto begun = file.begin(flags.file); !begun) return begun;
+  file.out() << *bytes;
+  return file.keep();
+}
+
+int run_service_report(const Globals& globals, const ServiceReportFlags& flags) {
+  const auto live = ask_for_directory(globals, false);
+  if (!live) return complain(live.error());
+  const auto month =
+      service_report::month_of(live->directory, flags.hospital, flags.month, utc_now());
+  if (!month) return complain(month.error());
+  auto statistics = ask(globals, *live->client, QueryKind::statistics, month->query);
+  if (!statistics) return complain(statistics.error());
+  const auto report = service_report::report_of(*month, *statistics, flags.language());
+  if (!report) return complain(report.error());
+  if (!flags.file.empty()) {
+    if (const auto written = write_service_report(*report, flags); !written)
+      return complain(written.error());
+  }
+  if (globals.json) {
+    statistics->update(Json{{"month", month->text()},
+                            {"zone", month->zone},
+                            {"month_ended", month->has_ended},
+                            {"warnings", report->warnings}});
+    std::cout << statistics->dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+  } else if (flags.file.empty()) {
+    print_service_report(*report, flags.language());
+  } else {
+    std::cout << on_one_line(flags.file + ": " + report->title) << '\n';
+    for (const std::string& warning : report->warnings) std::cout << warning << '\n';
+  }
+  return statistics->value("complete", false) ? Exit::ok : Exit::try_again;
+}
+
+}  // namespace
+
+void add_service_report(CLI::App& app, Globals& globals, int& code) {
+  auto* verb = app.add_subcommand(
+      "service-report",
+      "print a hospital's monthly service report\nVolume, turnaround against targets, critical "
+      "results and incidents, for the hospital's local month. Exit code 75: the centre's search "
+      "index is incomplete. See ops/docs/data-exports.md.");
+  auto flags = std::make_shared<ServiceReportFlags>();
+  verb->add_option("HOSPITAL", flags->hospital, "the hospital's name in the directory")->required();
+  verb->add_option("--month", flags->month,
+                   "such as 2027-01 (default: the last month that has ended)");
+  verb->add_option("--to", flags->file, "a .csv or .xlsx file to create (exit 73 if it exists)");
+  verb->add_option("--language", flags->language_code, "fr or en (default: fr)")
+      ->check(CLI::IsMember({"fr", "en"}));
+  verb->callback([&globals, &code, flags] { code = run_service_report(globals, *flags); });
+}
+
+}  // namespace vigie::cli
