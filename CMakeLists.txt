@@ -67,8 +67,9 @@ vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/presentation DEPS messages/types PRIVATE_DEPS messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(actors/core/search DEPS messages/types actors/core/room actors/core/views actors/core/kpi
-             PRIVATE_DEPS messages/calendar messages/hl7 EXTERNAL PkgConfig::utf8proc)
+vigie_module(actors/core/search FOLDERS research
+             DEPS messages/types actors/core/room actors/core/views actors/core/kpi
+             PRIVATE_DEPS messages/calendar messages/hl7 EXTERNAL PkgConfig::utf8proc PkgConfig::sodium)
 vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
 vigie_module(actors/core/transport DEPS messages/types)
 vigie_module(actors/core/subscription DEPS messages/types)
@@ -95,7 +96,7 @@ vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::d
 
 # CAF actors, which drive the cores. nodes/site connects the room (host) to the supervisor and its children.
 vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
-vigie_module(actors/host FOLDERS base cluster storage clients
+vigie_module(actors/host FOLDERS base cluster storage clients exports
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
              actors/core/search actors/core/replica actors/core/transport storage/journal ops/telemetry PRIVATE_DEPS actors/loop
              EXTERNAL PkgConfig::sodium Threads::Threads
@@ -146,7 +147,7 @@ vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actor
 vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
 vigie_module(nodes/vigie/query DEPS nodes/vigie/text nodes/audit
              PRIVATE_DEPS messages/calendar storage/rocks nodes/mllp)
-vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital PRIVATE_DEPS nodes/mllp)
+vigie_module(nodes/vigie/admin DEPS nodes/vigie/text nodes/hospital PRIVATE_DEPS nodes/mllp actors/core/search)
 include(VigieSamples)
 vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors/core/kpi actors/core/replica
              storage/rocks)
@@ -154,8 +155,12 @@ vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes
 
 # Spreadsheets, and the subcommands that `vigie` leaves to `vigie-data`. Neither vigied nor vigie links any of it.
 vigie_module(nodes/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets ${CSV_LIBRARY})
+vigie_module(nodes/service_report DEPS messages/types nodes/sheets
+             PRIVATE_DEPS messages/calendar config/zones actors/core/presentation
+             PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
-              DEPS nodes/vigie/common nodes/sheets ops/telemetry)
+              DEPS nodes/vigie/admin nodes/service_report actors/core/search
+                   nodes/vigie/common nodes/sheets ops/telemetry)
 
 # The web board: a client of the nodes that serves browsers.
 vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL ZLIB::ZLIB)
@@ -168,7 +173,8 @@ vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital nodes/pdf)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
 vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
-              DEPS nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
+              DEPS nodes/service_report
+                   nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
               ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 add_dependencies(vigie-board vigie-pdf)
 vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")

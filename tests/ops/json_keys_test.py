@@ -36,7 +36,9 @@ SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for
     'query': ('doctor', 'search', 'watch')}.items() for verb in verbs}
 SECTIONS |= {f'{name}.cpp': ('Other subcommands',) for name in (
     'actors/host/clients/patient_queries', 'nodes/vigie/admin/erasure_status',
-    'nodes/vigie/admin/patient_listing', 'nodes/vigie/admin/verb_patient')}
+    'nodes/vigie/admin/patient_listing', 'nodes/vigie/admin/verb_patient',
+    'nodes/vigie/data/research/verb_export', 'nodes/vigie/data/research/verb_service_report',
+    'nodes/vigie/data/research/export_rows')}
 #: Words of people, not of programs; names; and figures that have their own page.
 LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
             'words.cpp', 'completion.cpp', 'french_terms.cpp', 'demo_directory.cpp', 'status_problems.cpp',

@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 
 #include "nodes/vigie/common/program.hpp"
+#include "nodes/vigie/data/research/verbs.hpp"
 #include "ops/telemetry/version.hpp"
 
 int main(int argc, char** argv) {
@@ -14,5 +15,7 @@ int main(int argc, char** argv) {
   begin_program(app, "vigie-data " + vigie::telemetry::version());
   Globals globals;
   int code = Exit::ok;
+  add_export(app, globals, code);
+  add_service_report(app, globals, code);
   return run_program(app, globals, code, argc, argv);
 }
