@@ -48,14 +48,20 @@ class Cuttable(Federation):
         self.network = WideArea(round_trip)
         self.ports: dict[tuple[str, str], int] = {}
 
-    def create(self, *words: str, seconds: int = 0, automatic: Iterable[str] = ()) -> None:
+    def create(self, *words: str, seconds: int = 0, automatic: Iterable[str] = (),
+               moved: dict[int, str] | None = None) -> None:
         """Each person and board reaches only the node of their own centre, as they would during a cut.
 
         @param words More for `vigie init`.
         @param seconds As in shorten_timers(); 0: the default timers.
-        @param automatic The centres that work alone without a confirmation."""
+        @param automatic The centres that work alone without a confirmation.
+        @param moved People who work at another centre than `vigie init` says."""
         self.make(free_base(len(self.sites)), *words)
         os.mkdir(self.path("histories"))
+        for person, site in (moved or {}).items():
+            entry = rf"(\[\[person\]\]\nid = {person}\n(?:.+\n)*?site = )"
+            self.edit("directory.toml", (entry + '".*"', rf'\1"{site}"'))
+            self.edit(self.person(person), (r'(?m)\A((?:.*\n)*?site = )".*"', rf'\1"{site}"'))
         for site in automatic:
             table = rf'\[\[site\]\]\n.*\nname = "{site}"\n(?:(?!works_alone).+\n)*'
             self.edit("directory.toml", (rf"({table})(?:works_alone.*\n)?", r'\1works_alone = "automatic"\n'))

@@ -1,0 +1,47 @@
+#!/usr/bin/python3
+"""A centre is cut off, reads for its hospitals, and is killed during its return."""
+import pathlib
+import shutil
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path[:0] = [str(HERE), str(HERE.parent / "system")]
+import demo  # noqa: E402
+from alone_centre import OVERSEAS, AloneCentre, stroke  # noqa: E402
+from federation.cut import TIMEOUT, wait_for_state  # noqa: E402
+
+
+class WorkingAlone(demo.Case):
+    def test_strokes_are_delivered_during_a_cut_and_reach_the_shared_room(self):
+        nodes = AloneCentre(tempfile.mkdtemp(prefix="vigie-e2e-"), demo.BIN, ("lyon", OVERSEAS))
+        self.addCleanup(shutil.rmtree, nodes.folder)
+        self.addCleanup(nodes.end)
+        nodes.found(seconds=2)
+        nodes.automatic_reader(nodes.readers[0])
+        earlier = nodes.own.send("BEFORE", stroke("BEFORE"))[0]
+        nodes.regulator.hears("accepted", TIMEOUT, exam=earlier)
+
+        nodes.cut(OVERSEAS)
+        wait_for_state(nodes, OVERSEAS, "open")
+        nodes.image_a_stroke(nodes.own, "OWN")
+        nodes.image_a_stroke(nodes.other, "OTHER")
+        nodes.own.send_alone("BEFORE", stroke("BEFORE", "SC", "CM"))
+        for number, status in {"OWN": "F", "OTHER": "P", "BEFORE": "P"}.items():
+            nodes.wait_for_report(number, status)
+
+        nodes.heal()
+        nodes.wait_for_log("local_room_returning")
+        nodes.kill9(OVERSEAS)
+        nodes.start(OVERSEAS)
+        wait_for_state(nodes, OVERSEAS, "closed")
+        demo.wait_until("three delivered exams in Lyon", lambda: ["DELIVERED"] * 3 == [
+            row["state"] for row in nodes.ask("exams", config=nodes.only("lyon"))["exams"]], TIMEOUT, every=1)
+        self.assertEqual([nodes.statuses(number) for number in ("OWN", "OTHER", "BEFORE")],
+                         [["F"], ["P", "F"], ["P", "F"]])
+        nodes.check_agreement()
+
+
+if __name__ == "__main__":
+    demo.main()

@@ -1,0 +1,114 @@
+"""A centre that can be cut off, with its regulator, its readers and two hospitals: the rig of
+`ops/check alone` and tests/e2e/alone_test.py."""
+from collections.abc import Iterable
+from pathlib import Path
+
+import hl7_sender
+from federation import Federation, Trouble, kill, wait_until
+from federation.cut import TIMEOUT, Cuttable
+from federation.desk import Desk
+from hl7_sender import segment
+
+OVERSEAS, OVERSEAS_ROUND_TRIP = "reunion", 0.220
+REGULATOR = 201
+#: The first sends orders only to the centre that works alone; the second to every centre.
+OWN_HOSPITAL, OTHER_HOSPITAL = "ch-gap", "ch-avignon"
+#: The neuroradiologist comes first.
+READERS = {OVERSEAS: (741, 742, 743), "marseille": (107, 108, 109)}
+
+
+def stroke(number: str, control: str = "NW", status: str = "") -> list[str]:
+    return [segment("ORC", {1: control, 2: number, 5: status}),
+            segment("OBR", {2: number, 4: "EAQH002^TDM AVC: crane, angio-TDM TSA et perfusion^CCAM", 5: "S",
+                            13: "AVC ? hemiplegie droite", 24: "CT"})]
+
+
+def expect(condition: object, problem: str) -> None:
+    if not condition:
+        raise Trouble(problem)
+
+
+class Ward(hl7_sender.Sender):
+    """One hospital's system. `reply` is the last acknowledgement."""
+
+    def __init__(self, nodes: Federation, site: str, hospital: str):
+        super().__init__(nodes, site)
+        self.port, self.facility, self.reply = nodes.port(site, f"{hospital}-ris"), hospital, ""
+
+    def exchange(self, frame: bytes, seconds: float) -> str:
+        self.reply = super().exchange(frame, seconds)
+        return self.reply
+
+    def send_alone(self, number: str, segments: list[str]) -> str:
+        """Sends a message that must be acknowledged as LOCAL. @return Its exam."""
+        exams = self.send(number, segments, TIMEOUT)
+        expect("ack=LOCAL" in self.reply and exams, f"order {number} was answered {self.reply!r}")
+        return exams[0]
+
+
+class AloneCentre(Cuttable):
+    """The last of `sites` is the one that works alone. Réunion is a learner and needs no confirmation."""
+
+    def __init__(self, folder: str, bin_dir: str, sites: Iterable[str]):
+        super().__init__(folder, bin_dir, sites,
+                         lambda *pair: OVERSEAS_ROUND_TRIP if OVERSEAS in pair else 0.020)
+        self.centre, self.desks = self.sites[-1], []
+        self.readers = READERS[self.centre]
+
+    def found(self, seconds: int) -> None:
+        """Creates and starts it. @param seconds Of the two timers; 0: their default."""
+        is_overseas = self.centre == OVERSEAS
+        self.create("--profile", "wan", *(("--learner", OVERSEAS, "--overseas", OVERSEAS) * is_overseas),
+                    seconds=seconds, automatic=[OVERSEAS] * is_overseas, moved={REGULATOR: self.centre})
+        self.edit("directory.toml", (rf'(?m)^(name = "{OWN_HOSPITAL}"\n(?:.+\n)*?doors = ).*',
+                                     rf'\1["{self.centre}"]'))
+        self.set_rules(relax_any="100 ms", relax_overflow="200 ms", offer_timeout="10 min",
+                       offer_timeout_p0="10 min", claim_lease="1 h")
+        self.edit(self.settings(self.centre), hl7_sender.READY_SETTINGS[1])
+        self.listen()
+        self.start()
+        self.own, self.other = (Ward(self, self.centre, name) for name in (OWN_HOSPITAL, OTHER_HOSPITAL))
+        self.regulator = self.desk("regulate", REGULATOR, "--auto", "--think-seconds", "0")
+
+    def desk(self, verb: str, person: int, *words: str) -> Desk:
+        desk = Desk(self, verb, "--person", str(person), "--patience", "3600", "--history",
+                    self.path("histories"), *words, log=self.log_file(f"{verb}-{person}"))
+        self.desks.append(desk)
+        desk.hears("attached", TIMEOUT)
+        return desk
+
+    def automatic_reader(self, person: int) -> Desk:
+        return self.desk("read", person, "--auto", "--read-seconds", "0")
+
+    def image_a_stroke(self, ward: Ward, number: str) -> str:
+        """While the centre works alone: the order, its protocol, then its images. @return The exam."""
+        exam = ward.send_alone(number, stroke(number))
+        self.regulator.hears("accepted", TIMEOUT, exam=exam)
+        ward.send_alone(number, stroke(number, "SC", "CM"))
+        return exam
+
+    def wait_for_report(self, number: str, status: str) -> None:
+        wait_until(f"a report of order {number} with status {status}",
+                   lambda: status in self.statuses(number), TIMEOUT, self.log_file(self.centre))
+
+    def statuses(self, number: str) -> list[str]:
+        """OBR-25 of each different report of the order; a repetition has the same MSH-10."""
+        return list({row["id"]: row["status"] for row in self.reports(number)}.values())
+
+    def wait_for_log(self, event: str) -> None:
+        log = Path(self.log_file(self.centre))
+        wait_until(f"{self.centre} to log {event}", lambda: event in log.read_text("utf-8"), TIMEOUT,
+                   str(log), 0.02)
+
+    def check_agreement(self) -> None:
+        """Ends the run: all centres have one digest, and ops/verify finds nothing."""
+        for desk in self.desks:
+            desk.process.terminate()
+        for desk in self.desks:
+            desk.end(TIMEOUT)
+        self.wait_for_equal_digests()
+        self.verify()
+
+    def end(self) -> None:
+        kill(*(desk.process for desk in self.desks))
+        super().end()
