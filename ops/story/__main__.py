@@ -36,7 +36,7 @@ def parse(words: list[str]):
     parser.add_argument("--kill", choices=("reader", "leader", "origin"))
     parser.add_argument("--keep", metavar="DIR", default="")
     for flag in ("--json", "--once", "--stop", "--yes", "--verbose", "--check", "--build-checker",
-                 "--images", "--replay"):
+                 "--images", "--replay", "--alone"):
         parser.add_argument(flag, action="store_true")
     parser.add_argument("--bin", default="")
     try:
@@ -48,6 +48,9 @@ def parse(words: list[str]):
         sys.exit(66)
     if options.images and options.orders:
         print("ops/run: --images needs the generated evening, so not --orders", file=sys.stderr)
+        sys.exit(64)
+    if options.alone and (options.images or options.orders or options.kill):
+        print("ops/run: --alone plays no evening, so not --images, --orders or --kill", file=sys.stderr)
         sys.exit(64)
     return options
 
@@ -188,6 +191,9 @@ def main() -> int:
     end(options, story, stop_all, code)
     if code == 0 and not options.once:
         say_how(teller, federation, links)
+        if options.build_checker:
+            story.checker.build_data_program(federation.path("vigie-data.log"))
+            teller.raw("vigie-data, for spreadsheets and exports, is being built in the background.")
     teller.raw(f"\n{'The demonstration succeeded.' if code == 0 else 'The demonstration FAILED.'}"
                + ("" if code == 0 else f" Logs and data: {folder}"))
     teller.result(result)

@@ -7,6 +7,7 @@ import json
 import os
 import time
 
+import alone
 import boards
 import generator
 import hl7_text
@@ -53,6 +54,9 @@ class Story:
 
     def play(self) -> dict:
         self.prepare()
+        if self.options.alone:
+            return self.play_alone()
+        self.plan()
         for act in (self.act_one, self.act_two_and_three, self.act_four, self.act_evening):
             self.link_to_federation_view()
             act()
@@ -61,6 +65,17 @@ class Story:
         self.act_guard()
         rows, by_site = self.act_five()
         return self.close(rows, by_site)
+
+    def play_alone(self) -> dict:
+        self.link_to_federation_view()
+        self.act_alone()
+        self.act_five()
+        self.teller.act("An independent checker compares clients, hospitals and the nodes' logs")
+        self.stop_nodes()
+        verdict = self.verify()
+        return {"ok": bool(verdict.get("ok")) and not self.problems,
+                **{key: verdict.get(key) for key in ("reports_delivered", "lost", "double_assignments",
+                                                     "digests_equal")}}
 
     def link_to_federation_view(self) -> None:
         """Once, as soon as the board is built."""
@@ -90,7 +105,6 @@ class Story:
                               f"{fed.toml(site, 'site.toml')['client_listen']} (CURVE)")
         tell(fed.leader(), f"is elected leader of {', '.join(SITES)}, "
                            f"{time.monotonic() - begun:.1f} s after the nodes start")
-        self.plan()
 
     def plan(self) -> None:
         if self.options.orders:
@@ -368,6 +382,11 @@ class Story:
         self.teller.act("Other situations, typed at the consoles")
         Scenes(self.federation, self.tell).play()
         self.wait_delivered()
+        self.act_alone()
+
+    def act_alone(self) -> None:
+        self.teller.act("Marseille loses the other centres, and works alone")
+        alone.play(self.federation, self.senders, self.tell, self.reports)
 
     def wait_delivered(self) -> None:
         """Until every exam has ended. It fails only if none ends for a long time."""
@@ -418,14 +437,16 @@ class Story:
         teller.act("Act 5: three nodes, one state")
         teller.table(centre_table(SITES, rows, by_site))
         teller.act("An independent checker compares clients, hospitals and the nodes' logs")
-        stubborn = fed.stop(SITES)
-        for site in stubborn:
-            self.problem(f"{site} did not stop on SIGTERM; read {fed.log_file(site)}")
+        self.stop_nodes()
         verdict = self.verify()
         result = self.result(star, verdict)
         self.judge(result, star)
         result["ok"] = result["ok"] and not self.problems
         return result
+
+    def stop_nodes(self) -> None:
+        for site in self.federation.stop(SITES):
+            self.problem(f"{site} did not stop on SIGTERM; read {self.federation.log_file(site)}")
 
     def verify(self) -> dict:
         self.checker.wait()

@@ -6,7 +6,7 @@ import signal
 import subprocess
 from typing import Any
 
-from federation import Trouble
+from federation import Trouble, launch
 from progress import Bar
 from report import Teller
 
@@ -31,6 +31,11 @@ class Checker:
             self.build = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=file, stderr=file,
                                           process_group=0)
         self.log = log
+
+    def build_data_program(self, log: str) -> None:
+        """Starts to build vigie-data, which the story does not need. The build outlives the story."""
+        launch(["nice", "-n", "19", os.path.join(OPS, "check.d", "built"), "quick", "vigie-data"], log,
+               survives=True)
 
     def has_board(self) -> bool:
         """Whether vigie-board is there, and not about to be replaced."""
