@@ -306,6 +306,7 @@ vigie_script_test(e2e/look tests/e2e/look_test.py LABEL e2e TIMEOUT 120 ARGS "${
 vigie_script_test(e2e/access tests/e2e/access_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/privacy_defaults tests/e2e/privacy_defaults_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/in_service tests/e2e/in_service_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/alone tests/e2e/alone_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/steering tests/e2e/steering_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/duty tests/e2e/duty_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/desks tests/e2e/desks_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
@@ -346,7 +347,7 @@ vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE 
 vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(system/wide_area tests/system/wide_area_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
-vigie_tests_that_wait(contract/faults ops/readme e2e/erasure e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/login e2e/notify e2e/pacs e2e/pacs_qido e2e/rejoin
+vigie_tests_that_wait(contract/faults ops/readme e2e/alone e2e/erasure e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/login e2e/notify e2e/pacs e2e/pacs_qido e2e/rejoin
                       e2e/roster e2e/tls e2e/typing)
 
 include(VigieInstall)
