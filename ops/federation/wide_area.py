@@ -53,7 +53,7 @@ class Endpoint(asyncio.Protocol):
         self.sender, self.receiver = sender, receiver
         self.transport: asyncio.Transport | None = None
         self.opposite: Endpoint = self
-        self.unsent = bytearray()
+        self.unsent: bytearray = bytearray()
         self.in_flight: collections.deque[bytes] = collections.deque()  # b"" is the end of the stream
         self.last_arrival = 0.0
         self.has_ended = False

@@ -63,8 +63,9 @@ def play(federation: Demonstration, senders: Senders, tell: Callable[[str, str],
         tell(CENTRE, f"Lyon and Bordeaux are back; after {TIMER_SECONDS} s of steady service it returns")
         wait_for_state(federation, CENTRE, "closed")
         wait_for_report("F")
-        wait_until(f"{exam} to be DELIVERED", lambda: federation.ask("exam", exam)["state"] == "DELIVERED",
-                   TIMEOUT, federation.log_file(CENTRE), 0.3)
+        wait_until(f"{exam} to be DELIVERED",
+                   lambda: str(federation.ask("exam", exam)["state"]) == "DELIVERED", TIMEOUT,
+                   federation.log_file(CENTRE), 0.3)
         tell("room", f"{exam} is imported into the shared room, and the hospital receives the final report")
     finally:
         stop_all([reader, regulator])
