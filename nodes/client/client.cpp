@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "messages/codec/client_codec.hpp"
+#include "nodes/client/local/local_link.hpp"
 
 namespace vigie::client {
 namespace {
@@ -14,6 +15,7 @@ namespace {
 constexpr std::size_t messages_per_frame = 256;
 constexpr Millis watch_retry{500};
 constexpr Millis watch_again{100};
+constexpr Millis local_pause_max{100};  // see Wires::local_frames
 
 Error lost(Why why, std::vector<std::string> about = {}) {
   return error_of(Errc::unreachable, why, std::move(about));
@@ -38,6 +40,7 @@ Result<ClientOptions> options_from(const settings::ClientSettings& settings) {
   options.federation = settings.federation;
   options.keys = *keys;
   options.person = settings.person;
+  options.home = settings.site;
   for (const settings::Centre& centre : settings.centres) {
     options.endpoints.push_back({centre.site, endpoint_of(centre.address), centre.key});
   }
@@ -55,7 +58,8 @@ Client::Client(ClientOptions options)
       connection_(options_.keys, options_.carrier),
       tried_(options_.endpoints.size()),
       trouble_(options_.endpoints.size(), error_of(Errc::unreachable, Why::not_tried)),
-      told_at_(options_.endpoints.size()) {
+      told_at_(options_.endpoints.size()),
+      local_(std::make_unique<LocalLink>(*this)) {
   connect_at_ = options_.now();
 }
 
@@ -114,8 +118,14 @@ void Client::connect() {
   if (const auto begun = connection_.connect(endpoint); !begun) return leave(begun.error());
   connecting_ = true;
   heard_at_ = probed_at_ = now();
-  outbox_.insert(outbox_.begin(), Hello{options_.federation, protocol_version_min, protocol_version,
-                                        "vigie-sdk " + options_.name});
+  outbox_.insert(outbox_.begin(), hello());
+}
+
+Hello Client::hello() const {
+  Hello hello{options_.federation, protocol_version_min, protocol_version,
+              "vigie-sdk " + options_.name};
+  hello.room = room_;
+  return hello;
 }
 
 void Client::leave(const Error& why) {
@@ -147,7 +157,7 @@ void Client::leave(const Error& why) {
 bool Client::is_owed() const {
   if (connecting_ || !queries_.empty()) return true;
   return std::any_of(sessions_.begin(), sessions_.end(),
-                     [](const auto& s) { return s->unanswered() > 0; });
+                     [](const auto& s) { return s->unanswered_here() > 0; });
 }
 
 void Client::run_timers() {
@@ -167,8 +177,7 @@ void Client::run_timers() {
     }
     if (welcomed_ && at - heard_at_ >= options_.probe_after && probed_at_ <= heard_at_) {
       probed_at_ = at;  // a Hello is answered at once, whatever else the node is waiting for
-      push(Hello{options_.federation, protocol_version_min, protocol_version,
-                 "vigie-sdk " + options_.name});
+      push(hello());
     }
   }
   for (const auto& s : sessions_) {
@@ -229,12 +238,58 @@ Result<void> Client::flush() {
   return {};
 }
 
-Result<void> Client::poll(Millis timeout) {
+Result<void> Client::send_due() {
   run_timers();
-  if (const auto sent = flush(); !sent) return sent.error();
-  const Wire wire = connection_.wait(frames_.empty() ? time_left(timeout) : 1_ms,
-                                     [&](std::string_view frame) { take(frame); });
+  return flush();
+}
+
+Result<void> Client::send_due_on_both() {
+  if (const auto sent = send_due(); !sent) return sent.error();
+  return local_->client() ? local_->client()->send_due() : Result<void>();
+}
+
+Result<void> Client::poll(Millis timeout) {
+  if (const auto sent = send_due_on_both(); !sent) return sent.error();
+  if (Client* second = local_->client()) {
+    connection_.wait_with(second->connection_, std::min(pause(), timeout));
+    receive(0_ms);
+    second->receive(0_ms);
+  } else {
+    receive(pause_here(timeout));
+  }
+  if (const auto stepped = local_->step(); !stepped) return stepped.error();
+  return send_due_on_both();
+}
+
+bool Client::has_more() const {
+  const bool has_local = local_->client() && local_->client()->has_more();
+  return connection_.has_more() || has_local;
+}
+
+Wires Client::wires() const {
+  Wires wires = connection_.wires();
+  wires.number += local_->wires_number() << 32;
+  if (const Client* second = local_->client()) {
+    const Wires local = second->wires();
+    wires.local_frames = local.frames;
+    wires.local_news = local.news;
+  }
+  return wires;
+}
+
+Millis Client::pause() const {
+  const Client* second = local_->client();
+  return pause_here(second ? second->pause_here(local_pause_max) : forever);
+}
+
+const LocalStatus& Client::local() const { return local_->choice().status; }
+const std::string& Client::local_site() const { return local_->site(); }
+bool Client::works_alone() const { return local_->choice().active() == RoomKind::local; }
+
+void Client::receive(Millis timeout) {
+  const Wire wire = connection_.wait(timeout, [&](std::string_view frame) { take(frame); });
   forgotten_.clear();
+  if (std::exchange(has_fresh_news_, false)) local_->on_shared_news(connected_, news_);
   if (leaving_) {
     leave(*std::exchange(leaving_, std::nullopt));
   } else if (connection_.is_open() && wire != Wire::up) {
@@ -242,8 +297,6 @@ Result<void> Client::poll(Millis timeout) {
                                   Why::connection_lost};
     leave(lost(why[static_cast<std::size_t>(wire)]));
   }
-  run_timers();
-  return flush();
 }
 
 bool Client::poll_until(const std::function<bool()>& done, Millis patience) {
@@ -258,6 +311,10 @@ bool Client::poll_until(const std::function<bool()>& done, Millis patience) {
 // Sessions, subscriptions, queries.
 
 Session& Client::open(SessionWish wish, SessionHandler handler) {
+  return local_->open(wish, std::move(handler));
+}
+
+Session& Client::open_here(SessionWish wish, SessionHandler handler) {
   sessions_.push_back(
       std::make_unique<Session>(static_cast<Lane&>(*this), std::move(wish), std::move(handler)));
   Session& opened = *sessions_.back();
@@ -269,6 +326,7 @@ Session& Client::open(SessionWish wish, SessionHandler handler) {
 }
 
 void Client::forget(Session& gone) {
+  local_->forget(gone);
   by_subscription_.erase(gone.subscription());
   uploads_.erase(gone.id());
   std::erase_if(by_id_, [&](const auto& entry) { return entry.second == &gone; });
@@ -288,13 +346,32 @@ Session* Client::session(SessionId id) const {
 
 std::uint32_t Client::subscribe(Desk desk, LogIndex from, OnEvents on_events, SessionId session) {
   const std::uint32_t number = next_subscription_++;
-  Watch& watch = watches_[number];
-  watch = {desk, Cursor(from), std::move(on_events), {}, session ? session : SessionId{draw_id()}};
-  if (welcomed_) subscribe(number, watch);
+  local_->subscribe(number, desk, from, std::move(on_events), session);
   return number;
 }
 
-void Client::unsubscribe(std::uint32_t number) {
+void Client::subscribe_here(std::uint32_t number, Desk desk, LogIndex from, OnEvents on_events,
+                            SessionId session) {
+  Watch& watch = watches_[number];
+  watch = {desk, Cursor(from), std::move(on_events), {}, session ? session : SessionId{draw_id()}};
+  if (welcomed_) subscribe(number, watch);
+}
+
+void Client::refresh_view(std::uint32_t number) {
+  const auto at = watches_.find(number);
+  if (at == watches_.end()) return;
+  at->second.cursor = Cursor();
+  if (welcomed_) subscribe(number, at->second);
+}
+
+LogIndex Client::cursor_of(std::uint32_t number) const {
+  const auto at = watches_.find(number);
+  return at == watches_.end() ? LogIndex{} : at->second.cursor.index();
+}
+
+void Client::unsubscribe(std::uint32_t number) { local_->unsubscribe(number); }
+
+void Client::unsubscribe_here(std::uint32_t number) {
   if (watches_.erase(number) > 0 && welcomed_) push(Subscribe{number, Desk::none, {}, {}});
 }
 
@@ -310,9 +387,18 @@ void Client::query(QueryKind kind, std::string argument,
 }
 
 void Client::send_query(Query query, std::function<void(const QueryReply&)> done) {
+  local_->send_query(std::move(query), std::move(done));
+}
+
+void Client::send_query_to(RoomKind room, Query query,
+                           std::function<void(const QueryReply&)> done) {
+  local_->send_query(room, std::move(query), std::move(done));
+}
+
+void Client::query_here(Query query, std::function<void(const QueryReply&)> done) {
   // Stored reports and the audit trail are on the node's disk, however far behind its room is.
   const bool is_local = query.kind == QueryKind::kept || query.kind == QueryKind::audit ||
-                        query.kind == QueryKind::record;
+                        query.kind == QueryKind::record || query.kind == QueryKind::local;
   query.query = next_query_++;
   query.seen = is_local ? LogIndex{} : seen_;
   if (!query.person) query.person = options_.person;
@@ -355,6 +441,7 @@ void Client::handle(Welcome& welcome) {
   connecting_ = false;
   welcomed_ = true;
   news_ = {true, {}};
+  has_fresh_news_ = true;
   failures_ = 0;
   const Endpoint& endpoint = options_.endpoints[endpoint_];
   history_.connected(now(), endpoint.site, welcome_.boot);
@@ -368,7 +455,9 @@ void Client::handle(Welcome& welcome) {
 /// another centre may be with the majority.
 void Client::note_leader(Errc code) {
   const bool is_halted = code == Errc::apply_halted;
-  if (code == Errc::timeout && options_.endpoints.size() > 1) {
+  const bool may_leave = options_.endpoints.size() > 1 && !local_->holds_shared_connection();
+  if (code == Errc::timeout && may_leave) {
+    local_->on_shared_leaves(connected_);
     // Its peers may not listen to it; the request goes on under its number.
     leaving_ = lost(Why::node_stuck);
     return;
@@ -378,7 +467,8 @@ void Client::note_leader(Errc code) {
     return;
   }
   if (!leaderless_since_) leaderless_since_ = now();
-  if (now() - leaderless_since_ < options_.leaderless || options_.endpoints.size() == 1) return;
+  if (now() - leaderless_since_ < options_.leaderless || !may_leave) return;
+  local_->on_shared_leaves(connected_);
   leaving_ = lost(is_halted ? Why::node_halted : Why::node_leaderless);
 }
 
@@ -473,6 +563,7 @@ void Client::handle(Complaint& complaint) {
 void Client::handle(CentreNews& news) {
   const bool is_new = news_ != news;
   news_ = news;
+  has_fresh_news_ = true;
   if (is_new && on_news) on_news(news_);
 }
 

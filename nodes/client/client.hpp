@@ -7,6 +7,9 @@
 //
 // One thread: everything happens, and every callback is called, inside poll(). What is asked for
 // between two polls goes out in as few frames as possible.
+//
+// While a centre works alone, the client also connects to its local waiting room. Sessions,
+// subscriptions and queries then cover both rooms (ops/docs/sdk.md).
 #pragma once
 
 #include <deque>
@@ -27,6 +30,8 @@
 
 namespace vigie::client {
 
+class LocalLink;
+
 /// CLOCK_BOOTTIME of this machine.
 BootTime boot_now();
 
@@ -46,6 +51,9 @@ struct ClientOptions {
   std::function<BootTime()> now = boot_now;   ///< tests bring their own
   std::shared_ptr<Carrier> carrier;  ///< shared by many clients of a program; null: its own
   PersonId person = {};  ///< for whom a concentrator key queries and subscribes; 0: its own person
+  /// The client's own centre, whose local room it prefers; empty: that of the first endpoint.
+  std::string home = {};
+  bool uses_local_room = true;  ///< false: a centre that works alone is one without a leader
 };
 
 /// How long to wait after all centres were tried in vain `rounds` times: an eighth longer each
@@ -83,10 +91,10 @@ class Client : private Lane {
 
   // For a program that waits for other things, too: poll(0) until has_more() is false, whenever a
   // descriptor of wires() is readable, pause() has passed, or something was asked for.
-  bool has_more() const { return connection_.has_more(); }
-  Wires wires() const { return connection_.wires(); }
+  bool has_more() const;
+  Wires wires() const;
   /// How long nothing is to be done unless something comes.
-  Millis pause() const { return frames_.empty() ? time_left(forever) : Millis{1}; }
+  Millis pause() const;
 
   bool is_connected() const { return welcomed_; }
   /// Of the current connection, or the last one.
@@ -120,6 +128,8 @@ class Client : private Lane {
   /// The same for a query with a reason or a person. Its `query` and `seen` are filled in here.
   /// A node that is too old for its kind replies unknown_command.
   void send_query(Query query, std::function<void(const QueryReply&)> done);
+  /// The same to one room. Without a local room, a query to it gets wrong_state at once.
+  void send_query_to(RoomKind room, Query query, std::function<void(const QueryReply&)> done);
 
   /// A centre that fails as it did the last time is told of again no sooner than `backoff_max`
   /// later.
@@ -129,12 +139,21 @@ class Client : private Lane {
   std::function<void(const CentreNews&)> on_news;
   /// As it was last told; a node that says nothing of it has one.
   const CentreNews& news() const { return news_; }
+  /// local() or works_alone() has changed.
+  std::function<void(const LocalStatus&)> on_local;
+  /// The state of the local room at local_site(); `closed` while no centre has reported one.
+  const LocalStatus& local() const;
+  const std::string& local_site() const;
+  /// Whether new work goes to that local room.
+  bool works_alone() const;
 
   LogIndex seen() const override { return seen_; }
   void begin_anew(LogIndex index) override { seen_ = index; }
   BootTime now() const override { return options_.now(); }
 
  private:
+  friend class LocalLink;
+
   static constexpr Millis forever{600'000};
   struct Asked {
     Query query;
@@ -165,6 +184,20 @@ class Client : private Lane {
   History& history() override { return history_; }
   void renamed(SessionId from, Session& session) override;
 
+  // These concern this connection alone. LocalLink chooses between the two.
+  Session& open_here(SessionWish wish, SessionHandler handler);
+  void subscribe_here(std::uint32_t number, Desk desk, LogIndex from, OnEvents on_events,
+                      SessionId session);
+  void unsubscribe_here(std::uint32_t number);
+  void refresh_view(std::uint32_t number);
+  LogIndex cursor_of(std::uint32_t number) const;
+  void query_here(Query query, std::function<void(const QueryReply&)> done);
+  Millis pause_here(Millis timeout) const { return frames_.empty() ? time_left(timeout) : 1_ms; }
+  Result<void> send_due();
+  void receive(Millis timeout);
+
+  Result<void> send_due_on_both();
+  Hello hello() const;
   Result<void> flush();
   void pack(std::vector<ClientMessage>& batch);
   void connect();
@@ -229,6 +262,10 @@ class Client : private Lane {
   std::vector<ClientMessage> outbox_;
   std::deque<std::string> frames_;  ///< ready to go
   LogIndex seen_;
+
+  std::uint64_t room_ = 0;       ///< the local room that this connection is for; 0: the shared room
+  bool has_fresh_news_ = false;  ///< news_ was set in this round
+  std::unique_ptr<LocalLink> local_;
 };
 
 }  // namespace vigie::client

@@ -140,6 +140,18 @@ Wires Connection::wires() const {
   return {descriptor(sockets_->dealer), descriptor(sockets_->monitor), made_};
 }
 
+void Connection::wait_with(Connection& other, Millis timeout) {
+  zmq_pollitem_t items[4] = {};
+  int count = 0;
+  for (Sockets* sockets : {sockets_.get(), other.sockets_.get()}) {
+    if (!sockets) continue;
+    items[count++] = {sockets->dealer.handle(), 0, ZMQ_POLLIN, 0};
+    items[count++] = {sockets->monitor.handle(), 0, ZMQ_POLLIN, 0};
+  }
+  if (count == 0) return std::this_thread::sleep_for(std::chrono::milliseconds(timeout.value));
+  (void)zmq_poll(items, count, static_cast<long>(timeout.value));  // EINTR: as if nothing came
+}
+
 Wire Connection::wait(Millis timeout, const std::function<void(std::string_view)>& on_frame) {
   if (!sockets_) {
     std::this_thread::sleep_for(std::chrono::milliseconds(timeout.value));

@@ -52,6 +52,9 @@ class Carrier {
 struct Wires {
   int frames = -1, news = -1;  ///< -1: not open
   std::uint64_t number = 0;    ///< of the connection: another number, other descriptors
+  /// The same for a Client's second connection, while a centre is cut off. A program that does not
+  /// wait for these hears the local room a little later: pause() is short meanwhile.
+  int local_frames = -1, local_news = -1;
 };
 
 class Connection {
@@ -74,6 +77,8 @@ class Connection {
   /// Waits until something arrives or happens, at most `timeout`; hands over what came, at most
   /// 1000 frames, good until the callback returns.
   Wire wait(Millis timeout, const std::function<void(std::string_view)>& on_frame);
+  /// Waits at most `timeout` until wait() has something to do here or for `other`.
+  void wait_with(Connection& other, Millis timeout);
   /// wait() would hand over something at once.
   bool has_more() const;
   Wires wires() const;

@@ -73,6 +73,7 @@ History::History(History&& other) noexcept { *this = std::move(other); }
 
 History& History::operator=(History&& other) noexcept {
   std::swap(fd_, other.fd_);
+  std::swap(room_, other.room_);
   std::swap(client_, other.client_);
   std::swap(lines_, other.lines_);
   return *this;
@@ -115,6 +116,7 @@ void History::quoted(std::string_view value) {
 void History::begin(BootTime t, std::string_view op) {
   lines_ += "{\"t\":" + std::to_string(t.value) + ",\"client\":" + client_ + ",\"op\":\"";
   (lines_ += op) += '"';
+  if (room_ != 0) hex("room", room_);
 }
 
 void History::key(std::string_view name) { ((lines_ += ",\"") += name) += "\":"; }

@@ -27,6 +27,8 @@ class History {
   static Result<History> open(const std::string& path, std::string_view client);
 
   bool is_on() const { return fd_ >= 0; }
+  /// The following lines are about this local room; 0: about the shared room.
+  void set_room(std::uint64_t room) { room_ = room; }
 
   void connected(BootTime t, std::string_view site, BootCount boot);
   void disconnected(BootTime t, std::string_view site, std::string_view why);
@@ -61,6 +63,7 @@ class History {
   friend struct CommandFields;
 
   int fd_ = -1;
+  std::uint64_t room_ = 0;
   std::string client_;  ///< as JSON
   std::string lines_;
 };

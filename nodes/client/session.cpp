@@ -39,6 +39,17 @@ Session::Session(Lane& lane, SessionWish wish, SessionHandler handler)
       next_time_(never) {}
 
 void Session::send(Command command, Done done) {
+  if (router_) return router_->send(std::move(command), std::move(done));
+  send_here(std::move(command), std::move(done));
+}
+
+void Session::send_to(RoomKind room, Command command, Done done) {
+  if (router_) return router_->send_to(room, std::move(command), std::move(done));
+  if (room == RoomKind::shared) return send_here(std::move(command), std::move(done));
+  if (done) done(refuse(error_of(Errc::wrong_state, Why::no_local_room)));
+}
+
+void Session::send_here(Command command, Done done) {
   Answer refused;
   if (state_ == State::lost) refused.code = Errc::superseded;
   const bool is_directory = std::holds_alternative<ApplyDirectory>(command);
@@ -52,14 +63,39 @@ void Session::send(Command command, Done done) {
   }
   backlog_.push_back(
       {std::move(command), std::move(done), false, bytes > limits::client_frame_bytes});
-  come_back();
+  come_back_here();
   pump();
   if (is_shut_out_) hand_in();
 }
 
-void Session::come_back() {
+void Session::come_back() { router_ ? router_->come_back() : come_back_here(); }
+
+void Session::come_back_here() {
   has_left_ = false;
   if (state_ == State::detached) attach();
+}
+
+std::vector<Session::Asked> Session::withdraw(bool (*matches)(const Command&)) {
+  take_up_requeued();
+  std::vector<Asked> taken;
+  for (Sent& sent : window_) {
+    if (sent.answered || !matches(sent.command)) continue;
+    Command command = sent.command;
+    taken.push_back({std::move(command), use_up(sent)});
+  }
+  for (Asked& asked : std::exchange(backlog_, {})) {
+    if (matches(asked.command)) {
+      taken.push_back(std::move(asked));
+    } else {
+      backlog_.push_back(std::move(asked));
+    }
+  }
+  return taken;
+}
+
+void Session::refresh_view() {
+  cursor_ = Cursor();
+  if (state_ == State::live) subscribe();
 }
 
 void Session::due(BootTime at) { next_time_ = std::min(next_time_, at); }
@@ -103,7 +139,7 @@ void Session::on_upload_progress() {
 }
 
 void Session::on_connected() {
-  if (state_ == State::lost) return;
+  if (state_ == State::lost || wish_.is_local_only) return;
   settle();
   for (Sent& sent : window_) {
     if (!sent.answered) transmit(sent);

@@ -31,6 +31,9 @@ namespace vigie::client {
 
 class Session;
 
+/// While a centre works alone it has a local waiting room beside its copy of the shared one.
+enum class RoomKind : std::uint8_t { shared, local };
+
 /// What a session needs of its client.
 class Lane {
  public:
@@ -55,6 +58,9 @@ struct SessionWish {
   Desk desk = Desk::none;     ///< subscribed to as long as the session lives
   SessionId id{};             ///< 0: drawn at random
   Incarnation incarnation{};  ///< last one known of `id`; 0: a new session
+  /// The session exists only in a local room, as when a reader regulates there. It is lost with
+  /// wrong_state when that room closes, or if there is none.
+  bool is_local_only = false;
 };
 
 /// Called from Client::poll(). Any may be empty; all may call methods of Session and Client.
@@ -77,6 +83,21 @@ struct SessionHandler {
 /// over before the room has this report, and the centre that keeps it hands it on all the same.
 using Done = std::function<void(const Answer&)>;
 
+/// Sends a session's commands to the shared or a local room. Client gives each session one.
+class SessionRouter {
+ public:
+  virtual ~SessionRouter() = default;
+  virtual void send(Command command, Done done) = 0;
+  virtual void send_to(RoomKind room, Command command, Done done) = 0;
+  virtual void come_back() = 0;
+  /// In the room that takes new work.
+  virtual const Session& active_session() const = 0;
+  /// In the room of the exam that the reader holds; otherwise the active one.
+  virtual const Session& serving_session() const = 0;
+  virtual ReaderMode mode() const = 0;
+  virtual std::size_t unanswered_locally() const = 0;
+};
+
 class Session {
  public:
   enum class State { waiting, settling, attaching, live, lost, detached };
@@ -89,29 +110,36 @@ class Session {
   /// or at another centre. At most 32 are under way, the rest waits in order. `done` gets
   /// too_large at once when it fits no frame, superseded when the session is lost (kept: see Done).
   /// Once its Detach is done a session stays `detached`, until something more is sent.
+  /// While a centre works alone, the command goes to the room that has its exam.
   void send(Command command, Done done = {});
+  /// The same to one room. `done` gets wrong_state if there is no local room, or if it closes.
+  void send_to(RoomKind room, Command command, Done done = {});
   /// After its Detach: attaches again, with nothing to send. Else does nothing.
   void come_back();
 
   SessionId id() const { return id_; }
   Incarnation incarnation() const { return incarnation_; }
-  State state() const { return state_; }
+  State state() const { return (router_ ? router_->active_session() : *this).state_; }
   const SessionWish& wish() const { return wish_; }
   /// Without an answer, or not sent yet.
-  std::size_t unanswered() const { return unanswered_ + backlog_.size(); }
+  std::size_t unanswered() const {
+    return unanswered_here() + (router_ ? router_->unanswered_locally() : 0);
+  }
   /// Until when, on this client's CLOCK_BOOTTIME, nobody else is given what this session holds:
   /// send mark + 0.9 lease. 0: never renewed, or not since an exam was put into its hand.
-  BootTime holds_until() const { return holds_until_; }
-  bool holds() const { return lane_.now() < holds_until_; }
+  BootTime holds_until() const { return serving().holds_until_; }
+  bool holds() const { return lane_.now() < holds_until(); }
   /// All events of the desk up to here were taken.
   LogIndex cursor() const { return cursor_.index(); }
   /// What the reader was offered or holds, as the desk told; 0: nothing.
-  ExamId exam() const { return exam_; }
-  const Epoch& epoch() const { return epoch_; }
+  ExamId exam() const { return serving().exam_; }
+  const Epoch& epoch() const { return serving().epoch_; }
   /// Of a reader, as the desk told: away, since his offer ran out for example. off: not told yet.
-  ReaderMode mode() const { return mode_; }
+  ReaderMode mode() const { return router_ ? router_->mode() : mode_; }
 
   // What the client tells.
+  /// unanswered(), without the local room's.
+  std::size_t unanswered_here() const { return unanswered_ + backlog_.size(); }
   void on_connected();
   void on_disconnected();
   void on_answer(const ClientAnswer& message);
@@ -129,6 +157,8 @@ class Session {
   void set_subscription(std::uint32_t number) { subscription_ = number; }
 
  private:
+  friend class SessionPair;
+
   struct Asked {
     Command command;
     Done done;
@@ -142,6 +172,13 @@ class Session {
     BootTime retry_at{};
   };
 
+  const Session& serving() const { return router_ ? router_->serving_session() : *this; }
+  void send_here(Command command, Done done);
+  void come_back_here();
+  /// Takes back the unanswered commands that match. One that was sent may still be applied.
+  std::vector<Asked> withdraw(bool (*matches)(const Command&));
+  /// Subscribes again, beginning with a view.
+  void refresh_view();
   void send_next(Asked asked);
   void transmit(Sent& sent);
   void pump();
@@ -169,6 +206,7 @@ class Session {
   void due(BootTime at);
 
   Lane& lane_;
+  SessionRouter* router_ = nullptr;
   SessionWish wish_;
   SessionHandler handler_;
   SessionId id_;

@@ -22,11 +22,7 @@ std::string_view search_name(imaging::SearchKind kind) {
 }  // namespace
 
 Poller::Poller(const settings::PacsSettings& settings, RoomLink& room, telemetry::Metrics& metrics)
-    : settings_(settings),
-      room_(room),
-      metrics_(metrics, settings.name),
-      tracker_(settings.policy),
-      qido_(settings.access) {}
+    : settings_(settings), room_(room), metrics_(metrics, settings.name), qido_(settings.access) {}
 
 void Poller::set_worklists(const Worklists& worklists, const imaging::Days& days) {
   std::vector<imaging::Worklist> own;
@@ -45,7 +41,13 @@ void Poller::set_worklists(const Worklists& worklists, const imaging::Days& days
                              "or the key is another hospital's"}});
     }
   }
-  tracker_.set_worklists(std::move(own), worklists.as_of, days);
+  if (worklists.room != 0) {
+    std::erase_if(trackers_,
+                  [&](const auto& one) { return one.first != 0 && one.first != worklists.room; });
+  }
+  SharedTracker& tracker = trackers_[worklists.room];
+  if (!tracker) tracker = std::make_shared<imaging::Tracker>(settings_.policy);
+  tracker->set_worklists(std::move(own), worklists.as_of, days);
   worklists_at_ = client::boot_now();
   metrics_.open_exams.set(open_exams);
   metrics_.disabled_hospitals.set(disabled_.size());
@@ -53,11 +55,14 @@ void Poller::set_worklists(const Worklists& worklists, const imaging::Days& days
 
 void Poller::run() {
   for (const HttpReply& reply : qido_.take_replies()) take_reply(reply, client::boot_now());
-  for (const imaging::StudyNote& note : tracker_.take_notes()) send_note(note);
   const BootTime now = client::boot_now();
-  while (const auto request = tracker_.next_request(now)) {
-    sent_.emplace(request->number, Sent{request->kind, now});
-    qido_.get(request->number, request->target);
+  if (const auto active = trackers_.find(room_.active_room()); active != trackers_.end()) {
+    const auto& [room, tracker] = *active;
+    for (const imaging::StudyNote& note : tracker->take_notes()) send_note(room, tracker, note);
+    while (const auto request = tracker->next_request(now)) {
+      sent_.emplace(next_request_, Sent{tracker, request->number, request->kind, now});
+      qido_.get(next_request_++, request->target);
+    }
   }
   metrics_.failing_seconds.set(seconds_of(now - failing_since_.value_or(now)));
   metrics_.worklist_age_seconds.set(seconds_of(now - worklists_at_));
@@ -66,7 +71,7 @@ void Poller::run() {
 void Poller::take_reply(const HttpReply& reply, BootTime now) {
   const Sent sent = sent_.extract(reply.request).mapped();
   metrics_.request_seconds.observe(seconds_of(now - sent.at));
-  const Result<void> taken = take_page(reply, sent.kind, now);
+  const Result<void> taken = take_page(reply, sent, now);
   (taken ? metrics_.requests_ok : metrics_.requests_failed).add();
   if (taken) {
     const bool is_news = !std::exchange(has_answered_, true) || failing_since_.has_value();
@@ -74,7 +79,7 @@ void Poller::take_reply(const HttpReply& reply, BootTime now) {
     if (is_news && log_limit_.pass("answers", now)) {
       telemetry::log_info("pacs_answers", {{"pacs", settings_.name}});
     }
-    if (sent.kind == imaging::SearchKind::dates) report_unknown_senders();
+    if (sent.kind == imaging::SearchKind::dates) report_unknown_senders(*sent.tracker);
     return;
   }
   if (!failing_since_) failing_since_ = sent.at;
@@ -84,18 +89,19 @@ void Poller::take_reply(const HttpReply& reply, BootTime now) {
       {{"pacs", settings_.name}, {"search", search_name(sent.kind)}, {"why", taken.error().what}});
 }
 
-Result<void> Poller::take_page(const HttpReply& reply, imaging::SearchKind kind, BootTime now) {
-  auto page = reply.body ? parse_page(kind, *reply.body) : reply.body.error();
-  if (page) return tracker_.on_page(reply.request, std::move(*page), now);
-  tracker_.on_failure(reply.request);
+Result<void> Poller::take_page(const HttpReply& reply, const Sent& sent, BootTime now) {
+  auto page = reply.body ? parse_page(sent.kind, *reply.body) : reply.body.error();
+  if (page) return sent.tracker->on_page(sent.request, std::move(*page), now);
+  sent.tracker->on_failure(sent.request);
   return page.error();
 }
 
-void Poller::send_note(const imaging::StudyNote& note) {
+void Poller::send_note(std::uint64_t room, const SharedTracker& tracker,
+                       const imaging::StudyNote& note) {
   const std::string& hospital = settings_.policy.hospitals[note.hospital].name;
-  room_.send(hospital, note, [this, note, &hospital](const Answer& answer) {
+  room_.send(room, hospital, note, [this, tracker, note, &hospital](const Answer& answer) {
     const BootTime now = client::boot_now();
-    tracker_.on_answer(note, answer.code, answer.index, now);
+    tracker->on_answer(note, answer.code, answer.index, now);
     const bool is_prior = note.command.state == StudyState::prior;
     // The room also checks a prior's patient, and declines one that is not the exam's.
     if (answer.code == Errc::stale || (is_prior && answer.code != Errc::ok)) {
@@ -110,9 +116,9 @@ void Poller::send_note(const imaging::StudyNote& note) {
   });
 }
 
-void Poller::report_unknown_senders() {
+void Poller::report_unknown_senders(const imaging::Tracker& tracker) {
   std::uint32_t studies = 0;
-  for (const auto& [sender, count] : tracker_.unknown_senders()) {
+  for (const auto& [sender, count] : tracker.unknown_senders()) {
     studies += count;
     if (count <= unknown_senders_[sender]) continue;
     if (!log_limit_.pass(sender.first + '\n' + sender.second, client::boot_now())) continue;
@@ -121,7 +127,7 @@ void Poller::report_unknown_senders() {
                                                 {"institution", sender.second},
                                                 {"studies", count}});
   }
-  unknown_senders_ = tracker_.unknown_senders();
+  unknown_senders_ = tracker.unknown_senders();
   metrics_.unknown_studies.set(studies);
 }
 

@@ -1,10 +1,14 @@
 // Runs the Tracker of one PACS: sends its requests, hands it the replies, and passes its notes to
 // the waiting room. It logs names from the settings, and nothing that identifies a patient or a
 // study.
+//
+// While the centre works alone, a second Tracker serves the local room. The shared room's Tracker
+// pauses, and catches up from the PACS and its worklists after the return.
 #pragma once
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -29,22 +33,26 @@ class Poller {
   bool has_requests() const { return !sent_.empty(); }
 
  private:
+  using SharedTracker = std::shared_ptr<imaging::Tracker>;
   struct Sent {
+    SharedTracker tracker;
+    std::uint64_t request = 0;  ///< the tracker's own number
     imaging::SearchKind kind;
     BootTime at;
   };
 
   void take_reply(const HttpReply& reply, BootTime now);
-  Result<void> take_page(const HttpReply& reply, imaging::SearchKind kind, BootTime now);
-  void send_note(const imaging::StudyNote& note);
-  void report_unknown_senders();
+  Result<void> take_page(const HttpReply& reply, const Sent& sent, BootTime now);
+  void send_note(std::uint64_t room, const SharedTracker& tracker, const imaging::StudyNote& note);
+  void report_unknown_senders(const imaging::Tracker& tracker);
 
   const settings::PacsSettings& settings_;
   RoomLink& room_;
   ServerMetrics metrics_;
-  imaging::Tracker tracker_;
+  std::map<std::uint64_t, SharedTracker> trackers_;  ///< by Worklists::room
   QidoClient qido_;
   std::map<std::uint64_t, Sent> sent_;
+  std::uint64_t next_request_ = 1;
   BootTime worklists_at_ = client::boot_now();
   std::optional<BootTime> failing_since_;
   bool has_answered_ = false;

@@ -39,7 +39,7 @@ void add_exam(const Json& row, imaging::Worklist& worklist) {
 
 /// Throws Json::exception if a key is missing.
 Worklists worklists_in(const Json& reply, const Directory& directory, PersonId gateway) {
-  Worklists lists{LogIndex{reply.at("as_of").get<std::uint64_t>()}, {}};
+  Worklists lists{0, LogIndex{reply.at("as_of").get<std::uint64_t>()}, {}};
   const Person* person = directory.person(gateway);
   const EstablishmentId only = person ? person->establishment : EstablishmentId{};
   for (const Establishment& place : directory.establishments) {
@@ -58,6 +58,18 @@ Worklists worklists_in(const Json& reply, const Directory& directory, PersonId g
   return lists;
 }
 
+/// A local room starts empty. Without this, every recent study would be reported to it as one that
+/// has no order. A study is still reported if a local exam wants it, or if it grows.
+void add_as_finished(const Worklists& shared, Worklists& local) {
+  for (const auto& [name, worklist] : shared.hospitals) {
+    const auto at = local.hospitals.find(name);
+    if (at == local.hospitals.end()) continue;
+    for (const auto& [study, record] : worklist.records) {
+      at->second.records.try_emplace(study, imaging::Record{record.state, record.images, true});
+    }
+  }
+}
+
 std::string refusal_text(Errc code) {
   if (code == Errc::unknown_command || code == Errc::level_too_low) {
     return "the gateway needs every node at level 9 or above: see `vigie level`";
@@ -74,6 +86,10 @@ RoomLink::RoomLink(std::unique_ptr<client::Client> client, Millis interval)
     if (news.up) return telemetry::log_info("centre_connected", {{"centre", news.site}});
     log_problem("centre_unreachable", news.site + ": " + news.why);
   };
+  client_->on_local = [this](const LocalStatus& status) {
+    telemetry::log_info("centre_local_room",
+                        {{"centre", client_->local_site()}, {"state", name_of(status.state)}});
+  };
   client::SessionHandler handler;
   handler.lost = [this](client::Session&, const Answer& answer) {
     lost_ =
@@ -86,10 +102,11 @@ Result<void> RoomLink::poll(Millis timeout) {
   const BootTime now = client_->now();
   if (!is_asking_ && client_->is_connected()) {
     if (now >= directory_due_) {
-      ask(QueryKind::directory, parts_.argument(), &RoomLink::take_directory_part);
+      ask(client::RoomKind::shared, QueryKind::directory, parts_.argument(),
+          &RoomLink::take_directory_part);
     } else if (directory_ && now >= worklists_due_) {
       worklists_due_ = now + interval_;
-      ask(QueryKind::studies, R"({"gateway":true})", &RoomLink::take_studies);
+      ask_for_worklists();
     }
   }
   if (const auto polled = client_->poll(timeout); !polled) return polled;
@@ -97,10 +114,25 @@ Result<void> RoomLink::poll(Millis timeout) {
   return {};
 }
 
-void RoomLink::ask(QueryKind kind, std::string argument,
+std::uint64_t RoomLink::active_room() const {
+  return client_->works_alone() ? client_->local().room : 0;
+}
+
+void RoomLink::ask_for_worklists() {
+  const std::string argument = R"({"gateway":true})";
+  // After a start during a cut, the outdated shared lists come first, once.
+  const bool is_first = std::exchange(asked_room_, active_room()) == 0 && !shared_;
+  if (asked_room_ == 0 || is_first) {
+    return ask(client::RoomKind::shared, QueryKind::studies, argument, &RoomLink::take_studies);
+  }
+  ask(client::RoomKind::local, QueryKind::studies, argument, &RoomLink::take_local_studies);
+}
+
+void RoomLink::ask(client::RoomKind room, QueryKind kind, std::string argument,
                    void (RoomLink::*take)(const std::string&)) {
   is_asking_ = true;
-  client_->query(kind, std::move(argument), [this, kind, take](const QueryReply& reply) {
+  const Query query{0, kind, std::move(argument), {}};
+  client_->send_query_to(room, query, [this, kind, take](const QueryReply& reply) {
     is_asking_ = false;
     std::string why = reply.code == Errc::ok ? "" : refusal_text(reply.code);
     try {
@@ -139,14 +171,21 @@ void RoomLink::take_studies(const std::string& json) {
   if (reply.at("level").get<unsigned>() < 9) {
     return log_problem("worklist_refused", refusal_text(Errc::level_too_low));
   }
+  shared_ = worklists_in(reply, *directory_, client_->welcome().person);
   // A centre without a leader replies from its old state, and could commit no note.
-  if (!client_->news().has_leader) return;
-  worklists_ = worklists_in(reply, *directory_, client_->welcome().person);
+  if (client_->news().has_leader) worklists_ = shared_;
+}
+
+void RoomLink::take_local_studies(const std::string& json) {
+  if (asked_room_ != active_room()) return;  // the room has closed, and the shared one has replied
+  worklists_ = worklists_in(Json::parse(json), *directory_, client_->welcome().person);
+  worklists_->room = asked_room_;
+  if (shared_) add_as_finished(*shared_, *worklists_);
 }
 
 std::optional<Worklists> RoomLink::take_worklists() { return std::exchange(worklists_, {}); }
 
-void RoomLink::send(const std::string& hospital, const imaging::StudyNote& note,
+void RoomLink::send(std::uint64_t room, const std::string& hospital, const imaging::StudyNote& note,
                     client::Done done) {
   const Establishment* place = directory_->establishment_named(hospital);
   if (!place) return done(refuse(Error{Errc::unknown_establishment, hospital}));
@@ -154,7 +193,8 @@ void RoomLink::send(const std::string& hospital, const imaging::StudyNote& note,
   command.establishment = place->id;
   command.patient =
       hospital::patient_key(directory_->federation, place->legal_entity, note.patient_number);
-  session_->send(std::move(command), std::move(done));
+  const auto kind = room == 0 ? client::RoomKind::shared : client::RoomKind::local;
+  session_->send_to(kind, std::move(command), std::move(done));
 }
 
 void RoomLink::log_problem(std::string_view event, const std::string& why) {

@@ -18,6 +18,7 @@
 namespace vigie::pacs {
 
 struct Worklists {
+  std::uint64_t room = 0;  ///< the local room that they are from; 0: the shared room
   LogIndex as_of;
   /// By name: every hospital with `images_from_pacs` that this key may report for.
   std::map<std::string, imaging::Worklist> hospitals;
@@ -33,12 +34,19 @@ class RoomLink {
   /// Those that have arrived since the last call.
   std::optional<Worklists> take_worklists();
   /// @param hospital One that a Worklists has named.
-  void send(const std::string& hospital, const imaging::StudyNote& note, client::Done done);
+  /// @param room That Worklists' room.
+  void send(std::uint64_t room, const std::string& hospital, const imaging::StudyNote& note,
+            client::Done done);
+  /// The local room that takes new work; 0: the shared room does.
+  std::uint64_t active_room() const;
 
  private:
-  void ask(QueryKind kind, std::string argument, void (RoomLink::*take)(const std::string&));
+  void ask(client::RoomKind room, QueryKind kind, std::string argument,
+           void (RoomLink::*take)(const std::string&));
+  void ask_for_worklists();
   void take_directory_part(const std::string& json);
   void take_studies(const std::string& json);
+  void take_local_studies(const std::string& json);
   void log_problem(std::string_view event, const std::string& why);
 
   std::unique_ptr<client::Client> client_;
@@ -50,6 +58,8 @@ class RoomLink {
   std::string directory_content_;
   std::optional<Directory> directory_;
   std::optional<Worklists> worklists_;
+  std::optional<Worklists> shared_;  ///< the last ones of the shared room, even if outdated
+  std::uint64_t asked_room_ = 0;
   std::optional<Error> lost_;
   telemetry::LogLimit log_limit_;
 };

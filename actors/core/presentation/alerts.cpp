@@ -50,8 +50,10 @@ bool is_second_reading(const Event& event) {
 // Tasks.
 
 Alert duty_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
-  const bool is_pressing = task == TaskKind::phone_hospital || task == TaskKind::settle_late;
+  const bool is_pressing = task == TaskKind::phone_hospital || task == TaskKind::settle_late ||
+                           task == TaskKind::local_conflict || task == TaskKind::refused_message;
   if (is_pressing) return alarm_if_p0(urgency, Alert::chime);
+  if (task == TaskKind::review_local && !is_overdue) return Alert::notice;  // many come at once
   if (is_overdue || owner_of(task) == Role::duty_head) return Alert::chime;
   return task == TaskKind::undelivered ? Alert::notice : Alert::none;
 }
@@ -101,7 +103,10 @@ Alert duty_event_alert(const Event& event) {
       return !event.by || event.urgency <= Urgency::p1 ? Alert::chime : Alert::notice;
     case EventKind::child_read:
       return is_second_reading(event) ? Alert::chime : Alert::none;
+    case EventKind::exam_copied:
+      return Alert::notice;
     case EventKind::report_late:
+    case EventKind::read_twice:
     case EventKind::cancel_asked:
     case EventKind::exam_bypassed:
     case EventKind::exam_reopened:
@@ -155,6 +160,7 @@ Alert reader_event_alert(const Event& event) {
     case EventKind::critical_acked:
     case EventKind::child_read:
     case EventKind::report_late:
+    case EventKind::read_twice:
     case EventKind::study_gone:
     case EventKind::study_unlinked:
       return Alert::chime;
@@ -185,6 +191,7 @@ Alert requester_event_alert(const Event& event) {
       return is_second_reading(event) ? Alert::chime : Alert::none;
     case EventKind::exam_held:  // reminders are for the person who put it on hold
       return !is_only_announced(event) && event.by ? Alert::notice : Alert::none;
+    case EventKind::exam_copied:
     case EventKind::protocol_assigned:
     case EventKind::protocol_revised:
     case EventKind::exam_handed_over:

@@ -112,6 +112,14 @@ constexpr Label label_rows[] = {
     {Group::flag, "urgency_lowered", "DEMANDÉ P0", "P0 REQUESTED", Emphasis::warning},
     {Group::flag, "unacked_change", "MODIFIÉ APRÈS LE PROTOCOLE", "CHANGED AFTER THE PROTOCOL",
      Emphasis::warning},
+    {Group::flag, "local", "passé par une salle locale", "handled in a local room"},
+    {Group::flag, "goes_preliminary", "ENVOI EN PRÉLIMINAIRE", "SENT AS PRELIMINARY",
+     Emphasis::warning},
+    {Group::flag, "moved", "en transfert vers la salle commune", "being moved to the shared room",
+     Emphasis::warning},
+    {Group::flag, "reader_regulated", "régulé ou piloté par un lecteur",
+     "regulated or steered by a reader", Emphasis::warning},
+    {Group::flag, "read_twice", "LU DEUX FOIS", "READ TWICE", Emphasis::warning},
 
     {Group::context, "identity", "IDENTITÉ", "IDENTITY", Emphasis::warning},
     {Group::context, "begun", "ATTENTION", "WARNING", Emphasis::warning},
@@ -185,6 +193,15 @@ constexpr Label label_rows[] = {
     {Group::task, "unread_message",
      "message non lu après le compte rendu : prévenir son destinataire",
      "unread message after the report: contact its addressee"},
+    {Group::task, "phone_preliminary", "PARTI COMME PRÉLIMINAIRE : téléphoner le résultat",
+     "SENT AS PRELIMINARY: phone the result"},
+    {Group::task, "review_local", "régulé ou piloté par un lecteur en autonomie : à revoir",
+     "regulated or steered by a reader while the centre worked alone: review it"},
+    {Group::task, "local_conflict",
+     "MODIFIÉ DES DEUX CÔTÉS pendant une coupure : vérifier la demande et le compte rendu",
+     "CHANGED ON BOTH SIDES during a cut: check the request and the report"},
+    {Group::task, "refused_message", "MESSAGE NON APPLIQUÉ après une coupure : appeler l'hôpital",
+     "MESSAGE NOT APPLIED after a cut: phone the hospital"},
     // Not a TaskKind: the consoles list a pending cancellation among the tasks.
     {Group::task, "cancel_asked", "annulation demandée", "cancellation requested"},
 
@@ -279,6 +296,7 @@ constexpr Label label_rows[] = {
     {Group::code, "resumed", "repris", "resumed"},
     {Group::code, "parent", "avec l'examen d'origine", "with the original exam"},
     {Group::code, "unanswered", "personne n'a répondu à temps", "no answer in time"},
+    {Group::code, "moved", "transféré à la salle commune", "moved to the shared room"},
     {Group::code, "read", "il est lu", "it has been read"},
 
     {Group::study, "growing", "réception en cours", "still arriving"},

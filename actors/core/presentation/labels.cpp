@@ -60,6 +60,12 @@ constexpr std::pair<EventKind, std::string_view> english_events[] = {
     {EventKind::study_dismissed, "images dismissed"},
     {EventKind::images_unrequested, "images without a request"},
     {EventKind::studies_changed, "list of images without a request changed"},
+    {EventKind::exam_copied, "taken into the local room"},
+    {EventKind::exam_moved, "being moved to the shared room"},
+    {EventKind::exam_imported, "received from a local room"},
+    {EventKind::exam_removed, "moved to the shared room"},
+    {EventKind::read_twice, "EXAM READ TWICE"},
+    {EventKind::message_refused, "HL7 message refused after the return"},
     {EventKind::resend_asked, "resend requested"}};
 
 const Label* find_label(Group group, std::string_view name) {

@@ -76,11 +76,22 @@ components:
     CentreService:
       type: object
       description: Whether the centre is in service. Sent first, and at each change.
-      x-optional: []
+      x-optional: [local]
       properties:
         op: {type: string, enum: [majority]}
         has_leader: {type: boolean}
         since: {type: integer, format: int64, nullable: true, description: "Since when it is not: Unix time in ms."}
+        local: {$ref: LocalMode}
+    LocalMode:
+      type: object
+      description: Present while a centre awaits a confirmation, works alone or returns. Times are Unix times in ms.
+      x-optional: []
+      properties:
+        site: {type: string}
+        state: {$ref: LocalState}
+        is_active: {type: boolean, description: Your new work and your lists are the local room's.}
+        since: {type: integer, format: int64, description: Of this state.}
+        shared_as_of: {type: integer, format: int64, description: Of the centre's copy of the shared room.}
     SessionLost:
       type: object
       description: The session ended, for example because another program took it over.

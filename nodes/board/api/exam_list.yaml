@@ -22,7 +22,12 @@ paths:
           schema: {type: string}
         - {name: page, in: query, description: From 1., schema: {type: integer}}
         - {name: size, in: query, description: "Rows per page. Default: all.", schema: {type: integer}}
+        - name: room
+          in: query
+          description: While the centre works alone the default is its local room, and during the return both rooms.
+          schema: {type: string, enum: [shared, local]}
         - $ref: role
+      x-errors: [409]
       x-reply: {$ref: ExamList}
 components:
   schemas:

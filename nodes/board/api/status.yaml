@@ -4,6 +4,12 @@ paths:
       operationId: getStatus
       tags: [Service]
       summary: The centres, the waiting room by urgency, and the duty head
+      parameters:
+        - name: room
+          in: query
+          description: "`local`: the counts of the local room of a centre that works alone."
+          schema: {type: string, enum: [shared, local]}
+      x-errors: [409]
       x-reply: {$ref: Status}
   /figures:
     get:
@@ -82,7 +88,7 @@ components:
         level: {type: integer}
     Status:
       type: object
-      x-optional: [erasure_index]
+      x-optional: [erasure_index, local_room]
       properties:
         as_of: {$ref: LogIndex}
         now: {$ref: Timestamp}
@@ -101,6 +107,7 @@ components:
             x-optional: []
             properties: {id: {type: integer}, person: {$ref: DirectoryName}, until_ms: {type: integer, format: int64}}
         overflowing: {type: array, items: {type: string}, description: Groups whose overflow is open.}
+        local_room: {$ref: LocalRoom}
         duty: {$ref: Duty}
         sites: {type: array, items: {$ref: CentreStatus}}
     MaskedCount:

@@ -53,14 +53,28 @@ void UserConnection::open() {
     cut_off_since_ = news.has_leader ? std::nullopt : std::optional(news.since);
     broadcast(service_message());
   };
+  client_->on_local = [this](const LocalStatus&) { broadcast(service_message()); };
   soon();
+}
+
+bool UserConnection::has_local_room() const {
+  const LocalState state = client_ ? client_->local().state : LocalState::closed;
+  return state == LocalState::open || state == LocalState::returning;
 }
 
 Json UserConnection::service_message() const {
   const bool has_since = cut_off_since_ && *cut_off_since_;
-  return {{"op", "majority"},
-          {"has_leader", !cut_off_since_},
-          {"since", has_since ? Json(cut_off_since_->value) : Json()}};
+  Json message = {{"op", "majority"},
+                  {"has_leader", !cut_off_since_},
+                  {"since", has_since ? Json(cut_off_since_->value) : Json()}};
+  if (!client_ || client_->local().state == LocalState::closed) return message;
+  const LocalStatus& local = client_->local();
+  message["local"] = {{"site", client_->local_site()},
+                      {"state", name_of(local.state)},
+                      {"is_active", client_->works_alone()},
+                      {"since", local.since.value},
+                      {"shared_as_of", local.shared_as_of.value}};
+  return message;
 }
 
 void UserConnection::connect(Millis timeout, std::function<void(Result<PersonId>)> then) {
@@ -91,6 +105,8 @@ void UserConnection::pump() {
     };
     frames_ = watch(wires.frames);
     news_ = watch(wires.news);
+    local_frames_ = watch(wires.local_frames);
+    local_news_ = watch(wires.local_news);
   }
   const Millis pause = rounds == rounds_max ? 0_ms : client_->pause();
   timer_ = loop_.after(pause, [this] { pump(); });
@@ -106,7 +122,8 @@ void UserConnection::ask(QueryKind kind, const std::string& argument,
   ask(Query{0, kind, argument, {}}, std::move(then));
 }
 
-void UserConnection::ask(Query query, std::function<void(const QueryReply&)> then) {
+void UserConnection::ask(Query query, std::function<void(const QueryReply&)> then,
+                         std::optional<client::RoomKind> room) {
   open();
   const std::uint64_t number = next_question_++;
   const auto answer = [this, number, then = std::move(then)](const QueryReply& reply) {
@@ -117,7 +134,11 @@ void UserConnection::ask(Query query, std::function<void(const QueryReply&)> the
     late.code = Errc::unreachable;
     answer(late);
   });
-  client_->send_query(std::move(query), answer);
+  if (room) {
+    client_->send_query_to(*room, std::move(query), answer);
+  } else {
+    client_->send_query(std::move(query), answer);
+  }
   soon();
 }
 
@@ -147,6 +168,7 @@ client::Session& UserConnection::session(Role role) {
   client::SessionWish wish;
   wish.role = role;
   wish.post = post_;
+  wish.is_local_only = is_local_role && is_local_role(role);
   if (role == Role::reader) {
     wish.site = site_();
     wish.desk = vigie::Desk::reader;  // it follows by itself what is in hand, for the lease
@@ -159,7 +181,9 @@ client::SessionHandler UserConnection::handler(Role role) {
   client::SessionHandler handler;
   handler.attached = [this, role](client::Session& session, const Answer&) {
     // A centre that is in service sends no notice when the client moves to it.
-    if (std::exchange(cut_off_since_, std::nullopt)) broadcast(service_message());
+    if (!client_->works_alone() && std::exchange(cut_off_since_, std::nullopt)) {
+      broadcast(service_message());
+    }
     tell(role, {{"op", "attached"}, {"site", client_->welcome().site_name}});
     for (auto& [number, watch] : listeners_) {
       if (watch.listener.role == role) follow(watch, session);
@@ -265,7 +289,7 @@ bool UserConnection::rest() {
   for (const auto& [role, desk] : desks_) {
     if (desk.session && desk.session->unanswered() > 0) return false;
   }
-  frames_ = news_ = timer_ = pumping_ = connect_timer_ = {};
+  frames_ = news_ = local_frames_ = local_news_ = timer_ = pumping_ = connect_timer_ = {};
   closing_.clear();
   desks_.clear();
   client_.reset();

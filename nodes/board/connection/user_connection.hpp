@@ -36,13 +36,17 @@ class UserConnection {
   /// From the next session on; at once where nobody looks at the one before.
   void set_post(const std::string& post);
   bool is_up() const { return client_ && client_->is_connected(); }
+  /// Whether the centre works alone, or is returning from that.
+  bool has_local_room() const;
   client::Client* client() { return client_.get(); }
 
   /// Without an answer after `question_patience`: Errc::unreachable.
   void ask(QueryKind kind, const std::string& argument,
            std::function<void(const QueryReply&)> then);
   /// The same for a query with a stated reason.
-  void ask(Query query, std::function<void(const QueryReply&)> then);
+  /// @param room nullopt: the SDK chooses.
+  void ask(Query query, std::function<void(const QueryReply&)> then,
+           std::optional<client::RoomKind> room = std::nullopt);
   /// In that role, whose session is opened if there is none.
   /// @param kept The report is on a centre's disk; the answer comes later.
   void send(Role role, Command command, client::Done done, std::function<void()> kept = {});
@@ -61,6 +65,8 @@ class UserConnection {
 
   /// Called when a centre reports that the key is revoked. Must not destroy this object.
   std::function<void()> on_key_refused;
+  /// Whether the user has this role only in a local room. Empty: never.
+  std::function<bool(Role)> is_local_role;
 
  private:
   struct Desk {
@@ -102,7 +108,7 @@ class UserConnection {
   std::map<std::uint64_t, Waiting> questions_;                  ///< without an answer so far
   std::uint64_t next_question_ = 1;
   std::map<Role, Waiting> closing_;  ///< desks that nobody shows any more
-  Waiting connect_timer_, frames_, news_, timer_, pumping_;
+  Waiting connect_timer_, frames_, news_, local_frames_, local_news_, timer_, pumping_;
   std::uint64_t wires_ = 0;  ///< of which connection frames_ and news_ are
 };
 

@@ -11,6 +11,11 @@ constexpr Millis rest_after{15'000};  ///< without a browser and without a quest
 
 }  // namespace
 
+bool may_borrow(const User& user, Set<Role> own, Role role) {
+  return (role == Role::regulator || role == Role::duty_head) && own.contains(Role::reader) &&
+         user.only_role == Role::none && user.connection->has_local_room();
+}
+
 std::unique_ptr<UserConnection> Users::make_connection(const link::KeyPair& keys,
                                                        const std::string& only_centre) const {
   client::ClientOptions options;
@@ -18,6 +23,7 @@ std::unique_ptr<UserConnection> Users::make_connection(const link::KeyPair& keys
   options.federation = settings_.federation;
   options.keys = keys;
   options.carrier = carrier_;
+  options.home = settings_.site;
   for (const settings::Centre& centre : settings_.centres) {
     if (!only_centre.empty() && centre.site != only_centre) continue;
     options.endpoints.push_back(
@@ -40,6 +46,10 @@ User& Users::open(const std::string& account, const std::string& name, const lin
   user.keys = keys;
   user.connection = make_connection(keys);
   user.connection->on_key_refused = [this, &user] { on_key_refused(user); };
+  user.connection->is_local_role = [this, &user](Role role) {
+    const Set<Role> own = names_.roles_of(user.person);
+    return !own.contains(role) && may_borrow(user, own, role);
+  };
   return user;
 }
 

@@ -30,6 +30,10 @@ struct User {
   bool is_resting = false;      ///< its sessions were closed since it was last used
 };
 
+/// In a local room, a reader may also regulate and steer.
+/// @param own The user's roles in the directory.
+bool may_borrow(const User& user, Set<Role> own, Role role);
+
 class Users {
  public:
   Users(const settings::BoardSettings& settings, Loop& loop, const SchemaJson& schema,

@@ -105,6 +105,9 @@ Result<DeliveryJob> report_source(const Json& exam, const Directory& directory) 
   record.first_image_at = source_time(exam, "first_image_at");
   record.critical = source_text(exam, "critical");
   record.dose = source_text(exam, "dose");
+  for (const Json& flag : source_list(exam, "flags")) {
+    if (flag == "goes_preliminary") record.flags = ExamFlag::goes_preliminary;
+  }
   record.timeline = order_changes_in(exam);
   if (const auto parent = parse_exam_number(directory, source_text(exam, "parent"))) {
     record.parent = *parent;

@@ -104,6 +104,11 @@ Set<Role> LoginService::roles_of(const User& user) const {
   return is_held ? Set<Role>::of(user.only_role) : Set<Role>{};
 }
 
+bool LoginService::may_act_as(const User& user, Role role) const {
+  const Set<Role> own = roles_of(user);
+  return own.contains(role) || may_borrow(user, own, role);
+}
+
 const KnownAccount* LoginService::account_of(const Login& login) {
   const User* user = login.kind == LoginKind::password ? user_of(login) : nullptr;
   return user ? accounts_.find(user->keys.public_key) : nullptr;

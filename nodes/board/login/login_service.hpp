@@ -53,6 +53,8 @@ class LoginService {
   User* user_named(const std::string& account) { return users_.find(account); }
   /// The directory's, narrowed to the key's.
   Set<Role> roles_of(const User& user) const;
+  /// One of those, or a role that a local room lends the user.
+  bool may_act_as(const User& user, Role role) const;
 
   /// Adds `login` as pending, in place of the request's cookie. @return The new cookie's header.
   std::pair<std::string, std::string> begin(const WebRequest& request, Login login, Login*& added);

@@ -46,7 +46,9 @@ Result<Role> role_for(const Call& call, std::string_view command) {
   if (!wanted.empty()) {
     Role role{};
     if (!role_of(wanted, role)) return bad_value("role: " + wanted);
-    if (!mine.contains(role)) return error_of(Errc::unauthorised, Why::role_not_held);
+    if (!call.board.logins.may_act_as(call.user, role)) {
+      return error_of(Errc::unauthorised, Why::role_not_held);
+    }
     return role;
   }
   for (std::size_t i = 1; i < std::variant_size_v<Command>; ++i) {

@@ -20,7 +20,8 @@ ActingRoles acting_roles(const Call& call) {
   const std::string wanted = call.request.value("role");
   Role role = Role::none;
   if (wanted.empty() || !role_of(wanted, role)) return {call.roles()};
-  return call.roles().contains(role) ? ActingRoles{Set<Role>::of(role), role} : ActingRoles{};
+  return call.board.logins.may_act_as(call.user, role) ? ActingRoles{Set<Role>::of(role), role}
+                                                       : ActingRoles{};
 }
 
 void answer_exam_list(const Call& call, Json& reply) {

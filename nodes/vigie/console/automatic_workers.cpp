@@ -307,8 +307,7 @@ class Acquiring final : public Robot {
   }
 
   void happened(const Event& event) {
-    const bool is_to_do =
-        event.kind == EventKind::protocol_assigned || event.kind == EventKind::exam_resumed;
+    const bool is_to_do = may_bring_to_acquisition(event.kind);
     if (is_to_do && event.card &&
         (event.state == ExamState::protocolled || event.state == ExamState::acquiring)) {
       schedule(event.exam, event.card->establishment);

@@ -57,6 +57,7 @@ int Console::run() {
     if (kept_.any() && client_->now() >= look_at_kept_) look_at_kept();
     tell_of_waiting();
     if (is_typed_) report_outage();
+    if (is_typed_) ask_about_confirmation(false);
     work(client_->now());
     if (typing_) typing_->poll();
     leaves_when_safe_ |= typing_ && typing_->has_ended();
@@ -72,6 +73,20 @@ int Console::run() {
   if (has_time) client_->poll_until([this] { return unsafe_.empty(); }, patience_for_texts);
   if (!lost_ && !is_hung_up) end();
   return give_back_texts(lost_ ? lost_code_ : is_unsent ? try_again : exit_code_);
+}
+
+Result<void> Console::open_within(Console& host) {
+  if (host_ && !lost_) return {};
+  if (client::Session* ended = main_session()) client_->forget(*ended);
+  host_ = &host;
+  client_ = host.client_;
+  lost_ = false;
+  return begin();
+}
+
+void Console::type_within(const std::string& line) {
+  if (line != "aide") return typed(line);
+  for (const Help& h : help()) emit("help", {{"word", h.word}}, h.word + " : " + h.meaning);
 }
 
 /// Who wrote what no centre has needs it. @return the exit code
@@ -170,7 +185,7 @@ void Console::look_at_kept() {
     if (client_->news().has_leader) look_elsewhere(site);
     Json named = reply;
     for (Json& row : named["kept"]) name_phone(row, place_);
-    for (const auto& [op, row, text] : kept_.take(site, named)) {
+    for (const auto& [op, row, text] : kept_.take(site, named, client_->works_alone())) {
       if (op == "filed") {
         look_at_filed(row);
       } else {
@@ -243,6 +258,7 @@ void Console::open_input() {
   desk.words = [this] {
     std::set<std::string> words = {"aide", "voir", "pourquoi", "quitter"};
     for (const Help& h : help()) words.insert(bare_word(h.word));
+    for (const Help& h : local_help()) words.insert(bare_word(h.word));
     return words;
   };
   desk.texts = texts_file();
@@ -293,6 +309,7 @@ bool Console::handle_common_command(const std::string& line) {
   if (word == "quitter") return leave(), true;
   is_leaving_ = false;
   if (word == "aide" || word == "help") return emit_help(), true;
+  if (handle_local_command(word, rest)) return true;
   if (word != "voir" && word != "pourquoi") return word.empty();
   if (rest.empty()) return emit_usage(word + " N : de quel examen ?"), true;
   look_up(word == "voir" ? QueryKind::exam : QueryKind::why, rest);
@@ -352,6 +369,7 @@ void Console::emit_if_truncated(const Json& reply) const {
 void Console::show(const Json& exam) {
   const auto id = place_.directory ? parse_exam_number(*place_.directory, exam.value("exam", ""))
                                    : Result<ExamId>(ExamId{});
+  if (client_->works_alone() && id && !is_local_exam(*id)) emit_shared_age();
   const std::string told = id ? told_of(*id) : std::string();
   emit("seen", exam, exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
 }
@@ -365,6 +383,7 @@ void Console::emit_help() const {
                    "autant de lignes qu'il faut, une ligne « . » seule le termine ; --report "
                    "FICHIER : celui d'un fichier"});
   }
+  for (Help& word : local_help()) all.push_back(std::move(word));
   all.push_back({"voir N",
                  "tout ce qui est su d'un examen, ses comptes rendus ; voir N --reason MOTIF "
                  "pour un examen qui n'est pas le vôtre"});
@@ -376,6 +395,8 @@ void Console::emit_help() const {
 void Console::emit_commands(const std::string& line) const {
   std::string names;
   for (const Help& h : help()) names += (names.empty() ? "" : " ") + bare_word(h.word);
+  if (host_ && line.empty()) return;
+  for (const Help& h : host_ ? std::vector<Help>() : local_help()) names += ' ' + bare_word(h.word);
   const std::string known =
       "commandes : " + names + " voir pourquoi quitter (aide : leur description)";
   const std::string word = line.substr(0, line.find(' '));
@@ -430,6 +451,7 @@ void Console::query(QueryKind kind, const std::string& argument,
 }
 
 void Console::emit(const std::string& op, Json more, const std::string& text) const {
+  if (host_) return host_->emit(op, std::move(more), "régulation : " + text);
   Json row = {{"op", op}, {"who", place_.name}, {"t", client::boot_now().value}};
   if (more.is_object()) row.update(more);
   if (typing_) typing_->note(field(row, "exam"));
@@ -559,13 +581,23 @@ void Console::add_to_report(client::Session& session, const ReviseReport& addend
 }
 
 client::SessionHandler Console::handler() {
+  if (host_) {
+    client::SessionHandler hosted;
+    hosted.lost = [this](client::Session&, const Answer& answer) {
+      lost_ = true;
+      if (answer.reason.why != Why::no_local_room)
+        emit_usage("session perdue : " + why_not(answer));
+    };
+    return hosted;
+  }
   client::SessionHandler handler = Worker::handler();
   handler.attached = [this](client::Session& session, const Answer& answer) {
-    const bool was_cut = service_.on_attached();
+    const bool was_cut = !client_->works_alone() && service_.on_attached();
     const std::string exam = answer.exam ? place_.exam(answer.exam) : std::string();
     tell_attached(session, answer,
                   (was_cut ? "la liaison est revenue, " : "") +
                       std::string("session ouverte par ") + client_->welcome().site_name +
+                      (client_->works_alone() ? ", dans sa salle locale" : "") +
                       (exam.empty() || is_kept(exam) ? "" : ", " + exam + " est devant vous"));
   };
   handler.kept = [this](client::Session&, const Command& command) {

@@ -27,6 +27,12 @@ class Console : public Worker {
 
   int run() override;
 
+  /// Runs this console's session inside `host`, on its connection and terminal, in the local room
+  /// only. Does nothing if that session is open.
+  Result<void> open_within(Console& host);
+  void type_within(const std::string& line);
+  void work_within(BootTime now) { work(now); }
+
  protected:
   /// Opens the sessions.
   virtual Result<void> begin() = 0;
@@ -45,6 +51,17 @@ class Console : public Worker {
   virtual bool is_waiting_to_type() const { return false; }
   /// Gives everything back.
   virtual void end() {}
+  /// The session that sends typed commands; null: there is none.
+  virtual client::Session* main_session() const = 0;
+
+  // In local_commands.cpp.
+  void at_local(const LocalStatus& status) override;
+  /// The commands that only make sense while the centre is cut off; otherwise empty.
+  virtual std::vector<Help> local_help() const;
+  /// @return Whether `word` is one of them.
+  virtual bool handle_local_command(const std::string& word, const std::string& rest);
+  /// Whether this console runs inside another.
+  bool is_hosted() const { return host_ != nullptr; }
 
   void emit(const std::string& op, Json more, const std::string& text) const override;
   /// A report is on its way: who leaves before the room has it, or this centre keeps it, is told
@@ -80,7 +97,8 @@ class Console : public Worker {
   bool has_kept() const { return kept_.any(); }
   /// Nobody leads: what this centre shows is of before.
   bool is_cut_off() const {
-    return !service_.cut_off_since().empty() && !client_->news().has_leader;
+    return !service_.cut_off_since().empty() && !client_->news().has_leader &&
+           !client_->works_alone();
   }
   /// Prints a note if `reply`, a list of exams, leaves some out.
   void emit_if_truncated(const Json& reply) const;
@@ -104,7 +122,9 @@ class Console : public Worker {
   /// A text for `errand`: `begun` and what follows it, or "--report FILE".
   virtual void write(Errand errand, const std::string& begun);
   /// Somebody types at a terminal, and can be asked what they mean.
-  bool is_interactive() const { return typing_ && typing_->is_interactive(); }
+  bool is_interactive() const {
+    return host_ ? host_->is_interactive() : typing_ && typing_->is_interactive();
+  }
   client::SessionHandler handler() override;
 
   bool is_typed_ = true;  ///< somebody types here, or a program does in his place
@@ -135,6 +155,13 @@ class Console : public Worker {
   void add_to_report(client::Session& session, const ReviseReport& addendum,
                      const std::function<void(bool)>& then);
   void leave();
+  // In local_commands.cpp.
+  /// @param is_asked Prints who may confirm even if that has not changed.
+  void ask_about_confirmation(bool is_asked);
+  void confirm_working_alone();
+  void list_shared_room();
+  void emit_shared_age() const;
+  void read_here(const std::string& typed);
 
   struct Waiting {
     std::string text;  ///< what it is about
@@ -159,6 +186,9 @@ class Console : public Worker {
   mutable std::map<std::uint64_t, Waiting> waiting_;
   mutable std::uint64_t last_command_ = 0;
   void tell_of_waiting();
+  Console* host_ = nullptr;
+  std::string confirmation_text_;  ///< as last printed
+  BootTime ask_confirmation_at_;
   BootTime ask_status_at_;
   bool is_asking_status_ = false;
   StoredReports kept_;

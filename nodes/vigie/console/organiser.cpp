@@ -10,6 +10,7 @@
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/local_notices.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
 #include "nodes/vigie/text/rings.hpp"
@@ -354,8 +355,7 @@ class Organiser : public Console {
 
   void show(const Json& row) {
     const std::string exam = row.value("exam", "");
-    std::string text = exam + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
-                       row.value("establishment", "") + side_text(row.value("side", ""));
+    std::string text = exam_row_text(row);
     Json called = row;
     name_phone(called, place_);
     const std::string phone = called.value("callback_phone", "");
@@ -368,6 +368,8 @@ class Organiser : public Console {
   std::string left_behind() const override {
     return has_duty_ && is_interactive() ? "la garde est à vous (passer PERSONNE)" : std::string();
   }
+
+  client::Session* main_session() const override { return session_; }
 
   void end() override {
     if (session_) detach(*session_);

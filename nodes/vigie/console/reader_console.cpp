@@ -153,6 +153,9 @@ void ReaderConsole::heard(const Event& event) {
     return news_.look_at_readings(place_.exam(event.exam));
   }
   if (event.kind == EventKind::change_acked && event.by == place_.client.person) return;
+  if (event.kind == EventKind::read_twice) {
+    return news_.look_at_second_reading(place_.exam(event.exam));
+  }
   if (event.kind == EventKind::report_late) {
     return query_quietly(QueryKind::exam, place_.exam(event.exam),
                          [this](const Json& exam) { tell_beside(exam); });
@@ -273,6 +276,7 @@ void ReaderConsole::work(BootTime now) {
   look_around(now);
   type_early(now);
   remind_of_aside(now);
+  if (regulation_) regulation_->work_within(now);
 }
 
 void ReaderConsole::look_around(BootTime now) {
@@ -326,6 +330,7 @@ void ReaderConsole::signed_is(const Sign& command, const Answer& answer) {
   look_around_at_ = client_->now();
   last_signed_ = command;
   tell_signed(command, answer);
+  if (answer.reason.why == Why::sent_preliminary) tell_preliminary(exam);
 }
 
 void ReaderConsole::not_signed(const Sign& command, const Answer& answer) {

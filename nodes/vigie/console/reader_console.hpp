@@ -12,6 +12,7 @@
 
 #include "actors/core/presentation/alerts.hpp"
 #include "nodes/vigie/console/desk.hpp"
+#include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/text/deferred_notices.hpp"
 #include "nodes/vigie/text/report_review.hpp"
 
@@ -22,7 +23,7 @@ class ReaderConsole : public Console {
   ReaderConsole(const Globals& globals, const ConsoleFlags& flags, Place place)
       : Console(globals, flags, std::move(place)),
         news_({[this](QueryKind kind, const std::string& argument, auto then) {
-                 query_quietly(kind, argument, then);
+                 ask_for_notices(kind, argument, then);
                },
                [this](const std::string& op, const Json& row, const std::string& text) {
                  tell_news(op, row, text);
@@ -123,6 +124,7 @@ class ReaderConsole : public Console {
   void leave(const Command& command);
   void set_mode(ReaderMode mode);
   void end() override;
+  client::Session* main_session() const override { return session_; }
   /// ", RÉSULTAT CRITIQUE EP" and `end`; empty if there is no finding.
   static std::string critical_mark(const std::string& critical, const std::string& end = ",");
   /// For news that is printed from a query's reply, after its event.
@@ -148,7 +150,22 @@ class ReaderConsole : public Console {
                       const std::function<void(bool)>& told);
   void warn_program(const std::string& number, const std::string& text);
 
+  // In reader_local.cpp.
+  std::vector<Help> local_help() const override;
+  void at_local(const LocalStatus& status) override;
+  bool handle_local_command(const std::string& word, const std::string& rest) override;
+  void ask_for_notices(QueryKind kind, const std::string& argument,
+                       const std::function<void(const Json&)>& then);
+  bool open_regulation();
+  void steer(const std::string& line);
+  void list_local_room();
+  /// Warns that a signed text will go out as preliminary; empty if it will not.
+  std::string preliminary_note(const KnownOrder& order) const;
+  void tell_preliminary(const std::string& number);
+
   client::Session* session_ = nullptr;
+  std::unique_ptr<RegulatorConsole> regulation_;  ///< in a local room
+  client::Session* steering_ = nullptr;           ///< as the duty head of a local room
   std::optional<Hand> hand_;
   ReaderMode mode_ = ReaderMode::free;
   Sign last_signed_;

@@ -6,6 +6,7 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/offer.hpp"
 
 namespace vigie::cli {
 
@@ -20,7 +21,8 @@ void ReaderConsole::note_order(const Event& event) {
 }
 
 void ReaderConsole::fetch_order(const std::string& number, const std::function<void()>& then) {
-  query_quietly(QueryKind::exam, number, [this, number, then](const Json& exam) {
+  query_quietly(QueryKind::exam, number, [this, number, then](Json exam) {
+    name_phone(exam, place_);
     Watched& watched = orders_[number];
     watched.order = order_in(exam);
     watched.report = current_report(exam);
@@ -35,6 +37,9 @@ void ReaderConsole::tell_order(const std::string& number) {
          number + " : >>> " + side_banner(order.side) + " <<<");
   }
   if (order.is_changed) tell_change(number);
+  if (!order.goes_preliminary) return;
+  emit("goes_preliminary", {{"exam", number}, {"callback_phone", order.phone}},
+       number + " : " + preliminary_note(order));
 }
 
 void ReaderConsole::tell_change(const std::string& number) {
@@ -104,6 +109,9 @@ Review ReaderConsole::review(const std::string& number, const std::string& word,
   Watched& watched = orders_[number];
   Review out = review_of(watched.order, text);
   if (word == "rectifier") review_correction(watched.report, text, out);
+  if (std::string note = preliminary_note(watched.order); !note.empty() && word != "preliminaire") {
+    out.notes.push_back(std::move(note));
+  }
   const bool is_seen = watched.seen && is_same_procedure(*watched.seen, watched.order);
   if (watched.order.is_changed && !is_seen && word != "retracter") {
     watched.shown = watched.order;

@@ -32,7 +32,11 @@ Result<void> RegulatorConsole::begin() {
       news_.emplace(event.exam, event);  // whatever became of it last, it is new here
     }
   };
-  session_ = &client_->open(wish(role_, Desk::regulator), std::move(mine));
+  client::SessionWish wished = wish(role_, Desk::regulator);
+  wished.is_local_only = is_hosted();
+  has_view_ = false;
+  claimed_.reset();
+  session_ = &client_->open(wished, std::move(mine));
   early_until_ = client_->now() + 10_s;
   emit_commands();
   return {};

@@ -75,6 +75,7 @@ class RegulatorConsole : public Console {
   /// What was claimed since stays.
   void be_done_with(ExamId exam);
   void end() override;
+  client::Session* main_session() const override { return session_; }
   std::string left_behind() const override;
 
   Role role_ = place_.client.role == Role::assistant ? Role::assistant : Role::regulator;

@@ -73,8 +73,8 @@ class Technologists : public Console {
   void happened(const Event& event) {
     if (take_message_event(event, Role::technologist)) return;
     const bool is_given = day_service_.took(event);
-    const bool is_to_do =
-        event.kind == EventKind::protocol_assigned || event.kind == EventKind::exam_resumed;
+    if (event.kind == EventKind::exam_moved) return void(waiting_.erase(event.exam));
+    const bool is_to_do = may_bring_to_acquisition(event.kind);
     if (is_to_do && event.card &&
         (event.state == ExamState::protocolled || event.state == ExamState::acquiring)) {
       schedule(event.exam, event.card->establishment);
@@ -304,6 +304,9 @@ class Technologists : public Console {
     return counts;
   }
 
+  client::Session* main_session() const override {
+    return sessions_.empty() ? nullptr : sessions_.begin()->second;
+  }
   void end() override { detach(sessions_); }
 
   std::map<EstablishmentId, client::Session*> sessions_;

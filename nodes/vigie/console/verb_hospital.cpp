@@ -116,6 +116,7 @@ class Hospital : public Console {
     return id ? *id : ExamId{};
   }
 
+  client::Session* main_session() const override { return session_; }
   void end() override { detach(*session_); }
 
   client::Session* session_ = nullptr;

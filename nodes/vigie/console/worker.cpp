@@ -8,6 +8,8 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/local_notices.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
 
@@ -29,6 +31,7 @@ Result<void> Worker::connect() {
   client_ = std::move(*made);
   client_->on_connection = [this](const client::ConnectionNews& news) { at_connection(news); };
   client_->on_news = [this](const CentreNews& news) { at_news(news); };
+  client_->on_local = [this](const LocalStatus& status) { at_local(status); };
   const auto up = [&] { return client_->is_connected() || is_over(); };
   if (client_->poll_until(up, Millis{1000} * globals_.patience_s)) {
     tell_of_keys(*client_, place_);
@@ -55,6 +58,16 @@ void Worker::at_news(const CentreNews& news) {
   if (globals_.json || !text.empty()) {
     emit("cut_off", {{"site", site}, {"since", clock_text(news.since)}}, text);
   }
+}
+
+void Worker::at_local(const LocalStatus& status) {
+  const bool is_closed = status.state == LocalState::closed;
+  emit("local",
+       {{"site", client_->local_site()},
+        {"state", name_of(status.state)},
+        {"since", is_closed ? std::string() : clock_text(status.since)}},
+       bell_for(is_closed ? Alert::notice : Alert::chime) +
+           local_state_text(client_->local_site(), status, client_->works_alone()));
 }
 
 void Worker::emit(const std::string& op, Json more, const std::string& text) const {
@@ -93,7 +106,7 @@ void Worker::refused(const Command& command, const Answer& answer) const {
 client::SessionHandler Worker::handler() {
   client::SessionHandler handler;
   handler.attached = [this](client::Session& session, const Answer& answer) {
-    service_.on_attached();
+    if (!client_->works_alone()) service_.on_attached();
     tell_attached(session, answer, "session ouverte par " + client_->welcome().site_name);
   };
   handler.lost = [this](client::Session&, const Answer& answer) {

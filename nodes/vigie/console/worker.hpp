@@ -28,6 +28,12 @@ struct ConsoleFlags {
 /// No object: there is none.
 Json json_in(const QueryReply& reply);
 
+/// Whether an exam can be new on a technologist's list after this event.
+constexpr bool may_bring_to_acquisition(EventKind kind) {
+  return kind == EventKind::protocol_assigned || kind == EventKind::exam_resumed ||
+         kind == EventKind::exam_copied || kind == EventKind::exam_imported;
+}
+
 class Worker {
  public:
   Worker(const Globals& globals, const ConsoleFlags& flags, Place place)
@@ -45,6 +51,8 @@ class Worker {
   virtual void at_connection(const client::ConnectionNews& news);
   /// A centre is cut off, or back in service.
   void at_news(const CentreNews& news);
+  /// A centre awaits a confirmation, works alone, returns or has returned.
+  virtual void at_local(const LocalStatus& status);
   /// A line: {"op": op, "who": name, ...more}.
   virtual void emit(const std::string& op, Json more, const std::string& text) const;
   virtual void refused(const Command& command, const Answer& answer) const;
@@ -80,7 +88,7 @@ class Worker {
   const ConsoleFlags& flags_;
   Place place_;
   ServiceNotices service_{place_};
-  std::unique_ptr<client::Client> client_;
+  std::shared_ptr<client::Client> client_;
   bool lost_ = false;
   int lost_code_ = try_again;
 

@@ -97,10 +97,27 @@ void DeferredNotices::look_at_beside(const Json& rows) {
   for (const Json& row : rows) all.insert(row.value("exam", ""));
   for (const std::string& exam : all) {
     desk_.ask(QueryKind::exam, exam, [this](const Json& read) {
+      tell_second_reading(read);
       tell_beside(read);
       if (desk_.show_messages) desk_.show_messages(read);
     });
   }
+}
+
+void DeferredNotices::look_at_second_reading(const std::string& exam) {
+  desk_.ask(QueryKind::exam, exam, [this](const Json& read) { tell_second_reading(read); });
+}
+
+void DeferredNotices::tell_second_reading(const Json& exam) {
+  const std::string number = exam.value("exam", ""), local = exam.value("local_exam", "");
+  const Json flags = exam.value("flags", Json::array());
+  const bool is_read_twice = std::find(flags.begin(), flags.end(), "read_twice") != flags.end();
+  if (!is_read_twice || !told_.insert(number + " read_twice").second) return;
+  desk_.emit("read_twice", {{"exam", number}, {"local_exam", local}},
+             bell_for(Alert::chime) + number +
+                 (local.empty() || local == number ? "" : " (" + local + ')') +
+                 " A ÉTÉ LU DEUX FOIS pendant une coupure : comparez les comptes rendus (voir " +
+                 number + ')');
 }
 
 void DeferredNotices::tell_beside(const Json& exam) {
@@ -149,7 +166,7 @@ int DeferredNotices::tell_tasks(const Json& reply, bool is_asked) {
           "task", told,
           exam + " : " +
               (is_new ? in_french(Group::task, "new_report") + " : rectifier " + exam + " TEXTE"
-                      : task_text(task, exam, {}, Role::reader)));
+                      : task_text(task, exam, row.value("callback_phone", ""), Role::reader)));
     }
   }
   return count;

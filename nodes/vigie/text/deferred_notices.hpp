@@ -55,7 +55,11 @@ class DeferredNotices {
   /// The room said so already.
   void know_roster(bool keeps_out) { is_kept_out_ = keeps_out; }
 
+  /// Prints once that another reader has read the exam too, because a centre was cut off.
+  void look_at_second_reading(const std::string& exam);
+
  private:
+  void tell_second_reading(const Json& exam);
   /// @param all The readings once more of `exam`, `child` among them.
   void tell_reading(const std::string& exam, const Json& all, const Json& child);
   /// @return how many there are

@@ -35,6 +35,10 @@ constexpr TypedWord typed_words[] = {
     {"study_offered", "etude"},
     {"study_gone", "suppression"},
     {"unread_message", "message"},
+    {"phone_preliminary", "preliminaire"},
+    {"review_local", "autonomie"},
+    {"local_conflict", "desaccord"},
+    {"refused_message", "hl7"},
     // Regions and skills: `chest` is both.
     {"head", "tete"},
     {"neck", "cou"},
@@ -86,15 +90,20 @@ std::string task_decided_by(std::string_view name, const std::string& exam) {
 std::string task_typed(std::string_view name, const std::string& exam) {
   const std::string decided = task_decided_by(name, exam);
   if (!decided.empty()) return decided;
-  const std::string first =
-      name == name_of(TaskKind::settle_late) ? "voir " + exam + ", puis " : "";
+  const std::string first = name == name_of(TaskKind::settle_late) ||
+                                    name == name_of(TaskKind::review_local) ||
+                                    name == name_of(TaskKind::local_conflict) ||
+                                    name == name_of(TaskKind::refused_message)
+                                ? "voir " + exam + ", puis "
+                                : "";
   return first + "fait " + exam + ' ' + task_word(name) + " COMMENTAIRE";
 }
 
 std::string task_text(const nlohmann::ordered_json& task, const std::string& exam,
                       const std::string& phone, Role hearer) {
-  static const std::set<std::string> calls = {"call_hospital", "call_technologist",
-                                              "critical_result", "phone_hospital"};
+  static const std::set<std::string> calls = {"call_hospital",     "call_technologist",
+                                              "critical_result",   "phone_hospital",
+                                              "phone_preliminary", "refused_message"};
   const std::string name = task.value("task", "");
   const std::string number = calls.contains(name) && !phone.empty() ? " au " + phone : "";
   const std::string owner = task.value("owner", "");

@@ -16,6 +16,7 @@ std::vector<std::string> warnings_of(const ExamCard& card) {
   if (has(card.flags, ExamFlag::bypassed)) warnings.emplace_back("bypassed");
   if (has(card.flags, ExamFlag::partial)) warnings.emplace_back("partial");
   if (has(card.flags, ExamFlag::unacked_change)) warnings.emplace_back("unacked_change");
+  if (has(card.flags, ExamFlag::goes_preliminary)) warnings.emplace_back("goes_preliminary");
   return warnings;
 }
 

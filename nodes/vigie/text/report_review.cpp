@@ -9,8 +9,14 @@
 namespace vigie::cli {
 
 KnownOrder order_in(const ExamCard& card) {
-  return {card.sealed, card.modality, card.side, card.procedure,
-          has(card.flags, ExamFlag::unacked_change)};
+  return {card.sealed,
+          card.modality,
+          card.side,
+          card.procedure,
+          has(card.flags, ExamFlag::unacked_change),
+          has(card.flags, ExamFlag::local),
+          has(card.flags, ExamFlag::goes_preliminary),
+          card.callback_phone};
 }
 
 KnownOrder order_in(const nlohmann::ordered_json& exam) {
@@ -18,7 +24,11 @@ KnownOrder order_in(const nlohmann::ordered_json& exam) {
                    side_of(exam.value("side", "")), exam.value("procedure", "")};
   for (const auto& flag : exam.value("flags", nlohmann::ordered_json::array())) {
     order.is_changed = order.is_changed || flag == "unacked_change";
+    order.is_local = order.is_local || flag == "local";
+    order.goes_preliminary =
+        order.goes_preliminary || flag == "goes_preliminary" || flag == "moved";
   }
+  order.phone = exam.value("callback_phone", "");
   return order;
 }
 

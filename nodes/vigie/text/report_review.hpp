@@ -17,7 +17,10 @@ struct KnownOrder {
   Modality modality = Modality::unknown;
   Side side = Side::none;
   std::string procedure;
-  bool is_changed = false;  ///< after its protocol, and nobody has acknowledged that
+  bool is_changed = false;        ///< after its protocol, and nobody has acknowledged that
+  bool is_local = false;          ///< it is or was in a local room
+  bool goes_preliminary = false;  ///< a signed report is sent as preliminary
+  std::string phone = {};         ///< to call the hospital back
 };
 KnownOrder order_in(const ExamCard& card);
 /// @param exam A reply to QueryKind::exam.

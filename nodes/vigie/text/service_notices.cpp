@@ -58,6 +58,7 @@ std::string ServiceNotices::on_centre_news(const std::string& site, const Centre
   }
   if (!cut_off_since_.empty()) return {};
   cut_off_since_ = clock_text(news.since);
+  if (news.local.state == LocalState::open) return {};  // the local room has its own notice
   const std::string reports = is_at_hospital() ? "" : " ; un compte rendu signé est gardé ici";
   return bell_for(Alert::chime) + site + " EST COUPÉ des autres centres depuis " + cut_off_since_ +
          " : l'affichage date de ce moment, rien n'est enregistré" + reports + phone_advice();

@@ -9,17 +9,19 @@ constexpr const char* must_call = ", TÉLÉPHONEZ";
 constexpr const char* beside_it = " : VOTRE TEXTE EST GARDÉ À CÔTÉ, l'hôpital ne l'a pas";
 
 /// @param call How much they are to call; empty: they need not.
-std::string kept_text(const Json& row, const std::string& call) {
+std::string kept_text(const Json& row, const std::string& call, bool works_alone) {
   const bool is_signed = row.value("kind", "") == "signed";
   const bool revises = row.value("revises", false);
   const std::string urgency = row.value("urgency", ""), phone = row.value("callback_phone", "");
   std::string text = row.value("exam", "") + " : ";
   text += is_signed ? "signé" : "compte rendu préliminaire";
   text += ", gardé ici, pas encore transmis";
-  text += revises                                   ? " ; l'hôpital a encore L'ANCIEN compte rendu"
+  const bool goes_preliminary = works_alone && is_signed;
+  text += goes_preliminary ? " ; l'hôpital le reçoit comme PRÉLIMINAIRE s'il est joignable"
+          : revises        ? " ; l'hôpital a encore L'ANCIEN compte rendu"
           : row.value("follows_preliminary", false) ? " ; l'hôpital n'a que votre préliminaire"
                                                     : " ; l'hôpital n'a rien reçu";
-  const bool is_urgent = revises || urgency == "p0" || urgency == "p1";
+  const bool is_urgent = goes_preliminary || revises || urgency == "p0" || urgency == "p1";
   if (!is_urgent && call.empty()) return text;
   text += is_urgent ? must_call : call;
   if (!phone.empty()) text += " au " + phone;
@@ -108,14 +110,15 @@ bool StoredReports::has_signed(const std::string& exam) const {
   });
 }
 
-std::vector<StoredReports::Saying> StoredReports::take(const std::string& site, const Json& reply) {
+std::vector<StoredReports::Saying> StoredReports::take(const std::string& site, const Json& reply,
+                                                       bool works_alone) {
   std::vector<Saying> said;
   std::map<std::string, std::pair<std::string, Json>> now;
   for (const Json& row : reply.value("kept", Json::array())) {
     const std::string report = row.value("report", "");
     now[report] = {site, row};
     if (kept_.contains(report)) continue;
-    said.push_back({"kept", row, kept_text(row, call_about(row))});
+    said.push_back({"kept", row, kept_text(row, call_about(row), works_alone)});
   }
   for (auto& [report, known] : kept_) {
     if (now.contains(report)) continue;

@@ -36,7 +36,7 @@ class StoredReports {
   };
   /// @param reply Of QueryKind::kept, by the node of `site`. Another centre's says nothing of what
   /// that one keeps.
-  std::vector<Saying> take(const std::string& site, const Json& reply);
+  std::vector<Saying> take(const std::string& site, const Json& reply, bool works_alone = false);
   /// What other centres than `site` keep, as far as was told.
   std::vector<Json> elsewhere(const std::string& site) const;
   /// It is in the room. @return false: that was known.

@@ -1,0 +1,53 @@
+#include "nodes/client/local/room_choice.hpp"
+
+#include "messages/types/exam_number.hpp"
+#include "nodes/client/local/merged_lists.hpp"
+
+namespace vigie::client {
+
+RoomKind RoomChoice::active() const {
+  const bool is_preferred = !has_service || (is_home && is_reachable);
+  return status.state == LocalState::open && is_preferred ? RoomKind::local : RoomKind::shared;
+}
+
+Route RoomChoice::route(const Command& command, Role role) const {
+  if (!has_room() || !works_locally(role)) return Route::shared;
+  if (std::holds_alternative<ReadHere>(command)) return Route::local;
+  if (const ExamId exam = exam_of(command)) {
+    return is_local_exam(exam) ? Route::local_first : Route::shared;
+  }
+  return active() == RoomKind::local ? Route::local_first : Route::shared;
+}
+
+Route RoomChoice::route(const Query& query) const {
+  if (!has_room()) return Route::shared;
+  const bool is_local = active() == RoomKind::local;
+  switch (query.kind) {
+    case QueryKind::exam:
+    case QueryKind::why:
+      return Route::local_first;
+    case QueryKind::exams:
+      return is_local ? Route::local : Route::both;
+    case QueryKind::search:
+      return is_first_search_page(query.argument) ? Route::both : Route::shared;
+    case QueryKind::readers:
+    case QueryKind::roster:
+    case QueryKind::studies:
+      return is_local ? Route::local : Route::shared;
+    default:
+      return Route::shared;
+  }
+}
+
+bool works_locally(Role role) {
+  return role != Role::administrator && role != Role::auditor && role != Role::board;
+}
+
+bool follows_its_exam(const Command& command) {
+  if (std::holds_alternative<ReadHere>(command)) return false;
+  if (std::holds_alternative<NoteStudy>(command)) return false;  // it carries a local log index
+  return exam_of(command) || std::holds_alternative<Submit>(command) ||
+         std::holds_alternative<Amend>(command);
+}
+
+}  // namespace vigie::client

@@ -1,0 +1,113 @@
+// The reader's console while its centre works alone: the reader also regulates and steers.
+#include <utility>
+
+#include "nodes/vigie/common/exam_list.hpp"
+#include "nodes/vigie/console/reader_console.hpp"
+#include "nodes/vigie/console/words.hpp"
+#include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/local_notices.hpp"
+#include "nodes/vigie/text/sayings.hpp"
+
+namespace vigie::cli {
+
+std::vector<Help> ReaderConsole::local_help() const {
+  std::vector<Help> all = Console::local_help();
+  if (!client_->works_alone()) return all;
+  all.push_back({"reguler [COMMANDE]", "une commande du régulateur ; reguler aide : leur liste"});
+  all.push_back(
+      {"piloter [COMMANDE]", "une commande du chef de garde ; piloter aide : leur liste"});
+  return all;
+}
+
+void ReaderConsole::at_local(const LocalStatus& status) {
+  Console::at_local(status);
+  if (!client_->works_alone()) return;
+  if (!hand_) news_.look_at_hand();
+  emit_usage(
+      "vous pouvez réguler (reguler aide) et piloter (piloter aide) la salle locale ; le chef de "
+      "garde le reverra après le retour");
+  // A regulator's own console may be open, and a second session would close it.
+  const Person* person =
+      place_.directory ? place_.directory->person(place_.client.person) : nullptr;
+  if (person && !person->roles.contains(Role::regulator)) open_regulation();
+}
+
+/// What the reader held at the cut is known only to the shared room.
+void ReaderConsole::ask_for_notices(QueryKind kind, const std::string& argument,
+                                    const std::function<void(const Json&)>& then) {
+  if (kind != QueryKind::readers) return query_quietly(kind, argument, then);
+  const auto take = [then](const QueryReply& reply) {
+    if (const Json json = json_in(reply); json.is_object()) then(json);
+  };
+  client_->send_query_to(client::RoomKind::shared, {0, kind, argument, {}}, take);
+}
+
+bool ReaderConsole::open_regulation() {
+  if (!regulation_) regulation_ = std::make_unique<RegulatorConsole>(globals_, flags_, place_);
+  const auto opened = regulation_->open_within(*this);
+  if (!opened) emit_usage("reguler : " + opened.error().what);
+  return static_cast<bool>(opened);
+}
+
+bool ReaderConsole::handle_local_command(const std::string& word, const std::string& rest) {
+  if (word != "reguler" && word != "piloter") return Console::handle_local_command(word, rest);
+  if (!client_->works_alone()) {
+    emit_usage(word + " : seulement quand le centre fonctionne en autonomie");
+  } else if (word == "piloter") {
+    steer(rest);
+  } else if (open_regulation()) {
+    regulation_->type_within(rest.empty() ? "liste" : rest);
+  }
+  return true;
+}
+
+void ReaderConsole::steer(const std::string& line) {
+  if (line.empty()) return list_local_room();
+  auto command = command_in(line, Role::duty_head, place_);
+  if (!command || is_of_roster(line, Role::duty_head) || line.starts_with("retracter")) {
+    for (const Help& help : words_of(Role::duty_head)) {
+      if (help.takes_text || is_of_roster(help.word, Role::duty_head)) continue;
+      emit("help", {{"word", "piloter " + help.word}},
+           "piloter " + help.word + " : " + help.meaning);
+    }
+    return;
+  }
+  if (steering_ && steering_->state() == client::Session::State::lost) {
+    client_->forget(*std::exchange(steering_, nullptr));
+  }
+  if (!steering_) {
+    client::SessionWish wished = wish(Role::duty_head, Desk::none);
+    wished.is_local_only = true;
+    steering_ = &client_->open(wished, {});
+  }
+  execute(*steering_, std::move(*command));
+}
+
+void ReaderConsole::list_local_room() {
+  query(QueryKind::exams, "open", [this](const Json& reply) {
+    const Json rows = most_urgent_first(reply);
+    for (const Json& row : rows) emit("exam", row, exam_row_text(row));
+    if (rows.empty()) emit("empty", {}, "rien");
+    emit_if_truncated(reply);
+  });
+}
+
+std::string ReaderConsole::preliminary_note(const KnownOrder& order) const {
+  if (order.goes_preliminary) {
+    return "ce texte PARTIRA COMME PRÉLIMINAIRE, car un autre centre peut lire cet examen : " +
+           phone_prompt(order.phone);
+  }
+  if (order.is_local || !client_->works_alone() || client_->news().has_leader) return {};
+  return "examen de la salle commune : ce texte sera gardé ici, et PARTIRA COMME PRÉLIMINAIRE si "
+         "l'hôpital est joignable : " +
+         phone_prompt(order.phone);
+}
+
+void ReaderConsole::tell_preliminary(const std::string& number) {
+  const std::string& phone = orders_[number].order.phone;
+  emit("sent_preliminary", {{"exam", number}, {"callback_phone", phone}},
+       bell_for(Alert::chime) + number + " : PARTI COMME PRÉLIMINAIRE, " + phone_prompt(phone) +
+           ", puis dire " + number + " A_QUI TEXTE");
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,25 @@
+// What a console prints about a centre that works alone.
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+
+#include "nodes/vigie/common/cli.hpp"
+
+namespace vigie::cli {
+
+/// The state of `site`'s local room, and what it means for the user.
+/// @param is_active Whether this console's new work goes to that room.
+std::string local_state_text(const std::string& site, const LocalStatus& status, bool is_active);
+
+/// Who can confirm that the centre works alone, and how; empty unless that is awaited.
+/// @param reply To QueryKind::local.
+std::string confirmation_text(const Json& reply);
+
+/// A row of a list of exams: its number, urgency, state, hospital and side.
+std::string exam_row_text(const Json& row);
+
+/// "TÉLÉPHONEZ le résultat au 04 92 00 11 22"
+std::string phone_prompt(const std::string& phone);
+
+}  // namespace vigie::cli
