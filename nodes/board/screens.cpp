@@ -24,9 +24,8 @@ void Screens::open(const WebRequest& request, const std::shared_ptr<WebSocket>& 
   Login* login = login_service_.login(request);
   User* user = login ? login_service_.user_of(*login) : nullptr;
   Role role{};
-  const bool has_role =
-      user && role_of(request.value("role"), role) &&
-      (login_service_.roles_of(*user).contains(role) || !names_.directory()->version);
+  const bool has_role = user && role_of(request.value("role"), role) &&
+                        (login_service_.may_act_as(*user, role) || !names_.directory()->version);
   if (!has_role) {
     web_socket->send(Json{{"op", "lost"}, {"code", "unauthorised"}}.dump());
     return web_socket->close();

@@ -51,7 +51,12 @@ void Call::ask_raw(const Query& query,
     if (!current || current->account != account) return call.reply(why);
     then({call.board, call.kept, call.request, call.reply, *current, call.body, call.rest}, found);
   };
-  ask_with_archive(*user.connection, query, resume);
+  const std::string room = request.value("room");
+  if (room.empty()) return ask_with_archive(*user.connection, query, resume);
+  if (room != "shared" && room != "local")
+    return refuse(bad_value("room: must be shared or local"));
+  user.connection->ask(query, resume,
+                       room == "local" ? client::RoomKind::local : client::RoomKind::shared);
 }
 
 void Call::ask(const Query& query, std::function<void(const Call&, Json&)> then) const {
@@ -79,6 +84,7 @@ Routes all_routes(Services& board) {
   add_draft_routes(routes, board);
   add_exam_routes(routes, board);
   add_key_routes(routes, board);
+  add_local_routes(routes, board);
   add_overview_routes(routes, board);
   add_query_routes(routes, board);
   add_read_back_route(routes, board);

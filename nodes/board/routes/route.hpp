@@ -47,7 +47,8 @@ struct Call {
   void answer_text(std::string json) const;
   void refuse(const Error& error) const { reply(refusal(request, error)); }
 
-  /// Sends the query under the user's key; a query for one exam falls back to the archive. `then`
+  /// Sends the query under the user's key; a query for one exam falls back to the archive, and
+  /// `?room=` chooses the room. `then`
   /// runs only if the login is still valid and the node has replied with a JSON object. Otherwise
   /// the request is refused.
   void ask(const Query& query, std::function<void(const Call&, Json& reply)> then) const;
@@ -79,6 +80,7 @@ void add_command_routes(Routes& routes, Services& board);
 void add_draft_routes(Routes& routes, Services& board);
 void add_exam_routes(Routes& routes, Services& board);
 void add_key_routes(Routes& routes, Services& board);
+void add_local_routes(Routes& routes, Services& board);
 void add_overview_routes(Routes& routes, Services& board);
 void add_query_routes(Routes& routes, Services& board);
 void add_read_back_route(Routes& routes, Services& board);
