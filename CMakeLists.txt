@@ -60,7 +60,7 @@ vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines repor
 
 # Cores: deterministic logic without clocks, threads or I/O.
 vigie_module(actors/core/routing DEPS messages/types)
-vigie_module(actors/core/room FOLDERS rules DEPS messages/types actors/core/routing
+vigie_module(actors/core/room FOLDERS rules local DEPS messages/types actors/core/routing
              EXTERNAL PkgConfig::xxhash PkgConfig::sodium)
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
 vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS messages/calendar
