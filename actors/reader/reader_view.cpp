@@ -45,6 +45,7 @@ bool ReaderView::wants(const Event& event) {
     case EventKind::study_unlinked:
     case EventKind::study_gone:
     case EventKind::prior_found:
+    case EventKind::read_twice:
     case EventKind::reader_changed:
     case EventKind::session_attached:
     case EventKind::session_ended:

@@ -58,6 +58,10 @@ bool RegulatorView::wants(const Event& event) {
     case EventKind::study_dismissed:
     case EventKind::images_unrequested:
     case EventKind::studies_changed:
+    case EventKind::exam_copied:
+    case EventKind::exam_moved:
+    case EventKind::exam_imported:
+    case EventKind::exam_removed:
       return true;
     default:
       return false;

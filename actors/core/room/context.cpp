@@ -28,11 +28,15 @@ Event& mention(Context& ctx, const Exam& exam, EventKind kind, std::string text)
   return event;
 }
 
-Event& record(Context& ctx, Exam& exam, EventKind kind, std::string text) {
+void add_to_timeline(Exam& exam, const TimelineItem& item) {
   constexpr std::ptrdiff_t beginning = limits::timeline_count / 4;
   auto& timeline = exam.timeline;
   if (timeline.size() == limits::timeline_count) timeline.erase(timeline.begin() + beginning);
-  timeline.push_back({ctx.index, ctx.at, ctx.by, ctx.door, static_cast<std::uint8_t>(kind)});
+  timeline.push_back(item);
+}
+
+Event& record(Context& ctx, Exam& exam, EventKind kind, std::string text) {
+  add_to_timeline(exam, {ctx.index, ctx.at, ctx.by, ctx.door, static_cast<std::uint8_t>(kind)});
   return mention(ctx, exam, kind, std::move(text));
 }
 

@@ -54,7 +54,7 @@ struct Context {
   const Rules& rules() const { return state.directory().rules; }
   /// At this entry: what apply() does goes by it (levels.hpp).
   Level level() const { return state.scalars().level; }
-  Epoch epoch() const { return {0, index.value}; }
+  Epoch epoch() const { return {state.local_room(), index.value}; }
   UtcTime utc() const { return state.utc(at); }
   FedTime fed(UtcTime when) const { return state.fed(when); }
 };
@@ -103,6 +103,7 @@ inline Answer wrong_state(const Exam& exam) {
 /// keeps how the exam began and what came last.
 /// Returns the event, to be completed before the next record().
 Event& record(Context& ctx, Exam& exam, EventKind kind, std::string text = {});
+void add_to_timeline(Exam& exam, const TimelineItem& item);
 /// record() of what is about to change `exam` to `after`.
 Event& record_leaving(Context& ctx, Exam& exam, EventKind kind, ExamState after,
                       std::string text = {});
@@ -174,6 +175,8 @@ void take_directory(Context& ctx, Directory directory);
 ExamId next_exam_id(Context& ctx);
 /// What its hospital only told of is wanted: from now on it is a request as any other.
 void take_announced(Context& ctx, Exam& exam);
+/// Applies the whole of a newer version of its order, as an Amend does.
+void apply_changed_order(Context& ctx, Exam& exam, const Request& newer);
 // order_changes.cpp
 /// Applies the side, procedure, modality and region of `newer` to an exam that has its protocol.
 /// An unknown or empty value changes nothing, except for the side if `is_side_final`.
@@ -181,6 +184,8 @@ void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_s
 /// Gives the open child exams of `parent` its current order and patient.
 void update_children(Context& ctx, const Exam& parent);
 // steering.cpp
+/// A hospital releases only its own hold, never that of a regulator or the duty head.
+bool is_held_by_hospital(const Exam& exam);
 void change_urgency(Context& ctx, Exam& exam, Urgency urgency);
 /// Out of its reader's hand for good: his epoch is over. @return his session.
 SessionId leave_hand(Context& ctx, Exam& exam);
@@ -197,6 +202,8 @@ void note(Context& ctx, Exam& exam, EventKind kind, std::string text);
 void open_task(Context& ctx, Exam& exam, TaskKind kind, Millis within);
 /// If it is open.
 void close_task(Context& ctx, Exam& exam, TaskKind kind);
+/// Drops the tasks of an exam that is cancelled or refused.
+void drop_tasks(Exam& exam);
 /// When the next task is overdue; 0: none will be.
 FedTime task_due(const Exam& exam);
 void ring_tasks(Context& ctx, Exam& exam);
@@ -213,6 +220,8 @@ void ask_supervision(Context& ctx, ExamId exam);
 void invite_colleague(Context& ctx, ExamId exam);
 /// Its report goes to its parent.
 void child_was_read(Context& ctx, Exam& child);
+/// True if its report was withdrawn, and no reading that replaces it is under way.
+bool needs_replacement(const State& state, const Exam& parent);
 /// Starts the reading that replaces the withdrawn report of `parent`, unless one is under way.
 void ask_replacement(Context& ctx, ExamId parent);
 /// Cancels that reading if it is still open.
@@ -233,6 +242,8 @@ FedTime duty_due(const State& state);
 /// Sees whether its head is in reach; after Rules::duty_succession his deputy follows.
 void follow_duty(Context& ctx);
 // roster.cpp
+/// Forgets the swaps that a new roster has undone, or whose person or centre is gone.
+void drop_undone_swaps(Directory& directory);
 /// When the roster says something else; 0: never.
 FedTime roster_due(const State& state);
 /// Follows the roster's turns: tells who did not come (O21). @return true: others may read now.
@@ -288,6 +299,8 @@ void return_set_aside(Context& ctx, SessionId session);
 /// Not to him again.
 void exclude(Exam& exam, PersonId reader);
 // reports.cpp
+/// T16: `report` is the exam's first version. Frees the reader who had it, and gives them the next.
+void validate(Context& ctx, Exam& exam, Report report);
 /// Beside the exam, shown to whoever has it now (T16b). Not lost when there are too many.
 Answer keep_late(Context& ctx, Exam& exam, Report report);
 // after_report.cpp

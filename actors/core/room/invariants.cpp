@@ -68,9 +68,23 @@ void check_studies(Check& check, const Exam& e) {
                "I23 a study in doubt or on offer is a task", e);
 }
 
+void check_local_facts(Check& check, const Exam& e) {
+  const std::uint64_t room = check.room.state().local_room();
+  check.expect(e.local.room == room && (!room || is_local_exam(e.id)), "L1 an exam knows its room",
+               e);
+  check.expect(room || !has(e.flags, ExamFlag::moved | ExamFlag::goes_preliminary),
+               "L6 the shared room sends final reports", e);
+  if (!has(e.flags, ExamFlag::moved)) return;
+  const bool is_pending =
+      std::ranges::count(e.deliveries, DeliveryState::pending, &Delivery::state) > 0;
+  check.expect((e.state == ExamState::held || !is_open(e)) && !is_pending,
+               "L5 a moved exam is neither offered nor delivered", e);
+}
+
 void check_exam(Check& check, const Exam& e) {
   check_studies(check, e);
   check_derived_tasks(check, e);
+  check_local_facts(check, e);
   const State& state = check.room.state();
   const bool given = is_in_hand(e.state) || e.state == ExamState::offered;
   const Session* holder = state.sessions().find(e.reader_session);
@@ -137,7 +151,8 @@ std::vector<std::string> violations(const Room& room) {
       check.expect(false, "I9 two readers hold one exam", *exam);
     }
   }
-  const std::uint64_t accounted = state.exams().size() + state.scalars().archived;
+  const std::uint64_t accounted =
+      state.exams().size() + state.scalars().archived + state.scalars().local.removed;
   if (accounted != state.scalars().submitted + state.scalars().reopened)
     check.found.push_back("I8 an exam is unaccounted for");
   if (state.digest() != state.recomputed_digest()) {

@@ -6,6 +6,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/local/rules.hpp"
 #include "actors/core/room/patient_keys.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
@@ -113,6 +114,8 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
   if (const auto horizon = directory->horizon(); horizon && *horizon <= ctx.utc()) {
     return refuse(Errc::bad_value, Why::calendar_short);
   }
+  directory->swaps = ctx.directory().swaps;
+  drop_undone_swaps(*directory);
   if (founds_with_privacy) {
     on_set_level(ctx, {level});
     ctx.state.set_patient_secret(command.patient_secret);
@@ -124,7 +127,10 @@ Answer on_apply_directory(Context& ctx, const ApplyDirectory& command) {
 Answer on_change_site(Context& ctx, const ChangeSite& command) {
   Directory directory = ctx.directory();
   ChangeSite change = command;
-  if (!levels::keeps_added_texts(ctx.level())) change.site.display_name.clear();
+  if (!levels::keeps_added_texts(ctx.level())) {
+    change.site.display_name.clear();
+    change.site.works_alone = WorksAlone::confirm;
+  }
   const auto said = change_site(directory, change);
   if (!said) return refuse(said.error());
   take_directory(ctx, std::move(directory));
@@ -207,11 +213,17 @@ Answer execute(Context& ctx) {
   } else if (!opens) {
     ctx.role = Role::node;
   }
+  if (is_refused_in_local_room(ctx)) {
+    return refuse(Errc::wrong_state, Why::not_in_local_room,
+                  {std::string(name_of(ctx.proposal.command))});
+  }
   const bool was_lost = session && !session->door && ctx.proposal.door;
   if (was_lost) find_door(ctx, session->id);
-  const auto converted = with_stored_patient_keys(ctx.state, ctx.proposal.command);
+  auto converted = with_stored_patient_keys(ctx.state, ctx.proposal.command);
+  if (!converted) converted = with_resolved_exam(ctx.state, ctx.proposal.command);
   Answer answer = std::visit([&ctx](const auto& command) { return obey(ctx, command); },
                              converted ? *converted : ctx.proposal.command);
+  if (ctx.state.local_room()) finish_local_command(ctx, answer);
   if (was_lost) assign_reader(ctx, ctx.proposal.session);
   return answer;
 }
@@ -261,7 +273,8 @@ void Room::count_archived(Effects& out, std::size_t from) {
 
 Answer Room::apply(LogIndex index, FedTime at, const Proposal& proposal, Effects& out) {
   VIGIE_ASSERT(index == next(applied()));
-  if (const std::uint16_t number = levels::unknown_before(level(), proposal.command)) {
+  const std::uint16_t number = levels::unknown_before(level(), proposal.command);
+  if (number && !founds_local_room(state_, proposal.command)) {
     Proposal unknown = proposal;
     unknown.command = UnknownCommand{number};
     return apply(index, at, unknown, out);

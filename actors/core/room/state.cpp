@@ -185,7 +185,7 @@ void State::put_import(ImportRecord record) {
 
 ExamId State::resolve(ExamId id) const {
   const ImportRecord* record = is_local_exam(id) ? imports_.find(id) : nullptr;
-  return record ? record->exam : id;
+  return record && !exams_.find(id) && !orders_.find(id) ? record->exam : id;
 }
 
 void State::set_forgotten(Forgotten forgotten) {

@@ -21,6 +21,8 @@ bool has_news_for(const View& v, const Exam& e, PersonId author) {
   });
   const bool is_author = std::ranges::count(e.reports, author, &Report::author) > 0;
   if (is_author && room::has_task(e, TaskKind::images_after_report)) return true;
+  if (is_author && room::has_task(e, TaskKind::phone_preliminary)) return true;
+  if ((is_author || e.last_reader == author) && has(e.flags, ExamFlag::read_twice)) return true;
   if ((is_author || e.reader == author) && has_unread_message(e, Role::reader)) return true;
   const bool awaits_acknowledgement =
       is_author && is_final(e.state) && has(e.flags, ExamFlag::unacked_change | ExamFlag::critical);
@@ -71,7 +73,8 @@ Choice with_words(const View& v, const std::string& words) {
   const Establishment* named = v.directory.establishment_named(words);
   const EstablishmentId hospital = named ? named->id : EstablishmentId{};
   const auto typed = parse_exam_number(v.directory, words);
-  const ExamId exam = typed && exam_number(v.directory, *typed) == words ? *typed : ExamId{};
+  const ExamId exam =
+      typed && exam_number(v.directory, *typed) == words ? v.state.resolve(*typed) : ExamId{};
   const bool has_digit = words.find_first_of("0123456789") != std::string::npos;
   if (state == ExamState::none && !hospital && !has_digit) return {};
   Urgency urgency = Urgency::p2;

@@ -19,6 +19,12 @@ std::string day_service_of(const Exam& e) {
   return is_given ? e.notes.back().text : std::string();
 }
 
+/// The number under which a local room had it; empty: none did.
+std::string local_number_of(const View& v, const Exam& e) {
+  if (!e.local.numbers.empty()) return exam_number(v.directory, e.local.numbers.back());
+  return is_local_exam(e.id) ? exam_number(v.directory, e.id) : std::string();
+}
+
 Json tasks_of(const View& v, const Exam& e) {
   Json tasks = Json::array();
   for (const Task& t : e.tasks) {
@@ -110,7 +116,12 @@ Json flags_of(ExamFlag flags) {
       {ExamFlag::announced, "announced"},
       {ExamFlag::other_patient, "other_patient"},
       {ExamFlag::urgency_lowered, "urgency_lowered"},
-      {ExamFlag::unacked_change, "unacked_change"}};
+      {ExamFlag::unacked_change, "unacked_change"},
+      {ExamFlag::local, "local"},
+      {ExamFlag::goes_preliminary, "goes_preliminary"},
+      {ExamFlag::moved, "moved"},
+      {ExamFlag::reader_regulated, "reader_regulated"},
+      {ExamFlag::read_twice, "read_twice"}};
   Json list = Json::array();
   for (const auto& [flag, name] : names) {
     if (has(flags, flag)) list.push_back(name);
@@ -120,7 +131,7 @@ Json flags_of(ExamFlag flags) {
 
 Json exam_row(const View& v, const Exam& e) {
   const bool waits = e.state == ExamState::ready || e.state == ExamState::offered;
-  return {
+  Json row = {
       {"exam", exam_number(v.directory, e.id)},
       {"id", std::to_string(e.id.value)},
       {"establishment", v.establishment(e.request.establishment)},
@@ -147,6 +158,10 @@ Json exam_row(const View& v, const Exam& e) {
       {"tasks", tasks_of(v, e)},
       {"flags", flags_of(e.flags)},
       {"unread_messages", unread_counts(e)}};
+  if (!has(e.flags, ExamFlag::local)) return row;
+  row["local_exam"] = local_number_of(v, e);
+  row["shared_exam"] = e.local.shared ? exam_number(v.directory, e.local.shared) : std::string();
+  return row;
 }
 
 Json delivery_row(const View& v, const Exam& e, const Delivery& d) {

@@ -83,6 +83,23 @@ Json centre_rows(const View& v) {
   return rows;
 }
 
+/// Unsigned exams that a local room has marked as moved. While the centre is cut off again, nobody
+/// there is offered them, and the shared room may not have them.
+Json moved_rows(const View& v) {
+  Json rows = Json::array();
+  v.state.briefs().each([&](const room::ExamBrief& brief) {
+    if (brief.state != ExamState::held || rows.size() == limits::hand_over_count) return;
+    const Exam& e = *v.state.exams().find(brief.id);
+    if (!has(e.flags, ExamFlag::moved)) return;
+    rows.push_back({{"exam", exam_number(v.directory, e.id)},
+                    {"establishment", v.establishment(e.request.establishment)},
+                    {"urgency", name_of(e.urgency)},
+                    {"since", v.when(e.state_since)},
+                    {"phone", phone_of(v, e)}});
+  });
+  return rows;
+}
+
 /// Of the exams in the room. A bad night fills each list, and no more: nobody reads a thousand.
 struct Found {
   Json late = Json::array(), deliveries = Json::array(), images = Json::array(),
@@ -136,9 +153,11 @@ void Found::look_at_wait(const View& v, const Exam& e) {
 
 void Found::look_at_tasks(const View& v, const Exam& e) {
   for (const Task& t : e.tasks) {
-    // The last two belong to clinicians, but they result from an outage.
-    const bool is_listed = owner_of(t.kind) == Role::support ||
-                           t.kind == TaskKind::phone_hospital || t.kind == TaskKind::settle_late;
+    // The others belong to clinicians, but they result from an outage.
+    const bool is_listed =
+        owner_of(t.kind) == Role::support || t.kind == TaskKind::phone_hospital ||
+        t.kind == TaskKind::settle_late || t.kind == TaskKind::phone_preliminary ||
+        t.kind == TaskKind::local_conflict || t.kind == TaskKind::refused_message;
     if (!is_listed || !has_room(tasks)) continue;
     tasks.push_back({{"exam", exam_number(v.directory, e.id)},
                      {"establishment", v.establishment(e.request.establishment)},
@@ -166,15 +185,17 @@ Json incidents(const View& v) {
     if (exam.has_task) found.look_at_tasks(v, *v.state.exams().find(exam.id));
   });
   for (const Undelivered& one : undelivered(v.state, unacknowledged)) found.add_delivery(v, one);
-  return {{"as_of", v.as_of().value},
-          {"complete", found.is_complete},
-          {"late", std::move(found.late)},
-          {"parked", parked_rows(v)},
-          {"deliveries", std::move(found.deliveries)},
-          {"kept", kept_rows(v)},
-          {"images", std::move(found.images)},
-          {"tasks", std::move(found.tasks)},
-          {"centres", centre_rows(v)}};
+  Json reply = {{"as_of", v.as_of().value},
+                {"complete", found.is_complete},
+                {"late", std::move(found.late)},
+                {"parked", parked_rows(v)},
+                {"deliveries", std::move(found.deliveries)},
+                {"kept", kept_rows(v)},
+                {"images", std::move(found.images)},
+                {"tasks", std::move(found.tasks)},
+                {"centres", centre_rows(v)}};
+  if (v.state.local_room()) reply["moved"] = moved_rows(v);
+  return reply;
 }
 
 }  // namespace vigie::views

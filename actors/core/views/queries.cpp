@@ -42,7 +42,7 @@ Result<Json> one_exam(const View& v, const Query& query, const Viewer& viewer,
   std::optional<Exam> stand_in;
   if (!exam && query.kind == QueryKind::exam) {
     const auto id = typed_exam_number(v.directory, query.argument);
-    if (id) stand_in = room::closed_exam_with_task(v.state, *id);
+    if (id) stand_in = room::closed_exam_with_task(v.state, v.state.resolve(*id));
   }
   if (!exam && !stand_in) return Error{Errc::unknown_exam, {}};
   const Exam& found = exam ? *exam : *stand_in;
@@ -136,7 +136,7 @@ const Exam* find_named(const View& v, const std::string& name, EstablishmentId h
     return exam && is_within(*exam, hospital) ? exam : nullptr;
   };
   if (const auto id = parse_exam_number(v.directory, name)) {
-    const Exam* exam = v.state.exams().find(*id);
+    const Exam* exam = v.state.exams().find(v.state.resolve(*id));
     if (exam) return seen(exam);  // else an order may look like one
   }
   const Exam* ordered = nullptr;  // its hospital may have used the number again
@@ -148,7 +148,7 @@ const Exam* find_named(const View& v, const std::string& name, EstablishmentId h
   });
   if (ordered) return ordered;
   const auto typed = typed_exam_number(v.directory, name);
-  return typed ? seen(v.state.exams().find(*typed)) : nullptr;
+  return typed ? seen(v.state.exams().find(v.state.resolve(*typed))) : nullptr;
 }
 
 Result<Json> exam_reply(const View& v, const Exam& exam, QueryKind kind, const Viewer& viewer,

@@ -193,7 +193,7 @@ std::string before_reading(const View& v, const Exam& e, const std::string& said
     case ExamState::acquiring:
       return "is waiting for its images";
     case ExamState::held:
-      return "is on hold";
+      return has(e.flags, ExamFlag::moved) ? "is being moved to the shared room" : "is on hold";
     case ExamState::refused:
       return "was refused" + reason;
     case ExamState::cancelled:
@@ -239,6 +239,11 @@ Json why(const View& v, const Exam& e, bool clinical) {
       row["directed"] = {{"by", v.person(directed->by)}, {"reason", reason}};
       text += "; directed by " + v.person(directed->by) + (clinical ? ": " + reason : "");
     }
+  }
+  if (has(e.flags, ExamFlag::goes_preliminary)) {
+    text += ". Its report goes out as preliminary, because another centre may read it too";
+  } else if (has(e.flags, ExamFlag::local) && !e.local.room) {
+    text += ". It was in a centre's local room";
   }
   row["text"] = std::move(text);
   row["decisions"] = std::move(decisions);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/local/rules.hpp"
 
 namespace vigie::room {
 namespace {
@@ -36,6 +37,7 @@ void raise_critical(Context& ctx, Exam& exam, const Report& report) {
 }
 
 void add_version(Context& ctx, Exam& exam, Report report) {
+  take_back(ctx, exam);
   const ReportKind kind = report.kind;
   const ReportVersion version = report.version = next_version(exam);
   const SessionId previous_author = responsible_reader(ctx.state, exam);
@@ -52,6 +54,7 @@ void add_version(Context& ctx, Exam& exam, Report report) {
     close_task(ctx, exam, TaskKind::images_after_report);
   }
   owe_deliveries(ctx, exam, version);
+  ask_to_phone(ctx, exam);
   if (!levels::replaces_withdrawn_report(ctx.level())) return;
   kind == ReportKind::withdrawal ? ask_replacement(ctx, exam.id) : cancel_replacement(ctx, exam);
 }
@@ -67,6 +70,7 @@ Answer on_tell_result(Context& ctx, const TellResult& command) {
   note(ctx, exam, EventKind::result_told, command.to + ": " + command.text);
   record(ctx, exam, EventKind::result_told, command.to);
   close_task(ctx, exam, TaskKind::call_hospital);
+  close_task(ctx, exam, TaskKind::phone_preliminary);
   return done(exam);
 }
 

@@ -2,6 +2,7 @@
 // D10).
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
+#include "actors/core/room/local/rules.hpp"
 
 namespace vigie::room {
 namespace {
@@ -19,16 +20,18 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
   // The first directory is brought by a node's own file: there is nobody yet who could allow it.
   const bool founding =
       state.directory().version == 0 && std::holds_alternative<ApplyDirectory>(proposal.command);
-  if (founding) return Errc::ok;
+  if (founding || founds_local_room(state, proposal.command)) return Errc::ok;
   const Key* key = state.directory().key(proposal.key);
   if (!key || !key->is_good(state.utc())) return Errc::unknown_key;
   Role role = Role::none;
   if (session) {
     if (session->key != proposal.key) return Errc::unauthorised;
     const Person* person = state.directory().person(session->person);
-    if (!person || !person->roles.contains(session->role)) return Errc::unauthorised;
+    if (!person) return Errc::unauthorised;
+    const Role held = qualifying_role(state, *person, session->role);
+    if (!person->roles.contains(held)) return Errc::unauthorised;
     const bool is_limited = levels::limits_concentrators(state.scalars().level) &&
-                            !roles_through(*key, *person).contains(session->role);
+                            !roles_through(*key, *person).contains(held);
     if (is_limited) return Errc::unauthorised;
     role = session->role;
     // Of all who hold the role, one has the duty and its rights (R3).

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/local/rules.hpp"
 
 namespace vigie::room {
 namespace {
@@ -73,6 +74,7 @@ Exam& add_child(Context& ctx, const AskRead& command) {
   Exam& parent = ctx.state.edit_exam(command.exam);
   Exam child = child_of(ctx, parent, command);
   child.id = next_exam_id(ctx);
+  mark_if_local(ctx, child);
   parent.children.push_back(child.id);
   note(ctx, parent, EventKind::read_asked, command.question);
   record(ctx, parent, EventKind::read_asked, std::string(name_of(command.purpose)));
@@ -154,6 +156,10 @@ void child_was_read(Context& ctx, Exam& child) {
   Report report = child.reports.back();
   report.kind = ReportKind::correction;
   add_version(ctx, parent, std::move(report));
+}
+
+bool needs_replacement(const State& state, const Exam& parent) {
+  return has_task(parent, TaskKind::new_report) && !open_replacement(state, parent);
 }
 
 void ask_replacement(Context& ctx, ExamId parent) {

@@ -1,9 +1,11 @@
 // What time alone does. Each entry fires what is due at its stamp, then its command; at most
 // limits::deadlines_per_entry, the rest with the next entry or Tick (design D3, D5).
+#include <algorithm>
 #include <utility>
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/local/rules.hpp"
 
 namespace vigie::room {
 namespace {
@@ -187,11 +189,17 @@ void remind_of(Context& ctx, Exam& exam) {
 
 void close(Context& ctx, Exam& exam) { close_exam(ctx, exam.id); }
 
+/// Only the shared room closes exams, and not before the duty head has seen what a cut has left.
+bool stays_in_room(const Exam& exam) {
+  return exam.local.room || std::ranges::any_of(exam.tasks, outlasts_exam);
+}
+
 /// A notice that is not acknowledged keeps its exam in the room until support closes its task.
 FedTime ending_notice_due(const Exam& exam, const Rules& rules) {
   const FedTime next_owner = delivery_due(exam, rules);
   if (!exam.tasks.empty()) return next_owner;
   const bool is_unreported = next_owner && exam.reminders == 0;
+  if (!is_unreported && stays_in_room(exam)) return next_owner;
   return earlier(next_owner,
                  exam.state_since + (is_unreported ? rules.undelivered : rules.close_after));
 }
@@ -203,7 +211,7 @@ void ending_notice_waits(Context& ctx, Exam& exam) {
     exam.reminders = 1;
     open_task(ctx, exam, TaskKind::undelivered, rules.task);
   }
-  const bool may_close = !is_unreported && exam.tasks.empty();
+  const bool may_close = !is_unreported && exam.tasks.empty() && !stays_in_room(exam);
   if (may_close && exam.state_since + rules.close_after <= ctx.at) return close(ctx, exam);
   rename_owners(ctx, exam, ctx.at - rules.delivery_owner_timeout);
 }
@@ -247,7 +255,7 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
               report_does_not_arrive};
     case ExamState::delivered: {
       const bool open = has(exam.flags, ExamFlag::late_report | ExamFlag::critical);
-      if (open || !exam.tasks.empty()) break;
+      if (open || !exam.tasks.empty() || stays_in_room(exam)) break;
       if (message_due(exam)) break;
       const FedTime last_message = exam.messages.empty() ? FedTime{} : exam.messages.back().at;
       return {std::max(exam.delivered_at, last_message) + rules.close_after, close};
@@ -255,6 +263,7 @@ Deadline deadline_of(const Exam& exam, const Directory& directory) {
     case ExamState::refused:
     case ExamState::cancelled:
       if (!is_delivered(exam)) return {ending_notice_due(exam, rules), ending_notice_waits};
+      if (stays_in_room(exam)) break;
       return {exam.state_since + rules.close_after, close};
     case ExamState::none:
     case ExamState::reading:
@@ -279,6 +288,7 @@ void fire(Context& ctx, ExamId id) {
 }  // namespace
 
 FedTime next_due(const Exam& exam, const Directory& directory) {
+  if (is_moved(exam)) return {};  // a change would need another import
   const FedTime guard = is_open(exam) ? exam.guard_until : FedTime{};
   const FedTime own = earlier(guard, earlier(task_due(exam), cancel_due(exam, directory.rules)));
   return earlier(earlier(own, message_due(exam)), deadline_of(exam, directory).at);

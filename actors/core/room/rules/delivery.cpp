@@ -4,12 +4,14 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/local/rules.hpp"
 
 namespace vigie::room {
 namespace {
 
 /// The first reachable door of the list after `last`, wrapping; `last` itself when none other is.
 SiteId next_door(const State& state, const std::vector<SiteId>& doors, SiteId last) {
+  if (state.local_room()) return state.scalars().local.site;
   const auto at = std::find(doors.begin(), doors.end(), last);
   const std::size_t start =
       at == doors.end() ? 0 : static_cast<std::size_t>(at - doors.begin()) + 1;
@@ -42,6 +44,7 @@ void delivered_if_complete(Context& ctx, Exam& exam) {
   close_task(ctx, exam, TaskKind::undelivered);
   if (is_notice) return;
   close_task(ctx, exam, TaskKind::call_hospital);
+  if (!exam.local.room) close_task(ctx, exam, TaskKind::phone_preliminary);
   exam.delivered_at = ctx.at;
   enter(ctx, exam, ExamState::delivered);
   record(ctx, exam, EventKind::exam_delivered);
@@ -55,6 +58,11 @@ void owe_delivery(Context& ctx, Exam& exam, const Establishment& hospital, std::
   Delivery delivery;
   delivery.version = version;
   delivery.recipient = recipient;
+  if (is_moved(exam)) {  // the shared room sends it
+    delivery.state = DeliveryState::failed;
+    delivery.detail = moved_detail;
+    return exam.deliveries.push_back(std::move(delivery));
+  }
   const Delivery* before =
       levels::sends_in_order(ctx.level()) ? last_pending(exam, recipient) : nullptr;
   // From door to door they go together.
@@ -77,6 +85,8 @@ void owe_deliveries(Context& ctx, Exam& exam, ReportVersion version) {
 }
 
 void owe_ending_notice(Context& ctx, Exam& exam) {
+  // Only its hospital ends an order of which the shared room has the original.
+  if (exam.local.shared && exam.state == ExamState::cancelled && !exam.cancel_asked_at) return;
   const bool is_joined = exam.reason == joined_reason && !exam.cancel_asked_at;
   const bool was_ordered = !exam.parent && !has(exam.flags, ExamFlag::announced) && !is_joined;
   if (was_ordered && levels::delivers_ending_notice(ctx.level())) owe_deliveries(ctx, exam, {});

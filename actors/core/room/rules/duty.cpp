@@ -69,7 +69,8 @@ void change_duty(Context& ctx, PersonId head, PersonId deputy, std::string why) 
 }  // namespace
 
 bool has_duty(const State& state, PersonId person) {
-  return person && state.scalars().duty.head == person;
+  // The federation's duty head may be out of reach, so a local room has no single one.
+  return person && (state.local_room() || state.scalars().duty.head == person);
 }
 
 FedTime duty_due(const State& state) {

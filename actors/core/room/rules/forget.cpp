@@ -9,6 +9,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/patient_keys.hpp"
 
 namespace vigie::room {
 namespace {
@@ -80,10 +81,15 @@ Answer refuse_erasure(const Context& ctx, Errc code, Why why, ExamId exam) {
 
 /// Listing a number that is not issued yet would drop the late reports of a future exam.
 bool was_issued(const State& state, ExamId exam) {
-  const auto& counters = state.scalars().doors;
+  // A local exam that is not imported yet is such a future exam, unless its record was forgotten.
+  const bool is_local = is_local_exam(exam);
+  if (is_local && state.imports().size() < limits::import_records_count) {
+    return state.imports().find(exam) != nullptr;
+  }
+  const auto& counters = is_local ? state.scalars().local.sequences : state.scalars().doors;
   const auto counter = std::ranges::find(counters, door_of(exam), &DoorCounter::door);
   return counter != counters.end() && exam == make_exam_id(counter->door, sequence_of(exam)) &&
-         sequence_of(exam) > 0 && sequence_of(exam) <= counter->last;
+         sequence_of(exam) > 0 && (sequence_of(exam) & ~local_sequence_bit) <= counter->last;
 }
 
 std::optional<Answer> why_not_erasable(const Context& ctx, const std::set<ExamId>& exams,
@@ -164,6 +170,20 @@ Answer forget_listed(Context& ctx, const Forget& command) {
 
 Answer on_forget(Context& ctx, const Forget& command) {
   return ctx.role == Role::node ? forget_through(ctx, command) : forget_listed(ctx, command);
+}
+
+Answer on_set_objection(Context& ctx, const SetObjection& command) {
+  if (!command.patient) return refuse(Errc::bad_value, Why::field_bad, {"patient"});
+  if (!is_reason(command.reason)) return refuse_reason();
+  const PatientKey stored = stored_patient_key(ctx.state, command.patient);
+  Answer answer;
+  answer.duplicate = ctx.state.has_objected(stored) == command.objects;
+  if (answer.duplicate) return answer;
+  if (command.objects && ctx.state.objections().size() >= limits::objections_count) {
+    return refuse(Errc::limit_reached, Why::objections_full);
+  }
+  command.objects ? ctx.state.insert_objection(stored) : ctx.state.erase_objection(stored);
+  return answer;
 }
 
 void mark_entry_for_erasure(const Context& ctx) { store_forgotten(ctx, ctx.state.forgotten()); }

@@ -126,6 +126,8 @@ Answer on_link_order(Context& ctx, const LinkOrder& command) {
   ctx.state.erase_order(found->id);
   Exam& exam = ctx.state.edit_exam(found->id);
   exam.request.key = key;
+  // The shared room may know this order. What was signed has gone out already.
+  if (exam.local.room && is_open(exam)) set_flag(exam, ExamFlag::goes_preliminary, true);
   set_flag(exam, ExamFlag::phoned, false);
   if (own) {
     take_request(ctx, exam, own->request, true);

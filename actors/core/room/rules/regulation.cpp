@@ -267,7 +267,7 @@ Answer on_refuse(Context& ctx, const Refuse& command) {
   exam.reason = command.reason;
   exam.regulator_session = {};
   exam.claimed_until = {};
-  exam.tasks.clear();
+  drop_tasks(exam);
   enter(ctx, exam, ExamState::refused);
   record(ctx, exam, EventKind::exam_refused, command.reason);
   owe_ending_notice(ctx, exam);

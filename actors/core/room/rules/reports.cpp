@@ -3,6 +3,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/local/rules.hpp"
 #include "messages/types/utf8.hpp"
 
 namespace vigie::room {
@@ -27,6 +28,7 @@ ReportVersion next_version(const Exam& exam) {
 
 Answer keep_late(Context& ctx, Exam& exam, Report report) {
   const Errc code = is_final(exam.state) ? Errc::already_final : Errc::stale;
+  const PersonId author = report.author;
   if (exam.reports.size() < limits::reports_per_exam) {
     report.kind = ReportKind::late;
     exam.reports.push_back(std::move(report));
@@ -35,6 +37,7 @@ Answer keep_late(Context& ctx, Exam& exam, Report report) {
     ctx.state.insert_parked({report.id, exam.id, std::move(report)});
   }
   record(ctx, exam, EventKind::report_late).session = in_hand_of(exam);
+  check_second_reading(ctx, exam, author);
   Answer answer = refuse(code, Why::report_kept);
   answer.exam = exam.id;
   answer.epoch = exam.epoch;
@@ -59,7 +62,8 @@ void credit(Context& ctx, const Exam& exam, PersonId author) {
       protocol ? protocol->expected_minutes : mean_read_minutes;
 }
 
-/// T16: the exam is read. Frees whoever had it in hand, and gives him the next.
+}  // namespace
+
 void validate(Context& ctx, Exam& exam, Report report) {
   report.kind = ReportKind::final_;
   report.settled = false;
@@ -105,10 +109,13 @@ void validate(Context& ctx, Exam& exam, Report report) {
     child_was_read(ctx, exam);
   } else {
     owe_deliveries(ctx, exam, version);
+    ask_to_phone(ctx, exam);
   }
   ctx.state.reindex(exam);
   if (was_given) next_for(ctx, was_in_hand_of);
 }
+
+namespace {
 
 /// T15: replaces the one before.
 void keep_preliminary(Context& ctx, Exam& exam, Report report) {

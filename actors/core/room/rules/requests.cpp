@@ -3,6 +3,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
+#include "actors/core/room/local/rules.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {
@@ -23,10 +24,17 @@ constexpr ExamFlag of_requests = ExamFlag::modality_unknown | ExamFlag::identity
 constexpr ExamFlag of_requests_since_2 =
     ExamFlag::announced | ExamFlag::other_patient | ExamFlag::reused_number;
 
+/// The entry node adds this flag by what it knows. It is no part of the hospital's order.
+ExamFlag without_node_flags(ExamFlag flags) {
+  return static_cast<ExamFlag>(static_cast<std::uint32_t>(flags) &
+                               ~static_cast<std::uint32_t>(ExamFlag::goes_preliminary));
+}
+
 bool are_of_requests(ExamFlag flags, Level level) {
   ExamFlag known = of_requests;
   if (levels::knows_announced(level)) known = known | of_requests_since_2;
   if (levels::knows_canaries(level)) known = known | ExamFlag::canary;
+  if (level >= levels::of_local_rooms) known = known | ExamFlag::goes_preliminary;
   return (flags | known) == known;
 }
 
@@ -97,7 +105,7 @@ void refuse_ultrasound(Context& ctx, Exam& exam) {
   exam.reason.clear();
   exam.regulator_session = {};
   exam.claimed_until = {};
-  exam.tasks.clear();
+  drop_tasks(exam);
   enter(ctx, exam, ExamState::refused);
   const std::string reason = reason_of(exam, ctx.directory());
   if (levels::writes_reasons(ctx.level())) exam.reason = reason;
@@ -146,6 +154,8 @@ ExamId create(Context& ctx, const Request& request, const Submit& command,
   exam.message_id = command.message_id;
   exam.origin_site = ctx.proposal.door;
   exam.flags = request.flags;
+  exam.request.flags = without_node_flags(request.flags);
+  mark_if_local(ctx, exam);
   if (request.modality == Modality::unknown) exam.flags = exam.flags | ExamFlag::modality_unknown;
   if (generation > 1) exam.flags = exam.flags | ExamFlag::reused_number;
   // Ceiling of what a hospital may ask: emergency departments order everything at once.
@@ -239,11 +249,14 @@ std::uint64_t message_hash(const std::string& message_id) { return hash_of(messa
 
 Bits128 content_hash(const Context& ctx, const Request& request) {
   const std::size_t content_bytes = without_trailer(request.sealed).size();
-  if (content_bytes == request.sealed.size() || !levels::ignores_sealed_trailer(ctx.level())) {
+  const bool is_all_content =
+      content_bytes == request.sealed.size() && request.flags == without_node_flags(request.flags);
+  if (is_all_content || !levels::ignores_sealed_trailer(ctx.level())) {
     return hash_canonical(request);
   }
   Request content = request;
   content.sealed.resize(content_bytes);
+  content.flags = without_node_flags(request.flags);
   return hash_canonical(content);
 }
 
@@ -349,10 +362,18 @@ bool changes_patient(const Context& ctx, const std::vector<Request>& requests, c
 ExamId next_exam_id(Context& ctx) {
   Scalars& scalars = ctx.state.edit_scalars();
   ++scalars.submitted;
+  if (const SiteId site = scalars.local.site) {
+    return make_exam_id(site, local_sequence_bit | ++raise_local_sequence(ctx.state, site, 0).last);
+  }
   return make_exam_id(ctx.proposal.door, next_sequence(scalars, ctx.proposal.door));
 }
 
+void apply_changed_order(Context& ctx, Exam& exam, const Request& newer) {
+  amend_request(ctx, exam, newer, true, true);
+}
+
 void take_announced(Context& ctx, Exam& exam) {
+  take_back(ctx, exam);
   set_flag(exam, ExamFlag::announced, false);
   exam.received_at = ctx.at;
   begin(ctx, exam);

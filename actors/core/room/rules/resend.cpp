@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/local/rules.hpp"
 
 namespace vigie::room {
 namespace {
@@ -53,7 +54,7 @@ void resend(Context& ctx, Exam& exam, const Establishment& hospital, ReportVersi
 
 std::optional<Answer> why_not_resent(const Context& ctx, const Exam& exam, ReportVersion asked) {
   const std::vector<ReportVersion> versions = deliverable_versions(exam);
-  if (versions.empty()) return wrong_state(exam);
+  if (versions.empty() || is_moved(exam)) return wrong_state(exam);
   if (asked && std::ranges::find(versions, asked) == versions.end()) {
     return refuse(Errc::bad_value, Why::no_such_version, {std::to_string(asked.value)});
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/local/rules.hpp"
 
 namespace vigie::room {
 namespace {
@@ -25,15 +26,16 @@ Result<PersonId> person_for(const Context& ctx, const Attach& command) {
   if (wanted != owner->id && !(key->concentrator && owner->site == person->site)) {
     return error_of(Errc::unauthorised, Why::key_of_another);
   }
+  const Role held = qualifying_role(ctx.state, *person, command.role);
   const bool is_known = command.role <= Role::agency || levels::knows_privacy_rules(ctx.level());
   if (command.role == Role::none || command.role == Role::node || !is_known ||
-      !person->roles.contains(command.role)) {
+      !person->roles.contains(held)) {
     return error_of(Errc::unauthorised, Why::role_not_held);
   }
   if (key->role != Role::none && key->role != command.role) {
     return error_of(Errc::unauthorised, Why::key_limited, {std::string(name_of(key->role))});
   }
-  const bool is_carried = roles_through(*key, *person).contains(command.role);
+  const bool is_carried = roles_through(*key, *person).contains(held);
   if (!is_carried && levels::limits_concentrators(ctx.level())) {
     return error_of(Errc::unauthorised, Why::role_not_carried,
                     {std::string(name_of(command.role))});

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/local/rules.hpp"
 
 namespace vigie::room {
 namespace {
@@ -21,14 +22,6 @@ bool is_hospital(Role role) {
 ExamState goes_on_from(ExamState stage) {
   if (stage == ExamState::in_regulation) return ExamState::requested;
   return std::min(stage, ExamState::ready);
-}
-
-/// A hospital releases only its own hold, never that of a regulator or the duty head.
-bool is_held_by_hospital(const Exam& exam) {
-  const auto hold = std::find_if(exam.notes.rbegin(), exam.notes.rend(), [](const Note& n) {
-    return n.event == static_cast<std::uint8_t>(EventKind::exam_held);
-  });
-  return hold != exam.notes.rend() && !hold->by && !has(exam.flags, ExamFlag::announced);
 }
 
 void go_on(Context& ctx, Exam& exam) {
@@ -68,6 +61,19 @@ Answer direct_to_who_reads(Context& ctx, const Exam& found, const Session& reade
   return done(exam);
 }
 
+/// A moved exam stays on hold. Its hospital's pause takes effect where the exam goes on.
+Answer pause_moved(Context& ctx, const Exam& found, bool is_paused, const std::string& reason) {
+  if (ctx.role != Role::node) return wrong_state(found);
+  if (found.local.was_held == is_paused) return done_again(found);
+  const bool has_begun = stage_of(found) > ExamState::protocolled || found.first_image_at;
+  if (is_paused ? has_begun : !is_held_by_hospital(found)) return wrong_state(found);
+  Exam& exam = ctx.state.edit_exam(found.id);
+  exam.local.was_held = is_paused;
+  if (is_paused) note(ctx, exam, EventKind::exam_held, reason);
+  record(ctx, exam, is_paused ? EventKind::exam_held : EventKind::exam_resumed, reason);
+  return done(exam);
+}
+
 void forget_cancel(Exam& exam) {
   exam.cancel_asked_at = {};
   set_flag(exam, ExamFlag::cancel_asked, false);
@@ -80,7 +86,7 @@ std::vector<SessionId> end_cancelled(Context& ctx, Exam& exam, std::string reaso
   exam.reason = std::move(reason);
   exam.regulator_session = {};
   exam.claimed_until = {};
-  exam.tasks.clear();
+  drop_tasks(exam);
   const FedTime asked_at = exam.cancel_asked_at;
   forget_cancel(exam);
   if (levels::delivers_ending_notice(ctx.level())) exam.cancel_asked_at = asked_at;
@@ -101,6 +107,13 @@ std::vector<SessionId> end_cancelled(Context& ctx, Exam& exam, std::string reaso
 }
 
 }  // namespace
+
+bool is_held_by_hospital(const Exam& exam) {
+  const auto hold = std::find_if(exam.notes.rbegin(), exam.notes.rend(), [](const Note& n) {
+    return n.event == static_cast<std::uint8_t>(EventKind::exam_held);
+  });
+  return hold != exam.notes.rend() && !hold->by && !has(exam.flags, ExamFlag::announced);
+}
 
 bool ask_to_set_aside(Context& ctx, const Exam& vital, const Session& reader) {
   const Exam* his = ctx.state.exams().find(reader.exam);
@@ -205,7 +218,7 @@ void change_urgency(Context& ctx, Exam& exam, Urgency urgency) {
 Answer on_hold(Context& ctx, const Hold& command) {
   const Exam* found = ctx.exam;
   if (found->state == ExamState::held) {
-    return done_again(*found);
+    return is_moved(*found) ? pause_moved(ctx, *found, true, command.reason) : done_again(*found);
   }
   if (!is_open(*found)) return wrong_state(*found);
   const bool has_begun = stage_of(*found) > ExamState::protocolled || found->first_image_at;
@@ -229,6 +242,7 @@ Answer on_resume(Context& ctx, const Resume&) {
   const Exam* found = ctx.exam;
   if (ctx.role == Role::reader) return resume_reading(ctx, *found);
   if (found->state != ExamState::held) return wrong_state(*found);
+  if (is_moved(*found)) return pause_moved(ctx, *found, false, {});
   if (ctx.role == Role::node && !is_held_by_hospital(*found)) return wrong_state(*found);
   Exam& exam = ctx.state.edit_exam(found->id);
   go_on(ctx, exam);

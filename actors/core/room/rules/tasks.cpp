@@ -1,9 +1,11 @@
 // Tasks and notes: what somebody has to do about an exam, and why somebody did what he did.
 #include <algorithm>
+#include <functional>
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/local/rules.hpp"
 #include "actors/core/room/lost_centres.hpp"
 
 namespace vigie::room {
@@ -43,6 +45,8 @@ void close_task(Context& ctx, Exam& exam, TaskKind kind) {
   exam.tasks.erase(at);
   record(ctx, exam, EventKind::task_closed, std::string(name_of(kind)));
 }
+
+void drop_tasks(Exam& exam) { std::erase_if(exam.tasks, std::not_fn(outlasts_exam)); }
 
 FedTime task_due(const Exam& exam) {
   FedTime first;
@@ -93,6 +97,7 @@ Answer on_close_task(Context& ctx, const CloseTask& command) {
   if (command.task == TaskKind::ack_change) set_flag(exam, ExamFlag::unacked_change, false);
   if (command.task == TaskKind::urgency_asked) set_flag(exam, ExamFlag::urgency_lowered, false);
   if (command.task == TaskKind::settle_late) settle_disputed_reports(ctx, exam);
+  if (command.task == TaskKind::local_conflict) settle_conflict(exam);
   if (command.task == TaskKind::new_report) cancel_replacement(ctx, exam);
   return done(exam);
 }

@@ -1,0 +1,84 @@
+// What the readers and the duty head are told when a centre's cut has led to two opinions (L8).
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/local/rules.hpp"
+
+namespace vigie::room {
+namespace {
+
+bool has_note(const Exam& exam, EventKind kind, const std::string& text) {
+  return std::ranges::any_of(exam.notes, [&](const Note& one) {
+    return one.event == static_cast<std::uint8_t>(kind) && one.text == text;
+  });
+}
+
+}  // namespace
+
+void open_conflict(Context& ctx, Exam& exam, std::string what) {
+  if (!has_note(exam, EventKind::exam_imported, what)) {
+    note(ctx, exam, EventKind::exam_imported, std::move(what));
+  }
+  open_task(ctx, exam, TaskKind::local_conflict, ctx.rules().task);
+}
+
+void notify_read_twice(Context& ctx, Exam& exam, std::vector<PersonId> readers) {
+  std::ranges::sort(readers);
+  readers.erase(std::unique(readers.begin(), readers.end()), readers.end());
+  set_flag(exam, ExamFlag::read_twice, true);
+  for (const PersonId reader : readers) {
+    Event& event = record(ctx, exam, EventKind::read_twice);
+    event.by = exam.timeline.back().by = reader;
+    const Session* session = ctx.state.session_of(reader, Role::reader);
+    if (session) event.session = session->id;
+  }
+}
+
+void check_second_reading(Context& ctx, Exam& exam, PersonId author) {
+  const bool was_local = has(exam.flags, ExamFlag::local);
+  if (ctx.state.local_room() || !levels::notifies_second_reading(ctx.level())) return;
+  if (!was_local && !ctx.written) return;
+  std::vector<PersonId> readers = {author};
+  if (is_being_read(exam)) readers.push_back(exam.reader);
+  for (const Report& report : exam.reports) {
+    if (is_version(report.kind)) readers.push_back(report.author);
+  }
+  const bool has_other = std::ranges::count(readers, author) < std::ssize(readers);
+  const bool is_second = was_local && is_final(exam.state);
+  if (has_other || is_second) notify_read_twice(ctx, exam, std::move(readers));
+  if (is_ended_unread(exam.state)) {
+    open_conflict(ctx, exam, "compte rendu signé alors que l'examen est annulé ou refusé");
+  } else if (is_second && !has_disputed_report(ctx.state, exam)) {
+    open_conflict(ctx, exam, "deux comptes rendus du même radiologue");
+  }
+}
+
+void settle_conflict(Exam& exam) {
+  if (is_open(exam)) return;
+  for (Report& report : exam.reports) report.settled |= report.kind == ReportKind::late;
+  clear_late_flag(exam);
+}
+
+bool outlasts_exam(const Task& task) {
+  return task.kind == TaskKind::local_conflict || task.kind == TaskKind::review_local ||
+         task.kind == TaskKind::refused_message;
+}
+
+Answer on_note_refused_message(Context& ctx, const NoteRefusedMessage& command) {
+  if (command.text.empty() || command.text.size() > limits::message_bytes) {
+    return refuse(Errc::bad_value, Why::message_size);
+  }
+  const Exam& found = *ctx.exam;
+  if (has_task(found, TaskKind::refused_message) &&
+      has_note(found, EventKind::message_refused, command.text)) {
+    return done_again(found);
+  }
+  Exam& exam = ctx.state.edit_exam(found.id);
+  note(ctx, exam, EventKind::message_refused, command.text);
+  record(ctx, exam, EventKind::message_refused);
+  open_task(ctx, exam, TaskKind::refused_message, ctx.rules().task);
+  return done(exam);
+}
+
+}  // namespace vigie::room

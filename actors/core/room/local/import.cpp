@@ -1,0 +1,314 @@
+// The shared room takes the exams of a local room (L6). It finds the exam that has the same order:
+//
+//   none, or one that had ended before this order came   the exam is created under its local id
+//   an exam in the room                                  the two are joined (joining.cpp)
+//   a closed exam                                        new reports are parked, with a task
+//   an erased exam                                       everything is dropped
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/local/rules.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// Would the shared room have taken it for a new order under a used number, had it come there?
+bool is_new_order(const Context& ctx, const OrderRecord& known, const OrderRecord& order,
+                  const Exam& local) {
+  const Exam* exam = ctx.state.exams().find(known.exam);
+  if (exam && !is_ended_unread(exam->state)) return false;
+  const bool is_unread = exam || known.unread;
+  const bool is_repeat =
+      known.content == order.content && (!is_unread || known.message_hash == order.message_hash);
+  if (is_repeat) return false;
+  const FedTime unread_since = exam ? exam->state_since : known.closed_at - ctx.rules().close_after;
+  const FedTime ended_at = is_unread ? unread_since : known.closed_at;
+  return local.generation > known.generation || ended_at < local.received_at;
+}
+
+/// One number, two patients. A report can be kept as late if a change of identity explains that.
+/// A waiting order gets its own exam in any case, so that no patient is lost.
+bool is_other_patients(const Exam& shared, const Exam& local) {
+  if (!is_another(shared.request.patient_key, local.request.patient_key)) return false;
+  return !is_final(local.state) || (!has_event(shared, EventKind::request_amended) &&
+                                    !has_event(local, EventKind::request_amended));
+}
+
+/// The shared exam, open or closed, that has the same order; 0: none.
+ExamId same_exam(const Context& ctx, const Arrival& arrival, const OrderRecord& order) {
+  const Exam& local = arrival.exam;
+  if (arrival.before) return arrival.before->exam;
+  if (local.parent) return {};
+  const OrderRecord* known = ctx.state.order_of(order_hash(local.request.key));
+  // After `vigie recover` the shared room may no longer know the original of a copy.
+  const ExamId original = local.local.shared;
+  if (original && (known || ctx.state.orders().find(original))) return original;
+  if (!known || !order.exam || is_new_order(ctx, *known, order, local)) return {};
+  const Exam* shared = ctx.state.exams().find(known->exam);
+  return shared && is_other_patients(*shared, local) ? ExamId{} : known->exam;
+}
+
+bool was_erased(const State& state, ExamId exam, EstablishmentId hospital) {
+  const Forgotten& forgotten = state.forgotten();
+  const OrderRecord* order = state.orders().find(exam);
+  const auto covers = [&](const ForgottenHospital& one) {
+    return one.hospital == hospital && order && order->archived_at <= one.through;
+  };
+  return !state.exams().find(exam) &&
+         (forgotten.listed_through(exam) || std::ranges::any_of(forgotten.hospitals, covers));
+}
+
+/// Where an open exam or a later order has its number, it gets a key of its own.
+void register_order(Context& ctx, Exam& exam, OrderRecord order) {
+  const OrderRecord* known = ctx.state.order_of(order_hash(exam.request.key));
+  const Exam* rival = known ? ctx.state.exams().find(known->exam) : nullptr;
+  const bool is_taken = rival && !is_ended_unread(rival->state);
+  if (is_taken || !order.exam) {
+    exam.request.key.authority = "local " + std::to_string(exam.id.value);
+    if (order.exam && !is_ended_unread(exam.state)) set_flag(exam, ExamFlag::other_patient, true);
+  } else if (known) {
+    exam.generation = static_cast<std::uint16_t>(known->generation + 1);
+    set_flag(exam, ExamFlag::reused_number, true);
+    ctx.state.erase_order(known->exam);
+  }
+  ctx.state.insert_order({order_hash(exam.request.key),
+                          exam.id,
+                          exam.generation,
+                          false,
+                          ctx.index,
+                          order.message_hash,
+                          order.content,
+                          {},
+                          {},
+                          {}});
+}
+
+/// The shared room sends whatever the hospital has not acknowledged as final.
+void owe_unsettled(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  exam.deliveries.clear();
+  for (const Delivery& line : arrival.exam.deliveries) {
+    if (arrival.is_settled(line)) {
+      exam.deliveries.push_back(line);
+      continue;
+    }
+    if (is_final(exam.state)) enter(ctx, exam, ExamState::validated);
+    exam.delivered_at = {};
+    if (hospital && line.recipient < hospital->recipients.size()) {
+      owe_delivery(ctx, exam, *hospital, line.recipient, line.version);
+    } else {
+      set_flag(exam, ExamFlag::undelivered, true);
+    }
+  }
+}
+
+ExamId create_imported(Context& ctx, const Arrival& arrival, const OrderRecord& order) {
+  Exam copy = arrival.exam;
+  const bool is_id_taken = ctx.state.exams().find(copy.id) || ctx.state.orders().find(copy.id) ||
+                           ctx.state.imports().find(copy.id);
+  if (is_id_taken) {
+    copy.id = next_exam_id(ctx);
+  } else {
+    ++ctx.state.edit_scalars().submitted;
+  }
+  detach_from_room(ctx, copy);
+  set_flag(copy, ExamFlag::goes_preliminary, false);
+  if (!copy.parent) register_order(ctx, copy, order);
+  Exam& exam = insert_arrived(ctx, std::move(copy));
+  end_move(ctx, exam);
+  exam.local = {};
+  if (is_id_taken) exam.local.numbers = {arrival.exam.id};
+  owe_unsettled(ctx, exam, arrival);
+  announce_arrival(ctx, exam, EventKind::exam_imported);
+  if (has(exam.flags, ExamFlag::reader_regulated)) ask_review(ctx, exam);
+  if (exam.request.key != arrival.exam.request.key && has(exam.flags, ExamFlag::other_patient)) {
+    open_task(ctx, exam, TaskKind::identity, ctx.rules().task);
+  }
+  return exam.id;
+}
+
+/// An open child exam ends if its parent no longer needs it.
+ExamId create_child(Context& ctx, const Arrival& arrival) {
+  const Exam* parent = ctx.state.exams().find(arrival.exam.parent);
+  const ExamId id = create_imported(ctx, arrival, {});
+  const bool is_listed = parent && parent->children.size() < limits::children_count;
+  const bool is_replacement = arrival.exam.purpose == Purpose::replacement;
+  const bool is_needed = is_listed && !is_ended_unread(parent->state) &&
+                         (!is_replacement || needs_replacement(ctx.state, *parent));
+  if (is_listed) ctx.state.edit_exam(parent->id).children.push_back(id);
+  Exam& child = ctx.state.edit_exam(id);
+  if (is_open(child) && !is_needed) cancel_exam(ctx, child, "parent");
+  return id;
+}
+
+void park_new_reports(Context& ctx, ExamId closed, const Arrival& arrival) {
+  for (Report report : arrival.exam.reports) {
+    const bool is_signed = report.kind != ReportKind::preliminary && !report.settled;
+    if (!is_signed || arrival.has_brought(report.id)) continue;
+    const Session* author = ctx.state.session_of(report.author, Role::reader);
+    Event& event = announce(ctx, EventKind::read_twice);
+    event.exam = closed;
+    event.state = ExamState::closed;
+    event.by = report.author;
+    event.session = author ? author->id : SessionId{};
+    report.version = {};
+    report.index = ctx.index;
+    park_report(ctx, closed, std::move(report));
+  }
+}
+
+/// @return The shared exam that stands for it from now on.
+ExamId place_arrival(Context& ctx, const Arrival& arrival, const OrderRecord& order) {
+  const Exam& local = arrival.exam;
+  const ExamId same = same_exam(ctx, arrival, order);
+  const ExamId subject = local.parent ? local.parent : same;
+  if (subject && was_erased(ctx.state, subject, local.request.establishment)) {
+    mark_entry_for_erasure(ctx);
+    return subject;
+  }
+  if (!same)
+    return local.parent ? create_child(ctx, arrival) : create_imported(ctx, arrival, order);
+  if (ctx.state.exams().find(same)) {
+    join_exam(ctx, ctx.state.edit_exam(same), arrival);
+    return same;
+  }
+  const OrderRecord* closed = ctx.state.orders().find(same);
+  if (is_open(local) && !arrival.before && (!closed || closed->unread)) {
+    const ExamId id = create_imported(ctx, arrival, order);
+    open_conflict(ctx, ctx.state.edit_exam(id), "demande déjà close dans la salle commune");
+    return id;
+  }
+  park_new_reports(ctx, same, arrival);
+  return same;
+}
+
+void store_import(Context& ctx, ImportRecord record) {
+  raise_local_sequence(ctx.state, door_of(record.local),
+                       sequence_of(record.local) & ~local_sequence_bit);
+  ctx.state.put_import(std::move(record));
+  if (ctx.state.imports().size() <= limits::import_records_count) return;
+  std::pair<LogIndex, ExamId> oldest{next(ctx.index), {}};
+  for (const auto& [id, slot] : ctx.state.imports().slots()) {
+    oldest = std::min(oldest, {slot.record.index, id});
+  }
+  ctx.state.erase_import(oldest.second);
+}
+
+/// @return false: this revision, or a newer one, was imported before.
+bool import_exam(Context& ctx, Exam exam, const ExamTransfer& transfer) {
+  ImportRecord record{exam.id,
+                      {},
+                      exam.local.room,
+                      transfer.revision,
+                      hash_canonical(exam),
+                      order_version(exam.request),
+                      {},
+                      ctx.index};
+  for (const Report& report : exam.reports) {
+    if (is_version(report.kind)) record.reports.push_back(report.id);
+  }
+  if (const ImportRecord* parent = ctx.state.imports().find(exam.parent))
+    exam.parent = parent->exam;
+  Arrival arrival{std::move(exam)};
+  const ImportRecord* known = ctx.state.imports().find(record.local);
+  if (known && known->room == record.room) {
+    if (known->revision >= record.revision || known->content == record.content) return false;
+    arrival.before = *known;
+  }
+  record.exam = place_arrival(ctx, arrival, transfer.order);
+  store_import(ctx, std::move(record));
+  return true;
+}
+
+bool is_importable(const ExamTransfer& transfer) {
+  const Exam& first = transfer.exams.front();
+  return std::ranges::all_of(transfer.exams, [&](const Exam& exam) {
+    const bool is_at_rest = exam.state == ExamState::held || !is_open(exam);
+    return is_local_exam(exam.id) && is_moved(exam) && is_at_rest &&
+           exam.parent == (&exam == &first ? ExamId{} : first.id);
+  });
+}
+
+}  // namespace
+
+bool has_event(const Exam& exam, EventKind kind, LogIndex after) {
+  return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
+    return item.index > after && item.event == static_cast<std::uint8_t>(kind);
+  });
+}
+
+bool Arrival::has_new(EventKind kind) const {
+  return has_event(exam, kind, before ? before->revision : LogIndex{});
+}
+
+bool Arrival::has_brought(ReportId report) const {
+  return before && std::ranges::count(before->reports, report) > 0;
+}
+
+bool Arrival::is_settled(const Delivery& delivery) const {
+  return delivery.state == DeliveryState::acked && delivery.version <= exam.local.final_through;
+}
+
+void ask_review(Context& ctx, Exam& exam) {
+  set_flag(exam, ExamFlag::reader_regulated, true);
+  open_task(ctx, exam, TaskKind::review_local, ctx.rules().task);
+}
+
+Exam& insert_arrived(Context& ctx, Exam exam) {
+  Exam& kept = ctx.state.insert_exam(std::move(exam));
+  for (const Study& study : kept.imaging.studies) {
+    drop_unmatched(ctx, study_key(kept.request.establishment, study.uid));
+  }
+  return kept;
+}
+
+void announce_arrival(Context& ctx, Exam& exam, EventKind kind) {
+  // Older consoles skip the newer event, and must still show what waits for a regulator.
+  if (stage_of(exam) < ExamState::protocolled) {
+    mention(ctx, exam, EventKind::request_submitted).card = card_of(exam);
+  }
+  record(ctx, exam, kind).card = card_of(exam);
+  ctx.state.reindex(exam);
+}
+
+std::optional<Command> with_resolved_exam(const State& state, const Command& command) {
+  if (state.imports().size() == 0) return std::nullopt;
+  const auto* forwarded = std::get_if<FileReport>(&command);
+  const ExamId named = forwarded ? exam_of(*forwarded) : exam_of(command);
+  const ExamId shared = state.resolve(named);
+  if (shared == named) return std::nullopt;
+  const auto rename = [shared](auto& one) {
+    if constexpr (requires { one.exam.id; }) {
+      one.exam.id = shared;
+    } else if constexpr (requires { ExamId{one.exam}; }) {
+      one.exam = shared;
+    }
+  };
+  std::optional<Command> resolved = command;
+  forwarded ? std::visit(rename, std::get<FileReport>(*resolved).report)
+            : std::visit(rename, *resolved);
+  return resolved;
+}
+
+Answer on_import_exams(Context& ctx, const ImportExams& command) {
+  std::vector<ExamTransfer> transfers;
+  for (const std::string& record : command.records) {
+    auto transfer = read_transfer(record);
+    if (!transfer || !is_importable(*transfer)) {
+      return refuse(Errc::bad_value, Why::field_bad, {"records"});
+    }
+    transfers.push_back(std::move(*transfer));
+  }
+  Answer answer;
+  answer.duplicate = true;
+  for (ExamTransfer& transfer : transfers) {
+    for (Exam& exam : transfer.exams) {
+      if (import_exam(ctx, std::move(exam), transfer)) answer.duplicate = false;
+    }
+  }
+  return answer;
+}
+
+}  // namespace vigie::room

@@ -1,0 +1,123 @@
+// The reports of a local exam that is joined to a shared one (L7). A report becomes current only if
+// the shared exam has no other and is still the exam that was read. Otherwise it is late.
+#include <algorithm>
+#include <utility>
+
+#include "actors/core/room/late_reports.hpp"
+#include "actors/core/room/local/rules.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// 0: the exam has no such version.
+ReportId report_at(const Exam& exam, ReportVersion version) {
+  const auto at = std::ranges::find(exam.reports, version, &Report::version);
+  return version && at != exam.reports.end() ? at->id : ReportId{};
+}
+
+bool is_next_version(const Exam& exam, const Exam& local, const Report& report) {
+  if (!is_version(report.kind) || report.version != next_version(exam)) return false;
+  if (report.kind == ReportKind::final_) {
+    return is_open(exam) && !is_other_exam(exam.request, local.request);
+  }
+  const ReportVersion before = previous(report.version);
+  return is_final(exam.state) && exam.reports.size() < limits::reports_per_exam &&
+         report_at(exam, before) == report_at(local, before) &&
+         !is_another(exam.request.patient_key, local.request.patient_key);
+}
+
+/// Its reader in the shared room, if it has one, loses it and is told why.
+void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
+  std::vector<PersonId> readers = {report.author};
+  if (is_being_read(exam)) readers.push_back(exam.last_reader = exam.reader);
+  bool has_other_preliminary = false;
+  for (const Report& other : exam.reports) {
+    const bool is_shared = std::ranges::count(local.reports, other.id, &Report::id) == 0;
+    if (!is_shared || other.author == report.author) continue;
+    readers.push_back(other.author);
+    has_other_preliminary |= other.kind == ReportKind::preliminary;
+  }
+  if (!exam.ready_at) exam.ready_at = local.ready_at;
+  if (!exam.deadline) exam.deadline = local.deadline;
+  if (exam.decisions.empty()) exam.decisions = local.decisions;
+  exam.reserved_for = {};
+  exam.reserved_until = {};
+  set_flag(exam, ExamFlag::unacked_change, has(local.flags, ExamFlag::unacked_change));
+  close_task(ctx, exam, TaskKind::call_technologist);
+  close_task(ctx, exam, TaskKind::find_patient);
+  if (std::ranges::count(readers, report.author) < std::ssize(readers)) {
+    notify_read_twice(ctx, exam, std::move(readers));
+  }
+  validate(ctx, exam, std::move(report));
+  exam.signed_at = local.signed_at;
+  exam.reading_site = local.reading_site;
+  if (has_other_preliminary) {
+    open_conflict(ctx, exam, "un autre radiologue a envoyé un compte rendu préliminaire");
+  }
+}
+
+void keep_beside(Context& ctx, Exam& exam, Report report) {
+  const bool was_version = is_version(report.kind);
+  report.version = {};
+  if (report.kind == ReportKind::preliminary || report.settled) {
+    if (exam.reports.size() < limits::reports_per_exam) exam.reports.push_back(std::move(report));
+    return;
+  }
+  (void)keep_late(ctx, exam, std::move(report));
+  if (was_version && is_open(exam)) {
+    open_conflict(ctx, exam,
+                  "lu en autonomie avec une autre identité, un autre côté ou un autre acte");
+  }
+}
+
+/// The hospital has acknowledged the critical result in the local room.
+void join_critical_ack(Context& ctx, Exam& exam, const Exam& local) {
+  const bool is_acked = !local.critical.empty() && !has(local.flags, ExamFlag::critical);
+  const ReportVersion newest = previous(next_version(exam));
+  if (!is_acked || local.critical != exam.critical) return;
+  if (!newest || report_at(exam, newest) != report_at(local, newest)) return;
+  set_flag(exam, ExamFlag::critical, false);
+  close_task(ctx, exam, TaskKind::critical_result);
+}
+
+}  // namespace
+
+void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  if (exam.purpose == Purpose::replacement && is_final(local.state)) {
+    if (is_open(exam)) cancel_exam(ctx, exam, "parent");  // its text comes with its parent
+    return;
+  }
+  for (Report report : local.reports) {
+    if (arrival.has_brought(report.id) || ctx.state.parked().find(report.id)) continue;
+    report.index = ctx.index;
+    const auto is_same = [&](const Report& known) {
+      return known.id == report.id &&
+             (known.kind != ReportKind::preliminary || report.kind == ReportKind::preliminary);
+    };
+    if (!is_next_version(exam, local, report)) {
+      if (std::ranges::none_of(exam.reports, is_same)) keep_beside(ctx, exam, std::move(report));
+      continue;
+    }
+    std::erase_if(exam.reports, is_same);  // it came as a late report, and was adopted since
+    clear_late_flag(exam);
+    if (report.kind == ReportKind::final_) {
+      adopt_final(ctx, exam, local, std::move(report));
+    } else {
+      add_version(ctx, exam, std::move(report));
+    }
+  }
+  join_critical_ack(ctx, exam, local);
+}
+
+void join_deliveries(Context& ctx, Exam& exam, const Arrival& arrival) {
+  for (const Delivery& line : arrival.exam.deliveries) {
+    const bool is_same_text =
+        report_at(exam, line.version) == report_at(arrival.exam, line.version);
+    if (!arrival.is_settled(line) || !is_same_text) continue;
+    (void)obey(ctx, DeliveryResult{exam.id, line.version, line.recipient, DeliveryOutcome::acked,
+                                   line.detail});
+  }
+}
+
+}  // namespace vigie::room

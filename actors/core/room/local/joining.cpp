@@ -1,0 +1,223 @@
+// An order that both rooms have (L7). The shared exam keeps its own state. It gains what the
+// hospital said in the local room, and the protocol that the hospital was given there.
+//
+// Orders are compared three ways: as they last agreed, and as each room has them now. A change on
+// one side applies. Changes on both sides are left to the duty head.
+#include <algorithm>
+
+#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/local/rules.hpp"
+
+namespace vigie::room {
+namespace {
+
+template <class Item>
+void add_missing(std::vector<Item>& have, const std::vector<Item>& more, std::size_t count_max) {
+  for (const Item& item : more) {
+    if (have.size() < count_max && std::ranges::count(have, item) == 0) have.push_back(item);
+  }
+}
+
+void join_order(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  const Bits128 theirs = order_version(local.request), ours = order_version(exam.request);
+  if (theirs == ours || is_ended_unread(exam.state)) return;
+  const Bits128 agreed = arrival.before ? arrival.before->order : local.local.shared_order;
+  const bool is_changed_there =
+      agreed ? theirs != agreed : has_event(local, EventKind::request_amended);
+  const bool is_changed_here =
+      agreed ? ours != agreed : has_event(exam, EventKind::request_amended);
+  const bool has_same_patient =
+      agreed || !is_another(exam.request.patient_key, local.request.patient_key);
+  if (is_changed_there && !is_changed_here && has_same_patient) {
+    return apply_changed_order(ctx, exam, local.request);
+  }
+  if (is_changed_there || (!is_changed_here && is_other_exam(exam.request, local.request))) {
+    open_conflict(ctx, exam, "la demande diffère de celle reçue en autonomie : appeler l'hôpital");
+  }
+}
+
+void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  for (TimelineItem item : local.timeline) {
+    if (arrival.before && item.index <= arrival.before->revision) continue;
+    item.index = ctx.index;
+    add_to_timeline(exam, item);
+  }
+  for (const Note& one : local.notes) {
+    if (std::ranges::count(exam.notes, one) > 0) continue;
+    if (exam.notes.size() == limits::notes_count) exam.notes.erase(exam.notes.begin());
+    exam.notes.push_back(one);
+  }
+  for (const ExamMessage& message : local.messages) {
+    const bool is_known = std::ranges::count(exam.messages, message.id, &ExamMessage::id) > 0;
+    if (is_known || exam.messages.size() >= limits::messages_count) continue;
+    exam.messages.push_back(message);
+  }
+  add_missing(exam.findings, local.findings, limits::findings_count);
+  add_missing(exam.answers, local.answers, limits::answers_count);
+}
+
+void join_protocol(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  const bool is_bypassed = has(local.flags, ExamFlag::bypassed);
+  if (!is_open(exam) || is_ended_unread(local.state)) return;
+  if (stage_of(exam) >= ExamState::protocolled) {
+    const bool is_given = arrival.has_new(EventKind::protocol_assigned) ||
+                          arrival.has_new(EventKind::protocol_revised);
+    if (is_given && local.protocol != exam.protocol) {
+      open_conflict(ctx, exam, "autre protocole donné en autonomie : " + local.protocol);
+    }
+    return;
+  }
+  if (local.protocol.empty() && !is_bypassed) return;
+  if (exam.request.modality == Modality::unknown) exam.request.modality = local.request.modality;
+  if (exam.request.region == Region::unknown) exam.request.region = local.request.region;
+  if (!exam.group) set_agreement(ctx, exam);
+  set_flag(exam, ExamFlag::modality_unknown | ExamFlag::announced, false);
+  set_flag(exam, ExamFlag::bypassed, is_bypassed);
+  exam.protocol = local.protocol;
+  exam.protocol_version = local.protocol_version;
+  exam.protocol_acked = local.protocol_acked;
+  exam.instructions = local.instructions;
+  exam.reason = local.reason;
+  exam.skill = local.skill;
+  exam.regulator = local.regulator;
+  exam.regulator_session = {};
+  exam.claimed_until = {};
+  if (exam.state == ExamState::held) {
+    exam.held_from = ExamState::protocolled;
+  } else {
+    enter(ctx, exam, ExamState::protocolled);
+  }
+}
+
+void join_studies(Context& ctx, Exam& exam, const Exam& local) {
+  for (Study study : local.imaging.studies) {
+    const Study* known = linked_study(exam, study.uid);
+    const bool is_news =
+        known ? study.images > known->images : exam.imaging.studies.size() < limits::studies_count;
+    if (!is_news || std::ranges::count(exam.imaging.rejected, study.uid) > 0) continue;
+    study.changed = ctx.index;
+    drop_unmatched(ctx, study_key(exam.request.establishment, study.uid));
+    store_study(ctx, exam, std::move(study));
+  }
+}
+
+void join_images(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  add_missing(exam.request.accessions, local.request.accessions, limits::accessions_count);
+  add_missing(exam.request.studies, local.request.studies, limits::studies_count);
+  if (exam.dose.empty() || arrival.has_new(EventKind::dose_recorded)) exam.dose = local.dose;
+  if (!exam.first_image_at) exam.first_image_at = local.first_image_at;
+  if (!exam.imaging.reported_at) exam.imaging.reported_at = local.imaging.reported_at;
+  join_studies(ctx, exam, local);
+  exam.images = std::max(exam.images, local.images);
+  if (stage_of(exam) >= ExamState::ready || is_ended_unread(local.state)) return;
+  // A reader of the shared room may have asked for more images than the copy had.
+  const bool is_news = !exam.ready_at || arrival.has_new(EventKind::exam_ready) ||
+                       arrival.has_new(EventKind::images_added);
+  if (!is_news || (!local.request.images_complete && stage_of(local) < ExamState::ready)) return;
+  exam.request.images_complete = true;
+  exam.images_at = std::max(exam.images_at, local.images_at);
+  if (has(local.flags, ExamFlag::partial)) set_flag(exam, ExamFlag::partial, true);
+  close_task(ctx, exam, TaskKind::find_patient);
+}
+
+/// The commands below are the hospital's, so the node's own rights and checks apply.
+void join_pause(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  const bool is_wanted = !has(local.flags, ExamFlag::announced) && !is_ended_unread(local.state);
+  if (is_wanted && is_open(exam) && has(exam.flags, ExamFlag::announced)) take_announced(ctx, exam);
+  if (!is_open(local)) return;
+  if (local.local.was_held && arrival.has_new(EventKind::exam_held) && is_held_by_hospital(local)) {
+    (void)obey(ctx, Hold{exam.id, "hospital"});
+  } else if (!local.local.was_held && arrival.has_new(EventKind::exam_resumed)) {
+    (void)obey(ctx, Resume{exam.id});
+  }
+}
+
+void join_progress(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Urgency urgency = arrival.exam.urgency;
+  join_pause(ctx, exam, arrival);
+  join_history(ctx, exam, arrival);
+  if (is_open(exam) && urgency < exam.urgency) change_urgency(ctx, exam, urgency);
+  join_protocol(ctx, exam, arrival);
+  if (!is_ended_unread(exam.state)) join_images(ctx, exam, arrival);
+}
+
+void join_ending(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  if (is_ended_unread(exam.state)) {
+    const bool is_doubted = exam.state == ExamState::refused || local.request.images_complete;
+    if (is_open(local) && is_doubted && !exam.parent) {
+      open_conflict(ctx, exam, "examen annulé ou refusé ici, mais poursuivi en autonomie");
+    }
+    return;
+  }
+  const bool is_cancelled = local.state == ExamState::cancelled;
+  const bool is_asked = has(local.flags, ExamFlag::cancel_asked) || is_cancelled;
+  if (is_asked && local.cancel_asked_at) {
+    (void)obey(ctx, Cancel{{exam.id, {}}, is_cancelled ? local.reason : "hospital"});
+  }
+  const bool hospital_was_told = is_ended_unread(local.state) && !local.deliveries.empty();
+  if (hospital_was_told && !is_ended_unread(exam.state)) {
+    open_conflict(ctx, exam, "examen annulé ou refusé en autonomie, mais poursuivi ici");
+  }
+}
+
+void join_tasks(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  if (has(local.flags, ExamFlag::reader_regulated) &&
+      !has(exam.flags, ExamFlag::reader_regulated)) {
+    ask_review(ctx, exam);
+  }
+  if (is_ended_unread(exam.state)) return;
+  if (has(local.flags, ExamFlag::other_patient)) set_flag(exam, ExamFlag::other_patient, true);
+  if (has(local.flags, ExamFlag::critical) && (!arrival.before || exam.critical.empty())) {
+    Report finding;
+    finding.critical = local.critical;
+    raise_critical(ctx, exam, finding);
+  }
+  for (const Task& task : local.tasks) {
+    const bool is_carried =
+        task.kind == TaskKind::identity || task.kind == TaskKind::review_change ||
+        (task.kind == TaskKind::urgency_asked && is_open(exam)) ||
+        (task.kind == TaskKind::images_after_report && is_final(exam.state)) ||
+        (task.kind == TaskKind::phone_preliminary && exam.state == ExamState::validated);
+    if (is_carried) open_task(ctx, exam, task.kind, ctx.rules().task);
+  }
+}
+
+}  // namespace
+
+bool is_other_exam(const Request& one, const Request& other) {
+  const bool names_procedures = !one.procedure.empty() && !other.procedure.empty();
+  const bool names_modalities =
+      one.modality != Modality::unknown && other.modality != Modality::unknown;
+  return is_another(one.patient_key, other.patient_key) || one.side != other.side ||
+         (names_procedures && one.procedure != other.procedure) ||
+         (names_modalities && one.modality != other.modality);
+}
+
+void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  set_flag(exam, ExamFlag::local, true);
+  join_order(ctx, exam, arrival);
+  if (local.id != exam.id) add_missing(exam.local.numbers, {local.id}, limits::local_numbers_count);
+  // Only the order's number says that they are one exam, and it may be of two patients.
+  const bool is_in_doubt = !local.local.shared && local.id != exam.id &&
+                           is_another(exam.request.patient_key, local.request.patient_key);
+  if (!is_in_doubt) join_progress(ctx, exam, arrival);
+  join_reports(ctx, exam, arrival);
+  join_ending(ctx, exam, arrival);
+  const bool waits_for_images =
+      exam.state == ExamState::protocolled || exam.state == ExamState::acquiring;
+  if (waits_for_images && exam.request.images_complete) make_ready(ctx, exam);
+  join_deliveries(ctx, exam, arrival);
+  join_tasks(ctx, exam, arrival);
+  record(ctx, exam, EventKind::exam_imported).card = card_of(exam);
+  ctx.state.reindex(exam);
+}
+
+}  // namespace vigie::room

@@ -1,0 +1,129 @@
+// The local room's side of the return: an exam is marked as moved before its import, and removed
+// after it unless it has changed meanwhile (L5).
+#include <algorithm>
+
+#include "actors/core/room/imaging.hpp"
+#include "actors/core/room/local/rules.hpp"
+
+namespace vigie::room {
+namespace {
+
+/// A report that is on its way is left to arrive, or the shared room's version could overtake it.
+bool is_being_delivered(const State& state, const Exam& exam) {
+  const Millis wait_max = state.directory().rules.delivery_owner_timeout;
+  return std::ranges::any_of(exam.deliveries, [&](const Delivery& delivery) {
+    return delivery.state == DeliveryState::pending &&
+           owed_since(exam, delivery) + wait_max > state.scalars().at;
+  });
+}
+
+/// The shared room must learn that an order has ended before it gets the order that replaces it.
+bool follows_ended_order(const State& state, const Exam& exam) {
+  if (exam.generation == 1) return false;
+  return std::ranges::any_of(state.exams().slots(), [&](const auto& item) {
+    const Exam& other = item.second.record;
+    return other.generation < exam.generation && other.request.key == exam.request.key;
+  });
+}
+
+void hold_for_move(Context& ctx, Exam& exam) {
+  exam.local.was_held = exam.state == ExamState::held;
+  const ExamState stage = stage_of(exam);
+  if (exam.state == ExamState::offered) {
+    record_leaving(ctx, exam, EventKind::offer_withdrawn, ExamState::held, "moved").session =
+        exam.reader_session;
+    leave_hand(ctx, exam);
+  }
+  exam.regulator_session = {};
+  exam.claimed_until = {};
+  enter(ctx, exam, ExamState::held);
+  exam.held_from =
+      stage == ExamState::in_regulation ? ExamState::requested : std::min(stage, ExamState::ready);
+}
+
+/// @return The session from which an offer was withdrawn; 0: none.
+SessionId mark_moved(Context& ctx, Exam& exam) {
+  const SessionId offered_to = in_hand_of(exam);
+  if (is_open(exam)) hold_for_move(ctx, exam);
+  if (!has(exam.flags, ExamFlag::goes_preliminary)) {
+    exam.local.final_through = previous(next_version(exam));
+  }
+  for (Delivery& delivery : exam.deliveries) {
+    if (delivery.state != DeliveryState::pending) continue;
+    delivery.state = DeliveryState::failed;
+    delivery.detail = moved_detail;
+  }
+  set_flag(exam, ExamFlag::moved, true);
+  record(ctx, exam, EventKind::exam_moved);
+  ctx.state.reindex(exam);
+  return offered_to;
+}
+
+void remove_exam(Context& ctx, const Exam& exam) {
+  const ExamId id = exam.id;
+  for (const Bits128& key : ctx.state.unmatched_of(exam.request.establishment)) {
+    if (ctx.state.unmatched().find(key)->exam == id) drop_unmatched(ctx, key);
+  }
+  mention(ctx, exam, EventKind::exam_removed).state = ExamState::closed;
+  if (ctx.state.orders().find(id)) ctx.state.erase_order(id);
+  ctx.state.erase_exam(id);
+  ++ctx.state.edit_scalars().local.removed;
+}
+
+}  // namespace
+
+ReturnStep return_step(const State& local, const Exam& exam) {
+  if (exam.parent || follows_ended_order(local, exam)) return ReturnStep::stay;
+  ReturnStep step = ReturnStep::import;
+  for (const Exam* one : family_of(local, exam)) {
+    if (is_being_read(*one) || is_being_delivered(local, *one)) return ReturnStep::stay;
+    if (!is_moved(*one)) step = ReturnStep::move;
+  }
+  return step;
+}
+
+void end_move(Context& ctx, Exam& exam) {
+  set_flag(exam, ExamFlag::moved, false);
+  if (exam.state != ExamState::held || std::exchange(exam.local.was_held, false)) return;
+  const ExamState stage = exam.held_from;
+  if (stage == ExamState::ready) return return_to_waiting(ctx, exam);
+  enter(ctx, exam, stage);
+  if (stage >= ExamState::protocolled && exam.request.images_complete) make_ready(ctx, exam);
+}
+
+void take_back(Context& ctx, Exam& exam) {
+  if (!is_moved(exam)) return;
+  if (!exam.parent) set_flag(exam, ExamFlag::goes_preliminary, true);
+  end_move(ctx, exam);
+}
+
+Answer on_move_exams(Context& ctx, const MoveExams& command) {
+  if (!ctx.state.local_room()) return refuse(Errc::wrong_state, Why::no_local_room);
+  std::vector<SessionId> freed;
+  for (const ExamId id : command.exams) {
+    const Exam* exam = ctx.state.exams().find(id);
+    if (!exam || return_step(ctx.state, *exam) != ReturnStep::move) continue;
+    for (const Exam* one : family_of(ctx.state, *exam)) {
+      if (!is_moved(*one)) freed.push_back(mark_moved(ctx, ctx.state.edit_exam(one->id)));
+    }
+  }
+  // Only now: nobody is given an exam that moves in this entry.
+  for (const SessionId session : freed) next_for(ctx, session);
+  return {};
+}
+
+Answer on_remove_exams(Context& ctx, const RemoveExams& command) {
+  if (!ctx.state.local_room()) return refuse(Errc::wrong_state, Why::no_local_room);
+  for (const RemovedExam& imported : command.exams) {
+    const Exam* exam = ctx.state.exams().find(imported.exam);
+    if (!exam || return_step(ctx.state, *exam) != ReturnStep::import) continue;
+    if (family_hash(ctx.state, *exam) != imported.hash) continue;
+    for (const Exam* one : family_of(ctx.state, *exam)) remove_exam(ctx, *one);
+  }
+  for (const ReportId report : command.reports) {
+    if (ctx.state.parked().find(report)) ctx.state.erase_parked(report);
+  }
+  return {};
+}
+
+}  // namespace vigie::room
