@@ -242,7 +242,7 @@ vigie_module(tests/verify/linear DEPS messages/types)
 vigie_module(tests/verify DEPS messages/types tests/verify/linear PRIVATE_DEPS messages/codec
              EXTERNAL nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_program(vigie-verify tests/verify/program DEPS tests/verify)
-vigie_program(vigie-journal-dump tests/verify/dump DEPS storage/rocks actors/core/room tests/verify
+vigie_program(vigie-journal-dump tests/verify/dump DEPS storage/rocks messages/codec actors/core/room tests/verify
               EXTERNAL nlohmann_json::nlohmann_json)
 vigie_program(vigie-forge tests/verify/forge DEPS storage/rocks)
 add_custom_target(verify DEPENDS vigie-verify vigie-journal-dump)
@@ -258,6 +258,9 @@ vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actor
 vigie_module(tests/sim/night DEPS messages/types actors/core/room)
 vigie_test(sim/night_test DEPS tests/sim/night)
 vigie_program(vigie-sim tests/sim/program DEPS tests/sim tests/sim/night EXTERNAL CLI11::CLI11)
+if(NOT VIGIE_SANITIZE)
+  target_link_libraries(vigie-sim PRIVATE PkgConfig::tcmalloc)
+endif()
 vigie_test(sim/test LABEL sim TIMEOUT 300 DEPS tests/sim)
 # The readable scenarios, on the same centres (tests/scenarios/README.md).
 vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI11::CLI11)
