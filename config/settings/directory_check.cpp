@@ -404,13 +404,15 @@ class DirectoryChecker {
 
 }  // namespace
 
-Result<DirectoryCheck> check_directory(const std::filesystem::path& path, UtcTime today) {
+Result<DirectoryCheck> check_directory(const std::filesystem::path& path, UtcTime today,
+                                       const ZoneOffset& offset_in) {
   DirectoryCheck found{{}, Problems(path.string()), Problems(path.string())};
   DirectorySource source;
   const auto read = read_source(found.problems, source);
   if (!read && !found.problems.any()) return read.error();
   DirectoryChecker(source, today, found.problems, found.warnings).check();
   if (found.problems.any()) return found;
+  if (offset_in) check_shift_offsets(source, offset_in, found.warnings);
   if (const auto sorted = source.directory.normalise(); !sorted) return sorted.error();
   found.directory = std::move(source.directory);
   return found;

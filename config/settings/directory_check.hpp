@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "config/settings/problems.hpp"
+#include "config/settings/roster_check.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/result.hpp"
@@ -22,8 +23,10 @@ struct DirectoryCheck {
 /// Reads all of the file and judges what was read well: tables that have a problem, or refer to
 /// some that have, are not judged as a whole.
 /// @param today For what ends on a day; 0: dates are not judged.
+/// @param offset_in For the UTC offsets of shifts; empty: they are not judged.
 /// @errors Errc::not_found: the file cannot be read. Problems are no error here.
-Result<DirectoryCheck> check_directory(const std::filesystem::path& path, UtcTime today = {});
+Result<DirectoryCheck> check_directory(const std::filesystem::path& path, UtcTime today = {},
+                                       const ZoneOffset& offset_in = {});
 
 using vigie::has_administrator;
 

@@ -12,8 +12,9 @@
 
 namespace vigie::settings {
 
-/// Reads, resolves names and normalises. Names of people, sites, groups and establishments are
-/// unique in the file; ids are written down, as they must never be reused.
+/// Reads, resolves names and normalises. Names of sites, groups and establishments are unique in
+/// the file. People may share a name if each has an RPPS number; keys and shifts then name them as
+/// "NAME (RPPS)". Ids are written down, as they must never be reused.
 /// @errors As load_site().
 Result<Directory> load_directory(const std::filesystem::path& path);
 

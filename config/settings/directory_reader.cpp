@@ -3,11 +3,14 @@
 #include <map>
 #include <set>
 
+#include "config/settings/centre_zones.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/settings/directory_source.hpp"
 #include "config/settings/directory_tables.hpp"
 #include "config/settings/table_reader.hpp"
+#include "messages/calendar/civil.hpp"
 #include "messages/calendar/holidays.hpp"
+#include "messages/calendar/local_time.hpp"
 #include "messages/codec/directory_codec.hpp"
 #include "messages/types/limits.hpp"
 
@@ -48,6 +51,48 @@ class Names {
   std::string kind_;
   std::map<std::string, Id, std::less<>> ids_;
   std::set<Id> used_;
+};
+
+// People by name, and by "NAME (RPPS)", which is the only way for those who share a name.
+class PersonNames {
+ public:
+  void add(const TableReader& reader, const Person& person) {
+    ids_.add(reader, "", person.id);
+    if (person.name.empty()) return;
+    if (!person.rpps.empty()) numbered_.emplace(person.name + " (" + person.rpps + ')', person.id);
+    const auto [at, is_new] = named_.try_emplace(person.name, Named{person.id, person.rpps});
+    if (is_new) return;
+    if (at->second.rpps.empty() || person.rpps.empty()) {
+      return reader.problem("name", in_quotes(person.name) + " again",
+                            "a shared name only for people who each have an rpps");
+    }
+    at->second.is_shared = true;
+  }
+
+  void reference(TableReader& reader, Key key, PersonId& out) const {
+    reader.parsed(key, out, "the name of a [[person]]", [&](std::string_view name) {
+      if (const auto at = named_.find(name); at != named_.end()) {
+        if (at->second.is_shared) {
+          reader.problem(key.name, in_quotes(name) + ", the name of several people",
+                         "the name and the rpps, such as " +
+                             in_quotes(at->first + " (" + at->second.rpps + ')'));
+        }
+        return std::optional(at->second.id);
+      }
+      const auto at = numbered_.find(name);
+      return at == numbered_.end() ? std::nullopt : std::optional(at->second);
+    });
+  }
+
+ private:
+  struct Named {
+    PersonId id;
+    std::string rpps;
+    bool is_shared = false;
+  };
+  Names<PersonId> ids_{"[[person]]"};
+  std::map<std::string, Named, std::less<>> named_;
+  std::map<std::string, PersonId, std::less<>> numbered_;
 };
 
 // A text that may stand once in the file: a code, a FINESS number.
@@ -331,7 +376,7 @@ class DirectoryReader {
     r.tables("privilege", 16, [&](TableReader& t) { read_privilege(t, person); });
     r.tables("qualification", 16, [&](TableReader& t) { read_qualification(t, person); });
     read_skills(r, person.skills);
-    people_.add(r, person.name, person.id);
+    people_.add(r, person);
     once_.add(r, "rpps", person.rpps);
     if (person.roles.contains(Role::reader)) readers_.insert(person.id);
     check_reader(r, person);
@@ -415,12 +460,30 @@ class DirectoryReader {
     once_.add(r, "engine", engine.name);
   }
 
+  /// Local time is for mainland France only: the SDK links this module, and has no time zone data.
+  bool read_shift_time(TableReader& r, const char* key, SiteId site, UtcTime& out) {
+    std::optional<Millis> ahead;
+    if (!r.clock_time(required(key), out, ahead)) return false;
+    if (ahead) return s_.shift_offsets.push_back({d_.roster.size() - 1, key, out, *ahead}), true;
+    if (zones_.empty()) zones_ = centre_zones(d_);
+    if (site && zones_[site] != mainland_zone) {
+      r.problem(key, r.shown(key), "a time with its UTC offset, for a centre in " + zones_[site]);
+      return false;
+    }
+    const auto instants = calendar::instants_of({out.value}, calendar::legal_time_ahead);
+    if (instants.size() == 1) return out = instants.front(), true;
+    r.problem(key,
+              r.shown(key) + ", which the clocks " + (instants.empty() ? "skip" : "show twice"),
+              "a time with its UTC offset: +02:00 in summer, +01:00 in winter");
+    return false;
+  }
+
   void read_shift(TableReader& r) {
     Shift& shift = d_.roster.emplace_back();
     people_.reference(r, required("person"), shift.person);
     sites_.reference(r, required("site"), shift.site);
-    const bool begins = r.moment(required("from"), shift.from);
-    if (!r.moment(required("until"), shift.until) || !begins) return;
+    const bool begins = read_shift_time(r, "from", shift.site, shift.from);
+    if (!read_shift_time(r, "until", shift.site, shift.until) || !begins) return;
     if (shift.until <= shift.from || shift.until - shift.from > shift_max) {
       r.problem("until", moment_text(shift.until),
                 "after from, " + moment_text(shift.from) + ", and at most a day after it");
@@ -491,11 +554,12 @@ class DirectoryReader {
   Names<CalendarId> calendars_{"[[calendar]]"};
   Names<GroupId> groups_{"[[group]]"};
   Names<EstablishmentId> establishments_{"[[establishment]]"};
-  Names<PersonId> people_{"[[person]]"};
+  PersonNames people_;
   Names<KeyId> keys_{"[[key]]"};
   Once once_;
   std::set<std::string, std::less<>> agreements_;
   std::set<PersonId> readers_;
+  std::map<SiteId, std::string> zones_;  ///< filled at the first local time
   std::map<PersonId, std::vector<Shift>> shifts_;
 };
 

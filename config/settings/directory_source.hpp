@@ -27,10 +27,19 @@ struct SourceTables {
   }
 };
 
+/// A time of a [[shift]] that was written with a UTC offset.
+struct ShiftOffset {
+  std::size_t shift = 0;
+  const char* key = "";
+  UtcTime at;
+  Millis written;
+};
+
 struct DirectorySource {
   Directory directory;  ///< not normalised
   SourceTables areas, entities, sites, calendars, groups, establishments, agreements, people, keys,
       protocols, engines, shifts;
+  std::vector<ShiftOffset> shift_offsets;
 };
 
 /// Reads all of `problems.file()` that can be read.

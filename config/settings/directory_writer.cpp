@@ -1,4 +1,6 @@
 // write_directory(): ids become names again.
+#include <map>
+
 #include "config/settings/directory_file.hpp"
 #include "config/settings/toml_writer.hpp"
 
@@ -24,6 +26,17 @@ std::vector<std::string> names_in(const Directory& d, const std::vector<Id>& ids
   std::vector<std::string> names;
   for (const Id id : ids) names.push_back(name_or_empty((d.*find)(id)));
   return names;
+}
+
+/// How keys and shifts name each person.
+std::map<PersonId, std::string> person_references(const Directory& d) {
+  std::map<std::string_view, int> bearers;
+  for (const Person& person : d.people) ++bearers[person.name];
+  std::map<PersonId, std::string> references;
+  for (const Person& p : d.people) {
+    references[p.id] = bearers[p.name] > 1 ? p.name + " (" + p.rpps + ')' : p.name;
+  }
+  return references;
 }
 
 void write_areas(TomlWriter& out, const Directory& d) {
@@ -162,9 +175,10 @@ void write_people(TomlWriter& out, const Directory& d) {
     out.list_if("skills", names_of(person.skills));
     write_privileges(out, person);
   }
+  auto references = person_references(d);
   for (const vigie::Key& key : d.keys) {
     out.item("key").number("id", key.id.value).text("key", text_of(key.key));
-    out.text_if("person", name_or_empty(d.person(key.person)));
+    out.text_if("person", references[key.person]);
     out.text_if("node", name_or_empty(d.site(key.node)));
     if (key.concentrator) out.boolean("concentrator", true);
     if (key.role != Role::none) out.text("role", name_of(key.role));
@@ -199,8 +213,9 @@ void write_engines(TomlWriter& out, const Directory& d) {
 }
 
 void write_roster(TomlWriter& out, const Directory& d) {
+  auto references = person_references(d);
   for (const Shift& shift : d.roster) {
-    out.item("shift").text("person", name_or_empty(d.person(shift.person)));
+    out.item("shift").text("person", references[shift.person]);
     out.text("site", name_or_empty(d.site(shift.site)));
     out.moment("from", shift.from).moment("until", shift.until);
   }

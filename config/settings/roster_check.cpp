@@ -6,98 +6,120 @@
 #include <numeric>
 #include <set>
 
+#include "config/settings/centre_zones.hpp"
+#include "config/settings/directory_source.hpp"
 #include "config/settings/values.hpp"
+#include "messages/calendar/local_time.hpp"
 
 namespace vigie::settings {
 namespace {
 
-/// Of his working hours, how many a radiologist may guard (G4 charter, version 4).
-constexpr std::int64_t share_max_percent = 20;
+struct GuardedMonth {
+  std::chrono::year_month which;
+  std::size_t first = 0;  ///< shift
+  std::size_t count = 0;
+  Millis guarded;
+};
 
-class RosterChecker {
- public:
-  RosterChecker(const DirectorySource& source, Problems& warnings)
-      : s_(source), roster_(source.directory.roster), warnings_(warnings) {}
-
-  void check() {
-    check_posts();
-    std::map<PersonId, std::vector<std::size_t>> shifts;
-    for (std::size_t i = 0; i < roster_.size(); ++i) shifts[roster_[i].person].push_back(i);
-    for (const Person& person : s_.directory.people) check_share(person, shifts[person.id]);
+std::map<PersonId, std::vector<GuardedMonth>> guarded_months(const std::vector<Shift>& roster) {
+  std::map<PersonId, std::vector<GuardedMonth>> all;
+  for (std::size_t i = 0; i < roster.size(); ++i) {
+    const std::chrono::sys_days day{std::chrono::days{roster[i].from.value / (24_h).value}};
+    const std::chrono::year_month_day date{day};
+    const std::chrono::year_month which = date.year() / date.month();
+    std::vector<GuardedMonth>& months = all[roster[i].person];
+    auto at = std::ranges::find(months, which, &GuardedMonth::which);
+    if (at == months.end()) at = months.insert(months.end(), {which, i, 0, {}});
+    ++at->count;
+    at->guarded = at->guarded + (roster[i].until - roster[i].from);
   }
+  return all;
+}
 
- private:
-  void warn(std::size_t shift, const char* key, const std::string& was,
-            const std::string& wanted) const {
-    warnings_.add(s_.shifts.line(shift, key), "shift[" + std::to_string(shift + 1) + "]." + key,
-                  was, wanted);
-  }
-  /// Warns once for each shift that begins while all posts of its centre are taken.
-  void check_posts() const {
-    std::vector<std::size_t> order(roster_.size());
-    std::iota(order.begin(), order.end(), std::size_t{0});
-    std::ranges::stable_sort(order, {}, [&](std::size_t i) { return roster_[i].from; });
-    std::map<SiteId, std::multiset<UtcTime>> ends;
-    for (const std::size_t i : order) {
-      const Shift& shift = roster_[i];
-      std::multiset<UtcTime>& running = ends[shift.site];
-      running.erase(running.begin(), running.upper_bound(shift.from));
-      const auto site = std::ranges::find(s_.directory.sites, shift.site, &Site::id);
-      if (running.size() >= site->posts) {
-        warn(i, "site",
-             in_quotes(site->name) + ", where " + std::to_string(running.size()) +
-                 " are on guard at " + moment_text(shift.from),
-             "a centre with a post left: it has " + std::to_string(site->posts));
-      }
-      running.insert(shift.until);
-    }
-  }
+const Site& site_of_shift(const Directory& directory, std::size_t shift) {
+  return *std::ranges::find(directory.sites, directory.roster[shift].site, &Site::id);
+}
 
-  struct Month {
-    std::chrono::year_month which;
-    std::size_t first = 0;  ///< shift
-    std::size_t count = 0;
-    Millis guarded;
-  };
-  std::vector<Month> months_of(const std::vector<std::size_t>& shifts) const {
-    std::vector<Month> months;
-    for (const std::size_t i : shifts) {
-      const std::chrono::sys_days day{std::chrono::days{roster_[i].from.value / (24_h).value}};
-      const std::chrono::year_month_day date{day};
-      const std::chrono::year_month which = date.year() / date.month();
-      auto at = std::ranges::find(months, which, &Month::which);
-      if (at == months.end()) at = months.insert(months.end(), {which, i, 0, {}});
-      ++at->count;
-      at->guarded = at->guarded + (roster_[i].until - roster_[i].from);
-    }
-    return months;
-  }
+void warn_of_shift(const DirectorySource& source, Problems& warnings, std::size_t shift,
+                   const char* key, const std::string& was, const std::string& wanted) {
+  warnings.add(source.shifts.line(shift, key), "shift[" + std::to_string(shift + 1) + "]." + key,
+               was, wanted);
+}
 
-  void check_share(const Person& who, const std::vector<std::size_t>& shifts) {
-    if (who.home_hours == 0) return;
-    for (const Month& month : months_of(shifts)) {
+/// "2027-04-10 18:00"
+std::string minute_text(UtcTime at, Millis ahead) {
+  return moment_text(at + ahead).substr(0, 16).replace(10, 1, " ");
+}
+
+}  // namespace
+
+std::vector<CrowdedShift> crowded_shifts(const Directory& directory) {
+  const std::vector<Shift>& roster = directory.roster;
+  std::vector<std::size_t> order(roster.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::ranges::stable_sort(order, {}, [&](std::size_t i) { return roster[i].from; });
+  std::map<SiteId, std::multiset<UtcTime>> ends;
+  std::vector<CrowdedShift> crowded;
+  for (const std::size_t i : order) {
+    std::multiset<UtcTime>& running = ends[roster[i].site];
+    running.erase(running.begin(), running.upper_bound(roster[i].from));
+    if (running.size() >= site_of_shift(directory, i).posts) crowded.push_back({i, running.size()});
+    running.insert(roster[i].until);
+  }
+  return crowded;
+}
+
+std::vector<HeavyMonth> heavy_months(const Directory& directory) {
+  auto months = guarded_months(directory.roster);
+  std::vector<HeavyMonth> heavy;
+  for (const Person& who : directory.people) {
+    if (who.home_hours == 0) continue;
+    for (const GuardedMonth& month : months[who.id]) {
       const auto last = std::chrono::sys_days{month.which / std::chrono::last};
       const auto days = (last - std::chrono::sys_days{month.which / 1}).count() + 1;
       const std::int64_t home = (1_h * who.home_hours).value * days / 7;
       const std::int64_t percent = 100 * month.guarded.value / (home + month.guarded.value);
-      if (percent <= share_max_percent) continue;
-      warn(month.first, "person",
-           in_quotes(who.name) + ", whose " + std::to_string(month.count) + " shifts make up " +
-               std::to_string(percent) + " % of their working hours in " +
-               date_text(roster_[month.first].from).substr(0, 7),
-           "at most " + std::to_string(share_max_percent) + " %");
+      if (percent > guard_share_max_percent) {
+        heavy.push_back({&who, month.first, month.count, percent});
+      }
     }
   }
-
-  const DirectorySource& s_;
-  const std::vector<Shift>& roster_;
-  Problems& warnings_;
-};
-
-}  // namespace
+  return heavy;
+}
 
 void check_roster(const DirectorySource& source, Problems& warnings) {
-  RosterChecker(source, warnings).check();
+  const Directory& d = source.directory;
+  for (const auto& [shift, on_guard] : crowded_shifts(d)) {
+    const Site& site = site_of_shift(d, shift);
+    warn_of_shift(source, warnings, shift, "site",
+                  in_quotes(site.name) + ", where " + std::to_string(on_guard) +
+                      " are on guard at " + moment_text(d.roster[shift].from),
+                  "a centre with a post left: it has " + std::to_string(site.posts));
+  }
+  for (const HeavyMonth& month : heavy_months(d)) {
+    warn_of_shift(source, warnings, month.first, "person",
+                  in_quotes(month.reader->name) + ", whose " + std::to_string(month.shifts) +
+                      " shifts make up " + std::to_string(month.percent) +
+                      " % of their working hours in " +
+                      date_text(d.roster[month.first].from).substr(0, 7),
+                  "at most " + std::to_string(guard_share_max_percent) + " %");
+  }
+}
+
+void check_shift_offsets(const DirectorySource& source, const ZoneOffset& offset_in,
+                         Problems& warnings) {
+  const Directory& d = source.directory;
+  const auto zones = centre_zones(d);
+  for (const auto& [shift, key, at, written] : source.shift_offsets) {
+    const std::string& zone = zones.at(d.roster[shift].site);
+    const auto ahead = offset_in(zone, at);
+    if (written == 0_ms || !ahead || *ahead == written) continue;
+    warn_of_shift(source, warnings, shift, key,
+                  minute_text(at, written) + calendar::offset_text(written) + ", which is " +
+                      minute_text(at, *ahead) + " at " + in_quotes(site_of_shift(d, shift).name),
+                  "the offset of " + zone + " on that date, " + calendar::offset_text(*ahead) +
+                      (zone == mainland_zone ? ", or none for local time" : ""));
+  }
 }
 
 }  // namespace vigie::settings

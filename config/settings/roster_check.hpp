@@ -1,13 +1,46 @@
-// What whoever plans the roster should see, by `vigie directory check`.
+// What the planner of a roster should see, in `vigie directory check` and before an import.
 #pragma once
 
-#include "config/settings/directory_source.hpp"
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "config/settings/problems.hpp"
+#include "messages/types/directory.hpp"
 
 namespace vigie::settings {
 
-/// Judges the [[shift]] tables, where sites, people and they themselves were read without a
-/// problem: more readers than posts (domain R6), and who guards for more than a fifth of his hours
-/// in a month (domain R11, G4 charter).
+struct DirectorySource;
+
+/// A shift that begins while all posts of its centre are taken (domain R6).
+struct CrowdedShift {
+  std::size_t shift = 0;  ///< its position in the roster
+  std::size_t on_guard = 0;
+};
+/// @param directory Need not be normalised, but has the centre of every shift.
+std::vector<CrowdedShift> crowded_shifts(const Directory& directory);
+
+/// Of their working hours, how many a radiologist may guard (domain R11, G4 charter, version 4).
+inline constexpr std::int64_t guard_share_max_percent = 20;
+/// A month in which a reader guards for more than that.
+struct HeavyMonth {
+  const Person* reader = nullptr;
+  std::size_t first = 0;  ///< the position of its first shift in the roster
+  std::size_t shifts = 0;
+  std::int64_t percent = 0;
+};
+std::vector<HeavyMonth> heavy_months(const Directory& directory);
+
+/// Warns of both, where sites, people and shifts were read without a problem.
 void check_roster(const DirectorySource& source, Problems& warnings);
+
+/// How far the clocks of a time zone are ahead of UTC at an instant. Nothing: the zone is unknown.
+using ZoneOffset = std::function<std::optional<Millis>(const std::string& zone, UtcTime at)>;
+/// Warns of each time of a shift whose UTC offset is neither zero nor its centre's on that date.
+void check_shift_offsets(const DirectorySource& source, const ZoneOffset& offset_in,
+                         Problems& warnings);
 
 }  // namespace vigie::settings

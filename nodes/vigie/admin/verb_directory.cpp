@@ -61,7 +61,7 @@ int tell_check(const Globals& globals, const settings::DirectoryCheck& found) {
 /// With what only the zones of this machine know.
 Result<settings::DirectoryCheck> check_all(const std::string& file) {
   const UtcTime utc = utc_now();
-  auto found = settings::check_directory(file, utc);
+  auto found = settings::check_directory(file, utc, zones::offset_at);
   if (!found || found->problems.any()) return found;
   Directory directory = found->directory;
   if (const auto zones = zones::expand_calendars(directory, utc); !zones) {

@@ -339,8 +339,8 @@ TEST_F(DirectoryCheckFile, AShiftThatCannotBeIsAProblem) {
             Said{"64: shift[2].from: got 2026-11-21T17:00:00Z"});
   EXPECT_EQ(wrong(replaced(shift_of("lecteur", "21"), "2026-11-22T06", "2026-11-22T18")),
             Said{"60: shift[1].until: got 2026-11-22T18:00:00Z"});
-  EXPECT_EQ(wrong(replaced(shift_of("lecteur", "21"), "18:00:00+01:00", "18:00:00")),
-            Said{"59: shift[1].from: got 2026-11-21T18:00:00"});
+  EXPECT_EQ(wrong(replaced(shift_of("lecteur", "21"), "11-21T18:00:00+01:00", "10-25T02:30:00")),
+            Said{"59: shift[1].from: got 2026-10-25T02:30:00, which the clocks show twice"});
   EXPECT_EQ(wrong(shift_of("chef", "21")), Said{"57: shift[1].person: got \"chef\""});
 }
 

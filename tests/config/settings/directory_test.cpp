@@ -232,7 +232,9 @@ TEST_F(DirectoryFile, IdsNamesAndNumbersAreUsedOnce) {
   const std::string line = "directory.toml:" + std::to_string(base_lines + 2);
   EXPECT_EQ(said(directory_base + again).substr(0, said(directory_base + again).find('\n')),
             line + ": person[2].id: got 101 again; allowed: each id of a [[person]] once");
-  EXPECT_NE(said(directory_base + again).find("person[2].name: got \"lecteur neuro\" again"),
+  const std::string namesake =
+      "[[person]]\nid = 102\nname = \"lecteur neuro\"\nroles = [\"support\"]\n";
+  EXPECT_NE(said(directory_base + namesake).find("person[2].name: got \"lecteur neuro\" again"),
             std::string::npos);
   EXPECT_NE(said(directory_base + again)
                 .find("person[2].rpps: got \"99900000001\" again; allowed: each once"),
