@@ -216,6 +216,17 @@ int leader_of(const Federation& f) {
   return -1;
 }
 
+/// Waits for a second in which an exam is completed, so that a long outage is measured whole.
+/// tests/bench/peers/failover.go does the same.
+bool flows_within(const Load& load, int seconds) {
+  for (int waited = 0; waited < seconds; ++waited) {
+    const std::uint64_t before = load.completed();
+    pause_for(1_s);
+    if (load.completed() > before) return true;
+  }
+  return false;
+}
+
 /// kill -9 of the leader under 100 exams a second, `rounds` times: the longest gap without an
 /// assignment, and what was lost.
 int failover(const Options& o, int signal) {
@@ -244,7 +255,8 @@ int failover(const Options& o, int signal) {
     } else {
       (*f)->signal(leader, signal);
     }
-    pause_for(3_s);
+    pause_for(2_s);
+    if (!flows_within(load, 60)) return fail("assignments did not resume within a minute");
     const Nanos gap = load.totals().longest_gap;
     gaps.push_back(static_cast<double>(gap) / 1e6);
     all.values.push_back(gap);

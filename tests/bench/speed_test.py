@@ -5,7 +5,10 @@ import importlib.util
 import os
 import subprocess
 import sys
+import tempfile
 import unittest
+import unittest.mock
+from xml.etree import ElementTree
 
 sys.dont_write_bytecode = True
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -46,6 +49,39 @@ class Speed(unittest.TestCase):
         del self.systems["vigie"]
         self.assertEqual(speed.ratios(self.systems), {})
         self.assertNotIn("Vigie", "\n".join(speed.speeds(self.systems)))
+
+    def measured(self):
+        """Three rounds on a file system that cannot force synchronous writes."""
+        def run(gap, doubles, **more):
+            kill = {"gap_ms": gap, "acked": 400, "lost": 0, "doubles": doubles}
+            return row(1000, 2.0, failover=kill, **more)
+        vigie = [run(gap, 0, floor_ms={"p50": 1.0, "p99": 1.5}) for gap in (20, 90, 30)]
+        nats, sitting = iter([run(6000, 1) for _ in range(3)]), unittest.mock.Mock()
+        sitting.vigie = vigie.__getitem__
+        sitting.peer = lambda name: next(nats) if name == "nats" else {"left_out": "no chattr"}
+        with unittest.mock.patch.object(speed, "tell"):
+            found = speed.measure_rounds(sitting, ["vigie", "nats", "nats-sync"], 3)
+        for system in found["systems"].values():
+            system["doubles"] = 0
+        return {"rounds": 3, "seconds": 5, "cores": 2, "busy": False, **found}
+
+    def test_a_row_that_cannot_be_measured_is_named_and_only_vigie_must_survive_a_kill_unharmed(self):
+        found = self.measured()
+        self.assertEqual(list(found["systems"]), ["vigie", "nats"])
+        self.assertIn("no chattr", found["left_out"]["nats-sync"])
+        self.assertEqual(speed.failovers(found)[2].split()[:3], ["Vigie", "30", "90"])
+        self.assertTrue(speed.is_accounted_for(found))
+        found["failover"]["vigie"]["lost"] = 1
+        self.assertFalse(speed.is_accounted_for(found))
+
+    def test_bars_are_proportional_to_the_figures(self):
+        with tempfile.TemporaryDirectory() as folder:
+            speed.write_charts(self.measured(), folder)
+            self.assertEqual(sorted(os.listdir(folder)), ["failover.svg", "latency.svg", "throughput.svg"])
+            chart = ElementTree.parse(os.path.join(folder, "throughput.svg"))
+        bars = chart.findall("{*}rect[@class='vigie']")
+        self.assertEqual([round(8 * int(bar.get("width")) / int(bars[-1].get("width"))) for bar in bars],
+                         [1, 2, 4, 8])
 
     def test_words_that_it_does_not_know_are_refused(self):
         for words in (["--only", "vigie,kafka"], ["--rounds", "0"], ["--seconds", "x"], ["more"]):

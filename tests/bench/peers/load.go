@@ -40,7 +40,7 @@ type crew struct {
 func (l *Load) crew() (*crew, error) {
 	c := &crew{load: l, noMore: make(chan struct{}), everybodyHome: make(chan struct{})}
 	for n := 0; n < nodes; n++ {
-		centre, err := l.peer.Connect(n)
+		centre, err := l.peer.Connect(n, 5*time.Second)
 		if err != nil {
 			return nil, err
 		}

@@ -1,14 +1,16 @@
 // Measures what people would use instead of a Vigie federation, by the same dispatch cycle as
 // vigie-bench: ops/docs/benchmarks.md. `ops/check speed` builds and runs it.
 //
-//	peers [--dir DIR] [--seconds S] [--outstanding N,N...] rabbitmq|nats
+//	peers [--dir DIR] [--seconds S] [--outstanding N,N...] [--failover] rabbitmq|nats|nats-sync
 //
 // It starts three nodes of the peer on 127.0.0.1, with their data below DIR (a real disk), and ends them
-// whatever happens to it. One JSON object on standard output.
+// whatever happens to it. One JSON object on standard output. Exit code 69: nats-sync, and the file
+// system cannot force synchronous writes; the object then has only `left_out`, which says why.
 package main
 
 import (
 	"encoding/json"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -27,7 +29,10 @@ type Peer interface {
 	// Begin starts the nodes and returns once the queue is on all of them.
 	Begin(servers *Servers) error
 	// Connect opens what one centre has for one run: its connection to that node.
-	Connect(node int) (Centre, error)
+	// timeout bounds each request, if the peer's client has to wait for one that may get no reply.
+	Connect(node int, timeout time.Duration) (Centre, error)
+	// Leader is the node that leads the queue.
+	Leader(servers *Servers) (int, error)
 }
 
 // Centre is one node's connection; what it hands out serves one goroutine each.
@@ -53,8 +58,10 @@ func main() {
 	parent := flag.String("dir", "/var/tmp", "folder on a real disk for the servers' data")
 	seconds := flag.Float64("seconds", 5, "measured each, after a warm-up of one second")
 	wanted := flag.String("outstanding", "1,16,64,256", "items under way at a time, one run each")
+	failover := flag.Bool("failover", false, "at the end, kill the leader and measure the outage")
 	flag.Parse()
-	peer := map[string]Peer{"rabbitmq": &rabbitmq{}, "nats": &natsServer{}}[flag.Arg(0)]
+	peer := map[string]Peer{
+		"rabbitmq": &rabbitmq{}, "nats": &natsServer{}, "nats-sync": &natsServer{isSynced: true}}[flag.Arg(0)]
 	var outstanding []int
 	for _, word := range strings.Split(*wanted, ",") {
 		n, err := strconv.Atoi(word)
@@ -64,7 +71,8 @@ func main() {
 		outstanding = append(outstanding, n)
 	}
 	if peer == nil || flag.NArg() != 1 || *seconds <= 0 {
-		fmt.Fprintln(os.Stderr, "usage: peers [--dir DIR] [--seconds S] [--outstanding N,N...] rabbitmq|nats")
+		fmt.Fprintln(os.Stderr,
+			"usage: peers [--dir DIR] [--seconds S] [--outstanding N,N...] [--failover] rabbitmq|nats|nats-sync")
 		os.Exit(64)
 	}
 
@@ -81,6 +89,14 @@ func main() {
 		os.Exit(130)
 	}()
 	row, err := measure(peer, servers, outstanding, time.Duration(*seconds*float64(time.Second)))
+	if errors.Is(err, ErrCannotSync) {
+		servers.End()
+		_ = json.NewEncoder(os.Stdout).Encode(map[string]string{"left_out": err.Error()})
+		os.Exit(69)
+	}
+	if err == nil && *failover {
+		row["failover"], err = Failover(peer, servers)
+	}
 	if err != nil {
 		err = fmt.Errorf("%s: %w\n%s", flag.Arg(0), err, servers.LastWords())
 	}

@@ -3,14 +3,19 @@ package main
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"time"
 
 	"github.com/nats-io/nats.go"
 )
 
-// natsServer is a JetStream work queue with three replicas. As it comes: writes are not synced.
-type natsServer struct{ ports []int }
+// natsServer is a JetStream work queue with three replicas. By default it does not sync its writes, and
+// version 2.9 has no setting for that, so isSynced has the file system force it.
+type natsServer struct {
+	isSynced bool
+	ports    []int
+}
 
 func (p *natsServer) url(node int) string { return fmt.Sprintf("nats://127.0.0.1:%d", p.ports[node]) }
 
@@ -24,6 +29,11 @@ func (p *natsServer) Begin(servers *Servers) (err error) {
 	}
 	for n := 0; n < nodes; n++ {
 		name := fmt.Sprintf("node%d", n)
+		if p.isSynced {
+			if err := MakeSyncedFolder(filepath.Join(servers.Dir, name)); err != nil {
+				return err
+			}
+		}
 		if err := servers.Write(name+".conf", fmt.Sprintf(`
 			server_name: %[1]s
 			listen: "127.0.0.1:%[2]d"
@@ -74,18 +84,37 @@ func (p *natsServer) makeQueue() error {
 	return nil
 }
 
-func (p *natsServer) Connect(node int) (Centre, error) {
+// Leader is the stream's. The consumer elects its own, which may be another node.
+func (p *natsServer) Leader(*Servers) (int, error) {
+	connection, err := nats.Connect(p.url(0))
+	if err != nil {
+		return 0, err
+	}
+	defer connection.Close()
+	stream, err := connection.JetStream()
+	if err != nil {
+		return 0, err
+	}
+	about, err := stream.StreamInfo("ROOM")
+	if err != nil {
+		return 0, err
+	}
+	return NodeNamedIn(about.Cluster.Leader)
+}
+
+func (p *natsServer) Connect(node int, timeout time.Duration) (Centre, error) {
 	connection, err := nats.Connect(p.url(node))
 	if err != nil {
 		return nil, err
 	}
-	stream, err := connection.JetStream()
-	return &natsCentre{connection, stream}, err
+	stream, err := connection.JetStream(nats.MaxWait(timeout))
+	return &natsCentre{connection, stream, timeout}, err
 }
 
 type natsCentre struct {
 	connection *nats.Conn
 	stream     nats.JetStreamContext
+	timeout    time.Duration
 }
 
 func (c *natsCentre) Version() string { return c.connection.ConnectedServerVersion() }
@@ -103,8 +132,12 @@ func (c *natsCentre) Reader() (func() (*Given, error), error) {
 	if err != nil {
 		return nil, err
 	}
+	poll := time.Second
+	if c.timeout < poll {
+		poll = c.timeout
+	}
 	return func() (*Given, error) {
-		messages, err := waiting.Fetch(1, nats.MaxWait(time.Second))
+		messages, err := waiting.Fetch(1, nats.MaxWait(poll))
 		if errors.Is(err, nats.ErrTimeout) || (err == nil && len(messages) == 0) {
 			return nil, nil
 		}

@@ -95,14 +95,30 @@ func (p *rabbitmq) withChannel(node int, do func(*amqp.Channel) error) error {
 	return do(channel)
 }
 
-func (p *rabbitmq) isEverywhere(dir string) error {
-	ask := exec.Command(rabbitmqPrograms+"rabbitmqctl", "--quiet", "--node", "node0@localhost", "list_queues", "online")
+func (p *rabbitmq) queueColumn(dir, column string) (string, error) {
+	ask := exec.Command(rabbitmqPrograms+"rabbitmqctl", "--quiet", "--node", "node0@localhost", "list_queues", column)
 	ask.Env = append(os.Environ(), p.environment(dir, 0)...)
 	said, err := ask.CombinedOutput()
 	if err != nil {
-		return fmt.Errorf("rabbitmqctl: %w: %s", err, said)
+		return "", fmt.Errorf("rabbitmqctl: %w: %s", err, said)
 	}
-	if strings.Count(string(said), "@localhost") != nodes {
+	return string(said), nil
+}
+
+func (p *rabbitmq) Leader(servers *Servers) (int, error) {
+	said, err := p.queueColumn(servers.Dir, "leader")
+	if err != nil {
+		return 0, err
+	}
+	return NodeNamedIn(said)
+}
+
+func (p *rabbitmq) isEverywhere(dir string) error {
+	said, err := p.queueColumn(dir, "online")
+	if err != nil {
+		return err
+	}
+	if strings.Count(said, "@localhost") != nodes {
 		return fmt.Errorf("the queue is not on all nodes: %s", said)
 	}
 	return nil
@@ -112,7 +128,8 @@ func (p *rabbitmq) dial(node int) (*amqp.Connection, error) {
 	return amqp.Dial(fmt.Sprintf("amqp://guest:guest@127.0.0.1:%d/", p.ports[node]))
 }
 
-func (p *rabbitmq) Connect(node int) (Centre, error) {
+// Connect needs no timeout: a node repeats its clients' requests to the next leader by itself.
+func (p *rabbitmq) Connect(node int, _ time.Duration) (Centre, error) {
 	submitters, err := p.dial(node)
 	if err != nil {
 		return nil, err

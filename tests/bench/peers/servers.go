@@ -65,6 +65,19 @@ func (s *Servers) Start(name string, node bool, environment []string, argv ...st
 	return nil
 }
 
+// Kill sends SIGKILL to one node.
+func (s *Servers) Kill(node int) error { return syscall.Kill(s.nodes[node], syscall.SIGKILL) }
+
+// NodeNamedIn finds a node's name in a server's reply.
+func NodeNamedIn(reply string) (int, error) {
+	for n := 0; n < nodes; n++ {
+		if strings.Contains(reply, fmt.Sprintf("node%d", n)) {
+			return n, nil
+		}
+	}
+	return 0, fmt.Errorf("no leader in %q", reply)
+}
+
 // End kills the servers, which have nothing to save, and removes their data.
 func (s *Servers) End() {
 	s.mutex.Lock()
