@@ -148,6 +148,28 @@ TEST_F(SearchIndexTest, HasOneOutcomeForEachExamUntilItIsErased) {
   EXPECT_EQ(index->entry({3})->archived_at, LogIndex{5});
 }
 
+TEST_F(SearchIndexTest, KnowsAHospitalsErasedExamsDuringAndAfterTheErasure) {
+  const auto erased = [&](FedTime from, FedTime until) {
+    Ids ids;
+    EXPECT_TRUE(index->scan_erased(
+        {1}, from, until, [&](const search::Position& at) { ids.push_back(at.exam.value); }));
+    std::ranges::sort(ids);
+    return ids;
+  };
+  archive(exam_of(1, "Roux"), true);
+  archive(exam_of(2, "Roux"));
+  archive(exam_of(3, "Roux", 2));
+  archive(exam_of(4, "Roux"));
+  settle();
+  EXPECT_EQ(erased({}, {9000}), (Ids{1}));
+  forgotten = {{3}, {}, {}, {9}};
+  aim();
+  EXPECT_EQ(erased({}, {9000}), (Ids{1, 2}));
+  settle();
+  EXPECT_EQ(erased({}, {9000}), (Ids{1, 2}));
+  EXPECT_EQ(erased({1000}, {2000}), (Ids{1}));
+}
+
 TEST_F(SearchIndexTest, IsIncompleteUntilItHasReadTheArchiveAndContinuesAfterARestart) {
   for (std::uint64_t id = 1; id <= 300; ++id) archive(exam_of(id, "Roux"));
   EXPECT_FALSE(index->progress().is_complete()) << "before it knows the room";

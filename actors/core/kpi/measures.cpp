@@ -94,7 +94,8 @@ void Measures::count(const room::State& state, std::span<const Event> entry, con
   if (!exam || exam->parent) return;  // a reading once more is not its hospital's
   switch (event.kind) {
     case EventKind::request_submitted:
-      return requested(*exam);
+      if (!was_in_local_room(*exam)) requested(*exam);  // an import repeats this event
+      return;
     case EventKind::order_linked:
       return joined(*exam, entry);
     case EventKind::regulation_claimed:
@@ -109,8 +110,9 @@ void Measures::count(const room::State& state, std::span<const Event> entry, con
       return read(*exam);
     case EventKind::exam_imported:
       return imported(state, *exam, event);
-    default:
-      return delivered(*exam, event.at);
+    default:  // the hospital may have had the report from a local room already
+      return delivered(*exam,
+                       was_in_local_room(*exam) ? first_time_of(*exam, event.kind) : event.at);
   }
 }
 

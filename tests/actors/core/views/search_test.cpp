@@ -412,6 +412,19 @@ TEST_F(Search, AnIncompleteIndexIsReported) {
   EXPECT_EQ(look_up(p_head, "ORD-7").error().code, Errc::busy);
 }
 
+TEST_F(Search, AnExamIsFoundByTheNumberThatItHadInALocalRoom) {
+  const ExamId exam = close(order("ORD-1", "Roux", 1));
+  const ExamId local = make_exam_id(marseille, local_sequence_bit | 40'000);
+  Exam joined;
+  ASSERT_TRUE(room::from_canonical(night.archive.front().bytes, joined));
+  joined.local.numbers = {local};
+  night.archive.front().bytes = room::canonical_bytes(joined);
+  const std::string number = exam_number(night.room.directory(), local);
+  EXPECT_EQ(found(p_head, {{"text", number}}), Texts{"ORD-1"});
+  EXPECT_EQ(look_up(p_requester, number).value().id, exam);
+  EXPECT_EQ(look_up(p_requester_edouard, number).error().code, Errc::unknown_exam);
+}
+
 TEST_F(Search, AClosedExamIsReadByEitherNumberUntilItIsErased) {
   const ExamId exam = close(order("ORD-1", "Roux", 1));
   const Texts names = {exam_number(night.room.directory(), exam), "ORD-1"};

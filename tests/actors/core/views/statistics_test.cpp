@@ -41,11 +41,17 @@ struct OutcomeIndex final : Index {
                           const std::function<bool(ExamId, EstablishmentId)>&) override {
     return {};
   }
+  Result<void> scan_erased(EstablishmentId, FedTime, FedTime,
+                           const std::function<void(const Position&)>& visit) override {
+    for (const Position& at : erased) visit(at);
+    return {};
+  }
   Progress progress() const override { return read; }
 
   const Night& night;
   Progress read;
   bool is_broken = false;
+  std::vector<Position> erased;
 };
 
 class StatisticsQuery : public ::testing::Test {
@@ -162,6 +168,44 @@ TEST_F(StatisticsQuery, SaysThatItIsIncompleteWhileTheIndexIsBuiltOrDamaged) {
   index.read = {};
   index.is_broken = true;
   EXPECT_EQ(dumped(p_head, "/complete"), "false");
+}
+
+TEST_F(StatisticsQuery, TheServiceFiguresCountCriticalResultsIncidentsAndErasedExams) {
+  const auto critical = [&] {
+    const ExamId exam = report(1_min);
+    night.acknowledge(exam);
+    const ReviseReport addendum{exam, {++reports}, ReportKind::addendum, "text", "HSA"};
+    EXPECT_EQ(night.read(p_anne).say(addendum).code, Errc::ok);
+    return exam;
+  };
+  for (const Millis wait : {15_min, 15_min + 1_ms}) {
+    const ExamId exam = critical();
+    night.pass(wait);
+    EXPECT_EQ(night.requester().say(AckCritical{{exam, {}}}).code, Errc::ok);
+  }
+  const CloseTask phoned{critical(), TaskKind::critical_result, "told by phone"};
+  EXPECT_EQ(night.head().say(phoned).code, Errc::ok);
+  critical();
+  const ExamId rejected = report(1_min);
+  night.acknowledge(rejected, DeliveryOutcome::failed);
+  night.read(p_anne).say(ReviseReport{rejected, {++reports}, ReportKind::correction, "text"});
+  night.pass(6_min);
+  night.submit(lyon, night.request(edouard, "E"), "MSG-E");
+  index.erased = {{night.at, {1}}, {night.at - 48_h, {2}}};
+
+  const std::string timone_service = two_days + R"(,"hospital":"timone","service":true)";
+  EXPECT_EQ(dumped(p_head, "/service/critical", timone_service),
+            R"({"exams":4,"target_seconds":900,"acknowledged_in_time":1,"acknowledged_late":1,)"
+            R"("closed":1,"pending":1})");
+  EXPECT_EQ(dumped(p_head, "/service/incidents", timone_service),
+            R"({"no_reader":0,"reader_lost":0,"unregulated":0,"worked_alone":0,"late_report":0,)"
+            R"("corrected":1,"withdrawn":0,"delivery_failed":1,"delivery_delayed":1})");
+  EXPECT_EQ(dumped(p_head, "/service/with_incident", timone_service), "1");
+  EXPECT_EQ(dumped(p_head, "/service/modalities", timone_service),
+            R"([{"modality":"CT","requests":5}])");
+  EXPECT_EQ(dumped(p_head, "/service/erased", timone_service), "1");
+  EXPECT_EQ(ask(p_requester_edouard, timone_service).error().code, Errc::unauthorised);
+  EXPECT_EQ(ask(p_agency, two_days + R"(,"service":true)").error().code, Errc::bad_value);
 }
 
 TEST_F(StatisticsQuery, ABadArgumentIsRefusedByName) {

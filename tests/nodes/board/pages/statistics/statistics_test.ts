@@ -4,7 +4,7 @@ import test from 'node:test';
 import type {StatisticsReply} from 'pages/common/api_types';
 import {csvOf} from 'pages/statistics/csv';
 import {durationText, exportOf, figuresOf} from 'pages/statistics/figures';
-import {periodOf, problemOf} from 'pages/statistics/period';
+import {monthsUpTo, monthText, periodOf, problemOf} from 'pages/statistics/period';
 
 test('a French file has a byte order mark, semicolons and decimal commas', () => {
   const rows = [['Hôpital "Nord"; B', 12, 7.5, null, '<5', '2026-03-01']];
@@ -106,4 +106,10 @@ test('a masked count is exported as such, and has no bar', () => {
     '2026-03-01',
     'Europe/Paris',
   ]);
+});
+
+test('the months of the report run back over the new year', () => {
+  assert.deepEqual(monthsUpTo('2027-01-31', 3), ['2027-01', '2026-12', '2026-11']);
+  assert.equal(monthText('2026-12', 'fr'), 'décembre 2026');
+  assert.equal(monthText('soon', 'fr'), 'soon');
 });
