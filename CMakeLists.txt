@@ -319,6 +319,7 @@ vigie_script_test(e2e/bench tests/e2e/bench_test.py LABEL e2e TIMEOUT 240 ALONE 
 vigie_script_test(e2e/audit tests/e2e/audit_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/journal tests/e2e/journal_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/backup tests/e2e/backup_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/export tests/e2e/export_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/erasure tests/e2e/erasure_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/released tests/e2e/released_test.py LABEL e2e TIMEOUT 60 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/measures tests/e2e/measures_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")

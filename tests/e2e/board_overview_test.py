@@ -8,6 +8,7 @@ import os
 import re
 import shlex
 import sys
+import zoneinfo
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
@@ -152,10 +153,24 @@ class Overview(demo.Case):
         self.assertEqual([row["Signés"] for row in rows], ["0", "1", "0", "0"])
         self.open(HEAD, f"#statistics?{self.days}&hospital=ch-pau")
         self.browser.reads("Aucune demande sur cette période", TIMEOUT)
+        self.check_service_report_page()
         self.open(AGENCY, "")
         self.sees("[data-region=statistics-totals]")
         self.assertRegex(self.browser.shown(), r"Demandes\s+<5")
         self.assertEqual(self.browser.complaints(), [])
+
+    def check_service_report_page(self):
+        month = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Paris")).strftime("%Y-%m")
+        self.open(HOSPITAL, "#statistics")
+        self.browser.reads("Rapport mensuel", TIMEOUT)
+        self.browser.find("Rapport mensuel", "a").click()
+        self.browser.reads("Résultats critiques", TIMEOUT)
+        self.open(HOSPITAL, f"#statistics/report?hospital=ch-gap&month={month}")
+        self.browser.reads("le mois n’est pas terminé", TIMEOUT)
+        self.browser.find("Télécharger (XLSX)", "a").click()
+        demo.wait_until("the workbook", lambda: glob.glob(self.nodes.path("rapport-ch-gap-*.xlsx")), TIMEOUT)
+        for person in (HOSPITAL, SUPPORT, AGENCY):
+            self.assertEqual(self.refusal(person, "service-report?hospital=ch-pau").status, 403)
 
 
 if __name__ == "__main__":
