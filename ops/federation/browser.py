@@ -10,6 +10,8 @@ from . import Trouble, wait_until
 #: These options stop Chromium from contacting Google's servers at each start.
 QUIET = ("--disable-gpu", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync")
+#: Debian's script of that name does not exec the program, which would then outlive its driver.
+HEADLESS_SHELL = "/usr/lib/chromium/chromium-headless-shell"
 
 
 class Browser:
@@ -30,7 +32,7 @@ class Browser:
         full = full or os.environ.get("VIGIE_BROWSER") == "full"
         if full:
             options.add_argument("--headless=new")
-        options.binary_location = shutil.which("chromium" if full else "chromium-headless-shell") or ""
+        options.binary_location = (shutil.which("chromium") or "") if full else HEADLESS_SHELL
         options.set_capability("goog:loggingPrefs", {"browser": "ALL"})
         service = Service(shutil.which("chromedriver") or "chromedriver")
         self.driver: Any = webdriver.Chrome(service=service, options=options)
