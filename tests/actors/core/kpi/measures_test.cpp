@@ -1,6 +1,8 @@
 // The figures of a short night, counted by hand; and what they must be whatever is sent.
 #include "actors/core/kpi/measures.hpp"
 
+#include "actors/core/kpi/outcome.hpp"
+#include "actors/core/room/local_room.hpp"
 #include "tests/actors/core/room/random_night.hpp"
 
 namespace vigie::kpi {
@@ -484,6 +486,54 @@ TEST(Measures, GoOnFromASnapshotWithoutCountingTwice) {
   const Presence presence = restarted.presence(night.room.now()).at(bordeaux);
   EXPECT_EQ(presence, (Presence{60_s, 60_s})) << "H3 is in his hand";
   EXPECT_EQ(night.state(in_hand), ExamState::reading);
+}
+
+TEST(Measures, AnImportedExamCountsOnceWithItsOriginalTimes) {
+  Measured m;
+  const ExamId known = m.night.submit("known");
+  m.take();
+  Night local;
+  local.room = room::Room();
+  const auto founding =
+      room::local_founding(m.night.room.state(), marseille, room::test::begin.value);
+  ASSERT_EQ(local.node(marseille, founding).code, Errc::ok);
+  Actor& mia = local.read(p_mia);
+  std::vector<ExamId> exams;
+  for (const char* number : {"new", "known"}) {
+    exams.push_back(local.being_read(number, mia));
+    local.pass(5_min);
+    ASSERT_EQ(mia.sign(exams.back(), exams.size()).code, Errc::ok);
+    local.acknowledge(exams.back());
+  }
+  exams.push_back(local.submit("waiting"));
+  m.night.at = local.at = local.at + 1_h;
+  const auto import_all = [&] {
+    ASSERT_EQ(local.node(marseille, MoveExams{exams}).code, Errc::ok);
+    ImportExams command;
+    for (const ExamId id : exams)
+      command.records.push_back(room::export_exam(local.room.state(), id).record);
+    ASSERT_EQ(m.night.node(marseille, command).code, Errc::ok);
+    m.take();
+  };
+  import_all();
+  const Figures first = m.figures();
+  EXPECT_EQ(first.establishments.at(timone).requests, 3u);
+  EXPECT_EQ(first.establishments.at(timone).reports, 2u);
+  EXPECT_EQ(first.flows.at({marseille, marseille}), 2u);
+  EXPECT_EQ(first.totals.of(Span::ready_to_signed)[2], of({5_min, 5_min}));
+  EXPECT_EQ(first.totals.of(Span::first_image_to_report)[2], of({5_min, 5_min}));
+  for (const ExamId id : {exams[0], known}) {
+    const Outcome outcome = outcome_of(m.night.exam(id)).value();
+    EXPECT_EQ(outcome.signed_at - outcome.first_image_at, 5_min);
+    EXPECT_TRUE(outcome.incidents.contains(Incident::worked_alone));
+  }
+
+  m.measures.begin(m.night.room.state());
+  ASSERT_EQ(mia.say(ReviseReport{exams[0], {9}, ReportKind::addendum, "and a nodule"}).code,
+            Errc::ok);
+  import_all();
+  EXPECT_EQ(m.night.exam(exams[0]).reports.size(), 2u);
+  EXPECT_EQ(m.figures(), first);
 }
 
 }  // namespace
