@@ -16,9 +16,10 @@ namespace vigie::cli {
 namespace {
 
 struct ServiceReportFlags {
-  std::string hospital, month, file, language_code = "fr";
+  std::string hospital, month, file;
+  bool is_english = false;
 
-  Language language() const { return language_code == "fr" ? Language::french : Language::english; }
+  Language language() const { return is_english ? Language::english : Language::french; }
 };
 
 std::string report_cell_text(const sheets::Value& cell, Language language) {
@@ -108,8 +109,7 @@ void add_service_report(CLI::App& app, Globals& globals, int& code) {
   verb->add_option("--month", flags->month,
                    "such as 2027-01 (default: the last month that has ended)");
   verb->add_option("--to", flags->file, "a .csv or .xlsx file to create (exit 73 if it exists)");
-  verb->add_option("--language", flags->language_code, "fr or en (default: fr)")
-      ->check(CLI::IsMember({"fr", "en"}));
+  verb->add_flag("--english", flags->is_english, "write English instead of French");
   verb->callback([&globals, &code, flags] { code = run_service_report(globals, *flags); });
 }
 
