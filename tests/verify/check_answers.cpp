@@ -117,6 +117,10 @@ class Answers {
                         entry.request == a.name.request && entry.content == sent.content;
     if (itself || !a.duplicate || a.command != "submit") return itself;
     // The order had come before, by another door or in another message.
+    const auto is_it = [&](const ExamRecord& exam) {
+      return exam.import == a.index && exam.order == sent.orders.front();
+    };
+    if (std::ranges::any_of(journals_.local_exams(), is_it)) return true;
     const auto found = journals_.submits().find(a.index);
     if (found == journals_.submits().end()) return false;
     for (const std::uint64_t order : found->second) {
@@ -251,6 +255,9 @@ std::uint64_t count_exams(const Journals& journals, const History& history) {
     for (const std::uint64_t order : list) {
       if (!refused.contains(order)) orders.insert(order);
     }
+  }
+  for (const ExamRecord& exam : journals.local_exams()) {
+    if (!exam.number.empty()) orders.insert(exam.order);
   }
   // Hospitals' own orders are in the log even when no client ever saw their exams.
   return std::max<std::uint64_t>(exams.size(), orders.size());

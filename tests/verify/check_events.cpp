@@ -2,6 +2,7 @@
 #include <map>
 #include <tuple>
 
+#include "messages/types/exam_number.hpp"
 #include "tests/verify/checks.hpp"
 
 namespace vigie::verify {
@@ -57,12 +58,14 @@ std::vector<std::string_view> makers_of(EventKind kind) {
       return {"note_study"};
     case EventKind::study_dismissed:
       return {"settle_study"};
+    case EventKind::exam_imported:
+      return {"import_exams"};
     case EventKind::site_set:
       return {"set_site"};
     case EventKind::session_attached:
       return {"attach"};
     case EventKind::directory_applied:
-      return {"apply_directory", "change_site"};
+      return {"apply_directory", "change_site", "publish_roster"};
     case EventKind::read_declined:
       return {"decline_offer"};
     default:
@@ -98,11 +101,15 @@ class Events {
     }
     const Entry* entry = journals_.entry(e.index);
     const auto makers = makers_of(e.kind);
-    if (!entry || e.view || makers.empty()) return;
-    if (std::find(makers.begin(), makers.end(), entry->command) == makers.end()) {
+    if (!entry || e.view || makers.empty() || entry->command == "import_exams") return;
+    const auto makes_it = [&](std::string_view command) {
+      return std::ranges::count(makers, command) > 0;
+    };
+    if (!makes_it(entry->command) && std::ranges::none_of(entry->steps, makes_it)) {
       differ("event_differs", e, "comes of a " + std::string{entry->command});
     }
-    if (e.kind == EventKind::report_validated && entry->exam != e.exam) {
+    if (e.kind == EventKind::report_validated && entry->exam != e.exam &&
+        !is_local_exam(entry->exam)) {
       differ("event_differs", e, "is of another exam than its entry");
     }
   }

@@ -110,6 +110,10 @@ class HospitalSide {
     auto& numbers = numbers_of_[door];
     if (numbers.empty()) {
       for (const auto& [exam, texts] : texts_) numbers[exam_number(door, exam)].push_back(exam);
+      for (const ExamRecord& exam : journals_.local_exams()) {
+        auto& known = numbers[exam_number(door, exam.exam)];
+        if (known.empty()) known.push_back(exam.exam);
+      }
     }
     const auto found = numbers.find(number);
     return found == numbers.end() ? std::vector<ExamId>{} : found->second;
@@ -129,10 +133,11 @@ class HospitalSide {
     if (!preliminary && r.status != "F" && r.status != "C") {
       return wrong("report", "OBR-25 is " + r.status);
     }
-    bool any = false, known = false;
+    bool any = false, known = is_from_local_room(r, exams, any);
     for (const ExamId exam : exams) {
       for (const ReportText* text : texts_[exam]) {
-        if (text->preliminary != preliminary || !may_be_current(*text)) continue;
+        const bool is_ahead = preliminary && text->was_stored;  // of its forwarding
+        if (!is_ahead && (text->preliminary != preliminary || !may_be_current(*text))) continue;
         any = true;
         if (!says(r, *text)) continue;
         known = true;
@@ -143,6 +148,37 @@ class HospitalSide {
     if (known || is_replacement(r, exams)) return;
     if (any) return wrong("report_text", r.exam + " was signed with another text");
     if (complete) wrong("report_unsigned", "nobody signed " + r.exam);
+  }
+
+  /// A local room's text may arrive as preliminary and as final, under either number of its exam.
+  /// @param has_texts Set if there was a text to compare with.
+  bool is_from_local_room(const HospitalReport& r, const std::vector<ExamId>& exams,
+                          bool& has_texts) {
+    bool is_found = false;
+    for (const ExamRecord& exam : journals_.local_exams()) {
+      if (exam.number != r.placer || !journals_.is_number_of(r.exam, exam)) continue;
+      for (const RecordedReport& report : exam.reports) {
+        has_texts = true;
+        const auto adds_to = [&](const RecordedReport& whole) {
+          return report.kind == ReportKind::addendum &&
+                 is_text_of(r, with_addendum(report.text, whole.text));
+        };
+        const bool is_withdrawal =
+            report.kind == ReportKind::withdrawal && is_withdrawal_of(r, report.text);
+        is_found = is_found || is_text_of(r, report.text) || is_withdrawal ||
+                   std::ranges::any_of(exam.reports, adds_to);
+      }
+    }
+    if (is_found && r.status != "P") delivered_.insert(exams.begin(), exams.end());
+    return is_found;
+  }
+
+  static std::string with_addendum(const std::string& addendum, const std::string& whole) {
+    return "ADDENDUM\n" + addendum + "\n\n" + whole;
+  }
+  static bool is_withdrawal_of(const HospitalReport& r, const std::string& reason) {
+    const std::string withdrawn = "COMPTE RENDU RETIRÉ";
+    return is_text_of(r, withdrawn) || is_text_of(r, withdrawn + " : " + reason);
   }
 
   /// After a withdrawal, the text signed for a child exam goes out as its parent's correction.
@@ -161,15 +197,12 @@ class HospitalSide {
   /// As hospitals get it: an addendum alone, or with the text that it adds to.
   bool says(const HospitalReport& r, const ReportText& text) const {
     if (is_text_of(r, text.text)) return true;
-    if (text.kind == ReportKind::withdrawal) {
-      const std::string withdrawn = "COMPTE RENDU RETIRÉ";
-      return is_text_of(r, withdrawn) || is_text_of(r, withdrawn + " : " + text.text);
-    }
+    if (text.kind == ReportKind::withdrawal) return is_withdrawal_of(r, text.text);
     if (text.kind != ReportKind::addendum) return false;
     const auto& all = texts_.at(text.exam);
     return std::any_of(all.begin(), all.end(), [&](const ReportText* whole) {
       if (whole->preliminary || whole->kind == ReportKind::addendum) return false;
-      return is_text_of(r, "ADDENDUM\n" + text.text + "\n\n" + whole->text);
+      return is_text_of(r, with_addendum(text.text, whole->text));
     });
   }
 

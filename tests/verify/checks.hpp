@@ -29,6 +29,11 @@ void check_holders(const History& history, Verdict& verdict);
 void check_reports(const Journals& journals, const History& history, const Reports& reports,
                    Verdict& verdict);
 
+/// What a local room acknowledged is in the shared room (I7), and its reports reached their
+/// hospitals as one final report (I15). Kinds: lost, double_assignment, two_finals, undelivered.
+void check_local_rooms(const Journals& journals, const History& history, const Reports& reports,
+                       Verdict& verdict);
+
 /// Exams that the evidence knows of.
 std::uint64_t count_exams(const Journals& journals, const History& history);
 

@@ -50,6 +50,7 @@ Verdict verify(const Evidence& evidence) {
   check_events(journals, history, verdict);
   check_holders(history, verdict);
   check_reports(journals, history, reports, verdict);
+  check_local_rooms(journals, history, reports, verdict);
   check_linearity(journals, history, verdict);
   verdict.exams = count_exams(journals, history);
   return verdict;

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "messages/types/limits.hpp"
+#include "messages/types/wire.hpp"
 #include "tests/verify/content.hpp"
 
 namespace vigie::verify {
@@ -52,10 +53,13 @@ const Names& kinds() {
   return names;
 }
 const Names& questions() {
-  static const Names names = {{"status", 1},     {"exams", 2},     {"exam", 3},    {"why", 4},
-                              {"readers", 5},    {"directory", 6}, {"roster", 7},  {"incidents", 8},
-                              {"aggregates", 9}, {"kept", 10},     {"search", 11}, {"audit", 12},
-                              {"patient", 13},   {"accounts", 14}, {"record", 15}};
+  static const Names names = [] {
+    Names all;
+    for (std::uint16_t i = 1; i <= static_cast<std::uint16_t>(query_kind_last); ++i) {
+      all.emplace(name_of(static_cast<QueryKind>(i)), i);
+    }
+    return all;
+  }();
   return names;
 }
 const Names& states() {
@@ -172,6 +176,7 @@ class FileReader {
     const std::int64_t t = f.signed_number("t");
     const std::string& client = f.text("client");
     const std::string& op = f.text("op");
+    (void)f.hex_or_none("room");
     auto& last = last_t_[client];
     if (t < last) throw std::runtime_error("t goes back");
     last = t;
@@ -378,14 +383,21 @@ void History::read(const std::string& path, Verdict& verdict) {
   std::ifstream in(path, std::ios::binary);
   if (!in) return verdict.add("history", path + ": cannot be read");
   files.push_back(path.substr(path.rfind('/') + 1));
-  FileReader reader{*this, static_cast<std::uint32_t>(files.size() - 1)};
+  std::map<std::uint64_t, FileReader> readers;  // by room; 0: the shared one
+  const auto reader_of = [&](std::uint64_t room) -> FileReader& {
+    if (room != 0 && !local_rooms[room]) local_rooms[room] = std::make_unique<History>();
+    History& history = room != 0 ? *local_rooms[room] : *this;
+    if (room != 0 && !readers.contains(room)) history.files = files;
+    return readers.try_emplace(room, history, static_cast<std::uint32_t>(files.size() - 1))
+        .first->second;
+  };
   std::string text;
   for (std::uint32_t number = 1; std::getline(in, text); ++number) {
     if (in.eof()) return;  // was being written when its client died
     const json parsed = json::parse(text, nullptr, false);
     try {
       if (parsed.is_discarded()) throw std::runtime_error("not JSON");
-      reader.line(parsed, number);
+      reader_of(Fields{parsed}.hex_or_none("room")).line(parsed, number);
     } catch (const std::runtime_error& error) {
       verdict.add("history",
                   at({static_cast<std::uint32_t>(files.size() - 1), number}) + ": " + error.what());

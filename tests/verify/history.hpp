@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -105,6 +107,8 @@ struct History {
   std::vector<EventLine> events;
   std::vector<LeaseLine> leases;
   std::vector<ReadLine> reads;
+  /// The lines that name a local room, by its id. Its log indexes and sessions are its own.
+  std::map<std::uint64_t, std::unique_ptr<History>> local_rooms;
 
   /// Appends a file's lines. What is wrong with it is a violation `history`, named by line.
   void read(const std::string& path, Verdict& verdict);

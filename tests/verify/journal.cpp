@@ -6,6 +6,8 @@
 #include <tuple>
 
 #include "messages/codec/proposal_codec.hpp"
+#include "messages/types/batch.hpp"
+#include "messages/types/exam_number.hpp"
 #include "messages/types/node/site_change.hpp"
 #include "tests/verify/content.hpp"
 #include "tests/verify/dump_reader.hpp"
@@ -124,6 +126,38 @@ void Journals::remember_records() {
   }
 }
 
+void Journals::remember_local_exams() {
+  std::map<std::pair<LogIndex, ExamId>, const ExamRecord*> imported;
+  for (const Node& node : nodes_) {
+    for (const ExamRecord& exam : node.records.imports) {
+      const Entry* chosen = entry(exam.import);
+      const bool is_in_log =
+          chosen && node.holds(exam.import) && chosen->term == node.term(exam.import);
+      if (is_in_log) imported.emplace(std::pair{exam.import, exam.exam}, &exam);
+    }
+  }
+  for (const auto& [place, exam] : imported) {
+    local_exams_.push_back(*exam);
+    orders_.try_emplace(exam->order, Order{exam->number, exam->establishment});
+    if (is_ended_unread(exam->state)) freed_orders_.insert(exam->order);
+  }
+  for (const ExamId exam : recorded()) {
+    if (!record(exam)->local.empty()) local_exams_.push_back(*record(exam));
+    if (!is_local_exam(exam)) submitted_.insert(record(exam)->order);
+  }
+}
+
+bool Journals::was_submitted(std::uint64_t order) const { return submitted_.contains(order); }
+
+/// Which shared exam an order became is not always known, so any shared number may be its own.
+bool Journals::is_number_of(const std::string& number, const ExamRecord& exam) const {
+  const std::string door = number.substr(0, number.find('-'));
+  const auto is = [&](ExamId id) { return exam_number(door, id) == number; };
+  if (is(exam.exam) || std::ranges::any_of(exam.local, is)) return true;
+  if (exam.copy_of) return is(exam.copy_of);
+  return exam.import && was_submitted(exam.order) && number.find("-U") == std::string::npos;
+}
+
 std::optional<FedTime> Journals::at(LogIndex i) const {
   if (base_.value != 1 || i.value == 0 || i.value > stamps_.size()) return {};
   return stamps_[i.value - 1];
@@ -140,6 +174,7 @@ void Journals::read(const std::vector<std::string>& paths, Verdict& verdict) {
                    [](const Node& a, const Node& b) { return a.site < b.site; });
   compare(verdict);
   remember_records();
+  remember_local_exams();
   FedTime latest;
   for (const Entry& e : entries_) stamps_.push_back(latest = std::max(latest, e.at));
   verdict.entries = entries_.size();
@@ -203,8 +238,9 @@ void Journals::read_one(const std::string& path, Verdict& verdict) {
         node.archive[{{little(body, 0)}, {little(body, 8)}}] = blake2b(body);
         break;
       case 'd':
+      case 'm':
       case 'x': {
-        const bool exam = (*frame)->tag == 'x';
+        const bool exam = (*frame)->tag != 'd';
         const auto taken = exam ? node.records.take_exam(body) : node.records.take_directory(body);
         if (!taken) return damaged(taken.error().what);
         break;
@@ -263,6 +299,13 @@ void Journals::decode(LogIndex index, Entry& entry, std::string_view payload) {
   // What a door kept, and files: the report that is in it.
   const auto* filed = std::get_if<FileReport>(&proposal->command);
   if (filed != nullptr) std::visit(take, filed->report);
+  if (const auto* batch = std::get_if<Batch>(&proposal->command)) {
+    for (const BatchStep& step : batch->steps) {
+      const Command command = command_of(step);
+      entry.steps.push_back(name_of(command));
+      remember(index, command);
+    }
+  }
   remember(index, proposal->command);
   proposals_.emplace(index, *proposal);
 }
@@ -274,6 +317,7 @@ void Journals::remember(LogIndex index, const Command& command) {
   if (const auto* submit = std::get_if<Submit>(&command)) {
     for (const Request& r : submit->requests) {
       submits_[index].push_back(order_of(r.key));
+      submitted_.insert(order_of(r.key));
       orders_.insert_or_assign(order_of(r.key), Order{r.key.number, r.establishment});
       if (r.modality == Modality::us) freed_orders_.insert(order_of(r.key));
     }
@@ -304,6 +348,9 @@ void Journals::remember(LogIndex index, const Command& command) {
     texts_.push_back({index, early->exam, early->report, true, early->text, false});
   } else if (const auto* more = std::get_if<ReviseReport>(&command)) {
     texts_.push_back({index, more->exam, more->report, false, more->text, false, more->kind});
+  } else if (const auto* filed = std::get_if<FileReport>(&command)) {
+    std::visit([&](const auto& report) { remember(index, Command{report}); }, filed->report);
+    texts_.back().was_stored = true;
   } else if (const auto* result = std::get_if<DeliveryResult>(&command)) {
     if (result->outcome == DeliveryOutcome::acked) {
       acked_.push_back({index, result->exam, result->version});

@@ -23,7 +23,8 @@ struct Entry {
   Term term;
   bool present = false;
   EntryKind kind = EntryKind::noop;
-  std::string_view command;  ///< static name; empty: none, or undecodable
+  std::string_view command;             ///< static name; empty: none, or undecodable
+  std::vector<std::string_view> steps;  ///< the commands of a batch
   FedTime at;
   SiteId door;
   SessionId session;
@@ -45,6 +46,7 @@ struct ReportText {
   std::string text;
   bool is_report = false;  ///< its exam's record says that it became a version of the report
   ReportKind kind = ReportKind::final_;  ///< of what is not preliminary
+  bool was_stored = false;  ///< by a cut-off centre, which may have sent it as preliminary
 };
 
 /// A delivery that the log says was acknowledged.
@@ -116,6 +118,12 @@ class Journals {
   const std::unordered_map<std::uint64_t, Order>& orders() const { return orders_; }
   /// Numbers of the orders that an exam which began on the phone was joined to.
   const std::multimap<ExamId, std::string>& linked() const { return linked_; }
+  /// Each exam of each import, in log order; then the records of exams that were imported.
+  const std::vector<ExamRecord>& local_exams() const { return local_exams_; }
+  /// True if a hospital may know the exam, one of local_exams(), by that speakable number.
+  bool is_number_of(const std::string& number, const ExamRecord& exam) const;
+  /// True if the order may have entered the shared room otherwise than by an import.
+  bool was_submitted(std::uint64_t order) const;
   /// Adoptions of late reports.
   const std::map<LogIndex, ReportId>& adopted() const { return adopted_; }
   /// Orders and exams whose number may be used again: cancelled, refused, or ultrasound.
@@ -136,6 +144,7 @@ class Journals {
   void compare_states(const Node& a, const Node& b, Verdict& verdict) const;
   void check_checkpoints(Verdict& verdict);
   void remember_records();
+  void remember_local_exams();
 
   std::vector<Node> nodes_;
   LogIndex base_{1};
@@ -145,6 +154,8 @@ class Journals {
   std::vector<AckedDelivery> acked_;
   std::map<LogIndex, std::vector<std::uint64_t>> submits_;
   std::unordered_map<std::uint64_t, Order> orders_;
+  std::vector<ExamRecord> local_exams_;
+  std::set<std::uint64_t> submitted_;
   std::map<LogIndex, ReportId> adopted_;
   std::set<std::uint64_t> freed_orders_;
   std::multimap<ExamId, std::string> linked_;

@@ -90,6 +90,10 @@ void take_log(const Journals& journals, linear::History& out) {
     if (proposal != journals.proposals().end()) c.proposal = proposal->second;
     out.log.push_back(std::move(c));
   }
+  for (const ExamRecord& exam : journals.local_exams()) {
+    if (!exam.import || exam.import.value > out.log.size()) continue;
+    out.log[exam.import.value - 1].imported.push_back({exam.exam, exam.copy_of, exam.key});
+  }
 }
 
 }  // namespace
@@ -100,6 +104,9 @@ linear::History observed(const Journals& journals, const History& history) {
   take_events(history, out);
   take_reads(history, out);
   take_log(journals, out);
+  for (const ExamRecord& exam : journals.local_exams()) {
+    out.imported_exams.push_back({exam.exam, exam.import ? exam.copy_of : exam.exam, exam.key});
+  }
   return out;
 }
 
@@ -123,8 +130,9 @@ void check_linearity(const Journals& journals, const History& history, Verdict& 
         "the log does not begin at 1 any more: operations and reads were searched, not swept");
   }
   if (found.unsearched != 0) {
-    verdict.note(std::to_string(found.unsearched) +
-                 " operations were not searched: too many on one exam");
+    verdict.note(
+        std::to_string(found.unsearched) +
+        " operations were not searched: too many on one exam, or it was linked or imported");
   }
 }
 

@@ -50,8 +50,10 @@ Result<void> Records::take_exam(const std::string& body) {
     record.exam = {whole(said.at("exam"))};
     const json& key = said.at("order");
     record.number = key.at(2).get<std::string>();
-    record.order = order_hash(static_cast<std::uint32_t>(whole(key.at(0))),
-                              key.at(1).get<std::string>(), record.number);
+    record.key = {{static_cast<std::uint32_t>(whole(key.at(0)))},
+                  key.at(1).get<std::string>(),
+                  record.number};
+    record.order = order_hash(record.key.legal_entity.value, record.key.authority, record.number);
     record.establishment = {static_cast<std::uint32_t>(whole(said.at("establishment")))};
     record.state = static_cast<ExamState>(whole(said.at("state")));
     record.closed = {whole(said.at("closed"))};
@@ -68,7 +70,14 @@ Result<void> Records::take_exam(const std::string& body) {
     for (const json& version : said.at("acked")) {
       record.acked.push_back({static_cast<std::uint16_t>(whole(version))});
     }
-    exams.insert_or_assign(record.exam.value, std::move(record));
+    for (const json& id : said.value("local", json::array())) record.local.push_back({whole(id)});
+    record.import = {said.value("import", std::uint64_t{0})};
+    record.copy_of = {said.value("copy_of", std::uint64_t{0})};
+    if (record.import) {
+      imports.push_back(std::move(record));
+    } else {
+      exams.insert_or_assign(record.exam.value, std::move(record));
+    }
     return {};
   } catch (const json::exception& error) {
     return Error{Errc::malformed, error.what()};

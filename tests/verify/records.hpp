@@ -26,6 +26,7 @@ struct RecordedReport {
 
 struct ExamRecord {
   ExamId exam;
+  OrderKey key;
   std::uint64_t order = 0;  ///< order_hash()
   std::string number;       ///< placer order number
   EstablishmentId establishment;
@@ -36,6 +37,10 @@ struct ExamRecord {
   bool timeline_complete = true;   ///< false: it was cut for its length
   std::vector<RecordedReport> reports;
   std::vector<ReportVersion> acked;  ///< versions that some recipient acknowledged
+  std::vector<ExamId> local;         ///< the local exams that it was, or that were joined to it
+  // Of an exam in an ImportExams entry:
+  LogIndex import;
+  ExamId copy_of;
 
   bool changed_at(LogIndex index) const;
   const RecordedReport* report(ReportId id) const;
@@ -45,10 +50,11 @@ struct ExamRecord {
 struct Records {
   bool known = false;  ///< the dump has them
   std::unordered_map<std::uint64_t, ExamRecord> exams;
+  std::vector<ExamRecord> imports;                    ///< frames `m`
   std::map<EstablishmentId, std::size_t> recipients;  ///< by the snapshot's directory
 
   const ExamRecord* find(ExamId exam) const;
-  /// Frames `d` and `x`. @errors malformed.
+  /// Frames `d`, and `x` or `m`. @errors malformed.
   Result<void> take_directory(const std::string& body);
   Result<void> take_exam(const std::string& body);
 };

@@ -165,6 +165,12 @@ void Reports::read(const std::string& path, Verdict& verdict) {
   }
   if (report.exam.empty()) return wrong("names no exam in ORC-3");
   if (report.control.empty()) return wrong("no ORC-1");
+  // A centre that works alone puts a paragraph of its own before the signed text.
+  const std::size_t notice_end = report.text.find("\n\n");
+  const bool has_notice = report.status == "P" && report.text.starts_with("COMPTE RENDU PR") &&
+                          notice_end != std::string::npos &&
+                          report.text.find("radiologue") < notice_end;
+  if (has_notice) report.text.erase(0, notice_end + 2);
   all.push_back(std::move(report));
 }
 

@@ -9,7 +9,10 @@
 #include <nlohmann/json.hpp>
 
 #include "actors/core/room/blank.hpp"
+#include "actors/core/room/local_room.hpp"
 #include "actors/core/room/room.hpp"
+#include "messages/codec/proposal_codec.hpp"
+#include "messages/types/exam_number.hpp"
 #include "storage/rocks/rocks_journal.hpp"
 #include "tests/verify/dump_format.hpp"
 
@@ -88,10 +91,29 @@ class Dumper {
       for (const LogEntry& e : *read) {
         frame('e', number(e.index.value) + number(e.term.value) + static_cast<char>(e.kind) +
                        e.payload.bytes());
+        if (e.kind == EntryKind::command) imports(e);
       }
       from = next(read->back().index);
     }
     return {};
+  }
+
+  /// An import holds exams in the room's own encoding.
+  void imports(const LogEntry& entry) {
+    const auto payload = codec::split_entry_payload(entry.payload.bytes());
+    if (!payload) return;
+    const auto proposal = codec::decode_proposal(payload->proposal);
+    const auto* import = proposal ? std::get_if<ImportExams>(&proposal->command) : nullptr;
+    if (!import) return;
+    for (const std::string& record : import->records) {
+      const auto transfer = room::read_transfer(record);
+      if (!transfer) continue;
+      for (const Exam& one : transfer->exams) {
+        json said = json_of(one, {});
+        said.update({{"import", entry.index.value}, {"copy_of", one.local.shared.value}});
+        frame('m', said.dump(-1, ' ', false, json::error_handler_t::replace));
+      }
+    }
   }
 
   Result<void> values() {
@@ -182,6 +204,10 @@ class Dumper {
   }
 
   void exam(const Exam& e, LogIndex closed) {
+    frame('x', json_of(e, closed).dump(-1, ' ', false, json::error_handler_t::replace));
+  }
+
+  static json json_of(const Exam& e, LogIndex closed) {
     json timeline = json::array(), reports = json::array(), acked = json::array();
     for (const TimelineItem& item : e.timeline) timeline.push_back(item.index.value);
     for (const Report& r : e.reports) {
@@ -195,15 +221,17 @@ class Dumper {
       if (d.state == DeliveryState::acked) acked.push_back(d.version.value);
     }
     const OrderKey& key = e.request.key;
-    frame('x', json{{"exam", e.id.value},
-                    {"order", {key.legal_entity.value, key.authority, key.number}},
-                    {"establishment", e.request.establishment.value},
-                    {"state", static_cast<int>(e.state)},
-                    {"closed", closed.value},
-                    {"timeline", timeline},
-                    {"reports", reports},
-                    {"acked", acked}}
-                   .dump(-1, ' ', false, json::error_handler_t::replace));
+    json said{{"exam", e.id.value},
+              {"order", {key.legal_entity.value, key.authority, key.number}},
+              {"establishment", e.request.establishment.value},
+              {"state", static_cast<int>(e.state)},
+              {"closed", closed.value},
+              {"timeline", timeline},
+              {"reports", reports},
+              {"acked", acked}};
+    if (is_local_exam(e.id)) said["local"].push_back(e.id.value);
+    for (const ExamId id : e.local.numbers) said["local"].push_back(id.value);
+    return said;
   }
 
   const storage::Journal& journal_;

@@ -64,16 +64,16 @@ std::vector<Role> roles_for(const Command& command) {
   if (name == "hand_over") return {R::requester, R::regulator, R::duty_head};
   if (name == "add_finding" || name == "note_finding" || name == "note_study") return {R::gateway};
   if (name == "settle_study") return {R::regulator, R::duty_head};
-  if (name == "post_message" || name == "read_messages") {
+  if (name == "post_message" || name == "read_messages" || name == "read_here") {
     return {R::requester, R::technologist, R::regulator, R::assistant, R::reader, R::duty_head};
   }
-  if (name == "set_site" || name == "set_away" || name == "set_shift") {
+  if (name == "set_site" || name == "set_away" || name == "set_shift" || name == "publish_roster") {
     return {R::site_lead, R::duty_head};
   }
   if (name == "settle_late") return {R::reader, R::duty_head};
   if (name == "change_site" || name == "set_level" || name == "apply_directory")
     return {R::administrator};
-  if (name == "forget") return {R::auditor};
+  if (name == "forget" || name == "set_objection") return {R::auditor};
   if (name == "store_account") return {R::board};
   if (name == "attach" || name == "detach" || name == "unknown") return {};
   return {R::node};

@@ -85,6 +85,14 @@ struct Commands {
   void operator()(const NoteStudy&) { imaging(); }
   void operator()(const SettleStudy&) { imaging(); }
   void operator()(const NoteFinding&) { imaging(); }
+  void operator()(const Batch& c);
+  void operator()(const ImportExams&) { out.predicted = false; }  // Model::take_imported()
+  void operator()(const FoundLocalRoom&) { only_in_local_room(); }
+  void operator()(const ReadHere&) { only_in_local_room(); }
+  void operator()(const MoveExams&) { only_in_local_room(); }
+  void operator()(const RemoveExams&) { only_in_local_room(); }
+  void operator()(const NoteRefusedMessage&) { out.predicted = false; }
+  void operator()(const SetObjection&) { out.predicted = false; }
   void operator()(const UnknownCommand&) { must(false, {Errc::unknown_command}); }
   /// What changes the federation itself is not predicted; it may change the directory.
   template <class C>
@@ -132,6 +140,7 @@ struct Commands {
   Exam* thread_of(ExamId id);
   /// Of a study or an AI result, only a refusal of its sender is predicted.
   void imaging();
+  void only_in_local_room();
   void authorise();
   void authorise_node();
   void authorise_duty(const Model::Session& s);

@@ -79,11 +79,19 @@ struct Shown {
   Event event;
 };
 
+/// An exam of a local room. The checker cannot decode an import, so it is told what one holds.
+struct Imported {
+  ExamId local;
+  ExamId copy_of;  ///< the shared exam that it was copied from; 0: none
+  OrderKey key;
+};
+
 /// A committed entry. No proposal: a leader's no-op or a change of members.
 struct Committed {
   LogIndex index;
   FedTime at;
   std::optional<Proposal> proposal;
+  std::vector<Imported> imported = {};  ///< by an ImportExams
 };
 
 struct History {
@@ -92,6 +100,8 @@ struct History {
   std::vector<Shown> shown;
   /// Consecutive. Empty, or not from 1 on: nothing is swept, only searched.
   std::vector<Committed> log;
+  /// For the search, which also runs where the log is incomplete.
+  std::vector<Imported> imported_exams;
   /// True if `shown` has every ReadOffered and ReadAccepted of the log: then a reader was given
   /// nothing that is not there, and answers are predicted sharply.
   bool every_assignment_shown = false;

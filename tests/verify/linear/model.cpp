@@ -36,6 +36,10 @@ Prediction Model::apply(const Committed& entry, const Evidence& seen) {
     follow_duty();
     take_given_by_time(seen.given);
     by_command_ = touched_.size();
+    take_imported(entry);
+    has_new_order_ = std::ranges::any_of(seen.shown, [](const Shown* one) {
+      return !one->view && one->event.kind == EventKind::request_submitted;
+    });
     if (numbered(p, seen.answer, out)) {
       Commands commands{*this, p, seen.answer, out};
       commands.run();
@@ -151,9 +155,14 @@ void Model::blur_named(const Proposal& p) {
       if (s.person == away->reader) s.mode_known = false, blur_hand(s);
     }
   }
+  if (const auto* amend = std::get_if<Amend>(&p.command);
+      amend && orders_.contains(amend->request.key)) {
+    blur_named_order(amend->request.key);
+  }
   if (const auto* link = std::get_if<LinkOrder>(&p.command)) blur_named_order(link->key);
   if (std::holds_alternative<ClockCorrection>(p.command)) utc_offset_.reset();
   directory_followed_ &= !std::holds_alternative<SetShift>(p.command) &&
+                         !std::holds_alternative<PublishRoster>(p.command) &&
                          !std::holds_alternative<ApplyDirectory>(p.command) &&
                          !std::holds_alternative<ChangeKey>(p.command) &&
                          !std::holds_alternative<MoveSite>(p.command) &&
@@ -164,7 +173,9 @@ void Model::blur_named(const Proposal& p) {
       blur(order->second.exam, exams_[order->second.exam]);
     }
   }
-  if (!std::holds_alternative<Submit>(p.command)) return;
+  const auto* submit = std::get_if<Submit>(&p.command);
+  if (!submit) return;
+  for (const Request& r : submit->requests) patients_[r.patient_key].insert(r.key);
   doors_[p.door].maybe += said.orders.size();
   for (const OrderKey& key : said.orders) orders_[key] = {{}, {}, {}, false};
 }

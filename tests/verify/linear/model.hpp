@@ -273,6 +273,8 @@ class Model {
   void take_imaging(const Command& command);
   void add_numbers(ExamId id, Exam& exam, const std::vector<std::string>& numbers);
   void blur_if_imaged(ExamId id, Exam& exam);
+  // commands_local.cpp
+  void take_imported(const Committed& entry);
   // model_duty.cpp
   void follow_duty();
   void keep_duties(Duties duties);
@@ -289,6 +291,7 @@ class Model {
   std::vector<Fault>& faults_;
   LogIndex index_;
   FedTime at_;
+  bool has_new_order_ = false;     ///< a client was shown that this entry submitted one
   Level level_{1};                 ///< of the rules
   std::set<ExamId> maybe_erased_;  ///< named by a Forget, whatever its answer
   std::set<std::pair<EstablishmentId, std::string>> imaging_numbers_;  ///< of studies and results

@@ -8,6 +8,8 @@
 #include <set>
 #include <utility>
 
+#include "messages/types/batch.hpp"
+#include "messages/types/exam_number.hpp"
 #include "tests/verify/linear/exam_spec.hpp"
 
 namespace vigie::linear {
@@ -32,6 +34,7 @@ class Groups {
       if (r.linearizable) take(r);
     }
     for (const Committed& c : history.log) ends_unseen(c);
+    find_imported(history);
     for (auto& [key, group] : groups_) {
       for (Step& step : group) {
         step.session_ended_after = last_ok_[{step.session, step.incarnation}];
@@ -47,8 +50,22 @@ class Groups {
     return std::any_of(group.begin(), group.end(),
                        [&](const Step& step) { return linked_.contains(step.exam); });
   }
+  /// A local room may have done anything to it.
+  bool is_imported(const OrderKey& key, const Group& group) const {
+    return imported_.contains(key) ||
+           std::ranges::any_of(group, [](const Step& step) { return is_local_exam(step.exam); });
+  }
 
  private:
+  void find_imported(const History& history) {
+    for (const Imported& exam : history.imported_exams)
+      imported_.insert({exam.key, key_of(exam.copy_of)});
+    for (const Shown& s : history.shown) {
+      const EventKind kind = s.event.kind;
+      if (kind == EventKind::exam_imported || kind == EventKind::read_twice)
+        imported_.insert(key_of(s.event.exam));
+    }
+  }
   static const Answer* last_word(const Operation& o, std::int64_t& t) {
     for (const Reply& r : o.replies) {
       if (!is_temporary(r.answer.code)) return t = r.t, &r.answer;
@@ -118,11 +135,13 @@ class Groups {
   /// a log, and only to accept more.
   void ends_unseen(const Committed& c) {
     if (!c.proposal) return;
-    const Said said = said_by(c.proposal->command);
+    for (const Command& command : commands_in(c.proposal->command))
+      ends_unseen(*c.proposal, said_by(command));
+  }
+  void ends_unseen(const Proposal& p, const Said& said) {
     const bool ends = said.command == "cancel" || said.command == "refuse" ||
                       said.command == "answer_cancel" || said.command == "hand_over";
     if (!ends) return;
-    const Proposal& p = *c.proposal;
     if (asked_.contains({p.session, p.incarnation, p.request})) return;
     ended_unseen_.insert(said.exam ? key_of(said.exam) : said.orders.front());
   }
@@ -179,7 +198,7 @@ class Groups {
   };
   std::map<SessionId, Seat> seats_;
   std::set<RequestName> asked_;
-  std::set<OrderKey> ended_unseen_;
+  std::set<OrderKey> ended_unseen_, imported_;
   std::set<ExamId> linked_;
   bool joins_ = false;
   std::map<ExamId, OrderKey> key_of_;
@@ -280,7 +299,8 @@ Findings search(const History& history, std::size_t operations_max) {
   Findings find;
   Groups groups{history};
   for (auto& [key, steps] : groups.all()) {
-    if (steps.size() > std::min<std::size_t>(operations_max, 64) || groups.is_linked(steps)) {
+    if (steps.size() > std::min<std::size_t>(operations_max, 64) || groups.is_linked(steps) ||
+        groups.is_imported(key, steps)) {
       find.unsearched += steps.size();
       continue;
     }

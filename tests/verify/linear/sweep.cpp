@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <unordered_map>
 
+#include "messages/types/batch.hpp"
 #include "tests/verify/linear/model.hpp"
 
 namespace vigie::linear {
@@ -16,6 +17,18 @@ struct Request {
 };
 
 bool is_last_word(const Answer& a) { return !is_temporary(a.code); }
+
+std::vector<OrderKey> orders_brought_by(const Committed& entry) {
+  std::vector<OrderKey> keys;
+  for (const Imported& exam : entry.imported) keys.push_back(exam.key);
+  for (const Command& command : commands_in(entry.proposal->command)) {
+    if (const auto* link = std::get_if<LinkOrder>(&command)) keys.push_back(link->key);
+    if (const auto* submit = std::get_if<Submit>(&command)) {
+      for (const vigie::Request& r : submit->requests) keys.push_back(r.key);
+    }
+  }
+  return keys;
+}
 
 class Sweep {
  public:
@@ -336,16 +349,10 @@ class Sweep {
   /// The order had come before, in another request: that one is named.
   void older(const Operation& o, const Committed* at, bool& judged) {
     judged = true;
-    const Submit* submit =
-        at && at->proposal ? std::get_if<Submit>(&at->proposal->command) : nullptr;
-    const auto is = [&](const vigie::Request& r) {
-      return std::find(o.said.orders.begin(), o.said.orders.end(), r.key) != o.said.orders.end();
+    const auto is_his = [&](const OrderKey& key) {
+      return std::ranges::count(o.said.orders, key) > 0;
     };
-    if (submit && std::any_of(submit->requests.begin(), submit->requests.end(), is)) return;
-    const LinkOrder* link =
-        at && at->proposal ? std::get_if<LinkOrder>(&at->proposal->command) : nullptr;
-    const auto& orders = o.said.orders;
-    if (link && std::find(orders.begin(), orders.end(), link->key) != orders.end()) return;
+    if (at && at->proposal && std::ranges::any_of(orders_brought_by(*at), is_his)) return;
     fault("wrong_duplicate", "names an index where its order is not", o,
           at ? at->index : LogIndex{});
   }

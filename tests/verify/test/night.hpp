@@ -40,6 +40,7 @@ struct Centre {
   std::string snapshot = "room";
   std::map<std::pair<std::uint64_t, std::uint64_t>, std::string> archive;
   std::vector<json> records{};  ///< of exams; with a snapshot only
+  std::vector<json> imports{};  ///< exams of the log's imports
   std::size_t recipients = 1;   ///< of the one establishment, by the snapshot's directory
 
   std::string dump() const {
@@ -68,6 +69,7 @@ struct Centre {
       frame('e', little_bytes(e.index.value) + little_bytes(e.term.value) +
                      static_cast<char>(e.kind) + e.payload.bytes());
     }
+    for (const json& exam : imports) frame('m', exam.dump());
     for (const auto& [name, value] : values) frame('v', name + '\0' + value);
     if (snapshot_index != 0) {
       frame('s', json{{"index", snapshot_index},
@@ -200,7 +202,7 @@ class Night {
   }
 
   std::string hl7(const std::string& status, const std::string& id, const std::string& words,
-                  const std::string& order = "ORD-1") const {
+                  const std::string& order = "ORD-1", ExamId about = exam) const {
     std::string escaped;
     for (const char c : words) {
       if (c == '|') {
@@ -211,7 +213,7 @@ class Night {
         escaped += c;
       }
     }
-    const std::string number = exam_number(directory(), exam);
+    const std::string number = exam_number(directory(), about);
     return "MSH|^~\\&|VIGIE|MRS|CH|CH|20260101||ORU^R01^ORU_R01|" + id +
            "|P|2.5.1|||||FRA|UNICODE UTF-8\rPID|1\rORC|RE|" + order + "^AUTH|" + number +
            "\rOBR|1|" + order + "|" + number + "||||||||||||||||||||||" + status +
