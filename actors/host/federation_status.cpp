@@ -5,6 +5,7 @@
 
 #include "actors/core/kpi/activity.hpp"
 #include "actors/core/kpi/statistics.hpp"
+#include "actors/host/local/local_status.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -98,6 +99,7 @@ views::Json federation_status(const Host& host, Now now) {
           {"at", view.when(view.now)},
           {"served_by", host.settings().site_name},
           {"in_service", host.is_in_service()},
+          {"local_room", local_room_json(host)},
           {"recent_minutes", kpi::RecentReads::minutes_kept},
           {"centres", std::move(centres)},
           {"waiting", std::move(waiting)},

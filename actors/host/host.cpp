@@ -302,7 +302,7 @@ void Host::housekeep(Now now) {
   peers_.watch_leader(now);
   if (peers_.is_superseded(now)) halting_.leave(exit_begin_anew);
   tell_of_majority(now);
-  canary_.work(now);
+  if (!settings().local_room) canary_.work(now);
   auditing_.witness(now);
   archives_.watch(now);
   leadership_transfer_.yield(now);
@@ -315,11 +315,22 @@ void Host::housekeep(Now now) {
   leadership_.tell_of_founding(now);
   peers_.remember();
   archives_.check();
-  expiry_.work(now);
+  if (!settings().local_room) expiry_.work(now);  // its exams close in the shared room
   erasure_.work(now);
   scrubbing_.work(now, !archives_.is_complete() || snapshots_.is_busy());
   shell_.ports.second_passed();
   peers_.tell_status(now, own_status());
+}
+
+void Host::show_local_room(const LocalRoomView& view) {
+  if (std::exchange(shell_.local_room, view).status != view.status) presence_.send_news();
+}
+
+void Host::store_commit_index() {
+  if (is_quarantined() || room().applied() != replica().commit()) return;
+  DiskJob job;
+  job.batch.values.emplace_back("commit", std::to_string(replica().commit().value));
+  shell_.ports.write(std::move(job));
 }
 
 void Host::stop() {
@@ -327,7 +338,7 @@ void Host::stop() {
   stopping.code = Errc::stopping;
   proposals_.answer_all(stopping);
   reads_.end();
-  presence_.say_goodbye();
+  if (!settings().local_room) presence_.say_goodbye();  // else clients would try other centres
   archives_.write_rest();
   shell_.outbox.flush_clients(shell_.ports);
 }

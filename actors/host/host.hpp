@@ -130,6 +130,20 @@ class Host {
   LogIndex halted_at() const { return halting_.at(); }
   const std::string& halted_hash() const { return halting_.hash(); }
 
+  // For Rooms.
+  const LocalRoomView& local_room() const { return shell_.local_room; }
+  /// Clients are notified if its status differs from the last one.
+  void show_local_room(const LocalRoomView& view);
+  /// Sent by the next pump().
+  void tell(Connection to, NodeMessage message) { shell_.outbox.tell(to, std::move(message)); }
+  bool is_greeted(Connection connection) const { return presence_.is_greeted(connection); }
+  auto connected_people() const { return presence_.connected_people(); }
+  /// So that a restart without a leader applies as much as is applied now. Call it after pump().
+  void store_commit_index();
+  UtcTime utc(Now now) const { return shell_.utc(now); }
+  Proposals& proposals() { return proposals_; }
+  telemetry::NodeMetrics& metrics() { return shell_.metrics; }
+
  private:
   /// on_local(), for parts that propose something themselves.
   Local local();

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "actors/host/local/local_status.hpp"
+
 namespace vigie::actors {
 namespace {
 
@@ -155,6 +157,7 @@ Json node_status(const Host& host, Now now) {
           {"served_by", host.settings().site_name},
           {"has_leader", static_cast<bool>(host.replica().leader())},
           {"in_service", host.is_in_service()},
+          {"local_room", local_room_json(host)},
           {"erasure_index", v.state.forgotten().changed.value},
           {"members_wait", host.members_wait()},
           {"calendars_days", days_left(v)},

@@ -31,6 +31,7 @@ using stop_atom = caf::atom_constant<caf::atom("stop")>;
 struct RoomState {
   static inline const char* name = "room";
   std::unique_ptr<Host> host;
+  std::unique_ptr<Rooms> rooms;
   bool pump_queued = false;
   RoomHandle::Arm arm;
   Surroundings around;
@@ -47,7 +48,7 @@ void queue_pump(RoomActor* self) {
 
 void arm(RoomActor* self, Now now) {
   RoomState& s = self->state;
-  const BootTime due = s.host->next_deadline(now);
+  const BootTime due = s.rooms->next_deadline(now);
   if (s.armed == due) return;
   s.armed = due;
   s.arm(due);
@@ -56,30 +57,32 @@ void arm(RoomActor* self, Now now) {
 void pump(RoomActor* self) {
   self->state.pump_queued = false;
   const Now now = self->state.around.clocks();
-  if (self->state.host->pump(now)) queue_pump(self);
+  if (self->state.rooms->pump(now)) queue_pump(self);
   arm(self, now);
 }
 
-void feed(Host& host, Now now, RoomInput& input) {
+void feed(Rooms& rooms, Now now, RoomInput& input) {
   struct Feed {
+    Rooms& rooms;
     Host& host;
     Now now;
     void operator()(ClientInputs& x) const {
-      for (ClientInput& in : x.inputs) host.on_client(now, std::move(in));
+      for (ClientInput& in : x.inputs) rooms.on_client(now, std::move(in));
     }
-    void operator()(ClientGone& x) const { host.on_client_gone(x.connection); }
+    void operator()(ClientGone& x) const { rooms.on_client_gone(x.connection); }
     void operator()(PeerInput& x) const { host.on_peer(now, x.from, std::move(x.frame)); }
     void operator()(PeerChange& x) const {
       x.up ? host.on_peer_up(now, x.site) : host.on_peer_lost(now, x.site);
     }
     void operator()(LocalCommand& x) const {
-      host.on_local(now, std::move(x.command), std::move(x.done));
+      rooms.propose_shared(now, std::move(x.command), std::move(x.done));
     }
     void operator()(DiskDone& x) const { host.on_disk_done(now, std::move(x)); }
-    void operator()(TimePassed&) const { host.on_time(now); }
+    void operator()(TimePassed&) const { rooms.on_time(now); }
     void operator()(Ask& x) const { x.ask(host, now); }
+    void operator()(AskRooms& x) const { x.ask(rooms, now); }
   };
-  std::visit(Feed{host, now}, input);
+  std::visit(Feed{rooms, rooms.shared(), now}, input);
 }
 
 caf::behavior room_behavior(RoomActor* self, const std::function<std::unique_ptr<Host>()>& make,
@@ -97,6 +100,8 @@ caf::behavior room_behavior(RoomActor* self, const std::function<std::unique_ptr
     return caf::exit_reason::unhandled_exception;
   });
   self->state.host = make();
+  self->state.rooms =
+      std::make_unique<Rooms>(*self->state.host, around.local_room, around.clocks());
   self->state.arm = arm_timer;
   self->state.around = around;
   queue_pump(self);
@@ -105,13 +110,14 @@ caf::behavior room_behavior(RoomActor* self, const std::function<std::unique_ptr
         const Now now = self->state.around.clocks();
         for (RoomInput& input : *inputs) {
           if (std::holds_alternative<TimePassed>(input)) self->state.armed = {};
-          feed(*self->state.host, now, input);
+          feed(*self->state.rooms, now, input);
         }
         self->mailbox().empty() ? pump(self) : queue_pump(self);  // one for all that is there
       },
       [self](pump_atom) { pump(self); },
       [self](stop_atom) {
-        self->state.host->stop();
+        self->state.rooms->stop();
+        self->state.rooms.reset();
         self->state.host.reset();
         self->quit();
         return true;

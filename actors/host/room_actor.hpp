@@ -1,5 +1,5 @@
-// The room's CAF actor: one mailbox in front of Host. It gathers what has arrived before it lets
-// the host act, so that a batch at the door is a batch in the log, on the disk and to the peers.
+// The room's CAF actor: one mailbox in front of Rooms. It gathers what has arrived before it lets
+// the hosts act, so that a batch at the door is a batch in the log, on the disk and to the peers.
 #pragma once
 
 #include <caf/fwd.hpp>
@@ -9,7 +9,7 @@
 #include <variant>
 #include <vector>
 
-#include "actors/host/host.hpp"
+#include "actors/host/rooms.hpp"
 
 namespace vigie::actors {
 
@@ -36,8 +36,11 @@ struct TimePassed {};  ///< behind the other inputs: they are drained before tim
 struct Ask {           ///< runs on the room's thread
   std::function<void(Host&, Now)> ask;
 };
+struct AskRooms {  ///< likewise; the only input that reaches the local room's Host directly
+  std::function<void(Rooms&, Now)> ask;
+};
 using RoomInput = std::variant<ClientInputs, ClientGone, PeerInput, PeerChange, LocalCommand,
-                               DiskDone, TimePassed, Ask>;
+                               DiskDone, TimePassed, Ask, AskRooms>;
 using RoomInputs = std::shared_ptr<std::vector<RoomInput>>;
 
 /// The clocks of this machine.
@@ -48,6 +51,7 @@ struct Surroundings {
   std::function<Now()> clocks = read_clocks;
   /// The actor threw: ends the process. @param code sysexits.h. If it returns, the actor has ended.
   std::function<void(int code)> leave = [](int code) { std::_Exit(code); };
+  LocalRoomSetup local_room;
 };
 
 /// The room actor, for those who only send to it. Copyable; any thread.

@@ -177,6 +177,25 @@ double last_backup(const std::filesystem::path& data_dir) {
   return at;
 }
 
+void set_local_gauges(actors::Rooms& rooms, actors::Now now, telemetry::LocalRoomMetrics& metrics) {
+  const actors::LocalRoomView& view = rooms.shared().local_room();
+  for (std::size_t state = 0; state + 1 < metrics.phase.size(); ++state) {
+    metrics.phase.at(state).set(state == static_cast<std::size_t>(view.status.state) ? 1 : 0);
+  }
+  metrics.exams_left.set(view.exams);
+  metrics.stored_messages.set(view.stored_messages);
+  metrics.unusable.set(view.unavailable == actors::local_journal_unusable ? 1 : 0);
+  const actors::Host* local = rooms.local();
+  for (std::size_t u = 0; u < urgency_count; ++u) {
+    const auto oldest = [&](const auto& by_age) {
+      return room::oldest(by_age, static_cast<Urgency>(u), local->fed_now(now));
+    };
+    const room::State* state = local ? &local->room().state() : nullptr;
+    const Millis wait = state ? std::max(oldest(state->by_age()), oldest(state->untouched())) : 0_ms;
+    metrics.longest_wait.at(u).set(static_cast<double>(wait.value) / 1000);
+  }
+}
+
 void set_gauges(const actors::Host& host, actors::Now now, telemetry::NodeMetrics& metrics) {
   metrics.set_mode(host.mode());
   metrics.unreplicated.set(host.unreplicated());

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "actors/host/host.hpp"
+#include "actors/host/rooms.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::site {
@@ -13,5 +13,6 @@ double last_backup(const std::filesystem::path& data_dir);
 
 /// On the room's thread.
 void set_gauges(const actors::Host& host, actors::Now now, telemetry::NodeMetrics& metrics);
+void set_local_gauges(actors::Rooms& rooms, actors::Now now, telemetry::LocalRoomMetrics& metrics);
 
 }  // namespace vigie::site

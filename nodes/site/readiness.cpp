@@ -45,7 +45,7 @@ Readiness readiness_of(const actors::Host& host, bool intake_open) {
   const SiteId leader = host.replica().leader();
   const Site* relay = leader ? host.directory().site(host.relay_to(leader)) : nullptr;
   return {host.service_problem(), intake_open, host.is_refused(),
-          relay ? relay->name : std::string{}};
+          relay ? relay->name : std::string{}, host.local_room().status.state};
 }
 
 ReadyAnswer readiness(const Readiness& node) {
@@ -56,15 +56,27 @@ ReadyAnswer readiness(const Readiness& node) {
   body["in_service"] = in_service;
   body["service_problem"] = actors::problem_name(node.problem);
   body["via"] = node.via;
+  body["local_room"] = name_of(node.local_room);
   return {is_ready ? 200 : 503,
           body.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + '\n'};
 }
 
+ReadyAnswer order_readiness(const Readiness& node) {
+  ReadyAnswer answer = readiness(node);
+  if (node.local_room == LocalState::open && node.intake_open) answer.status = 200;
+  return answer;
+}
+
 std::string in_words(const Readiness& node) {
+  if (node.local_room == LocalState::open) return "Working alone; see runbook-working-alone.md";
+  if (node.local_room == LocalState::awaiting) {
+    return "Out of service: waiting for confirmation to work alone; see runbook-working-alone.md";
+  }
   if (node.problem != actors::ServiceProblem::none) {
     return std::string("Out of service: ") + problem_text(node.problem).words;
   }
   if (!node.intake_open) return "In service, but refusing new requests: the disk is full";
+  if (node.local_room == LocalState::returning) return "In service, handing over its local exams";
   return node.via.empty() ? "In service" : "In service, relayed through " + node.via;
 }
 

@@ -56,8 +56,21 @@ Result<RecoveredNode> recover(const storage::Journal& journal) {
   const auto superseded = journal.value(actors::superseded_value);
   if (!superseded) return superseded.error();
   node.superseded_mark = superseded->value_or("");
+  const auto local = journal.value(actors::local_record_value);
+  if (!local) return local.error();
+  node.local_record = local->value_or("");
   failpoint(Failpoint::recover_done);
   return node;
+}
+
+actors::LocalJournal local_journal(RecoveredNode node, const storage::Recovered& found) {
+  return {.start = std::move(node.start),
+          .room = std::move(node.room),
+          .instance = found.identity.instance,
+          .boot = found.identity.boot,
+          .record = std::move(node.local_record),
+          .clock_mark = std::move(node.clock_mark),
+          .kept_mark = std::move(node.kept_mark)};
 }
 
 }  // namespace vigie::site

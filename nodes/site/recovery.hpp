@@ -5,6 +5,7 @@
 
 #include "actors/core/replica/config.hpp"
 #include "actors/core/room/room.hpp"
+#include "actors/host/local/local_ports.hpp"
 #include "messages/types/result.hpp"
 #include "storage/journal/journal.hpp"
 
@@ -19,6 +20,7 @@ struct RecoveredNode {
   /// `vigie recover` was the last that had the folder before this start.
   bool begins_anew = false;
   std::string superseded_mark;  ///< actors::superseded_value; empty: none
+  std::string local_record = {};  ///< actors::local_record_value; only in a local room's journal
 };
 
 /// Name of the journal's value in which `vigie recover` leaves the start that it was.
@@ -27,5 +29,8 @@ inline constexpr const char* recovered_value = "recovered";
 /// Loads the snapshot and the log behind it.
 /// @errors Errc::corrupt: names the record; the node must not serve. Errc::io_error.
 Result<RecoveredNode> recover(const storage::Journal& journal);
+
+/// For a local room's journal. The caller adds the ports, the black box and the audit trail.
+actors::LocalJournal local_journal(RecoveredNode node, const storage::Recovered& found);
 
 }  // namespace vigie::site

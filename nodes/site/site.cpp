@@ -6,6 +6,7 @@
 #include <fstream>
 #include <future>
 #include <random>
+#include <utility>
 
 #include "actors/host/disk.hpp"
 #include "actors/host/room_actor.hpp"
@@ -22,6 +23,8 @@
 #include "nodes/site/guard_file.hpp"
 #include "nodes/site/link_counts.hpp"
 #include "nodes/site/link_times.hpp"
+#include "nodes/site/local/local_access.hpp"
+#include "nodes/site/local/local_site.hpp"
 #include "nodes/site/neighbours.hpp"
 #include "nodes/site/preflight.hpp"
 #include "nodes/site/readiness.hpp"
@@ -89,9 +92,11 @@ struct Site::Parts {
   actors::SupervisedActors supervised;
   RoomHandle room;
   RoomLookup lookup{room};
+  LocalAccess local_access{room};
   SitePorts ports;
   Front front;
   door::MllpDoor hospitals;
+  LocalSite local;
   std::unique_ptr<Disk> disk;
   std::unique_ptr<QueryThread> queries;  ///< reads the journal, which `disk` owns
   GuardKeeper guard_keeper;
@@ -100,6 +105,7 @@ struct Site::Parts {
   std::unique_ptr<exporter::HttpServer> http;
   LinkCounts link_counts;
   GuardFigures guard_figures;  ///< on the room's thread
+  std::uint64_t failed_replays = 0;  ///< as far as the metric has counted; on the room's thread
   bool stopped = false;
   bool is_quarantined = false;  ///< design D16; known before anything is served
 
@@ -124,7 +130,14 @@ struct Site::Parts {
         system(config),
         ports(settings, supervised, metrics, trail),
         front(system, room, supervised, metrics),
-        hospitals(door::door_settings(s, trail), room, lookup, metrics.door) {}
+        hospitals(listener_settings(), room, lookup, metrics.door),
+        local({settings, system, room, local_access, ports, hospitals, trail}) {}
+
+  door::DoorSettings listener_settings() {
+    door::DoorSettings listener = door::door_settings(settings, trail);
+    listener.local_room = &local_access;
+    return listener;
+  }
 
   Result<void> start();
   void start_supervised();
@@ -132,16 +145,16 @@ struct Site::Parts {
   Result<void> start_link();
   Result<void> start_http();
   /// Runs `ask` on the room's thread and waits for it, at most a second.
-  bool ask_room(std::function<void(Host&, Now)> ask);
+  bool ask_room(std::function<void(actors::Rooms&, Now)> ask);
   /// Nothing: the room did not answer in time.
   std::optional<Readiness> ask_readiness();
 };
 
-bool Site::Parts::ask_room(std::function<void(Host&, Now)> ask) {
+bool Site::Parts::ask_room(std::function<void(actors::Rooms&, Now)> ask) {
   auto done = std::make_shared<std::promise<void>>();
   auto waiting = done->get_future();
-  room.post_one(actors::Ask{[ask = std::move(ask), done](Host& host, Now now) {
-    ask(host, now);
+  room.post_one(actors::AskRooms{[ask = std::move(ask), done](actors::Rooms& rooms, Now now) {
+    ask(rooms, now);
     done->set_value();
   }});
   return waiting.wait_for(std::chrono::seconds(1)) == std::future_status::ready;
@@ -150,7 +163,7 @@ bool Site::Parts::ask_room(std::function<void(Host&, Now)> ask) {
 std::optional<Readiness> Site::Parts::ask_readiness() {
   auto seen = std::make_shared<Readiness>();  // outlives an answer that comes late
   const bool is_answered =
-      ask_room([this, seen](Host& host, Now) { *seen = readiness_of(host, ports.intake_open()); });
+      ask_room([this, seen](actors::Rooms& rooms, Now) { *seen = readiness_of(rooms.shared(), ports.intake_open()); });
   if (!is_answered) return std::nullopt;
   return *seen;
 }
@@ -241,6 +254,8 @@ Result<void> Site::Parts::start_room() {
   });
   ports.connect(*disk);
   auto node = std::make_shared<RecoveredNode>(std::move(*recovered));
+  actors::Surroundings around;
+  around.local_room = {{settings.timing.work_alone_after, settings.timing.return_after}, &local};
   room.start(
       system,
       [this, host, node] {
@@ -248,7 +263,7 @@ Result<void> Site::Parts::start_room() {
                                       random_number(), actors::read_clocks(), ports, metrics,
                                       trail);
       },
-      [this](BootTime due) { front.wake_at(due); });
+      [this](BootTime due) { front.wake_at(due); }, std::move(around));
   return {};
 }
 
@@ -279,15 +294,22 @@ Result<void> Site::Parts::start_http() {
     const ReadyAnswer answer = readiness(ask_readiness().value_or(Readiness{}));
     return exporter::HttpAnswer{answer.status, answer.body};
   };
+  const auto readyz_orders = [this] {
+    const ReadyAnswer answer = order_readiness(ask_readiness().value_or(Readiness{}));
+    return exporter::HttpAnswer{answer.status, answer.body};
+  };
   const auto trial = [this] {
     return exporter::HttpAnswer{200, hospitals.trials(), "text/plain; charset=utf-8"};
   };
   const auto refresh = [this] {
     link_counts.update(link->stats(), metrics.door);
     metrics.storage.last_backup.set(last_backup(settings.data_dir));
-    const bool is_answered = ask_room([this](Host& host, Now now) {
-      set_gauges(host, now, metrics);
-      guard_figures.show(host, metrics);
+    const bool is_answered = ask_room([this](actors::Rooms& rooms, Now now) {
+      set_gauges(rooms.shared(), now, metrics);
+      set_local_gauges(rooms, now, metrics.local_room);
+      guard_figures.show(rooms.shared(), metrics);
+      const std::uint64_t failed = hospitals.failed_replays();
+      metrics.local_room.failed_replays.add(failed - std::exchange(failed_replays, failed));
     });
     if (!is_answered) metrics.service.in_service.set(0);  // as /readyz says
   };
@@ -295,7 +317,7 @@ Result<void> Site::Parts::start_http() {
                                             settings.limits.http_threads,
                                             {exporter::metrics_route(registry, refresh),
                                              {"/healthz", healthz},
-                                             {"/readyz", readyz},
+                                             {"/readyz", readyz}, {"/readyz/orders", readyz_orders},
                                              {"/trial", trial}});
   if (!server) return server.error();
   http = std::move(*server);
@@ -303,19 +325,11 @@ Result<void> Site::Parts::start_http() {
 }
 
 void Site::Parts::start_supervised() {
-  actors::SupervisedActors::Setup setup;
-  setup.send_clients = [this](auto messages) { ports.send_clients(std::move(messages)); };
+  auto setup = supervised_setup(settings, ports, room, hospitals);
   setup.post_to_room = [this](actors::SupervisedActors::RoomTask task) {
     room.post_one(actors::Ask{[task](Host& host, Now) { task(host.fresh_batch()); }});
   };
   setup.audit = &trail;
-  setup.clock = [] { return actors::read_clocks().boot; };
-  setup.exit_process = [this](int code) { ports.leave(code); };
-  const auto wants_notices = [](const settings::FeedSettings& feed) {
-    return feed.preliminary || feed.protocol_ack == settings::FeedProtocolAck::client;
-  };
-  setup.delivery = {settings.id, &room, &hospitals, !settings.feeds.empty(),
-                    std::ranges::any_of(settings.feeds, wants_notices)};
   supervised.start(system, std::move(setup));
 }
 
@@ -376,6 +390,7 @@ void Site::stop() {
   if (p.queries) p.queries->stop();
   p.room.stop();  // answers who waits, through the link; until then it publishes to those below
   p.supervised.stop();
+  p.local.stop();
   p.ports.disconnect_link();
   if (p.link) p.link->stop();
   if (p.disk) p.disk->stop();

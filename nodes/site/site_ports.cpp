@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "actors/host/room_actor.hpp"
 #include "actors/loop/loop.hpp"
 #include "messages/codec/client_codec.hpp"
 #include "nodes/site/neighbours.hpp"
@@ -171,6 +172,21 @@ void SitePorts::second_passed() {
   update_index_target();
   supervised_.heartbeat();
   if (door_) door_->second_passed();
+}
+
+actors::SupervisedActors::Setup supervised_setup(const settings::SiteSettings& settings,
+                                                 SitePorts& ports, Intake& intake,
+                                                 ReportSender& sender) {
+  actors::SupervisedActors::Setup setup;
+  setup.send_clients = [&ports](auto messages) { ports.send_clients(std::move(messages)); };
+  setup.clock = [] { return actors::read_clocks().boot; };
+  setup.exit_process = [&ports](int code) { ports.leave(code); };
+  const auto wants_notices = [](const settings::FeedSettings& feed) {
+    return feed.preliminary || feed.protocol_ack == settings::FeedProtocolAck::client;
+  };
+  setup.delivery = {settings.id, &intake, &sender, !settings.feeds.empty(),
+                    std::ranges::any_of(settings.feeds, wants_notices)};
+  return setup;
 }
 
 }  // namespace vigie::site

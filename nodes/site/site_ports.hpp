@@ -92,4 +92,10 @@ class SitePorts final : public actors::Ports {
   std::atomic<bool> awaits_write_{true};
 };
 
+/// What the supervised actors of both rooms have in common. The caller adds `post_to_room` and
+/// `audit`.
+actors::SupervisedActors::Setup supervised_setup(const settings::SiteSettings& settings,
+                                                 SitePorts& ports, Intake& intake,
+                                                 ReportSender& sender);
+
 }  // namespace vigie::site

@@ -68,6 +68,15 @@ Labelled<Counter> reported_from(Metrics& metrics, const std::string& origin, Nam
           }};
 }
 
+Names local_state_names() {
+  using enum LocalState;
+  Names names;
+  for (const LocalState state : {closed, awaiting, open, returning}) {
+    names.emplace_back(name_of(state));
+  }
+  return names;
+}
+
 /// Of people.
 Names role_names() {
   Names names;
@@ -156,6 +165,22 @@ ServiceMetrics::ServiceMetrics(Metrics& m)
                       "1 while a centre is in service; reliable if this node is in service"),
       problems(m, "vigie_service_problem", "1 for each centre that is out of service, by reason"),
       relayed(m, "vigie_peer_relayed", "1 for each peer that is reached only through a relay") {}
+
+LocalRoomMetrics::LocalRoomMetrics(Metrics& m)
+    : phase(gauges(m, "vigie_local_room_state", "1 for the current state of the local room", "state",
+                   local_state_names())),
+      exams_left(m.gauge("vigie_local_room_exams", "Exams that only this centre's local room has")),
+      longest_wait(gauges(m, "vigie_local_room_oldest_wait_seconds",
+                          "Longest wait for a regulator or a reader in the local room", "urgency",
+                          urgency_names())),
+      stored_messages(m.gauge("vigie_local_room_stored_messages",
+                              "Acknowledged HL7 messages that wait for the shared room")),
+      unusable(m.gauge("vigie_local_room_unusable",
+                       "1 while the local room's journal cannot be opened")),
+      imported(m.counter("vigie_local_room_imported_total",
+                         "Exams of this centre's local room that the shared room imported")),
+      failed_replays(m.counter("vigie_local_room_failed_replays_total",
+                               "Stored HL7 messages that the shared room refused")) {}
 
 RaftMetrics::RaftMetrics(Metrics& m, const NodeLabels& labels)
     : has_leader(m.gauge("vigie_raft_has_leader", "1 while this node knows a leader")),
@@ -435,6 +460,7 @@ NodeMetrics::NodeMetrics(Metrics& m, const NodeLabels& labels)
       stall_seconds(m.histogram("vigie_event_loop_stall_seconds", "Delay of the main event loop",
                                 short_times)),
       service(m),
+      local_room(m),
       raft(m, labels),
       storage(m),
       audit(m),

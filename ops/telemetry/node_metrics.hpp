@@ -41,6 +41,18 @@ struct ServiceMetrics {
   GaugeSet relayed;          ///< peer_relayed{peer,via}: 1 for each peer reached through another
 };
 
+/// local_room_*: the room of a centre that works alone. Its exams are in no other metric.
+struct LocalRoomMetrics {
+  explicit LocalRoomMetrics(Metrics& metrics);
+  Labelled<Gauge> phase;  ///< local_room_state{state}: 1 for the current LocalState
+  Gauge& exams_left;      ///< local_room_exams: not yet handed to the shared room
+  Labelled<Gauge> longest_wait;  ///< local_room_oldest_wait_seconds{urgency}: for a regulator or reader
+  Gauge& stored_messages;   ///< local_room_stored_messages: HL7, acknowledged and not replayed
+  Gauge& unusable;          ///< local_room_unusable: 1 while its journal cannot be opened
+  Counter& imported;        ///< local_room_imported_total: exams; a changed one counts again
+  Counter& failed_replays;  ///< local_room_failed_replays_total: stored messages that were refused
+};
+
 /// raft_*: the replicated log, as this node sees it. `role` is in the order of replica::Role,
 /// learner last.
 struct RaftMetrics {
@@ -211,6 +223,7 @@ struct NodeMetrics {
   Gauge& build;              ///< build_info{version,commit,level_max}: 1
   Histogram& stall_seconds;  ///< event_loop_stall_seconds: how late the room's loop was
   ServiceMetrics service;
+  LocalRoomMetrics local_room;
   RaftMetrics raft;
   StorageMetrics storage;
   AuditMetrics audit;

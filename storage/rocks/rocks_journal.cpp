@@ -44,7 +44,15 @@ Result<bool> has_database(const fs::path& path) {
   return false;
 }
 
-/// Makes the folder's own name durable: RocksDB syncs what is in it only.
+Result<std::unique_ptr<Journal>> open_folder(const std::string& path, OpenMode mode,
+                                             const Identity& wanted, rocksdb::Env* disk) {
+  auto store = open_store(path, mode, wanted, disk);
+  if (!store) return store.error();
+  return open_journal(std::move(*store), mode, wanted);
+}
+
+}  // namespace
+
 Result<void> sync_folder(const fs::path& path) {
   const int fd = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   const bool synced = fd >= 0 && ::fsync(fd) == 0;
@@ -61,15 +69,6 @@ Result<void> make_folder(const fs::path& path) {
   if (error) return Error{Errc::io_error, whole.string() + ": " + error.message()};
   return sync_folder(whole.has_filename() ? whole.parent_path() : whole);
 }
-
-Result<std::unique_ptr<Journal>> open_folder(const std::string& path, OpenMode mode,
-                                             const Identity& wanted, rocksdb::Env* disk) {
-  auto store = open_store(path, mode, wanted, disk);
-  if (!store) return store.error();
-  return open_journal(std::move(*store), mode, wanted);
-}
-
-}  // namespace
 
 Result<std::unique_ptr<Journal>> open_rocks(const std::string& path, OpenMode mode,
                                             const Identity& wanted, rocksdb::Env* disk) {

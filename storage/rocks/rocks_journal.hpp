@@ -5,6 +5,7 @@
 // background threads that sleep when nothing happens.
 #pragma once
 
+#include <filesystem>
 #include <memory>
 #include <string>
 
@@ -35,5 +36,10 @@ namespace vigie::storage {
 /// outlive the journal. Null: the machine's.
 Result<std::unique_ptr<Journal>> open_rocks(const std::string& path, OpenMode mode,
                                             const Identity& wanted, rocksdb::Env* disk = nullptr);
+
+/// Makes the names in a folder durable. RocksDB syncs only those inside its own.
+Result<void> sync_folder(const std::filesystem::path& path);
+/// Creates the folder for its owner alone, and makes its name durable.
+Result<void> make_folder(const std::filesystem::path& path);
 
 }  // namespace vigie::storage

@@ -59,6 +59,8 @@ struct HostSettings {
   Millis scrub_pause = 3'600_s;   ///< between two readings of all that is stored
   BlackBox* black_box = nullptr;  ///< outlives the host, and its process; null: nothing is counted
   std::uint64_t build = 0;        ///< another program has another number
+  std::uint64_t local_room = 0;   ///< its id; 0: this Host has the shared room
+  FedTime first_stamp;            ///< of an empty log; 0: the machine's UTC
 
   bool is_quarantined() const { return !quarantine.empty(); }
 };

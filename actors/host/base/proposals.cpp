@@ -20,6 +20,11 @@ Millis replication_time(const Pending& pending) {
   return 2_s * static_cast<std::int64_t>(pending.proposal.size() / transport::bytes_per_second_min);
 }
 
+bool brings_directory(const Command& command) {
+  return std::holds_alternative<ApplyDirectory>(command) ||
+         std::holds_alternative<FoundLocalRoom>(command);
+}
+
 using EntryBatch = std::vector<std::pair<EntryKind, Payload>>;
 
 /// The proposal is checked after it was copied; the entry's own checksum takes over from there.
@@ -52,7 +57,8 @@ bool Proposals::fits_entry(const std::string& proposal, bool is_founding) const 
 /// would be answered by nobody. What clients sent was decoded already; feeds and hospitals bring
 /// bytes of their own.
 Errc Proposals::unfit(const Pending& pending, const Command& command) const {
-  const bool fits = std::holds_alternative<ApplyDirectory>(command)
+  const bool may_be_large = brings_directory(command) || std::holds_alternative<ImportExams>(command);
+  const bool fits = may_be_large
                         ? fits_entry(pending.proposal, room_.directory().version == 0)
                         : pending.proposal.size() + stamp_bytes <= limits::entry_bytes;
   if (!fits) return Errc::too_large;
@@ -81,8 +87,7 @@ void Proposals::propose(Now now, Proposal proposal, Pending pending) {
   const std::uint64_t correlation = next_correlation_++;
   proposal.door = settings_.self;
   proposal.correlation = correlation;
-  pending.founding =
-      pending.connection == 0 && std::holds_alternative<ApplyDirectory>(proposal.command);
+  pending.founding = pending.connection == 0 && brings_directory(proposal.command);
   pending.proposal = codec::encode_proposal(proposal);
   pending.checksum = replica::checksum_of(pending.proposal);
   pending.content_hash = proposal.content_hash;
@@ -252,11 +257,27 @@ void Proposals::expire(Now now, Errc idle) {
     const bool is_replicating = is_large && pending.sent && replica_.leader();
     const bool is_in_vain =
         idle != Errc::ok && is_clients && !pending.is_report && !pending.kept_no && !is_replicating;
-    if (is_in_vain || (is_late && !pending.is_promised)) late.push_back(correlation);
+    if (!is_in_vain && (!is_late || pending.is_promised)) continue;
+    late.push_back(correlation);
+    if (!watcher_ || !pending.sent_to) continue;
+    if (const auto sent = codec::decode_proposal(pending.proposal)) watcher_(sent->command);
   }
   Answer unknown;
   unknown.code = idle != Errc::ok ? idle : replica_.leader() ? Errc::timeout : Errc::no_leader;
   for (std::uint64_t correlation : late) answer(correlation, unknown);
+}
+
+std::vector<Command> Proposals::withdraw_unsent(
+    const std::function<bool(const Command&)>& selects) {
+  std::vector<Command> sent;
+  std::vector<std::uint64_t> unsent;
+  for (const auto& [correlation, pending] : pending_) {
+    auto proposal = codec::decode_proposal(pending.proposal);
+    if (!proposal || !selects(proposal->command)) continue;
+    pending.sent_to ? sent.push_back(std::move(proposal->command)) : unsent.push_back(correlation);
+  }
+  for (const std::uint64_t correlation : unsent) answer(correlation, refuse({Errc::no_leader, {}}));
+  return sent;
 }
 
 BootTime Proposals::forget_attaches(const Attach& again) {

@@ -69,6 +69,10 @@ class Proposals : Part {
   /// before. @return since when it has been asked for; 0: it was not.
   BootTime forget_attaches(const Attach& again);
   void lose(Connection connection);
+  /// `watcher` is called with each command that times out after it was sent: it may yet commit.
+  void watch_timeouts(std::function<void(const Command&)> watcher) { watcher_ = std::move(watcher); }
+  /// Answers no_leader to the selected commands that were never sent. @return The selected others.
+  std::vector<Command> withdraw_unsent(const std::function<bool(const Command&)>& selects);
   /// What a leader found late or lost is the next one's to judge: it must not be sent on to it.
   void end_leadership();
 
@@ -97,6 +101,7 @@ class Proposals : Part {
 
   const Halting& halting_;
   Answered answered_;
+  std::function<void(const Command&)> watcher_;
   std::map<std::uint64_t, Pending> pending_;
   std::uint64_t next_correlation_;
   std::vector<std::uint64_t> to_send_;

@@ -25,7 +25,10 @@ Shell::Shell(HostSettings wished, const replica::Start& start, room::Room begun,
       keys_at(utc(now)),
       held(replica.position(replica.last_index())),
       links(settings, replica),
-      outbox(settings, replica, held, links) {}
+      outbox(settings, replica, held, links) {
+  const bool has_stamp = room.now() || newest_stamp(start.entries);
+  if (settings.first_stamp && !has_stamp) clock.heard(settings.first_stamp, now);
+}
 
 const Directory& Shell::directory() const {
   return room.directory().version > 0 ? room.directory() : settings.founding;

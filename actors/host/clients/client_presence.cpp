@@ -40,7 +40,8 @@ void ClientPresence::greet(Connection connection, const PublicKey& bytes, const 
   refused_.erase(connection);
   welcomed_[connection] = bytes;
   outbox_.tell(connection, welcome_for(**key, mode));
-  if (is_cut_off_) outbox_.tell(connection, news());
+  const bool has_news = is_cut_off_ || shell_.local_room.status.state != LocalState::closed;
+  if (has_news) outbox_.tell(connection, news());
 }
 
 Welcome ClientPresence::welcome_for(const Key& key, NodeMode mode) const {
@@ -59,6 +60,7 @@ Welcome ClientPresence::welcome_for(const Key& key, NodeMode mode) const {
   welcome.key_role = key.role;
   welcome.key_until = key.until;
   welcome.centres = centre_keys(directory());
+  welcome.room = settings_.local_room;
   return welcome;
 }
 
@@ -88,11 +90,32 @@ void ClientPresence::turn_keys(NodeMode mode) {
 void ClientPresence::watch_service(Now now, bool is_cut_off, BootTime served_at) {
   if (std::exchange(is_cut_off_, is_cut_off) == is_cut_off) return;
   shown_since_ = shell_.utc(now) - (now.boot - served_at);
+  send_news();
+}
+
+void ClientPresence::send_news() {
   for (const auto& [connection, key] : welcomed_) outbox_.tell(connection, news());
 }
 
+std::vector<std::pair<const Person*, Set<Role>>> ClientPresence::connected_people() const {
+  std::vector<std::pair<const Person*, Set<Role>>> people;
+  const auto add = [&](const Key* key, PersonId id) {
+    const Person* person = directory().person(id);
+    if (key && person) people.emplace_back(person, roles_through(*key, *person));
+  };
+  for (const auto& [connection, bytes] : welcomed_) {
+    const Key* key = directory().key_with(bytes);
+    if (key && !key->concentrator) add(key, key->person);
+  }
+  for (const auto& [id, connection] : sessions_) {
+    const room::Session* session = room_.state().sessions().find(id);
+    if (session && session->live) add(directory().key(session->key), session->person);
+  }
+  return people;
+}
+
 CentreNews ClientPresence::news() const {
-  return {!is_cut_off_, is_cut_off_ ? shown_since_ : UtcTime{}};
+  return {!is_cut_off_, is_cut_off_ ? shown_since_ : UtcTime{}, shell_.local_room.status};
 }
 
 /// Who has nothing under way would learn of it by silence only.

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "actors/host/base/proposals.hpp"
@@ -28,6 +29,11 @@ class ClientPresence : Part {
   /// Notifies the clients when the centre goes out of service or comes back.
   /// @param served_at When it was last in service.
   void watch_service(Now now, bool is_cut_off, BootTime served_at);
+
+  /// Notifies the clients of Shell::local_room.
+  void send_news();
+  /// The person of each connection and of each session here, with the roles that its key allows.
+  std::vector<std::pair<const Person*, Set<Role>>> connected_people() const;
 
   /// `session` renews its lease through `connection`.
   void heard(Now now, SessionId session, Incarnation incarnation, Connection connection);

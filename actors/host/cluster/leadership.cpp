@@ -54,7 +54,9 @@ void Leadership::begin(Now now) {
   failpoint(Failpoint::leading_begun);
   tick_proposed_ = false;
   metrics_.raft.leader_changes.add();
-  telemetry::log_info("leadership_begun", {{"term", replica_.term()}, {"index", room_.applied()}});
+  if (!settings_.local_room) {
+    telemetry::log_info("leadership_begun", {{"term", replica_.term()}, {"index", room_.applied()}});
+  }
   peers_.excuse_all(now);
   leases_.begin_leadership(now);
   restart_offers(now);

@@ -104,6 +104,7 @@ std::vector<SiteId> MembershipChanges::missing_voters() const {
 
 void MembershipChanges::order(Now now) {
   if (!shell_.leads || replica_.members_since() > replica_.commit()) return;
+  if (settings_.local_room) return;  // its directory describes the shared room's members
   std::string waits;
   for (const replica::MemberChange& change : owed()) {
     if (leaves_enough(now, change) && is_told_to_all(change)) {

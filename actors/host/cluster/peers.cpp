@@ -108,7 +108,7 @@ void Peers::follow(Now now) {
   for (const Site& site : room_.directory().sites) {
     const bool ordered_in =
         site.membership == Membership::learner || site.membership == Membership::voter;
-    if (ordered_in) wanted.insert(site.id);
+    if (ordered_in && !settings_.local_room) wanted.insert(site.id);
   }
   has_caught_up_ = has_caught_up_ || is_level_with_leader();
   if (!has_caught_up_) {

@@ -133,7 +133,7 @@ bool Service::update(Now now) {
 
 void Service::note_cut_off(Now now) {
   const bool is_out = problem_ != ServiceProblem::none && now.boot - started_at_ >= election_time;
-  if (std::exchange(is_cut_off_, is_out) == is_out) return;
+  if (std::exchange(is_cut_off_, is_out) == is_out || settings_.local_room) return;
   if (!is_out) return telemetry::log_info("in_service");
   const bool has_served = served_at_ > started_at_;
   telemetry::log(has_served ? telemetry::LogLevel::warning : telemetry::LogLevel::info,
