@@ -6,10 +6,24 @@
 #include "actors/host/directory_log.hpp"
 #include "actors/host/host.hpp"
 #include "messages/codec/proposal_codec.hpp"
+#include "messages/types/batch.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
+namespace {
+
+/// The commands inside an applied batch count as well.
+void count_command(telemetry::RoomMetrics& metrics, const Command& command, const Answer& answer) {
+  metrics.commands.at(command.index()).add();
+  if (answer.duplicate) metrics.duplicates.add();
+  if (answer.code != Errc::ok) return metrics.commands_refused.of(errc_name(answer.code)).add();
+  for (std::size_t i = 0; i < answer.steps.size(); ++i) {
+    count_command(metrics, command_of(std::get<Batch>(command).steps[i]), answer.steps[i]);
+  }
+}
+
+}  // namespace
 
 void Host::apply(Now now, const std::vector<LogEntry>& entries) {
   failpoint(Failpoint::apply_before);
@@ -95,10 +109,7 @@ void Host::apply_one(Now now, const LogEntry& entry, room::Effects& effects) {
   if (before && room.directory().version != before->version) {
     note_directory(*before, room.directory(), *proposal);
   }
-  telemetry::RoomMetrics& metrics = shell_.metrics.room;
-  metrics.commands.at(proposal->command.index()).add();
-  if (answer.code != Errc::ok) metrics.commands_refused.of(errc_name(answer.code)).add();
-  if (answer.duplicate) metrics.duplicates.add();
+  count_command(shell_.metrics.room, proposal->command, answer);
   if (effects.directory_changed || !shell_.own_key) shell_.learn_own_key();
   if (std::holds_alternative<Tick>(proposal->command)) leadership_.ticked();
   store_and_forward_.forget_if_there(proposal->command, answer);

@@ -3,6 +3,7 @@
 
 #include "actors/host/host.hpp"
 #include "actors/host/lookups.hpp"
+#include "messages/types/batch.hpp"
 
 namespace vigie::actors {
 
@@ -180,7 +181,7 @@ Errc Host::refused_now(Now now, const Command& command) const {
   if (is_quarantined()) return Errc::quarantined;
   if (is_halted() && !(is_report(command) && store_and_forward_.may_keep()))
     return Errc::apply_halted;
-  if (std::holds_alternative<Submit>(command) && !shell_.ports.intake_open()) {
+  if (has_submit(command) && !shell_.ports.intake_open()) {
     return Errc::disk_full;
   }
   const auto* level = std::get_if<SetLevel>(&command);

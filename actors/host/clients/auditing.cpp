@@ -9,6 +9,7 @@
 #include "actors/core/room/levels.hpp"
 #include "actors/core/views/view.hpp"
 #include "actors/host/clients/login_events.hpp"
+#include "messages/types/batch.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -107,9 +108,18 @@ std::optional<Auditing::Subject> Auditing::before(LogIndex index, const Proposal
   const bool is_own = proposal.door == settings_.self;
   if (!is_own && !std::holds_alternative<WitnessAudit>(proposal.command)) return std::nullopt;
   if (index <= recorded_ && !is_of_this_process(proposal)) return std::nullopt;
-  const CommandFacts facts = audit_facts(proposal.command);
-  if (!facts.is_recorded) return std::nullopt;
+  if (const auto* batch = std::get_if<Batch>(&proposal.command)) {
+    Subject all;
+    for (const BatchStep& step : batch->steps) all.steps.push_back(subject_of(command_of(step)));
+    return all;
+  }
+  if (!audit_facts(proposal.command).is_recorded) return std::nullopt;
   if (!proposal.session && is_synthetic_order(proposal.command)) return std::nullopt;
+  return subject_of(proposal.command);
+}
+
+Auditing::Subject Auditing::subject_of(const Command& command) const {
+  const CommandFacts facts = audit_facts(command);
   Subject subject{facts.exam, {}};
   if (facts.reason.empty() && (facts.exam || !facts.order)) return subject;
   const ExamRef ref{facts.exam, facts.order ? *facts.order : OrderKey{}};
@@ -137,6 +147,9 @@ Accessor Auditing::sender_of(const Proposal& proposal) const {
 void Auditing::applied(const Proposal& proposal, const Answer& answer, Subject subject) {
   const Command& command = proposal.command;
   if (answer.code == Errc::retry_from) return;  // it was not looked at, and is sent again
+  if (std::holds_alternative<Batch>(command)) {
+    return record_batch(proposal, answer, std::move(subject.steps));
+  }
   const auto* head = std::get_if<WitnessAudit>(&command);
   if (head && answer.code != Errc::ok) return;
   recorded_ = room_.applied();
@@ -171,6 +184,19 @@ void Auditing::applied(const Proposal& proposal, const Answer& answer, Subject s
                             .entry = recorded_});
   // Replies to clients are preceded by a flush; a hospital's acknowledgement leaves at once.
   if (!proposal.session) shell_.audit.flush();
+}
+
+/// One line for each command. Of a refused batch, only the command that ended it has one.
+void Auditing::record_batch(const Proposal& proposal, const Answer& answer,
+                            std::vector<Subject> subjects) {
+  const auto& steps = std::get<Batch>(proposal.command).steps;
+  Proposal one = proposal;
+  for (std::size_t i = 0; i < answer.steps.size(); ++i) {
+    if (answer.code != Errc::ok && i + 1 < answer.steps.size()) continue;
+    one.command = command_of(steps[i]);
+    if (!subjects[i].exam) subjects[i].exam = answer.steps[i].exam;  // an earlier step created it
+    applied(one, answer.steps[i], std::move(subjects[i]));
+  }
 }
 
 void Auditing::record_witness(const WitnessAudit& head) {

@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "actors/host/clients/background_queries.hpp"
 
@@ -15,7 +16,8 @@ class Auditing : Part {
   /// What must be looked up before a command is applied, since it may close its exam.
   struct Subject {
     ExamId exam;
-    std::string sealed;  ///< only if the command has a reason
+    std::string sealed;               ///< only if the command has a reason
+    std::vector<Subject> steps = {};  ///< of a Batch
   };
 
   Auditing(Shell& shell, BackgroundQueries& background, Local local);
@@ -37,6 +39,8 @@ class Auditing : Part {
  private:
   bool is_of_this_process(const Proposal& proposal) const;
   Accessor sender_of(const Proposal& proposal) const;
+  Subject subject_of(const Command& command) const;
+  void record_batch(const Proposal& proposal, const Answer& answer, std::vector<Subject> subjects);
   void record_witness(const WitnessAudit& head);
 
   BackgroundQueries& background_;
