@@ -41,6 +41,7 @@
 #include "actors/host/cluster/service.hpp"
 #include "actors/host/event_counts.hpp"
 #include "actors/host/exam_lists.hpp"
+#include "actors/host/exports/research_queries.hpp"
 #include "actors/host/storage/archives.hpp"
 #include "actors/host/storage/checkpoints.hpp"
 #include "actors/host/storage/erasure.hpp"
@@ -226,6 +227,7 @@ class Host {
   ExamLists exam_lists_{shell_, background_};
   StatisticsQueries statistics_queries_{shell_, background_};
   PatientQueries patient_queries_{shell_, archives_, background_};
+  ResearchQueries research_queries_{shell_, archives_, background_};
   Erasure erasure_{shell_, archives_};
   Expiry expiry_{shell_, peers_, archives_, local()};
   Auditing auditing_{shell_, background_, local()};

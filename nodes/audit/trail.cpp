@@ -114,6 +114,11 @@ void Trail::flush() {
   write_all();
 }
 
+bool Trail::is_failing() const {
+  const std::lock_guard lock(mutex_);
+  return is_failing_;
+}
+
 bool Trail::write_all() {
   while (!is_failing_ && !batches_.empty()) write_batch();
   return !is_failing_;

@@ -51,6 +51,7 @@ class Trail final : public AuditRecorder {
 
   void record(const Accessor& who, const Access& access) override;
   void flush() override;
+  bool is_failing() const override;
   LogIndex last_entry() const override;
   std::optional<AuditHead> synced_head() const override;
   Result<std::string> answer(const Accessor& auditor, std::string_view request) override;

@@ -33,7 +33,7 @@ CommandFacts audit_facts(const Command& command) {
         CommandFacts facts;
         facts.is_recorded =
             is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit, NoteFinding,
-                      ApplyDirectory, ChangeKey, RotateKey, ChangeSite, SetLevel>;
+                      ApplyDirectory, ChangeKey, RotateKey, ChangeSite, SetLevel, SetObjection>;
         if constexpr (requires { c.exam.key; }) {
           facts = {true, c.exam.id, &c.exam.key, {}};
         } else if constexpr (requires { ExamId{c.exam}; }) {
@@ -82,6 +82,10 @@ std::string command_detail(const Command& command, const Answer& answer) {
   if (const auto* change = std::get_if<ChangeKey>(&command)) {
     detail +=
         change->revoke ? "revoke=true " : "person=" + std::to_string(change->person.value) + ' ';
+  }
+  if (const auto* objection = std::get_if<SetObjection>(&command);
+      objection && !objection->objects) {
+    detail += "withdrawn=true ";
   }
   if (const auto* forget = std::get_if<Forget>(&command); forget && forget->through) {
     detail += "keep_days=" + std::to_string(forget->keep_days) + ' ';
