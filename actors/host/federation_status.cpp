@@ -5,7 +5,7 @@
 
 #include "actors/core/kpi/activity.hpp"
 #include "actors/core/kpi/statistics.hpp"
-#include "actors/host/local/local_status.hpp"
+#include "actors/host/node_status.hpp"
 
 namespace vigie::actors {
 namespace {

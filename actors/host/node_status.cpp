@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <string>
 
-#include "actors/host/local/local_status.hpp"
-
 namespace vigie::actors {
 namespace {
 
@@ -105,6 +103,18 @@ Json overflowing(const View& v) {
 }
 
 }  // namespace
+
+Json local_room_json(const Host& host) {
+  const LocalRoomView& view = host.local_room();
+  const Person* confirmer = host.directory().person(view.confirmed_by);
+  return {{"state", name_of(view.status.state)},
+          {"since", views::iso_utc(view.status.since)},
+          {"shared_as_of", views::iso_utc(view.status.shared_as_of)},
+          {"exams", view.exams},
+          {"stored_messages", view.stored_messages},
+          {"confirmed_by", confirmer ? confirmer->name : std::string{}},
+          {"unavailable", view.unavailable}};
+}
 
 Json node_status(const Host& host, Now now) {
   const View v{host.room().state(), host.directory(), host.fed_now(now)};

@@ -8,5 +8,7 @@ namespace vigie::actors {
 
 /// `now.boot` 0 leaves out what needs the clock.
 views::Json node_status(const Host& host, Now now);
+/// Its key `local_room`, which holds no patient data.
+views::Json local_room_json(const Host& host);
 
 }  // namespace vigie::actors

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "actors/core/room/levels.hpp"
-#include "actors/host/local/local_opening.hpp"
+#include "actors/host/local_opening.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -195,7 +195,8 @@ void Rooms::announce(Now now) {
   shown.state = state_to_announce();
   const bool has_room = shown.state == LocalState::open || shown.state == LocalState::returning;
   shown.room = has_room ? opening_->record().room : 0;
-  if (shown.state != before.state) shown.since = has_room ? opening_->record().since : shared_.utc(now);
+  if (shown.state != before.state)
+    shown.since = has_room ? opening_->record().since : shared_.utc(now);
   // Coarse, because a centre that only receives still applies entries, and each change is sent.
   const UtcTime copy_time = std::max(served_until_, shared_.room().state().utc());
   if (copy_time - shown.shared_as_of >= 10_s) shown.shared_as_of = copy_time;

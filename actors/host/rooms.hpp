@@ -1,4 +1,5 @@
-// The shared waiting room and, while the centre works alone, the local one: two Hosts on one thread.
+// The shared waiting room and, while the centre works alone, the local one: two Hosts on one
+// thread.
 //
 // Rooms routes each input to its Host, opens and closes the local room as LocalMode decides, and
 // keeps an order from being read as final in both. While the centre is in service and has no local
@@ -23,6 +24,8 @@ struct LocalRecord;
 class Rooms {
  public:
   using Done = std::function<void(const Answer&)>;
+  /// Then a reader may confirm: a lead's unattended screen must not keep a stroke waiting.
+  static constexpr Millis confirmer_timeout = 2_min;
 
   /// @param shared Must outlive it. A local room of an earlier process is resumed by pump().
   Rooms(Host& shared, LocalRoomSetup setup, Now now);
@@ -69,14 +72,14 @@ class Rooms {
   void announce(Now now);
   void record_change(const LocalRoomView& view);
 
-  // local/routing.cpp: what enters each room
+  // rooms_routing.cpp: what enters each room
   Host* host_of(Connection connection);
   void choose_room(Connection connection, std::uint64_t room);
   Errc admit_shared(const Command& command) const;
   void prepare_local(Command& command) const;
   bool may_be_final(const Request& request) const;
 
-  // local/local_query.cpp: QueryKind::local
+  // rooms_query.cpp: QueryKind::local
   void answer_local_query(Now now, Host& host, AskedQuery asked);
   void reply_to_local_query(Now now, const AskedQuery& asked);
 

@@ -111,7 +111,23 @@ void set_keys(const Directory& directory, UtcTime now, telemetry::RoomMetrics& r
   }
 }
 
-void set_deliveries(const actors::Host& host, FedTime now, telemetry::RoomMetrics& room) {
+void add_urgent_waits(const views::View& view, const std::vector<views::Undelivered>& pending,
+                      telemetry::GaugeSet::Values& urgent) {
+  const char* const sending = view.state.local_room() ? "local" : "sending";
+  for (const views::UrgentWait& one : views::urgent_waits(view, pending)) {
+    const Establishment* hospital = view.directory.establishment(one.establishment);
+    const telemetry::Labels labels = {
+        {"establishment", hospital ? hospital->name : std::to_string(one.establishment.value)},
+        {"phone", hospital ? hospital->phone : std::string{}},
+        {"stage", one.is_stored ? "stored" : sending},
+        {"urgency", std::string(name_of(one.urgency))}};
+    urgent[labels] = static_cast<double>(one.wait.value) / 1000;
+  }
+}
+
+void set_deliveries(actors::Rooms& rooms, actors::Now at, telemetry::RoomMetrics& room) {
+  const actors::Host& host = rooms.shared();
+  const FedTime now = host.fed_now(at);
   views::View view{host.room().state(), host.directory(), now};
   view.kept = host.kept_reports();
   const auto pending = views::undelivered(view.state, views::undelivered_exams(view.state));
@@ -123,14 +139,11 @@ void set_deliveries(const actors::Host& host, FedTime now, telemetry::RoomMetric
   room.oldest_undelivered.set(static_cast<double>(oldest.value) / 1000);
 
   telemetry::GaugeSet::Values urgent;
-  for (const views::UrgentWait& one : views::urgent_waits(view, pending)) {
-    const Establishment* hospital = view.directory.establishment(one.establishment);
-    const telemetry::Labels labels = {
-        {"establishment", hospital ? hospital->name : std::to_string(one.establishment.value)},
-        {"phone", hospital ? hospital->phone : std::string{}},
-        {"stage", one.is_stored ? "stored" : "sending"},
-        {"urgency", std::string(name_of(one.urgency))}};
-    urgent[labels] = static_cast<double>(one.wait.value) / 1000;
+  add_urgent_waits(view, pending, urgent);
+  if (const actors::Host* local = rooms.local()) {
+    const room::State& state = local->room().state();
+    add_urgent_waits({state, local->directory(), local->fed_now(at)},
+                     views::undelivered(state, views::undelivered_exams(state)), urgent);
   }
   room.urgent_undelivered.set(std::move(urgent));
 }
@@ -151,7 +164,6 @@ void set_room(const actors::Host& host, FedTime now, telemetry::RoomMetrics& roo
     room.oldest_wait.at(static_cast<std::size_t>(u)).set(seconds(state.by_age()));
     room.oldest_request.at(static_cast<std::size_t>(u)).set(seconds(state.untouched()));
   }
-  set_deliveries(host, now, room);
   room.archive_complete.set(host.is_archive_complete() ? 1 : 0);
   room.apply_halted.set(host.is_halted() ? 1 : 0);
   room.level.set(state.scalars().level.value);
@@ -169,15 +181,7 @@ void set_room(const actors::Host& host, FedTime now, telemetry::RoomMetrics& roo
   set_sessions(state, host.settings().self, room);
 }
 
-}  // namespace
-
-double last_backup(const std::filesystem::path& data_dir) {
-  double at = 0;
-  std::ifstream(data_dir.string() + ".backup") >> at;
-  return at;
-}
-
-void set_local_gauges(actors::Rooms& rooms, actors::Now now, telemetry::LocalRoomMetrics& metrics) {
+void set_local_room(actors::Rooms& rooms, actors::Now now, telemetry::LocalRoomMetrics& metrics) {
   const actors::LocalRoomView& view = rooms.shared().local_room();
   for (std::size_t state = 0; state + 1 < metrics.phase.size(); ++state) {
     metrics.phase.at(state).set(state == static_cast<std::size_t>(view.status.state) ? 1 : 0);
@@ -191,17 +195,29 @@ void set_local_gauges(actors::Rooms& rooms, actors::Now now, telemetry::LocalRoo
       return room::oldest(by_age, static_cast<Urgency>(u), local->fed_now(now));
     };
     const room::State* state = local ? &local->room().state() : nullptr;
-    const Millis wait = state ? std::max(oldest(state->by_age()), oldest(state->untouched())) : 0_ms;
+    const Millis wait =
+        state ? std::max(oldest(state->by_age()), oldest(state->untouched())) : 0_ms;
     metrics.longest_wait.at(u).set(static_cast<double>(wait.value) / 1000);
   }
 }
 
-void set_gauges(const actors::Host& host, actors::Now now, telemetry::NodeMetrics& metrics) {
+}  // namespace
+
+double last_backup(const std::filesystem::path& data_dir) {
+  double at = 0;
+  std::ifstream(data_dir.string() + ".backup") >> at;
+  return at;
+}
+
+void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& metrics) {
+  const actors::Host& host = rooms.shared();
   metrics.set_mode(host.mode());
   metrics.unreplicated.set(host.unreplicated());
   set_service(host, metrics.service);
   set_raft(host, now, metrics.raft);
   set_room(host, host.fed_now(now), metrics.room);
+  set_deliveries(rooms, now, metrics.room);
+  set_local_room(rooms, now, metrics.local_room);
 }
 
 }  // namespace vigie::site

@@ -12,7 +12,6 @@ namespace vigie::site {
 double last_backup(const std::filesystem::path& data_dir);
 
 /// On the room's thread.
-void set_gauges(const actors::Host& host, actors::Now now, telemetry::NodeMetrics& metrics);
-void set_local_gauges(actors::Rooms& rooms, actors::Now now, telemetry::LocalRoomMetrics& metrics);
+void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& metrics);
 
 }  // namespace vigie::site

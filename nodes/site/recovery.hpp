@@ -19,7 +19,7 @@ struct RecoveredNode {
   std::string kept_mark;   ///< codec::kept_value; empty: none
   /// `vigie recover` was the last that had the folder before this start.
   bool begins_anew = false;
-  std::string superseded_mark;  ///< actors::superseded_value; empty: none
+  std::string superseded_mark;    ///< actors::superseded_value; empty: none
   std::string local_record = {};  ///< actors::local_record_value; only in a local room's journal
 };
 

@@ -23,8 +23,8 @@
 #include "nodes/site/guard_file.hpp"
 #include "nodes/site/link_counts.hpp"
 #include "nodes/site/link_times.hpp"
-#include "nodes/site/local/local_access.hpp"
-#include "nodes/site/local/local_site.hpp"
+#include "nodes/site/local_access.hpp"
+#include "nodes/site/local_site.hpp"
 #include "nodes/site/neighbours.hpp"
 #include "nodes/site/preflight.hpp"
 #include "nodes/site/readiness.hpp"
@@ -104,7 +104,7 @@ struct Site::Parts {
   std::unique_ptr<link::Link> link;
   std::unique_ptr<exporter::HttpServer> http;
   LinkCounts link_counts;
-  GuardFigures guard_figures;  ///< on the room's thread
+  GuardFigures guard_figures;        ///< on the room's thread
   std::uint64_t failed_replays = 0;  ///< as far as the metric has counted; on the room's thread
   bool stopped = false;
   bool is_quarantined = false;  ///< design D16; known before anything is served
@@ -162,8 +162,9 @@ bool Site::Parts::ask_room(std::function<void(actors::Rooms&, Now)> ask) {
 
 std::optional<Readiness> Site::Parts::ask_readiness() {
   auto seen = std::make_shared<Readiness>();  // outlives an answer that comes late
-  const bool is_answered =
-      ask_room([this, seen](actors::Rooms& rooms, Now) { *seen = readiness_of(rooms.shared(), ports.intake_open()); });
+  const bool is_answered = ask_room([this, seen](actors::Rooms& rooms, Now) {
+    *seen = readiness_of(rooms.shared(), ports.intake_open());
+  });
   if (!is_answered) return std::nullopt;
   return *seen;
 }
@@ -305,8 +306,7 @@ Result<void> Site::Parts::start_http() {
     link_counts.update(link->stats(), metrics.door);
     metrics.storage.last_backup.set(last_backup(settings.data_dir));
     const bool is_answered = ask_room([this](actors::Rooms& rooms, Now now) {
-      set_gauges(rooms.shared(), now, metrics);
-      set_local_gauges(rooms, now, metrics.local_room);
+      set_gauges(rooms, now, metrics);
       guard_figures.show(rooms.shared(), metrics);
       const std::uint64_t failed = hospitals.failed_replays();
       metrics.local_room.failed_replays.add(failed - std::exchange(failed_replays, failed));
@@ -317,7 +317,8 @@ Result<void> Site::Parts::start_http() {
                                             settings.limits.http_threads,
                                             {exporter::metrics_route(registry, refresh),
                                              {"/healthz", healthz},
-                                             {"/readyz", readyz}, {"/readyz/orders", readyz_orders},
+                                             {"/readyz", readyz},
+                                             {"/readyz/orders", readyz_orders},
                                              {"/trial", trial}});
   if (!server) return server.error();
   http = std::move(*server);

@@ -14,6 +14,60 @@ tests:
       - expr: 'count by (site) (ALERTS{alertname="VigieNodeDown",alertstate="firing"})'
         eval_time: 4m
         exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: a centre is confirmed, works alone and cannot finish its return
+    interval: 1m
+    input_series:
+      - {series: 'vigie_local_room_state{site="reunion",state="awaiting"}', values: '0 1 0x22'}
+      - {series: 'vigie_local_room_state{site="reunion",state="open"}', values: '0 0 1 1 0x20'}
+      - {series: 'vigie_local_room_state{site="reunion",state="returning"}', values: '0x3 1x20'}
+    promql_expr_test:
+      - expr: 'count by (site) (ALERTS{alertname="VigieAwaitsConfirmation",alertstate="firing"})'
+        eval_time: 1m
+        exp_samples: [{labels: '{site="reunion"}', value: 1}]
+      - {expr: 'count by (site) (ALERTS{alertname="VigieWorksAlone",alertstate="firing"})', eval_time: 1m, exp_samples: []}
+      - {expr: 'count by (site) (ALERTS{alertname="VigieAwaitsConfirmation",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieWorksAlone",alertstate="firing"})'
+        eval_time: 2m
+        exp_samples: [{labels: '{site="reunion"}', value: 1}]
+      - {expr: 'count by (site) (ALERTS{alertname="VigieReturnStuck",alertstate="firing"})', eval_time: 18m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieReturnStuck",alertstate="firing"})'
+        eval_time: 20m
+        exp_samples: [{labels: '{site="reunion"}', value: 1}]
+  - name: stored messages count as a stuck return only after the cut
+    interval: 1m
+    input_series:
+      - {series: 'vigie_local_room_state{site="reunion",state="closed"}', values: '0x20'}
+      - {series: 'vigie_local_room_stored_messages{site="reunion"}', values: '3x20'}
+      - {series: 'vigie_local_room_state{site="lyon",state="closed"}', values: '1x20'}
+      - {series: 'vigie_local_room_stored_messages{site="lyon"}', values: '2x20'}
+    promql_expr_test:
+      - expr: 'count by (site) (ALERTS{alertname="VigieReturnStuck",alertstate="firing"})'
+        eval_time: 16m
+        exp_samples: [{labels: '{site="lyon"}', value: 1}]
+  - name: faults of a local room
+    interval: 1m
+    input_series:
+      - {series: 'vigie_local_room_unusable{site="reunion"}', values: '0 0 1x3'}
+      - {series: 'vigie_local_room_failed_replays_total{site="reunion"}', values: '0 0 1x3'}
+      - {series: 'vigie_local_room_oldest_wait_seconds{site="reunion",urgency="p0"}', values: '180+60x5'}
+      - {series: 'vigie_urgent_report_undelivered_seconds{site="reunion",establishment="chu",phone="",stage="local",urgency="p0"}', values: '0+60x5'}
+      - {series: 'vigie_in_service{site="lyon"}', values: '1x5'}
+    promql_expr_test:
+      - {expr: 'count by (site) (ALERTS{alertname="VigieLocalRoomUnusable",alertstate="firing"})', eval_time: 1m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieLocalRoomUnusable",alertstate="firing"})'
+        eval_time: 2m
+        exp_samples: [{labels: '{site="reunion"}', value: 1}]
+      - {expr: 'count by (site) (ALERTS{alertname="VigieStoredMessageRefused",alertstate="firing"})', eval_time: 1m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieStoredMessageRefused",alertstate="firing"})'
+        eval_time: 3m
+        exp_samples: [{labels: '{site="reunion"}', value: 1}]
+      - {expr: 'count by (site) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})', eval_time: 2m, exp_samples: []}
+      - expr: 'count by (site) (ALERTS{alertname="VigieExamWaits",alertstate="firing"})'
+        eval_time: 3m
+        exp_samples: [{labels: '{site="reunion"}', value: 1}]
+      - expr: 'count by (establishment) (ALERTS{alertname="VigieUrgentReportUndelivered",alertstate="firing"})'
+        eval_time: 2m
+        exp_samples: [{labels: '{establishment="chu"}', value: 1}]
   - name: VigieNotWatched
     interval: 30s
     input_series:

@@ -54,11 +54,11 @@ groups:
         expr: max(sum by (site) (vigie_readers and on (site) vigie:node_current)) or vigie:readers:max
       - record: vigie:establishments_slow:max
         expr: max by (urgency) (vigie_establishments_slow and on (site) vigie:node_current) or vigie:establishments_slow:max
-      # A stored report is known only at the centre where it was signed, which is out of service.
+      # A stored or local report is known only at the centre where it was signed, which is out of service.
       - record: vigie:urgent_report_undelivered_seconds:max
         expr: >-
           max by (establishment, phone, urgency) (
-          vigie_urgent_report_undelivered_seconds{stage="stored"}
+          vigie_urgent_report_undelivered_seconds{stage=~"stored|local"}
           or (vigie_urgent_report_undelivered_seconds and on (site) vigie:node_current)
           or (((vigie_urgent_report_undelivered_seconds and on (site) vigie:node_freshest)
           or vigie:urgent_report_undelivered_seconds:max) unless on () vigie:node_current))
@@ -71,7 +71,7 @@ groups:
         annotations:
           summary: >-
             The service has stopped: no centre that this Prometheus can reach is in service. No request is accepted and no
-            exam is assigned. Hospitals must phone.
+            exam is assigned, except at a centre that works alone. Hospitals must phone.
           runbook: ops/docs/runbook-alerts.md#vigienoleader
       # A centre that is down, quarantined or halted has its own alert.
       - alert: VigieCutOff
@@ -82,8 +82,8 @@ groups:
         labels: {severity: page, team: oncall}
         annotations:
           summary: >-
-            {{ $labels.site }} is out of service: its requests are not being committed. Reports signed there do not reach the
-            hospitals, and its hospitals must use another centre or phone.
+            {{ $labels.site }} is out of service: its requests are not being committed. Until it works alone, reports signed
+            there do not reach the hospitals, and its hospitals must use another centre or phone.
           runbook: ops/docs/runbook-alerts.md#vigiecutoff
       - alert: VigieLinkRelayed
         expr: max by (site, peer, via) (vigie_peer_relayed and on (site) vigie:node_current)
@@ -145,6 +145,47 @@ groups:
           summary: >-
             This Prometheus is not monitoring any node, so it cannot raise any other alert.
           runbook: ops/docs/runbook-alerts.md#vigienotwatched
+      # The next five alerts come from the centre's own node. During a cut, only its own Prometheus may see them.
+      - alert: VigieAwaitsConfirmation
+        expr: max by (site) (vigie_local_room_state{state="awaiting"}) == 1
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            {{ $labels.site }} is cut off, and does not answer its hospitals. Confirm on its board that it works alone.
+          runbook: ops/docs/runbook-alerts.md#vigieawaitsconfirmation
+      - alert: VigieWorksAlone
+        expr: max by (site) (vigie_local_room_state{state="open"}) == 1
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            {{ $labels.site }} is working alone. It reads for its own hospitals, and those exams are on its disk only.
+          runbook: ops/docs/runbook-alerts.md#vigieworksalone
+      - alert: VigieReturnStuck
+        expr: >-
+          max by (site) (vigie_local_room_state{state="returning"} == 1
+          or (vigie_local_room_stored_messages > 0 and on (site) vigie_local_room_state{state="closed"} == 1))
+        for: 15m
+        labels: {severity: page, team: oncall}
+        annotations:
+          summary: >-
+            {{ $labels.site }} is back in service, but has not handed over all its local exams and messages in 15 minutes.
+          runbook: ops/docs/runbook-alerts.md#vigiereturnstuck
+      - alert: VigieLocalRoomUnusable
+        expr: max by (site) (vigie_local_room_unusable) == 1
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            {{ $labels.site }} cannot open the journal of its local room. It cannot work alone, and any exams in that journal
+            are not being read.
+          runbook: ops/docs/runbook-alerts.md#vigielocalroomunusable
+      - alert: VigieStoredMessageRefused
+        expr: max by (site) (increase(vigie_local_room_failed_replays_total[15m])) > 0
+        labels: {severity: page, team: both}
+        annotations:
+          summary: >-
+            An HL7 message that {{ $labels.site }} acknowledged while working alone has had no effect. The hospital believes
+            that it did: phone it.
+          runbook: ops/docs/runbook-alerts.md#vigiestoredmessagerefused
       - alert: VigieMajorityAtRisk
         # For federations that tolerate two failures; a single one is VigieNodeDown or VigieCutOff.
         expr: >-
@@ -426,6 +467,16 @@ groups:
         labels: {severity: ticket, team: clinical}
         annotations:
           summary: An exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for a reader.
+          runbook: ops/docs/runbook-alerts.md#vigieexamwaits
+      - alert: VigieExamWaits
+        expr: >-
+          max by (site, urgency) (vigie_local_room_oldest_wait_seconds{urgency="p0"} > 300
+          or vigie_local_room_oldest_wait_seconds{urgency="p1"} > 600)
+        labels: {severity: page, team: clinical}
+        annotations:
+          summary: >-
+            An urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} in the local room of
+            {{ $labels.site }}. Only readers at that centre can take it.
           runbook: ops/docs/runbook-alerts.md#vigieexamwaits
       - alert: VigieRequestWaits
         expr: >-

@@ -167,8 +167,8 @@ ServiceMetrics::ServiceMetrics(Metrics& m)
       relayed(m, "vigie_peer_relayed", "1 for each peer that is reached only through a relay") {}
 
 LocalRoomMetrics::LocalRoomMetrics(Metrics& m)
-    : phase(gauges(m, "vigie_local_room_state", "1 for the current state of the local room", "state",
-                   local_state_names())),
+    : phase(gauges(m, "vigie_local_room_state", "1 for the current state of the local room",
+                   "state", local_state_names())),
       exams_left(m.gauge("vigie_local_room_exams", "Exams that only this centre's local room has")),
       longest_wait(gauges(m, "vigie_local_room_oldest_wait_seconds",
                           "Longest wait for a regulator or a reader in the local room", "urgency",

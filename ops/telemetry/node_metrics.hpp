@@ -41,12 +41,14 @@ struct ServiceMetrics {
   GaugeSet relayed;          ///< peer_relayed{peer,via}: 1 for each peer reached through another
 };
 
-/// local_room_*: the room of a centre that works alone. Its exams are in no other metric.
+/// local_room_*: the room of a centre that works alone. Of the other metrics, only
+/// RoomMetrics::urgent_undelivered counts its exams.
 struct LocalRoomMetrics {
   explicit LocalRoomMetrics(Metrics& metrics);
   Labelled<Gauge> phase;  ///< local_room_state{state}: 1 for the current LocalState
   Gauge& exams_left;      ///< local_room_exams: not yet handed to the shared room
-  Labelled<Gauge> longest_wait;  ///< local_room_oldest_wait_seconds{urgency}: for a regulator or reader
+  Labelled<Gauge>
+      longest_wait;         ///< local_room_oldest_wait_seconds{urgency}: for a regulator or reader
   Gauge& stored_messages;   ///< local_room_stored_messages: HL7, acknowledged and not replayed
   Gauge& unusable;          ///< local_room_unusable: 1 while its journal cannot be opened
   Counter& imported;        ///< local_room_imported_total: exams; a changed one counts again

@@ -57,10 +57,10 @@ bool Proposals::fits_entry(const std::string& proposal, bool is_founding) const 
 /// would be answered by nobody. What clients sent was decoded already; feeds and hospitals bring
 /// bytes of their own.
 Errc Proposals::unfit(const Pending& pending, const Command& command) const {
-  const bool may_be_large = brings_directory(command) || std::holds_alternative<ImportExams>(command);
-  const bool fits = may_be_large
-                        ? fits_entry(pending.proposal, room_.directory().version == 0)
-                        : pending.proposal.size() + stamp_bytes <= limits::entry_bytes;
+  const bool may_be_large =
+      brings_directory(command) || std::holds_alternative<ImportExams>(command);
+  const bool fits = may_be_large ? fits_entry(pending.proposal, room_.directory().version == 0)
+                                 : pending.proposal.size() + stamp_bytes <= limits::entry_bytes;
   if (!fits) return Errc::too_large;
   if (!pending.done) return Errc::ok;
   const auto readable = codec::decode_proposal(pending.proposal);

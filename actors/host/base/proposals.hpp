@@ -70,7 +70,9 @@ class Proposals : Part {
   BootTime forget_attaches(const Attach& again);
   void lose(Connection connection);
   /// `watcher` is called with each command that times out after it was sent: it may yet commit.
-  void watch_timeouts(std::function<void(const Command&)> watcher) { watcher_ = std::move(watcher); }
+  void watch_timeouts(std::function<void(const Command&)> watcher) {
+    watcher_ = std::move(watcher);
+  }
   /// Answers no_leader to the selected commands that were never sent. @return The selected others.
   std::vector<Command> withdraw_unsent(const std::function<bool(const Command&)>& selects);
   /// What a leader found late or lost is the next one's to judge: it must not be sent on to it.

@@ -10,9 +10,9 @@
 #include "actors/core/replica/sync_watch.hpp"
 #include "actors/core/room/room.hpp"
 #include "actors/host/base/federation_clock.hpp"
+#include "actors/host/base/local_view.hpp"
 #include "actors/host/base/outbox.hpp"
 #include "actors/host/base/ports.hpp"
-#include "actors/host/local/local_view.hpp"
 #include "messages/types/audit.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
@@ -56,7 +56,7 @@ struct Shell {
   replica::LogPosition held;  ///< end of the log at our start
   bool leads = false;         ///< and the room has caught up
   replica::SyncWatch syncs;   ///< fed with each write that is posted and confirmed
-  LocalRoomView local_room;    ///< the centre's, in both Hosts
+  LocalRoomView local_room;   ///< the centre's, in both Hosts
   PeerLinks links;
   Outbox outbox;
 };

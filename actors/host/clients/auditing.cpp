@@ -7,6 +7,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
+#include "actors/core/room/local_room.hpp"
 #include "actors/core/views/view.hpp"
 #include "actors/host/clients/login_events.hpp"
 #include "messages/types/batch.hpp"
@@ -31,9 +32,9 @@ CommandFacts audit_facts(const Command& command) {
   return std::visit(
       []<class C>(const C& c) {
         CommandFacts facts;
-        facts.is_recorded =
-            is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit, NoteFinding,
-                      ApplyDirectory, ChangeKey, RotateKey, ChangeSite, SetLevel, SetObjection>;
+        facts.is_recorded = is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit,
+                                      NoteFinding, ApplyDirectory, ChangeKey, RotateKey, ChangeSite,
+                                      SetLevel, SetObjection, ImportExams>;
         if constexpr (requires { c.exam.key; }) {
           facts = {true, c.exam.id, &c.exam.key, {}};
         } else if constexpr (requires { ExamId{c.exam}; }) {
@@ -67,6 +68,12 @@ std::vector<AuditedExam> listed_exams(const Command& command, const Answer& answ
   } else if (const auto* forget = std::get_if<Forget>(&command)) {
     for (const ExamId exam : forget->exams) exams.push_back({exam});
     if (forget->hospital) exams.push_back({{}, forget->hospital});
+  } else if (const auto* import = std::get_if<ImportExams>(&command)) {
+    for (const std::string& record : import->records) {
+      const auto transfer = room::read_transfer(record);
+      if (!transfer || transfer->exams.empty()) continue;
+      exams.push_back({transfer->exams.front().id, transfer->exams.front().request.establishment});
+    }
   }
   return exams;
 }
@@ -86,6 +93,9 @@ std::string command_detail(const Command& command, const Answer& answer) {
   if (const auto* objection = std::get_if<SetObjection>(&command);
       objection && !objection->objects) {
     detail += "withdrawn=true ";
+  }
+  if (std::holds_alternative<ReadHere>(command) && answer.code == Errc::ok) {
+    detail += "local_exam=" + std::to_string(answer.exam.value) + ' ';
   }
   if (const auto* forget = std::get_if<Forget>(&command); forget && forget->through) {
     detail += "keep_days=" + std::to_string(forget->keep_days) + ' ';
@@ -130,6 +140,9 @@ Auditing::Subject Auditing::subject_of(const Command& command) const {
   if (const Exam* exam = room::find_exam(room_.state(), ref)) {
     subject.exam = exam->id;
     if (!facts.reason.empty()) subject.sealed = exam->request.sealed;
+  } else if (const auto* read_here = std::get_if<ReadHere>(&command)) {
+    const auto copy = room::read_transfer(read_here->record);  // its patient's name is masked too
+    if (copy && !copy->exams.empty()) subject.sealed = copy->exams.front().request.sealed;
   }
   return subject;
 }

@@ -55,7 +55,8 @@ void Leadership::begin(Now now) {
   tick_proposed_ = false;
   metrics_.raft.leader_changes.add();
   if (!settings_.local_room) {
-    telemetry::log_info("leadership_begun", {{"term", replica_.term()}, {"index", room_.applied()}});
+    telemetry::log_info("leadership_begun",
+                        {{"term", replica_.term()}, {"index", room_.applied()}});
   }
   peers_.excuse_all(now);
   leases_.begin_leadership(now);

@@ -26,7 +26,7 @@ struct LocalJournal {
   /// Of the local Host, with role actors and a delivery actor of its own. Valid until remove().
   /// Its send_peers() is never called. Results of its disk go to Rooms::local().
   Ports* ports = nullptr;
-  BlackBox* black_box = nullptr;  ///< valid until remove(); may be null
+  BlackBox* black_box = nullptr;       ///< valid until remove(); may be null
   AuditRecorder* audit = &no_audit();  ///< a LocalAudit, valid until remove()
 };
 

@@ -1,5 +1,5 @@
-// What a node must remember of its local room across a restart, beside the room's own log. It is one
-// value of the local journal (ops/docs/format-journal.md).
+// What a node must remember of its local room across a restart, beside the room's own log. It is
+// one value of the local journal (ops/docs/format-journal.md).
 #pragma once
 
 #include <cstdint>

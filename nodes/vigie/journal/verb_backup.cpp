@@ -12,6 +12,7 @@
 #include "nodes/vigie/journal/centre_keys.hpp"
 #include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
+#include "nodes/vigie/journal/local_work.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -129,6 +130,10 @@ int back_up(const Globals& globals, const BackupFlags& flags) {
   if (!head->signer) {
     std::cerr << "vigie: warning: the backup is not signed, because no valid site.toml names "
               << folder->string() << " as its data_dir. Pass --sign-with and the node's key file\n";
+  }
+  if (const std::string local = local_work_text(*folder); !local.empty()) {
+    std::cerr << "vigie: warning: the backup lacks " << local
+              << ". Make another backup after the centre has returned\n";
   }
   const std::uintmax_t bytes = fs::file_size(place);
   tell(globals,

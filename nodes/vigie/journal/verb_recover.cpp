@@ -16,6 +16,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/journal/exam_number_skip.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
+#include "nodes/vigie/journal/local_work.hpp"
 #include "nodes/vigie/journal/recovery_keys.hpp"
 #include "nodes/vigie/journal/single_node_recovery.hpp"
 #include "storage/rocks/rocks_journal.hpp"
@@ -132,6 +133,9 @@ Result<RecoveryKeys> decide(const storage::Journal& journal, const RecoverFlags&
   auto keys = check_recovery_keys(directory, site, *local);
   if (!keys) return keys;
   tell_what_may_be_lost(journal, replayed->room);
+  if (const std::string work = local_work_text(data); !work.empty()) {
+    std::cerr << "Leave in place " << work << ". The node hands them over after the recovery.\n";
+  }
   for (const std::string& warning : keys->warnings) std::cerr << "Warning: " << warning << '\n';
   if (auto sure = confirm(flags, other_centres(directory, site)); !sure) return sure.error();
   return keys;

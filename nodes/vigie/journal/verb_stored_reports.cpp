@@ -1,11 +1,13 @@
 // vigie journal kept DIR: prints the reports that a node has stored and not yet forwarded. They
 // exist nowhere else, so the operator reads them before discarding a data directory.
 #include <CLI/CLI.hpp>
+#include <iostream>
 #include <nlohmann/json.hpp>
 
 #include "messages/codec/stored_reports_codec.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
+#include "nodes/vigie/journal/local_work.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -34,6 +36,10 @@ void print_report(const Globals& globals, const FileReport& stored) {
 }
 
 int print_kept(const Globals& globals, const std::string& dir) {
+  const auto folder = journal_folder(dir);
+  if (const std::string work = folder ? local_work_text(*folder) : ""; !work.empty()) {
+    std::cerr << "vigie: leave in place " << work << ". The node hands them over by itself\n";
+  }
   const auto journal = open_journal_folder(dir);
   if (!journal) return complain(journal.error());
   const auto value = (*journal)->value(codec::kept_value);

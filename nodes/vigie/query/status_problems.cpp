@@ -105,6 +105,32 @@ void add_key_warning(Problems& all, const Json& status) {
                  alert_page("vigiekeyends")});
 }
 
+std::string local_state(const Json& status) {
+  return field(status.value("local_room", Json::object()), "state");
+}
+
+void add_local_room_problems(Problems& all, const Json& status) {
+  const Json local = status.value("local_room", Json::object());
+  const std::string state = local_state(status), unavailable = field(local, "unavailable");
+  const auto add = [&](const std::string& what, const char* anchor) {
+    all.push_back({field(status, "served_by") + ": " + what, alert_page(anchor)});
+  };
+  const std::string left = " (local exams: " + field(local, "exams") +
+                           ", stored HL7 messages: " + field(local, "stored_messages") + ')';
+  if (state == "awaiting") {
+    add("cut off, and waiting for `vigie local confirm` to work alone", "vigieawaitsconfirmation");
+  } else if (state == "open") {
+    add("WORKING ALONE since " + field(local, "since") + left, "vigieworksalone");
+  } else if (state == "returning" || local.value("stored_messages", 0) > 0) {
+    add("handing its local work to the shared room" + left, "vigiereturnstuck");
+  }
+  if (unavailable == "journal_unusable") {
+    add("the journal of its local room cannot be opened", "vigielocalroomunusable");
+  } else if (unavailable == "level_too_low" && !is_in_service(status)) {
+    add("it cannot work alone, because the federation is below level 9", "vigiecutoff");
+  }
+}
+
 void add_hospital_warnings(Problems& all, const Json& status) {
   for (const Json& row : status.value("hospitals_trying", Json::array())) {
     const std::string hospital = field(row, "establishment");
@@ -150,9 +176,12 @@ std::vector<StatusProblem> troubles(const Json& status) {
   if (!is_in_service(status)) {
     all.push_back({"NO SERVICE at " + field(status, "served_by") +
                        (status.value("has_leader", false) ? "" : " (NO LEADER)") +
-                       ": it accepts no requests, and its view may be outdated",
+                       (local_state(status) == "open" ? ": only its local room accepts requests"
+                                                      : ": it accepts no requests") +
+                       ", and its view may be outdated",
                    alert_page("vigienoleader")});
   }
+  add_local_room_problems(all, status);
   if (const std::string waits = field(status, "members_wait"); !waits.empty()) {
     all.push_back({"a membership change is waiting for more voters to be running: " + waits,
                    "ops/docs/runbook-rejoin.md"});

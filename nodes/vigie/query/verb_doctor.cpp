@@ -96,6 +96,16 @@ void look_at_backup(Findings& out, const settings::SiteSettings& site) {
   out.judge(made != 0 && hours < hours_max, words, {words, "ops/docs/runbook-backup.md"});
 }
 
+/// By the folder, because the node may be down, or another centre may answer for the federation.
+void look_at_local_room(Findings& out, const settings::SiteSettings& site) {
+  const fs::path folder = settings::local_room_dir(site.data_dir);
+  if (std::error_code error; !fs::exists(folder, error)) return;
+  out.troubles.push_back({folder.string() +
+                              " is a local room that is not handed over yet. Its exams may exist "
+                              "nowhere else: do not move or delete it",
+                          "ops/docs/runbook-working-alone.md"});
+}
+
 void look_at_recipients(Findings& out, const settings::SiteSettings& site) {
   const auto routes = settings::load_routes(site);
   if (!routes) return;
@@ -134,6 +144,7 @@ std::optional<settings::SiteSettings> look_at_machine(Findings& out, const fs::p
             {site->key_file.string() + ": " + fault, "ops/docs/install.md"});
   look_at_disk(out, *site);
   look_at_encryption(out, *site);
+  look_at_local_room(out, *site);
   const auto ending = settings::expiries(site->feeds, utc_of_machine());
   for (const settings::Expiry& e : ending) {
     out.troubles.push_back({e.words, "ops/docs/runbook-alerts.md#vigiecertificateends"});

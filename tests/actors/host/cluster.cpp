@@ -152,11 +152,16 @@ void Node::open() {
   fresh = 0;
   host = std::make_unique<Host>(std::move(s), std::move(found->start), std::move(found->room),
                                 cluster_.random_(), cluster_.now(), *this, metrics());
+  const auto& timing = cluster_.options.local_timing;
+  rooms = std::make_unique<Rooms>(
+      *host, timing ? LocalRoomSetup{*timing, &local} : LocalRoomSetup{}, cluster_.now());
   dirty = true;
 }
 
 void Node::kill() {
   led = host && host->replica().is_leader();
+  rooms.reset();
+  local.kill();
   host.reset();
   jobs_.clear();
   writing_.clear();
@@ -203,19 +208,19 @@ bool Node::work_disk() {
 }
 
 bool Node::work_on() {
-  const bool did = work_disk();
+  const bool did = work_disk() || local.work();
   dirty |= did;
-  if (host->next_deadline(cluster_.now()) <= cluster_.now().boot) {
-    host->on_time(cluster_.now());
+  if (rooms->next_deadline(cluster_.now()) <= cluster_.now().boot) {
+    rooms->on_time(cluster_.now());
     dirty = true;
   }
   if (!dirty) return did;
-  dirty = host->pump(cluster_.now());
+  dirty = rooms->pump(cluster_.now());
   return true;
 }
 
 BootTime Node::next_deadline() const {
-  const BootTime due = host->next_deadline(cluster_.now());
+  const BootTime due = rooms->next_deadline(cluster_.now());
   return writing_.empty() ? due : std::min(due, written_at_);
 }
 
@@ -238,6 +243,57 @@ void Node::publish(AppliedBatchPtr batch) {
   events.insert(events.end(), batch->events.begin(), batch->events.end());
   owed.insert(owed.end(), batch->owed.begin(), batch->owed.end());
 }
+
+// Its local room.
+
+Result<LocalJournal> LocalNode::open() {
+  if (is_unusable) return Error{Errc::io_error, "the test says so"};
+  if (!disk) disk = std::make_unique<storage::MemoryDisk>();
+  auto journal =
+      storage::open_memory(*disk, storage::OpenMode::write, {"test", "local", {0, 1}, {}});
+  if (!journal) return journal.error();
+  journal_ = std::move(*journal);
+  auto found = site::recover(*journal_);
+  if (!found) return found.error();
+  disk_work_ = std::make_unique<DiskWork>(
+      *journal_, metrics(),
+      [this](DiskDone done) {
+        node_.rooms->local()->on_disk_done(cluster_.now(), std::move(done));
+      },
+      [](int code) { throw Node::Left{code}; });
+  LocalJournal opened = site::local_journal(std::move(*found), journal_->recovered());
+  opened.ports = this;
+  return opened;
+}
+
+void LocalNode::remove() {
+  kill();
+  disk.reset();
+}
+
+void LocalNode::kill() {
+  jobs_.clear();
+  disk_work_.reset();
+  if (disk) disk->crash();
+  journal_.reset();
+}
+
+bool LocalNode::work() {
+  if (jobs_.empty()) return false;
+  std::deque<DiskJob> jobs = std::exchange(jobs_, {});
+  disk_work_->work(jobs);
+  return true;
+}
+
+void LocalNode::send_peers(std::vector<std::pair<SiteId, std::string>> frames) {
+  EXPECT_TRUE(frames.empty()) << "a local room has no peers";
+}
+
+void LocalNode::send_clients(std::vector<std::pair<Connection, NodeMessage>> sent) {
+  node_.send_clients(std::move(sent));
+}
+
+void LocalNode::leave(int code) { throw Node::Left{code}; }
 
 // The three of them.
 
@@ -414,18 +470,20 @@ void Cluster::freeze(SiteId site, Millis span) { frozen_[site] = now_ + span; }
 void Cluster::say(SiteId site, Connection connection, PersonId person, ClientMessage message) {
   if (!at(site).is_up()) return;
   at(site).act([&] {
-    host(site).on_client(now(), {connection, key_of(person), std::move(message)});
+    at(site).rooms->on_client(now(), {connection, key_of(person), std::move(message)});
     at(site).dirty = true;
   });
 }
 
-void Cluster::gone(SiteId site, Connection connection) { host(site).on_client_gone(connection); }
+void Cluster::gone(SiteId site, Connection connection) {
+  at(site).rooms->on_client_gone(connection);
+}
 
 std::shared_ptr<std::vector<Answer>> Cluster::local(SiteId site, Command command) {
   auto answers = std::make_shared<std::vector<Answer>>();
   at(site).act([&] {
-    host(site).on_local(now(), std::move(command),
-                        [answers](const Answer& answer) { answers->push_back(answer); });
+    at(site).rooms->propose_shared(now(), std::move(command),
+                                   [answers](const Answer& answer) { answers->push_back(answer); });
     at(site).dirty = true;
   });
   return answers;
@@ -446,6 +504,7 @@ bool Client::attach(SiteId where, Millis span) {
   connection = ++connections;
   ++incarnation.value;
   last = {};
+  if (room != 0) cluster_.say(door, connection, person_, Hello{.room = room});
   Attach attach{session, incarnation, {}, role_, site_, "P1", AcceptMode::manual};
   cluster_.say(door, connection, person_, ClientRequest{session, incarnation, {}, {}, attach, 1});
   const bool answered = cluster_.run_until([&] { return !answers({}).empty(); }, span);

@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/host/host.hpp"
+#include "actors/host/rooms.hpp"
 #include "actors/host/storage/disk_work.hpp"
 #include "storage/memory/memory_disk.hpp"
 #include "tests/actors/core/room/night.hpp"
@@ -61,14 +61,53 @@ struct Options {
   std::uint64_t snapshot_log_entries = UINT64_MAX;
   std::vector<std::string> more_recipients = {};  ///< of the hospital's reports
   std::function<void(Directory&)> change_founding = {};
-  bool is_overseas = false;  ///< the timing profile; else that of a LAN
+  bool is_overseas = false;                      ///< the timing profile; else that of a LAN
+  std::optional<LocalTiming> local_timing = {};  ///< without it no centre works alone
 };
 
 class Cluster;
 
+class Node;
+
+/// A node's local room: its disk, and the Ports of its Host.
+class LocalNode final : public LocalRoomPorts, public Ports {
+ public:
+  LocalNode(Cluster& cluster, Node& node) : cluster_(cluster), node_(node) {}
+
+  bool exists() const override { return disk != nullptr; }
+  Result<LocalJournal> open() override;
+  void remove() override;
+  std::size_t stored_messages() const override { return messages; }
+  /// The process ends.
+  void kill();
+  /// True if the disk had something to do.
+  bool work();
+
+  void send_peers(std::vector<std::pair<SiteId, std::string>> frames) override;
+  void send_clients(std::vector<std::pair<Connection, NodeMessage>> sent) override;
+  void write(DiskJob job) override { jobs_.push_back(std::move(job)); }
+  void publish(AppliedBatchPtr) override {}
+  void subscribe(Connection, Subscribe, const Viewer&) override {}
+  void directory_changed(std::shared_ptr<const Directory>) override {}
+  bool intake_open() override { return true; }
+  void second_passed() override {}
+  [[noreturn]] void leave(int code) override;
+
+  std::unique_ptr<storage::MemoryDisk> disk;
+  std::size_t messages = 0;  ///< stored HL7 messages
+  bool is_unusable = false;  ///< open() fails
+
+ private:
+  Cluster& cluster_;
+  Node& node_;
+  std::unique_ptr<storage::Journal> journal_;
+  std::unique_ptr<DiskWork> disk_work_;
+  std::deque<DiskJob> jobs_;
+};
+
 class Node final : public Ports {
  public:
-  Node(Cluster& cluster, SiteId site) : cluster_(cluster), site_(site) {}
+  Node(Cluster& cluster, SiteId site) : local(cluster, *this), cluster_(cluster), site_(site) {}
 
   void start();
   void kill();
@@ -114,7 +153,9 @@ class Node final : public Ports {
     EstablishmentId hospital;
     LogIndex applied;
   };
+  LocalNode local;
   std::unique_ptr<Host> host;
+  std::unique_ptr<Rooms> rooms;
   storage::MemoryDisk disk;
   bool intake = true;
   bool makes_snapshots = true;  ///< read at its start
@@ -276,6 +317,7 @@ class Client {
   RequestNo last;
   SiteId door;
   Connection connection = 0;
+  std::uint64_t room = 0;  ///< the local room that attach() asks for
 };
 
 }  // namespace vigie::actors::test

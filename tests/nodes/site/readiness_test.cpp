@@ -44,5 +44,17 @@ TEST(Readiness, ARelayedNodeIsReadyAndNamesItsRelay) {
   EXPECT_EQ(in_words(node), "In service, relayed through bordeaux");
 }
 
+TEST(Readiness, ACentreThatWorksAloneIsReadyOnlyForOrders) {
+  Readiness node{actors::ServiceProblem::no_leader};
+  node.local_room = LocalState::awaiting;
+  EXPECT_EQ(order_readiness(node).status, 503);
+  node.local_room = LocalState::open;
+  EXPECT_EQ(readiness(node).status, 503);
+  EXPECT_EQ(order_readiness(node).status, 200);
+  EXPECT_TRUE(in_words(node).starts_with("Working alone"));
+  node.intake_open = false;
+  EXPECT_EQ(order_readiness(node).status, 503);
+}
+
 }  // namespace
 }  // namespace vigie::site

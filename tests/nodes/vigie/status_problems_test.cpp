@@ -64,6 +64,18 @@ TEST(StatusProblems, ALeaderIsNotEnoughForService) {
   EXPECT_EQ(status_text(wiped, false).find(" yes "), std::string::npos);
 }
 
+TEST(StatusProblems, ALocalRoomIsAProblemUntilItIsHandedOver) {
+  Json status = healthy();
+  status["local_room"] = Json::parse(R"({"state": "returning", "exams": 3, "stored_messages": 1})");
+  EXPECT_EQ(listed(troubles(status)),
+            "lyon: handing its local work to the shared room (local exams: 3, stored HL7 "
+            "messages: 1) -> ops/docs/runbook-alerts.md#vigiereturnstuck");
+  status["local_room"]["state"] = "open";
+  status["in_service"] = false;
+  EXPECT_NE(listed(troubles(status)).find("lyon: WORKING ALONE"), std::string::npos);
+  EXPECT_EQ(listed(troubles(status)).find("accepts no requests"), std::string::npos);
+}
+
 TEST(StatusProblems, ARelayedCentreIsOnlyAWarning) {
   Json status = healthy();
   status["sites"][1]["via"] = "pau";

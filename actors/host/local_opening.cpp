@@ -1,4 +1,4 @@
-#include "actors/host/local/local_opening.hpp"
+#include "actors/host/local_opening.hpp"
 
 #include <utility>
 

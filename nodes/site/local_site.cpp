@@ -1,4 +1,4 @@
-#include "nodes/site/local/local_site.hpp"
+#include "nodes/site/local_site.hpp"
 
 #include <random>
 #include <utility>

@@ -9,7 +9,7 @@
 #include <thread>
 
 #include "actors/host/local/local_ports.hpp"
-#include "nodes/site/local/local_access.hpp"
+#include "nodes/site/local_access.hpp"
 #include "nodes/site/site_ports.hpp"
 
 namespace vigie::site {

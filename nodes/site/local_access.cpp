@@ -1,4 +1,4 @@
-#include "nodes/site/local/local_access.hpp"
+#include "nodes/site/local_access.hpp"
 
 #include <utility>
 

@@ -8,7 +8,7 @@
 #include "actors/host/host.hpp"
 #include "actors/host/local/local_ports.hpp"
 #include "actors/host/local/local_record.hpp"
-#include "actors/host/local/local_return.hpp"
+#include "actors/host/local_return.hpp"
 
 namespace vigie::actors {
 

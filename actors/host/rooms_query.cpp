@@ -1,11 +1,12 @@
 // The part of Rooms that answers QueryKind::local: the state of the local room, and its
 // confirmation. It is a query because nobody can open a session while the centre is cut off.
+#include <optional>
+#include <set>
 #include <utility>
 
 #include "actors/core/views/queries.hpp"
-#include "actors/host/local/confirmation.hpp"
-#include "actors/host/local/local_status.hpp"
 #include "actors/host/lookups.hpp"
+#include "actors/host/node_status.hpp"
 #include "actors/host/rooms.hpp"
 
 namespace vigie::actors {
@@ -22,6 +23,35 @@ std::optional<bool> asks_to_confirm(const std::string& argument) {
   const auto confirm = json.find("confirm");
   if (json.size() != 1 || confirm == json.end() || !confirm->is_boolean()) return std::nullopt;
   return confirm->get<bool>();
+}
+
+Role leading_role(const Person& person, Set<Role> roles, SiteId centre) {
+  if (roles.contains(Role::site_lead) && person.site == centre) return Role::site_lead;
+  return roles.contains(Role::duty_head) ? Role::duty_head : Role::none;
+}
+
+/// The site leads of this centre and the duty heads who are connected to this node.
+std::set<PersonId> connected_confirmers(const Host& shared) {
+  std::set<PersonId> confirmers;
+  for (const auto& [person, roles] : shared.connected_people()) {
+    if (leading_role(*person, roles, shared.settings().self) == Role::none) continue;
+    confirmers.insert(person->id);
+  }
+  return confirmers;
+}
+
+/// A reader may confirm if no lead is connected, or if they have left the question unanswered.
+/// @return The role in which the viewer may confirm; Role::none if they may not.
+Role confirming_role(const Host& shared, const Viewer& viewer, Millis awaited_for) {
+  const Key* key = shared.directory().key(viewer.key);
+  const Person* person = shared.directory().person(viewer.person);
+  if (!key || !person) return Role::none;
+  const Set<Role> roles = roles_through(*key, *person);
+  const Role leading = leading_role(*person, roles, shared.settings().self);
+  if (leading != Role::none || !roles.contains(Role::reader)) return leading;
+  const bool is_left_to_readers =
+      awaited_for >= Rooms::confirmer_timeout || connected_confirmers(shared).empty();
+  return is_left_to_readers ? Role::reader : Role::none;
 }
 
 Result<Viewer> asker_of(const Host& shared, Now now, const AskedQuery& asked) {
@@ -72,7 +102,8 @@ void Rooms::reply_to_local_query(Now now, const AskedQuery& asked) {
   if (!viewer) return send_reply(*host, asked, viewer.error().code);
   const bool has_failed = status().room == 0 && asks_to_confirm(asked.query.argument) == true;
   if (has_failed) {
-    return send_reply(*host, asked, journal_error_ != Errc::ok ? journal_error_ : Errc::wrong_state);
+    return send_reply(*host, asked,
+                      journal_error_ != Errc::ok ? journal_error_ : Errc::wrong_state);
   }
   const bool is_awaited = mode_.state() == LocalState::awaiting;
   const Millis awaited_for = now.boot - mode_.entered_at();

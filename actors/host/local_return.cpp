@@ -1,4 +1,4 @@
-#include "actors/host/local/local_return.hpp"
+#include "actors/host/local_return.hpp"
 
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/failpoint.hpp"

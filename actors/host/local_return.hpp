@@ -43,8 +43,8 @@ class LocalReturn {
 
   Host& shared_;
   Host& local_;
-  std::set<ExamId> under_way_;     ///< from a proposal until its answer; an import until its removal
-  std::set<ExamId> refused_;       ///< their imports go alone, so that they hold up no other exam
+  std::set<ExamId> under_way_;  ///< from a proposal until its answer; an import until its removal
+  std::set<ExamId> refused_;    ///< their imports go alone, so that they hold up no other exam
   std::set<ReportId> forwarding_;  ///< parked reports, until their removal
   /// What was tried in this second. A step that fails is repeated in the next one.
   std::set<std::pair<ExamId, room::ReturnStep>> tried_;

@@ -2,7 +2,7 @@
 #include <utility>
 
 #include "actors/core/room/patient_keys.hpp"
-#include "actors/host/local/local_opening.hpp"
+#include "actors/host/local_opening.hpp"
 #include "actors/host/rooms.hpp"
 
 namespace vigie::actors {

@@ -1,0 +1,101 @@
+// The pure parts of working alone: the state machine, the orders in doubt and the stored record.
+#include "actors/host/local/local_mode.hpp"
+
+#include <gtest/gtest.h>
+
+#include "actors/host/local/local_audit.hpp"
+#include "actors/host/local/local_record.hpp"
+#include "tests/actors/host/stories.hpp"
+
+namespace vigie::actors::test {
+namespace {
+
+constexpr LocalMode::Facts cut_off{.may_open = true, .is_automatic = true, .has_room = true};
+constexpr LocalMode::Facts served{.is_in_service = true, .may_open = true, .has_room = true};
+
+LocalState mode_at(LocalMode& mode, Millis time, const LocalMode::Facts& facts) {
+  mode.update(BootTime{} + time, facts);
+  return mode.state();
+}
+
+TEST(LocalMode, OpensAfterTheConfiguredTimeWithoutService) {
+  LocalMode mode({20_s, 60_s}, {});
+  EXPECT_EQ(mode_at(mode, 19_s, cut_off), LocalState::closed);
+  EXPECT_EQ(mode_at(mode, 19'500_ms, served), LocalState::closed);
+  EXPECT_EQ(mode_at(mode, 20_s, cut_off), LocalState::closed) << "it counts from the last service";
+  EXPECT_EQ(mode_at(mode, 40_s, {.is_automatic = true}), LocalState::closed) << "it may not open";
+  EXPECT_EQ(mode_at(mode, 40_s, cut_off), LocalState::open);
+}
+
+TEST(LocalMode, AConfirmationCountsOnlyWhileItIsAwaited) {
+  LocalMode mode({}, {});
+  mode.confirm({});
+  EXPECT_EQ(mode_at(mode, 60_s, {.may_open = true}), LocalState::awaiting);
+  EXPECT_EQ(mode_at(mode, 61_s, served), LocalState::closed);
+  mode_at(mode, 62_s, {.may_open = true});
+  EXPECT_EQ(mode_at(mode, 122_s, {.may_open = true}), LocalState::awaiting);
+  mode.confirm({});
+  EXPECT_EQ(mode.state(), LocalState::open);
+}
+
+TEST(LocalMode, ReturnsOnlyAfterUninterruptedService) {
+  LocalMode mode({60_s, 30_s}, {});
+  mode.resume({}, LocalState::open);
+  mode_at(mode, 1_s, served);
+  mode_at(mode, 30_s, cut_off);
+  mode_at(mode, 31_s, served);
+  EXPECT_EQ(mode_at(mode, 60_s, served), LocalState::open);
+  EXPECT_EQ(mode_at(mode, 61_s, served), LocalState::returning);
+  mode_at(mode, 62_s, {});
+  EXPECT_EQ(mode_at(mode, 66_s, {}), LocalState::returning) << "an election is not a cut";
+  EXPECT_EQ(mode_at(mode, 67_s, {}), LocalState::open) << "without a confirmation";
+}
+
+TEST(OrdersInDoubt, ALaterCommitSettlesOnlyWhatWasSentBeforeIt) {
+  OrdersInDoubt doubts;
+  EXPECT_TRUE(doubts.contains(order("B").key)) << "an earlier process may have sent it";
+  doubts.settle(doubts.revision());
+  const std::uint64_t before = doubts.revision();
+  doubts.add(Batch{{BatchStep{one("A")}}});
+  doubts.settle(before);
+  EXPECT_TRUE(doubts.contains(order("A").key));
+  EXPECT_FALSE(doubts.contains(order("B").key));
+  for (std::size_t i = 0; i < OrdersInDoubt::count_max; ++i) doubts.add(one(std::to_string(i)));
+  EXPECT_TRUE(doubts.contains(order("B").key));
+  EXPECT_FALSE(doubts.list());
+  doubts.settle(doubts.revision());
+  EXPECT_TRUE(doubts.is_empty());
+}
+
+TEST(LocalRecord, IsReadBackWholeOrNotAtAll) {
+  LocalRecord record{7, false, UtcTime{1234}, p_head, BootCount{3}, LogIndex{99}, {}};
+  EXPECT_EQ(LocalRecord::parse(record.bytes()), record);
+  record.doubts = std::set<Bits128>{Bits128{1, 2}, Bits128{3, 4}};
+  const std::string bytes = record.bytes();
+  EXPECT_EQ(LocalRecord::parse(bytes), record);
+  EXPECT_FALSE(LocalRecord::parse(bytes.substr(0, bytes.size() - 1)));
+  EXPECT_FALSE(LocalRecord::parse('\2' + bytes.substr(1)));
+}
+
+TEST(LocalAudit, MarksItsLinesAndLeavesTheSharedIndexAlone) {
+  struct LastLine final : AuditRecorder {
+    void record(const Accessor&, const Access& access) override {
+      detail = access.detail;
+      entry = access.entry;
+    }
+    void flush() override {}
+    LogIndex last_entry() const override { return LogIndex{500}; }
+    std::optional<AuditHead> synced_head() const override { return AuditHead{}; }
+    Result<std::string> answer(const Accessor&, std::string_view) override { return std::string(); }
+    std::string detail;
+    LogIndex entry;
+  } trail;
+  LocalAudit local(trail, LogIndex{4});
+  local.record({}, {.detail = "repeated=true", .entry = LogIndex{5}});
+  EXPECT_EQ(trail.detail, "room=local repeated=true");
+  EXPECT_FALSE(trail.entry);
+  EXPECT_EQ(local.last_entry(), LogIndex{4});
+}
+
+}  // namespace
+}  // namespace vigie::actors::test

@@ -1,0 +1,307 @@
+// Marseille is cut off, works alone and returns.
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "messages/types/exam_number.hpp"
+#include "messages/types/node/failpoint.hpp"
+#include "tests/actors/host/stories.hpp"
+
+namespace vigie::actors::test {
+namespace {
+
+using room::test::p_lead, room::test::p_mia;
+
+Options working_alone(WorksAlone how) {
+  Options options;
+  options.is_overseas = true;
+  options.local_timing = LocalTiming{20_s, 10_s};
+  options.change_founding = [how](Directory& directory) {
+    for (vigie::Site& site : directory.sites) site.works_alone = how;
+    for (Establishment& hospital : directory.establishments) {
+      hospital.doors = {marseille};
+      if (hospital.id == room::test::pellegrin) hospital.doors.push_back(bordeaux);
+    }
+  };
+  return options;
+}
+
+struct Island : Cluster {
+  explicit Island(WorksAlone how = WorksAlone::automatic) : Cluster(working_alone(how)) {
+    require([&] { return all_in_service(*this) && shared().room().level() == level_max; }, 30_s);
+    run(2_s);
+  }
+
+  Node& node() { return at(marseille); }
+  Host& shared() { return host(marseille); }
+  Host& local_host() { return *node().rooms->local(); }
+  const LocalStatus& status() { return node().rooms->status(); }
+  bool reaches(LocalState state, Millis span = 60_s) {
+    return run_until([&] { return node().is_up() && status().state == state; }, span);
+  }
+  void work_alone() {
+    cut(marseille);
+    ASSERT_TRUE(reaches(LocalState::open));
+  }
+  void restart() {
+    kill(marseille);
+    start(marseille);
+    run(1_ms);
+  }
+  Answer await(const std::shared_ptr<std::vector<Answer>>& answers) {
+    EXPECT_TRUE(run_until([&] { return !answers->empty(); }, 20_s));
+    return answers->empty() ? refuse(Error{Errc::timeout, {}}) : answers->front();
+  }
+  /// As the MLLP listener proposes to the local room.
+  Answer take(Command command) {
+    auto answers = std::make_shared<std::vector<Answer>>();
+    node().rooms->propose_local(now(), std::move(command),
+                                [answers](const Answer& answer) { answers->push_back(answer); });
+    node().dirty = true;
+    return await(answers);
+  }
+  const Exam& local_exam(ExamId id) { return *local_host().room().state().exams().find(id); }
+  bool goes_final(Submit submit) {
+    const Answer answer = take(std::move(submit));
+    EXPECT_EQ(answer.code, Errc::ok) << answer.text;
+    return answer.exam && !has(local_exam(answer.exam).flags, ExamFlag::goes_preliminary);
+  }
+  /// Mia attaches to the local room, and accepts the exam.
+  void read(Client& mia, ExamId exam) {
+    mia.room = status().room;
+    ASSERT_TRUE(mia.attach(marseille));
+    ASSERT_EQ(mia.ask(SetReader{}).code, Errc::ok);
+    ASSERT_EQ(mia.ask(AcceptOffer{exam, local_exam(exam).epoch}).code, Errc::ok);
+  }
+  void sign(Client& mia, ExamId exam) {
+    ASSERT_EQ(mia.ask(Sign{exam, local_exam(exam).epoch, {9}, "M1 occlusion"}).code, Errc::ok);
+    take(DeliveryResult{exam, ReportVersion{1}, 0, DeliveryOutcome::acked, {}});
+  }
+  QueryReply ask_local(Connection connection, PersonId person, const std::string& argument) {
+    const std::size_t before = heard<QueryReply>(connection).size();
+    say(marseille, connection, person, Query{1, QueryKind::local, argument, {}, false});
+    const bool is_answered =
+        run_until([&] { return heard<QueryReply>(connection).size() > before; });
+    return is_answered ? heard<QueryReply>(connection).back().second
+                       : QueryReply{1, Errc::timeout, {}, true, {}};
+  }
+};
+
+constexpr const char* confirming = R"({"confirm":true})";
+
+TEST(Rooms, AnExamIsReadDuringTheCutAndReachesEveryCentreAfterwards) {
+  Island c;
+  c.say(marseille, 5, p_mia, Hello{});
+  c.work_alone();
+  const CentreNews news = c.heard<CentreNews>(5).back().second;
+  EXPECT_FALSE(news.has_leader);
+  EXPECT_EQ(news.local, c.status());
+  const ExamId stroke = c.take(one("STROKE")).exam;
+  EXPECT_TRUE(is_local_exam(stroke));
+  Client mia(c, p_mia, Role::reader, marseille);
+  c.read(mia, stroke);
+  c.take(one("WAITS"));
+
+  c.heal(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::returning));
+  c.require([&] { return exams_numbered(c.host(lyon), "WAITS") == 1; });
+  EXPECT_EQ(exams_numbered(c.host(lyon), "STROKE"), 0u) << "its reader finishes it locally";
+  EXPECT_EQ(c.await(c.local(marseille, one("STROKE"))).code, Errc::busy);
+  EXPECT_EQ(c.await(c.local(marseille, one("NEW"))).code, Errc::ok);
+  c.sign(mia, stroke);
+  ASSERT_TRUE(c.reaches(LocalState::closed));
+  EXPECT_FALSE(c.node().local.exists());
+  EXPECT_TRUE(c.agrees());
+  EXPECT_EQ(state_of(c.host(lyon), stroke), ExamState::delivered);
+  EXPECT_EQ(c.heard<CentreNews>(5).back().second.local.state, LocalState::closed);
+
+  mia.send(SetReader{});
+  c.run(1_s);
+  ASSERT_EQ(c.heard<Complaint>(mia.connection).size(), 1u) << "it must not reach the shared room";
+  EXPECT_EQ(c.heard<Complaint>(mia.connection).front().second.code, Errc::wrong_state);
+}
+
+TEST(Rooms, AReportIsFinalOnlyIfNoOtherCentreCanHaveTheOrder) {
+  Island c;
+  c.await(c.local(marseille, one("KNOWN")));
+  c.cut(marseille);
+  c.local(marseille, one("SENT"));
+  c.run(18_s);
+  const auto unsent = c.local(marseille, one("UNSENT"));
+  ASSERT_TRUE(c.reaches(LocalState::open));
+  EXPECT_EQ(c.await(unsent).code, Errc::no_leader);
+  EXPECT_TRUE(c.goes_final(one("UNSENT")));
+  EXPECT_FALSE(c.goes_final(one("KNOWN")));
+  Submit two_doors = one("TWO");
+  two_doors.requests[0].establishment = room::test::pellegrin;
+  EXPECT_FALSE(c.goes_final(two_doors));
+
+  const std::uint64_t id = c.status().room;
+  c.restart();
+  c.restart();
+  EXPECT_EQ(c.status().state, LocalState::open);
+  EXPECT_EQ(c.status().room, id);
+  EXPECT_FALSE(c.goes_final(one("SENT")));
+  EXPECT_TRUE(c.goes_final(one("NEW")));
+
+  c.heal(marseille);
+  c.require([&] { return c.shared().is_in_service(); });
+  EXPECT_EQ(c.await(c.local(marseille, one("NEW"))).code, Errc::no_leader) << "it is still open";
+}
+
+TEST(Rooms, ARestartBeforeTheOpeningPutsEveryOrderInDoubt) {
+  Island c;
+  c.cut(marseille);
+  c.restart();
+  ASSERT_TRUE(c.reaches(LocalState::open));
+  EXPECT_FALSE(c.goes_final(one("NEW")));
+}
+
+TEST(Rooms, ACentreThatOnlyReceivesWorksAloneToo) {
+  Island c;
+  c.block(marseille, lyon, false);
+  c.block(marseille, bordeaux, false);
+  EXPECT_TRUE(c.reaches(LocalState::open));
+}
+
+TEST(Rooms, AReaderConfirmsOnlyWhenNoLeadIsThere) {
+  Island c(WorksAlone::confirm);
+  EXPECT_EQ(c.ask_local(6, p_head, confirming).code, Errc::wrong_state);
+  c.say(marseille, 6, p_head, Hello{});
+  c.cut(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::awaiting));
+  EXPECT_EQ(c.take(one("EARLY")).code, Errc::no_leader);
+  const auto state = nlohmann::json::parse(c.ask_local(5, p_mia, "{}").json);
+  EXPECT_EQ(state["may_confirm"], false);
+  EXPECT_EQ(state["confirmers"], nlohmann::json::array({"head"}));
+  EXPECT_EQ(c.ask_local(5, p_mia, confirming).code, Errc::unauthorised);
+  EXPECT_EQ(c.ask_local(7, p_lead, confirming).code, Errc::unauthorised) << "of another centre";
+  EXPECT_EQ(c.ask_local(6, p_head, R"({"confirm":1})").code, Errc::bad_value);
+
+  c.gone(marseille, 6);
+  EXPECT_EQ(c.ask_local(8, p_regulator, confirming).code, Errc::unauthorised);
+  const auto opened = nlohmann::json::parse(c.ask_local(5, p_mia, confirming).json);
+  EXPECT_EQ(opened["state"], "open");
+  EXPECT_EQ(opened["confirmed_by"], c.shared().directory().person(p_mia)->name);
+  EXPECT_EQ(c.take(one("A")).code, Errc::ok);
+}
+
+TEST(Rooms, ALeadWhoDoesNotAnswerLeavesTheConfirmationToReaders) {
+  Island c(WorksAlone::confirm);
+  c.say(marseille, 6, p_head, Hello{});
+  c.cut(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::awaiting));
+  c.run(Rooms::confirmer_timeout);
+  EXPECT_EQ(c.ask_local(5, p_mia, confirming).code, Errc::ok);
+}
+
+TEST(Rooms, ReadHereCopiesFromTheSharedRoomWhateverTheClientSent) {
+  Island c;
+  const ExamId shared = c.await(c.local(marseille, one("OLD"))).exam;
+  c.work_alone();
+  Client mia(c, p_mia, Role::reader, marseille);
+  mia.room = c.status().room;
+  ASSERT_TRUE(mia.attach(marseille));
+  const Answer copied = mia.ask(ReadHere{shared, "cannot wait", "not a record"});
+  ASSERT_EQ(copied.code, Errc::ok);
+  EXPECT_EQ(c.local_exam(copied.exam).request.sealed, "sealed OLD");
+  EXPECT_TRUE(has(c.local_exam(copied.exam).flags, ExamFlag::goes_preliminary));
+}
+
+TEST(Rooms, StoredMessagesGoFirstAndASecondCutReopensTheSameRoom) {
+  Island c;
+  c.work_alone();
+  const std::uint64_t id = c.status().room;
+  const ExamId exam = c.take(one("A")).exam;
+  c.node().local.messages = 1;
+  c.heal(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::returning));
+  c.run(3_s);
+  EXPECT_EQ(c.local_exam(exam).state, ExamState::ready);
+
+  c.cut(marseille);
+  c.node().local.messages = 0;
+  ASSERT_TRUE(c.reaches(LocalState::open, 20_s));
+  EXPECT_EQ(c.status().room, id);
+  EXPECT_TRUE(has(c.local_exam(exam).flags, ExamFlag::moved));
+  EXPECT_TRUE(c.goes_final(one("B")));
+  c.heal(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::closed));
+  EXPECT_TRUE(c.agrees());
+  EXPECT_EQ(exams_numbered(c.host(lyon), "A") + exams_numbered(c.host(lyon), "B"), 2u);
+
+  c.work_alone();
+  EXPECT_GT(c.status().room, id);
+  EXPECT_GT(c.take(one("C")).exam, exam);
+}
+
+TEST(Rooms, AJournalThatCannotBeOpenedIsShownAndTriedAgain) {
+  Island c;
+  c.work_alone();
+  c.take(one("A"));
+  c.node().local.is_unusable = true;
+  c.restart();
+  c.heal(marseille);
+  c.require([&] { return c.shared().is_in_service(); }, 30_s);
+  EXPECT_EQ(c.shared().local_room().unavailable, local_journal_unusable);
+  c.node().local.is_unusable = false;
+  c.require([&] { return exams_numbered(c.host(lyon), "A") == 1; }, 60_s);
+}
+
+TEST(Rooms, TwoHundredExamsAreImportedWithinTenSecondsOverTheCable) {
+  Island c;
+  c.work_alone();
+  for (int i = 0; i < 200; ++i) {
+    Submit submit = one(std::to_string(i));
+    submit.requests[0].sealed.resize(4096, 'x');
+    ASSERT_EQ(c.take(submit).code, Errc::ok);
+  }
+  c.throttle(marseille, 250'000, 110_ms);
+  c.heal(marseille);
+  ASSERT_TRUE(c.reaches(LocalState::returning));
+  EXPECT_TRUE(c.reaches(LocalState::closed, 10_s));
+  EXPECT_EQ(exams_numbered(c.host(lyon), "199"), 1u);
+}
+
+std::optional<Failpoint> local_death;
+
+TEST(Rooms, AKillAtAnyStepLosesNothing) {
+  for (std::size_t i = 0; i < failpoint_count; ++i) {
+    if (!is_of_local_room(static_cast<Failpoint>(i))) continue;
+    SCOPED_TRACE(failpoint_names[i]);
+    Island c;
+    local_death = static_cast<Failpoint>(i);
+    failpoint_hook = [](Failpoint point) {
+      if (local_death != point) return;
+      local_death.reset();
+      throw Node::Died{};
+    };
+    const auto survives_until = [&](LocalState state) {
+      const auto is_over = [&] {
+        if (!c.node().is_up()) c.start(marseille), c.run(1_ms);
+        return c.status().state == state && c.node().local.exists() == (state == LocalState::open);
+      };
+      return c.run_until(is_over, 120_s);
+    };
+    c.cut(marseille);
+    EXPECT_TRUE(survives_until(LocalState::open));
+    const ExamId read = c.take(one("READ")).exam;
+    Client mia(c, p_mia, Role::reader, marseille);
+    c.read(mia, read);
+    c.sign(mia, read);
+    mia.ask(Detach{});
+    c.take(one("WAITS"));
+    c.heal(marseille);
+    EXPECT_TRUE(survives_until(LocalState::closed));
+    failpoint_hook = nullptr;
+    EXPECT_FALSE(local_death) << "it was not reached";
+    EXPECT_TRUE(c.agrees());
+    EXPECT_EQ(exams_numbered(c.host(lyon), "WAITS"), 1u);
+    const Exam* imported = c.host(lyon).room().state().exams().find(read);
+    ASSERT_TRUE(imported);
+    EXPECT_EQ(imported->reports.size(), 1u);
+  }
+}
+
+}  // namespace
+}  // namespace vigie::actors::test
