@@ -96,6 +96,8 @@ components:
         deadline_at: {$ref: Timestamp, description: When its report is due.}
         wait_ms: {type: integer, format: int64, description: Time since `ready_at` while it waits for a reader.}
         parent: {$ref: ExamNumber, description: "For an additional reading, the original exam."}
+        local_exam: {$ref: ExamNumber, description: "The number that it had in a local room, if that was another."}
+        shared_exam: {$ref: ExamNumber, description: "In a local room, the shared exam of which it is a copy."}
         purpose: {$ref: Purpose}
         tasks: {type: array, items: {$ref: Task}}
         flags: {type: array, items: {type: string, example: critical}}

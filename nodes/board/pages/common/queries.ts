@@ -2,8 +2,9 @@
 
 import {useCallback, useEffect, useRef, useState} from 'react';
 
+import type {CentreService} from './api_types';
 import {setPlaceNames} from './labels';
-import {call, type Link, type Refused} from './link';
+import {call, Link, type Refused} from './link';
 import type {Directory, Event, Exam, Json, Message} from './types';
 
 /** Renders the component again at this interval. */
@@ -13,6 +14,25 @@ export function useTicks(ms = 1000) {
     const timer = setInterval(() => set((n) => n + 1), ms);
     return () => clearInterval(timer);
   }, [ms]);
+}
+
+/** A session in `role`, for as long as the component is mounted. Null at first, and without a role. */
+export function useLink(role: string) {
+  const [link, setLink] = useState<Link | null>(null);
+  useEffect(() => {
+    if (!role) return undefined;
+    const fresh = new Link(role);
+    setLink(fresh);
+    return () => fresh.close();
+  }, [role]);
+  return link?.role === role ? link : null;
+}
+
+/** Renders the component again whenever the link's state changes. */
+export function useLinkState(link: Link) {
+  const [, draw] = useState(0);
+  useEffect(() => link.watch(() => draw((n) => n + 1)), [link]);
+  return link.state;
 }
 
 const transientCodes = new Set(['unreachable', 'locked', 'no_leader', 'timeout', 'busy']);
@@ -73,8 +93,16 @@ export function useReply<T = Json>(
       work.current.asked++;
     };
   }, [path, ask]);
+  const localState = useRef(link.state.local?.state);
+  /** The reply may come from another room now. */
+  const hasLocalChange = ({local}: CentreService) => {
+    const before = localState.current;
+    localState.current = local?.state;
+    return before !== local?.state;
+  };
   useMessages(link, (message) => {
     if (message.op === 'view' || message.op === 'attached') soon();
+    if (message.op === 'majority' && hasLocalChange(message)) soon();
     if (message.op === 'events' && message.events.some(concerns || (() => true))) soon();
   });
   return [

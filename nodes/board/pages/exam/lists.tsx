@@ -65,9 +65,16 @@ export const countUnfinished = (list: ExamList) => countOf(list, {}) - countOf(l
  * A list that follows the events, most urgent first.
  * @param filter the API's `of`; empty: nothing is asked
  * @param concerns the events that reload it
+ * @param room while the centre works alone; the default is the room that the screen shows
  */
-export function useExamList(link: Link, filter: string, concerns?: (event: Event) => boolean): ExamList {
-  const path = (of: string) => `exams?of=${encodeURIComponent(of)}&role=${link.role}`;
+export function useExamList(
+  link: Link,
+  filter: string,
+  concerns?: (event: Event) => boolean,
+  room?: 'shared' | 'local',
+): ExamList {
+  const path = (of: string) =>
+    `exams?of=${encodeURIComponent(of)}&role=${link.role}${room ? '&room=' + room : ''}`;
   const [reply, reload] = useReply(link, filter && path(filter), concerns);
   // A node of an older release cuts by age and may leave out a new P0.
   const isCutByAge = !!reply && reply.complete === false && !reply.counts && filter === 'open';

@@ -11,6 +11,8 @@ import type {Card, Exam} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {Line} from '../design/layout';
 import type {DraftHandle} from '../drafts/drafts';
+import {preliminaryWarning} from '../local/mode';
+import {PreliminaryWarning} from '../local/reports';
 import {criticalCode, Flags, NoteLines} from './facts';
 import {AckChange, owesAck} from './history';
 import {PatientBanner} from './patient_banner';
@@ -235,6 +237,8 @@ export function ReadBack(props: ReadBackProps) {
       {button}
     </>
   );
+  const goesPreliminary =
+    kind !== 'preliminary' && !isOpinion(exam) && !!preliminaryWarning(link.state, exam.flags);
   // An opinion is read on the board, as it was typed.
   const shown = decoded && (isOpinion(exam) ? text : decoded.text);
   return (
@@ -250,7 +254,10 @@ export function ReadBack(props: ReadBackProps) {
       </PatientBanner>
       <AckChange exam={details} link={link} onDone={again} />
       {details && !props.isSigned && <AlreadySaid exam={details} />}
-      <p className={kind === 'late' || kind === 'correction' ? 'warn' : ''}>{destination(exam, kind)}</p>
+      {goesPreliminary && <PreliminaryWarning exam={exam} link={link} />}
+      {!(goesPreliminary && kind === 'final') && (
+        <p className={kind === 'late' || kind === 'correction' ? 'warn' : ''}>{destination(exam, kind)}</p>
+      )}
       {decoded && shown !== text && <p className="warn">{tr('back_altered')}</p>}
       <div tabIndex={0} data-first={true}>
         {decoded ? <pre className="report">{shown}</pre> : error ? <Trouble text={error} /> : tr('loading')}

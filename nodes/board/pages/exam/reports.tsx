@@ -9,6 +9,7 @@ import type {Exam, Report} from '../common/types';
 import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/controls';
 import {AskText, DraftStatus} from '../drafts/ask_text';
 import {useDraft} from '../drafts/drafts';
+import {usePhonePrompt} from '../local/reports';
 import {criticalText, examText, patientLine} from './facts';
 import {ReportPdfButtons} from './pdf';
 import {ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from './read_back';
@@ -152,6 +153,7 @@ function Revision({exam, link, onDone, kind, onClose}: ExamProps & {kind: string
   const isCorrection = kind === 'correction';
   const start = isCorrection ? currentText(exam) : '';
   const newest = versionsOf(exam).length;
+  const promptToPhone = usePhonePrompt(exam, link);
   const draft = useDraft(exam.exam, kind, '');
   useForgetSigned(draft, exam);
   const {text = start, basis = newest} = draft.source.content || {};
@@ -159,13 +161,14 @@ function Revision({exam, link, onDone, kind, onClose}: ExamProps & {kind: string
   const isReady = !!text.trim() && text.trim() !== start.trim() && !excessBytes(text, reportBytes);
   const send = async (critical: string) => {
     if (!asked) return;
-    await command('revise_report', link.role, {
+    const answer = await command('revise_report', link.role, {
       exam: exam.exam,
       report: asked.report,
       kind,
       text: asked.text,
       critical,
     });
+    promptToPhone(answer);
     asked.forget();
     onClose();
     onDone();

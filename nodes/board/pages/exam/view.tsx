@@ -8,6 +8,7 @@ import type {Link} from '../common/link';
 import {useExam, usePolling} from '../common/queries';
 import type {Exam} from '../common/types';
 import {Badge} from '../design/layout';
+import {CutNotes} from '../local/reports';
 import {ExamFacts, Flags, highlightedNotes} from './facts';
 import {FileTabs} from './file_tabs';
 import {AckChange, ExamNotes, Opinions, Question} from './history';
@@ -94,6 +95,7 @@ export function ExamView({exam, access, link, revision, isReadOnly, children, ac
         {children}
       </PatientBanner>
       {(isReadOnly || exam.archived) && exam.received_at && <ReadOnlyNotice exam={exam} />}
+      <CutNotes exam={exam} link={link} />
       <Standing exam={exam} />
       {actions}
       <div className="exam-columns">

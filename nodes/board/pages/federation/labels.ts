@@ -37,6 +37,10 @@ addTexts({
     '{0} EST COUPÉ DES AUTRES CENTRES : les chiffres datent de la coupure, et l’état des autres centres est inconnu.',
     '{0} IS CUT OFF from the other centres: the figures date from then, and the state of the others is unknown.',
   ],
+  federation_alone: [
+    '{0} FONCTIONNE EN AUTONOMIE depuis {1} (examens dans sa salle locale : {2}). Les autres chiffres datent de la coupure.',
+    '{0} HAS BEEN WORKING ALONE since {1} (exams in its local room: {2}). The other figures date from the cut.',
+  ],
   federation_home_down: [
     'Le centre de cet écran, {0}, est hors service. Les chiffres, à jour, viennent de {1}.',
     'This screen’s centre, {0}, is out of service. The figures are current, and come from {1}.',
@@ -52,6 +56,9 @@ addTexts({
   federation_state_not_founded: ['En démarrage', 'Starting'],
   federation_state_quarantined: ['En quarantaine', 'Quarantined'],
   federation_state_halted: ['Arrêté', 'Halted'],
+  federation_state_local_awaiting: ['Autonomie à confirmer', 'Awaits confirmation'],
+  federation_state_local_open: ['En autonomie', 'Working alone'],
+  federation_state_local_returning: ['Rejoint la fédération', 'Rejoining'],
   federation_leader: ['coordinateur', 'leader'],
   federation_origin_of_delays: ['point de mesure', 'measured from here'],
   federation_delay: ['liaison {0} ms', 'link {0} ms'],

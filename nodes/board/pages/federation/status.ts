@@ -38,6 +38,9 @@ export function warningOf({state, ageMs, refusal}: Feed): Warning | null {
     return outdated(state ? tr('federation_stale', clock(state.at)) : tr('federation_no_reply'));
   if (!state) return null;
   const server = centreName(state, state.served_by);
+  const local = state.local_room;
+  if (local?.state === 'open' && !state.in_service)
+    return outdated(tr('federation_alone', server.toUpperCase(), clock(local.since ?? ''), local.exams ?? 0));
   if (!state.in_service) return outdated(tr('federation_cut_off', server.toUpperCase()));
   const home = state.centres.find((centre) => centre.site === state.home);
   if (!home || home.in_service) return null;
@@ -63,13 +66,17 @@ function linkText(state: FederationState, {site, round_trip_ms: ms, via}: Federa
 /** A node that is cut off cannot tell whether the others work. */
 export function centreStatus(state: FederationState, centre: FederationCentre): CentreStatus {
   const isKnown = state.in_service || centre.site === state.served_by;
-  const [key, tone]: [string, Tone] = !isKnown
-    ? ['unknown', 'neutral']
-    : !centre.in_service
-      ? [centre.service_problem, 'bad']
-      : centre.degraded
-        ? ['degraded', 'warn']
-        : ['in_service', 'good'];
+  const local = (centre.site === state.served_by && state.local_room?.state) || 'closed';
+  const [key, tone]: [string, Tone] =
+    local !== 'closed'
+      ? ['local_' + local, local === 'awaiting' ? 'bad' : 'warn']
+      : !isKnown
+        ? ['unknown', 'neutral']
+        : !centre.in_service
+          ? [centre.service_problem, 'bad']
+          : centre.degraded
+            ? ['degraded', 'warn']
+            : ['in_service', 'good'];
   return {
     name: centreName(state, centre.site),
     text: tr('federation_state_' + key),

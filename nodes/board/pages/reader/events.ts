@@ -57,7 +57,7 @@ export function noticeOf(before: Assignment | null, event: Event): ExamNotice | 
   if (!exam) return null;
   const notice = (text: string, tone: Notice['tone']) => ({key: `${exam} ${kind}`, text, tone, exam});
   if (hasText('notice_' + kind)) {
-    const isWarning = kind === 'ProcedureChanged' || kind === 'ReportLate';
+    const isWarning = ['ProcedureChanged', 'ReportLate', 'ReadTwice'].includes(kind);
     return notice(`${exam} : ${tr('notice_' + kind)}`, isWarning ? 'warn' : 'info');
   }
   if (before?.exam !== exam) {

@@ -116,6 +116,10 @@ addTexts({
   notice_ProcedureChanged: ['l’hôpital a modifié l’examen', 'the hospital has changed the exam'],
   notice_ReportRevised: ['le compte rendu a une nouvelle version', 'the report has a new version'],
   notice_ReportLate: ['un autre lecteur a signé un texte', 'another reader has signed a text'],
+  notice_ReadTwice: [
+    'LU DEUX FOIS pendant une coupure, comparez les comptes rendus',
+    'READ TWICE during a cut, compare the reports',
+  ],
   reader_news_alarm: ['Du nouveau sur un de vos examens', 'News about one of your exams'],
   draft_report: ['Compte rendu', 'Report'],
   draft_message: ['Message', 'Message'],

@@ -6,7 +6,7 @@ import type {Status} from '../common/api_types';
 import {useKeys} from '../common/keys';
 import {hasText, placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
-import {useExam, usePolling, useReply, useTicks} from '../common/queries';
+import {useExam, useLinkState, usePolling, useReply, useTicks} from '../common/queries';
 import {clock, moment} from '../common/time';
 import type {Row} from '../common/types';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
@@ -17,6 +17,7 @@ import {Urgency} from '../exam/context';
 import {ExamDialog} from '../exam/dialog';
 import {examText, patientLine} from '../exam/facts';
 import {durationText} from '../exam/progress';
+import {worksAlone} from '../local/mode';
 import {UnreadBadge} from '../messages/thread';
 import type {Opened} from './reading';
 import {StepDialog} from './steps';
@@ -32,7 +33,8 @@ const resumable = ['report', 'told', ...revisions];
 
 /** Counts only: a reader never picks an exam from a list. */
 export function Waiting({link, isCompact}: {link: Link; isCompact?: boolean}) {
-  const [status, again] = useReply<Status>(link, 'status');
+  const isAlone = worksAlone(useLinkState(link));
+  const [status, again] = useReply<Status>(link, isAlone ? 'status?room=local' : 'status');
   usePolling(again);
   useTicks();
   if (!status) return null;
@@ -130,6 +132,10 @@ function ExamButton({row, onShow}: {row: Row; onShow: Show}) {
       {label.filter(Boolean).join(' · ')} <UnreadBadge row={row} />
       {row.flags.includes('unacked_change') && (
         <span className="warn">{' ' + tr('flag_unacked_change')}</span>
+      )}
+      {row.flags.includes('read_twice') && <span className="warn">{' ' + tr('flag_read_twice')}</span>}
+      {row.tasks.some(({task}) => task === 'phone_preliminary') && (
+        <span className="warn">{' ' + tr('task_phone_preliminary')}</span>
       )}
       {row.flags.includes('critical') && (
         <span className="warn">{` ${tr('flag_critical')} : ${tr('critical_waits')}`}</span>

@@ -70,7 +70,8 @@ function useRoom(link: Link, onEvent: (event: Event, before: Assignment | null) 
     if (message.mode) setMode(message.mode);
     if (message.op === 'view') latest.current = null;
     for (const event of message.events) {
-      if (event.kind.startsWith('Read') && signed.has(assignmentKey(event))) continue;
+      if (event.kind.startsWith('Read') && event.kind !== 'ReadTwice' && signed.has(assignmentKey(event)))
+        continue;
       if (message.op === 'events') onEvent(event, latest.current);
       latest.current = assignmentAfter(latest.current, event);
       const hasMoved = event.state !== 'SUSPENDED';

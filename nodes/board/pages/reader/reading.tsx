@@ -18,6 +18,7 @@ import {PatientBanner} from '../exam/patient_banner';
 import {Texts} from '../exam/reports';
 import {Deadline} from '../exam/timeline';
 import {imageChange, type ImageChange} from '../exam/viewer';
+import {PreliminaryWarning} from '../local/reports';
 import type {PhraseStore} from './phrases';
 import {usePriorsTab} from './priors';
 import {Editor} from './report';
@@ -74,6 +75,7 @@ export function Reading(props: ReadingProps) {
         <section className="panel request" aria-label={title} tabIndex={0}>
           <h2>{title}</h2>
           <Reservation link={link} details={details} isAssigned={isAssigned} />
+          {known && !exam.parent && <PreliminaryWarning exam={exam} link={link} />}
           {change && <ImagesChanged exam={details} change={change} onSeen={markSeen} />}
           <AckChange exam={details} link={link} onDone={again} />
           {details && isAssigned && <CancelRequest exam={details} onDone={onDone} />}

@@ -7,7 +7,7 @@ import {useKeys} from '../common/keys';
 import {addTexts, tr} from '../common/labels';
 import {command, randomId, Refused, type Link} from '../common/link';
 import {useDirectory} from '../common/queries';
-import type {Card, Directory, Epoch, Exam} from '../common/types';
+import type {Card, Directory, Epoch, Exam, Json} from '../common/types';
 import {Button, excessBytes} from '../design/controls';
 import {notify} from '../design/notices';
 import {DraftStatus} from '../drafts/ask_text';
@@ -22,6 +22,7 @@ import {
   useForgetSigned,
   type Snapshot,
 } from '../exam/read_back';
+import {usePhonePrompt} from '../local/reports';
 import {normalReportFor, regionParts, type NormalReport} from './normal_reports';
 import type {PhraseStore} from './phrases';
 import {ReportField} from './report_field';
@@ -69,10 +70,17 @@ function warnUnsent(exam: string, text: string) {
   notify({key: `${exam} unsent`, text, exam, tone: 'warn'});
 }
 
-/** @returns the confirmation; empty if the text was stored but not sent */
-async function sign(exam: Card | Exam, epoch: Epoch, {report, text}: Snapshot, critical: string) {
+/** @returns the confirmation; empty if the text was stored, or sent as preliminary */
+async function sign(
+  exam: Card | Exam,
+  epoch: Epoch,
+  {report, text}: Snapshot,
+  critical: string,
+  promptToPhone: (answer: Json) => boolean,
+) {
   try {
     const answer = await command('sign', 'reader', {exam: exam.exam, epoch, report, text, critical});
+    if (!isOpinion(exam) && promptToPhone(answer)) return '';
     if (answer.code !== 'kept') return tr(isOpinion(exam) ? 'answered' : 'signed', exam.exam);
     warnUnsent(exam.exam, tr('kept', exam.exam));
   } catch (error) {
@@ -101,6 +109,7 @@ interface EditorProps {
 export function Editor(props: EditorProps) {
   const {exam, details, epoch, isLate, confirm} = props;
   const directory = useDirectory();
+  const promptToPhone = usePhonePrompt(exam, props.link);
   const draft = useDraft(exam.exam, 'report', '', {epoch, about: patientLine(exam)});
   useForgetSigned(draft, details);
   const typed = draft.source.content?.text;
@@ -125,7 +134,7 @@ export function Editor(props: EditorProps) {
       else confirm(tr('preliminary_sent', exam.exam));
       setAsked(null);
     } else {
-      confirm(await sign(exam, epoch, asked, critical));
+      confirm(await sign(exam, epoch, asked, critical, promptToPhone));
       asked.forget();
       props.onSigned();
     }

@@ -3,6 +3,7 @@
 import {addTexts, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useTicks} from '../common/queries';
+import {worksAlone} from '../local/mode';
 
 addTexts({
   list_unavailable: [
@@ -11,9 +12,9 @@ addTexts({
   ],
 });
 
-/** True while the page receives the events of a centre that is in service. */
+/** True while the page receives the events of a centre that is in service, or that works alone. */
 export function isLive({state}: Link) {
-  return state.up && state.centreUp && state.majority && !state.lost;
+  return state.up && state.centreUp && (state.majority || worksAlone(state)) && !state.lost;
 }
 
 /**
@@ -22,7 +23,7 @@ export function isLive({state}: Link) {
  */
 export function PendingList({link}: {link: Link}) {
   useTicks();
-  const isOutage = !link.state.majority || !link.state.centreUp;
+  const isOutage = !(link.state.majority || worksAlone(link.state)) || !link.state.centreUp;
   return (
     <p className={isOutage ? 'empty warn' : 'empty'} role="status">
       {tr(isOutage ? 'list_unavailable' : 'loading')}

@@ -5,24 +5,22 @@ import {useEffect, useState, type ReactNode} from 'react';
 import {useAlarm} from '../common/alarms';
 import {placeName, tr} from '../common/labels';
 import {call, type Link} from '../common/link';
-import {useDirectory} from '../common/queries';
+import {useDirectory, useLinkState} from '../common/queries';
 import {age} from '../common/time';
 import type {HospitalTrying} from '../common/types';
 import {Button} from '../design/controls';
+import {AloneBanner, ConfirmationBanner, useModeNotices} from '../local/banner';
+import {worksAlone} from '../local/mode';
 
 const openingMs = 2500; // a socket that is not open yet is no outage
 const statusEveryMs = 2000;
 const hospitalRoles = ['requester', 'technologist'];
 
-function useLinkState(link: Link) {
-  const [, draw] = useState(0);
-  useEffect(() => link.watch(() => draw((n) => n + 1)), [link]);
-  return link.state;
-}
-
 /** Green only while a session is open at a centre that is in service. */
 export function ServiceIndicator({link}: {link: Link}) {
   const state = useLinkState(link);
+  if (state.up && state.centreUp && worksAlone(state))
+    return <span className="service-state warn">{tr('local_indicator')}</span>;
   if (!state.majority) return <span className="service-state bad">{tr('link_down')}</span>;
   if (!state.up || (link.hasEvents && !state.isAttached))
     return <span className="service-state">{tr('link_pending')}</span>;
@@ -95,6 +93,8 @@ function HospitalsTrying() {
  */
 export function ServiceBanner({link, site}: {link: Link; site: string}) {
   const state = useLinkState(link);
+  useModeNotices(link);
+  const {local} = state;
   const silentMs = performance.now() - state.heard;
   const isAtHospital = hospitalRoles.includes(link.role);
   const advice = isAtHospital && <PhoneAdvice site={site} />;
@@ -111,15 +111,25 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
       <Button label={tr('take_back')} onClick={() => location.reload()} />,
     );
   }
+  const isAwaiting = local?.state === 'awaiting';
+  const isServed = state.centreUp && (state.majority || worksAlone(state));
+  if (local && !isAwaiting && isServed)
+    return <AloneBanner link={link} local={local} isAtHospital={isAtHospital} />;
+  const confirmation = isAwaiting && <ConfirmationBanner link={link} local={local} />;
   if (!state.majority) {
-    return banner(
-      tr('cut_off', state.since ? age(link.now() - state.since) : '?'),
-      ' ',
-      link.role === 'reader' && tr('cut_off_reports'),
-      advice || <HospitalsTrying />,
+    return (
+      <>
+        {banner(
+          tr('cut_off', state.since ? age(link.now() - state.since) : '?'),
+          ' ',
+          link.role === 'reader' && tr('cut_off_reports'),
+          advice || <HospitalsTrying />,
+        )}
+        {confirmation}
+      </>
     );
   }
-  if (state.centreUp) return null;
+  if (state.centreUp) return confirmation || null;
   return (
     <div className="banner calm" role="status" data-region="service">
       {tr('centre_lost')}

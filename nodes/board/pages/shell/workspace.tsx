@@ -1,16 +1,18 @@
 // What a logged-in user sees: the top bar, their role's screen, and the section that the address names.
 
-import {Component, useEffect, useRef, useState, type ReactNode} from 'react';
+import {Component, useEffect, useRef, type ReactNode} from 'react';
 
 import {href} from '../common/address';
 import {setScreenTitle, useAlarmTitles, useWakefulTab} from '../common/alarms';
 import {addTexts, hasText, tr} from '../common/labels';
-import {Link, personalKey} from '../common/link';
+import {personalKey} from '../common/link';
+import {useLink} from '../common/queries';
 import {navigate, useAddress} from '../common/router';
 import type {Me} from '../common/types';
 import {VisibilityContext} from '../common/visibility';
 import {Button} from '../design/controls';
 import {Empty} from '../design/layout';
+import {LocalRegulation} from '../local/borrowed_screens';
 import {UnreadNotices} from '../messages/unread_notices';
 import {screens, sections} from './sections';
 import {TopBar} from './top_bar';
@@ -53,17 +55,6 @@ function useRole(roles: string[], section: string) {
   const role = candidates.find((one) => allowed.includes(one)) ?? candidates[0] ?? '';
   useEffect(() => sessionStorage.setItem(key, role), [key, role]);
   return role;
-}
-
-function useLink(role: string) {
-  const [link, setLink] = useState<Link | null>(null);
-  useEffect(() => {
-    if (!role) return undefined;
-    const fresh = new Link(role);
-    setLink(fresh);
-    return () => fresh.close();
-  }, [role]);
-  return link?.role === role ? link : null;
 }
 
 /** Shows the alarms of the role's screen while a section hides it. */
@@ -120,6 +111,11 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
       {!isHome && Screen && <AlarmBanner role={role} />}
       <main ref={main} tabIndex={-1}>
         {!role && <Empty icon="user" title={noScreenText(me)} />}
+        {link && role === 'reader' && (
+          <ErrorBoundary>
+            <LocalRegulation me={me} link={link} isShown={address.section === 'regulate'} />
+          </ErrorBoundary>
+        )}
         {link && Screen && (
           <div hidden={!isHome}>
             <VisibilityContext.Provider value={isHome}>

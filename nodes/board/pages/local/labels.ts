@@ -1,0 +1,124 @@
+import {addTexts} from '../common/labels';
+
+addTexts({
+  section_shared: ['Salle commune', 'Shared room'],
+  section_regulate: ['Régulation locale', 'Local regulation'],
+  section_steer: ['Pilotage local', 'Local steering'],
+
+  // The banner.
+  local_indicator: ['en autonomie', 'working alone'],
+  local_open: [
+    '{0} FONCTIONNE EN AUTONOMIE depuis {1} ({2}).',
+    '{0} HAS BEEN WORKING ALONE since {1} ({2}).',
+  ],
+  local_open_staff: [
+    'Cet écran montre la salle d’attente locale.',
+    'This screen shows the local waiting room.',
+  ],
+  local_open_hospital: [
+    'Vos nouvelles demandes sont lues par ce centre. Celles d’avant la coupure sont dans la salle commune.',
+    'This centre reads your new requests. Those from before the cut are in the shared room.',
+  ],
+  local_open_elsewhere: [
+    'Il ne répond pas à cet écran, qui montre la salle commune.',
+    'It does not answer this screen, which shows the shared room.',
+  ],
+  local_returning: [
+    '{0} REJOINT LA FÉDÉRATION depuis {1}.',
+    '{0} HAS BEEN REJOINING THE FEDERATION since {1}.',
+  ],
+  local_returning_how: [
+    'Les lectures en cours se terminent ici ; les autres examens passent dans la salle commune.',
+    'Current readings finish here; the other exams move to the shared room.',
+  ],
+  local_ended: ['{0} a rejoint la fédération : fin de l’autonomie.', '{0} has rejoined the federation.'],
+  local_shared_link: ['Salle commune à {0}', 'Shared room at {0}'],
+
+  // The confirmation.
+  local_awaiting: [
+    '{0} peut fonctionner en autonomie, sur confirmation.',
+    '{0} can work alone, once a person confirms it.',
+  ],
+  local_confirmers: ['La confirmation revient à {0}.', '{0} can confirm.'],
+  local_no_confirmer: [
+    'La confirmation revient à son chef de site, à un chef de garde ou, à défaut, à un de ses radiologues.',
+    'Its site lead or a duty head can confirm, or one of its readers in their absence.',
+  ],
+  local_confirm: ['Passer en autonomie', 'Work alone'],
+  local_confirm_alarm: ['AUTONOMIE À CONFIRMER', 'CONFIRM WORKING ALONE'],
+  local_confirm_title: ['{0} : fonctionner en autonomie', '{0}: work alone'],
+  local_confirm_how: [
+    'Le centre ouvre une salle d’attente locale, vide, et lit lui-même les nouvelles demandes de ses hôpitaux. Il rejoint la fédération tout seul quand la liaison est rétablie.',
+    'The centre opens an empty local waiting room, and reads its hospitals’ new requests itself. It rejoins the federation by itself once the link is back.',
+  ],
+  local_confirm_risk: [
+    'Si un autre centre peut lire le même examen, le compte rendu part comme préliminaire. Votre confirmation est enregistrée.',
+    'If another centre may read the same exam, the report goes out as preliminary. Your confirmation is recorded.',
+  ],
+  local_confirm_now: ['Confirmer l’autonomie', 'Confirm'],
+
+  // The last known shared room.
+  local_shared_title: ['Salle d’attente commune', 'Shared waiting room'],
+  local_shared_age: [
+    'Lecture seule. État de {0}, il y a {1} : les autres centres ont pu lire ces examens depuis.',
+    'Read-only. As of {0}, {1} ago: the other centres may have read these exams since.',
+  ],
+  local_shared_live: [
+    'La liaison est revenue : cette liste est à jour.',
+    'The link is back: this list is current.',
+  ],
+  local_shared_exam: [
+    'Examen de la salle commune, tel qu’il était à {0}.',
+    'An exam of the shared room, as it was at {0}.',
+  ],
+  local_shared_none: ['Aucun examen en cours à la coupure.', 'No exam was open at the cut.'],
+  local_shared_exams: ['Examens à la coupure', 'Exams at the cut'],
+  local_moved_exams: ['Transfert interrompu par une nouvelle coupure', 'Transfer interrupted by another cut'],
+  local_not_alone: ['Le centre ne fonctionne pas en autonomie.', 'The centre is not working alone.'],
+  local_read_here: ['Lire ici', 'Read here'],
+  local_continue_here: ['Poursuivre ici', 'Continue here'],
+  local_copied: ['Repris ici :', 'Continued here:'],
+  local_read_here_how: [
+    'L’examen est repris dans la salle locale. Un autre centre peut le lire aussi : son compte rendu partira comme PRÉLIMINAIRE. Le motif est enregistré ; n’y nommez pas le patient.',
+    'The exam is taken into the local room. Another centre may read it too, so its report will go out as PRELIMINARY. The reason is recorded; do not name the patient in it.',
+  ],
+  local_reason_urgent: ['Urgence, ne peut pas attendre', 'Urgent, it cannot wait'],
+  local_reason_asked: ['L’hôpital le demande', 'The hospital asks for it'],
+  local_read_here_done: [
+    '{0} est repris dans la salle locale : {1}',
+    '{0} continues in the local room as {1}',
+  ],
+
+  // A reader who regulates and steers.
+  local_regulate: ['Réguler', 'Regulate'],
+  local_steer: ['Piloter', 'Steer'],
+  local_to_regulate: ['{0} demandes à réguler', '{0} requests to regulate'],
+  local_to_regulate_one: ['{0} demande à réguler', '{0} request to regulate'],
+  local_borrowed: [
+    'En autonomie, tout radiologue peut réguler et piloter. Le chef de garde le reverra après le retour.',
+    'While the centre works alone, any reader may regulate and steer. The duty head reviews it after the return.',
+  ],
+
+  // Reports.
+  local_preliminary: [
+    'Ce compte rendu PARTIRA COMME PRÉLIMINAIRE, car un autre centre peut lire cet examen.',
+    'This report WILL GO OUT AS PRELIMINARY, because another centre may read this exam.',
+  ],
+  local_preliminary_stored: [
+    'Examen de la salle commune : ce compte rendu sera gardé ici, et PARTIRA COMME PRÉLIMINAIRE si l’hôpital est joignable.',
+    'An exam of the shared room: this report will be stored here, and WILL GO OUT AS PRELIMINARY if the hospital can be reached.',
+  ],
+  local_preliminary_sent: ['{0} : signé, PARTI COMME PRÉLIMINAIRE.', '{0}: signed, and SENT AS PRELIMINARY.'],
+  local_preliminary_kept: [
+    '{0} : signé et gardé ici, envoyé comme PRÉLIMINAIRE si l’hôpital est joignable.',
+    '{0}: signed and stored here, and sent as PRELIMINARY if the hospital can be reached.',
+  ],
+  local_phone: ['Téléphonez le résultat au {0}.', 'Phone the result to {0}.'],
+  local_phone_unknown: ['Téléphonez le résultat à l’hôpital.', 'Phone the result to the hospital.'],
+  local_read_twice: [
+    'LU DEUX FOIS pendant une coupure : comparez les comptes rendus.',
+    'READ TWICE during a cut: compare the reports.',
+  ],
+  local_number: ['Numéro dans la salle locale : {0}', 'Number in the local room: {0}'],
+  local_copy_of: ['Copie de {0}, de la salle commune', 'A copy of {0}, of the shared room'],
+});

@@ -1,0 +1,61 @@
+// What an exam's view and a report's editor say because of a cut.
+
+import {tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {useDirectory, useLinkState} from '../common/queries';
+import {moment} from '../common/time';
+import type {Card, Exam, Json} from '../common/types';
+import {notify} from '../design/notices';
+import {WithPhones} from '../worklist/columns';
+import {isFromSharedCopy, phonePrompt, preliminaryWarning, worksAlone} from './mode';
+
+function useCallbackPhone(exam: Card | Exam) {
+  const hospital = useDirectory()?.establishments.find((one) => one.name === exam.establishment);
+  return exam.callback_phone || hospital?.phone;
+}
+
+/** Draws nothing if the report will go out as final. */
+export function PreliminaryWarning({exam, link}: {exam: Card | Exam; link: Link}) {
+  const warning = preliminaryWarning(useLinkState(link), exam.flags);
+  const phone = useCallbackPhone(exam);
+  if (!warning) return null;
+  return (
+    <p className="callout" data-region="preliminary">
+      <b>{tr(warning)}</b> <WithPhones text={phonePrompt(phone)} />
+    </p>
+  );
+}
+
+/**
+ * @returns a function that takes the board's answer to a signature. If the report went out as
+ *   preliminary, it adds a notice that asks the reader to phone, and returns true.
+ */
+export function usePhonePrompt(exam: Card | Exam, link: Link) {
+  const phone = useCallbackPhone(exam);
+  return (answer: Json) => {
+    const isKept = answer.code === 'kept' && worksAlone(link.state);
+    if (!isKept && answer.why !== 'sent_preliminary') return false;
+    const text = tr(isKept ? 'local_preliminary_kept' : 'local_preliminary_sent', exam.exam);
+    notify({key: `${exam.exam} unsent`, text: `${text} ${phonePrompt(phone)}`, exam: exam.exam, tone: 'bad'});
+    return true;
+  };
+}
+
+export function CutNotes({exam, link}: {exam: Exam; link: Link}) {
+  const state = useLinkState(link);
+  const isRenamed = !!exam.local_exam && exam.local_exam !== exam.exam;
+  return (
+    <>
+      {isFromSharedCopy(state, exam.flags) && (
+        <p className="callout">{tr('local_shared_exam', moment(state.local?.shared_as_of ?? 0))}</p>
+      )}
+      {exam.flags.includes('read_twice') && (
+        <p className="callout" data-region="read-twice">
+          <b>{tr('local_read_twice')}</b>
+        </p>
+      )}
+      {isRenamed && <p className="soft">{tr('local_number', exam.local_exam ?? '')}</p>}
+      {exam.shared_exam && <p className="soft">{tr('local_copy_of', exam.shared_exam)}</p>}
+    </>
+  );
+}

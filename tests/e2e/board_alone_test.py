@@ -1,0 +1,177 @@
+#!/usr/bin/python3
+"""A centre works alone and returns, as its reader and its hospital see it in Chromium and at a console.
+
+    tests/e2e/board_alone_test.py BUILD      VIGIE_PAGES=DIR serves the compiled pages from there.
+                                             VIGIE_PICTURES=DIR saves a picture of each step there.
+"""
+import glob
+import os
+import pathlib
+import re
+import shutil
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path[:0] = [str(HERE), str(HERE.parent / "system")]
+import demo  # noqa: E402
+from alone_centre import AloneCentre, stroke  # noqa: E402
+from federation.board import Board  # noqa: E402
+from federation.browser import Browser  # noqa: E402
+from federation.cut import wait_for_state  # noqa: E402
+
+SITE, TIMEOUT = "marseille", int(os.environ.get("VIGIE_TIMEOUT", 120))
+READER, CONSOLE_READER, HOSPITAL = 107, 108, 501
+DRAFT = "return document.querySelector('[data-purpose=report]')?.value ?? ''"
+FORM = {"id": "alone", "modality": "CT", "region": "head", "urgency": "p1", "phone": "04 92 00 11 22",
+        "patient": {"name": "AUTONOME", "given": "Léa", "birth_date": "1959-04-03", "number": "77"}}
+
+
+class WorkingAlone(demo.Case):
+    def setUp(self):
+        self.nodes = nodes = AloneCentre(tempfile.mkdtemp(prefix="vigie-e2e-"), demo.BIN, ("lyon", SITE))
+        self.addCleanup(shutil.rmtree, nodes.folder)
+        self.addCleanup(nodes.end)
+        nodes.found(seconds=2)
+        files = [glob.glob(nodes.path("people", f"{person}-*.toml"))[0] for person in (READER, HOSPITAL)]
+        pages = os.environ.get("VIGIE_PAGES")
+        nodes.run("board", [nodes.program("vigie-board"), nodes.path(SITE, "board.toml"),
+                            *(("--pages", pages) if pages else ()),
+                            *(word for file in files for word in ("--enter", file))])
+        demo.wait_until("the board", lambda: len(self.login_links()) == 2, TIMEOUT)
+        self.page = Browser(1366, 768)
+        self.addCleanup(self.page.end)
+        self.tabs = {}
+
+    def login_links(self):
+        return dict(zip((READER, HOSPITAL), re.findall(r"(?m)^enter (\S+) ", self.nodes.log("board"))))
+
+    def at(self, person):
+        """Each person has a tab under a host name of their own, and so a login of their own."""
+        if person not in self.tabs:
+            self.page.driver.switch_to.new_window("tab")
+            self.page.resize(1366, 768)
+            self.page.open(self.login_links()[person].replace("127.0.0.1", f"p{person}.localhost", 1))
+            self.tabs[person] = self.page.driver.current_window_handle
+        self.page.driver.switch_to.window(self.tabs[person])
+        return self.page
+
+    def api(self, person):
+        link = self.login_links()[person]
+        board = Board(re.match(r"https?://[^/]+", link)[0], "fr")
+        board.enter(link)
+        return board
+
+    def sees(self, text, picture=""):
+        self.page.reads(text, TIMEOUT)
+        if picture and os.environ.get("VIGIE_PICTURES"):
+            self.page.picture(os.path.join(os.environ["VIGIE_PICTURES"], picture + ".png"))
+
+    def press(self, *labels):
+        for label in labels:
+            self.page.press(label, TIMEOUT)
+
+    def ready_stroke(self, number):
+        exam = self.nodes.own.send(number, stroke(number))[0]
+        self.nodes.regulator.hears("accepted", TIMEOUT, exam=exam)
+        self.nodes.own.send(number, stroke(number, "SC", "CM"))
+        return exam
+
+    def accept_and_write(self, exam, text):
+        self.sees(exam)
+        self.press("Accepter")
+        self.page.wait("the editor", lambda: self.page.run(DRAFT), TIMEOUT)
+        self.page.type("Compte rendu", f"CONCLUSION : {text}", replace=True)
+
+    def test_a_reader_works_through_a_cut_and_the_return(self):
+        nodes, page = self.nodes, self.at(READER)
+        held = self.ready_stroke("HELD")
+        self.press("Recevoir un examen")
+        self.accept_and_write(held, "avant la coupure")
+        waiting = self.ready_stroke("WAITING")
+        nodes.regulator.process.terminate()
+        nodes.regulator.end(TIMEOUT)
+
+        nodes.cut(SITE)
+        self.sees("Passer en autonomie", "awaiting")
+        self.press("Passer en autonomie")
+        self.sees("salle d’attente locale, vide", "confirm")
+        self.press("Confirmer l’autonomie")
+        self.sees("FONCTIONNE EN AUTONOMIE")
+        self.assertEqual(nodes.ask("local", config=nodes.only(SITE))["state"], "open")
+
+        # The hospital logs in during the cut, and its request rings at the reader's.
+        self.at(HOSPITAL)
+        self.sees("Vos nouvelles demandes sont lues par ce centre")
+        local = self.api(HOSPITAL).ask("requests", FORM)["exam"]
+        self.assertIn("-U", local)
+        self.sees("AUTONOME", "hospital")
+        self.at(READER)
+        self.sees("1 demande à réguler", "held")
+        self.press("Réguler")
+        self.sees("AUTONOME", "regulate")
+        reader = self.api(READER)
+        reader.do("claim", "regulator", exam=local)
+        reader.do("accept", "regulator", exam=local, relevance="yes", protocol="CRANE-TDM v2", urgency="p1")
+        reader.do("acquisition_complete", "regulator", exam=local, images=12)
+        self.press("Piloter")
+        self.sees(local, "steer")
+
+        # The reader still holds the shared exam, with its text, and is offered no second one.
+        self.press("Lecture")
+        self.assertIn("avant la coupure", page.run(DRAFT))
+        self.assertEqual(reader.ask("exams/" + local)["state"], "READY")
+        self.press("Relire et signer")
+        self.sees("Signer et envoyer", "read_back")
+        self.assertIn("PARTIRA COMME PRÉLIMINAIRE", page.find("Examen de la salle", "dialog .callout").text)
+        self.press("Signer et envoyer")
+        self.sees("Téléphonez le résultat", "signed")
+        self.accept_and_write(local, "pendant la coupure")
+
+        self.press("Salle commune à")
+        self.sees(waiting, "shared")
+        self.sees("Lecture seule")
+        page.run(f"document.querySelector('tr[data-exam={waiting}] .button').click()")
+        page.type("Motif", "AVC en attente")
+        self.press("Lire ici")
+        self.sees("Repris ici", "copied")
+        self.read_the_copy_at_a_console(waiting)
+        self.press("Fédération")
+        self.sees("En autonomie", "federation")
+
+        self.press("Lecture")
+        nodes.heal()
+        self.sees("REJOINT LA FÉDÉRATION", "returning")
+        self.assertIn("pendant la coupure", page.run(DRAFT))
+        self.press("Relire et signer", "Signer et envoyer")
+        wait_for_state(nodes, SITE, "closed")
+        self.sees("fin de l’autonomie", "ended")
+        self.sees("liaison ok")
+        self.sees(self.ready_stroke_after_return())
+        self.assertEqual(page.complaints(), [])
+
+    def read_the_copy_at_a_console(self, shared):
+        console = self.nodes.desk("read", CONSOLE_READER)
+        console.hears("local", TIMEOUT, state="open")
+        copy = console.hears("goes_preliminary", TIMEOUT)["exam"]
+        console.type("partagee")
+        console.hears("exam", TIMEOUT, exam=shared)
+        console.type("reguler liste")
+        console.hears("empty", TIMEOUT)
+        console.type(f"piloter epingler {copy} AVC")
+        console.hears("pin", TIMEOUT, exam=copy)
+        console.type("accepter")
+        console.hears("reading", TIMEOUT, exam=copy)
+        console.type("signer Occlusion de M1.")
+        self.assertTrue(console.hears("sent_preliminary", TIMEOUT, exam=copy)["callback_phone"])
+        console.end(TIMEOUT)
+
+    def ready_stroke_after_return(self):
+        """The reader is available in the shared room again, without having asked."""
+        self.nodes.regulator = self.nodes.desk("regulate", 201, "--auto", "--think-seconds", "0")
+        return self.ready_stroke("AFTER")
+
+
+if __name__ == "__main__":
+    demo.main()

@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {preliminaryWarning} from 'pages/local/mode';
+
+const local = {site: 'reunion', state: 'open' as const, is_active: true, since: 1, shared_as_of: 1};
+const alone = {local, majority: false};
+
+test('a local exam is preliminary only if the room says so, or once it has been moved', () => {
+  assert.equal(preliminaryWarning(alone, ['local']), '');
+  assert.equal(preliminaryWarning(alone, ['local', 'goes_preliminary']), 'local_preliminary');
+  assert.equal(preliminaryWarning(alone, ['local', 'moved']), 'local_preliminary');
+});
+
+test('a shared exam is preliminary only while the centre works alone without the shared room', () => {
+  assert.equal(preliminaryWarning(alone, []), 'local_preliminary_stored');
+  assert.equal(preliminaryWarning({local, majority: true}, []), '');
+  assert.equal(preliminaryWarning({local: null, majority: false}, []), '');
+});
