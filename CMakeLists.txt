@@ -339,7 +339,7 @@ vigie_script_test(e2e/board_people tests/e2e/board_people_test.py LABEL e2e TIME
                   ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/board_load tests/e2e/board_load_test.py LABEL e2e TIMEOUT 120 ALONE
                   ARGS "${CMAKE_BINARY_DIR}")
-foreach(name hl7_orders hl7_results hl7_documents hl7_engines board_admin board_api board_messages board_overview board_reader board_screens
+foreach(name hl7_orders hl7_results hl7_documents hl7_engines board_admin board_alone board_api board_messages board_overview board_reader board_screens
              board_walk board_markers)
   vigie_script_test(e2e/${name} tests/e2e/${name}_test.py LABEL e2e TIMEOUT 600 ARGS "${CMAKE_BINARY_DIR}")
 endforeach()

@@ -675,6 +675,17 @@ class Api(demo.Case):
                 reply = self.send(people[role], f"POST {path}?role={role}", body)
                 self.assertEqual(reply.status == 200, reply.json["code"] == "ok", (path, reply.json))
 
+    def test_16b_a_centre_in_service_has_no_local_room(self):
+        head, reader = self.at(DUTY_HEAD), self.at(READER)
+        self.assertEqual(self.ok(head, "GET local")["state"], "closed")
+        self.refused(409, "wrong_state", head, "POST local/confirm", {})
+        for route in ("exams", "status"):
+            self.ok(head, f"GET {route}?room=shared")
+            self.refused(409, "wrong_state", head, f"GET {route}?room=local")
+            self.refused(400, "bad_value", head, f"GET {route}?room=other")
+        exam = self.request(self.at(HOSPITAL))
+        self.refused(403, "unauthorised", reader, "POST commands/claim?role=regulator", {"exam": exam})
+
     def described(self):
         """What openapi.json lists, in the form of `exercised`."""
         return [(method, path, parameter) for (method, path), operation in self.description.operations.items()
@@ -692,7 +703,7 @@ class Api(demo.Case):
         self.assertEqual(set(self.described()) - self.exercised, set())
         unseen = {path for _, path in set(self.description.operations) - self.succeeded}
         self.assertEqual({path for path in unseen if not path.startswith("commands/")},
-                         {"events", "oidc/begin", "oidc/finish"})
+                         {"events", "local/confirm", "oidc/begin", "oidc/finish"})
         self.assertNotIn("route_not_described", self.nodes.log("board"))
         self.stop_board()
 

@@ -33,7 +33,7 @@ SECTIONS = {
 SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for folder, verbs in {
     'admin': ('demo', 'feed', 'finding', 'init', 'key', 'level', 'resend', 'site', 'submit', 'token'),
     'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
-    'query': ('doctor', 'search', 'watch')}.items() for verb in verbs}
+    'query': ('doctor', 'local', 'search', 'watch')}.items() for verb in verbs}
 SECTIONS |= {f'{name}.cpp': ('Other subcommands',) for name in (
     'actors/host/clients/patient_queries', 'nodes/vigie/admin/erasure_status',
     'nodes/vigie/admin/patient_listing', 'nodes/vigie/admin/verb_patient',

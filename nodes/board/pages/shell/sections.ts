@@ -11,6 +11,8 @@ import {Duty} from '../duty/duty';
 import {ExamPage} from '../exam/page';
 import {Federation} from '../federation/federation';
 import {Hospital} from '../hospital/hospital';
+import {RegulationSection, SteeringSection} from '../local/borrowed_screens';
+import {SharedRoom} from '../local/shared_room';
 import {Reader} from '../reader/reader';
 import {Regulator} from '../regulator/regulator';
 import {ExamList} from '../search/exam_list';
@@ -69,4 +71,7 @@ export const sections: Section[] = [
     roles: ['administrator', 'support', 'duty_head', 'auditor'],
   },
   {name: 'federation', Page: Federation, icon: 'network', roles: [...withScreen, 'auditor']},
+  {name: 'shared', Page: SharedRoom, roles: withScreen},
+  {name: 'regulate', Page: RegulationSection, roles: ['reader']},
+  {name: 'steer', Page: SteeringSection, roles: ['reader']},
 ];
