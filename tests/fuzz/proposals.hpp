@@ -7,8 +7,10 @@
 #include <string>
 #include <utility>
 
+#include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/room.hpp"
 #include "messages/codec/proposal_codec.hpp"
+#include "messages/types/batch.hpp"
 #include "tests/fuzz/input.hpp"
 #include "tests/fuzz/world.hpp"
 
@@ -351,6 +353,23 @@ class Proposals {
       return NoteFinding{
           of.establishment, of.accession, of.study, of.sealed,
           "gleamer",        reason(),     "bleed",  static_cast<Verdict>(in_.below(5))};
+    }
+    if (number == Command(ReadHere{}).index()) return ReadHere{exam(), reason(), text()};
+    if (number == Command(ImportExams{}).index()) return ImportExams{{text()}};
+    if (number == Command(NoteRefusedMessage{}).index()) return NoteRefusedMessage{exam(), text()};
+    if (number == Command(SetObjection{}).index()) {
+      return SetObjection{{in_.byte(), 0}, in_.chance(70), reason()};
+    }
+    if (number == Command(PublishRoster{}).index()) {
+      return PublishRoster{room_.directory().version, {in_.byte()}, {}};
+    }
+    if (number == Command(Batch{}).index()) {
+      Batch batch;
+      batch.found = room::fingerprint({});
+      for (auto left = in_.below(4); left > 0; --left) {
+        if (auto step = batch_step(hospital_command())) batch.steps.push_back(std::move(*step));
+      }
+      return batch;
     }
     if (number != Command(ChangeKey{}).index()) return UnknownCommand{number};
     const UtcTime until{static_cast<std::int64_t>(in_.number(1000))};

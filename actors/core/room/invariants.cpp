@@ -70,15 +70,15 @@ void check_studies(Check& check, const Exam& e) {
 
 void check_local_facts(Check& check, const Exam& e) {
   const std::uint64_t room = check.room.state().local_room();
-  check.expect(e.local.room == room && (!room || is_local_exam(e.id)), "L1 an exam knows its room",
+  check.expect(e.local.room == room && (!room || is_local_exam(e.id)), "T35 an exam knows its room",
                e);
   check.expect(room || !has(e.flags, ExamFlag::moved | ExamFlag::goes_preliminary),
-               "L6 the shared room sends final reports", e);
+               "T40 the shared room sends final reports", e);
   if (!has(e.flags, ExamFlag::moved)) return;
   const bool is_pending =
       std::ranges::count(e.deliveries, DeliveryState::pending, &Delivery::state) > 0;
   check.expect((e.state == ExamState::held || !is_open(e)) && !is_pending,
-               "L5 a moved exam is neither offered nor delivered", e);
+               "T39 a moved exam is neither offered nor delivered", e);
 }
 
 void check_exam(Check& check, const Exam& e) {

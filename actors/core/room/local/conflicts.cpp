@@ -1,4 +1,4 @@
-// What the readers and the duty head are told when a centre's cut has led to two opinions (L8).
+// What the readers and the duty head are told when a centre's cut has led to two opinions (T42).
 #include <algorithm>
 #include <utility>
 

@@ -1,4 +1,4 @@
-// A local room starts empty, with the shared room's directory adapted to one centre (L1).
+// A local room starts empty, with the shared room's directory adapted to one centre (T35).
 #include <algorithm>
 #include <utility>
 

@@ -1,4 +1,4 @@
-// The shared room takes the exams of a local room (L6). It finds the exam that has the same order:
+// The shared room takes the exams of a local room (T40). It finds the exam that has the same order:
 //
 //   none, or one that had ended before this order came   the exam is created under its local id
 //   an exam in the room                                  the two are joined (joining.cpp)

@@ -1,5 +1,5 @@
-// The reports of a local exam that is joined to a shared one (L7). A report becomes current only if
-// the shared exam has no other and is still the exam that was read. Otherwise it is late.
+// The reports of a local exam that is joined to a shared one (T41). A report becomes current only
+// if the shared exam has no other and is still the exam that was read. Otherwise it is late.
 #include <algorithm>
 #include <utility>
 

@@ -1,4 +1,4 @@
-// An order that both rooms have (L7). The shared exam keeps its own state. It gains what the
+// An order that both rooms have (T41). The shared exam keeps its own state. It gains what the
 // hospital said in the local room, and the protocol that the hospital was given there.
 //
 // Orders are compared three ways: as they last agreed, and as each room has them now. A change on

@@ -1,5 +1,5 @@
 // The local room's side of the return: an exam is marked as moved before its import, and removed
-// after it unless it has changed meanwhile (L5).
+// after it unless it has changed meanwhile (T39).
 #include <algorithm>
 
 #include "actors/core/room/imaging.hpp"

@@ -1,4 +1,4 @@
-// An exam of the last known shared room is copied into the local room (L4).
+// An exam of the last known shared room is copied into the local room (T38).
 #include <algorithm>
 #include <utility>
 

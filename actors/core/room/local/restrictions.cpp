@@ -1,4 +1,4 @@
-// How a local room differs from the shared one while it works (L2, L3).
+// How a local room differs from the shared one while it works (T36, T37).
 #include <algorithm>
 
 #include "actors/core/room/local/rules.hpp"

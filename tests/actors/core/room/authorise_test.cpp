@@ -74,6 +74,15 @@ std::vector<Row> table() {
       {"NoteStudy", NoteStudy{}, "g"},
       {"SettleStudy", SettleStudy{}, "rh"},
       {"NoteFinding", NoteFinding{}, "gN"},
+      {"FoundLocalRoom", FoundLocalRoom{}, "N"},
+      {"ReadHere", ReadHere{}, "qtraRhN"},
+      {"MoveExams", MoveExams{}, "N"},
+      {"ImportExams", ImportExams{}, "N"},
+      {"RemoveExams", RemoveExams{}, "N"},
+      {"NoteRefusedMessage", NoteRefusedMessage{}, "N"},
+      {"PublishRoster", PublishRoster{}, "lh"},
+      {"SetObjection", SetObjection{}, "u"},
+      {"Batch", Batch{}, "N"},
   };
 }
 

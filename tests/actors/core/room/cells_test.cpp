@@ -359,6 +359,14 @@ const std::map<std::string, Make>& commands() {
          return NoteFinding{
              timone, "N1", {}, payload_of("P1"), "aidoc", "3.1", "haemorrhage", Verdict::positive};
        }},
+      {"read_here",
+       [](Scene& s) {
+         return ReadHere{s.exam, "stroke"};
+       }},
+      {"note_refused_message",
+       [](Scene& s) {
+         return NoteRefusedMessage{s.exam, "refusé"};
+       }},
       {"forget", [](Scene& s) { return Forget{{}, 0, {s.exam}, {}, {}, "request"}; }},
       {"close_phone_task",
        [](Scene& s) {
@@ -464,13 +472,18 @@ TEST(Cells, EveryStateAndEveryCommandAboutAnExamIsWalked) {
     walked.insert(std::string(name_of(make(scene))));
   }
   // About sessions, centres, time, the directory: no exam is named.
-  const std::set<std::string> other = {
-      "unknown",         "attach",        "detach",         "set_reader",       "expire_session",
-      "site_contact",    "tick",          "checkpoint",     "clock_correction", "set_level",
-      "apply_directory", "change_site",   "take_duty",      "offer_duty",       "set_site",
-      "set_away",        "set_shift",     "reader_contact", "rotate_key",       "change_key",
-      "move_site",       "witness_audit", "store_account",  "skip_exam_numbers"};
-  EXPECT_EQ(walked.size() + other.size(), std::variant_size_v<Command>);
+  const std::set<std::string> other = {"unknown",        "attach",          "detach",
+                                       "set_reader",     "expire_session",  "site_contact",
+                                       "tick",           "checkpoint",      "clock_correction",
+                                       "set_level",      "apply_directory", "change_site",
+                                       "take_duty",      "offer_duty",      "set_site",
+                                       "set_away",       "set_shift",       "reader_contact",
+                                       "rotate_key",     "change_key",      "move_site",
+                                       "witness_audit",  "store_account",   "skip_exam_numbers",
+                                       "publish_roster", "set_objection",   "found_local_room"};
+  // Walked in local_room_test.cpp, import_test.cpp and batch_test.cpp.
+  const std::set<std::string> of_many = {"move_exams", "import_exams", "remove_exams", "batch"};
+  EXPECT_EQ(walked.size() + other.size() + of_many.size(), std::variant_size_v<Command>);
 }
 
 }  // namespace

@@ -159,5 +159,20 @@ TEST_F(Forgetting, IsInTheDigestAndComesBackFromASnapshot) {
   EXPECT_NE(state.digest(), empty);
 }
 
+TEST(Objections, AreKeptThroughASnapshotUntilTheyAreWithdrawn) {
+  Night night(with_privacy());
+  Actor& auditor = night.actor(p_auditor, Role::auditor, lyon);
+  const PatientKey patient{1, 2};
+  EXPECT_EQ(auditor.say(SetObjection{{}, true, "letter"}).code, Errc::bad_value);
+  EXPECT_EQ(auditor.say(SetObjection{patient, true, ""}).code, Errc::bad_value);
+  EXPECT_FALSE(auditor.say(SetObjection{patient, true, "letter"}).duplicate);
+  EXPECT_TRUE(auditor.say(SetObjection{patient, true, "letter"}).duplicate);
+  const auto loaded = through_snapshot(night.room);
+  ASSERT_TRUE(loaded);
+  EXPECT_TRUE(loaded->state().has_objected(patient));
+  auditor.say(SetObjection{patient, false, "letter"});
+  EXPECT_FALSE(night.room.state().has_objected(patient));
+}
+
 }  // namespace
 }  // namespace vigie::room::test

@@ -250,6 +250,10 @@ class Night {
     if (level == room.level()) return;
     EXPECT_EQ(node(lyon, SetLevel{level}).code, Errc::ok);
   }
+  /// The local room of Marseille.
+  Night(const FoundLocalRoom& founding, FedTime now) : at(now) {
+    EXPECT_EQ(node(marseille, founding).code, Errc::ok);
+  }
 
   /// One entry, at the story's time.
   Answer apply(const Proposal& proposal) {

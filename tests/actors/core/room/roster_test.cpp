@@ -37,6 +37,41 @@ TEST(Roster, WhoIsNotOnItIsOfferedNothingUntilHisShiftBegins) {
 }
 
 // domain O21
+TEST(Roster, IsPublishedWholeOrNotAtAll) {
+  Night night(with_roster(anne_then_lea()));
+  const Directory& live = night.room.directory();
+  const Shift luc = shift(p_luc, lyon, 1_h, 9_h);
+  Actor& lead = night.actor(p_lead, Role::site_lead, lyon);
+  EXPECT_EQ(lead.say(PublishRoster{0, {1}, {luc}}).code, Errc::stale);
+  EXPECT_EQ(lead.say(PublishRoster{1, {2}, {luc}}).code, Errc::bad_value);
+  EXPECT_EQ(lead.say(PublishRoster{1, {1, 1}, {luc}}).code, Errc::bad_value);
+  EXPECT_EQ(lead.say(PublishRoster{1, {1}, {luc, luc}}).code, Errc::bad_value);
+  EXPECT_EQ(lead.say(PublishRoster{1, {0}, {luc}}).code, Errc::unauthorised) << "Bordeaux's shift";
+  EXPECT_EQ(live.version, 1u);
+  EXPECT_EQ(lead.say(PublishRoster{1, {1}, {luc}}).code, Errc::ok);
+  EXPECT_EQ(live.roster, (std::vector{anne_then_lea()[1], luc}));
+}
+
+// domain O21
+TEST(Roster, RemembersSwapsUntilANewRosterUndoesThem) {
+  Night night(with_roster(anne_then_lea()));
+  const Directory& live = night.room.directory();
+  const Shift lea = anne_then_lea()[0], luc = shift(p_luc, lyon, 1_h, 9_h),
+              bruno = shift(p_bruno, lyon, 1_h, 9_h);
+  night.head().say(SetShift{lea, luc, "ill"});
+  night.head().say(SetShift{luc, bruno, "ill too"});
+  Directory next = with_roster(live.roster);
+  next.version = live.version + 1;
+  ASSERT_EQ(night.node(lyon, ApplyDirectory{next}).code, Errc::ok);
+  EXPECT_EQ(live.swaps, (std::vector<RosterSwap>{{lea, luc}, {luc, bruno}}));
+  Directory stored;
+  ASSERT_TRUE(from_canonical(canonical_bytes(live), stored));
+  EXPECT_EQ(stored, live);
+  EXPECT_EQ(night.head().say(PublishRoster{live.version, {1}, {lea}}).code, Errc::ok);
+  EXPECT_TRUE(live.swaps.empty());
+}
+
+// domain O21
 TEST(Roster, BindsWhileAnybodyIsOnIt) {
   Night night(with_roster({shift(p_anne, bordeaux, 0_ms, 1_h), shift(p_anne, bordeaux, 2_h, 3_h)}));
   Actor& bruno = night.read(p_bruno);
