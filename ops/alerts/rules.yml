@@ -456,9 +456,13 @@ groups:
         expr: >-
           vigie:exam_oldest_wait_seconds:max{urgency="p0"} > 300
           or vigie:exam_oldest_wait_seconds:max{urgency="p1"} > 900
+          or max by (site, urgency) (vigie_local_room_oldest_wait_seconds{urgency="p0"} > 300
+          or vigie_local_room_oldest_wait_seconds{urgency="p1"} > 600)
         labels: {severity: page, team: clinical}
         annotations:
-          summary: An urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for a reader.
+          summary: >-
+            An urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for a
+            reader{{ with $labels.site }} in the local room of {{ . }}{{ end }}.
           runbook: ops/docs/runbook-alerts.md#vigieexamwaits
       - alert: VigieExamWaits
         expr: >-
@@ -467,16 +471,6 @@ groups:
         labels: {severity: ticket, team: clinical}
         annotations:
           summary: An exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} for a reader.
-          runbook: ops/docs/runbook-alerts.md#vigieexamwaits
-      - alert: VigieExamWaits
-        expr: >-
-          max by (site, urgency) (vigie_local_room_oldest_wait_seconds{urgency="p0"} > 300
-          or vigie_local_room_oldest_wait_seconds{urgency="p1"} > 600)
-        labels: {severity: page, team: clinical}
-        annotations:
-          summary: >-
-            An urgent exam ({{ $labels.urgency }}) has waited {{ humanizeDuration $value }} in the local room of
-            {{ $labels.site }}. Only readers at that centre can take it.
           runbook: ops/docs/runbook-alerts.md#vigieexamwaits
       - alert: VigieRequestWaits
         expr: >-
