@@ -1,10 +1,11 @@
 """All drills, by the federation in which they are played. Federations are played side by side."""
 from centres import FIVE, LOST, WATCHED
+from local_rooms import ALONE, RETURN
 from machines import AUDIT, CANARY, DATA, DISKS
 from people import DOORS, FIGURES, HOSPITALS, OFFERS, REQUESTS, URGENT, WAITS
 
 SCENES = (LOST, FIVE, WATCHED, DISKS, CANARY, DATA, DOORS, URGENT, REQUESTS, WAITS, FIGURES, OFFERS,
-          HOSPITALS, AUDIT)
+          HOSPITALS, AUDIT, ALONE, RETURN)
 #: Alerts that nobody can set off on one machine, and why.
 NOT_HERE = {
     **dict.fromkeys(("VigiePacsNotWatched", "VigiePacsSilent", "VigiePacsGatewayFails",

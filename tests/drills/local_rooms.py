@@ -1,0 +1,97 @@
+"""A centre that works alone. Its two timers are 10 seconds instead of 60."""
+import os
+from pathlib import Path
+
+from centres import line_is_cut, line_is_repaired
+from drill import At, Drill
+from federation import Trouble
+from federation.cut import shorten_timers, wait_for_state
+from scene import BOTH_PHONES, CHECK, Scene
+from stage import OFFICE, Stage
+
+SITES, CENTRE, READER, TIMER_SECONDS = ("lyon", "bordeaux", "marseille"), "marseille", "107", 10
+STATE = At(CENTRE, "vigie local")
+CANCEL = (b"\x0bMSH|^~\\&|RIS|ch-gap|VIGIE|GARDE|||ORM^O01|DRILL-1|P|2.5.1\r"
+          b"PID|1||1^^^ch-gap^PI||ESSAI^Un||19700101|F\rORC|CA|UNKNOWN\rOBR|1|UNKNOWN\r\x1c\r")
+
+
+def timers_are_short(stage: Stage) -> None:
+    shorten_timers(stage, CENTRE, TIMER_SECONDS)
+
+
+def centre_is_cut_off(stage: Stage) -> None:
+    """A centre is cut off (its timers are 10 s)."""
+    wait_for_state(stage, CENTRE, "closed", every=1)
+    line_is_cut(stage)
+
+
+def reader_confirms(stage: Stage) -> None:
+    """A reader at the centre confirms."""
+    wait_for_state(stage, CENTRE, "awaiting", every=1)
+    stage.vigie("local", "confirm", config=stage.person(int(READER)), code=None)
+
+
+def centre_works_alone(stage: Stage) -> None:
+    """A centre is cut off, and a reader confirms that it works alone."""
+    centre_is_cut_off(stage)
+    reader_confirms(stage)
+    wait_for_state(stage, CENTRE, "open", every=1)
+
+
+def folder_is_blocked(stage: Stage) -> None:
+    """A file takes the place of the local room's folder, and the centre is cut off."""
+    Path(stage.path(CENTRE, "data.local")).touch()
+    centre_is_cut_off(stage)
+    reader_confirms(stage)
+
+
+def file_is_removed(stage: Stage) -> None:
+    """The file is removed, and the centre opens its local room."""
+    os.remove(stage.path(CENTRE, "data.local"))
+    stage.vigie("local", "confirm", config=stage.person(int(READER)), code=None)
+    wait_for_state(stage, CENTRE, "open", every=1)
+
+
+def reader_keeps_an_exam(stage: Stage) -> None:
+    """A reader does not sign a local exam when the centre returns."""
+    reader = stage.desk(READER, "read", "--accept-at-once")
+    centre_works_alone(stage)
+    exam = stage.rows("submit", "-o", "KEPT", "-e", "ch-gap", "--images-complete", "--images", "9",
+                      config=stage.only(CENTRE))[0]["exam"]
+    reader.hears("local", state="open")
+    reader.type(f"reguler prendre {exam}")
+    reader.hears("claimed", exam=exam)
+    reader.type("reguler accepter CRANE-TDM v2 p1")
+    reader.hears("reading", 120, exam=exam)
+    line_is_repaired(stage)
+
+
+def reader_signs(stage: Stage) -> None:
+    """The reader signs."""
+    stage.desk(READER, "read").type("signer Pas de saignement.")
+
+
+def unknown_order_is_cancelled(stage: Stage) -> None:
+    """A centre that works alone acknowledges the cancellation of an unknown order, and returns."""
+    centre_works_alone(stage)
+    with stage.net.connect(CENTRE, stage.port(CENTRE, "ch-gap-ris"), 10) as mllp:
+        mllp.sendall(CANCEL)
+        if b"ack=LOCAL" not in (reply := mllp.recv(4096)):
+            raise Trouble(f"the cancellation was answered {reply!r}")
+    line_is_repaired(stage)
+
+
+ALONE = Scene("alone", SITES, (
+    (Drill("VigieLocalRoomUnusable", folder_is_blocked, (
+        At(CENTRE, "journalctl -u vigied | grep local_room_unusable"), file_is_removed, line_is_repaired),
+        ends=CHECK),),
+    (Drill("VigieAwaitsConfirmation", centre_is_cut_off, (STATE, reader_confirms, line_is_repaired),
+           grows=TIMER_SECONDS, ends=CHECK, calls=BOTH_PHONES),),
+    (Drill("VigieWorksAlone", centre_works_alone, (STATE, line_is_repaired), lasts=TIMER_SECONDS, ends=CHECK,
+           calls=BOTH_PHONES),)), timers_are_short)
+RETURN = Scene("return", SITES, (
+    (Drill("VigieReturnStuck", reader_keeps_an_exam, (STATE, reader_signs), grows=2 * TIMER_SECONDS,
+           shorter={"15m": "1m"}, lasts=30, ends=CHECK),),
+    (Drill("VigieStoredMessageRefused", unknown_order_is_cancelled, (
+        At(OFFICE, "vigie exams tasks"), At(CENTRE, "journalctl -u vigied | grep stored_message_")),
+        grows=2 * TIMER_SECONDS, shorter={"[15m]": "[2m]"}, lasts=120),)), timers_are_short)
