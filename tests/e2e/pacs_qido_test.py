@@ -11,6 +11,7 @@ from pathlib import Path
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
+from federation.cut import shorten_timers, wait_for_state  # noqa: E402
 from mock_qido import MockQido, Study  # noqa: E402
 from pacs_rig import FAST, NUMBERS, Service, events_of, linked, wait  # noqa: E402
 
@@ -148,6 +149,34 @@ class Gateway(demo.Case):
                 code, errors = self.check(change)
                 self.assertEqual(code, 78)
                 self.assertIn(named, errors)
+
+
+class WorkingAlone(demo.Case):
+    def test_local_exams_get_their_images_during_the_cut_and_shared_ones_after_it(self):
+        service, pacs = Service("lyon", "marseille"), MockQido(None)
+        self.addCleanup(service.end)
+        self.addCleanup(pacs.end)
+        shorten_timers(service, "lyon", 1)
+        service.begin()
+        gateway = service.gateway(pacs.url, **FAST)
+        before, during = new_study(), new_study()
+        shared = service.order(before.accession, before.patient)
+        service.wait_for(shared, "a protocol", lambda one: one["protocol"])
+        wait("the gateway's worklist", lambda: gateway.metric("vigie_pacs_open_exams") == 1)
+
+        demo.kill(service.running.pop("marseille"))
+        wait_for_state(service, "lyon", "awaiting")
+        service.vigie("local", "confirm", "--person", "401")
+        wait_for_state(service, "lyon", "open")
+        local = service.order(during.accession, during.patient)
+        pacs.studies = [before, during]
+        self.assertEqual(linked(service.wait_ready(local)), [during.uid])
+        self.assertEqual(linked(service.exam(shared)), [])
+
+        service.spawn("marseille")
+        wait_for_state(service, "lyon", "closed")
+        self.assertEqual(linked(service.wait_ready(shared)), [before.uid])
+        self.assertEqual(linked(service.exam(local)), [during.uid])
 
 
 if __name__ == "__main__":

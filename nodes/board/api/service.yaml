@@ -95,8 +95,20 @@ components:
         since: {$ref: Timestamp}
     Incidents:
       type: object
-      x-optional: []
+      x-optional: [moved]
       properties:
+        moved:
+          type: array
+          description: Only in a local room. Unsigned exams whose transfer to the shared room has not ended.
+          items:
+            type: object
+            x-optional: []
+            properties:
+              exam: {$ref: ExamNumber}
+              establishment: {$ref: DirectoryName}
+              urgency: {$ref: Urgency}
+              since: {$ref: Timestamp}
+              phone: {type: string}
         as_of: {$ref: LogIndex}
         now: {$ref: Timestamp}
         complete: {type: boolean, description: "False if a list was cut at 1,000."}

@@ -125,6 +125,7 @@ void LocalLink::on_connection(const ConnectionNews& news) {
   choice_.is_reachable = news.up;
   quiet_since_.reset();
   if (news.up && room_ == 0) quiet_since_ = shared_.now();
+  if (!news.up && room_ == 0 && !heard_) heard_ = Heard{centre_, {}};  // nothing can be confirmed
   is_room_refused_ = !news.up && room_ != 0 && news.reason.code == Errc::wrong_state;
 }
 
