@@ -8,6 +8,7 @@
 #include "nodes/vigie/common/program.hpp"
 #include "nodes/vigie/data_subcommands.hpp"
 #include "nodes/vigie/query/verb_audit.hpp"
+#include "nodes/vigie/query/verb_local.hpp"
 #include "nodes/vigie/query/verb_search.hpp"
 #include "nodes/vigie/terminal/draft_file.hpp"
 #include "ops/telemetry/version.hpp"
@@ -37,6 +38,7 @@ int main(int argc, char** argv) {
   add_duty(app, globals, code);
   add_lead(app, globals, code);
   add_handover(app, globals, code);
+  add_local(app, globals, code);
   add_roster(app, globals, code);
   add_incidents(app, globals, code);
   add_resend(app, globals, code);

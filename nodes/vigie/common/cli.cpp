@@ -264,8 +264,11 @@ Result<Json> ask(const Globals& globals, client::Client& client, const Query& qu
   static std::string reported;  // a subcommand may send many queries
   if (!client.news().has_leader && reported != client.welcome().site_name) {
     reported = client.welcome().site_name;
-    std::cerr << "vigie: " << client.welcome().site_name << " is cut off; this is its state as of "
-              << clock_text(client.news().since) << '\n';
+    const char* const what = client.works_alone()
+                                 ? " works alone; lists of exams are its local waiting room's, and "
+                                   "the shared room's data is as of "
+                                 : " is cut off; this is its state as of ";
+    std::cerr << "vigie: " << reported << what << clock_text(client.news().since) << '\n';
   }
   Json json = Json::parse(got->json, nullptr, false);
   if (json.is_discarded()) return Error{Errc::malformed, "the reply is not valid JSON"};
