@@ -1,0 +1,110 @@
+paths:
+  /imports/preview:
+    post:
+      operationId: previewImport
+      tags: [Administration]
+      summary: Reads spreadsheets, and returns all errors or all changes; it changes nothing
+      description: >-
+        An administrator imports into the directory or the roster, a duty head into the roster, and a site lead into their own
+        centre's roster. Errors in the files are part of a reply with status 200. The request may have 1 MiB.
+      x-body: {$ref: ImportRequest}
+      x-reply: {$ref: ImportPreview}
+  /imports/apply:
+    post:
+      operationId: applyImport
+      tags: [Administration]
+      summary: Applies all changes of a preview, or none
+      description: >-
+        Send the preview's request again, with its `version`. 409: the directory or the roster has changed since, and nothing
+        was imported; make a new preview.
+      x-body:
+        allOf:
+          - {$ref: ImportRequest}
+          - type: object
+            x-optional: []
+            properties:
+              version: {type: integer}
+      x-reply: {$ref: CommandReply}
+      x-errors: [409]
+  /exports/{name}:
+    get:
+      operationId: getExport
+      tags: [Administration]
+      summary: Returns people, hospitals or shifts as a spreadsheet, or the user's own shifts as iCalendar
+      description: For the roles that may read the directory. Importing an exported spreadsheet changes nothing.
+      parameters:
+        - name: name
+          in: path
+          required: true
+          schema:
+            type: string
+            enum: [directory.xlsx, people.csv, hospitals.csv, roster.xlsx, roster.csv, my-shifts.ics]
+        - name: language
+          in: query
+          description: Of headings and values. The default is the request's language.
+          schema: {type: string, enum: [fr, en], example: fr}
+      responses:
+        "200":
+          description: The file, as an attachment.
+          content:
+            application/vnd.openxmlformats-officedocument.spreadsheetml.sheet:
+              schema: {type: string, format: binary}
+            text/csv:
+              schema: {type: string, format: binary}
+            text/calendar:
+              schema: {type: string, format: binary}
+      x-errors: [404]
+components:
+  schemas:
+    ImportRequest:
+      type: object
+      x-optional: [only_add, discard_swaps]
+      properties:
+        into: {type: string, enum: [directory, roster]}
+        files:
+          type: array
+          minItems: 1
+          maxItems: 8
+          items: {$ref: ImportFile}
+        only_add: {type: boolean, description: Remove no shift.}
+        discard_swaps: {type: boolean, description: Let the files override the changes made with `set_shift`.}
+    ImportFile:
+      type: object
+      x-optional: []
+      properties:
+        name: {type: string, description: For messages. The content decides between CSV and XLSX.}
+        content: {type: string, format: byte}
+    ImportProblem:
+      type: object
+      x-optional: []
+      properties:
+        file: {type: string}
+        sheet: {type: string, description: Empty for a CSV file.}
+        row: {type: integer, description: "From 1, as the spreadsheet numbers it; 0: no single row."}
+        column: {type: string, description: "Its letters; empty: no single column."}
+        heading: {type: string}
+        text: {type: string}
+    ImportChange:
+      type: object
+      x-optional: []
+      properties:
+        action:
+          type: string
+          description: "`kept`: a change made with `set_shift`, which the files would have undone."
+          enum: [added, changed, removed, kept]
+        table: {type: string, enum: [people, hospitals, shifts]}
+        subject: {type: string, description: The name of the person or hospital.}
+        detail: {type: string}
+    ImportPreview:
+      type: object
+      x-optional: []
+      properties:
+        version: {type: integer, description: Of the directory that the files were compared with.}
+        problem_count: {type: integer}
+        problems: {type: array, items: {$ref: ImportProblem}, description: "The first 5,000. Any of them stops the import."}
+        warning_count: {type: integer}
+        warnings: {type: array, items: {$ref: ImportProblem}, description: "The first 5,000."}
+        periods: {type: array, items: {type: string}, description: The centres and days whose shifts the files replace.}
+        changes: {type: array, items: {$ref: ImportChange}}
+        unchanged: {type: integer, description: Rows that change nothing.}
+        has_effect: {type: boolean, description: There is something to apply.}

@@ -1,0 +1,218 @@
+// POST imports/preview, POST imports/apply and GET exports/FILE. Spreadsheets are read and written
+// on a thread of their own, and never stored: applying sends the files again, with the version of
+// the directory that the preview was made from.
+#include <sodium.h>
+
+#include <optional>
+#include <utility>
+
+#include "nodes/board/exams/form_check.hpp"
+#include "nodes/board/json/request_parameters.hpp"
+#include "nodes/board/json/timestamps.hpp"
+#include "nodes/board/routes/command_reply.hpp"
+#include "nodes/board/routes/whole_directory.hpp"
+#include "nodes/tables/export.hpp"
+#include "nodes/tables/plan_json.hpp"
+
+namespace vigie::board {
+namespace {
+
+constexpr std::size_t table_jobs_waiting_max = 8;
+
+using SharedDirectory = std::shared_ptr<const Directory>;
+
+struct TableService {
+  explicit TableService(Loop& loop) : worker(loop) {}
+  WholeDirectory directory;
+  Worker worker;
+
+  /// Runs `work` on the worker, and then `done` if the login is still valid.
+  template <class T>
+  void run(const Call& call, std::function<T()> work, std::function<void(const Call&, T)> done) {
+    if (worker.waiting() >= table_jobs_waiting_max) return call.refuse({Errc::busy, {}});
+    worker.ask<T>(std::move(work),
+                  [call, account = call.user.account, done = std::move(done)](T result) {
+                    WebAnswer why;
+                    User* user = call.board.logins.authenticate(call.request, why);
+                    if (!user || user->account != account) return call.reply(why);
+                    done({call.board, call.kept, call.request, call.reply, *user, {}, call.rest},
+                         std::move(result));
+                  });
+  }
+};
+
+struct ImportRequest {
+  std::vector<tables::ImportFile> files;
+  tables::ImportOptions options;
+  std::optional<std::uint32_t> version;  ///< to apply it to; nothing: a preview
+};
+
+std::optional<tables::ImportFile> uploaded_file(const Json& file) {
+  if (!file.is_object() || !file.value("name", Json()).is_string()) return std::nullopt;
+  const auto content = file.find("content");
+  if (content == file.end() || !content->is_string()) return std::nullopt;
+  const auto& text = content->get_ref<const std::string&>();
+  std::string bytes(text.size(), '\0');
+  std::size_t size = 0;
+  if (sodium_base642bin(reinterpret_cast<unsigned char*>(bytes.data()), bytes.size(), text.data(),
+                        text.size(), "\r\n", &size, nullptr, sodium_base64_VARIANT_ORIGINAL) != 0) {
+    return std::nullopt;
+  }
+  bytes.resize(size);
+  return tables::ImportFile{file.value("name", ""), std::move(bytes)};
+}
+
+Result<ImportRequest> import_request_in(const Json& body, bool applies) {
+  ImportRequest request;
+  const Json into = body.value("into", Json());
+  if (into != "directory" && into != "roster") {
+    return field_error("into", "must be \"directory\" or \"roster\"");
+  }
+  request.options.subject = into == "roster" ? tables::Subject::roster : tables::Subject::directory;
+  request.options.only_adds = body.value("only_add", false);
+  request.options.discards_swaps = body.value("discard_swaps", false);
+  if (applies) request.version = id_in(body.value("version", Json()));
+  if (request.version == 0U) return field_error("version", "must be the version of the preview");
+  const auto files = body.find("files");
+  const bool is_list = files != body.end() && files->is_array() && !files->empty();
+  if (!is_list) return field_error("files", "must be a list of files");
+  for (const Json& file : *files) {
+    auto read = uploaded_file(file);
+    if (!read) return field_error("files", "must each have a name, and a content in base64");
+    request.files.push_back(std::move(*read));
+  }
+  return request;
+}
+
+/// Role::none: the user may not import that.
+Role import_role(Set<Role> roles, tables::Subject subject) {
+  if (roles.contains(Role::administrator)) return Role::administrator;
+  if (subject == tables::Subject::directory) return Role::none;
+  if (roles.contains(Role::duty_head)) return Role::duty_head;
+  return roles.contains(Role::site_lead) ? Role::site_lead : Role::none;
+}
+
+WebAnswer stale_import(const WebRequest& request) {
+  return refusal(
+      request, 409, "stale",
+      "The directory or the roster has changed since the preview. Nothing was imported.",
+      "L'annuaire ou le tableau de garde a changé depuis l'aperçu. Rien n'a été importé.");
+}
+
+void send_import(const Call& call, Role role, std::optional<Command> command) {
+  if (!command) {
+    return call.reply(refusal(
+        call.request, 400, "bad_value", "The files have errors or change nothing: see the preview.",
+        "Les fichiers ont des erreurs ou ne changent rien : voyez l'aperçu."));
+  }
+  reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
+    call.user.connection->send(role, std::move(*command), done);
+  });
+}
+
+void plan_import_on(TableService& service, const Call& call, const SharedDirectory& directory,
+                    const std::shared_ptr<ImportRequest>& request) {
+  tables::ImportOptions& options = request->options;
+  const Person* person = directory->person(call.user.person);
+  options.now = utc_now();
+  options.level = call.user.connection->client()->welcome().level;
+  options.own_centre = person ? person->site : SiteId{};
+  const auto plan = [directory, request] {
+    return tables::plan_import(*directory, request->files, request->options);
+  };
+  if (!request->version) {
+    return service.run<std::string>(
+        call,
+        [plan, directory, language = language_of(call.request)] {
+          return dumped(tables::plan_json(plan(), directory->version, language));
+        },
+        [](const Call& resumed, std::string json) { resumed.answer_text(std::move(json)); });
+  }
+  if (request->version != directory->version) return call.reply(stale_import(call.request));
+  service.run<std::optional<Command>>(
+      call,
+      [plan, directory, role = options.role]() -> std::optional<Command> {
+        const tables::ImportPlan made = plan();
+        if (!made.has_effect()) return std::nullopt;
+        return tables::import_command(*directory, made, role);
+      },
+      [role = options.role](const Call& resumed, std::optional<Command> command) {
+        send_import(resumed, role, std::move(command));
+      });
+}
+
+void import_files(TableService& service, const Call& call, bool applies) {
+  auto read = import_request_in(call.body, applies);
+  if (!read) return call.reply(field_refusal(call.request, read.error()));
+  const auto request = std::make_shared<ImportRequest>(std::move(read).value());
+  request->options.role = import_role(call.roles(), request->options.subject);
+  if (request->options.role == Role::none) {
+    return call.reply(refusal(
+        call.request, 403, "unauthorised",
+        "An administrator imports the directory; a duty head or site lead may import a roster.",
+        "L'annuaire s'importe par un administrateur ; le tableau de garde, aussi par un chef de "
+        "garde ou de site."));
+  }
+  const Call without_files{call.board, call.kept, call.request, call.reply, call.user, {}, {}};
+  service.directory.fetch(
+      without_files, [&service, request](const Call& resumed, const SharedDirectory& directory) {
+        plan_import_on(service, resumed, directory, request);
+      });
+}
+
+/// Empty: no spreadsheet has that name.
+std::vector<tables::TableKind> exported_tables(const std::string& name) {
+  using tables::TableKind;
+  if (name == "directory.xlsx") return {TableKind::people, TableKind::hospitals};
+  if (name == "people.csv") return {TableKind::people};
+  if (name == "hospitals.csv") return {TableKind::hospitals};
+  if (name == "roster.xlsx" || name == "roster.csv") return {TableKind::shifts};
+  return {};
+}
+
+void send_download(const Call& call, Result<std::string> bytes) {
+  if (!bytes) return call.refuse(bytes.error());
+  const char* type = call.rest.ends_with(".ics") ? "text/calendar; charset=utf-8"
+                     : call.rest.ends_with(".csv")
+                         ? "text/csv; charset=utf-8"
+                         : "application/vnd.openxmlformats-officedocument."
+                           "spreadsheetml.sheet";
+  call.reply({200,
+              type,
+              std::move(bytes).value(),
+              {{"Content-Disposition", "attachment; filename=\"" + call.rest + '"'}}});
+}
+
+void export_file(TableService& service, const Call& call) {
+  tables::ExportOptions options{exported_tables(call.rest)};
+  if (options.tables.empty() && call.rest != "my-shifts.ics") {
+    return call.reply(refusal(call.request, 404, "not_found", "There is no such export.",
+                              "Cet export n'existe pas."));
+  }
+  const std::string language = call.request.value("language");
+  options.format = sheets::format_of(call.rest).value_or(sheets::Format::csv);
+  options.language = language.empty()   ? language_of(call.request)
+                     : language == "en" ? Language::english
+                                        : Language::french;
+  service.directory.fetch(call, [&service, options](const Call& resumed,
+                                                    const SharedDirectory& directory) {
+    const auto write = [directory, options, reader = resumed.user.person]() -> Result<std::string> {
+      if (!options.tables.empty()) return tables::export_tables(*directory, options);
+      return tables::export_calendar(*directory, reader, utc_now(), options.language);
+    };
+    service.run<Result<std::string>>(resumed, write, send_download);
+  });
+}
+
+}  // namespace
+
+void add_table_routes(Routes& routes, Services& board) {
+  const auto service = std::make_shared<TableService>(board.loop);
+  routes.add("POST", "imports/preview",
+             [service](const Call& call) { import_files(*service, call, false); });
+  routes.add("POST", "imports/apply",
+             [service](const Call& call) { import_files(*service, call, true); });
+  routes.add("GET", "exports/{name}", [service](const Call& call) { export_file(*service, call); });
+}
+
+}  // namespace vigie::board
