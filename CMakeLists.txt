@@ -43,7 +43,7 @@ pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 pkg_check_modules(edit REQUIRED IMPORTED_TARGET libedit)
 pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)
 pkg_check_modules(pdf REQUIRED IMPORTED_TARGET pangocairo fontconfig freetype2 libqpdf)
-pkg_check_modules(spreadsheets REQUIRED IMPORTED_TARGET liborcus-0.17 libzip xlsxwriter)
+pkg_check_modules(spreadsheets REQUIRED IMPORTED_TARGET libzip xlsxwriter)
 find_library(CSV_LIBRARY csv REQUIRED)
 pkg_check_modules(ical REQUIRED IMPORTED_TARGET libical)
 enable_testing()
@@ -154,13 +154,16 @@ vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors
 vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/admin nodes/vigie/journal)
 
 # Spreadsheets, and the subcommands that `vigie` leaves to `vigie-data`. Neither vigied nor vigie links any of it.
-vigie_module(nodes/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets ${CSV_LIBRARY})
+vigie_module(nodes/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
+vigie_module(nodes/tables FOLDERS cells columns DEPS messages/types messages/calendar nodes/sheets
+             PRIVATE_DEPS messages/codec actors/core/presentation config/settings config/zones
+             EXTERNAL PkgConfig::utf8proc PkgConfig::ical PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/service_report DEPS messages/types nodes/sheets
              PRIVATE_DEPS messages/calendar config/zones actors/core/presentation
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
               DEPS nodes/vigie/admin nodes/service_report actors/core/search
-                   nodes/vigie/common nodes/sheets ops/telemetry)
+                   nodes/vigie/common nodes/sheets nodes/tables ops/telemetry)
 
 # The web board: a client of the nodes that serves browsers.
 vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL ZLIB::ZLIB)
@@ -175,7 +178,7 @@ vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL P
 vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
               DEPS nodes/service_report
                    nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
-              ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
+              nodes/tables ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 add_dependencies(vigie-board vigie-pdf)
 vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
 vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")
@@ -231,6 +234,7 @@ if(TARGET nodes_vigie_test)
   add_dependencies(nodes_vigie_test vigie)  # it runs the program
 endif()
 vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
+vigie_test(nodes/tables DEPS nodes/tables config/settings EXTERNAL PkgConfig::spreadsheets)
 vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               storage/search messages/hl7

@@ -193,10 +193,13 @@ struct SchemaJson::Codec {
   /// By the name that is in the directory, or by number.
   template <class T, class All>
   T number_of(const std::string& name, const All& all, const char* what) const {
+    T found{};
     for (const auto& one : all) {
-      if (one.name == name) return static_cast<T>(one.id.value);
+      if (one.name != name) continue;
+      want(found == 0, "several people have this name, so give the id", name);
+      found = static_cast<T>(one.id.value);
     }
-    return number_in<T>(name, what);
+    return found ? found : number_in<T>(name, what);
   }
 
   std::shared_ptr<const Directory> known = std::make_shared<Directory>();

@@ -5,13 +5,13 @@
 #include <utility>
 #include <vector>
 
-#include "messages/codec/directory_codec.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "nodes/board/admin/key_list.hpp"
 #include "nodes/board/exams/form_check.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/command_reply.hpp"
+#include "nodes/board/routes/whole_directory.hpp"
 
 namespace vigie::board {
 namespace {
@@ -19,44 +19,17 @@ namespace {
 constexpr Millis key_lifetime_default = 24_h * 365;
 constexpr std::size_t replaced_keys_max = 16;
 
-/// The directory with its keys, which the board's other copy lacks. It is downloaded only when its
-/// version has changed.
-class KeyDirectory {
- public:
-  using Handler = void (*)(const Call&, const Directory&);
-
-  void fetch(const Call& call, Handler then) {
-    if (!call.roles().contains(Role::administrator)) {
-      return call.reply(refusal(call.request, 403, "unauthorised",
-                                "only an administrator manages keys",
-                                "seul un administrateur gère les clés"));
-    }
-    ask(call, std::make_shared<client::DirectoryParts>(content_), then);
+void as_administrator(WholeDirectory& whole, const Call& call,
+                      void (*then)(const Call&, const Directory&)) {
+  if (!call.roles().contains(Role::administrator)) {
+    return call.reply(refusal(call.request, 403, "unauthorised",
+                              "only an administrator manages keys",
+                              "seul un administrateur gère les clés"));
   }
-
- private:
-  void ask(const Call& call, const std::shared_ptr<client::DirectoryParts>& parts, Handler then) {
-    call.ask_raw({0, QueryKind::directory, parts->argument(), {}},
-                 [this, parts, then](const Call& resumed, const QueryReply& reply) {
-                   if (const auto taken = take_directory_part(*parts, reply); !taken)
-                     return resumed.refuse(taken.error());
-                   if (parts->is_unchanged()) {
-                     if (parts->version() == directory_.version) return then(resumed, directory_);
-                     *parts = {};
-                   }
-                   if (!parts->is_whole()) return ask(resumed, parts, then);
-                   auto read = codec::decode_directory(parts->bytes());
-                   if (!read) return resumed.refuse(read.error());
-                   directory_ = std::move(*read);
-                   directory_.version = parts->version();
-                   content_ = parts->content();
-                   then(resumed, directory_);
-                 });
-  }
-
-  Directory directory_;
-  std::string content_;
-};
+  whole.fetch(call, [then](const Call& resumed, const std::shared_ptr<const Directory>& directory) {
+    then(resumed, *directory);
+  });
+}
 
 /// Null: `id` is no id of a person's key.
 const Key* personal_key(const Directory& directory, const Json& id) {
@@ -153,11 +126,12 @@ void revoke_personal_key(const Call& call, const Directory& directory) {
 }  // namespace
 
 void add_key_routes(Routes& routes, Services&) {
-  const auto keys = std::make_shared<KeyDirectory>();
-  routes.add("GET", "keys", [keys](const Call& call) { keys->fetch(call, list_keys); });
-  routes.add("POST", "keys/confirm", [keys](const Call& call) { keys->fetch(call, confirm_key); });
+  const auto keys = std::make_shared<WholeDirectory>();
+  routes.add("GET", "keys", [keys](const Call& call) { as_administrator(*keys, call, list_keys); });
+  routes.add("POST", "keys/confirm",
+             [keys](const Call& call) { as_administrator(*keys, call, confirm_key); });
   routes.add("POST", "keys/revoke",
-             [keys](const Call& call) { keys->fetch(call, revoke_personal_key); });
+             [keys](const Call& call) { as_administrator(*keys, call, revoke_personal_key); });
 }
 
 }  // namespace vigie::board

@@ -90,6 +90,7 @@ Routes all_routes(Services& board) {
   add_read_back_route(routes, board);
   add_report_routes(routes, board);
   add_search_route(routes, board);
+  add_table_routes(routes, board);
   add_service_report_routes(routes, board);
   // The first match wins, and exams/{name} also matches exams/{name}/report.pdf.
   std::ranges::stable_sort(routes.table, std::greater{},

@@ -86,6 +86,7 @@ void add_query_routes(Routes& routes, Services& board);
 void add_read_back_route(Routes& routes, Services& board);
 void add_report_routes(Routes& routes, Services& board);
 void add_search_route(Routes& routes, Services& board);
+void add_table_routes(Routes& routes, Services& board);
 void add_service_report_routes(Routes& routes, Services& board);
 
 Routes all_routes(Services& board);

@@ -4,6 +4,7 @@
 
 #include "nodes/vigie/common/program.hpp"
 #include "nodes/vigie/data/research/verbs.hpp"
+#include "nodes/vigie/data/tables/verb_tables.hpp"
 #include "ops/telemetry/version.hpp"
 
 int main(int argc, char** argv) {
@@ -15,6 +16,7 @@ int main(int argc, char** argv) {
   begin_program(app, "vigie-data " + vigie::telemetry::version());
   Globals globals;
   int code = Exit::ok;
+  add_tables(app, globals, code);
   add_export(app, globals, code);
   add_service_report(app, globals, code);
   return run_program(app, globals, code, argc, argv);
