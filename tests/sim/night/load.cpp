@@ -1,9 +1,8 @@
 #include "tests/sim/night/load.hpp"
 
 #include <algorithm>
-#include <cmath>
-#include <numbers>
-#include <random>
+
+#include "nodes/capacity/replay/random.hpp"
 
 namespace vigie::night {
 namespace {
@@ -20,37 +19,7 @@ constexpr int overseas_hours_ahead = 3;
 constexpr std::size_t overseas_hospitals = 8;
 constexpr double hour_ms = 3'600'000;
 
-class Draw {
- public:
-  explicit Draw(std::uint64_t seed) : engine_(seed) {}
-  /// In [0, 1).
-  double even() { return static_cast<double>(engine_() >> 11) * 0x1.0p-53; }
-  double exponential(double mean) { return -mean * std::log1p(-even()); }
-  double normal() {
-    const double radius = std::sqrt(-2 * std::log1p(-even()));
-    return radius * std::cos(2 * std::numbers::pi * even());
-  }
-  double lognormal(double mean, double variation) {
-    const double variance = std::log1p(variation * variation);
-    return mean * std::exp(std::sqrt(variance) * normal() - variance / 2);
-  }
-  std::int64_t between(std::int64_t low, std::int64_t high) {
-    return low + static_cast<std::int64_t>(even() * static_cast<double>(high - low + 1));
-  }
-  /// A position, each with the probability `share(position)`.
-  template <class Share>
-  std::size_t pick(std::size_t count, const Share& share) {
-    double left = even();
-    for (std::size_t i = 0; i + 1 < count; ++i) {
-      left -= share(i);
-      if (left < 0) return i;
-    }
-    return count - 1;
-  }
-
- private:
-  std::mt19937_64 engine_;
-};
+using Draw = capacity::Random;
 
 double shape(Day day, int hour) {
   const auto& hours = day == Day::weekday ? weekday : weekend;

@@ -1,0 +1,44 @@
+// The service that a schedule is expected to give: overall, by urgency and night by night.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <vector>
+
+#include "nodes/capacity/needed.hpp"
+#include "nodes/capacity/schedule.hpp"
+
+namespace vigie::capacity {
+
+struct Night {
+  enum class Verdict : std::uint8_t { sufficient, borderline, understaffed };
+
+  std::int64_t day = 0;  ///< on whose evening it begins
+  Verdict verdict = Verdict::sufficient;
+  Service service;
+  Urgency worst_urgency = Urgency::p0;  ///< with the largest share of delayed exams
+  Range worst_delayed_percent;
+  int readers_min = 0, readers_max = 0;
+  double missing_reader_hours = 0;  ///< against Needed
+  /// The local hour that lacks most readers; nothing if none lacks any.
+  std::optional<int> shortest_hour;
+};
+
+struct Outlook {
+  Days days;
+  bool follows_roster = false;
+  std::size_t runs = 0;
+  Service all;
+  std::array<Service, urgency_count> by_urgency;
+  std::vector<Night> nights;
+  ByHour<std::optional<double>> staffed;  ///< the mean number of readers; nothing: not simulated
+};
+
+/// A night is understaffed if more than `tolerance` of one urgency's exams are delayed, beyond the
+/// simulation's own error; if most P0 and P1 exams of one hour are; or if it has no reader while
+/// exams are expected. It is borderline if the tolerance is within that error.
+/// @errors As replay().
+Result<Outlook> outlook_of(const Directory& directory, const Model& model, const Schedule& schedule,
+                           const Needed& needed, double tolerance, const Effort& effort);
+
+}  // namespace vigie::capacity

@@ -1,0 +1,175 @@
+#include "nodes/vigie/data/capacity/capacity_command.hpp"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <iostream>
+#include <nlohmann/json.hpp>
+#include <thread>
+
+#include "nodes/capacity/report.hpp"
+#include "nodes/vigie/common/atomic_file.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/data/capacity/capacity_tables.hpp"
+#include "nodes/vigie/data/capacity/capacity_text.hpp"
+
+namespace vigie::cli {
+namespace {
+
+struct CapacityFlags {
+  capacity::Question question;
+  bool next_hour = false;
+  std::string urgency, out, table = "hours";
+};
+
+capacity::Effort effort_of_command() {
+  return {.threads = std::clamp(std::thread::hardware_concurrency(), 1U, 9U)};
+}
+
+/// The reply as text: nodes/capacity parses a month of exams much faster than this program would.
+Result<std::string> ask_workload(const Globals& globals, client::Client& client,
+                                 const std::string& argument) {
+  const int patience_s = 6 * globals.patience_s;
+  const auto reply = std::make_shared<std::optional<QueryReply>>();
+  client.send_query({0, QueryKind::workload, argument, {}},
+                    [reply](const QueryReply& got) { *reply = got; });
+  if (!client.poll_until([&] { return reply->has_value(); }, 1_s * patience_s)) {
+    return Error{Errc::timeout, "no history in " + std::to_string(patience_s) + " s"};
+  }
+  QueryReply& got = **reply;
+  if (got.code == Errc::ok) return std::move(got.json);
+  if (got.code != Errc::unauthorised) return Error{got.code, printable(got.json)};
+  return Error{got.code, "capacity is for duty heads, assistants, site leads and administrators"};
+}
+
+Result<capacity::History> fetch_history(const Globals& globals, const Live& live, int weeks) {
+  const auto reply = ask_workload(globals, *live.client, capacity::history_argument(weeks));
+  return reply ? capacity::parse_history(*reply) : reply.error();
+}
+
+Result<Json> forecast_reply(const Globals& globals, const Live& live,
+                            const capacity::Question& question, capacity::History history) {
+  const auto reply = ask_workload(globals, *live.client, capacity::present_argument());
+  const auto present = reply ? capacity::parse_present(*reply) : reply.error();
+  if (!present) return present.error();
+  auto clock = capacity::LocalClock::make(live.directory, question.zone, present->now);
+  if (!clock) return clock.error();
+  const capacity::Model model(live.directory, std::move(history), std::move(*clock));
+  const auto forecast = capacity::forecast_of(live.directory, model, *present, effort_of_command());
+  if (!forecast) return forecast.error();
+  return capacity::forecast_json(*forecast);
+}
+
+/// With a scenario, `baseline` is the plan without it.
+Result<Json> study_reply(const Directory& directory, const capacity::History& history,
+                         capacity::Question question) {
+  const auto study = capacity::run_study(directory, history, question, effort_of_command());
+  if (!study) return study.error();
+  Json reply = capacity::study_json(directory, question, *study);
+  if (!study->plan || question.scenario == capacity::Scenario{}) return reply;
+  question.scenario = {};
+  const auto baseline = study_reply(directory, history, question);
+  if (!baseline) return baseline.error();
+  reply["baseline"] = baseline->at("plan");
+  return reply;
+}
+
+Result<void> write_capacity_tables(AtomicFile& file, const CapacityFlags& flags, const Json& plan) {
+  const std::vector<sheets::Table> tables = capacity_tables(plan);
+  if (sheets::format_of(flags.out) == sheets::Format::csv) {
+    file.out() << sheets::write_csv(*std::ranges::find(tables, flags.table, &sheets::Table::name),
+                                    sheets::CsvStyle::french);
+    return file.keep();
+  }
+  const auto workbook = sheets::write_xlsx(tables);
+  if (!workbook) return workbook.error();
+  file.out() << *workbook;
+  return file.keep();
+}
+
+Result<Json> capacity_reply(const Globals& globals, const CapacityFlags& flags) {
+  const auto live = ask_for_directory(globals, false);
+  if (!live) return live.error();
+  auto history = fetch_history(globals, *live, flags.question.weeks);
+  if (!history) return history.error();
+  if (flags.next_hour) return forecast_reply(globals, *live, flags.question, std::move(*history));
+  return study_reply(live->directory, *history, flags.question);
+}
+
+int run_capacity(const Globals& globals, const CapacityFlags& flags) {
+  AtomicFile file;
+  if (!flags.out.empty()) {
+    if (!sheets::format_of(flags.out)) {
+      return complain(bad_value("--out: the name must end in .csv or .xlsx"));
+    }
+    if (const auto begun = file.begin(flags.out); !begun) return complain(begun.error());
+  }
+  const auto reply = capacity_reply(globals, flags);
+  if (!reply) return complain(reply.error());
+  if (globals.json) {
+    std::cout << reply->dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+  } else if (flags.next_hour) {
+    write_forecast(std::cout, *reply);
+  } else {
+    write_study(std::cout, *reply, flags.urgency);
+  }
+  if (!reply->contains(flags.next_hour ? "next_hour" : "plan")) return Exit::try_again;
+  if (flags.out.empty()) return Exit::ok;
+  const auto written = write_capacity_tables(file, flags, reply->at("plan"));
+  return written ? Exit::ok : complain(written.error());
+}
+
+/// The options that --next-hour excludes.
+std::vector<CLI::Option*> add_study_options(CLI::App& command, CapacityFlags& flags) {
+  capacity::Question& question = flags.question;
+  capacity::Scenario& scenario = question.scenario;
+  CLI::Option* const out = command.add_option(
+      "--out", flags.out, "also write the tables to this new .xlsx file, or one to a .csv file");
+  return {
+      out,
+      command.add_option("--table", flags.table, "the table of a .csv file (default: hours)")
+          ->check(CLI::IsMember({"hours", "nights", "urgencies"}))
+          ->needs(out),
+      command.add_option(
+          "--from", question.from,
+          "the first day to simulate, as 2027-01-04 (default: the roster's next night)"),
+      command
+          .add_option("--days", question.days,
+                      "how many days to simulate (default: the roster's, at most 31)")
+          ->check(CLI::Range(1, capacity::Question::days_max)),
+      command.add_option("--tolerance", question.tolerance_percent,
+                         "the percentage of each urgency's exams that may be late for lack of a "
+                         "reader (default: 10)"),
+      command
+          .add_option("--urgency", flags.urgency,
+                      "show the readers needed for this urgency's target alone")
+          ->check(CLI::IsMember({"p0", "p1", "p2", "p3"})),
+      command.add_option("--growth", scenario.growth_percent,
+                         "what if the volume changes by this percentage"),
+      command.add_option("--join", scenario.join_exams_per_day,
+                         "what if a hospital with this many exams a day joins"),
+      command.add_option("--join-like", scenario.join_like,
+                         "what if a hospital with the load of this one joins"),
+      command.add_option("--close", scenario.close,
+                         "what if this centre closes, and its shifts are lost")};
+}
+
+}  // namespace
+
+void add_capacity(CLI::App& app, Globals& globals, int& code) {
+  auto* command = app.add_subcommand(
+      "capacity",
+      "estimate the readers needed, from the federation's history\nReplays the measured arrivals "
+      "and reading times through the routing rules. Shows the readers needed in each hour and the "
+      "understaffed nights of the roster. Exits with 75 if there is too little history.");
+  const auto flags = std::make_shared<CapacityFlags>();
+  command->add_option("--weeks", flags->question.weeks, "how many weeks of history (default: 4)")
+      ->check(CLI::Range(1, capacity::history_weeks_max));
+  command->add_option("--zone", flags->question.zone,
+                      "the time zone (default: the first calendar's, or Europe/Paris)");
+  CLI::Option* const next_hour = command->add_flag(
+      "--next-hour", flags->next_hour, "forecast the next hour, with and without one more reader");
+  for (CLI::Option* option : add_study_options(*command, *flags)) option->excludes(next_hour);
+  command->callback([&, flags] { code = run_capacity(globals, *flags); });
+}
+
+}  // namespace vigie::cli

@@ -1,0 +1,16 @@
+// The result of `vigie capacity` for a spreadsheet.
+#pragma once
+
+#include <vector>
+
+#include "nodes/sheets/table.hpp"
+#include "nodes/vigie/common/cli.hpp"
+
+namespace vigie::cli {
+
+/// The tables `hours`, `nights` and `urgencies`. A column is named after its key in the JSON, such
+/// as `wait_minutes_low`.
+/// @param plan The member of capacity::study_json().
+std::vector<sheets::Table> capacity_tables(const Json& plan);
+
+}  // namespace vigie::cli
