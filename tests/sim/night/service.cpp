@@ -24,20 +24,25 @@ LoadOptions usual_day(const ServiceOptions& options, int day) {
           .day = weekday >= 5 ? Day::weekend : Day::weekday};
 }
 
-/// Shifts of two hours, by readers who take turns.
+/// The readers take turns.
 std::vector<Shift> service_roster(const ServiceOptions& options, const std::vector<Site>& sites) {
   std::vector<Shift> roster;
   std::uint32_t turn = 0;
-  for (int hour = 0; hour < 24 * options.roster_days + 8; hour += 2) {
+  for (int hour = 0; hour < 24 * options.roster_days + 8; hour += options.shift_hours) {
     const LoadOptions day = usual_day(options, hour / 24);
-    const double exams = (expected(day, hour % 24) + expected(day, hour % 24 + 1)) / 2;
+    double exams = 0;
+    for (int i = 0; i < options.shift_hours; ++i) {
+      exams += expected(day, hour % 24 + i) / options.shift_hours;
+    }
     auto count = std::max(2L, std::lround(exams * mean_read_minutes() / 60 / options.utilisation));
     const int into_thin_night = hour - 24 * options.thin_night - 18;
     if (options.thin_night >= 0 && into_thin_night >= 0 && into_thin_night < 14) count /= 2;
     const UtcTime from = options.first_midnight + 1_h * hour;
     for (; count > 0; --count, turn = (turn + 1) % service_readers) {
-      roster.push_back(
-          {{first_person + 1 + turn}, sites[turn % sites.size()].id, from, from + 2_h});
+      roster.push_back({{first_person + 1 + turn},
+                        sites[turn % sites.size()].id,
+                        from,
+                        from + 1_h * options.shift_hours});
     }
   }
   return roster;
@@ -71,7 +76,6 @@ Directory service_directory(Directory directory, const ServiceOptions& options) 
     hospital.recipients.clear();
     hospital.images_from_pacs = hospital.protocol_ack = false;
   }
-  for (Agreement& agreement : directory.agreements) agreement.regulation = Regulation::required;
   for (const Kind& kind : kinds) {
     Protocol& protocol = directory.protocols.emplace_back();
     protocol.code = protocol.name = "service " + std::string(kind.name);

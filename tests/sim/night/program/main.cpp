@@ -84,6 +84,7 @@ int main(int argc, char** argv) {
   options.first_midnight = UtcTime{} + 24_h * ((now + ahead).value / (24_h).value - days) - ahead;
   options.days = days + 1;
   options.roster_days = days + std::atoi(argv[4]);
+  options.shift_hours = 3;  // two months fit the roster
   options.thin_night = days + 2;
   const auto written = write_history(argv[1], options, now);
   if (written) return 0;
