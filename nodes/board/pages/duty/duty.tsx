@@ -5,6 +5,7 @@ import './duty.css';
 
 import {useEffect, useRef} from 'react';
 
+import {ForecastPanel} from '../capacity/forecast';
 import {useKeys} from '../common/keys';
 import {addTexts, tr, trCount} from '../common/labels';
 import {command} from '../common/link';
@@ -86,6 +87,7 @@ export function Duty({me, link}: ScreenProps) {
         </div>
         <div className="duty-staff">
           <DutyHolder view={view} />
+          <ForecastPanel link={link} />
           <Centres view={view} />
           <RosterPanel view={view} />
         </div>

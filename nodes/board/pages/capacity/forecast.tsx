@@ -1,0 +1,78 @@
+// The duty screen's forecast for the next hour, with and without one more reader.
+
+import {useEffect} from 'react';
+
+import type {CapacityForecast, CapacityOutcome} from '../common/api_types';
+import {tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {useReply} from '../common/queries';
+import {clock} from '../common/time';
+import {Panel} from '../design/layout';
+import {Table} from '../design/table';
+import {rangeText} from './figures';
+import {Estimate} from './range_chart';
+
+export const CAPACITY_ROLES = ['duty_head', 'site_lead', 'administrator'];
+const REFRESH_MS = 30_000;
+
+function NextHour({forecast}: {forecast: CapacityForecast}) {
+  const {next_hour: hour, history} = forecast;
+  if (!hour) return <p className="capacity-note">{tr('capacity_forecast_none')}</p>;
+  return (
+    <>
+      <p className="capacity-note">
+        {tr('capacity_forecast_basis', forecast.waiting, forecast.readers, rangeText(hour.arrivals))}
+      </p>
+      <Table<[keyof CapacityOutcome, string]>
+        caption={tr('capacity_forecast')}
+        rows={[
+          ['waiting', tr('capacity_outcome_waiting')],
+          ['delayed', tr('capacity_delayed')],
+          ['longest_wait_minutes', tr('capacity_outcome_longest')],
+        ]}
+        keyOf={([key]) => key}
+        columns={[
+          {title: tr('capacity_in_an_hour'), cell: ([, text]) => text},
+          {
+            title: tr('capacity_as_staffed'),
+            cell: ([key]) => <Estimate range={hour.as_staffed[key]} />,
+            isNumeric: true,
+          },
+          {
+            title: tr('capacity_extra_reader', forecast.call_in_minutes),
+            cell: ([key]) => <Estimate range={hour.with_extra_reader[key]} />,
+            isNumeric: true,
+          },
+        ]}
+      />
+      {(history.quality === 'insufficient' || !history.complete) && (
+        <p className="capacity-note">{tr('capacity_forecast_rough')}</p>
+      )}
+      {forecast.omitted > 0 && <p className="capacity-note">{tr('capacity_forecast_omitted')}</p>}
+    </>
+  );
+}
+
+export function ForecastPanel({link}: {link: Link}) {
+  const isShown = CAPACITY_ROLES.includes(link.role);
+  const path = isShown ? 'capacity/forecast' : '';
+  const [reply, again, refusal] = useReply<CapacityForecast>(link, path, () => false);
+  useEffect(() => {
+    const timer = setInterval(again, REFRESH_MS);
+    return () => clearInterval(timer);
+  }, [again]);
+  if (!isShown) return null;
+  const forecast = refusal ? null : reply;
+  return (
+    <Panel
+      title={tr('capacity_forecast')}
+      region="forecast"
+      actions={forecast && <span className="soft">{tr('capacity_forecast_at', clock(forecast.at))}</span>}>
+      {forecast ? (
+        <NextHour forecast={forecast} />
+      ) : (
+        <p className="capacity-note">{tr(refusal ? 'capacity_forecast_failed' : 'loading')}</p>
+      )}
+    </Panel>
+  );
+}
