@@ -1,4 +1,4 @@
-// A node's replies to QueryKind::workload, as values (messages/README.md, Queries).
+// A node's replies to QueryKind::workload, as values (ops/docs/capacity.md).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // Reduces exams to what capacity planning needs: when each became ready, how long it occupied a
-// reader, and how many readers were at work. messages/README.md describes the JSON.
+// reader, and how many readers were at work. ops/docs/capacity.md describes the JSON.
 //
 // A row has only tracking data (visibility.hpp), without the exam's number or its reader. Regions
 // and age classes are clinical data, so they leave only as counts over whole days.

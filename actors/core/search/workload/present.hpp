@@ -1,5 +1,5 @@
 // The present queue and readers, from which the next hour is forecast. The reply has only tracking
-// data, and names no exam and no reader. messages/README.md describes it.
+// data, and names no exam and no reader. ops/docs/capacity.md describes it.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import {test} from 'node:test';
+import test from 'node:test';
 
 import {
   hourColumn,
@@ -7,7 +7,7 @@ import {
   scenarioOf,
   ticksTo,
   weekdayText,
-} from '../../../../../nodes/board/pages/capacity/figures';
+} from 'pages/capacity/figures';
 
 test('a range is shown only if its rounded bounds differ', () => {
   assert.equal(rangeText({low: 2.6, mean: 4.2, high: 7}), '4 (3–7)');
