@@ -67,7 +67,7 @@ vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/presentation DEPS messages/types PRIVATE_DEPS messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(actors/core/search FOLDERS research
+vigie_module(actors/core/search FOLDERS workload research
              DEPS messages/types actors/core/room actors/core/views actors/core/kpi
              PRIVATE_DEPS messages/calendar messages/hl7 EXTERNAL PkgConfig::utf8proc PkgConfig::sodium)
 vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
@@ -154,6 +154,9 @@ vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors
 vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/admin nodes/vigie/journal)
 
 # Spreadsheets, and the subcommands that `vigie` leaves to `vigie-data`. Neither vigied nor vigie links any of it.
+vigie_module(nodes/capacity FOLDERS replay DEPS messages/types
+             PRIVATE_DEPS actors/core/room actors/core/kpi actors/core/views messages/calendar config/zones
+             EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
 vigie_module(nodes/tables FOLDERS cells columns DEPS messages/types messages/calendar nodes/sheets
              PRIVATE_DEPS messages/codec actors/core/presentation config/settings config/zones
@@ -162,7 +165,7 @@ vigie_module(nodes/service_report DEPS messages/types nodes/sheets
              PRIVATE_DEPS messages/calendar config/zones actors/core/presentation
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
-              DEPS nodes/vigie/admin nodes/service_report actors/core/search
+              DEPS nodes/capacity nodes/vigie/admin nodes/service_report actors/core/search
                    nodes/vigie/common nodes/sheets nodes/tables ops/telemetry)
 
 # The web board: a client of the nodes that serves browsers.
@@ -176,7 +179,7 @@ vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital nodes/pdf)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
 vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
-              DEPS nodes/service_report
+              DEPS nodes/capacity nodes/service_report
                    nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
               nodes/tables ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 add_dependencies(vigie-board vigie-pdf)
@@ -259,8 +262,9 @@ vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actor
              actors/supervisor storage/memory nodes/client nodes/site ops/telemetry
              tests/verify/linear PRIVATE_DEPS nodes/link EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
 # The waiting room under the load of a night, without faults.
-vigie_module(tests/sim/night DEPS messages/types actors/core/room)
-vigie_test(sim/night_test DEPS tests/sim/night)
+vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/capacity)
+vigie_test(sim/night_test DEPS tests/sim/night actors/core/search)
+vigie_program(vigie-history tests/sim/night/program DEPS tests/sim/night storage/rocks messages/codec messages/calendar)
 vigie_program(vigie-sim tests/sim/program DEPS tests/sim tests/sim/night EXTERNAL CLI11::CLI11)
 if(NOT VIGIE_SANITIZE)
   target_link_libraries(vigie-sim PRIVATE PkgConfig::tcmalloc)
@@ -347,6 +351,7 @@ foreach(name hl7_orders hl7_results hl7_documents hl7_engines board_admin board_
              board_walk board_markers)
   vigie_script_test(e2e/${name} tests/e2e/${name}_test.py LABEL e2e TIMEOUT 600 ARGS "${CMAKE_BINARY_DIR}")
 endforeach()
+vigie_script_test(e2e/capacity tests/e2e/capacity_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/pacs tests/e2e/pacs_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/pacs_qido tests/e2e/pacs_qido_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
@@ -365,15 +370,19 @@ set(hot messages_types messages_codec messages_hl7 actors_core_routing actors_co
         actors_core_search actors_core_replica actors_core_subscription actors_core_transport actors_reader
         actors_regulator actors_queue actors_supervisor actors_loop actors_host nodes_audit nodes_link nodes_client
         nodes_site storage_journal storage_memory storage_wal storage_rocks storage_search tests_verify_linear tests_sim
-        tests_sim_night)
+        nodes_capacity tests_sim_night)
 list(TRANSFORM hot PREPEND vigie_)
 vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie-data|vigie_nodes_vigie_.*|vigie-scenarios)$"
-              UNOPTIMISED vigie-pdf vigie-hl7 vigie-forge vigie-journal-dump vigie-fuzz-seeds vigie-example)
+              UNOPTIMISED vigie-pdf vigie-hl7 vigie-forge vigie-history vigie-journal-dump vigie-fuzz-seeds vigie-example)
 if(VIGIE_OPTIMISE)
   set(room messages/types messages/codec actors/core/room storage/journal)
   set(node ${room} actors/core/replica actors/host storage/memory)
   vigie_link_first(vigie ${room})
   vigie_link_first(vigie-journal-dump ${room})
+  set(capacity messages/types actors/core/routing actors/core/room nodes/capacity)
+  vigie_link_first(vigie-data ${capacity})
+  vigie_link_first(vigie-history ${capacity})
+  vigie_link_first(sim_night_test_test ${capacity})
   vigie_link_first(actors_host_test ${node})
   vigie_link_first(sim_test_test ${node} tests/sim tests/verify/linear nodes/client)
   vigie_link_first(actors_core_replica_test actors/core/replica)

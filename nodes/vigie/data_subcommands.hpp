@@ -8,6 +8,8 @@
 namespace vigie::cli {
 
 inline void add_data_subcommands(CLI::App& app, char** argv) {
+  forward_to_data_program(app, "capacity",
+                          "estimate the readers needed, from the federation's history", argv);
   forward_to_data_program(app, "export", "export pseudonymised exams for a study", argv);
   forward_to_data_program(app, "service-report", "print a hospital's monthly service report", argv);
   CLI::App& directory = *app.get_subcommand("directory");

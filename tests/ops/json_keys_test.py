@@ -40,7 +40,8 @@ SECTIONS |= {f'{name}.cpp': ('Other subcommands',) for name in (
     'nodes/vigie/data/research/verb_export', 'nodes/vigie/data/research/verb_service_report',
     'nodes/vigie/data/research/export_rows')}
 #: Words of people, not of programs; names; and figures that have their own page.
-LEFT_OUT = {'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
+LEFT_OUT = {'capacity_command.cpp', 'capacity_tables.cpp', 'capacity_text.cpp',
+            'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
             'words.cpp', 'completion.cpp', 'french_terms.cpp', 'demo_directory.cpp', 'status_problems.cpp',
             'audit_output.cpp', 'verb_audit.cpp'}
 #: No pair of a key and its value: lists of words, and tables of what words mean.

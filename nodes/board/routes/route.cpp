@@ -80,6 +80,7 @@ void Call::relay(QueryKind kind, const std::string& argument) const {
 Routes all_routes(Services& board) {
   Routes routes;
   add_audit_route(routes, board);
+  add_capacity_routes(routes, board);
   add_command_routes(routes, board);
   add_draft_routes(routes, board);
   add_exam_routes(routes, board);

@@ -76,6 +76,7 @@ struct Routes {
 
 // One function for each source. A subject with state captures it in its handlers.
 void add_audit_route(Routes& routes, Services& board);
+void add_capacity_routes(Routes& routes, Services& board);
 void add_command_routes(Routes& routes, Services& board);
 void add_draft_routes(Routes& routes, Services& board);
 void add_exam_routes(Routes& routes, Services& board);

@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 
 #include "nodes/vigie/common/program.hpp"
+#include "nodes/vigie/data/capacity/capacity_command.hpp"
 #include "nodes/vigie/data/research/verbs.hpp"
 #include "nodes/vigie/data/tables/verb_tables.hpp"
 #include "ops/telemetry/version.hpp"
@@ -16,7 +17,7 @@ int main(int argc, char** argv) {
   begin_program(app, "vigie-data " + vigie::telemetry::version());
   Globals globals;
   int code = Exit::ok;
-  add_tables(app, globals, code);
+  add_tablesadd_capacity(app, globals, code);
   add_export(app, globals, code);
   add_service_report(app, globals, code);
   return run_program(app, globals, code, argc, argv);

@@ -3,6 +3,8 @@
 import type {ComponentType} from 'react';
 
 import {Administration} from '../admin/administration';
+import {Capacity} from '../capacity/capacity';
+import {CAPACITY_ROLES} from '../capacity/forecast';
 import type {Address} from '../common/address';
 import type {Link} from '../common/link';
 import type {Me} from '../common/types';
@@ -64,6 +66,7 @@ export const sections: Section[] = [
     icon: 'chart',
     roles: ['duty_head', 'site_lead', 'observer', 'administrator', 'requester', 'technologist', 'agency'],
   },
+  {name: 'capacity', Page: Capacity, icon: 'clock', roles: CAPACITY_ROLES},
   {
     name: 'admin',
     Page: Administration,
