@@ -42,6 +42,7 @@ void Administrator::on_event(std::uint32_t kind, std::uint64_t value) {
     centre.crash(-1);
     centre.stay_down(true);
     stages_[centre.site] = Stage::none;
+    centre.lose_local_data();
     return centre.lose_data();
   }
   for (const auto& centre : town_.centres) {
@@ -122,6 +123,7 @@ void Administrator::ordered(SiteId site, Stage then, const Answer& answer) {
   Centre& centre = town_.centre(site);
   if (then == Stage::joining) {
     centre.lose_data();
+    if (town_.chance.percent(30)) centre.lose_local_data();
     centre.stay_down(false);
     centre.start();
   } else if (then == Stage::leaving) {

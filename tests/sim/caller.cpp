@@ -53,6 +53,11 @@ void Caller::look(QueryKind kind, std::string argument, bool linearizable) {
   arm();
 }
 
+void Caller::confirm_working_alone() {
+  push(Query{next_look_++, QueryKind::local, R"({"confirm":true})", {}});
+  flush();
+}
+
 void Caller::ask(Look& look) {
   look.asked = world_.now();
   push(look.query);
@@ -65,7 +70,8 @@ void Caller::connect() {
   world_.note(name_ + " connects", door().value, connection_);
   connecting_ = true;
   heard_at_ = probed_at_ = now();
-  outbox_.insert(outbox_.begin(), Hello{"sim", protocol_version_min, protocol_version, name_});
+  outbox_.insert(outbox_.begin(),
+                 Hello{"sim", protocol_version_min, protocol_version, name_, room_});
 }
 
 void Caller::leave() {
@@ -105,7 +111,7 @@ void Caller::run_timers() {
     if (at - heard_at_ >= silence && at - probed_at_ >= probe_after) return leave();
     if (welcomed_ && at - heard_at_ >= probe_after && probed_at_ <= heard_at_) {
       probed_at_ = at;
-      push(Hello{"sim", protocol_version_min, protocol_version, name_});
+      push(Hello{"sim", protocol_version_min, protocol_version, name_, room_});
     }
   }
   if (session_->next_time() <= at) session_->on_time();

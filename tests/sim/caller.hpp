@@ -26,6 +26,8 @@ class Caller final : public Target, public ClientSide, private client::Lane {
          std::vector<SiteId> doors, const PublicKey& key, Chance chance,
          std::int64_t drift = 50'000);
 
+  /// Before open(). @param room LocalStatus::room.
+  void use_local_room(std::uint64_t room) { room_ = room; }
   /// Once. It connects at once.
   void open(client::SessionWish wish, client::SessionHandler handler);
   client::Session& session() { return *session_; }
@@ -37,6 +39,9 @@ class Caller final : public Target, public ClientSide, private client::Lane {
   void send(Command command, client::Done done = {});
   /// As Client::query(): asked again after a reconnection. What it shows is recorded, to be judged.
   void look(QueryKind kind, std::string argument, bool linearizable);
+  /// To the centre that it is connected to. The reply is ignored.
+  void confirm_working_alone();
+  bool is_connected_to(SiteId site) const { return welcomed_ && door() == site; }
   /// A centre has taken it in.
   std::function<void()> on_welcome;
   /// It says how its centre stands.
@@ -114,6 +119,7 @@ class Caller final : public Target, public ClientSide, private client::Lane {
   client::History history_;  // off: records_ keeps what happens
   std::unique_ptr<client::Session> session_;
   std::size_t door_ = 0;
+  std::uint64_t room_ = 0;
   Connection connection_ = 0;
   bool connecting_ = false, welcomed_ = false, retired_ = false, was_owed_ = false;
   std::size_t failures_ = 0;

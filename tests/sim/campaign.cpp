@@ -46,7 +46,7 @@ void keep_progress(const Campaign& c, const Options& o, const Outcome& r) {
     std::fprintf(file, " %s=%llu", std::string(fault_names[i]).c_str(),
                  static_cast<unsigned long long>(r.faults[i]));
   }
-  std::fprintf(file, "\n");
+  std::fprintf(file, " runs_with_return=%d\n", r.local_count(LocalCase::returned) > 0);
   std::fclose(file);
 }
 

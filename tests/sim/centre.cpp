@@ -5,6 +5,16 @@
 #include "messages/types/node/failpoint.hpp"
 
 namespace vigie::sim {
+namespace {
+
+/// Short enough for a cut and its return to fit into one run, and longer than one election.
+std::optional<actors::LocalTiming> local_timing_of(const Options& options) {
+  if (options.local_room == LocalRoom::never) return {};
+  if (options.local_room == LocalRoom::as_released) return actors::LocalTiming{};
+  return actors::LocalTiming{3_s + options.profile.election_max, 5_s};
+}
+
+}  // namespace
 
 FailpointCounts& failpoint_counts() {
   static FailpointCounts counts;
@@ -30,10 +40,23 @@ Centre::Centre(World& world, Network& network, const Options& options, const Dir
 void Centre::reach(Failpoint point) {
   const auto number = static_cast<std::size_t>(point);
   ++failpoint_counts().passed[number];
-  if (!acting || acting->passes_left_ == 0 || --acting->passes_left_ > 0) return;
+  if (!acting) return;
+  const bool is_struck = is_of_local_room(point) && acting->is_struck_locally();
+  if (!is_struck && (acting->passes_left_ == 0 || --acting->passes_left_ > 0)) return;
   ++failpoint_counts().died[number];
   acting->world_.note(name_of(point), acting->site.value);
   throw Ended{137};
+}
+
+void Centre::at_local_failpoint(std::uint64_t passes, std::function<bool()> strike) {
+  local_strikes_.emplace_back(passes, std::move(strike));
+}
+
+bool Centre::is_struck_locally() {
+  bool is_killed = false;
+  for (auto& [passes, strike] : local_strikes_) is_killed |= --passes == 0 && strike();
+  std::erase_if(local_strikes_, [](const auto& one) { return one.first == 0; });
+  return is_killed;
 }
 
 // Lives.
@@ -48,6 +71,7 @@ void Centre::start() {
   birth.machine_boot = machine_.identity();
   birth.founding = founding_;
   birth.sites = options_.sites;
+  birth.local_timing = local_timing_of(options_);
   due_ = {};
   if (platter_.capacity > 0) platter_.disk.fill_at(platter_.capacity);
   acting = this;
@@ -89,14 +113,30 @@ void Centre::lose_data() {
   watch_.data_lost(site);
 }
 
+void Centre::lose_local_data() {
+  end(137, -1);
+  platter_.local.reset();
+  platter_.stored_messages.clear();
+  watch_.local_data_lost(site);
+}
+
+void Centre::crash_disks() {
+  const auto crash = [this](storage::MemoryDisk& disk) {
+    const std::uint64_t unsynced = disk.staged_bytes();
+    disk.crash(chance_.percent(40) ? 0 : chance_.below(unsynced + 1));
+  };
+  crash(platter_.disk);
+  if (platter_.local) crash(*platter_.local);
+}
+
 void Centre::end(int code, Time down) {
   if (!process_) return;
   last_code_ = code;
   world_.note("ends", site.value, static_cast<std::uint64_t>(code));
   const std::uint64_t life = life_;
   process_.reset();
-  const std::uint64_t unsynced = platter_.disk.staged_bytes();
-  platter_.disk.crash(chance_.percent(40) ? 0 : chance_.below(unsynced + 1));
+  steps_.clear();
+  crash_disks();
   paused_until_ = 0;
   steps_left_ = passes_left_ = 0;
   network_.process_ended(site, life);
@@ -136,8 +176,10 @@ void Centre::calm() {
   platter_.capacity = 0;
   platter_.disk.fill_at(UINT64_MAX);
   steps_left_ = passes_left_ = 0;
+  local_strikes_.clear();
   if (!process_) return;
   process_->receivers().calm();
+  process_->local_side().calm();
   if (!is_paused()) return;
   paused_until_ = world_.now();
   go_on();
@@ -190,6 +232,7 @@ void Centre::act() {
 }
 
 void Centre::work_disk() {
+  process_->local_side().work_disk();
   if (!process_->disk_waits()) return;
   const Time takes = process_->disk_begin();
   world_.at(world_.now() + takes, *this, disk_done, life_);
@@ -214,8 +257,9 @@ void Centre::set_timer() {
   world_.at(when, *this, timer, static_cast<std::uint64_t>(when));
 }
 
-void Centre::answer_report_at(Time when, std::uint64_t number) {
-  world_.at(when, *this, report, (life_ << 32) | number);
+void Centre::later(Time when, std::function<void()> step) {
+  steps_.emplace(++last_step_, std::move(step));
+  world_.at(when, *this, step_due, last_step_);
 }
 
 void Centre::on_event(std::uint32_t kind, std::uint64_t value) {
@@ -244,10 +288,10 @@ void Centre::on_event(std::uint32_t kind, std::uint64_t value) {
     case resume:
       if (process_ && !is_paused()) go_on();
       return;
-    case report:
-      if (!process_ || value >> 32 != life_) return;
-      if (is_paused()) return void(postponed_.emplace_back(report, value));
-      process_->answer_report(value & 0xffffffff);
+    case step_due:
+      if (!steps_.contains(value)) return;
+      if (is_paused()) return void(postponed_.emplace_back(step_due, value));
+      steps_.extract(value).mapped()();
       return soon();
     default:
       return;
@@ -259,6 +303,12 @@ void Centre::on_event(std::uint32_t kind, std::uint64_t value) {
 bool Centre::propose(Command command, std::function<void(const Answer&)> done) {
   if (!process_) return false;
   process_->propose(std::move(command), std::move(done));
+  soon();
+  return true;
+}
+bool Centre::propose_locally(Command command, std::function<void(const Answer&)> done) {
+  if (!process_) return false;
+  process_->propose_locally(std::move(command), std::move(done));
   soon();
   return true;
 }

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <functional>
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -26,6 +27,9 @@ class Centre final : public Target, public NodeSide, public Ground {
   void crash_in(std::uint64_t steps) { steps_left_ = steps; }
   /// The same at the `passes`-th failpoint that it comes to.
   void crash_at_failpoint(std::uint64_t passes) { passes_left_ = passes; }
+  /// Calls `strike` once, at the `passes`-th failpoint of the local room, in this life or a later
+  /// one. If it returns true, the process is killed there.
+  void at_local_failpoint(std::uint64_t passes, std::function<bool()> strike);
   void pause(Time span);
   void reboot(Time down);
   void stay_down(bool down) { stays_down_ = down; }
@@ -47,12 +51,18 @@ class Centre final : public Target, public NodeSide, public Ground {
   bool is_out() const { return out_ || rolled_back_ || (host() && host()->is_quarantined()); }
   /// The data folder and its guard file are moved away. Ends the process.
   void lose_data();
+  /// The disk itself is replaced, so the local room and the stored messages go too.
+  void lose_local_data();
+  actors::Rooms* rooms() { return process_ ? process_->rooms() : nullptr; }
+  /// Null while it has no local room.
+  const actors::Host* local_host() { return rooms() ? rooms()->local() : nullptr; }
   const actors::Host* host() const { return process_ ? process_->host() : nullptr; }
   Process* process() { return process_.get(); }
   std::uint64_t restarts() const { return life_; }
   int last_code() const { return last_code_; }
   /// A command of a hospital's feed at this door. @return false: nobody is there.
   bool propose(Command command, std::function<void(const Answer&)> done);
+  bool propose_locally(Command command, std::function<void(const Answer&)> done);
 
   // NodeSide.
   bool is_running() const override { return process_ != nullptr; }
@@ -67,14 +77,14 @@ class Centre final : public Target, public NodeSide, public Ground {
     return {machine_.boot(world_.now()), machine_.utc(world_.now())};
   }
   void arm(BootTime due) override;
-  void answer_report_at(Time when, std::uint64_t number) override;
+  void later(Time when, std::function<void()> step) override;
 
   void on_event(std::uint32_t kind, std::uint64_t value) override;
 
   const SiteId site;
 
  private:
-  enum Kind : std::uint32_t { run_now, timer, disk_done, start_now, resume, report, listen };
+  enum Kind : std::uint32_t { run_now, timer, disk_done, start_now, resume, step_due, listen };
   void go_on();
   void soon();
   void run();
@@ -82,6 +92,8 @@ class Centre final : public Target, public NodeSide, public Ground {
   void work_disk();
   void end(int code, Time down);
   void set_timer();
+  void crash_disks();
+  bool is_struck_locally();
   static void reach(Failpoint point);
   static inline Centre* acting = nullptr;  ///< whose production code runs now
 
@@ -101,6 +113,9 @@ class Centre final : public Target, public NodeSide, public Ground {
   bool run_queued_ = false, stays_down_ = false, out_ = false, rolled_back_ = false, calm_ = false;
   BootTime due_;
   std::uint64_t steps_left_ = 0, passes_left_ = 0;
+  std::map<std::uint64_t, std::function<void()>> steps_;  ///< of later(), by number
+  std::uint64_t last_step_ = 0;
+  std::vector<std::pair<std::uint64_t, std::function<bool()>>> local_strikes_;  ///< passes left
   int last_code_ = 0;
   Receivers::Script hospitals_;
 };

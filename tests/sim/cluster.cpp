@@ -9,6 +9,12 @@ Directory founding_directory(const Options& options) {
   Directory directory = town_directory(options.sites, options.profile.close_after);
   // The other runs start at level 1 and raise it.
   if (options.seed % 3 == 0 && options.directed.empty()) add_privacy(directory);
+  if (options.local_room == LocalRoom::often) {
+    add_feed_hospitals(directory, lone_site_of(options));
+    for (Site& site : directory.sites) {  // only a directory of level 9 can say so
+      if (needs_level_9(directory)) site.works_alone = WorksAlone::automatic;
+    }
+  }
   const auto sound = directory.normalise();
   VIGIE_ASSERT(static_cast<bool>(sound));
   return directory;

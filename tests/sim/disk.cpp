@@ -23,7 +23,7 @@ Time Disk::begin() {
 
 std::vector<actors::DiskDone> Disk::finish(std::vector<WriteMark>& marks) {
   busy_ = false;
-  platter_.disk.sync();
+  disk_.sync();
   marks = std::move(marks_);
   marks_.clear();
   return std::exchange(done_, {});

@@ -21,13 +21,22 @@ struct Ended {
   int code;
 };
 
+/// A hospital's message.
+struct StoredCommand {
+  OrderKey key;
+  Command command;
+  bool operator==(const StoredCommand&) const = default;
+};
+
 /// What outlives processes: the platter, and what befalls it.
 struct Platter {
   storage::MemoryDisk disk;
-  std::optional<site::GuardMark> guard;                ///< the file beside the folder (design D16)
-  int slow = 1;                                        ///< times slower than usual
-  Time write_time = 0;                                 ///< added to every synced write
-  std::uint64_t capacity = 0;                          ///< bytes; 0: enough
+  std::optional<storage::MemoryDisk> local;   ///< the local room's journal, beside the data folder
+  std::deque<StoredCommand> stored_messages;  ///< acknowledged, and waiting for the shared room
+  std::optional<site::GuardMark> guard;       ///< the file beside the folder (design D16)
+  int slow = 1;                               ///< times slower than usual
+  Time write_time = 0;                        ///< added to every synced write
+  std::uint64_t capacity = 0;                 ///< bytes; 0: enough
   static constexpr std::uint64_t reserve = 96 * 1024;  ///< the guard's (design D17)
   bool intake_open() const { return capacity == 0 || disk.bytes() + reserve < capacity; }
   Time longest_write(const Profile& profile) const { return slow * profile.sync_max + write_time; }
@@ -35,16 +44,18 @@ struct Platter {
 
 class Disk {
  public:
-  Disk(Platter& platter, std::unique_ptr<storage::Journal> journal, telemetry::NodeMetrics& metrics,
-       const Profile& profile, Chance& chance)
+  /// @param disk One of the platter's, on which `journal` is open.
+  Disk(Platter& platter, storage::MemoryDisk& disk, std::unique_ptr<storage::Journal> journal,
+       telemetry::NodeMetrics& metrics, const Profile& profile, Chance& chance)
       : platter_(platter),
+        disk_(disk),
         journal_(std::move(journal)),
         profile_(profile),
         chance_(chance),
         work_(
             *journal_, metrics, [this](actors::DiskDone d) { done_.push_back(std::move(d)); },
             [](int code) { throw Ended{code}; }) {
-    platter_.disk.settle_slowly(2);
+    disk_.settle_slowly(2);
   }
 
   storage::Journal& journal() { return *journal_; }
@@ -59,6 +70,7 @@ class Disk {
 
  private:
   Platter& platter_;
+  storage::MemoryDisk& disk_;
   std::unique_ptr<storage::Journal> journal_;
   const Profile& profile_;
   Chance& chance_;

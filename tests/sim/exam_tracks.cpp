@@ -46,6 +46,7 @@ bool is_for_reader(EventKind kind) {
     case EventKind::study_unlinked:
     case EventKind::study_gone:
     case EventKind::prior_found:
+    case EventKind::read_twice:
     case EventKind::reader_changed:
     case EventKind::session_attached:
     case EventKind::session_ended:
@@ -79,6 +80,7 @@ void ExamTracks::take(const Event& event) {
   switch (event.kind) {
     case EventKind::request_submitted:
       ++counts_.exams;
+      records_.submitted(event);
       break;
     case EventKind::exam_cancelled:
     case EventKind::exam_refused:

@@ -83,6 +83,8 @@ constexpr Transition transitions[] = {
     {"T33", EventKind::prior_found},
     {"T34", EventKind::message_posted},
     {"T34", EventKind::messages_read},
+    {"local", EventKind::exam_imported},
+    {"local", EventKind::read_twice},
     {"session", EventKind::session_attached},
     {"session", EventKind::session_ended},
     {"session", EventKind::reader_changed},
@@ -91,11 +93,18 @@ constexpr Transition transitions[] = {
     {"site", EventKind::directory_applied},
 };
 
+template <class... Commands>
+bool is_one_of(std::size_t command) {
+  return ((command == Command(Commands{}).index()) || ...);
+}
+
 /// Nobody in this world gives these: there is one version, the clocks are what the leaders say, and
-/// no federation is recovered.
-constexpr bool is_given(std::size_t command) {
-  return command != 0 && command != Command(ClockCorrection{}).index() &&
-         command != Command(SkipExamNumbers{}).index();
+/// no federation is recovered; no roster is imported, no patient objects and no HL7 message is
+/// parsed. Those of a local room never enter the shared log, and are counted as a LocalCase.
+bool is_given(std::size_t command) {
+  return command != 0 &&
+         !is_one_of<ClockCorrection, SkipExamNumbers, PublishRoster, SetObjection,
+                    NoteRefusedMessage, FoundLocalRoom, ReadHere, MoveExams, RemoveExams>(command);
 }
 
 /// From here on in the variant they steer an exam under way or the guard (exam_command.hpp,
@@ -105,10 +114,9 @@ const std::size_t steering_from = Command(ReviseProtocol{}).index();
 constexpr std::uint64_t steered_min = 10;
 
 /// A node's own, which nobody is answered.
-constexpr bool is_answered(std::size_t command) {
-  return command != Command(FileReport{}).index() && command != Command(ReaderContact{}).index() &&
-         command != Command(SkipExamNumbers{}).index() &&
-         command != Command(WitnessAudit{}).index();
+bool is_answered(std::size_t command) {
+  return is_given(command) &&
+         !is_one_of<FileReport, ReaderContact, WitnessAudit, ImportExams, Batch>(command);
 }
 
 std::uint64_t at(const std::array<std::uint64_t, event_kinds>& events, EventKind kind) {
@@ -131,6 +139,8 @@ void Floors::add(const Outcome& r) {
   for (std::size_t i = 0; i < events_.size(); ++i) events_[i] += r.exams.events[i];
   for (std::size_t i = 0; i < commands_.size(); ++i) commands_[i] += r.commands[i];
   for (std::size_t i = 0; i < done_.size(); ++i) done_[i] += r.done[i];
+  for (std::size_t i = 0; i < local_.size(); ++i) local_[i] += r.local[i];
+  runs_with_return_ += r.local_count(LocalCase::returned) > 0;
   guard_.add(r.guard);
   service_.add(r.service);
   installs_ += r.installs;
@@ -164,6 +174,10 @@ std::string Floors::table() const {
           " quotas used up=" + std::to_string(guard_.full) +
           " phone tasks=" + std::to_string(guard_.phone_tasks) +
           " late report tasks=" + std::to_string(guard_.late_report_tasks);
+  text += "\nlocal room: runs_with_return=" + std::to_string(runs_with_return_);
+  for (std::size_t i = 0; i < local_.size(); ++i) {
+    text += " " + std::string(local_case_names[i]) + "=" + std::to_string(local_[i]);
+  }
   text += "\nliveness: commits=" + std::to_string(service_.commits) +
           " relayed=" + std::to_string(service_.relayed) +
           " thin_line=" + std::to_string(service_.thin_line) +
@@ -190,6 +204,9 @@ std::vector<std::string> Floors::missing() const {
   for (std::size_t i = steering_from; i < done_.size(); ++i) {
     if (is_answered(i) && done_[i] < steered_min)
       all.push_back("command " + command_named(i) + " done");
+  }
+  for (std::size_t i = 0; i < local_.size(); ++i) {
+    if (local_[i] == 0) all.push_back("local room: " + std::string(local_case_names[i]));
   }
   if (guard_.handed_over == 0) all.push_back("duty handed over");
   if (guard_.followed == 0) all.push_back("duty taken by a deputy");

@@ -25,6 +25,8 @@ class Floors {
   Invariants::Commands commands_{};
   Records::Done done_{};
   GuardRules::Counts guard_;
+  LocalRules::Counts local_{};
+  std::uint64_t runs_with_return_ = 0;
   ServiceCheck::Counts service_;
   std::uint64_t installs_ = 0, blanks_ = 0, in_order_ = 0, by_deadline_ = 0;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::sim {
@@ -138,7 +139,9 @@ void GuardRules::check_quota(SiteId site, const room::State& state, const room::
   if (count.until < guard.until) return;  // it lags behind
   const auto came = std::ranges::count_if(state.exams().slots(), [&](const auto& slot) {
     const Exam& exam = slot.second.record;
-    return !exam.parent && exam.agreement == count.agreement && exam.received_at > guard.begun;
+    // A local room does not know how much of the quota is used.
+    return !exam.parent && !is_local_exam(exam.id) && exam.agreement == count.agreement &&
+           exam.received_at > guard.begun;
   });
   if (came > agreement->quota) {
     findings_.add("O22",

@@ -22,7 +22,8 @@ Invariants::Invariants(World& world, Findings& findings, Records& records, int s
       nodes_(static_cast<std::size_t>(sites + 2)),
       exams_(findings, records),
       guard_(findings, exams_.board()),
-      privacy_(world, findings) {
+      privacy_(world, findings),
+      local_(findings, records) {
   for (std::uint16_t i = 1; i <= sites; ++i) members_.push_back({{i}, i <= voters_of(sites), 0, 0});
 }
 
@@ -179,8 +180,10 @@ void Invariants::applied(SiteId site, const actors::Host& host, const AppliedBat
     }
   }
   check_digest(site, host, batch.to);
+  std::vector<const Event*> fresh;
   for (const Event& event : batch.events) {
     if (event.index <= before) continue;
+    fresh.push_back(&event);
     world_.note(name_of(event.kind), event.exam.value, event.by.value);
     if (event.kind == EventKind::exam_closed) closed_at_[event.exam] = world_.now();
     const bool is_ended = event.state == ExamState::cancelled || event.state == ExamState::refused;
@@ -194,6 +197,7 @@ void Invariants::applied(SiteId site, const actors::Host& host, const AppliedBat
     if (gone) closed_at_[exam] = world_.now();
     return gone;
   });
+  if (ahead && log_.size() > before.value) local_.look_at_shared(host.room().state(), fresh);
   guard_.look(site, host.room().state());
   privacy_.look(site, host.room().state());
   check_room(site, host);
@@ -249,6 +253,7 @@ void Invariants::ended(SiteId site) {
     led_last_ = world_.now();
   }
   node.leads = false;
+  local_.ended(site);
 }
 
 void Invariants::begin_term(SiteId site, const replica::Replica& replica) {
@@ -316,6 +321,7 @@ void Invariants::not_sent(SiteId door, ExamId exam) {
 
 void Invariants::delivered(SiteId door, const DeliveryJob& job) {
   delivered_.emplace(job.exam, job.version, job.recipient);
+  local_.delivered(job);
   const bool is_signed = std::any_of(job.record.reports.begin(), job.record.reports.end(),
                                      [&](const Report& r) { return r.version == job.version; });
   const bool owed = job.version ? is_signed : is_ended_unread(job.record.state);
@@ -392,6 +398,9 @@ void Invariants::check_reports(SiteId site, const actors::Host& host,
   for (const auto& [door, id] : state.owed()) {
     const Exam* exam = state.exams().find(id);
     if (!exam) continue;
+    const auto& entries = state.directory().establishment(exam->request.establishment)->doors;
+    if (std::ranges::none_of(entries, [&](SiteId entry) { return state.is_reachable(entry); }))
+      continue;
     // A late report is owed since somebody adopted it, not since it was written.
     const FedTime written = exam->reports.empty() ? FedTime{} : exam->reports.back().at;
     if (std::max(written, exam->signed_at) + 60_s < state.scalars().at) {

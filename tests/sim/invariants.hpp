@@ -10,7 +10,7 @@
 //   I6   committed is on a majority        applied(): at the moment it is first applied anywhere;
 //                                          started(): nothing synced and committed is missing;
 //                                          Records::check_all(): answers are where they say
-//   I7   LOCAL intake of an island         not yet: it comes with islands
+//   I7   a local room loses nothing        LocalRules
 //   I8   every exam accounted for          applied(): counts; ExamTracks: ends are ends
 //   I9   one holder                        ExamTracks: the room's and what screens believe
 //   I10  epochs grow and fence             ExamTracks; Records: what an answer says was done
@@ -18,7 +18,7 @@
 //   I12  same request, same answer         Records; the linearizability checker (double_effect)
 //   I13  order of exams                    the linearizability checker (bad_assignment)
 //   I14  who may pass                      as I13: deadlines of P2 and P3
-//   I15  assignments of an island          not yet, as I7
+//   I15  reports of a local room           LocalRules
 //   I16  linearizable                      Records: real time; the checker: everything else
 //   I17  streams without holes             ExamTracks::shown()
 //   I18  hash chain                        check_end(): equal at equal index, on every journal
@@ -39,6 +39,7 @@
 #include "tests/sim/exam_tracks.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/sim/guard_rules.hpp"
+#include "tests/sim/local_rules.hpp"
 #include "tests/sim/privacy_rules.hpp"
 #include "tests/sim/records.hpp"
 #include "tests/sim/watch.hpp"
@@ -60,6 +61,14 @@ class Invariants final : public Watch {
   void data_lost(SiteId site) override;
   void not_sent(SiteId door, ExamId exam) override;
   void delivered(SiteId door, const DeliveryJob& job) override;
+  void local_status(SiteId site, const LocalStatus& status) override {
+    local_.status(site, status);
+  }
+  void acted_locally(SiteId site, const actors::Host& host) override {
+    local_.look_at_local(site, host.room());
+  }
+  void delivered_locally(SiteId, const DeliveryJob& job) override { local_.delivered(job); }
+  void local_data_lost(SiteId site) override { local_.data_lost(site); }
 
   /// At the end, with every centre that is up: its room, its journal.
   void check_end(SiteId site, const actors::Host& host, const storage::Journal& journal);
@@ -71,6 +80,7 @@ class Invariants final : public Watch {
   ExamTracks& exams() { return exams_; }
   const GuardRules& guard() const { return guard_; }
   PrivacyRules& privacy() { return privacy_; }
+  LocalRules& local() { return local_; }
   LogIndex committed() const { return {log_.size()}; }
   /// By the committed log.
   const std::vector<Member>& members() const { return members_; }
@@ -124,6 +134,7 @@ class Invariants final : public Watch {
   ExamTracks exams_;
   GuardRules guard_;
   PrivacyRules privacy_;
+  LocalRules local_;
   Commands commands_{};
   std::vector<Member> members_;                                ///< by the committed log
   std::map<std::pair<Term, SiteId>, std::set<SiteId>> votes_;  ///< synced: for whom, by whom

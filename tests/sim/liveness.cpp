@@ -157,6 +157,9 @@ std::string Liveness::disagreement() const {
       return name + " has not forwarded its stored reports";
     }
     if (!centre->host()->replica().is_member()) continue;
+    if (centre->platter().local || !centre->platter().stored_messages.empty()) {
+      return name + " has not finished its return";
+    }
     const LogIndex applied = centre->host()->room().applied();
     all.emplace(applied, centre->host()->room().digest());
     who += (who.empty() ? "" : ", ") + std::to_string(centre->site.value) + " at " +

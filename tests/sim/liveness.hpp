@@ -6,6 +6,7 @@
 //   offers       <=  5 s     no exam stays READY beside a free reader who may have it
 //   holds        <= 60 s     nothing stays HELD while somebody is there who may resume it
 //   digests      <= 30 s     after the work has stopped: equal on every centre of the majority
+//   return       <= 30 s     after the work has stopped: none of them has a local room
 #pragma once
 
 #include <map>

@@ -5,7 +5,7 @@
 namespace vigie::sim {
 namespace {
 
-/// How likely each kind is, of the sum.
+/// How likely each kind is, of the sum. Those for the local room are drawn separately.
 constexpr std::array<unsigned, fault_kinds> weights = {
     8,  // crash
     8,  // crash_leader
@@ -96,6 +96,7 @@ std::vector<Fault> draw_faults(const Options& options) {
     at += options.leader_kills_only ? chance.between(25 * second, 35 * second)
                                     : 1 * second + chance.around(options.profile.fault_every);
   }
+  draw_local_faults(options, faults);
   std::erase_if(faults, [&](const Fault& f) { return options.without.contains(f.number); });
   return faults;
 }
@@ -151,10 +152,14 @@ void Nemesis::on_event(std::uint32_t kind, std::uint64_t value) {
   switch (kind) {
     case begin:
       town_.world.note(describe(fault));
-      town_.world.at(town_.world.now() + fault.span, *this, end, value);
+      if (fault.kind != FaultKind::second_cut) {
+        town_.world.at(town_.world.now() + fault.span, *this, end, value);
+      }
       return strike(fault);
     case race:
       return run_race();
+    case cut_now:
+      return cut_again(fault);
     case end:
       return lift(fault);
     case turn: {  // of a flapping wire
@@ -175,6 +180,7 @@ void Nemesis::on_event(std::uint32_t kind, std::uint64_t value) {
 
 void Nemesis::strike(const Fault& fault) {
   const SiteId at = target(fault);
+  if (is_for_local_room(fault.kind)) return strike_local(fault);
   if (is_lasting(fault.kind)) {
     if (strike_lasting(fault, at)) count(fault.kind);
     return;
@@ -322,6 +328,7 @@ void Nemesis::strike_disk(const Fault& fault, SiteId at) {
       platter.capacity = platter.disk.bytes() + fault.x % (2 * Platter::reserve);
       return platter.disk.fill_at(platter.capacity);
     case FaultKind::io_error:
+      if (platter.local && (fault.x & 4)) return platter.local->fail_once();
       return platter.disk.fail_once(static_cast<std::uint32_t>(fault.x % 4));
     default:
       return;

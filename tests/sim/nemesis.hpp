@@ -51,7 +51,12 @@ namespace vigie::sim {
   X(one_way_link)      /* only one of the two connections between them is blocked */              \
   X(blocked_port)      /* no peer can connect to one centre */                                    \
   X(thin_line)         /* one centre has little bandwidth and a long round trip */                \
-  X(very_slow_disks)   /* 1 to 5 s per write, at most centres */
+  X(very_slow_disks)   /* 1 to 5 s per write, at most centres */                                  \
+  X(centre_alone)      /* from here on, for the local room: one centre is cut off for long */     \
+  X(others_down)       /* or all other centres are down */                                        \
+  X(crash_alone)       /* kill -9 while it works alone */                                         \
+  X(crash_in_return)   /* kill -9 at a failpoint of the local room */                             \
+  X(second_cut)        /* it is cut off again at such a failpoint */
 // clang-format on
 
 enum class FaultKind : std::uint8_t {
@@ -66,7 +71,10 @@ inline constexpr std::array fault_names = {
 };
 inline constexpr std::size_t fault_kinds = fault_names.size();
 
-constexpr bool is_lasting(FaultKind kind) { return kind >= FaultKind::leader_link; }
+constexpr bool is_for_local_room(FaultKind kind) { return kind >= FaultKind::centre_alone; }
+constexpr bool is_lasting(FaultKind kind) {
+  return kind >= FaultKind::leader_link && !is_for_local_room(kind);
+}
 
 struct Fault {
   std::uint32_t number = 0;
@@ -78,6 +86,8 @@ struct Fault {
 
 /// All of the run that `options` describe.
 std::vector<Fault> draw_faults(const Options& options);
+/// Appends those for the local room, which do not change what else the seed draws.
+void draw_local_faults(const Options& options, std::vector<Fault>& faults);
 /// For people and traces.
 std::string describe(const Fault& fault);
 
@@ -99,7 +109,7 @@ class Nemesis final : public Target {
   void on_event(std::uint32_t kind, std::uint64_t value) override;
 
  private:
-  enum Kind : std::uint32_t { begin, end, turn, race };
+  enum Kind : std::uint32_t { begin, end, turn, race, cut_now };
   void strike(const Fault& fault);
   void strike_process(const Fault& fault, SiteId at);
   void strike_wires(const Fault& fault, SiteId at);
@@ -107,6 +117,8 @@ class Nemesis final : public Target {
   bool strike_client(const Fault& fault);
   bool strike_data(const Fault& fault, SiteId at);
   bool strike_lasting(const Fault& fault, SiteId at);
+  void strike_local(const Fault& fault);
+  void cut_again(const Fault& fault);
   bool strike_thin_line(const Fault& fault);
   void strike_slow_disks(const Fault& fault, SiteId leader);
   bool roll_back(const Fault& fault);

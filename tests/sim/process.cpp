@@ -62,9 +62,10 @@ Process::Process(const Birth& birth, Ground& ground, World& world, Network& netw
       platter_(platter),
       chance_(chance),
       watch_(watch),
-      disk_(platter, std::move(journal), metrics(), profile, chance),
-      receivers_(birth.site, chance, watch, world,
-                 [this](Time when, std::uint64_t n) { ground_.answer_report_at(when, n); }) {
+      disk_(platter, platter.disk, std::move(journal), metrics(), profile, chance),
+      receivers_(birth.site, Receivers::Room::shared, chance, watch, world, ground),
+      local_side_({birth.site, ground, world, platter, profile, chance, watch, metrics(),
+                   actors_.system(), room_, *this, receivers_, [this](int code) { exit(code); }}) {
   actors_.set_time(ground.clocks().boot);
 }
 
@@ -76,9 +77,7 @@ void Process::start_supervised() {
         actors::Ask{[task](actors::Host& host, actors::Now) { task(host.fresh_batch()); }});
   };
   setup.clock = [this] { return ground_.clocks().boot; };
-  setup.exit_process = [this](int code) {
-    if (code_ == 0) code_ = code;
-  };
+  setup.exit_process = [this](int code) { exit(code); };
   setup.delivery = {site_, &room_, &receivers_};
   supervised_.start(actors_.system(), std::move(setup));
 }
@@ -120,9 +119,10 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
   actors::Surroundings around;
   around.clocks = [this] { return ground_.clocks(); };
   around.leave = [this](int code) {
-    if (code_ == 0) code_ = code;
+    exit(code);
     host_ = nullptr;
   };
+  if (birth.local_timing) around.local_room = {*birth.local_timing, &local_side_};
   room_.start(
       actors_.system(),
       [this, s, node, seed = birth.seed] {
@@ -132,12 +132,18 @@ void Process::begin(const Birth& birth, const Profile& profile, site::RecoveredN
         return host;
       },
       [this](BootTime due) { ground_.arm(due); }, std::move(around));
+  add(actors::AskRooms{[this](actors::Rooms& rooms, actors::Now) { rooms_ = &rooms; }});
+}
+
+void Process::exit(int code) {
+  if (code_ == 0) code_ = code;
 }
 
 Process::~Process() {
   if (code_ == 0) code_ = 137;
   host_ = nullptr;
   supervised_.request_stop();
+  local_side_.request_stop();
   room_.kill();
   actors_.run_all(chance_);
 }
@@ -182,6 +188,12 @@ void Process::propose(Command command, std::function<void(const Answer&)> done) 
   add(actors::LocalCommand{std::move(command), std::move(done)});
 }
 
+void Process::propose_locally(Command command, std::function<void(const Answer&)> done) {
+  add(actors::AskRooms{
+      [command = std::move(command), done = std::move(done)](
+          actors::Rooms& rooms, actors::Now now) { rooms.propose_local(now, command, done); }});
+}
+
 void Process::close_round() {
   if (!clients_.empty()) add(actors::ClientInputs{std::move(clients_)});
   clients_.clear();
@@ -199,6 +211,7 @@ bool Process::run(std::uint64_t& steps_left) {
     actors_.run_one(chance_);
   }
   if (code_ == 0 && host_) watch_.acted(site_, *host_);
+  if (code_ == 0 && rooms() && rooms_->local()) watch_.acted_locally(site_, *rooms_->local());
   return code_ == 0;
 }
 

@@ -14,18 +14,10 @@
 #include "nodes/site/recovery.hpp"
 #include "tests/sim/actor_system.hpp"
 #include "tests/sim/disk.hpp"
+#include "tests/sim/local_side.hpp"
 #include "tests/sim/receivers.hpp"
 
 namespace vigie::sim {
-
-/// What a process needs of its centre.
-class Ground {
- public:
-  virtual ~Ground() = default;
-  virtual actors::Now clocks() const = 0;
-  virtual void arm(BootTime due) = 0;
-  virtual void answer_report_at(Time when, std::uint64_t number) = 0;
-};
 
 struct Birth {
   SiteId site;
@@ -35,6 +27,7 @@ struct Birth {
   std::string machine_boot;
   Directory founding;
   int sites = 3;
+  std::optional<actors::LocalTiming> local_timing;  ///< nothing: it never works alone
 };
 
 class Process final : public actors::Ports {
@@ -54,7 +47,7 @@ class Process final : public actors::Ports {
   void client_gone(Connection connection);
   void time_passed() { is_time_ = true; }
   void propose(Command command, std::function<void(const Answer&)> done);
-  void answer_report(std::uint64_t number) { receivers_.answer(number); }
+  void propose_locally(Command command, std::function<void(const Answer&)> done);
 
   /// Lets the actors act until all is done; one message less than `steps_left` if it is not 0.
   /// @return false: the process has ended meanwhile.
@@ -66,8 +59,11 @@ class Process final : public actors::Ports {
   bool disk_waits() const { return disk_.has_work() && !disk_.is_busy(); }
   Time disk_begin() { return disk_.begin(); }
   void disk_finish();
+  LocalSide& local_side() { return local_side_; }
 
   const actors::Host* host() const { return host_; }
+  /// Null until the room actor has started.
+  actors::Rooms* rooms() { return host_ ? rooms_ : nullptr; }
   int code() const { return code_; }  ///< with which it has ended; 0: it runs
   const storage::Journal& journal() { return disk_.journal(); }
   const Promise& promise() const { return promise_; }
@@ -94,6 +90,7 @@ class Process final : public actors::Ports {
   void add(actors::RoomInput input);
   void close_round();
   void start_supervised();
+  void exit(int code);
 
   const SiteId site_;
   Ground& ground_;
@@ -107,7 +104,9 @@ class Process final : public actors::Ports {
   Receivers receivers_;
   actors::SupervisedActors supervised_;
   actors::RoomHandle room_;
+  LocalSide local_side_;
   const actors::Host* host_ = nullptr;
+  actors::Rooms* rooms_ = nullptr;
   int code_ = 0;
   Promise promise_;
   actors::RoomInputs batch_;

@@ -82,6 +82,16 @@ std::optional<Profile> profile_named(std::string_view name) {
   return {};
 }
 
+LocalRoom local_room_of(const Options& options) {
+  if (options.leader_kills_only || !options.directed.empty()) return LocalRoom::never;
+  return options.seed % 4 == 0 ? LocalRoom::as_released : LocalRoom::often;
+}
+
+SiteId lone_site_of(const Options& options) {
+  const std::uint64_t drawn = options.seed * 0x9e3779b97f4a7c15u >> 40;
+  return {static_cast<std::uint16_t>(1 + drawn % static_cast<std::uint64_t>(options.sites))};
+}
+
 const std::vector<std::string_view>& profile_names() {
   static const std::vector<std::string_view> names = {"lan", "wan", "overseas", "storage", "chaos"};
   return names;

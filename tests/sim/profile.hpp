@@ -45,15 +45,28 @@ const std::vector<std::string_view>& profile_names();
 /// Nine centres have the real service's shape: the last two are learners. Otherwise all vote.
 constexpr int voters_of(int sites) { return sites == 9 ? 7 : sites; }
 
+/// Whether a centre that is cut off works alone.
+enum class LocalRoom {
+  never,
+  as_released,  ///< with the default timers, which few faults outlast
+  often,        ///< with short timers, and a centre that is cut off on purpose
+};
+
 struct Options {
   std::uint64_t seed = 1;
   Profile profile;
   int sites = 3;
-  Time faults_for = 10 * minute;    ///< safety mode: faults all along
-  std::set<std::uint32_t> without;  ///< numbers of faults left out, for minimising
-  std::string trace;                ///< file; empty: none
-  bool leader_kills_only = false;   ///< failover campaign: kill -9 of the leader, nothing else
-  std::string directed;             ///< name of a directed run; empty: random faults
+  Time faults_for = 10 * minute;            ///< safety mode: faults all along
+  std::set<std::uint32_t> without;          ///< numbers of faults left out, for minimising
+  std::string trace;                        ///< file; empty: none
+  LocalRoom local_room = LocalRoom::never;  ///< in a random run, run() sets it from the seed
+  bool leader_kills_only = false;  ///< failover campaign: kill -9 of the leader, nothing else
+  std::string directed;            ///< name of a directed run; empty: random faults
 };
+
+/// Three of four seeds work alone often.
+LocalRoom local_room_of(const Options& options);
+/// The centre that those seeds cut off.
+SiteId lone_site_of(const Options& options);
 
 }  // namespace vigie::sim

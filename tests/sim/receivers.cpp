@@ -30,7 +30,7 @@ void Receivers::send(std::shared_ptr<const DeliveryJob> job,
   in_hand_.insert(key);
   const Reception r = receive(*job);
   waiting_.emplace(++last_, Waiting{std::move(job), std::move(done), r.outcome, r.silent});
-  answer_at_(world_.now() + r.after, last_);
+  answer_at(world_.now() + r.after, last_);
 }
 
 void Receivers::withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) {
@@ -39,7 +39,7 @@ void Receivers::withdraw(ExamId exam, ReportVersion version, std::uint8_t recipi
     if (job.exam != exam || job.version != version || job.recipient != recipient) continue;
     if (!w.silent) return;  // its answer is being waited for
     w.outcome = SendOutcome::withdrawn;
-    answer_at_(world_.now(), number);
+    answer_at(world_.now(), number);
     return;
   }
 }
@@ -75,7 +75,11 @@ void Receivers::look(const room::State& state, BootTime now) {
 void Receivers::calm() {
   calm_ = true;
   silent_ = false;
-  for (auto& [number, w] : waiting_) answer_at_(world_.now() + chance_.around(2 * second), number);
+  for (auto& [number, w] : waiting_) answer_at(world_.now() + chance_.around(2 * second), number);
+}
+
+void Receivers::answer_at(Time when, std::uint64_t number) {
+  ground_.later(when, [this, number] { answer(number); });
 }
 
 void Receivers::answer(std::uint64_t number) {
@@ -83,7 +87,10 @@ void Receivers::answer(std::uint64_t number) {
   if (at == waiting_.end()) return;
   const Waiting w = std::move(at->second);
   waiting_.erase(at);
-  if (w.outcome == SendOutcome::delivered) watch_.delivered(door_, *w.job);
+  if (w.outcome == SendOutcome::delivered) {
+    room_ == Room::local ? watch_.delivered_locally(door_, *w.job)
+                         : watch_.delivered(door_, *w.job);
+  }
   if (w.outcome == SendOutcome::unknown_feed || w.outcome == SendOutcome::withdrawn) {
     in_hand_.erase({w.job->exam, w.job->version, w.job->recipient});
   }

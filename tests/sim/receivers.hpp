@@ -12,6 +12,7 @@
 #include "messages/types/node/applied.hpp"
 #include "messages/types/node/report_sender.hpp"
 #include "tests/sim/chance.hpp"
+#include "tests/sim/ground.hpp"
 #include "tests/sim/watch.hpp"
 #include "tests/sim/world.hpp"
 
@@ -27,21 +28,18 @@ struct Reception {
 class Receivers final : public ReportSender {
  public:
   using Script = std::function<Reception(const DeliveryJob&)>;
-  /// @param answer_at Asks for answer(number) at that time.
-  Receivers(SiteId door, Chance& chance, Watch& watch, World& world,
-            std::function<void(Time, std::uint64_t)> answer_at)
-      : door_(door),
-        chance_(chance),
-        watch_(watch),
-        world_(world),
-        answer_at_(std::move(answer_at)) {}
+  enum class Room { shared, local };
+  Receivers(SiteId door, Room room, Chance& chance, Watch& watch, World& world, Ground& ground)
+      : door_(door), room_(room), chance_(chance), watch_(watch), world_(world), ground_(ground) {}
 
   void send(std::shared_ptr<const DeliveryJob> job,
             std::function<void(SendOutcome, std::string)> done) override;
   void withdraw(ExamId exam, ReportVersion version, std::uint8_t recipient) override;
   void notify(ExamId, EventKind) override {}
 
-  void answer(std::uint64_t number);
+  Reception receive(const DeliveryJob& job);
+  /// Their room is gone: no job is answered any more.
+  void drop_all() { waiting_.clear(); }
   /// What a node owes at its start, or in a snapshot that it took over, must be sent, and soon
   /// (I11); but what this life's delivery actor already has in hand is not sent twice.
   void expect(const AppliedBatch& batch, BootTime now);
@@ -63,10 +61,11 @@ class Receivers final : public ReportSender {
     bool silent = false;
   };
   SiteId door_;
+  Room room_;
   Chance& chance_;
   Watch& watch_;
   World& world_;
-  std::function<void(Time, std::uint64_t)> answer_at_;
+  Ground& ground_;
   std::map<std::uint64_t, Waiting> waiting_;
   std::uint64_t last_ = 0;
   std::map<Key, BootTime> expected_;
@@ -76,7 +75,8 @@ class Receivers final : public ReportSender {
   bool calm_ = false, silent_ = false;
   Script script_;
 
-  Reception receive(const DeliveryJob& job);
+  void answer_at(Time when, std::uint64_t number);
+  void answer(std::uint64_t number);
 };
 
 }  // namespace vigie::sim

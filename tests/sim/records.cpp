@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "actors/core/room/local_room.hpp"
 #include "nodes/client/session.hpp"
 #include "nodes/client/sight.hpp"
 
@@ -161,11 +162,24 @@ void Records::committed(LogIndex index, FedTime at, const Proposal* proposal) {
   entry.index = index;
   entry.at = at;
   if (proposal) entry.proposal = *proposal;
+  if (const auto* import = proposal ? std::get_if<ImportExams>(&proposal->command) : nullptr) {
+    for (const std::string& record : import->records) {
+      const auto transfer = room::read_transfer(record);
+      if (!transfer) continue;
+      for (const Exam& exam : transfer->exams)
+        entry.imported.push_back({exam.id, exam.local.shared, exam.request.key});
+    }
+  }
   history_.log.push_back(std::move(entry));
 }
 
 void Records::shown(const std::string& who, const Event& event) {
   history_.shown.push_back({who, 0, event.session, false, event});
+}
+
+void Records::submitted(const Event& event) {
+  const auto& proposal = history_.log.at(event.index.value - 1).proposal;
+  if (proposal && std::holds_alternative<Batch>(proposal->command)) shown("the log", event);
 }
 
 void Records::check_all() {

@@ -36,10 +36,14 @@ class Records {
   /// Its door has it to this moment: whether that is too long is for Liveness to say.
   void still_kept(ReportId report) { reports_.erase(report); }
   // From the watch.
+  /// A report that was signed in a local room is in the shared one from `index` on.
+  void imported(ReportId report, ExamId exam, LogIndex index) { reports_[report] = {exam, index}; }
   /// Consecutive, each once.
   void committed(LogIndex index, FedTime at, const Proposal* proposal);
   /// Of every offer and every reading that began, in order.
   void shown(const std::string& who, const Event& event);
+  /// Tells the checker that a Batch was applied, which no client is answered.
+  void submitted(const Event& event);
 
   /// At the end: everything that was answered is where its answer says (I6).
   void check_all();

@@ -99,15 +99,16 @@ void print_run(const Options& o, const Outcome& r) {
   std::printf(
       "seed=%llu commit=%s profile=%s sites=%d violations=%zu faults=%llu operations=%llu "
       "judged=%llu reads=%llu entries=%llu exams=%llu offers=%llu reports=%llu late=%llu "
-      "kept=%llu closed=%llu "
+      "kept=%llu closed=%llu returns=%llu "
       "restarts=%llu leaders=%llu gap_p50=%.2fs gap_max=%.2fs simulated=%.0fs factor=%.0f "
       "hash=%016llx\n",
       Number{r.seed}, commit().c_str(), std::string(o.profile.name).c_str(), o.sites,
       r.violations.size(), Number{r.fault_count()}, Number{r.operations}, Number{r.judged},
       Number{r.reads}, Number{r.entries}, Number{r.exams.exams}, Number{r.exams.offers},
       Number{r.exams.reports}, Number{r.exams.late}, Number{r.kept}, Number{r.exams.closed},
-      Number{r.restarts}, Number{r.failovers}, seconds_of(at_percent(r.gaps, 50)),
-      seconds_of(at_percent(r.gaps, 100)), seconds_of(r.simulated), r.factor(), Number{r.hash});
+      Number{r.local_count(LocalCase::returned)}, Number{r.restarts}, Number{r.failovers},
+      seconds_of(at_percent(r.gaps, 50)), seconds_of(at_percent(r.gaps, 100)),
+      seconds_of(r.simulated), r.factor(), Number{r.hash});
   std::fflush(stdout);
 }
 

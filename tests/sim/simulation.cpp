@@ -4,6 +4,7 @@
 
 #include "tests/sim/directed.hpp"
 #include "tests/sim/liveness.hpp"
+#include "tests/sim/local_users.hpp"
 #include "tests/sim/town.hpp"
 #include "tests/verify/linear/linear.hpp"
 
@@ -13,10 +14,13 @@ namespace {
 class Simulation {
  public:
   explicit Simulation(const Options& options)
-      : cluster_(options), town_{cluster_.world,      cluster_.network, records_,
-                                 invariants_.exams(), cluster_.centres, options.sites,
-                                 chance_.fork()} {
+      : cluster_(options), town_{cluster_.world,      cluster_.network,    records_,
+                                 invariants_.exams(), invariants_.local(), cluster_.centres,
+                                 options.sites,       chance_.fork()} {
     populate();
+    if (options.local_room != LocalRoom::never) {
+      local_users_ = std::make_unique<LocalUsers>(town_, cluster_.founding, findings_, people_);
+    }
     administrator_ = std::make_unique<Administrator>(town_);
     nemesis_ = std::make_unique<Nemesis>(town_, invariants_, people_, *administrator_,
                                          draw_faults(options), options_);
@@ -36,6 +40,7 @@ class Simulation {
   Invariants& invariants_ = cluster_.invariants;
   Town town_;
   std::vector<std::unique_ptr<Person>> people_;
+  std::unique_ptr<LocalUsers> local_users_;
   std::unique_ptr<Administrator> administrator_;
   std::unique_ptr<Nemesis> nemesis_;
   ServiceCheck service_{cluster_, [this] { return administrator_->is_settled(); }};
@@ -99,6 +104,11 @@ linear::Findings Simulation::judge() {
     if (findings_.any() || !centre || !centre->host()) continue;  // it ended before its end
     invariants_.check_end(centre->site, *centre->host(), centre->process()->journal());
   }
+  std::set<SiteId> still_alone;
+  for (const auto& centre : cluster_.centres) {
+    if (centre && centre->platter().local) still_alone.insert(centre->site);
+  }
+  if (!findings_.any()) invariants_.local().check_end(still_alone);
   records_.check_all();
   linear::Findings found = linear::sweep(records_.history());
   for (const linear::Fault& fault : found.faults) {
@@ -132,7 +142,9 @@ Outcome run_untimed(const Options& options) {
     if (directed.name == options.directed) return directed.run(options);
   }
   VIGIE_ASSERT(options.directed.empty());
-  return Simulation(options).run();
+  Options random = options;
+  random.local_room = local_room_of(options);
+  return Simulation(random).run();
 }
 
 }  // namespace
@@ -158,6 +170,7 @@ Outcome outcome_of(Cluster& cluster, const ServiceCheck& service) {
   out.overtaken = cluster.network.overtaken();
   out.exams = invariants.exams().counts();
   out.guard = invariants.guard().counts();
+  out.local = invariants.local().counts();
   out.service = service.counts();
   out.commands = invariants.commands();
   out.done = cluster.records.done();

@@ -32,6 +32,7 @@ struct Outcome {
   std::array<std::uint64_t, fault_kinds> faults{};
   ExamTracks::Counts exams;
   GuardRules::Counts guard;
+  LocalRules::Counts local{};
   ServiceCheck::Counts service;
   Invariants::Commands commands{};  ///< committed
   Records::Done done{};             ///< answered OK
@@ -41,6 +42,7 @@ struct Outcome {
   std::string measured;  ///< by a directed run: "key=value ..."
 
   std::uint64_t fault_count() const;
+  std::uint64_t local_count(LocalCase what) const { return local[static_cast<std::size_t>(what)]; }
   /// Simulated seconds for a second of the clock on the wall.
   double factor() const { return wall_seconds > 0 ? double(simulated) / second / wall_seconds : 0; }
 };

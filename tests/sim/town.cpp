@@ -125,6 +125,21 @@ void add_privacy(Directory& directory) {
   directory.engines.push_back({"triage", 6, {{"haemorrhage", Urgency::p1}}});
 }
 
+void add_feed_hospitals(Directory& directory, SiteId site) {
+  const SiteId next{static_cast<std::uint16_t>(1 + site.value % directory.sites.size())};
+  Establishment added = directory.establishments.front();
+  added.doors.clear();
+  for (const SiteId entry : {site, next}) {
+    added.id = {feed_hospital + static_cast<std::uint32_t>(added.doors.size())};
+    added.name = "hospital" + std::to_string(added.id.value);
+    added.legal_entity = {added.id.value};
+    added.recipients = {added.name + "-ris"};
+    added.doors.push_back(entry);
+    directory.entities.push_back({added.legal_entity, added.name, {}});
+    directory.establishments.push_back(added);
+  }
+}
+
 void enlarge(Directory& directory, std::uint32_t hospitals, std::uint32_t readers) {
   constexpr std::uint32_t first = 10'000;
   Establishment added = directory.establishments.front();

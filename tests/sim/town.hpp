@@ -21,6 +21,8 @@ inline constexpr std::uint32_t person_hospital = 100, person_regulator = 300,
                                person_requester = 600, person_technologist = 700,
                                person_auditor = 410, person_board = 420, person_pacs = 430,
                                person_imaging_regulator = 440;
+/// The id of the first hospital of add_feed_hospitals().
+inline constexpr std::uint32_t feed_hospital = 200;
 inline constexpr int hospitals_per_site = 1, readers_per_site = 3, regulators = 2, duty_heads = 2,
                      boards = 2, pacs_gateways = 2;
 inline constexpr std::uint32_t keep_closed_days = 1;
@@ -30,6 +32,9 @@ Directory town_directory(int sites, Millis close_after = 5_min);
 /// Adds an auditor, boards, PACS gateways and a retention period, so that the federation starts at
 /// level 9.
 void add_privacy(Directory& directory);
+/// Adds two hospitals near `site` that have only an HL7 feed: one to that centre alone, and one to
+/// the next centre too.
+void add_feed_hospitals(Directory& directory, SiteId site);
 /// Adds hospitals, and readers with keys, that take no part in the run.
 void enlarge(Directory& directory, std::uint32_t hospitals, std::uint32_t readers);
 PublicKey key_of(PersonId person);
@@ -44,6 +49,7 @@ struct Town {
   Network& network;
   Records& records;
   ExamTracks& tracks;
+  LocalRules& local;
   std::vector<std::unique_ptr<Centre>>& centres;  ///< by number; 0 is nobody
   int sites;  ///< that founded the federation; a spare one may stand behind them
   Chance chance;

@@ -39,6 +39,12 @@ class Watch {
   virtual void second_passed(SiteId, const actors::Host&, BootTime) {}
   /// Its data folder is a new, empty one.
   virtual void data_lost(SiteId) {}
+  // The local room.
+  virtual void local_status(SiteId, const LocalStatus&) {}
+  virtual void acted_locally(SiteId, const actors::Host&) {}
+  virtual void delivered_locally(SiteId, const DeliveryJob&) {}
+  /// Its journal and the stored messages were destroyed.
+  virtual void local_data_lost(SiteId) {}
   // Hospitals.
   /// A report that the node owed when it started was not sent to its hospital.
   virtual void not_sent(SiteId, ExamId) {}

@@ -57,6 +57,22 @@ TEST(Simulation, FiveAndNineCentresAreClean) {
   }
 }
 
+// Seed 3 founds its federation with centres that open their local rooms automatically.
+TEST(Simulation, ACutOffCentreWorksAloneAndReturns) {
+  for (const auto& [seed, opening] :
+       {std::pair{3u, LocalCase::opened_automatically}, {5u, LocalCase::opened_on_confirmation}}) {
+    Options options = options_of("wan", seed);
+    options.faults_for = 2 * minute;
+    const Outcome outcome = expect_no_violation(options);
+    floors().add(outcome);
+    for (const LocalCase what :
+         {opening, LocalCase::order_arrived, LocalCase::report_arrived, LocalCase::returned}) {
+      EXPECT_GT(outcome.local_count(what), 0u)
+          << local_case_names[static_cast<std::size_t>(what)] << " " << seed;
+    }
+  }
+}
+
 // With the profile of the shortest timeouts, which is the hardest one.
 TEST(Simulation, EachDirectedRunMeetsItsTarget) {
   for (const DirectedRun& directed : directed_runs()) {

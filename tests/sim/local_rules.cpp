@@ -1,0 +1,254 @@
+#include "tests/sim/local_rules.hpp"
+
+#include <algorithm>
+
+#include "actors/core/room/invariants.hpp"
+#include "messages/types/exam_number.hpp"
+
+namespace vigie::sim {
+namespace {
+
+bool has_conflict_task(const Exam& exam) {
+  return std::ranges::count(exam.tasks, TaskKind::local_conflict, &Task::kind) > 0;
+}
+
+/// As its hospital knows it: an import gives an exam another authority if its key is taken.
+OrderKey hospitals_key(const Exam& exam) {
+  OrderKey key = exam.request.key;
+  if (key.authority.starts_with("local ")) key.authority = "H";
+  return key;
+}
+
+}  // namespace
+
+// The centres.
+
+void LocalRules::status(SiteId site, const LocalStatus& status) {
+  CentreState& centre = centres_[site];
+  const LocalState before = std::exchange(centre.state, status.state);
+  if (before == status.state) return;
+  if (before == LocalState::returning) {
+    return count(status.state == LocalState::open ? LocalCase::cut_during_return
+                                                  : LocalCase::returned);
+  }
+  if (!status.room || before == LocalState::open) return;
+  if (status.room == centre.room) return count(LocalCase::resumed_after_restart);
+  centre.room = status.room;
+  count(before == LocalState::awaiting ? LocalCase::opened_on_confirmation
+                                       : LocalCase::opened_automatically);
+}
+
+void LocalRules::data_lost(SiteId site) {
+  const std::size_t lost =
+      std::erase_if(messages_, [&](const Message& message) { return message.site == site; }) +
+      std::erase_if(reports_under_way_, [&](ReportId id) { return reports_.at(id).site == site; });
+  if (lost > 0) count(LocalCase::disk_lost);
+  for (auto& [key, order] : orders_) {  // its hospital may have to order again
+    if (door_of(order.may_be_final) == site && !order.first_shared) order = {};
+  }
+}
+
+LocalRules::Order& LocalRules::order_of(const Exam& exam) {
+  return orders_[{hospitals_key(exam), exam.request.patient_key}];
+}
+
+void LocalRules::look_at_local(SiteId site, const room::Room& room) {
+  if (std::exchange(centres_[site].seen, room.applied()) == room.applied()) return;
+  for (const std::string& what : room::violations(room)) {
+    findings_.add(what.substr(0, what.find(' ')), what + ", in a local room", room.applied(), {},
+                  site);
+  }
+  for (const auto& [id, slot] : room.state().exams().slots()) {
+    const auto [known, is_new] = room_of_.try_emplace(id, room.state().local_room());
+    if (!is_local_exam(id) || known->second != room.state().local_room()) {
+      findings_.add("I15", "a local exam has an id that another room uses", {}, id, site);
+    }
+    const Exam& exam = slot.record;
+    if (!is_new || exam.parent || has(exam.flags, ExamFlag::goes_preliminary)) continue;
+    order_of(exam).may_be_final = id;
+    check_final(order_of(exam));
+  }
+}
+
+void LocalRules::check_final(const Order& order) {
+  if (!order.may_be_final || !order.first_shared || order.first_shared == order.may_be_final)
+    return;
+  findings_.add("I15", "a local report may go out as final, but the shared room has the order too",
+                {}, order.may_be_final, door_of(order.may_be_final));
+}
+
+// The shared room.
+
+void LocalRules::look_at_shared(const room::State& shared,
+                                const std::vector<const Event*>& events) {
+  std::set<ExamId> changed;
+  for (const Event* event : events) {
+    take(shared, *event);
+    if (imported_.contains(event->exam)) changed.insert(event->exam);
+  }
+  for (const ExamId id : changed) {
+    if (const Exam* exam = shared.exams().find(id)) check_second_reading(shared, *exam);
+  }
+  std::erase_if(messages_, [&](const Message& message) { return has_arrived(shared, message); });
+  std::erase_if(reports_under_way_,
+                [&](ReportId id) { return has_arrived(shared, id, reports_.at(id)); });
+}
+
+void LocalRules::take(const room::State& shared, const Event& event) {
+  if (event.kind == EventKind::read_twice) notified_.emplace(event.exam, event.by);
+  const bool is_import = event.kind == EventKind::exam_imported;
+  const bool is_task =
+      event.kind == EventKind::task_opened && (event.text == name_of(TaskKind::settle_late) ||
+                                               event.text == name_of(TaskKind::local_conflict));
+  if (!is_import && !is_task && event.kind != EventKind::request_submitted) return;
+  const Exam* exam = shared.exams().find(event.exam);
+  if (!exam || exam->parent) return;
+  Order& order = order_of(*exam);
+  order.has_task = order.has_task || is_task;
+  if (!order.first_shared) {
+    order.first_shared = exam->id;
+    shared_orders_.insert(room::order_hash(exam->request.key));
+    check_final(order);
+  }
+  if (is_import) check_import(shared, *exam);
+}
+
+void LocalRules::check_import(const room::State& shared, const Exam& exam) {
+  count(!imported_.insert(exam.id).second ? LocalCase::imported_again
+        : !is_local_exam(exam.id)         ? LocalCase::imported_onto_known_order
+        : is_open(exam)                   ? LocalCase::imported_waiting
+                                          : LocalCase::imported_finished);
+  if (std::ranges::count(exam.reports, ReportKind::final_, &Report::kind) > 1) {
+    findings_.add("I11", "an imported exam has two final reports", shared.scalars().index, exam.id);
+  }
+  const auto current = std::ranges::find(exam.reports, ReportKind::final_, &Report::kind);
+  const bool counts_as_delivered =
+      current != exam.reports.end() &&
+      std::ranges::any_of(exam.deliveries, [&](const Delivery& line) {
+        return line.version == current->version && line.state == DeliveryState::acked;
+      });
+  if (counts_as_delivered && !order_of(exam).finals.contains(current->id)) {
+    findings_.add("I11", "an imported report counts as delivered, but never arrived as final",
+                  shared.scalars().index, exam.id);
+  }
+  if (is_ended_unread(exam.state)) return;
+  for (const ExamId id : shared.exams_of(exam.request.patient_key)) {
+    const Exam& other = *shared.exams().find(id);
+    const bool is_twin = id != exam.id && !other.parent && !is_ended_unread(other.state) &&
+                         hospitals_key(other) == hospitals_key(exam);
+    if (is_twin)
+      findings_.add("I11", "an import made a second exam of one order", shared.scalars().index, id);
+  }
+}
+
+/// ExamTracks checks that the events reach the readers' sessions (I17).
+void LocalRules::check_second_reading(const room::State& shared, const Exam& exam) {
+  const auto current = std::ranges::find(exam.reports, ReportKind::final_, &Report::kind);
+  if (current == exam.reports.end()) return;
+  for (const Report& late : exam.reports) {
+    const bool is_second = late.kind == ReportKind::late && !late.settled &&
+                           late.author != current->author &&
+                           reports_.contains(late.id) != reports_.contains(current->id);
+    if (!is_second || !second_readings_.insert(late.id).second) continue;
+    count(LocalCase::read_twice);
+    const auto fail = [&](const std::string& what) {
+      findings_.add("I15", "an exam was read twice, " + what, shared.scalars().index, exam.id);
+    };
+    if (!order_of(exam).has_task) fail("and the duty head got no task");
+    for (const PersonId reader : {current->author, late.author}) {
+      if (!notified_.contains({exam.id, reader}))
+        fail("and person " + std::to_string(reader.value) + " was not notified");
+    }
+  }
+}
+
+// What was acknowledged.
+
+void LocalRules::acknowledged(SiteId site, const OrderKey& key, const Command& command) {
+  messages_.push_back({site, room::order_hash(key), command});
+}
+
+void LocalRules::report_sent(SiteId site, ReportId report, ExamId exam, ReportKind kind) {
+  reports_[report] = {site, exam, kind};
+  reports_under_way_.insert(report);
+}
+
+/// A message that came too late for the shared exam, or contradicts it, is left to a person.
+bool LocalRules::has_arrived(const room::State& shared, const Message& message) {
+  const room::OrderRecord* order = shared.order_of(message.order);
+  if (!order) return shared_orders_.contains(message.order);  // erased since
+  const auto when = [&](bool is_there, LocalCase what) {
+    if (is_there) count(what);
+    return is_there;
+  };
+  if (std::holds_alternative<Submit>(message.command)) return when(true, LocalCase::order_arrived);
+  const Exam* exam = shared.exams().find(order->exam);
+  if (const auto* amend = std::get_if<Amend>(&message.command)) {
+    if (when(exam && exam->request.side == amend->request.side, LocalCase::change_arrived))
+      return true;
+  } else if (std::holds_alternative<Cancel>(message.command)) {
+    if (when(order->unread || (exam && exam->cancel_asked_at), LocalCase::cancellation_arrived))
+      return true;
+  } else if (when(exam && (exam->images > 0 || stage_of(*exam) >= ExamState::ready),
+                  LocalCase::images_arrived)) {
+    return true;
+  }
+  return !exam || !is_open(*exam) || has_conflict_task(*exam);
+}
+
+bool LocalRules::has_arrived(const room::State& shared, ReportId id, const LocalReport& report) {
+  const ExamId there = shared.resolve(report.exam);
+  const Exam* exam = shared.exams().find(there);
+  const bool is_in_exam = exam && std::ranges::any_of(exam->reports, [&](const Report& one) {
+                            return one.id == id && one.kind != ReportKind::preliminary;
+                          });
+  if (!is_in_exam && !shared.parked().find(id))
+    return !exam && shared.forgotten().changed && shared.imports().find(report.exam);
+  records_.imported(id, there, shared.scalars().index);
+  count(report.kind == ReportKind::final_ ? LocalCase::report_arrived
+                                          : LocalCase::addendum_arrived);
+  return true;
+}
+
+void LocalRules::check_end(const std::set<SiteId>& still_alone) {
+  for (const Message& message : messages_) {
+    if (still_alone.contains(message.site)) continue;
+    findings_.add("I7",
+                  "a local room acknowledged " + std::string(name_of(message.command)) +
+                      ", which did not reach the shared room",
+                  {}, {}, message.site);
+  }
+  for (const ReportId id : reports_under_way_) {
+    const LocalReport& report = reports_.at(id);
+    if (!report.is_acknowledged || still_alone.contains(report.site)) continue;
+    findings_.add("I7", "a report signed in a local room did not reach the shared room", {},
+                  report.exam, report.site);
+  }
+  for (const auto& [key, order] : orders_) {
+    if (order.preliminaries.empty() || order.finals.empty()) continue;
+    count(LocalCase::final_after_preliminary);
+  }
+}
+
+// The hospitals.
+
+void LocalRules::delivered(const DeliveryJob& job) {
+  const Exam& exam = job.record;
+  const auto report = std::ranges::find_if(exam.reports, [&](const Report& one) {
+    return one.kind == ReportKind::final_ && one.version == job.version;
+  });
+  if (report == exam.reports.end()) return;
+  Order& order = order_of(exam);
+  if (has(exam.flags, ExamFlag::goes_preliminary)) {
+    order.preliminaries.insert(report->id);
+    return count(LocalCase::sent_as_preliminary);
+  }
+  if (exam.local.room) count(LocalCase::sent_as_final);
+  order.finals.insert(report->id);
+  if (order.finals.size() > 1 && !order.has_task) {
+    findings_.add("I15", "a hospital got two differing final reports without a task", job.index,
+                  job.exam);
+  }
+}
+
+}  // namespace vigie::sim

@@ -1,0 +1,121 @@
+// The checks of a centre that works alone (I7, I15). They compare what hospitals and readers were
+// answered by a local room with the shared room's state and with what hospitals received.
+//
+//   I7    every acknowledged order, change and signed report reaches the shared room
+//   I11   an imported exam has one current final report, which its hospital gets as final, and
+//         its order has one exam
+//   I15   a local report may be final only if the order enters the shared room by its own import;
+//         a hospital gets differing final reports only after a task; both readers of an exam that
+//         was read twice are notified; local exam ids are never reused
+#pragma once
+
+#include <array>
+#include <map>
+#include <set>
+#include <string_view>
+#include <vector>
+
+#include "actors/core/room/room.hpp"
+#include "messages/types/node/applied.hpp"
+#include "tests/sim/findings.hpp"
+#include "tests/sim/records.hpp"
+
+namespace vigie::sim {
+
+// clang-format off
+#define VIGIE_SIM_LOCAL_CASES(X)                                                                  \
+  X(opened_automatically) X(opened_on_confirmation) X(resumed_after_restart) X(cut_during_return) \
+  X(returned) X(disk_lost)                                                                        \
+  X(order_arrived) X(images_arrived) X(change_arrived) X(cancellation_arrived) X(report_arrived)  \
+  X(addendum_arrived) X(message_replayed) X(copied_from_shared_room) X(moved_exam_taken_back)     \
+  X(imported_waiting) X(imported_finished) X(imported_onto_known_order) X(imported_again)         \
+  X(sent_as_final) X(sent_as_preliminary) X(final_after_preliminary) X(read_twice)
+// clang-format on
+
+/// What the coverage floors count.
+enum class LocalCase : std::uint8_t {
+#define VIGIE_SIM_LOCAL_ENUM(name) name,
+  VIGIE_SIM_LOCAL_CASES(VIGIE_SIM_LOCAL_ENUM)
+#undef VIGIE_SIM_LOCAL_ENUM
+};
+inline constexpr std::array local_case_names = {
+#define VIGIE_SIM_LOCAL_NAME(name) std::string_view{#name},
+    VIGIE_SIM_LOCAL_CASES(VIGIE_SIM_LOCAL_NAME)
+#undef VIGIE_SIM_LOCAL_NAME
+};
+
+class LocalRules {
+ public:
+  using Counts = std::array<std::uint64_t, local_case_names.size()>;
+
+  LocalRules(Findings& findings, Records& records) : findings_(findings), records_(records) {}
+
+  // From the centres.
+  void status(SiteId site, const LocalStatus& status);
+  void ended(SiteId site) { centres_[site].state = LocalState::closed; }
+  void data_lost(SiteId site);
+  void look_at_local(SiteId site, const room::Room& room);
+  /// @param events Those that no node has applied before; `shared` is the state after them.
+  void look_at_shared(const room::State& shared, const std::vector<const Event*>& events);
+  void delivered(const DeliveryJob& job);
+
+  // From the users.
+  /// The local room answered a hospital's command with ok.
+  void acknowledged(SiteId site, const OrderKey& key, const Command& command);
+  void report_sent(SiteId site, ReportId report, ExamId exam, ReportKind kind);
+  void report_acknowledged(ReportId report) { reports_.at(report).is_acknowledged = true; }
+  void count(LocalCase what) { ++counts_[static_cast<std::size_t>(what)]; }
+
+  /// @param still_alone Centres that have a local room still; it may hold what they acknowledged.
+  void check_end(const std::set<SiteId>& still_alone);
+  const Counts& counts() const { return counts_; }
+
+ private:
+  struct CentreState {
+    LocalState state = LocalState::closed;
+    std::uint64_t room = 0;  ///< the last one that it announced
+    LogIndex seen;           ///< of that room
+  };
+  struct Message {
+    SiteId site;
+    Bits128 order;
+    Command command;
+  };
+  struct LocalReport {
+    SiteId site;
+    ExamId exam;
+    ReportKind kind = ReportKind::final_;
+    bool is_acknowledged = false;
+  };
+  struct Order {
+    ExamId first_shared;                       ///< its first exam in the shared room
+    ExamId may_be_final;                       ///< a local exam whose report would go out as final
+    bool has_task = false;                     ///< to settle a late report or a conflict
+    std::set<ReportId> finals, preliminaries;  ///< that its hospital received
+  };
+
+  Order& order_of(const Exam& exam);
+  void take(const room::State& shared, const Event& event);
+  void check_final(const Order& order);
+  void check_import(const room::State& shared, const Exam& exam);
+  void check_second_reading(const room::State& shared, const Exam& exam);
+  bool has_arrived(const room::State& shared, const Message& message);
+  bool has_arrived(const room::State& shared, ReportId id, const LocalReport& report);
+
+  Findings& findings_;
+  Records& records_;
+  std::map<SiteId, CentreState> centres_;
+  std::vector<Message> messages_;  ///< that have not arrived
+  std::map<ReportId, LocalReport> reports_;
+  std::set<ReportId> reports_under_way_;
+  /// By key and patient, because hospitals use numbers again.
+  std::map<std::pair<OrderKey, PatientKey>, Order> orders_;
+  std::map<ExamId, std::uint64_t> room_of_;
+  std::set<Bits128> shared_orders_;
+  std::set<ExamId> imported_;
+  std::set<ReportId> second_readings_;  ///< late reports that were checked
+  std::set<std::pair<ExamId, PersonId>> notified_;
+  Counts counts_{};
+};
+
+}  // namespace vigie::sim
