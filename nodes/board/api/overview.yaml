@@ -44,12 +44,13 @@ components:
   schemas:
     FederationState:
       type: object
-      x-optional: []
+      x-optional: [local_room]
       properties:
         as_of: {$ref: LogIndex}
         at: {type: string, format: date-time, description: The federation's time.}
         home: {type: string, description: The centre of this board.}
         served_by: {type: string, description: The centre whose node replied.}
+        local_room: {$ref: LocalRoom, description: Of `served_by`.}
         in_service:
           type: boolean
           description: False if `served_by` is cut off. Its counts, and what it says of other centres, are then outdated.

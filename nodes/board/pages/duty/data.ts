@@ -8,6 +8,7 @@ import {call, type Link} from '../common/link';
 import {useDirectory, usePolling, useReply, useTicks} from '../common/queries';
 import type {Event, Exam, Me, Row} from '../common/types';
 import {isFinished, useExamList, type ExamList} from '../exam/lists';
+import {worksAlone} from '../local/mode';
 import {isLive} from '../shell/outage';
 import {isBeingRead, type Situation} from './situation';
 
@@ -110,7 +111,10 @@ export function useDutyData(link: Link, me: Me): DutyData {
             directory,
             sites: status.sites,
             duty: status.duty,
-            heads: link.role === 'duty_head' && String(status.duty.head_id) === me.person,
+            // In a local room, every session of a duty head may decide.
+            heads:
+              link.role === 'duty_head' &&
+              (String(status.duty.head_id) === me.person || worksAlone(link.state)),
             room,
             tasks: tasks.rows,
             lateReports: exams.filter((row) => row.flags.includes('late_report')),

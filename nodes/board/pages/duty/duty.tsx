@@ -64,7 +64,7 @@ export function Duty({me, link}: ScreenProps) {
   useEffect(() => () => shareView(null), []);
   const decisions = situation ? decisionsOf(situation) : [];
   useDecisionAlarm(link, decisions);
-  useLossNotice(situation?.heads);
+  useLossNotice(situation ? String(situation.duty.head_id) === me.person && situation.heads : undefined);
   useKeys([
     {key: 'd', label: tr('duty_next'), run: focusNextDecision},
     {key: 'f', label: tr('duty_find'), run: () => navigate(searchHref({}))},

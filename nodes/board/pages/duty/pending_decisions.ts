@@ -59,6 +59,8 @@ const pressingTasks = [
   'ack_change',
   'phone_hospital',
   'settle_late',
+  'local_conflict',
+  'refused_message',
 ];
 /** Support handles these one by one. The others see one incident for each hospital. */
 const deliveryTasks = ['undelivered', 'call_hospital'];
@@ -253,7 +255,13 @@ export function fold(all: Decision[], unfolded: string[]) {
   return {shown, folded};
 }
 
-const gravestGroups = ['task_new_report', 'task_phone_hospital', 'task_settle_late', 'duty_kind_centres'];
+const gravestGroups = [
+  'task_new_report',
+  'task_phone_hospital',
+  'task_settle_late',
+  'task_local_conflict',
+  'duty_kind_centres',
+];
 
 export function toneOf({rank, group, kind}: Decision) {
   if (rank <= vitalRank || gravestGroups.includes(group)) return 'bad';
