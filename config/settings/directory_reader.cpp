@@ -13,6 +13,7 @@
 #include "messages/calendar/local_time.hpp"
 #include "messages/codec/directory_codec.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/person_label.hpp"
 
 namespace vigie::settings {
 namespace {
@@ -59,7 +60,7 @@ class PersonNames {
   void add(const TableReader& reader, const Person& person) {
     ids_.add(reader, "", person.id);
     if (person.name.empty()) return;
-    if (!person.rpps.empty()) numbered_.emplace(person.name + " (" + person.rpps + ')', person.id);
+    if (!person.rpps.empty()) numbered_.emplace(name_with_rpps(person), person.id);
     const auto [at, is_new] = named_.try_emplace(person.name, Named{person.id, person.rpps});
     if (is_new) return;
     if (at->second.rpps.empty() || person.rpps.empty()) {

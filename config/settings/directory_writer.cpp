@@ -3,6 +3,7 @@
 
 #include "config/settings/directory_file.hpp"
 #include "config/settings/toml_writer.hpp"
+#include "messages/types/person_label.hpp"
 
 namespace vigie::settings {
 namespace {
@@ -34,7 +35,7 @@ std::map<PersonId, std::string> person_references(const Directory& d) {
   for (const Person& person : d.people) ++bearers[person.name];
   std::map<PersonId, std::string> references;
   for (const Person& p : d.people) {
-    references[p.id] = bearers[p.name] > 1 ? p.name + " (" + p.rpps + ')' : p.name;
+    references[p.id] = bearers[p.name] > 1 ? name_with_rpps(p) : p.name;
   }
   return references;
 }

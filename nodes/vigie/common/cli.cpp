@@ -15,6 +15,7 @@
 
 #include "config/settings/directory_file.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/person_label.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/text_input.hpp"
@@ -110,7 +111,7 @@ std::string Place::exam(ExamId id) const {
 
 std::string Place::person(PersonId id) const {
   const Person* found = directory ? directory->person(id) : nullptr;
-  return found ? found->name : (id ? std::to_string(id.value) : std::string());
+  return found ? person_label(*directory, *found) : (id ? std::to_string(id.value) : std::string());
 }
 
 std::string Place::site(SiteId id) const {
