@@ -2,6 +2,10 @@
 
 #include <utility>
 
+#include <map>
+
+#include "messages/types/person_label.hpp"
+
 namespace vigie::board {
 namespace {
 
@@ -19,11 +23,14 @@ Directory for_screens(const Directory& whole) {
 /// Written directly: the schema's codec is slow for thousands of people, and the pages read only
 /// these keys.
 Json people_for_screens(const Directory& whole) {
+  std::map<std::string_view, int> bearers;  // person_label() for each would be quadratic
+  for (const Person& person : whole.people) ++bearers[person.name];
   Json people = Json::array();
   for (const Person& person : whole.people) {
     if (!person.roles.contains(Role::reader) && !person.roles.contains(Role::duty_head)) continue;
-    people.push_back(
-        {{"id", person.id.value}, {"name", person.name}, {"roles", person.roles.bits}});
+    people.push_back({{"id", person.id.value},
+                      {"name", bearers[person.name] > 1 ? name_with_rpps(person) : person.name},
+                      {"roles", person.roles.bits}});
   }
   return people;
 }

@@ -16,6 +16,7 @@
 #include "messages/codec/client_codec.hpp"
 #include "messages/schema/vigie.capnp.h"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/person_label.hpp"
 #include "messages/types/wire.hpp"
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/schema_handlers.hpp"
@@ -220,14 +221,18 @@ struct SchemaJson::Codec {
         want(at.has_value(), "not a timestamp such as 2026-11-23T18:00:00Z", typed);
         return at->value;
       }};
-  Named<std::uint32_t> person{[this](std::uint32_t id) {
-                                const Person* one = known->person(PersonId{id});
-                                return one ? one->name : id ? std::to_string(id) : std::string();
-                              },
-                              [this](const std::string& name) {
-                                return number_of<std::uint32_t>(name, known->people,
-                                                                "unknown person");
-                              }};
+  Named<std::uint32_t> person{
+      [this](std::uint32_t id) {
+        const Person* one = known->person(PersonId{id});
+        return one ? person_label(*known, *one) : id ? std::to_string(id) : std::string();
+      },
+      [this](const std::string& name) {
+        for (const Person& one : known->people) {
+          const bool is_meant = name.ends_with(')') && name == name_with_rpps(one);
+          if (is_meant) return one.id.value;
+        }
+        return number_of<std::uint32_t>(name, known->people, "unknown person");
+      }};
   Named<std::uint16_t> site{[this](std::uint16_t id) {
                               const Site* one = known->site(SiteId{id});
                               return one ? one->name : id ? std::to_string(id) : std::string();

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "actors/core/views/view.hpp"
+#include "messages/types/person_label.hpp"
 #include "nodes/board/http/gzip.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/client/archive_lookup.hpp"
@@ -31,7 +32,7 @@ void ask_with_archive(UserConnection& connection, const Query& query,
 
 std::string Call::user_name() const {
   const Person* person = directory().person(user.person);
-  return person ? person->name : user.name;
+  return person ? person_label(directory(), *person) : user.name;
 }
 
 void Call::answer(const Json& json) const { answer_text(dumped(json)); }
