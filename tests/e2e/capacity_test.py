@@ -1,0 +1,113 @@
+#!/usr/bin/python3
+"""`vigie capacity`, the staffing page and the forecast, on a real node that has served for eight days."""
+import datetime
+import json
+import os
+import re
+import subprocess
+import sys
+import zoneinfo
+
+import openpyxl
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+from api_description import Description  # noqa: E402
+from federation.board import Board, Refused  # noqa: E402
+from federation.browser import Browser  # noqa: E402
+
+TIMEOUT = 240  # seconds; only a hang reaches it
+READER, HEAD = 101, 401
+
+
+def give_history(nodes, days, exams_per_day, roster_days):
+    """Replaces the past of a running node, and waits until its search index has it."""
+    nodes.stop("lyon")
+    subprocess.run([nodes.program("vigie-history"), nodes.path("lyon", "data"), str(days), str(exams_per_day),
+                    str(roster_days)], check=True)
+    nodes.spawn("lyon")
+
+    def is_indexed():
+        reply = nodes.vigie("capacity", "--next-hour", "--json", code=None)
+        history = json.loads(reply)["history"] if reply else {}
+        return history.get("complete") and history["days"] >= days
+    demo.wait_until("the node to be ready", lambda: nodes.is_ready("lyon"), TIMEOUT)
+    demo.wait_until("the search index", is_indexed, TIMEOUT)
+
+
+def serve(nodes, *people):
+    """Starts the board. Returns each person's login link."""
+    nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"),
+                        *(("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()),
+                        *(word for person in people for word in ("--enter", nodes.path(nodes.person(person))))])
+
+    def printed():
+        links = re.findall(r"(?m)^enter (\S+) ", nodes.log("board"))
+        return links if len(links) == len(people) else None
+    return demo.wait_until("the board", printed, TIMEOUT)
+
+
+class Capacity(demo.Case):
+    def test_from_a_nodes_history_to_the_screens(self):
+        self.nodes = self.federation("lyon")
+        self.nodes.start()
+        self.assertIn("too little history", self.nodes.vigie("capacity", code=75))
+        self.nodes.vigie("capacity", config=self.nodes.person(READER), code=77)
+        today = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Paris")).date()
+        give_history(self.nodes, 8, 100, 4)
+        self.check_board(self.check_command(today))
+
+    def check_command(self, today):
+        workbook = self.nodes.path("capacity.xlsx")
+        study = self.nodes.ask("capacity", "--out", workbook)
+        history, plan = study["history"], study["plan"]
+        self.assertEqual(history["quality"], "limited")
+        self.assertAlmostEqual(plan["exams_per_day"], 107, delta=15)  # with the nightly burst
+        times = {row["modality"]: row["mean_minutes"] for row in history["modalities"]}
+        self.assertAlmostEqual(times["CT"], 14, delta=2)
+        self.assertAlmostEqual(times["CR"], 3.6, delta=1.5)
+        worst = max(plan["nights"], key=lambda night: night["missing_reader_hours"])
+        self.assertEqual(worst["verdict"], "understaffed")
+        # The day may have changed since `today` was read.
+        self.assertIn((datetime.date.fromisoformat(worst["date"]) - today).days, (2, 3))
+        sheets = openpyxl.load_workbook(workbook)
+        header, *rows = sheets["hours"].values
+        self.assertEqual([row[header.index("readers")] for row in rows],
+                         [hour["readers"] for hour in plan["hours"]])
+        text = self.nodes.vigie("capacity", "--growth", "20", "--days", "1")
+        self.assertIn("the history is short", text)
+        before, after = map(int, re.search(r"(?m)^exams a day +(\d+) +(\d+)", text).groups())
+        self.assertAlmostEqual(after, 1.2 * before, delta=2)
+        self.nodes.vigie("capacity", "--close", "atlantis", code=65)
+        return worst["date"]
+
+    def check_board(self, thin_night):
+        head, reader = serve(self.nodes, HEAD, READER)
+        address = head.partition("/enter/")[0]
+        with Browser(1366, 768) as browser:
+            browser.open(head)
+            browser.reads("+1 radiologue dans 15 min", TIMEOUT)
+            browser.open(address + "/#capacity")
+            browser.reads("Radiologues nécessaires par heure", TIMEOUT)
+            self.assertIn("Sous-effectif", browser.run(
+                "return document.querySelector(arguments[0]).innerText", f"[data-key='{thin_night}']"))
+            self.assertEqual(browser.complaints(), [])
+        api = Board(address).enter(head)
+        description = Description(api.ask("openapi.json"))
+        for path, key in (("capacity", "study"), ("capacity/forecast", "next_hour")):
+            reply = api.ask(path)
+            self.assertIn(key, reply)
+            description.check_reply("GET", "/api/v1/" + path, 200, "application/json", json.dumps(reply))
+            with self.assertRaises(Refused) as refused:  # although the board has the result
+                Board(address).enter(reader).ask(path)
+            self.assertEqual(refused.exception.status, 403)
+        self.assertEqual(description.take_faults(), [])
+        for query in ("growth=much", "growth=900", "zone=Mars/Olympus", "close=atlantis"):
+            with self.assertRaises(Refused) as refused:
+                api.ask("capacity?" + query)
+            self.assertEqual(refused.exception.status, 400, query)
+
+
+if __name__ == "__main__":
+    demo.main()
