@@ -17,12 +17,14 @@ import {KeysTab} from './keys';
 import './labels';
 import type {TabProps} from './parts';
 import {currentTab, mayOpen, tabNames, type TabName} from './rules';
+import {TablesTab} from './tables';
 
 const tabs: Record<TabName, ComponentType<TabProps>> = {
   keys: KeysTab,
   feeds: FeedsTab,
   audit: AuditTab,
   directory: DirectoryTab,
+  tables: TablesTab,
 };
 
 export function Administration(props: SectionProps) {

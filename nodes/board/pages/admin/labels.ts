@@ -225,7 +225,7 @@ addTexts({
   admin_pathway: ['Filière vitale', 'Vital pathway'],
   admin_duration: ['Lecture', 'Reading'],
   admin_directory_how: [
-    'Version {0} de l’annuaire. Un administrateur le modifie avec',
-    'Version {0} of the directory. An administrator changes it with',
+    'Version {0} de l’annuaire. Un administrateur le modifie par un import, ou avec',
+    'Version {0} of the directory. An administrator changes it by an import, or with',
   ],
 });

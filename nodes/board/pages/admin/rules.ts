@@ -9,6 +9,7 @@ export const tabRoles = {
   feeds: ['administrator', 'support', 'duty_head'],
   audit: ['auditor'],
   directory: ['administrator', 'support', 'duty_head', 'auditor'],
+  tables: ['administrator', 'duty_head', 'site_lead'],
 };
 export type TabName = keyof typeof tabRoles;
 export const tabNames = Object.keys(tabRoles) as TabName[];
@@ -42,7 +43,9 @@ const isUsable = (key: KeyRow) => key.state !== 'expired' && key.state !== 'revo
 export function listedKeys(keys: KeyRow[], filter: string, state: string) {
   return keys
     .filter((key) => (state ? state === 'all' || key.state === state : isUsable(key)))
-    .filter((key) => matches(filter, [key.person]) || String(key.id) === filter || key.public.startsWith(filter))
+    .filter(
+      (key) => matches(filter, [key.person]) || String(key.id) === filter || key.public.startsWith(filter),
+    )
     .sort(
       (a, b) =>
         stateOrder.indexOf(a.state) - stateOrder.indexOf(b.state) || a.person.localeCompare(b.person, 'fr'),

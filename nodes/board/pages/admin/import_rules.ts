@@ -1,0 +1,37 @@
+// The logic of the tab that imports and exports spreadsheets. Pure.
+
+import type {ImportChange, ImportFile, ImportRequest, Role} from '../common/api_types';
+
+export type Subject = ImportRequest['into'];
+
+/** In base64 they then fit the board's limit of 1 MiB for a request. */
+export const uploadKibMax = 750;
+export const uploadFilesMax = 8;
+
+/** What the user may import, the default first. The board and the nodes check it again. */
+export function subjectsOf(roles: Role[]): Subject[] {
+  return roles.includes('administrator') ? ['roster', 'directory'] : ['roster'];
+}
+
+export const exportsOf: Record<Subject, string[]> = {
+  roster: ['roster.xlsx', 'roster.csv'],
+  directory: ['directory.xlsx', 'people.csv', 'hospitals.csv'],
+};
+
+export function isWithinLimits(files: {size: number}[]) {
+  const bytes = files.reduce((sum, file) => sum + file.size, 0);
+  return files.length <= uploadFilesMax && bytes <= uploadKibMax * 1024;
+}
+
+export function importFile(name: string, bytes: Uint8Array): ImportFile {
+  return {name, content: btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))};
+}
+
+const actions: ImportChange['action'][] = ['added', 'changed', 'removed', 'kept'];
+
+/** The actions that occur, each with its number of changes. */
+export function actionCounts(changes: ImportChange[]) {
+  return actions
+    .map((action) => ({action, count: changes.filter((one) => one.action === action).length}))
+    .filter(({count}) => count > 0);
+}

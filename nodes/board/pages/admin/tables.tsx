@@ -1,0 +1,222 @@
+// Import and export of spreadsheets: `#admin/tables?of=roster|directory`.
+
+import {useRef, useState, type DragEvent} from 'react';
+
+import {href} from '../common/address';
+import type {ImportPreview, ImportRequest} from '../common/api_types';
+import {language, tr} from '../common/labels';
+import {call, Refused} from '../common/link';
+import {Button, Trouble, useAction} from '../design/controls';
+import {Icon} from '../design/icons';
+import {Panel, Tabs} from '../design/layout';
+import './import_labels';
+import {Preview} from './import_preview';
+import {
+  exportsOf,
+  importFile,
+  isWithinLimits,
+  subjectsOf,
+  uploadFilesMax,
+  uploadKibMax,
+  type Subject,
+} from './import_rules';
+import type {TabProps} from './parts';
+
+export function TablesTab({me, address}: TabProps) {
+  const subjects = subjectsOf(me.roles);
+  const subject = subjects.find((one) => one === address.query.of) ?? subjects[0];
+  return (
+    <div className="import">
+      {subjects.length > 1 && (
+        <Tabs
+          label={tr('admin_tab_tables')}
+          tabs={subjects.map((one) => ({
+            label: tr('import_title_' + one),
+            isCurrent: one === subject,
+            href: href('admin', 'tables', {of: one}),
+          }))}
+        />
+      )}
+      <Import key={subject} subject={subject} />
+    </div>
+  );
+}
+
+async function readFiles(files: File[]) {
+  if (!isWithinLimits(files))
+    throw new Refused('too_large', tr('import_too_large', uploadFilesMax, uploadKibMax));
+  try {
+    return await Promise.all(
+      files.map(async (file) => importFile(file.name, new Uint8Array(await file.arrayBuffer()))),
+    );
+  } catch (error) {
+    throw new Refused('unreadable', tr('import_unreadable'));
+  }
+}
+
+type Options = Pick<ImportRequest, 'only_add' | 'discard_swaps'>;
+
+/** A preview, with the request that gave it: that request is the one that is applied. */
+interface Previewed {
+  request: ImportRequest;
+  preview: ImportPreview;
+  /** It replaces a preview that was out of date when the user applied it. */
+  isRenewed: boolean;
+}
+
+function Import({subject}: {subject: Subject}) {
+  const [options, setOptions] = useState<Options>({});
+  const [shown, setShown] = useState<Previewed | null>(null);
+  const [done, setDone] = useState('');
+  const [state, run] = useAction();
+
+  const show = async (request: ImportRequest, isRenewed = false) => {
+    setShown(null);
+    setShown({request, preview: await call<ImportPreview>('imports/preview', request), isRenewed});
+  };
+  const choose = (files: File[]) => {
+    if (state.isBusy || files.length === 0) return;
+    setDone('');
+    setShown(null);
+    run(async () => show({into: subject, files: await readFiles(files), ...options}));
+  };
+  const changeOptions = (changed: Options) => {
+    setOptions(changed);
+    if (shown) run(() => show({...shown.request, ...changed}));
+  };
+  const apply = async ({request, preview}: Previewed) => {
+    try {
+      await call('imports/apply', {...request, version: preview.version});
+    } catch (error) {
+      if ((error as Refused).code !== 'stale') throw error;
+      return show(request, true);
+    }
+    setShown(null);
+    setOptions({});
+    setDone(tr('import_done', request.files.map((file) => file.name).join(', ')));
+  };
+
+  const actions = shown && (
+    <>
+      <Button
+        label={tr('import_cancel')}
+        kind="quiet"
+        disabled={state.isBusy}
+        onClick={() => setShown(null)}
+      />
+      {shown.preview.has_effect && (
+        <Button
+          label={tr('import_apply')}
+          kind="main"
+          disabled={state.isBusy}
+          onClick={() => run(() => apply(shown))}
+        />
+      )}
+    </>
+  );
+  return (
+    <>
+      <div className="import-panels">
+        <Panel title={`${tr('import_files')} · ${tr('import_title_' + subject)}`} region="import">
+          <p className="soft">{tr('import_how_' + subject)}</p>
+          <FileChoice
+            names={shown?.request.files.map((file) => file.name) ?? []}
+            isBusy={state.isBusy}
+            onChoose={choose}
+          />
+          {subject === 'roster' && (
+            <RosterOptions options={options} isBusy={state.isBusy} onChange={changeOptions} />
+          )}
+        </Panel>
+        <Exports subject={subject} />
+      </div>
+      <Trouble text={state.text} />
+      <div role="status">
+        {state.isBusy && !shown && <p className="callout calm">{tr('import_reading')}</p>}
+        {shown?.isRenewed && <p className="callout">{tr('import_stale')}</p>}
+        {done && <p className="callout calm">{done}</p>}
+      </div>
+      {shown && <Preview preview={shown.preview} actions={actions} />}
+    </>
+  );
+}
+
+interface FileChoiceProps {
+  names: string[];
+  isBusy: boolean;
+  onChoose: (files: File[]) => void;
+}
+
+function FileChoice({names, isBusy, onChoose}: FileChoiceProps) {
+  const input = useRef<HTMLInputElement>(null);
+  const drop = (event: DragEvent) => {
+    event.preventDefault();
+    onChoose(Array.from(event.dataTransfer.files));
+  };
+  const take = (field: HTMLInputElement) => {
+    onChoose(Array.from(field.files ?? []));
+    field.value = ''; // so that the same file can be chosen again once it is corrected
+  };
+  return (
+    <div className="import-drop" onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+      <input
+        ref={input}
+        type="file"
+        accept=".xlsx,.csv,.txt"
+        multiple
+        hidden
+        onChange={(event) => take(event.target)}
+      />
+      <Button
+        label={tr('import_choose')}
+        icon="document"
+        kind={names.length > 0 ? 'plain' : 'main'}
+        disabled={isBusy}
+        onClick={() => input.current?.click()}
+      />
+      <span className={names.length > 0 ? '' : 'soft'}>
+        {names.join(', ') || tr('import_drop', uploadKibMax)}
+      </span>
+    </div>
+  );
+}
+
+interface RosterOptionsProps {
+  options: Options;
+  isBusy: boolean;
+  onChange: (options: Options) => void;
+}
+
+function RosterOptions({options, isBusy, onChange}: RosterOptionsProps) {
+  return (
+    <div className="import-options">
+      {(['only_add', 'discard_swaps'] as const).map((name) => (
+        <label key={name}>
+          <input
+            type="checkbox"
+            checked={options[name] ?? false}
+            disabled={isBusy}
+            onChange={() => onChange({...options, [name]: !options[name]})}
+          />{' '}
+          {tr('import_' + name)}
+        </label>
+      ))}
+    </div>
+  );
+}
+
+function Exports({subject}: {subject: Subject}) {
+  return (
+    <Panel title={tr('import_download')} region="export">
+      <p className="soft">{tr('import_download_how')}</p>
+      <div className="import-exports">
+        {exportsOf[subject].map((file) => (
+          <a key={file} className="button" href={`/api/v1/exports/${file}?language=${language()}`} download>
+            <Icon name="download" />
+            {tr('import_export_' + file.replace('.', '_'))}
+          </a>
+        ))}
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,32 @@
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {actionCounts, importFile, isWithinLimits, subjectsOf, uploadKibMax} from 'pages/admin/import_rules';
+import {currentTab} from 'pages/admin/rules';
+
+test('a site lead lands on the import, and only an administrator imports the directory', () => {
+  assert.equal(currentTab('', ['site_lead']), 'tables');
+  assert.deepEqual(subjectsOf(['duty_head', 'site_lead']), ['roster']);
+  assert.deepEqual(subjectsOf(['administrator']), ['roster', 'directory']);
+});
+
+test('a file is sent byte for byte, and the largest fits a request', () => {
+  assert.equal(importFile('a.csv', Uint8Array.of(0x44, 0xe9, 0x00, 0xff)).content, 'ROkA/w==');
+  const largest = new Uint8Array(uploadKibMax * 1024);
+  assert.ok(isWithinLimits([{size: largest.length}]));
+  assert.ok(!isWithinLimits([{size: largest.length}, {size: 1}]));
+  assert.ok(JSON.stringify(importFile('a.csv', largest)).length < 1020 * 1024);
+});
+
+test('the summary counts only the actions that occur', () => {
+  const changes = (['removed', 'added', 'added'] as const).map((action) => ({
+    action,
+    table: 'shifts' as const,
+    subject: '',
+    detail: '',
+  }));
+  assert.deepEqual(actionCounts(changes), [
+    {action: 'added', count: 2},
+    {action: 'removed', count: 1},
+  ]);
+});
