@@ -71,7 +71,7 @@ export const sections: Section[] = [
     name: 'admin',
     Page: Administration,
     icon: 'settings',
-    roles: ['administrator', 'support', 'duty_head', 'auditor'],
+    roles: ['administrator', 'support', 'duty_head', 'site_lead', 'auditor'],
   },
   {name: 'federation', Page: Federation, icon: 'network', roles: [...withScreen, 'auditor']},
   {name: 'shared', Page: SharedRoom, roles: withScreen},
