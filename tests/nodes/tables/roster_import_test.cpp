@@ -1,0 +1,195 @@
+// Shifts: local times, what a file replaces, and swaps.
+#include <random>
+
+#include "config/settings/values.hpp"
+#include "messages/types/limits.hpp"
+#include "nodes/tables/export.hpp"
+#include "tests/nodes/tables/samples.hpp"
+
+namespace vigie::tables {
+namespace {
+
+const std::string roster_header = "Nom;Début;Fin;Centre\n";
+
+/// Of the first reader; `cells` follow the name.
+ImportPlan one_shift(const std::string& cells, const std::string& headings = "Début;Fin") {
+  return plan_of(staffed(), "Nom;" + headings + "\nRadiologue neuro;" + cells + '\n', into_roster);
+}
+
+/// In UTC: "2027-01-04T17:00 840", with the length in minutes.
+Texts hours_of(const ImportPlan& plan) {
+  Texts hours = texts_of(plan.problems);
+  for (const Shift& shift : plan.directory.roster) {
+    hours.push_back(settings::moment_text(shift.from).substr(0, 16) + ' ' +
+                    std::to_string((shift.until - shift.from).value / 60'000));
+  }
+  return hours;
+}
+
+void set_shift(Directory& directory, Shift before, Shift after) {
+  ASSERT_TRUE(change_roster(directory, before, after));
+  directory.swaps.push_back({before, after});
+}
+
+TEST(RosterImport, ReadsDatesAndTimesAsPeopleWriteThem) {
+  const Texts night = {"2027-01-04T17:00 840"};
+  for (const char* cells :
+       {"04/01/2027 18:00;05/01/2027 08:00", "4/1/27 18h;8h", "2027-01-04T18:00:00;08:00:00",
+        "lundi 4 janvier 2027 à 18 h 00;8H", "04-janv.-27 18h;8", "Jan 4, 2027 6:00 PM;8 am",
+        "04.01.2027 18:00 +01:00;2027-01-05T07:00Z"}) {
+    EXPECT_EQ(hours_of(one_shift(cells)), night) << cells;
+  }
+  EXPECT_EQ(hours_of(one_shift("8h;18h;04/01/2027", "END;start;Day")), night);
+  EXPECT_EQ(hours_of(one_shift("04/01/2027;18h – 8h", "Date;Horaires")), night);
+  EXPECT_EQ(hours_of(one_shift("04/01/2027 18h;24h")), Texts{"2027-01-04T17:00 360"});
+  const auto book = sheets::write_xlsx(
+      {{"t", {{"Nom", "Date", "Début", "Fin"}, {"Dr NEURO radiologue", 46391.0, 0.75, 1.0 / 3}}}});
+  EXPECT_EQ(hours_of(plan_of(staffed(), *book, into_roster)), night);
+}
+
+TEST(RosterImport, FollowsTheClocksOnTheNightsWhenTheyChange) {
+  EXPECT_EQ(hours_of(one_shift("27/03/2027 18h;8h")), Texts{"2027-03-27T17:00 780"});
+  EXPECT_EQ(hours_of(one_shift("10/04/2027 18h;8h")), Texts{"2027-04-10T16:00 840"});
+  EXPECT_EQ(hours_of(one_shift("30/10/2027 18h;8h")), Texts{"2027-10-30T16:00 900"});
+  EXPECT_EQ(hours_of(one_shift("30/10/2027 8h;8h")),
+            (Texts{"2027-10-30T06:00 960", "2027-10-30T22:00 540"}));
+  EXPECT_EQ(hours_of(one_shift("30/10/2027 18h;02h30 +01:00")), Texts{"2027-10-30T16:00 570"});
+  expect_problems(one_shift("27/03/2027 18h;2h30"), {"C2: Sun 2027-03-28 02h30 does not exist"});
+  expect_problems(one_shift("30/10/2027 18h;2h30"), {"C2: Sun 2027-10-31 02h30 occurs twice"});
+  expect_problems(one_shift("10/04/2027 18:00+01:00;8h"),
+                  {"B2: Sat 2027-04-10 18h00 has the offset +01:00"});
+}
+
+TEST(RosterImport, UsesTheTimeOfEachCentre) {
+  const Directory nine = *settings::load_directory("config/samples/federation-9/directory.toml");
+  const auto reader = std::ranges::find_if(
+      nine.people, [](const Person& person) { return person.roles.contains(Role::reader); });
+  EXPECT_EQ(hours_of(plan_of(nine, roster_header + reader->name + ";27/03/2027 18h;8h;reunion\n",
+                             into_roster)),
+            Texts{"2027-03-27T14:00 840"});
+}
+
+TEST(RosterImport, ListsAllErrorsWithRowAndColumn) {
+  expect_problems(
+      plan_of(staffed(),
+              roster_header + "Radiologue homonyme;04/01/2027 18h;8h;lyon\n"
+                              "Inconnu;01/13/2027 18h;25h;paris\n"
+                              "Radiologue neuro;mardi 04/01/2027 18h;8h\n"
+                              "Radiologue neuro;04/01/2027 18h;04/01/2027 8h\n"
+                              "Radiologue neuro;04/01/2027 18h;06/01/2027 8h\n"
+                              "Radiologue neuro;04/01/2027;8h\n"
+                              "Radiologue neuro;10/01/2027 18h;8h\n"
+                              "Radiologue neuro;11/01/2027 7h;9h;bordeaux\n",
+              into_roster),
+      {"2: several readers are named", "A3: no reader", "B3: the date \"01/13/2027 18h\"",
+       "C3: \"25h\" is not", "D3: centre \"paris\"", "B4: the weekday",
+       "C5: the shift does not end after", "C6: the shift lasts more than 24",
+       "B7: the time is missing", "B9: Radiologue neuro is already on guard then, in row 8"});
+  expect_problems(one_shift("04/01/2027 18h;8h;" + staffed().people[1].rpps, "Début;Fin;RPPS"),
+                  {"A2: the RPPS number"});
+}
+
+TEST(RosterImport, ReplacesOnlyTheCentresAndDaysThatTheFileCovers) {
+  const Directory march = imported(staffed(), sample("roster.csv"), into_roster);
+  const std::string file = roster_header + "Radiologue neuro;26/03/2027 20h;8h;lyon\n" +
+                           "Radiologue neuro;26/03/2026 20h;8h;lyon\n";
+  const ImportPlan plan = plan_of(march, file, into_roster);
+  ASSERT_EQ(plan.changes.size(), 3U);
+  EXPECT_EQ(plan.changes[1].action, Change::Action::removed);
+  EXPECT_EQ(plan.changes[1].detail.french, "ven. 26/03/2027 18h00 – 08h00, lyon");
+  const auto command = std::get<PublishRoster>(import_command(march, plan, Role::duty_head));
+  EXPECT_EQ(command.version, march.version);
+  EXPECT_EQ(command.removed, std::vector<std::uint16_t>{3});
+  EXPECT_EQ(command.added.size(), 2U);
+  ImportOptions adding = into_roster;
+  adding.only_adds = true;
+  EXPECT_EQ(imported(march, file, adding).roster.size(), march.roster.size() + 2);
+}
+
+TEST(RosterImport, KeepsSwapsUnlessAskedToDiscardThem) {
+  const Directory published = imported(staffed(), sample("roster.csv"), into_roster);
+  Directory live = published;
+  const Shift first = live.roster.front();
+  const Shift second{PersonId{2}, first.site, first.from, first.until};
+  set_shift(live, first, second);
+  const std::string between = *export_tables(live, {{TableKind::shifts}});
+  set_shift(live, second, {PersonId{3}, first.site, first.from, first.until});
+  set_shift(live, live.roster.back(), {});
+  for (const std::string& file : {sample("roster.csv"), between}) {
+    const ImportPlan plan = plan_of(live, file, into_roster);
+    EXPECT_EQ(texts_of(plan.problems), Texts{});
+    EXPECT_EQ(plan.changes.size(), 3U);
+    EXPECT_FALSE(plan.has_effect());
+  }
+  expect_problems(
+      plan_of(live, roster_header + "Radiologue neuro;25/03/2027 19h;8h;lyon\n", into_roster),
+      {"B2: the shift of Radiologue neuro (Thu 2027-03-25 18h00 – 08h00, lyon) was withdrawn"});
+  ImportOptions discarding = into_roster;
+  discarding.discards_swaps = true;
+  EXPECT_EQ(imported(live, sample("roster.csv"), discarding).roster, published.roster);
+}
+
+TEST(RosterImport, ASiteLeadChangesOnlyTheirCentre) {
+  ImportOptions lead = into_roster;
+  lead.role = Role::site_lead;
+  lead.own_centre = SiteId{1};
+  const Directory march = imported(staffed(), sample("roster.csv"), into_roster);
+  const std::string file = sample("roster.csv") + "29/03/2027;18h;8h;Radiologue neuro;;";
+  EXPECT_TRUE(plan_of(march, file + "lyon\n", lead).has_effect());
+  expect_problems(plan_of(march, file + "bordeaux\n", lead), {"F9: a site lead changes only"});
+}
+
+TEST(RosterImport, AFullRosterDropsItsOldestFinishedShifts) {
+  Directory full = staffed();
+  for (std::int64_t hour = 0; full.roster.size() < limits::roster_count; ++hour) {
+    const UtcTime from = new_year_2027 - 24_h * 365 + 1_h * hour;
+    full.roster.push_back({PersonId{1}, SiteId{1}, from, from + 1_h});
+  }
+  const Directory after = imported(full, sample("roster.csv"), into_roster);
+  EXPECT_EQ(after.roster.size(), limits::roster_count);
+  EXPECT_EQ(after.roster.front(), full.roster.at(7));
+  ImportOptions earlier = into_roster;
+  earlier.now = full.roster.front().from;
+  expect_problems(plan_of(full, sample("roster.csv"), earlier),
+                  {"0: 8199 shifts after the import"});
+}
+
+TEST(RosterExport, AnyRosterAroundAClockChangeIsReadBackExactly) {
+  for (unsigned seed = 0; seed < 40; ++seed) {
+    SCOPED_TRACE("seed " + std::to_string(seed));
+    std::mt19937 random(seed);
+    const auto half_hours = [&](unsigned most) {
+      return 30_min * static_cast<std::int64_t>(random() % most);
+    };
+    Directory directory = staffed();
+    for (std::uint32_t person = 1; person <= 4; ++person) {
+      UtcTime from = new_year_2027 + 24_h * (seed % 2 ? 85 : 302) + half_hours(48);
+      for (int count = 0; count < 6; ++count) {
+        const UtcTime until = from + 30_min + (random() % 4 ? half_hours(8) : 24_h - 30_min);
+        directory.roster.push_back(
+            {{person}, {static_cast<SiteId::rep>(1 + random() % 3)}, from, until});
+        from = until + half_hours(3);
+      }
+    }
+    ASSERT_TRUE(directory.normalise());
+    const std::string file =
+        *export_tables(directory, {{TableKind::shifts},
+                                   seed % 8 < 2 ? sheets::Format::xlsx : sheets::Format::csv,
+                                   seed % 3 ? Language::french : Language::english});
+    EXPECT_EQ(imported(staffed(), file, into_roster).roster, directory.roster);
+    EXPECT_EQ(plan_of(directory, file, into_roster).unchanged, directory.roster.size());
+  }
+}
+
+TEST(CalendarExport, HasOneReadersShiftsAndEscapesText) {
+  Directory march = imported(staffed(), sample("roster.csv"), into_roster);
+  march.sites[0].display_name = "Lyon; A\nEND:VEVENT";
+  const std::string text = export_calendar(march, PersonId{3}, new_year_2027, Language::french);
+  EXPECT_NE(text.find("DTSTART:20270326T170000Z\r\nDTEND:20270327T070000Z\r\n"), std::string::npos)
+      << text;
+  EXPECT_NE(text.find("LOCATION:Lyon\\; A\\nEND:VEVENT\r\n"), std::string::npos) << text;
+  EXPECT_EQ(text.find("BEGIN:VEVENT"), text.rfind("BEGIN:VEVENT"));
+}
+
+}  // namespace
+}  // namespace vigie::tables
