@@ -157,7 +157,7 @@ class DirectoryChecker {
     for (std::size_t i = 0; i < d_.people.size(); ++i) {
       const Person& person = d_.people[i];
       if (!person.roles.contains(Role::reader) || have_access.contains(person.id)) continue;
-      problems_.add(s_.people.line(i, "name"), key_of("person", i, "name"),
+      warnings_.add(s_.people.line(i, "name"), key_of("person", i, "name"),
                     in_quotes(person.name) + ", a reader without a [[key]]",
                     "a personal key, or a concentrator key at the reader's site");
     }

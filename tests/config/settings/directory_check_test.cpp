@@ -126,14 +126,16 @@ TEST_F(DirectoryCheckFile, AReaderNeedsAKeyOrAConcentratorAtHisSite) {
       "[[person]]\nid = 102\nname = \"support\"\nroles = [\"gateway\"]\nsite = \"lyon\"\n"
       "[[key]]\nid = 2\nkey = \"" +
       key_b + "\"\nperson = \"support\"\n";
+  const auto warnings = [&](const std::string& text) { return said(check(text).warnings); };
+  EXPECT_EQ(problems(checked_base + colleague), Said{}) << "imported readers enrol later";
   const Said nobody = {"36: person[1].name: got \"lecteur\", a reader without a [[key]]"};
-  EXPECT_EQ(problems(checked_base + colleague), nobody);
-  EXPECT_EQ(problems(checked_base + colleague + "concentrator = true\n"), Said{});
-  EXPECT_EQ(problems(checked_base + colleague + "concentrator = true\nrevoked = true\n"), nobody);
-  EXPECT_EQ(problems(checked_base + replaced(colleague, "site = \"lyon\"", "site = \"nantes\"") +
+  EXPECT_EQ(warnings(checked_base + colleague), nobody);
+  EXPECT_EQ(warnings(checked_base + colleague + "concentrator = true\n"), Said{});
+  EXPECT_EQ(warnings(checked_base + colleague + "concentrator = true\nrevoked = true\n"), nobody);
+  EXPECT_EQ(warnings(checked_base + replaced(colleague, "site = \"lyon\"", "site = \"nantes\"") +
                      "concentrator = true\n"),
             nobody);
-  EXPECT_EQ(problems(checked_base + its_key + "revoked = true\n"), Said{}) << "who left";
+  EXPECT_EQ(warnings(checked_base + its_key + "revoked = true\n"), Said{}) << "who left";
 }
 
 TEST_F(DirectoryCheckFile, AnAdministratorMustBeLeft) {
