@@ -1,0 +1,158 @@
+#!/usr/bin/python3
+"""Spreadsheets in and out: on a directory file, on a live centre, and at its board in a browser.
+
+The tests run in the order of their names. VIGIE_PAGES=DIR serves other pages, and VIGIE_PICTURES=DIR keeps
+pictures of the screen.
+"""
+import base64
+import datetime
+import os
+import re
+import shutil
+import sys
+import tomllib
+from pathlib import Path
+
+import icalendar
+import openpyxl
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import demo  # noqa: E402
+from federation.board import Board, Refused  # noqa: E402
+from federation.browser import Browser  # noqa: E402
+
+SAMPLES = Path(__file__).resolve().parents[2] / "config/samples/spreadsheets"
+PEOPLE, HOSPITALS, ROSTER = (str(SAMPLES / f"{name}.csv") for name in ("people", "hospitals", "roster"))
+READER, DUTY_HEAD, ADMINISTRATOR, SITE_LEAD = 101, 401, 403, 406
+TIMEOUT = 90  # seconds; only a hang reaches it
+NAMESAKE = "Radiologue homonyme (99900070030)"
+ITS_NIGHT = {"site": "lyon", "from": "2027-03-26T17:00:00.000Z", "until": "2027-03-27T07:00:00.000Z"}
+
+
+def utc(*parts):
+    return datetime.datetime(*parts, tzinfo=datetime.UTC)
+
+
+def upload(into, text, **more):
+    file = {"name": "a.csv", "content": base64.b64encode(text.encode()).decode()}
+    return {"into": into, "files": [file], **more}
+
+
+class Tables(demo.Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.nodes = nodes = demo.Nodes("lyon", "bordeaux", "marseille")
+        cls.addClassCleanup(nodes.end)
+        nodes.start()
+        people = (READER, DUTY_HEAD, ADMINISTRATOR, SITE_LEAD)
+        pages = ("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()
+        nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"), *pages,
+                            *(word for one in people for word in ("--enter", nodes.person(one)))])
+
+        def printed():
+            links = re.findall(r"(?m)^enter (\S+) ", nodes.log("board"))
+            return len(links) == len(people) and dict(zip(people, links))
+        cls.links = demo.wait_until("the board", printed, TIMEOUT)
+
+    def at(self, person):
+        self.nodes.catch_up()
+        return Board(self.links[person].partition("/enter/")[0]).enter(self.links[person])
+
+    def file(self, name, text):
+        Path(self.nodes.path(name)).write_text(text, "cp1252")
+        return self.nodes.path(name)
+
+    def live(self):
+        self.nodes.catch_up()
+        return tomllib.loads(self.nodes.vigie("directory", "show"))
+
+    def refusal(self, board, path, body):
+        with self.assertRaises(Refused) as refused:
+            board.ask(path, body)
+        return refused.exception.status
+
+    def test_1_a_directory_file_is_filled_from_spreadsheets(self):
+        file = shutil.copy(SAMPLES / "directory.toml", self.nodes.path("founding.toml"))
+        self.nodes.vigie("directory", "import", PEOPLE, HOSPITALS, "--directory", file, "--yes", config=None)
+        self.nodes.vigie("roster", "import", ROSTER, "--directory", file, "--yes", config=None)
+        self.assertIn("3 establishments, 1 agreements, 7 people",
+                      self.nodes.vigie("directory", "check", file, config=None))
+        self.nodes.edit("founding.toml", ("from = 2027-03-28T06:00:00Z", "from = 2027-03-28T08:00:00+01:00"))
+        self.assertIn('which is 2027-03-28 09:00 at "marseille"',
+                      self.nodes.vigie("directory", "check", file, config=None))
+
+    def test_2_nothing_changes_without_consent_or_with_an_error(self):
+        before = self.live()
+        self.assertIn("+ Radiologue neuro: RPPS",
+                      self.nodes.vigie("directory", "import", PEOPLE, HOSPITALS, code=64))
+        wrong = self.file("wrong.csv", "Nom;Rôles\nSupport bis;support\nX;pilote\n")
+        self.assertIn("wrong.csv, row 3, column B (Rôles): \"pilote\"",
+                      self.nodes.vigie("directory", "import", HOSPITALS, wrong, "--yes", code=65))
+        self.nodes.vigie("directory", "import", HOSPITALS, "--yes", "--if-version", "99", code=75)
+        self.nodes.vigie("directory", "import", HOSPITALS, "--yes", code=77,
+                         config=self.nodes.person(DUTY_HEAD))
+        self.assertEqual(self.live(), before)
+        self.assertTrue(self.nodes.ask("directory", "import", PEOPLE, HOSPITALS, "--yes")["applied"])
+        self.assertEqual(len(self.live()["person"]), len(before["person"]) + 7)
+
+    def test_3_a_swap_survives_a_preview_and_a_second_import(self):
+        self.nodes.vigie("roster", "import", ROSTER, "--yes", config=self.nodes.person(DUTY_HEAD))
+        longer = Path(ROSTER).read_text("utf-8") + "29/03/2027;18h;8h;lecteur neuro Lyon;;\n"
+        administrator, head = self.at(ADMINISTRATOR), self.at(DUTY_HEAD)
+        preview = administrator.ask("imports/preview", upload("roster", longer))
+        head.ask("me")  # as a page does; it refreshes the board's names
+        self.assertIn(NAMESAKE, [person["name"] for person in head.ask("directory?of=screens")["people"]])
+        head.do("set_shift", "duty_head", reason="malade", before={"person": NAMESAKE, **ITS_NIGHT},
+                after={"person": "lecteur thorax Lyon", **ITS_NIGHT})
+        stale = upload("roster", longer, version=preview["version"])
+        self.assertEqual(self.refusal(administrator, "imports/apply", stale), 409)
+        preview = administrator.ask("imports/preview", upload("roster", longer))
+        self.assertEqual([change["action"] for change in preview["changes"]], ["kept", "kept", "added"])
+        administrator.ask("imports/apply", upload("roster", longer, version=preview["version"]))
+        self.assertFalse(self.nodes.ask("roster", "import", ROSTER, "--yes")["has_effect"])
+        readers = [shift["person"] for shift in self.live()["shift"]]
+        self.assertEqual((len(readers), "lecteur thorax Lyon" in readers, NAMESAKE in readers),
+                         (8, True, False))
+        self.assertEqual(self.refusal(self.at(READER), "imports/preview", upload("roster", longer)), 403)
+
+    def test_4_exports_are_text_and_change_nothing(self):
+        for subject in ("directory", "roster"):
+            file = self.nodes.path(subject + ".xlsx")
+            self.nodes.vigie(subject, "export", file)
+            rows = [row for sheet in openpyxl.load_workbook(file) for row in sheet]
+            cells = [cell for row in rows for cell in row if cell.value]
+            self.assertEqual({(cell.data_type, cell.number_format) for cell in cells}, {("s", "@")})
+            plan = self.nodes.ask(subject, "import", file)
+            self.assertEqual((plan["problems"], plan["changes"], plan["unchanged"] > 7), ([], [], True))
+        self.nodes.vigie("roster", "export", self.nodes.path("own.ics"), config=self.nodes.person(READER))
+        board = self.at(READER)
+        downloaded = board.opener.open(board.address + "/api/v1/exports/my-shifts.ics").read()
+        for text in (Path(self.nodes.path("own.ics")).read_bytes(), downloaded):
+            (event,) = icalendar.Calendar.from_ical(text).walk("VEVENT")
+            self.assertEqual(event.decoded("dtstart"), utc(2027, 3, 29, 16))
+
+    def test_5_a_site_lead_corrects_a_file_and_applies_it_in_the_browser(self):
+        def choose(rows, expected, picture):
+            file = self.file("avril.csv", "Gardes d'avril\n\nDate;Horaires;Lecteur\n" + rows)
+            page.wait("the file field", lambda: page.run("return document.querySelector('input[type=file]')"),
+                      TIMEOUT).send_keys(file)
+            page.reads(expected, TIMEOUT)
+            if folder := os.environ.get("VIGIE_PICTURES"):
+                page.picture(os.path.join(folder, picture + ".png"))
+
+        good = "10/04/2027;18h-8h;lecteur neuro Bordeaux\n"
+        with Browser(1366, 768) as page:
+            page.open(self.links[SITE_LEAD] + "#admin")
+            choose(good + "31/04/2027;18h-8h;Inconnu\n11/04/2027;18h-8h;lecteur neuro Lyon\n",
+                   "un chef de site ne modifie que les gardes de son centre", "errors")
+            page.reads("la date « 31/04/2027 » n'existe pas")
+            choose(good, "sam. 10/04/2027 18h00 – 08h00, Bordeaux", "preview")
+            page.press("Appliquer les changements")
+            page.reads("Import terminé : avril.csv", TIMEOUT)
+            self.assertEqual(page.complaints(), [])
+        self.assertEqual(self.live()["shift"][-1]["from"], utc(2027, 4, 10, 16))
+
+
+if __name__ == "__main__":
+    demo.main()
