@@ -322,6 +322,7 @@ vigie_script_test(e2e/steering tests/e2e/steering_test.py LABEL e2e TIMEOUT 120 
 vigie_script_test(e2e/duty tests/e2e/duty_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/desks tests/e2e/desks_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/typing tests/e2e/typing_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
+vigie_script_test(e2e/tables tests/e2e/tables_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/roster tests/e2e/roster_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/bench tests/e2e/bench_test.py LABEL e2e TIMEOUT 240 ALONE ARGS "${CMAKE_BINARY_DIR}")
 vigie_script_test(e2e/audit tests/e2e/audit_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")

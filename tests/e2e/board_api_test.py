@@ -5,6 +5,7 @@ message of a WebSocket is validated against the OpenAPI document that the board 
 One room grows from empty to more exams than a list may hold, so the tests run in the order of their names.
 VIGIE_BOARD names another vigie-board to test, such as one built with AddressSanitizer.
 """
+import base64
 import collections
 import concurrent.futures
 import glob
@@ -565,6 +566,16 @@ class Api(demo.Case):
         demo.wait_until("the login to end", lambda: self.send(user, "GET me").status == 401, PATIENCE)
         self.assertEqual(self.refused(400, "bad_value", administrator, "POST keys/revoke",
                                       {"id": 0})["field"], "id")
+
+    def test_13_spreadsheets_are_imported_and_exported(self):
+        administrator = self.at(ADMINISTRATOR)
+        content = base64.b64encode(b"Name;Roles\nsupport bis;support\n").decode()
+        request = {"into": "directory", "files": [{"name": "people.csv", "content": content}]}
+        self.refused(403, "unauthorised", self.at(DUTY_HEAD), "POST imports/preview", request)
+        request["version"] = self.ok(administrator, "POST imports/preview", request)["version"]
+        self.ok(administrator, "POST imports/apply", request)
+        self.refused(409, "stale", administrator, "POST imports/apply", request)
+        self.assertIn(b'"support bis"', self.ok(administrator, "GET exports/people.csv?language=fr"))
 
     def test_14_the_console_and_the_api_give_the_same_answers(self):
         hospital, regulator = self.at(HOSPITAL), self.at(REGULATOR)
