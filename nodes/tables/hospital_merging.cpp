@@ -61,6 +61,8 @@ class HospitalMerger {
       if (is_edited(d_, hospital, row, column)) read(row, column, hospital);
     }
     if (!is_identified) return;
+    const bool has_default = !known && !hospital.calendar && d_.calendars.size() == 1;
+    if (has_default) hospital.calendar = d_.calendars.front().id;
     if (row.table().has(Column::finess) && *finess != hospital.finess) {
       warn_of_check_digit(row, Column::finess, *finess);
       hospital.finess = *finess;
@@ -105,8 +107,6 @@ class HospitalMerger {
     hospital.id = {d_.establishments.empty() ? 1 : d_.establishments.back().id.value + 1};
     const std::string& code = row.text(Column::code);
     hospital.name = code_for(code.empty() ? row.text(Column::hospital_name) : code);
-    const bool is_unsaid = !row.table().has(Column::calendar);
-    if (is_unsaid && d_.calendars.size() == 1) hospital.calendar = d_.calendars.front().id;
     return hospital;
   }
 

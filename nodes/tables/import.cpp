@@ -46,7 +46,7 @@ void find_tables(const ImportFile& file, Subject subject, std::vector<FoundTable
   for (sheets::Sheet& sheet : book.sheets) {
     if (sheet.rows.empty()) continue;
     const std::string sheet_name = sheet.name = tidied(sheet.name);
-    auto table = find_table(name, std::move(sheet));
+    auto table = find_table(name, std::move(sheet), subject == Subject::roster);
     if (!table) {
       skipped.push_back({no_header(subject), 0, 0, "", name, sheet_name});
     } else if ((table->kind == TableKind::shifts) != (subject == Subject::roster)) {

@@ -106,7 +106,13 @@ void send_import(const Call& call, Role role, std::optional<Command> command) {
         "Les fichiers ont des erreurs ou ne changent rien : voyez l'aperçu."));
   }
   reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
-    call.user.connection->send(role, std::move(*command), done);
+    UserConnection& connection = *call.user.connection;
+    // Only the connection calls this function. The board's names would otherwise lag by a minute.
+    const auto refresh = [&names = call.board.names, &connection, done](const Answer& answer) {
+      done(answer);
+      if (answer.code == Errc::ok) names.fetch(connection, [] {});
+    };
+    connection.send(role, std::move(*command), refresh);
   });
 }
 

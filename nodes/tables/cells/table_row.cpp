@@ -19,22 +19,23 @@ ColumnPlaces columns_in(const sheets::Row& row, TableKind kind) {
 }
 
 /// The tables share many headings, so a few that only one has decide first.
-std::size_t header_score(const ColumnPlaces& columns, TableKind kind) {
+std::size_t header_score(const sheets::Row& row, TableKind kind, bool expects_shifts) {
+  const ColumnPlaces columns = columns_in(row, kind);
   const auto has = [&](Column column) { return columns.contains(column); };
+  const auto ranked = [&](std::size_t rank) { return rank * sheets::columns_max + columns.size(); };
   if (columns.size() < 2) return 0;
-  if (kind == TableKind::shifts) {
-    const bool has_times = has(Column::start) || has(Column::hours) || has(Column::end);
-    const bool has_reader = has(Column::name) || has(Column::rpps);
-    return has_times && has_reader ? 2 * sheets::columns_max + columns.size() : 0;
-  }
   if (kind == TableKind::hospitals) {
-    return has(Column::finess) || has(Column::code) || has(Column::entity) || has(Column::phone) ||
-                   has(Column::address)
-               ? columns.size()
-               : 0;
+    const bool is_numbered = has(Column::finess) || has(Column::code) || has(Column::entity);
+    const bool names_people = columns_in(row, TableKind::people).contains(Column::name);
+    return is_numbered || (has(Column::hospital_name) && !names_people) ? ranked(0) : 0;
   }
-  const bool is_certain = has(Column::rpps) || has(Column::roles);
-  return (is_certain ? sheets::columns_max : 0) + columns.size();
+  if (!has(Column::name) && !has(Column::rpps)) return 0;
+  if (kind == TableKind::shifts) {
+    return has(Column::start) || has(Column::hours) || has(Column::end) ? ranked(2) : 0;
+  }
+  // A list of people may have a start and an end too, such as those of a contract.
+  if (has(Column::privileges) && !expects_shifts) return ranked(3);
+  return ranked(has(Column::rpps) || has(Column::roles) ? 1 : 0);
 }
 
 bool repeats_header(const sheets::Row& row, const sheets::Row& header) {
@@ -83,18 +84,18 @@ sheets::Problem FoundTable::problem_at(std::uint32_t row, std::uint32_t column,
           sheet.name};
 }
 
-std::optional<FoundTable> find_table(const std::string& file, sheets::Sheet sheet) {
+std::optional<FoundTable> find_table(const std::string& file, sheets::Sheet sheet,
+                                     bool expects_shifts) {
   std::vector<sheets::Row>& rows = sheet.rows;
   tidy_rows(rows);
   FoundTable table;
   std::size_t best = 0;
   for (std::size_t i = 0; i < std::min(rows.size(), rows_above_header_max); ++i) {
     for (const TableKind kind : {TableKind::hospitals, TableKind::people, TableKind::shifts}) {
-      ColumnPlaces columns = columns_in(rows[i], kind);
-      const std::size_t score = header_score(columns, kind);
+      const std::size_t score = header_score(rows[i], kind, expects_shifts);
       if (score <= best) continue;
       best = score;
-      table = {kind, file, {}, rows[i], std::move(columns)};
+      table = {kind, file, {}, rows[i], columns_in(rows[i], kind)};
     }
   }
   if (best == 0) return std::nullopt;

@@ -31,7 +31,8 @@ struct FoundTable {
 };
 
 /// Finds the header among the first rows, and which table it begins. Nothing: there is none.
-std::optional<FoundTable> find_table(const std::string& file, sheets::Sheet sheet);
+std::optional<FoundTable> find_table(const std::string& file, sheets::Sheet sheet,
+                                     bool expects_shifts);
 /// Reports columns that are unknown or given twice, and cells without a heading or a value.
 /// @return False: the header has a problem, so the rows cannot be read.
 bool check_layout(const FoundTable& table, Findings& findings);
