@@ -153,7 +153,7 @@ TEST_F(Research, ARowHasTheExamsDurationsAndOnlyValuesOfTheDictionary) {
 TEST_F(Research, ACodeThatTheDirectoryDoesNotListBecomesOther) {
   Exam exam;
   exam.protocol = "TDM de Mme MARTIN";
-  exam.findings = {{"engine", "1", "haemorrhage"}, {"engine", "1", "MARTIN"}, {"engine", "1", ""}};
+  for (const char* code : {"haemorrhage", "MARTIN", ""}) exam.findings.emplace_back().code = code;
   EXPECT_EQ(cell(exam, "protocol"), "other");
   EXPECT_EQ(cell(exam, "ai_findings"), "haemorrhage | other");
 }
