@@ -17,7 +17,8 @@ int main(int argc, char** argv) {
   begin_program(app, "vigie-data " + vigie::telemetry::version());
   Globals globals;
   int code = Exit::ok;
-  add_tablesadd_capacity(app, globals, code);
+  add_tables(app, globals, code);
+  add_capacity(app, globals, code);
   add_export(app, globals, code);
   add_service_report(app, globals, code);
   return run_program(app, globals, code, argc, argv);
