@@ -8,6 +8,7 @@
 
 #include "actors/core/room/state.hpp"
 #include "messages/types/directory.hpp"
+#include "messages/types/person_label.hpp"
 
 namespace vigie::views {
 
@@ -32,7 +33,7 @@ struct View {
   }
   std::string person(PersonId id) const {
     const Person* found = directory.person(id);
-    return found ? found->name : std::string{};
+    return found ? person_label(directory, *found) : std::string{};
   }
   std::string establishment(EstablishmentId id) const {
     const Establishment* found = directory.establishment(id);

@@ -1,12 +1,12 @@
 // The import of a local room's exams into the shared room (T40 to T42).
 #include <random>
 
-#include "tests/actors/core/room/cut_off.hpp"
+#include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {
 namespace {
 
-struct Import : ::testing::Test, CutOff {
+struct Import : ::testing::Test, TwoRooms {
   std::vector<ReportKind> kinds_of(ExamId exam) const {
     std::vector<ReportKind> kinds;
     for (const Report& report : shared.exam(exam).reports) kinds.push_back(report.kind);
@@ -299,7 +299,7 @@ void advance_randomly(Night& night, ExamId exam, PersonId reader, std::mt19937& 
 }
 
 /// Fills both rooms, the same way for the same seed. @return Two revisions of each local exam.
-std::vector<std::vector<ExportedExam>> random_cut(CutOff& cut, unsigned seed) {
+std::vector<std::vector<ExportedExam>> random_cut(TwoRooms& cut, unsigned seed) {
   std::mt19937 random(seed);
   Night& here = cut.open();
   for (int i = 0; i < 5; ++i) {
@@ -341,7 +341,7 @@ std::string outcome_of(const Night& night) {
 TEST(Imports, RepeatedAndInAnyOrderEqualOneImportOfTheNewestRevision) {
   for (unsigned seed = 1; seed <= 40; ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
-    CutOff once, often;
+    TwoRooms once, often;
     for (const auto& revisions : random_cut(once, seed)) once.import(revisions.back());
     std::vector<ExportedExam> all;
     for (const auto& revisions : random_cut(often, seed)) {

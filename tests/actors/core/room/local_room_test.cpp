@@ -1,10 +1,10 @@
 // The local room of a centre that works alone (T35 to T39).
-#include "tests/actors/core/room/cut_off.hpp"
+#include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {
 namespace {
 
-struct LocalRoom : ::testing::Test, CutOff {};
+struct LocalRoom : ::testing::Test, TwoRooms {};
 
 TEST_F(LocalRoom, StartsEmptyAndNumbersItsExamsApart) {
   const ExamId before = shared.submit("A1");

@@ -2,12 +2,12 @@
 #include "actors/core/views/exam_view.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "actors/core/views/queries.hpp"
-#include "tests/actors/core/room/cut_off.hpp"
+#include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::views {
 namespace {
 
-struct LocalRoomViews : ::testing::Test, room::test::CutOff {
+struct LocalRoomViews : ::testing::Test, room::test::TwoRooms {
   static View view_of(const room::test::Night& night) {
     return {night.room.state(), night.room.directory(), night.at};
   }

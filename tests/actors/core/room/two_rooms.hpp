@@ -17,7 +17,7 @@ inline Directory with_one_door() {
   return d;
 }
 
-struct CutOff {
+struct TwoRooms {
   /// What the shared room holds when this is called is the centre's last copy of it.
   Night& open() {
     shared.pass(1_min);
