@@ -66,10 +66,11 @@ bool fits(const Verb& verb, const std::vector<std::string>& words, Values& value
 }
 
 using Chapter = std::pair<std::string_view, const std::vector<Verb>& (*)()>;
-constexpr std::array<Chapter, 6> chapters = {
+constexpr std::array<Chapter, 7> chapters = {
     Chapter{"Hospitals", &hospital_verbs},    Chapter{"Regulators", &regulation_verbs},
     Chapter{"Readers", &reading_verbs},       Chapter{"The guard", &guard_verbs},
-    Chapter{"Time and faults", &fault_verbs}, Chapter{"Looking", &look_verbs}};
+    Chapter{"Time and faults", &fault_verbs}, Chapter{"Working alone", &local_verbs},
+    Chapter{"Looking", &look_verbs}};
 
 }  // namespace
 

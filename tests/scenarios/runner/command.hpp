@@ -55,6 +55,7 @@ const std::vector<Verb>& reading_verbs();
 const std::vector<Verb>& regulation_verbs();
 const std::vector<Verb>& guard_verbs();
 const std::vector<Verb>& fault_verbs();
+const std::vector<Verb>& local_verbs();
 const std::vector<Verb>& look_verbs();
 
 /// Does what `line` says. @throws Misunderstood.

@@ -1,6 +1,7 @@
 #include "tests/scenarios/runner/narrator.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "messages/types/exam_number.hpp"
 #include "tests/scenarios/runner/cast.hpp"
@@ -95,6 +96,21 @@ void Narrator::delivered(SiteId door, const DeliveryJob& job) {
   }
   trace_.say(capital(job.feed) + " receives the report of " + labels_.of(job.exam) + ", version " +
              std::to_string(job.version.value) + ", from " + name_of(cast_, door));
+}
+
+void Narrator::local_status(SiteId site, const LocalStatus& status) {
+  invariants_.local_status(site, status);
+  if (std::exchange(local_states_[site], status.state) == status.state) return;
+  trace_.say("the local room of " + name_of(cast_, site) + " is " +
+             std::string(name_of(status.state)));
+}
+
+void Narrator::delivered_locally(SiteId door, const DeliveryJob& job) {
+  invariants_.delivered_locally(door, job);
+  const bool is_preliminary = has(job.record.flags, ExamFlag::goes_preliminary);
+  trace_.say(capital(job.feed) + " receives the " + (is_preliminary ? "preliminary" : "final") +
+             " report of " + job.record.request.key.number + " from the local room of " +
+             name_of(cast_, door));
 }
 
 std::size_t Narrator::assignments(ExamId exam) const {
@@ -222,7 +238,7 @@ std::string Narrator::words_of_reports(const Event& event, const actors::Host& h
     case EventKind::report_validated:
       return author + " has signed " + x + ", version " + event.text;
     case EventKind::report_late:
-      return "a late report of " + x + " by " + by + " is kept beside it";
+      return "a late report of " + x + (event.by ? " by " + by : "") + " is kept beside it";
     case EventKind::late_settled:
       return by + " settles the late report of " + x + ": " + event.text;
     case EventKind::delivery_owed:
@@ -278,6 +294,10 @@ std::string Narrator::words_of_guard(const Event& event, const actors::Host& hos
       return by + " sets " + x + " aside";
     case EventKind::urgency_set:
       return x + " is " + std::string(name_of(event.urgency)) + " now";
+    case EventKind::exam_imported:
+      return x + " is imported from a local room: " + std::string(name_of(event.state));
+    case EventKind::read_twice:
+      return by + " is told that " + x + " was read twice";
     case EventKind::task_opened:
       return event.text == name_of(TaskKind::hand_over)
                  ? "the guard is over for " + x + ": it is to be kept or left to the day"

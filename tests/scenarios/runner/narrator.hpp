@@ -49,6 +49,11 @@ class Narrator final : public sim::Watch {
   void data_lost(SiteId site) override { invariants_.data_lost(site); }
   void not_sent(SiteId site, ExamId exam) override { invariants_.not_sent(site, exam); }
   void delivered(SiteId door, const DeliveryJob& job) override;
+  void local_status(SiteId site, const LocalStatus& status) override;
+  void acted_locally(SiteId site, const actors::Host& host) override {
+    invariants_.acted_locally(site, host);
+  }
+  void delivered_locally(SiteId door, const DeliveryJob& job) override;
 
   /// Federation time at the last entry, less the true time at which it was applied.
   Millis ahead() const { return ahead_; }
@@ -73,6 +78,7 @@ class Narrator final : public sim::Watch {
   LogIndex told_;
   Millis ahead_;
   std::map<SiteId, bool> leads_;
+  std::map<SiteId, LocalState> local_states_;
   std::map<ExamId, std::vector<Epoch>> epochs_;
 };
 

@@ -174,9 +174,13 @@ void Stage::acknowledged(const std::string& who, SiteId door, const Command& com
 
 void Stage::hand_in(SiteId door, const std::string& who, Command command) {
   const auto kept = std::make_shared<Command>(command);
-  const bool there = centre(door).propose(
-      std::move(command),
-      [this, who, door, kept](const Answer& answer) { acknowledged(who, door, *kept, answer); });
+  const auto done = [this, who, door, kept](const Answer& answer) {
+    acknowledged(who, door, *kept, answer);
+  };
+  sim::Centre& entry = centre(door);
+  const bool is_alone = entry.rooms() && entry.rooms()->status().state == LocalState::open;
+  const bool there = is_alone ? entry.propose_locally(std::move(command), done)
+                              : entry.propose(std::move(command), done);
   if (!there) trace_.say("nobody answers " + who + " at the door of " + name_of(directory_, door));
 }
 
@@ -204,6 +208,25 @@ Screen* Stage::older_screen_of(PersonId person) {
     if ((*at)->person() == person && at->get() != newest) return at->get();
   }
   return nullptr;
+}
+
+void Stage::allow_local_room(SiteId site) {
+  centre(site).crash(-1);
+  options_.local_room = sim::LocalRoom::as_released;
+  centre(site).start();
+}
+
+sim::Caller& Stage::log_in_locally(PersonId person, SiteId site) {
+  sim::Caller& caller = *local_callers_.emplace_back(std::make_unique<sim::Caller>(
+      world_, network_, local_records_, "local " + name_of(directory_, person), site,
+      std::vector{site}, key_of(person), fork(), 0));
+  client::SessionWish wish;
+  wish.role = Role::reader;
+  wish.site = site;
+  wish.desk = Desk::reader;
+  caller.use_local_room(centre(site).rooms()->status().room);
+  caller.open(std::move(wish), {});
+  return caller;
 }
 
 void Stage::cut(SiteId a, SiteId b) {

@@ -44,6 +44,9 @@ class Stage {
   /// never logged in.
   Screen* screen_of(PersonId person);
   Screen* older_screen_of(PersonId person);
+  void allow_local_room(SiteId site);
+  /// A reader's session in the centre's local room.
+  sim::Caller& log_in_locally(PersonId person, SiteId site);
   void cut(SiteId a, SiteId b);
   void heal();
   sim::Centre& centre(SiteId site) { return *centres_[site.value]; }
@@ -88,6 +91,8 @@ class Stage {
   sim::Network network_;
   std::vector<std::unique_ptr<sim::Centre>> centres_;  ///< by number; 0 is nobody
   std::vector<std::unique_ptr<Screen>> screens_;
+  sim::Records local_records_{findings_};  ///< a local room has log indexes of its own
+  std::vector<std::unique_ptr<sim::Caller>> local_callers_;
   std::vector<std::pair<SiteId, SiteId>> cuts_;
   std::map<std::string, Listener> listeners_;
   std::map<std::string, Command> messages_;
