@@ -16,13 +16,15 @@ struct People {
 };
 
 People people_named(const Directory& directory, const std::string& typed) {
-  People people;
+  People people, namesakes{{}, true};
   for (const Person& p : directory.people) {
     const std::string name = slug(p.name), wanted = slug(typed);
-    if (std::to_string(p.id.value) == typed || name == wanted) return {{&p}, true};
+    if (std::to_string(p.id.value) == typed || (!typed.empty() && p.rpps == typed))
+      return {{&p}, true};
+    if (name == wanted) namesakes.found.push_back(&p);
     if (name.find(wanted) != std::string::npos) people.found.push_back(&p);
   }
-  return people;
+  return namesakes.found.empty() ? people : namesakes;
 }
 
 }  // namespace

@@ -3,12 +3,20 @@
 import {useState} from 'react';
 
 import {keySettings, knownKeys} from '../common/keys';
-import {language, setLanguage, tr} from '../common/labels';
+import {addTexts, language, setLanguage, tr} from '../common/labels';
 import {call} from '../common/link';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {logOut} from './session';
 
-export function Menu({onClose, onAccount}: {onClose: () => void; onAccount: (() => void) | null}) {
+addTexts({menu_my_shifts: ['Mes gardes (agenda .ics)', 'My shifts (.ics calendar)']});
+
+interface MenuProps {
+  isReader: boolean;
+  onClose: () => void;
+  onAccount: (() => void) | null;
+}
+
+export function Menu({isReader, onClose, onAccount}: MenuProps) {
   const [all] = useState(() => knownKeys().slice());
   const [isSingle, setIsSingle] = useState(keySettings.areSingle());
   const change = () => {
@@ -28,6 +36,15 @@ export function Menu({onClose, onAccount}: {onClose: () => void; onAccount: (() 
   const actions = [
     <Button key="lock" label={tr('lock')} onClick={lock} />,
     onAccount && <Button key="account" label={tr('account')} onClick={onAccount} />,
+    isReader && (
+      <a
+        key="shifts"
+        className="button"
+        href={`/api/v1/exports/my-shifts.ics?language=${language()}`}
+        download>
+        {tr('menu_my_shifts')}
+      </a>
+    ),
     <Button key="language" label={tr('language')} onClick={otherLanguage} />,
     <Button key="leave" label={tr('log_out')} onClick={() => run(logOut)} />,
   ];

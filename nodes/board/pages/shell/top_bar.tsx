@@ -127,7 +127,13 @@ export function TopBar({me, link, roles, home, current, onAccountChanged}: TopBa
       </header>
       {link && <ServiceBanner link={link} site={me.site} />}
       <FallbackBanner me={me} onOpen={onAccount} />
-      {dialog === 'menu' && <Menu onClose={onClose} onAccount={me.has_account ? onAccount : null} />}
+      {dialog === 'menu' && (
+        <Menu
+          isReader={me.roles.includes('reader')}
+          onClose={onClose}
+          onAccount={me.has_account ? onAccount : null}
+        />
+      )}
       {dialog === 'account' && <AccountDialog me={me} onChanged={onAccountChanged} onClose={onClose} />}
     </>
   );
