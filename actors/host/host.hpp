@@ -32,6 +32,7 @@
 #include "actors/host/clients/store_and_forward.hpp"
 #include "actors/host/clients/subscriptions.hpp"
 #include "actors/host/clients/uploads.hpp"
+#include "actors/host/clients/workload_queries.hpp"
 #include "actors/host/cluster/canary.hpp"
 #include "actors/host/cluster/leadership.hpp"
 #include "actors/host/cluster/leadership_transfer.hpp"
@@ -226,6 +227,7 @@ class Host {
   ArchiveQueries archive_queries_{shell_, background_};
   ExamLists exam_lists_{shell_, background_};
   StatisticsQueries statistics_queries_{shell_, background_};
+  WorkloadQueries workload_queries_{shell_, background_};
   PatientQueries patient_queries_{shell_, archives_, background_};
   ResearchQueries research_queries_{shell_, archives_, background_};
   Erasure erasure_{shell_, archives_};

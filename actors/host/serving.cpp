@@ -162,6 +162,8 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
       return patient_queries_.ask(now, {in.connection, in.key, query});
     case QueryKind::research:
       return research_queries_.answer(now, {in.connection, in.key, query});
+    case QueryKind::workload:
+      return workload_queries_.answer(now, {in.connection, in.key, query});
     case QueryKind::statistics:
       return statistics_queries_.answer(now, {in.connection, in.key, query});
     default:
