@@ -134,6 +134,7 @@ TEST(Rooms, AReportIsFinalOnlyIfNoOtherCentreCanHaveTheOrder) {
   EXPECT_FALSE(c.goes_final(one("KNOWN")));
   Submit two_doors = one("TWO");
   two_doors.requests[0].establishment = room::test::pellegrin;
+  two_doors.requests[0].key.legal_entity = LegalEntityId{room::test::pellegrin.value};
   EXPECT_FALSE(c.goes_final(two_doors));
 
   const std::uint64_t id = c.status().room;
