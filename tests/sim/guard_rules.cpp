@@ -40,7 +40,8 @@ void GuardRules::take(const Event& event, const Directory& directory) {
     counts_.phone_tasks += event.text == name_of(TaskKind::phone_hospital);
     counts_.late_report_tasks += event.text == name_of(TaskKind::settle_late);
   }
-  if (is_duty_heads(event.kind) && event.by != board_.duty().head) {
+  const bool is_by_import = event.kind == EventKind::read_taken_over && !event.by;
+  if (is_duty_heads(event.kind) && !is_by_import && event.by != board_.duty().head) {
     findings_.add("R3",
                   "person " + std::to_string(event.by.value) + " did " +
                       std::string(name_of(event.kind)) + ", and the duty is that of " +
