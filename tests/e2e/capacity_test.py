@@ -38,7 +38,7 @@ def give_history(nodes, days, exams_per_day, roster_days):
 
 def serve(nodes, *people):
     """Starts the board. Returns each person's login link."""
-    files = [nodes.path(nodes.person(person)) for person in people]
+    files = [nodes.person(person) for person in people]
     nodes.run("board", [nodes.program("vigie-board"), nodes.path("lyon", "board.toml"),
                         *(("--pages", os.environ["VIGIE_PAGES"]) if "VIGIE_PAGES" in os.environ else ()),
                         *(word for file in files for word in ("--enter", file))])
@@ -99,7 +99,7 @@ class Capacity(demo.Case):
         for path, key in (("capacity", "study"), ("capacity/forecast", "next_hour")):
             reply = api.ask(path)
             self.assertIn(key, reply)
-            description.check_reply("GET", "/api/v1/" + path, 200, "application/json", reply)
+            description.check_reply("GET", path, 200, "application/json", reply)
             with self.assertRaises(Refused) as refused:  # although the board has the result
                 Board(address).enter(reader).ask(path)
             self.assertEqual(refused.exception.status, 403)

@@ -1,5 +1,6 @@
 // The roster, and the dialogs that add, replace, move or remove a shift.
 
+import {href} from '../common/address';
 import type {ReaderRow, ShiftRow} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
 import {moment} from '../common/time';
@@ -17,6 +18,7 @@ addTexts({
     'Aucune garde prévue : tout lecteur connecté reçoit des examens.',
     'No shifts are planned: every connected reader gets exams.',
   ],
+  duty_roster_import: ['Importer', 'Import'],
   duty_shift_add: ['Ajouter un renfort', 'Add a reader'],
   duty_shift_replace: ['Remplacer', 'Replace'],
   duty_shift_hours: ['Changer les heures', 'Change the hours'],
@@ -135,7 +137,14 @@ function openChoice(view: DutyView, shift: ShiftRow) {
 export function RosterPanel({view}: ViewProps) {
   const {current, later} = splitShifts(view.roster.shifts);
   const mayAdd = view.heads || view.role === 'site_lead';
-  const add = <Button label={tr('duty_shift_add')} icon="plus" isSmall onClick={() => openNewShift(view)} />;
+  const add = (
+    <>
+      <a className="button quiet small" href={href('admin', 'tables')}>
+        {tr('duty_roster_import')}
+      </a>
+      <Button label={tr('duty_shift_add')} icon="plus" isSmall onClick={() => openNewShift(view)} />
+    </>
+  );
   return (
     <Panel title={tr('duty_roster')} region="roster" actions={mayAdd && add}>
       {current.length === 0 && <p className="duty-summary soft">{tr('duty_roster_none')}</p>}
