@@ -219,7 +219,8 @@ TEST(Capacity, TheForecastStartsFromThePresentQueue) {
   capacity::Model model = model_of(history);
   model.scale_volume(0);
   capacity::Present present{history.now, 23, {}, {}};
-  present.waiting.assign(20, {history.now - 5_min, hospital_of(0)});
+  present.waiting.assign(20,
+                         {history.now - 5_min, hospital_of(0), Modality::ct, Urgency::p2, 0_ms});
   present.readers = {{site_of(0), {}, Set<Modality>::of(Modality::ct), {}, {}, 5_min}};
   const auto forecast = forecast_of(rig::federation(), model, present, least_effort);
   ASSERT_TRUE(forecast && forecast->outcomes);
