@@ -93,7 +93,9 @@ class Tables(demo.Case):
         self.nodes.vigie("directory", "import", HOSPITALS, "--yes", code=77,
                          config=self.nodes.person(DUTY_HEAD))
         self.assertEqual(self.live(), before)
-        self.assertTrue(self.nodes.ask("directory", "import", PEOPLE, HOSPITALS, "--yes")["applied"])
+        self.assertTrue(self.nodes.ask("directory", "import", HOSPITALS, "--yes")["applied"])
+        board, people = self.at(ADMINISTRATOR), upload("directory", Path(PEOPLE).read_text("utf-8"))
+        board.ask("imports/apply", {**people, "version": board.ask("imports/preview", people)["version"]})
         self.assertEqual(len(self.live()["person"]), len(before["person"]) + 7)
 
     def test_3_a_swap_survives_a_preview_and_a_second_import(self):
@@ -101,8 +103,7 @@ class Tables(demo.Case):
         longer = Path(ROSTER).read_text("utf-8") + "29/03/2027;18h;8h;lecteur neuro Lyon;;\n"
         administrator, head = self.at(ADMINISTRATOR), self.at(DUTY_HEAD)
         preview = administrator.ask("imports/preview", upload("roster", longer))
-        head.ask("me")  # as a page does; it refreshes the board's names
-        self.assertIn(NAMESAKE, [person["name"] for person in head.ask("directory?of=screens")["people"]])
+        demo.wait_until("the new names", lambda: NAMESAKE in str(head.ask("directory?of=screens")), TIMEOUT)
         head.do("set_shift", "duty_head", reason="malade", before={"person": NAMESAKE, **ITS_NIGHT},
                 after={"person": "lecteur thorax Lyon", **ITS_NIGHT})
         stale = upload("roster", longer, version=preview["version"])
