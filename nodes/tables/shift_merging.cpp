@@ -84,8 +84,8 @@ class ShiftMerger {
       const bool is_at_home = reader && row.text(Column::centre).empty();
       const SiteId centre = is_at_home ? reader->site : centres.find<SiteId>(row, Column::centre);
       if (is_at_home && !centre) row.refuse(Column::centre, "no centre", "le centre manque");
-      for (const Shift& shift :
-           shifts_in(row, {reader ? reader->id : PersonId{}, centre}, clocks_)) {
+      const Shift who_and_where{reader ? reader->id : PersonId{}, centre, {}, {}};
+      for (const Shift& shift : shifts_in(row, who_and_where, clocks_)) {
         const auto known = published.find(shift);
         if (reader) list(row, known == published.end() ? shift : known->second);
       }

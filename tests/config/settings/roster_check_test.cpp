@@ -5,7 +5,6 @@
 #include "config/settings/directory_check.hpp"
 #include "config/settings/directory_file.hpp"
 #include "config/settings/values.hpp"
-#include "messages/calendar/civil.hpp"
 #include "tests/config/settings/folder.hpp"
 
 namespace vigie::settings {
@@ -36,8 +35,8 @@ DirectoryCheck check_one_shift(const std::string& from, const std::string& until
   const auto file = folder.write("directory.toml", namesakes + "[[shift]]\nperson = \"" + person +
                                                        "\"\nsite = \"lyon\"\nfrom = " + from +
                                                        "\nuntil = " + until + '\n');
-  return *check_directory(file, {}, [](const std::string&, UtcTime at) {
-    return std::optional(calendar::legal_time_ahead(at));
+  return *check_directory(file, {}, [](const std::string&, UtcTime) {
+    return std::optional(2_h);  // as in April
   });
 }
 
