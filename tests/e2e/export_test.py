@@ -166,7 +166,7 @@ class Export(guard.Guard):
         self.assertEqual((last["to"], last["warnings"]), (str(today - datetime.timedelta(today.day)), []))
         report(*month, "--to", self.nodes.path("month.csv"))
         self.assertIn(f'"Demandes";{requests}\n', Path(self.nodes.path("month.csv")).read_text("utf-8"))
-        report(*month, "--to", self.nodes.path("month.xlsx"), "--english")
+        report(*month, "--to", self.nodes.path("month.xlsx"), "--language", "en")
         sheet = openpyxl.load_workbook(self.nodes.path("month.xlsx")).active
         self.assertIn(("Requests", requests), [row[:2] for row in sheet.values])
         for person in (OTHER_REQUESTER, SUPPORT):

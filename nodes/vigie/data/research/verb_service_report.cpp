@@ -11,15 +11,14 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/research/verbs.hpp"
+#include "nodes/vigie/data/tables/verb_tables.hpp"
 
 namespace vigie::cli {
 namespace {
 
 struct ServiceReportFlags {
   std::string hospital, month, file;
-  bool is_english = false;
-
-  Language language() const { return is_english ? Language::english : Language::french; }
+  Language language = Language::french;
 };
 
 std::string report_cell_text(const sheets::Value& cell, Language language) {
@@ -56,7 +55,7 @@ Result<void> write_service_report(const service_report::Report& report,
   if (!format) return bad_value("--to: the file's name must end with .csv or .xlsx");
   const sheets::Table table = service_report::as_one_table(report);
   const auto style =
-      flags.language() == Language::french ? sheets::CsvStyle::french : sheets::CsvStyle::english;
+      flags.language == Language::french ? sheets::CsvStyle::french : sheets::CsvStyle::english;
   const Result<std::string> bytes = *format == sheets::Format::xlsx
                                         ? sheets::write_xlsx({table})
                                         : Result<std::string>(sheets::write_csv(table, style));
@@ -75,7 +74,7 @@ int run_service_report(const Globals& globals, const ServiceReportFlags& flags) 
   if (!month) return complain(month.error());
   auto statistics = ask(globals, *live->client, QueryKind::statistics, month->query);
   if (!statistics) return complain(statistics.error());
-  const auto report = service_report::report_of(*month, *statistics, flags.language());
+  const auto report = service_report::report_of(*month, *statistics, flags.language);
   if (!report) return complain(report.error());
   if (!flags.file.empty()) {
     if (const auto written = write_service_report(*report, flags); !written)
@@ -88,7 +87,7 @@ int run_service_report(const Globals& globals, const ServiceReportFlags& flags) 
                             {"warnings", report->warnings}});
     std::cout << statistics->dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
   } else if (flags.file.empty()) {
-    print_service_report(*report, flags.language());
+    print_service_report(*report, flags.language);
   } else {
     std::cout << on_one_line(flags.file + ": " + report->title) << '\n';
     for (const std::string& warning : report->warnings) std::cout << warning << '\n';
@@ -109,7 +108,7 @@ void add_service_report(CLI::App& app, Globals& globals, int& code) {
   verb->add_option("--month", flags->month,
                    "such as 2027-01 (default: the last month that has ended)");
   verb->add_option("--to", flags->file, "a .csv or .xlsx file to create (exit 73 if it exists)");
-  verb->add_flag("--english", flags->is_english, "write English instead of French");
+  add_language_option(*verb, flags->language, "language of the report");
   verb->callback([&globals, &code, flags] { code = run_service_report(globals, *flags); });
 }
 
