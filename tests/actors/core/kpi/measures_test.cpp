@@ -506,8 +506,9 @@ TEST(Measures, AnImportedExamCountsOnceWithItsOriginalTimes) {
     local.acknowledge(exams.back());
   }
   exams.push_back(local.submit("waiting"));
-  m.night.at = local.at = local.at + 1_h;
   const auto import_all = [&] {
+    local.wait(1_min);  // an exam stays while its report is being delivered
+    m.night.at = local.at;
     ASSERT_EQ(local.node(marseille, MoveExams{exams}).code, Errc::ok);
     ImportExams command;
     for (const ExamId id : exams)

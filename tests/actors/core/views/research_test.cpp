@@ -54,6 +54,7 @@ class Research : public ::testing::Test {
       night.node(marseille, DeliveryResult{event.exam, {0}, 0, DeliveryOutcome::acked, "AA"});
     }
     night.wait(2_min);
+    night.tick();  // one entry closes a limited number
     EXPECT_EQ(night.room.state().exams().size(), 0U);
   }
   void audit(Command command) {
