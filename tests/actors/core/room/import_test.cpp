@@ -81,11 +81,13 @@ TEST_F(Import, AKnownWaitingExamGainsWhatItsHospitalSaid) {
   here.node(marseille, Amend{with_side(here.request("A1"), Side::left), "M"});
   here.complete(first);
   here.node(marseille, Cancel{{second, {}}, "no longer"});
+  here.node(marseille, DeliveryResult{second, {}, 0, DeliveryOutcome::acked, "AA"});
   EXPECT_EQ(hand_over(first), changed);
   EXPECT_EQ(shared.state(changed), ExamState::ready);
   EXPECT_EQ(shared.exam(changed).request.side, Side::left);
   EXPECT_FALSE(has_conflict(changed));
   EXPECT_EQ(shared.state(hand_over(second)), ExamState::cancelled);
+  EXPECT_TRUE(is_delivered(shared.exam(cancelled))) << "the hospital has its notice";
 }
 
 TEST_F(Import, ChangesOnBothSidesAreLeftToTheDutyHead) {
