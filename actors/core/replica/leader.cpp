@@ -158,9 +158,10 @@ void Replica::send_commit(Progress& peer) {
       counts_with_us(peer) ? std::min(peer.synced_sent, peer.match) : LogIndex{};
   if (counted >= term_start_) peer.commit_sent = std::max(peer.commit_sent, counted);
   if (peer.state != PeerState::replicate) return;
+  const bool finds_it_itself = quorum() == 2 && peer.member.voter;
   if (peer.inflight.empty()) {
     if (peer.commit_sent < std::min(peer.match, commit_)) send_heartbeat(peer);
-  } else if (!counts_with_us(peer) && peer.commit_sent < std::min(previous(peer.next), commit_)) {
+  } else if (!finds_it_itself && peer.commit_sent < std::min(previous(peer.next), commit_)) {
     send_entries(peer, true);
   }
 }

@@ -158,6 +158,11 @@ void OrderRun::on_batch_answer(const Answer& answer) {
   }
   // After a refusal only the last answer counts: the commands before it were undone.
   if (answer.code != Errc::ok) step_ = answer.steps.size() - 1;
+  // The lookups held, so this conflict is with an earlier command, which the next plan must see.
+  if (step_ > 0 && is_conflict(plan_.steps[step_], answer.code)) {
+    entries_ = Entries::one_per_command;
+    return look_up();
+  }
   while (step_ < answer.steps.size()) {
     if (!take_answer(answer.steps[step_])) return;
   }

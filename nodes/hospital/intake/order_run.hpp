@@ -11,9 +11,9 @@
 // or relies on an exam being absent, is a Batch: the room repeats the lookups and applies all or
 // none.
 //
-// Below level 9, and when a batch is too large or outdated three times, the commands are proposed
-// one by one, new requests first. If a later one is refused, the answer is AE and the earlier ones
-// stay: sending the message again repeats nothing.
+// Below level 9, and when a batch is too large, outdated three times or in conflict with itself,
+// the commands are proposed one by one, new requests first. If a later one is refused, the answer
+// is AE and the earlier ones stay: sending the message again repeats nothing.
 #pragma once
 
 #include <cstddef>
