@@ -30,7 +30,8 @@ FORM = {"id": "alone", "modality": "CT", "region": "head", "urgency": "p1", "pho
 
 class WorkingAlone(demo.Case):
     def setUp(self):
-        self.nodes = nodes = AloneCentre(tempfile.mkdtemp(prefix="vigie-e2e-"), demo.BIN, ("lyon", SITE))
+        sites = ("lyon", "bordeaux", SITE)
+        self.nodes = nodes = AloneCentre(tempfile.mkdtemp(prefix="vigie-e2e-"), demo.BIN, sites)
         self.addCleanup(shutil.rmtree, nodes.folder)
         self.addCleanup(nodes.end)
         nodes.found(seconds=2)
@@ -45,7 +46,8 @@ class WorkingAlone(demo.Case):
         self.tabs = {}
 
     def login_links(self):
-        return dict(zip((READER, HOSPITAL), re.findall(r"(?m)^enter (\S+) ", self.nodes.log("board"))))
+        log = pathlib.Path(self.nodes.log_file("board")).read_text("utf-8")
+        return dict(zip((READER, HOSPITAL), re.findall(r"(?m)^enter (\S+) ", log)))
 
     def at(self, person):
         """Each person has a tab under a host name of their own, and so a login of their own."""

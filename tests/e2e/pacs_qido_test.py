@@ -153,7 +153,7 @@ class Gateway(demo.Case):
 
 class WorkingAlone(demo.Case):
     def test_local_exams_get_their_images_during_the_cut_and_shared_ones_after_it(self):
-        service, pacs = Service("lyon", "marseille"), MockQido(None)
+        service, pacs = Service("lyon", "bordeaux", "marseille"), MockQido(None)
         self.addCleanup(service.end)
         self.addCleanup(pacs.end)
         shorten_timers(service, "lyon", 1)
@@ -164,7 +164,7 @@ class WorkingAlone(demo.Case):
         service.wait_for(shared, "a protocol", lambda one: one["protocol"])
         wait("the gateway's worklist", lambda: gateway.metric("vigie_pacs_open_exams") == 1)
 
-        demo.kill(service.running.pop("marseille"))
+        demo.kill(service.running.pop("bordeaux"), service.running.pop("marseille"))
         wait_for_state(service, "lyon", "awaiting")
         service.vigie("local", "confirm", "--person", "401")
         wait_for_state(service, "lyon", "open")
