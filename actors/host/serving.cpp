@@ -159,6 +159,11 @@ void Host::handle(Now now, ClientInput& in, Query& query) {
     case QueryKind::audit:
       return auditing_.answer(in.connection, in.key, query);
     case QueryKind::patient:
+      if (local_room().exams > 0 || local_room().stored_messages > 0) {
+        return background_.refuse({in.connection, in.key, query}, Errc::wrong_state,
+                                  R"({"error":"this centre has not handed over its local room, )"
+                                  R"(so the list could be incomplete: ask after its return"})");
+      }
       return patient_queries_.ask(now, {in.connection, in.key, query});
     case QueryKind::research:
       return research_queries_.answer(now, {in.connection, in.key, query});

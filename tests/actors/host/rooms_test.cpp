@@ -18,6 +18,9 @@ Options working_alone(WorksAlone how) {
   options.local_timing = LocalTiming{20_s, 10_s};
   options.change_founding = [how](Directory& directory) {
     for (vigie::Site& site : directory.sites) site.works_alone = how;
+    for (Person& person : directory.people) {
+      if (person.id == p_admin) person.roles.add(Role::auditor);
+    }
     for (Establishment& hospital : directory.establishments) {
       hospital.doors = {marseille};
       if (hospital.id == room::test::pellegrin) hospital.doors.push_back(bordeaux);
@@ -234,6 +237,16 @@ TEST(Rooms, StoredMessagesGoFirstAndASecondCutReopensTheSameRoom) {
   c.work_alone();
   EXPECT_GT(c.status().room, id);
   EXPECT_GT(c.take(one("C")).exam, exam);
+}
+
+TEST(Rooms, APatientsExamsAreNotListedWhileSomeMayBeLocal) {
+  Island c;
+  c.work_alone();
+  c.take(one("A"));
+  c.say(marseille, 5, p_admin, Query{1, QueryKind::patient, "{}", {}, false});
+  c.run(10_ms);
+  ASSERT_EQ(c.heard<QueryReply>(5).size(), 1u);
+  EXPECT_EQ(c.heard<QueryReply>(5).front().second.code, Errc::wrong_state);
 }
 
 TEST(Rooms, AJournalThatCannotBeOpenedIsShownAndTriedAgain) {

@@ -170,7 +170,7 @@ TEST_F(SiteFile, AnUnknownKeyIsRefusedWithItsLineAndWhatIsAllowed) {
       "mode, peer, peer_listen, priority, profile, role, site, timing");
   EXPECT_EQ(said_of("[timing]\nbeat = 1\n"),
             "site.toml:8: timing.beat: got an unknown key; allowed: election_max, election_min, "
-            "heartbeat, site_unreachable_after");
+            "heartbeat, return_after, site_unreachable_after, work_alone_after");
 }
 
 TEST_F(SiteFile, TheGuardFileIsBesideTheDataFolderAndNeverInIt) {
