@@ -1,7 +1,7 @@
 // The last look at a text before it is signed: the patient and the side, the text exactly as the
 // hospital will decode it, and whatever the board found suspect in it.
 
-import {useEffect, useMemo, useState} from 'react';
+import {useEffect, useMemo, useRef, useState} from 'react';
 
 import type {ReadBack as Decoded} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
@@ -178,7 +178,7 @@ export interface ReadBackProps {
 }
 
 export function ReadBack(props: ReadBackProps) {
-  const {link, kind, text} = props;
+  const {link, text} = props;
   const [details, again] = useExam(link, props.exam.exam);
   const exam = details || props.exam;
   const {decoded, error} = useDecoded(exam, text);
@@ -187,6 +187,10 @@ export function ReadBack(props: ReadBackProps) {
   const [confirmed, setConfirmed] = useState<string[]>([]);
   useEffect(() => setConfirmed([]), [exam.side, exam.procedure, exam.modality]);
   const [state, run] = useAction();
+  // Signing can end the assignment before the answer comes, which does not make the text late.
+  const sentKind = useRef(props.kind);
+  if (!state.isBusy) sentKind.current = props.kind;
+  const kind = sentKind.current;
 
   const isChanged = (exam.flags || []).includes('unacked_change');
   const warnings: string[] = [

@@ -7,14 +7,16 @@ import {useEffect, useRef, useState} from 'react';
 import {href} from '../common/address';
 import {useAlarm} from '../common/alarms';
 import type {LocalMode, LocalRoom} from '../common/api_types';
-import {placeName, tr} from '../common/labels';
+import {placeName, tr, trCount} from '../common/labels';
 import {call, type Link} from '../common/link';
 import {useLinkState, usePolling, useReply} from '../common/queries';
 import {chime} from '../common/sound';
 import {age, moment} from '../common/time';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {notify} from '../design/notices';
+import {isFinished, useExamList} from '../exam/lists';
 import './labels';
+import {useWaitingRequests} from './waiting_requests';
 
 interface BannerProps {
   link: Link;
@@ -60,6 +62,30 @@ export function ConfirmationBanner({link, local}: BannerProps) {
   );
 }
 
+function ReaderLinks() {
+  const waiting = useWaitingRequests();
+  return (
+    <>
+      <a href={href('regulate')} className={waiting > 0 ? 'pressing' : undefined} aria-live="polite">
+        {waiting > 0 ? trCount('local_to_regulate', waiting) : tr('local_regulate')}
+      </a>
+      <a href={href('steer')}>{tr('local_steer')}</a>
+    </>
+  );
+}
+
+/** The local room does not list the P0 exams that had no reader at the cut, so this link counts them. */
+function SharedRoomLink({link, local, isAtHospital}: BannerProps & {isAtHospital: boolean}) {
+  const {rows} = useExamList(link, isAtHospital ? '' : 'p0', () => false, 'shared');
+  const unread = rows.filter((row) => !isFinished(row) && !['READING', 'PRELIMINARY'].includes(row.state));
+  return (
+    <a href={href('shared')}>
+      {tr('local_shared_link', moment(local.shared_as_of))}
+      {unread.length > 0 && ` · ${tr('local_shared_vital', unread.length)}`}
+    </a>
+  );
+}
+
 export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHospital: boolean}) {
   const site = placeName(local.site).toUpperCase();
   const isOpen = local.state === 'open';
@@ -83,9 +109,8 @@ export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHosp
       </span>
       {local.is_active && link.hasEvents && (
         <nav aria-label={tr('local_indicator')}>
-          {link.role === 'reader' && <a href={href('regulate')}>{tr('local_regulate')}</a>}
-          {link.role === 'reader' && <a href={href('steer')}>{tr('local_steer')}</a>}
-          <a href={href('shared')}>{tr('local_shared_link', moment(local.shared_as_of))}</a>
+          {link.role === 'reader' && <ReaderLinks />}
+          <SharedRoomLink link={link} local={local} isAtHospital={isAtHospital} />
         </nav>
       )}
     </div>

@@ -2,16 +2,15 @@
 // the reader's own screen keeps running with its exam and its text.
 
 import {href} from '../common/address';
-import {tr, trCount} from '../common/labels';
-import type {Link} from '../common/link';
+import {tr} from '../common/labels';
 import {useLink, useLinkState} from '../common/queries';
 import {VisibilityContext} from '../common/visibility';
 import {Duty} from '../duty/duty';
-import {useExamList} from '../exam/lists';
 import {Regulator} from '../regulator/regulator';
 import type {ScreenProps, SectionProps} from '../shell/sections';
 import {worksAlone} from './mode';
 import {NotAlone} from './shared_room';
+import {useRequestCounting} from './waiting_requests';
 
 function BorrowedNote() {
   return (
@@ -21,33 +20,21 @@ function BorrowedNote() {
   );
 }
 
-function WaitingRequests({link}: {link: Link}) {
-  const {rows} = useExamList(link, 'REQUESTED');
-  if (rows.length === 0) return null;
+function RegulationScreen({me, link, isShown}: ScreenProps & {isShown: boolean}) {
+  useRequestCounting(link);
   return (
-    <p className="callout local-requests" role="alert" data-region="local-requests">
-      <b>{trCount('local_to_regulate', rows.length)}</b>
-      <a className="button main small" href={href('regulate')}>
-        {tr('local_regulate')}
-      </a>
-    </p>
+    <div hidden={!isShown} data-region="local-regulation">
+      <BorrowedNote />
+      <VisibilityContext.Provider value={isShown}>
+        <Regulator me={me} link={link} />
+      </VisibilityContext.Provider>
+    </div>
   );
 }
 
 function RunningRegulation({me, isShown}: Pick<ScreenProps, 'me'> & {isShown: boolean}) {
   const link = useLink('regulator');
-  if (!link) return null;
-  return (
-    <>
-      {!isShown && <WaitingRequests link={link} />}
-      <div hidden={!isShown} data-region="local-regulation">
-        <BorrowedNote />
-        <VisibilityContext.Provider value={isShown}>
-          <Regulator me={me} link={link} />
-        </VisibilityContext.Provider>
-      </div>
-    </>
-  );
+  return link && <RegulationScreen me={me} link={link} isShown={isShown} />;
 }
 
 /** It runs for as long as the centre works alone, so that a request rings on any page. */

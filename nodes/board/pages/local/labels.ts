@@ -8,8 +8,8 @@ addTexts({
   // The banner.
   local_indicator: ['en autonomie', 'working alone'],
   local_open: [
-    '{0} FONCTIONNE EN AUTONOMIE depuis {1} ({2}).',
-    '{0} HAS BEEN WORKING ALONE since {1} ({2}).',
+    '{0} FONCTIONNE EN AUTONOMIE depuis {1} (il y a {2}).',
+    '{0} HAS BEEN WORKING ALONE since {1} ({2} ago).',
   ],
   local_open_staff: [
     'Cet écran montre la salle d’attente locale.',
@@ -33,6 +33,11 @@ addTexts({
   ],
   local_ended: ['{0} a rejoint la fédération : fin de l’autonomie.', '{0} has rejoined the federation.'],
   local_shared_link: ['Salle commune à {0}', 'Shared room at {0}'],
+  local_shared_vital: ['{0} P0 sans lecteur', '{0} P0 without a reader'],
+  local_vital_none: [
+    'Aucun P0 sans lecteur dans la salle locale',
+    'No P0 without a reader in the local room',
+  ],
 
   // The confirmation.
   local_awaiting: [

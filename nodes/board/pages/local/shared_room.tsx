@@ -5,12 +5,12 @@ import {useState} from 'react';
 import {href} from '../common/address';
 import {placeName, tr} from '../common/labels';
 import {command, type Link} from '../common/link';
-import {useLinkState, useTicks} from '../common/queries';
+import {useLinkState, usePolling, useTicks} from '../common/queries';
 import {age, moment} from '../common/time';
 import type {Row} from '../common/types';
 import {Button} from '../design/controls';
 import {Empty, PageHeader, Panel} from '../design/layout';
-import {Notices, notify} from '../design/notices';
+import {notify} from '../design/notices';
 import {Table, type Column} from '../design/table';
 import {AskText} from '../drafts/ask_text';
 import {Urgency} from '../exam/context';
@@ -61,9 +61,10 @@ interface RowActions {
   take: ((row: Row) => void) | null;
   /** Local exams by the number of the shared exam that they copy. */
   copies: Map<string | undefined, string>;
+  user: string;
 }
 
-function TakeCell({row, take, copies}: RowActions & {row: Row}) {
+function TakeCell({row, take, copies, user}: RowActions & {row: Row}) {
   const copy = copies.get(row.exam);
   if (copy) {
     return (
@@ -72,7 +73,8 @@ function TakeCell({row, take, copies}: RowActions & {row: Row}) {
       </>
     );
   }
-  if (!take || row.parent || isFinished(row)) return null;
+  const isOwnReading = row.reader === user && ['READING', 'PRELIMINARY'].includes(row.state);
+  if (!take || row.parent || isFinished(row) || isOwnReading) return null;
   return <Button label={takeLabel(row)} isSmall onClick={() => take(row)} />;
 }
 
@@ -128,10 +130,15 @@ function SharedExams({me, link}: SectionProps) {
   const [taken, take] = useState<Row | null>(null);
   const shared = useExamList(link, me.establishment || 'open', () => majority, 'shared');
   const here = useExamList(link, me.establishment || 'open', undefined, 'local');
+  usePolling(here.reload); // a reader gets no event about other exams
   const copies = new Map(here.rows.map((row) => [row.shared_exam, row.exam]));
-  const actions = {show, take: takingRoles.includes(link.role) ? take : null, copies};
+  const actions = {show, take: takingRoles.includes(link.role) ? take : null, copies, user: me.name};
   const moved = here.rows.filter((row) => row.flags.includes('moved') && !isFinished(row));
   const rows = [...shared.rows].sort((a, b) => Number(isFinished(a)) - Number(isFinished(b)));
+  const closeTaken = () => {
+    take(null);
+    here.reload();
+  };
   const asOf = local?.shared_as_of ?? 0;
   return (
     <div className="local-shared" data-region="shared-room">
@@ -143,7 +150,6 @@ function SharedExams({me, link}: SectionProps) {
       <p className="callout">
         {majority ? tr('local_shared_live') : tr('local_shared_age', moment(asOf), age(link.now() - asOf))}
       </p>
-      <Notices count={1} />
       <CutNote lists={[shared]} />
       {moved.length > 0 && <ExamPanel title={tr('local_moved_exams')} rows={moved} actions={actions} />}
       {rows.length > 0 && <ExamPanel title={tr('local_shared_exams')} rows={rows} actions={actions} />}
@@ -151,7 +157,7 @@ function SharedExams({me, link}: SectionProps) {
         <Empty icon="inbox" title={tr(shared.isLoaded ? 'local_shared_none' : 'list_unavailable')} />
       )}
       {shown && <ExamDialog number={shown.exam} link={link} isReadOnly onClose={() => show(null)} />}
-      {taken && <ReadHereDialog link={link} row={taken} onClose={() => take(null)} />}
+      {taken && <ReadHereDialog link={link} row={taken} onClose={closeTaken} />}
     </div>
   );
 }

@@ -57,9 +57,13 @@ function useRole(roles: string[], section: string) {
   return role;
 }
 
-/** Shows the alarms of the role's screen while a section hides it. */
-function AlarmBanner({role}: {role: string}) {
-  const titles = useAlarmTitles();
+/**
+ * Shows the alarms of the role's screen while a section hides it.
+ * @param props section: a reader's local regulation shows its own alarms
+ */
+function AlarmBanner({role, section}: {role: string; section: string}) {
+  const shown = section === 'regulate' ? [tr('reg_waiting'), tr('flag_asked_stat')] : [];
+  const titles = useAlarmTitles().filter((title) => !shown.includes(title));
   if (titles.length === 0) return null;
   return (
     <div className="banner sticky hidden-alarms" role="alert" data-region="hidden-alarms">
@@ -108,7 +112,7 @@ export function Workspace({me, onAccountChanged}: {me: Me; onAccountChanged: () 
         current={isHome ? role : address.section}
         onAccountChanged={onAccountChanged}
       />
-      {!isHome && Screen && <AlarmBanner role={role} />}
+      {!isHome && Screen && <AlarmBanner role={role} section={address.section} />}
       <main ref={main} tabIndex={-1}>
         {!role && <Empty icon="user" title={noScreenText(me)} />}
         {link && role === 'reader' && (
