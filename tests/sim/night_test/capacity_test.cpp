@@ -34,7 +34,7 @@ Exam passed_on_exam(FedTime at) {
   exam.request.region = Region::head;
   exam.state = ExamState::closed;
   exam.received_at = exam.first_image_at = at;
-  exam.signed_at = at + 40_min;
+  exam.signed_at = at + 39_min;
   const auto add = [&](int minute, EventKind kind, std::uint32_t by) {
     exam.timeline.push_back({{}, at + 1_min * minute, {by}, {1}, static_cast<std::uint8_t>(kind)});
   };
@@ -42,8 +42,8 @@ Exam passed_on_exam(FedTime at) {
   add(5, EventKind::read_offered, 424'242);
   add(6, EventKind::read_accepted, 424'242);
   add(8, EventKind::read_released, 424'242);
-  add(30, EventKind::read_accepted, 434'343);
-  add(40, EventKind::report_validated, 434'343);
+  add(29, EventKind::read_accepted, 434'343);
+  add(39, EventKind::report_validated, 434'343);
   return exam;
 }
 
@@ -61,7 +61,7 @@ TEST(Workload, CountsTheTimeOfEveryReaderAndNamesNone) {
   EXPECT_EQ(history.exams[0].ready_at, monday + 2_min);
   EXPECT_EQ(history.exams[0].transfer, 2_min);
   EXPECT_EQ(history.exams[0].reading, 13_min);
-  EXPECT_EQ(history.exams[0].turnaround, 40_min);
+  EXPECT_EQ(history.exams[0].turnaround, 39_min);
   ASSERT_EQ(history.readers.size(), 1U);
   EXPECT_EQ(history.readers[0].count, 1U);
 }
@@ -103,7 +103,9 @@ TEST(Capacity, AnHourKeepsItsOwnRateOnlyIfItReallyDiffers) {
   capacity::History history = rig::markov_history(10, 12, 28);
   const capacity::Demand even = model_of(history).demand();
   EXPECT_NEAR(even.dispersion, 1, 0.2);
-  for (const double rate : even.rate) EXPECT_NEAR(rate, 10, 3.5);
+  double variance = 0;
+  for (const double rate : even.rate) variance += (rate - 10) * (rate - 10) / 168;
+  EXPECT_LT(variance, 1.8);  // the mean of four counts has 2.5
   constexpr std::size_t friday_evening = 4 * 24 + 21;
   for (int i = 0; i < 4 * 60; ++i) {
     history.exams.push_back(history.exams.front());
