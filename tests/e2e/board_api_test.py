@@ -519,7 +519,8 @@ class Api(demo.Case):
         browsers = [self.at(person) for person in (DUTY_HEAD, ADMINISTRATOR, READER)]
         for method, route in self.description.operations:
             for query in self.description.example_queries(method, route) if method == "GET" else ():
-                request = f"GET {route.replace('{name}', exam)}?{query}"
+                name = "roster.xlsx" if route == "exports/{name}" else exam
+                request = f"GET {route.replace('{name}', name)}?{query}"
                 if route != "events":
                     self.assertIn(200, (self.send(browser, request).status for browser in browsers), request)
 
