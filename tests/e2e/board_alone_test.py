@@ -21,8 +21,9 @@ from federation.board import Board  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 from federation.cut import wait_for_state  # noqa: E402
 
-SITE, TIMEOUT = "marseille", int(os.environ.get("VIGIE_TIMEOUT", 120))
-READER, CONSOLE_READER, HOSPITAL = 107, 108, 501
+SITE, TIMEOUT = "marseille", 120
+READER, CONSOLE_READER, REMOTE_READER, HOSPITAL, DUTY_HEAD = 107, 108, 101, 501, 401
+LINKED = (READER, HOSPITAL, DUTY_HEAD)
 DRAFT = "return document.querySelector('[data-purpose=report]')?.value ?? ''"
 FORM = {"id": "alone", "modality": "CT", "region": "head", "urgency": "p1", "phone": "04 92 00 11 22",
         "patient": {"name": "AUTONOME", "given": "Léa", "birth_date": "1959-04-03", "number": "77"}}
@@ -35,19 +36,19 @@ class WorkingAlone(demo.Case):
         self.addCleanup(shutil.rmtree, nodes.folder)
         self.addCleanup(nodes.end)
         nodes.found(seconds=2)
-        files = [glob.glob(nodes.path("people", f"{person}-*.toml"))[0] for person in (READER, HOSPITAL)]
+        files = [glob.glob(nodes.path("people", f"{person}-*.toml"))[0] for person in LINKED]
         pages = os.environ.get("VIGIE_PAGES")
         nodes.run("board", [nodes.program("vigie-board"), nodes.path(SITE, "board.toml"),
                             *(("--pages", pages) if pages else ()),
                             *(word for file in files for word in ("--enter", file))])
-        demo.wait_until("the board", lambda: len(self.login_links()) == 2, TIMEOUT)
+        demo.wait_until("the board", lambda: len(self.login_links()) == len(LINKED), TIMEOUT)
         self.page = Browser(1366, 768)
         self.addCleanup(self.page.end)
         self.tabs = {}
 
     def login_links(self):
         log = pathlib.Path(self.nodes.log_file("board")).read_text("utf-8")
-        return dict(zip((READER, HOSPITAL), re.findall(r"(?m)^enter (\S+) ", log)))
+        return dict(zip(LINKED, re.findall(r"(?m)^enter (\S+) ", log)))
 
     def at(self, person):
         """Each person has a tab under a host name of their own, and so a login of their own."""
@@ -96,6 +97,9 @@ class WorkingAlone(demo.Case):
         nodes.regulator.end(TIMEOUT)
 
         nodes.cut(SITE)
+        remote = nodes.desk("read", REMOTE_READER, "--accept-at-once")
+        remote.hears("reading", TIMEOUT, exam=waiting)
+        self.sign_and_pause(remote, "Pas d'occlusion.")
         self.sees("Passer en autonomie", "awaiting")
         self.press("Passer en autonomie")
         self.sees("salle d’attente locale, vide", "confirm")
@@ -139,7 +143,7 @@ class WorkingAlone(demo.Case):
         page.type("Motif", "AVC en attente")
         self.press("Lire ici")
         self.sees("Repris ici", "copied")
-        self.read_the_copy_at_a_console(waiting)
+        console = self.read_the_copy_at_a_console(waiting)
         self.press("Fédération")
         self.sees("En autonomie", "federation")
 
@@ -152,6 +156,12 @@ class WorkingAlone(demo.Case):
         self.sees("fin de l’autonomie", "ended")
         self.sees("liaison ok")
         self.sees(self.ready_stroke_after_return())
+
+        for desk in (console, remote):
+            desk.hears("read_twice", TIMEOUT, exam=waiting)
+        self.at(DUTY_HEAD)
+        self.sees("DEUX COMPTES RENDUS")
+        self.sees("par un lecteur en autonomie", "duty")
         self.assertEqual(page.complaints(), [])
 
     def read_the_copy_at_a_console(self, shared):
@@ -166,9 +176,14 @@ class WorkingAlone(demo.Case):
         console.hears("pin", TIMEOUT, exam=copy)
         console.type("accepter")
         console.hears("reading", TIMEOUT, exam=copy)
-        console.type("signer Occlusion de M1.")
+        self.sign_and_pause(console, "Occlusion de M1.")
         self.assertTrue(console.hears("sent_preliminary", TIMEOUT, exam=copy)["callback_phone"])
-        console.end(TIMEOUT)
+        return console
+
+    def sign_and_pause(self, console, text):
+        console.type("absent")
+        console.type("signer " + text)
+        console.hears("signed", TIMEOUT)
 
     def ready_stroke_after_return(self):
         """The reader is available in the shared room again, without having asked."""

@@ -594,10 +594,10 @@ client::SessionHandler Console::handler() {
   handler.attached = [this](client::Session& session, const Answer& answer) {
     const bool was_cut = !client_->works_alone() && service_.on_attached();
     const std::string exam = answer.exam ? place_.exam(answer.exam) : std::string();
+    const std::string& site =
+        client_->works_alone() ? client_->local_site() : client_->welcome().site_name;
     tell_attached(session, answer,
-                  (was_cut ? "la liaison est revenue, " : "") +
-                      std::string("session ouverte par ") + client_->welcome().site_name +
-                      (client_->works_alone() ? ", dans sa salle locale" : "") +
+                  (was_cut ? "la liaison est revenue, " : "") + ("session ouverte par " + site) +
                       (exam.empty() || is_kept(exam) ? "" : ", " + exam + " est devant vous"));
   };
   handler.kept = [this](client::Session&, const Command& command) {

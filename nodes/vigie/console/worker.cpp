@@ -31,7 +31,12 @@ Result<void> Worker::connect() {
   client_ = std::move(*made);
   client_->on_connection = [this](const client::ConnectionNews& news) { at_connection(news); };
   client_->on_news = [this](const CentreNews& news) { at_news(news); };
-  client_->on_local = [this](const LocalStatus& status) { at_local(status); };
+  client_->on_local =
+      [this, shown = std::pair(LocalState::closed, false)](const LocalStatus& status) mutable {
+        // The age of the shared copy also changes, and is no news.
+        const std::pair now(status.state, client_->works_alone());
+        if (std::exchange(shown, now) != now) at_local(status);
+      };
   const auto up = [&] { return client_->is_connected() || is_over(); };
   if (client_->poll_until(up, Millis{1000} * globals_.patience_s)) {
     tell_of_keys(*client_, place_);
