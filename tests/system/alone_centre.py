@@ -13,8 +13,6 @@ OVERSEAS, OVERSEAS_ROUND_TRIP = "reunion", 0.220
 REGULATOR = 201
 #: The first sends orders only to the centre that works alone; the second to every centre.
 OWN_HOSPITAL, OTHER_HOSPITAL = "ch-gap", "ch-avignon"
-#: The neuroradiologist comes first.
-READERS = {OVERSEAS: (741, 742, 743), "marseille": (107, 108, 109)}
 
 
 def stroke(number: str, control: str = "NW", status: str = "") -> list[str]:
@@ -53,7 +51,6 @@ class AloneCentre(Cuttable):
         super().__init__(folder, bin_dir, sites,
                          lambda *pair: OVERSEAS_ROUND_TRIP if OVERSEAS in pair else 0.020)
         self.centre, self.desks = self.sites[-1], []
-        self.readers = READERS[self.centre]
 
     def found(self, seconds: int) -> None:
         """Creates and starts it. @param seconds Of the two timers; 0: their default."""
@@ -62,6 +59,8 @@ class AloneCentre(Cuttable):
                     seconds=seconds, automatic=[OVERSEAS] * is_overseas, moved={REGULATOR: self.centre})
         self.edit("directory.toml", (rf'(?m)^(name = "{OWN_HOSPITAL}"\n(?:.+\n)*?doors = ).*',
                                      rf'\1["{self.centre}"]'))
+        self.readers = [person["id"] for person in self.toml("directory.toml")["person"]  # neuro comes first
+                        if "reader" in person["roles"] and person["site"] == self.centre]
         self.set_rules(relax_any="100 ms", relax_overflow="200 ms", offer_timeout="10 min",
                        offer_timeout_p0="10 min", claim_lease="1 h")
         self.edit(self.settings(self.centre), hl7_sender.READY_SETTINGS[1])
