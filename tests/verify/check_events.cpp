@@ -117,6 +117,7 @@ class Events {
   /// Every node derives the same events from the same entry.
   void same_everywhere(const EventLine& e) {
     if (e.kind == EventKind::delivery_owed) return;  // one a recipient, alike but for the door
+    if (e.kind == EventKind::read_twice) return;     // one for each reader
     const auto [known, fresh] =
         first_.emplace(std::tuple{e.index, e.kind, e.exam, e.exam ? SessionId{} : e.whose,
                                   e.exam ? SiteId{} : e.site},
