@@ -16,6 +16,7 @@ import {useDialogStack} from '../design/dialog_stack';
 import {Icon} from '../design/icons';
 import {Notices, notify} from '../design/notices';
 import {CutNote} from '../exam/lists';
+import {worksAlone} from '../local/mode';
 import {searchHref} from '../search/filters';
 import {PendingList} from '../shell/outage';
 import type {ScreenProps} from '../shell/sections';
@@ -86,7 +87,7 @@ export function Duty({me, link}: ScreenProps) {
           <OpenExamsPanel view={view} />
         </div>
         <div className="duty-staff">
-          <DutyHolder view={view} />
+          {!worksAlone(link.state) && <DutyHolder view={view} />}
           <ForecastPanel link={link} />
           <Centres view={view} />
           <RosterPanel view={view} />
@@ -114,7 +115,9 @@ function VitalBar({view, decisionCount}: ViewProps & {decisionCount: number}) {
   const {waiting, oldestMs, offered, others} = vitalsOf(view);
   const offeredText = offered > 0 && trCount('duty_vital_offered', offered);
   const isVital = waiting > 0;
-  const calmText = view.isLive ? offeredText || tr('duty_vital_none') : tr('duty_vital_unknown');
+  const calmText = view.isLive
+    ? offeredText || tr(worksAlone(view.link.state) ? 'local_vital_none' : 'duty_vital_none')
+    : tr('duty_vital_unknown');
   const isGood = view.isLive && !offeredText;
   return (
     <div
