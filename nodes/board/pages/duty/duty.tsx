@@ -88,7 +88,7 @@ export function Duty({me, link}: ScreenProps) {
         </div>
         <div className="duty-staff">
           {!worksAlone(link.state) && <DutyHolder view={view} />}
-          <ForecastPanel link={link} />
+          {!worksAlone(link.state) && <ForecastPanel link={link} />}
           <Centres view={view} />
           <RosterPanel view={view} />
         </div>
