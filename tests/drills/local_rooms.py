@@ -10,6 +10,7 @@ from scene import BOTH_PHONES, CHECK, Scene
 from stage import OFFICE, Stage
 
 SITES, CENTRE, READER, TIMER_SECONDS = ("lyon", "bordeaux", "marseille"), "marseille", "107", 10
+REQUESTER = 501  # of a hospital of that centre
 STATE = At(CENTRE, "vigie local")
 CANCEL = (b"\x0bMSH|^~\\&|RIS|ch-gap|VIGIE|GARDE|||ORM^O01|DRILL-1|P|2.5.1\r"
           b"PID|1||1^^^ch-gap^PI||ESSAI^Un||19700101|F\rORC|CA|UNKNOWN\rOBR|1|UNKNOWN\r\x1c\r")
@@ -57,7 +58,7 @@ def reader_keeps_an_exam(stage: Stage) -> None:
     reader = stage.desk(READER, "read", "--accept-at-once")
     centre_works_alone(stage)
     exam = stage.rows("submit", "-o", "KEPT", "-e", "ch-gap", "--images-complete", "--images", "9",
-                      config=stage.only(CENTRE))[0]["exam"]
+                      config=stage.person(REQUESTER))[0]["exam"]
     reader.hears("local", state="open")
     reader.type(f"reguler prendre {exam}")
     reader.hears("claimed", exam=exam)
