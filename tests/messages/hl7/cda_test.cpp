@@ -172,7 +172,8 @@ TEST(Cda, TheMessageSaysWhatBecomesOfTheDocument) {
   EXPECT_EQ(status_of(ReportEvent::addendum, 1), "C");
   EXPECT_EQ(status_of(ReportEvent::withdrawn, 1), "D");
   EXPECT_EQ(status_of(ReportEvent::withdrawn, 0), "none");
-  EXPECT_EQ(status_of(ReportEvent::preliminary, 0), "none");
+  EXPECT_EQ(status_of(ReportEvent::preliminary, 0), "P")
+      << "only a signed one comes with a document";
   const Message message = report_of(signed_content());
   EXPECT_EQ(message.get("MSH", 21, 1, 0), "2.1^CISIS_CDA_HL7_V2");
   EXPECT_EQ(message.get("PRT", 5), "10101010109");
