@@ -67,8 +67,12 @@ class CsvParser {
   CsvParser(const CsvParser&) = delete;
   CsvParser& operator=(const CsvParser&) = delete;
 
-  /// For the beginning of a file, and a separator that may be the wrong one.
-  void tolerate_quotes() { csv_set_opts(&parser_, CSV_REPALL_NL); }
+  /// Accepts quotation marks within a cell, as in ="0123". A cell may then have no line break,
+  /// because a stray mark would join several rows into it.
+  void tolerate_quotes() {
+    csv_set_opts(&parser_, CSV_REPALL_NL);
+    is_tolerant_ = true;
+  }
 
   Workbook parse(std::string_view text) {
     constexpr std::size_t step_bytes = 64 * 1024;
@@ -93,6 +97,7 @@ class CsvParser {
     ++self.column_;
     if (size == 0) return;
     std::string_view text(static_cast<const char*>(bytes), size);
+    if (self.is_tolerant_ && text.find('\n') != std::string_view::npos) self.builder_.fail({});
     // ="0123" is how some programs keep a leading zero.
     if (size > 2 && text.starts_with("=\"") && text.ends_with('"')) text = text.substr(2, size - 3);
     self.builder_.add(self.row_, self.column_,
@@ -107,6 +112,7 @@ class CsvParser {
   csv_parser parser_{};
   WorkbookBuilder builder_;
   std::uint32_t row_ = 1, column_ = 0;
+  bool is_tolerant_ = false;
 };
 
 std::ptrdiff_t most_headings(std::string_view line, char separator, const IsHeading& is_heading) {
@@ -148,7 +154,13 @@ Workbook read_csv(std::string_view bytes, const IsHeading& is_heading) {
          ".xlsx ou en « CSV UTF-8 »"});
   }
   unify_line_ends(*text);
-  return CsvParser(separator_of(*text, is_heading)).parse(*text);
+  const char separator = separator_of(*text, is_heading);
+  Workbook strict = CsvParser(separator).parse(*text);
+  if (!strict.problem) return strict;
+  CsvParser parser(separator);
+  parser.tolerate_quotes();
+  Workbook tolerant = parser.parse(*text + '\n');
+  return tolerant.problem ? strict : tolerant;
 }
 
 }  // namespace vigie::sheets

@@ -99,7 +99,10 @@ class Tables(demo.Case):
         self.assertEqual(len(self.live()["person"]), len(before["person"]) + 7)
 
     def test_3_a_swap_survives_a_preview_and_a_second_import(self):
-        self.nodes.vigie("roster", "import", ROSTER, "--yes", config=self.nodes.person(DUTY_HEAD))
+        as_head = {"config": self.nodes.person(DUTY_HEAD)}
+        self.nodes.vigie("roster", "import", ROSTER, "--yes", code=77, **as_head)  # before taking the duty
+        self.nodes.vigie("duty", "--say", "prendre", **as_head)
+        self.nodes.vigie("roster", "import", ROSTER, "--yes", **as_head)
         longer = Path(ROSTER).read_text("utf-8") + "29/03/2027;18h;8h;lecteur neuro Lyon;;\n"
         administrator, head = self.at(ADMINISTRATOR), self.at(DUTY_HEAD)
         preview = administrator.ask("imports/preview", upload("roster", longer))

@@ -1,5 +1,7 @@
 #include "nodes/tables/cells/values.hpp"
 
+#include <algorithm>
+
 #include "config/settings/values.hpp"
 
 namespace vigie::tables {
@@ -15,12 +17,21 @@ std::string bare_digits(std::string text) {
   return text;
 }
 
+/// True for "99900070014E+10", but not for "999E+10". @param exponent The position of the E.
+bool has_every_digit(const std::string& digits, std::size_t exponent) {
+  const std::string power = std::to_string(exponent - 1), written = digits.substr(exponent + 2);
+  return written == power || written == '0' + power;
+}
+
 }  // namespace
 
 std::optional<std::string> register_number_in(const TableRow& row, Column column) {
   if (row.text(column).empty()) return "";
   std::string digits = bare_digits(row.text(column));
-  if (digits.find("E+") != std::string::npos || digits.find("e+") != std::string::npos) {
+  const std::size_t exponent = std::min(digits.find("E+"), digits.find("e+"));
+  if (exponent != std::string::npos && has_every_digit(digits, exponent)) {
+    digits.resize(exponent);
+  } else if (exponent != std::string::npos) {
     row.refuse(column,
                "the spreadsheet has shortened this number to {}; format the column as text and "
                "type it again",

@@ -222,7 +222,7 @@ TEST_F(DirectoryFile, EachBadValueSaysWhatIsAllowed) {
             "agreement[1].regulation: got \"never\"; allowed: \"required\", \"after\", \"none\"");
   EXPECT_EQ(said_with("posts = 16", "places = 16"),
             "site[1].places: got an unknown key; allowed: area, code, display_name, draining, id, "
-            "name, node_key, phone, post, posts");
+            "name, node_key, phone, post, posts, works_alone");
 }
 
 TEST_F(DirectoryFile, IdsNamesAndNumbersAreUsedOnce) {

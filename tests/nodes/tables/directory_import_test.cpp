@@ -32,6 +32,8 @@ TEST(DirectoryImport, ReadsAListAsPeopleKeepIt) {
       imported(staffed(), "Name,RPPS,Centre,Privileges\nLéa Exemple,01234567897,lyon,\"CT, MRI\"\n",
                into_directory);
   EXPECT_EQ(clean.people.back().rpps, "01234567897");
+  EXPECT_EQ(plan_of(clean, "Nom;RPPS\nLéa Exemple;1,234567897E+09\n", into_directory).unchanged,
+            1U);
   EXPECT_EQ(
       imported(
           staffed(),
