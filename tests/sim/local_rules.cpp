@@ -44,7 +44,7 @@ void LocalRules::data_lost(SiteId site) {
       std::erase_if(reports_under_way_, [&](ReportId id) { return reports_.at(id).site == site; });
   if (lost > 0) count(LocalCase::disk_lost);
   for (auto& [key, order] : orders_) {  // its hospital may have to order again
-    if (door_of(order.may_be_final) == site && !order.first_shared) order = {};
+    if (door_of(order.may_be_final) == site && !order.first_shared) order.is_lost = true;
   }
 }
 
@@ -71,7 +71,8 @@ void LocalRules::look_at_local(SiteId site, const room::Room& room) {
 }
 
 void LocalRules::check_final(const Order& order) {
-  if (!order.may_be_final || !order.first_shared || order.first_shared == order.may_be_final)
+  if (order.is_lost || !order.may_be_final || !order.first_shared ||
+      order.first_shared == order.may_be_final)
     return;
   findings_.add("I15", "a local report may go out as final, but the shared room has the order too",
                 {}, order.may_be_final, door_of(order.may_be_final));
@@ -245,7 +246,7 @@ void LocalRules::delivered(const DeliveryJob& job) {
   }
   if (exam.local.room) count(LocalCase::sent_as_final);
   order.finals.insert(report->id);
-  if (order.finals.size() > 1 && !order.has_task) {
+  if (order.finals.size() > 1 && !order.has_task && !order.is_lost) {
     findings_.add("I15", "a hospital got two differing final reports without a task", job.index,
                   job.exam);
   }

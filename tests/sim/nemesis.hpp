@@ -54,7 +54,7 @@ namespace vigie::sim {
   X(very_slow_disks)   /* 1 to 5 s per write, at most centres */                                  \
   X(centre_alone)      /* from here on, for the local room: one centre is cut off for long */     \
   X(others_down)       /* or all other centres are down */                                        \
-  X(crash_alone)       /* kill -9 while it works alone */                                         \
+  X(crash_alone)       /* kill -9 while it works alone; sometimes its local room is lost */       \
   X(crash_in_return)   /* kill -9 at a failpoint of the local room */                             \
   X(second_cut)        /* it is cut off again at such a failpoint */
 // clang-format on

@@ -43,7 +43,9 @@ void Nemesis::strike_local(const Fault& fault) {
       return count(fault.kind);
     case FaultKind::crash_alone:
       if (centre.local_host()) count(fault.kind);
-      return centre.crash(fault.span);
+      centre.crash(fault.span);
+      if (fault.x % 3 == 0) centre.lose_local_data();
+      return;
     case FaultKind::crash_in_return:
       return centre.at_local_failpoint(1 + fault.x % 6, [this] {
         count(FaultKind::crash_in_return);
