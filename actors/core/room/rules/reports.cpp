@@ -62,6 +62,24 @@ void credit(Context& ctx, const Exam& exam, PersonId author) {
       protocol ? protocol->expected_minutes : mean_read_minutes;
 }
 
+/// A late report from a local room may be older than the reading that now becomes the exam's
+/// report.
+void notify_earlier_readers(Context& ctx, Exam& exam, PersonId author) {
+  if (ctx.state.local_room() || !has(exam.flags, ExamFlag::local)) return;
+  std::vector<PersonId> readers;
+  for (const Report& report : exam.reports) {
+    const bool is_open_late = report.kind == ReportKind::late && !report.settled;
+    if (is_open_late && report.author != author) readers.push_back(report.author);
+  }
+  if (readers.empty()) return;
+  readers.push_back(author);
+  for (const TimelineItem& item : exam.timeline) {
+    const bool is_notice = item.event == static_cast<std::uint8_t>(EventKind::read_twice);
+    if (is_notice && item.index == ctx.index) std::erase(readers, item.by);
+  }
+  notify_read_twice(ctx, exam, std::move(readers));
+}
+
 }  // namespace
 
 void validate(Context& ctx, Exam& exam, Report report) {
@@ -98,6 +116,7 @@ void validate(Context& ctx, Exam& exam, Report report) {
   exam.reports.push_back(std::move(report));
   record(ctx, exam, EventKind::report_validated, std::to_string(version.value)).session =
       ctx.proposal.session;
+  notify_earlier_readers(ctx, exam, author);
   close_task(ctx, exam, TaskKind::call_reader);
   close_task(ctx, exam, TaskKind::hand_over);
   close_task(ctx, exam, TaskKind::urgency_asked);
