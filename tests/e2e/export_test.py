@@ -26,6 +26,7 @@ from stored_bytes import files_with  # noqa: E402
 
 HOSPITAL, REASON = "ch-gap", ("--reason", "DPO-2027-003")
 ADMINISTRATOR, DUTY_HEAD, SUPPORT, REQUESTER, OTHER_REQUESTER = 403, 401, 402, 501, 502
+GATEWAY = 601
 PSEUDONYMS = ("exam", "patient", "hospital", "reader")
 #: Every marker of marked_messages.py and of this test, and the people and places of the directory.
 MARKED = re.compile(r"MQ\d{5}|PATIENT\d|Odile|ROCHE|genou|Chute|ch-gap|CHGAP|lyon|lecteur|aidoc")
@@ -68,7 +69,7 @@ class Export(guard.Guard):
         """With markers in what engines and readers write, codes included."""
         exam = self.send(next(self.patients).message("ORM^O01", "NW"))
         for finding in ("haemorrhage", "MQ90001Z"):
-            self.nodes.vigie("finding", exam, "aidoc", "MQ90002Z", finding)
+            self.vigie("finding", exam, "aidoc", "MQ90002Z", finding, person=GATEWAY)
         reader = self.reading(exam)
         reader.type("critique MQ90003Z MQ90004Z")
         reader.hears("signed", guard.PATIENCE, exam=exam)
@@ -129,14 +130,17 @@ class Export(guard.Guard):
             result = json.loads(self.export(key, "--json", "--to", self.nodes.path(f"{next(names)}.csv")))
             return len(exams) - result["exams"], result["objected"], result["erased"]
         names = itertools.count()
-        self.assertIn(exams[1], self.vigie("patient", "object", HOSPITAL, "880002", *REASON))
+        recorded = self.vigie("patient", "object", HOSPITAL, "880002", *REASON, "--json")
+        numbers = json.loads(recorded)["numbers"]
         self.assertEqual(counts(), (1, 1, 0))
         demo.wait_until("an exam to close", lambda: self.nodes.ask("exam", exams[2]).get("archived"),
                         guard.PATIENCE)
         self.vigie("patient", "forget", HOSPITAL, "880003", *REASON, "--yes")
         self.restart()
         self.assertEqual(counts(), (2, 1, 1))
-        self.vigie("patient", "object", HOSPITAL, "880002", *REASON, "--withdraw")
+        self.assertIn("880002", numbers)
+        for number in numbers:
+            self.vigie("patient", "object", HOSPITAL, number, *REASON, "--withdraw")
         self.assertEqual(counts(), (1, 0, 1))
 
     def check_refusals(self, key):

@@ -306,11 +306,9 @@ int show_erasure(const Globals& globals, const PatientFlags& flags) {
 
 // Object
 
-/// A patient's older exams may carry only a former number, so an objection covers every number of
-/// their exams. A withdrawal covers only the typed one: another may be another patient's too.
-std::set<std::string> objecting_numbers(const PatientFlags& flags, const std::vector<Json>& exams) {
-  std::set<std::string> numbers = {flags.selection.number};
-  if (flags.withdraws) return numbers;
+/// The typed number, and the others that its exams carry.
+std::set<std::string> numbers_of_patient(const std::string& typed, const std::vector<Json>& exams) {
+  std::set<std::string> numbers = {typed};
   for (const Json& exam : exams) {
     if (!exam.contains("patient")) continue;
     for (const Json& number : exam.at("patient").at("numbers"))
@@ -336,13 +334,17 @@ Result<void> send_objections(const Globals& globals, Live& live, const PatientFl
   return sent;
 }
 
+/// A patient's older exams may carry only a former number, so an objection covers all their
+/// numbers. A withdrawal covers only the typed one: another may be another patient's too.
 int set_objection(const Globals& globals, const PatientFlags& flags) {
   auto live = connect_as_auditor(globals);
   if (!live) return complain(live.error());
   const auto found =
       list_patient_exams(globals, *live, flags.selection, [](const Json&) { return true; });
   if (!found) return complain(found.error());
-  const std::set<std::string> numbers = objecting_numbers(flags, found->rows);
+  const std::set<std::string> all = numbers_of_patient(flags.selection.number, found->rows);
+  const std::set<std::string> numbers =
+      flags.withdraws ? std::set<std::string>{flags.selection.number} : all;
   if (const auto sent = send_objections(globals, *live, flags, numbers); !sent)
     return complain(sent.error());
   std::string text = found->rows.empty()
@@ -351,6 +353,10 @@ int set_objection(const Globals& globals, const PatientFlags& flags) {
   text += flags.withdraws ? "The objection is withdrawn for:"
                           : "Research exports now leave out the patient numbers:";
   for (const std::string& number : numbers) text += ' ' + on_one_line(number);
+  if (all != numbers) text += "\nThese exams have other numbers, which may need a withdrawal too:";
+  for (const std::string& number : all) {
+    if (!numbers.contains(number)) text += " \"" + on_one_line(number) + '"';
+  }
   tell(globals,
        {{"objects", !flags.withdraws}, {"numbers", numbers}, {"exams", found->rows.size()}}, text);
   return Exit::ok;
