@@ -42,6 +42,8 @@ Result<void> publish_roster(const Globals& globals, const Live& live, Role role,
   if (!session) return session.error();
   const auto answer = send(globals, *live.client, **session, std::move(command));
   if (!answer) return answer.error();
+  // Left open, the session would count as a console. If this fails, its lease ends it.
+  static_cast<void>(send(globals, *live.client, **session, Detach{}));
   if (answer->code == Errc::stale) return changed_meanwhile();
   if (answer->code != Errc::ok) return Error{answer->code, answer->text};
   return {};
