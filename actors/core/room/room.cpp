@@ -6,7 +6,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/patient_keys.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"

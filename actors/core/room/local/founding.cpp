@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

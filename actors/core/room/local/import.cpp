@@ -9,7 +9,7 @@
 
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

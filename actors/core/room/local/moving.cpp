@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/imaging.hpp"
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

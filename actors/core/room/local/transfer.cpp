@@ -2,7 +2,7 @@
 // a format number, the revision, the order record and the exams' own canonical bytes.
 #include <algorithm>
 
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {

@@ -2,7 +2,7 @@
 // D10).
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

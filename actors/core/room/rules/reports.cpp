@@ -3,7 +3,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 #include "messages/types/utf8.hpp"
 
 namespace vigie::room {

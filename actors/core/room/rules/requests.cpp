@@ -3,7 +3,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 #include "messages/types/node/sealed_marks.hpp"
 
 namespace vigie::room {

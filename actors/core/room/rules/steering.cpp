@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 
 namespace vigie::room {
 namespace {

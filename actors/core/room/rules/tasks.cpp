@@ -5,7 +5,7 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/imaging.hpp"
 #include "actors/core/room/late_reports.hpp"
-#include "actors/core/room/local/rules.hpp"
+#include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/lost_centres.hpp"
 
 namespace vigie::room {

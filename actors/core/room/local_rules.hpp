@@ -1,4 +1,4 @@
-// What the rules of local rooms and of the import share, and what the other rules call (level 9).
+// What the rules in local/ share, and what the other rules call of them (level 9).
 #pragma once
 
 #include <optional>
