@@ -23,8 +23,15 @@ bool may_begin_cell(std::string_view before) {
          std::string_view(",;\t\r\n").find(before[last]) != std::string_view::npos;
 }
 
-/// True for a text that begins with a Latin, Greek or Cyrillic letter, and for "18h00".
+/// Such as "lun. 04/01/2027" or "Mars 1": a short word, and then a number.
+bool may_be_date(std::string_view text) {
+  const std::size_t space = text.find(' ');
+  return space <= 5 && space + 1 < text.size() && text[space + 1] >= '0' && text[space + 1] <= '9';
+}
+
+/// True for "18h00", and for a text that begins with a Latin, Greek or Cyrillic letter.
 bool is_read_as_text(std::string_view text) {
+  if (may_be_date(text)) return false;
   const auto first = static_cast<unsigned char>(text.front());
   const bool is_hour =
       text.size() == 5 && text.find_first_not_of("0123456789") == 2 && text[2] == 'h';

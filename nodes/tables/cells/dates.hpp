@@ -29,7 +29,7 @@ DateTime date_time_in(const sheets::Cell& cell, std::int64_t serial_of_1970);
 std::optional<std::pair<std::string, std::string>> two_times_in(std::string_view text);
 
 LocalTime midnight_of(LocalTime time);
-/// "lun. 04/01/2027" or "Mon 2027-01-04". With its weekday, a spreadsheet leaves it as text.
+/// "lun. 04/01/2027" or "Mon 2027-01-04".
 std::string day_text(LocalTime time, Language language);
 /// "18h00"
 std::string time_text(LocalTime time);

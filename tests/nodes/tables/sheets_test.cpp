@@ -63,6 +63,8 @@ TEST(CsvWriter, MarksTextThatASpreadsheetWouldEvaluateOrConvert) {
   const Table table{"t", {{"Léa", "0123", "=1+1", "a;@b", "18h00", std::int64_t{-7}, 1.5, {}}}};
   EXPECT_EQ(write_csv(table, CsvStyle::french),
             "\xef\xbb\xbf\"Léa\";\"'0123\";\"'=1+1\";\"a;'@b\";\"18h00\";-7;\"1,5\";\r\n");
+  EXPECT_TRUE(write_csv({"t", {{"lun. 04/01/2027"}}}, CsvStyle::french)
+                  .ends_with("'lun. 04/01/2027\"\r\n"));
   EXPECT_EQ(write_csv(table, CsvStyle::plain),
             "\"Léa\",\"0123\",\"'=1+1\",\"a;'@b\",\"18h00\",-7,1.5,\r\n");
 }
