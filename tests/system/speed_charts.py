@@ -11,7 +11,7 @@ from xml.sax.saxutils import escape
 NAMES = {"vigie": "Vigie", "rabbitmq": "RabbitMQ", "nats": "NATS", "nats-sync": "NATS, synced"}
 #: The unsynced row is not like for like, and a chart is seen without its page.
 LABELS = {**NAMES, "nats": "NATS, not synced", "floor": "Fastest possible commit"}
-WIDTH, MARGIN, BARS_LEFT, BARS_WIDTH, ROW = 720, 20, 190, 430, 22
+WIDTH, MARGIN, BARS_LEFT, BARS_WIDTH, ROW = 720, 20, 210, 410, 22
 STYLE = """
 text { font: 13px sans-serif; fill: #1f2733 }
 .title { font-size: 16px; font-weight: bold } .group { font-weight: bold }
