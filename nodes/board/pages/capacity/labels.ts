@@ -101,15 +101,21 @@ addTexts({
   capacity_forecast: ['Prévision à une heure', 'The next hour'],
   capacity_forecast_at: ['à {0}', 'as of {0}'],
   capacity_forecast_basis: [
-    'En attente : {0} · radiologues : {1} · arrivées prévues : {2}',
-    'Waiting: {0} · readers: {1} · expected arrivals: {2}',
+    'En attente : {0} · radiologues : {1} · à venir : {2}',
+    'Waiting: {0} · readers: {1} · to come: {2}',
   ],
-  capacity_forecast_rough: ['Historique court : prévision approximative.', 'The history is short: a rough forecast.'],
+  capacity_forecast_rough: [
+    'Historique court : prévision approximative.',
+    'The history is short: a rough forecast.',
+  ],
   capacity_forecast_omitted: [
     'File très longue : les retards sont sous-estimés.',
     'The queue is very long, so late exams are underestimated.',
   ],
-  capacity_forecast_none: ['Pas encore assez d’examens lus pour une prévision.', 'Too few readings for a forecast yet.'],
+  capacity_forecast_none: [
+    'Pas encore assez d’examens lus pour une prévision.',
+    'Too few readings for a forecast yet.',
+  ],
   capacity_forecast_failed: ['Prévision indisponible.', 'No forecast is available.'],
   capacity_in_an_hour: ['Dans une heure', 'In one hour'],
   capacity_as_staffed: ['Effectif prévu', 'As staffed'],
