@@ -125,7 +125,7 @@ vigie_module(nodes/hospital FOLDERS plan intake alone
              actors/core/room PRIVATE_DEPS config/zones EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
              nodes/hospital nodes/pdf EXTERNAL OpenSSL::SSL Threads::Threads)
-vigie_module(nodes/client FOLDERS local DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec
+vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec
              EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
 
 vigie_module(nodes/site DEPS config/settings

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "messages/codec/client_codec.hpp"
-#include "nodes/client/local/local_link.hpp"
+#include "nodes/client/local_link.hpp"
 
 namespace vigie::client {
 namespace {

@@ -2,9 +2,9 @@
 #include <gtest/gtest.h>
 
 #include "messages/types/exam_number.hpp"
-#include "nodes/client/local/merged_lists.hpp"
-#include "nodes/client/local/reader_rooms.hpp"
-#include "nodes/client/local/room_choice.hpp"
+#include "nodes/client/merged_lists.hpp"
+#include "nodes/client/reader_rooms.hpp"
+#include "nodes/client/room_choice.hpp"
 
 namespace vigie::client {
 namespace {

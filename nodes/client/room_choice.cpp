@@ -1,7 +1,7 @@
-#include "nodes/client/local/room_choice.hpp"
+#include "nodes/client/room_choice.hpp"
 
 #include "messages/types/exam_number.hpp"
-#include "nodes/client/local/merged_lists.hpp"
+#include "nodes/client/merged_lists.hpp"
 
 namespace vigie::client {
 

@@ -2,7 +2,7 @@
 #include <utility>
 #include <vector>
 
-#include "nodes/client/local/local_link.hpp"
+#include "nodes/client/local_link.hpp"
 
 namespace vigie::client {
 

@@ -1,4 +1,4 @@
-#include "nodes/client/local/reader_rooms.hpp"
+#include "nodes/client/reader_rooms.hpp"
 
 #include <algorithm>
 #include <utility>

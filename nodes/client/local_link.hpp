@@ -9,8 +9,8 @@
 #include <string>
 
 #include "nodes/client/client.hpp"
-#include "nodes/client/local/room_choice.hpp"
-#include "nodes/client/local/session_pair.hpp"
+#include "nodes/client/room_choice.hpp"
+#include "nodes/client/session_pair.hpp"
 
 namespace vigie::client {
 

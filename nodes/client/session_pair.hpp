@@ -7,8 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "nodes/client/local/reader_rooms.hpp"
-#include "nodes/client/local/room_choice.hpp"
+#include "nodes/client/reader_rooms.hpp"
+#include "nodes/client/room_choice.hpp"
 #include "nodes/client/session.hpp"
 
 namespace vigie::client {

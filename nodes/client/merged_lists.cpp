@@ -1,4 +1,4 @@
-#include "nodes/client/local/merged_lists.hpp"
+#include "nodes/client/merged_lists.hpp"
 
 #include <nlohmann/json.hpp>
 #include <set>

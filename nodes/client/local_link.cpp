@@ -1,10 +1,10 @@
-#include "nodes/client/local/local_link.hpp"
+#include "nodes/client/local_link.hpp"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
 
-#include "nodes/client/local/merged_lists.hpp"
+#include "nodes/client/merged_lists.hpp"
 
 namespace vigie::client {
 namespace {

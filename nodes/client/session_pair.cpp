@@ -1,4 +1,4 @@
-#include "nodes/client/local/session_pair.hpp"
+#include "nodes/client/session_pair.hpp"
 
 #include <utility>
 
