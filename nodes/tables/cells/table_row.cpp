@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "nodes/sheets/table.hpp"
+
 namespace vigie::tables {
 namespace {
 
@@ -40,6 +42,17 @@ std::size_t header_score(const sheets::Row& row, TableKind kind, bool expects_sh
 
 bool repeats_header(const sheets::Row& row, const sheets::Row& header) {
   return std::ranges::equal(row.cells, header.cells, {}, &sheets::Cell::text, &sheets::Cell::text);
+}
+
+/// A CSV export that was saved again as a workbook still has its apostrophes.
+void remove_text_marks(std::vector<sheets::Row>& rows) {
+  for (sheets::Row& row : rows) {
+    for (sheets::Cell& cell : row.cells) {
+      const bool is_marked = cell.text.starts_with('\'') &&
+                             cell.text.find_first_of("0123456789=+@") != std::string::npos;
+      if (is_marked) cell.text = sheets::without_text_marks(cell.text);
+    }
+  }
 }
 
 void tidy_rows(std::vector<sheets::Row>& rows) {
@@ -87,6 +100,7 @@ sheets::Problem FoundTable::problem_at(std::uint32_t row, std::uint32_t column,
 std::optional<FoundTable> find_table(const std::string& file, sheets::Sheet sheet,
                                      bool expects_shifts) {
   std::vector<sheets::Row>& rows = sheet.rows;
+  if (!sheet.name.empty()) remove_text_marks(rows);  // the CSV reader has done so
   tidy_rows(rows);
   FoundTable table;
   std::size_t best = 0;
