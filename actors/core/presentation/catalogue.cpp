@@ -215,7 +215,7 @@ constexpr Label label_rows[] = {
 
     {Group::report, "preliminary", "préliminaire", "preliminary"},
     {Group::report, "final", "final", "final"},
-    {Group::report, "late", "tardif, NON ENVOYÉ", "late, NOT SENT"},
+    {Group::report, "late", "tardif, NON ENVOYÉ comme définitif", "late, NOT SENT as final"},
     {Group::report, "addendum", "addendum", "addendum"},
     {Group::report, "correction", "rectification", "correction"},
     {Group::report, "withdrawal", "RETIRÉ", "WITHDRAWN"},

@@ -127,9 +127,11 @@ void DeferredNotices::tell_beside(const Json& exam) {
     const std::string id = report.value("report", "");
     const bool waits = report.value("kind", "") == "late" && !report.value("settled", false);
     if (waits && report.value("author", "") == desk_.name && beside.insert(id).second) {
-      desk_.emit("beside", {{"exam", number}},
-                 number + " : un texte de vous est gardé à côté, l'hôpital ne l'a pas (voir " +
-                     number + ')');
+      desk_.emit(
+          "beside", {{"exam", number}},
+          number +
+              " : un texte de vous est gardé à côté, l'hôpital ne l'a pas comme définitif (voir " +
+              number + ')');
     }
     if (waits || beside.erase(id) == 0) continue;
     const bool counts = report.value("version", 0) > 0;
