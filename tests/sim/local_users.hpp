@@ -2,6 +2,7 @@
 // centre works alone, and readers who read, regulate and copy shared exams there.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <vector>
 

@@ -1,4 +1,5 @@
 #include "actors/host/local/local_record.hpp"
+#include <set>
 
 #include "storage/journal/bytes.hpp"
 

@@ -1,5 +1,6 @@
 // The pure parts of working alone: the state machine, the orders in doubt and the stored record.
 #include "actors/host/local/local_mode.hpp"
+#include <set>
 
 #include <gtest/gtest.h>
 

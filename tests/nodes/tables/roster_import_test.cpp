@@ -1,4 +1,5 @@
 // Shifts: local times, what a file replaces, and swaps.
+#include <algorithm>
 #include <random>
 
 #include "config/settings/values.hpp"

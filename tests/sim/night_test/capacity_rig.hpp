@@ -2,6 +2,8 @@
 #pragma once
 
 #include <gtest/gtest.h>
+#include <cmath>
+#include <random>
 
 #include "nodes/capacity/forecast.hpp"
 #include "nodes/capacity/study.hpp"

@@ -1,4 +1,5 @@
 // The parts of nodes/capacity, and the node's side of it (actors/core/search/workload).
+#include <cmath>
 #include <numeric>
 
 #include "actors/core/search/workload/collector.hpp"

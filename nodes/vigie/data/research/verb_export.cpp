@@ -1,5 +1,6 @@
 // vigie export: pseudonymised exams for research and quality work, and the keys of studies.
 #include <CLI/CLI.hpp>
+#include <filesystem>
 #include <iostream>
 #include <nlohmann/json.hpp>
 

@@ -1,6 +1,7 @@
 // vigie service-report: one hospital's volume, turnaround, critical results and incidents of a
 // month.
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <iostream>

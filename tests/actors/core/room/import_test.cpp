@@ -1,4 +1,5 @@
 // The import of a local room's exams into the shared room (T40 to T42).
+#include <algorithm>
 #include <random>
 
 #include "tests/actors/core/room/two_rooms.hpp"

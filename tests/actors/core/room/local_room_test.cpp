@@ -1,4 +1,5 @@
 // The local room of a centre that works alone (T35 to T39).
+#include <algorithm>
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {

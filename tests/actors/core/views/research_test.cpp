@@ -1,5 +1,8 @@
 // The pseudonymised export of actors/core/search/research: keys, columns, and who is left out.
 #include <gtest/gtest.h>
+#include <algorithm>
+#include <map>
+#include <set>
 
 #include <nlohmann/json.hpp>
 
