@@ -80,7 +80,7 @@ class Installed(unittest.TestCase):
         for path in ((), ("key",), ("journal",), ("journal", "replay"), ("restore",)):
             with self.subTest(path):
                 page = self.run_vigie(*path, "--help")
-                subcommands = re.findall(r"(?m)^  ([a-z-]+) ", page.partition("Subcommands:")[2])
+                subcommands = re.findall(r"(?m)^  ([a-z-]+)\s", page.partition("Subcommands:")[2])
                 self.assertEqual(self.completed(*path, ""), set(subcommands))
                 options = set(re.findall(r"(?m)^  (?:-\w,)?(--[a-z-]+)", page))
                 self.assertLessEqual(options | {"--json"}, self.completed(*path, "--"))
