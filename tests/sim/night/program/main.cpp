@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <cstdlib>
 #include <iostream>
+#include <variant>
 
 #include "messages/calendar/civil.hpp"
 #include "messages/codec/proposal_codec.hpp"
@@ -25,11 +26,13 @@ Result<void> backdate(std::vector<LogEntry>& entries, FedTime at, room::Room& ro
     }
     const std::string bytes = entry.payload.bytes();
     const auto payload = codec::split_entry_payload(bytes);
-    const auto proposal = payload ? codec::decode_proposal(payload->proposal) : payload.error();
+    auto proposal = payload ? codec::decode_proposal(payload->proposal) : payload.error();
     if (!proposal) return proposal.error();
+    // A checkpoint has the digest of the state before it was backdated.
+    if (std::holds_alternative<Checkpoint>(proposal->command)) proposal->command = Tick{};
     room::Effects effects;
     (void)room.apply(entry.index, at, *proposal, effects);
-    entry.payload = Payload{codec::make_entry_payload(at, payload->proposal)};
+    entry.payload = Payload{codec::make_entry_payload(at, codec::encode_proposal(*proposal))};
   }
   return {};
 }
