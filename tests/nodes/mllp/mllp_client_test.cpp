@@ -74,8 +74,8 @@ settings::FeedSettings sending_to(const Hospital& hospital) {
 
 TEST(MllpClient, DeliversAndReportsTheAcknowledgement) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(), outcomes.note());
   Socket results = hospital.accept();
   const std::string report = results.next().value_or("");
@@ -92,8 +92,8 @@ TEST(MllpClient, DeliversAndReportsTheAcknowledgement) {
 
 TEST(MllpClient, HasOneMessageOutstanding) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(1), outcomes.note());
   bench.door.send(job(2), outcomes.note());
   Socket results = hospital.accept();
@@ -107,8 +107,8 @@ TEST(MllpClient, HasOneMessageOutstanding) {
 
 TEST(MllpClient, AnAnswerToAnotherMessageClosesAndTheSameBytesComeAgain) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(), outcomes.note());
   Socket first = hospital.accept();
   const std::string report = first.next().value_or("");
@@ -125,8 +125,8 @@ TEST(MllpClient, SilenceClosesAndTheSameBytesComeAgain) {
   Hospital hospital;
   DoorTimes times = quick();
   times.ack_max = 30_ms;
-  Bench bench({sending_to(hospital)}, times);
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, times);
   bench.door.send(job(), outcomes.note());
   Socket first = hospital.accept();
   const std::string report = first.next().value_or("");
@@ -136,8 +136,8 @@ TEST(MllpClient, SilenceClosesAndTheSameBytesComeAgain) {
 
 TEST(MllpClient, AHospitalThatHangsUpGetsTheSameBytesAgain) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(), outcomes.note());
   std::string report;
   for (int i = 0; i < 5; ++i) {
@@ -157,8 +157,8 @@ TEST(MllpClient, AHospitalThatHangsUpGetsTheSameBytesAgain) {
 TEST(MllpClient, ARefusalForGoodIsAFailureWithItsText) {
   for (const char* code : {"AE", "CE", "CR"}) {
     Hospital hospital;
-    Bench bench({sending_to(hospital)}, quick());
     Outcomes outcomes;
+    Bench bench({sending_to(hospital)}, quick());
     bench.door.send(job(), outcomes.note());
     Socket results = hospital.accept();
     const std::string report = results.next().value_or("");
@@ -172,8 +172,8 @@ TEST(MllpClient, ARefusalForGoodIsAFailureWithItsText) {
 
 TEST(MllpClient, TryLaterIsTriedTenTimesThenFails) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(), outcomes.note());
   Socket results = hospital.accept();
   std::string report;
@@ -191,8 +191,8 @@ TEST(MllpClient, TryLaterIsTriedTenTimesThenFails) {
 
 TEST(MllpClient, ACommitAcceptIsWaitedOn) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(), outcomes.note());
   Socket results = hospital.accept();
   const std::string report = results.next().value_or("");
@@ -204,8 +204,8 @@ TEST(MllpClient, ACommitAcceptAloneIsADeliveryAfterAWhile) {
   Hospital hospital;
   DoorTimes times = quick();
   times.application_max = 30_ms;
-  Bench bench({sending_to(hospital)}, times);
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, times);
   bench.door.send(job(), outcomes.note());
   Socket results = hospital.accept();
   results.message(ack_to(results.next().value_or(""), "CA"));
@@ -214,8 +214,8 @@ TEST(MllpClient, ACommitAcceptAloneIsADeliveryAfterAWhile) {
 
 TEST(MllpClient, AnErrorAfterACommitAcceptIsAFailure) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(), outcomes.note());
   Socket results = hospital.accept();
   const std::string report = results.next().value_or("");
@@ -226,8 +226,8 @@ TEST(MllpClient, AnErrorAfterACommitAcceptIsAFailure) {
 
 TEST(MllpClient, AHospitalWhoseAnswersNameNothingGetsOneConnectionAReport) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(1), outcomes.note());
   bench.door.send(job(2), outcomes.note());
   Socket shared = hospital.accept();
@@ -246,8 +246,8 @@ TEST(MllpClient, AHospitalWhoseAnswersNameNothingGetsOneConnectionAReport) {
 
 TEST(MllpClient, AReportThatIsNeverAnsweredDoesNotKeepTheNext) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(1), outcomes.note());
   bench.door.send(job(2), outcomes.note());
   while (outcomes.count() == 0) {  // it hangs up on the first, however often it comes
@@ -348,8 +348,8 @@ TEST(MllpClient, WaitsForAHospitalThatIsDown) {
   auto hospital = std::make_unique<Hospital>();
   const auto feed = sending_to(*hospital);
   hospital.reset();
-  Bench bench({feed}, quick());
   Outcomes outcomes;
+  Bench bench({feed}, quick());
   bench.door.send(job(1), outcomes.note());
   bench.door.withdraw(job(1)->exam, ReportVersion{1}, 0);
   EXPECT_EQ(outcomes.at(0).first, SendOutcome::withdrawn);
@@ -357,8 +357,8 @@ TEST(MllpClient, WaitsForAHospitalThatIsDown) {
 
 TEST(MllpClient, DoesNotTakeBackWhatIsOnItsWay) {
   Hospital hospital;
-  Bench bench({sending_to(hospital)}, quick());
   Outcomes outcomes;
+  Bench bench({sending_to(hospital)}, quick());
   bench.door.send(job(1), outcomes.note());
   bench.door.send(job(2), outcomes.note());
   Socket results = hospital.accept();
@@ -385,8 +385,8 @@ TEST(MllpClient, ResolvesNames) {
   Hospital hospital;
   auto feed = sending_to(hospital);
   feed.results->endpoint.host = "LOCALHOST";  // not the short cut
-  Bench bench({feed}, quick(), true, NameResolver::system_lookup);
   Outcomes outcomes;
+  Bench bench({feed}, quick(), true, NameResolver::system_lookup);
   bench.door.send(job(), outcomes.note());
   Socket results = hospital.accept();
   const std::string report = results.next().value_or("");
@@ -437,8 +437,8 @@ struct SlowRenderer {
 TEST(ReportPdf, RenderingDelaysNoOrderAndKeepsTheOrderOfReports) {
   Hospital hospital;
   SlowRenderer renderer;
-  Bench bench({wanting_pdf(hospital)}, quick(), true, no_names, renderer.function());
   Outcomes outcomes;
+  Bench bench({wanting_pdf(hospital)}, quick(), true, no_names, renderer.function());
   for (const std::uint64_t n : {1u, 2u, 3u}) bench.door.send(job_with_patient(n), outcomes.note());
   bench.door.withdraw(make_exam_id(marseille, 2), ReportVersion{1}, 0);
   EXPECT_EQ(outcomes.at(0).first, SendOutcome::withdrawn);
@@ -457,8 +457,8 @@ TEST(ReportPdf, AfterAFailureTheReportIsDeliveredAsTextAndCounted) {
   for (const Errc code : {Errc::io_error, Errc::timeout}) {
     Hospital hospital;
     SlowRenderer renderer;
-    Bench bench({wanting_pdf(hospital)}, quick(), true, no_names, renderer.function());
     Outcomes outcomes;
+    Bench bench({wanting_pdf(hospital)}, quick(), true, no_names, renderer.function());
     for (const std::uint64_t n : {1u, 2u}) bench.door.send(job_with_patient(n), outcomes.note());
     renderer.first.set_value(Error{code, "broken"});
     Socket results = hospital.accept();
