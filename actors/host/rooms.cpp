@@ -56,6 +56,7 @@ void Rooms::work(Now now) {
   if (mode_.state() == LocalState::open && !opening_) open_journal(now);
   settle_doubts(now);
   announce(now);
+  copy_exams_of_arrived_studies(now);
   const bool may_return = status().state == LocalState::returning && mode_.is_in_service() &&
                           shared_.local_room().stored_messages == 0;
   if (may_return && opening_->handover().work(now)) needs_pump_ = true;

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "actors/host/host.hpp"
+#include "actors/host/local/arrived_studies.hpp"
 #include "actors/host/local/local_mode.hpp"
 #include "actors/host/local/local_ports.hpp"
 #include "actors/host/local/orders_in_doubt.hpp"
@@ -78,6 +79,7 @@ class Rooms {
   Errc admit_shared(const Command& command) const;
   void prepare_local(Command& command) const;
   bool may_be_final(const Request& request) const;
+  void copy_exams_of_arrived_studies(Now now);
 
   // rooms_query.cpp: QueryKind::local
   void answer_local_query(Now now, Host& host, AskedQuery asked);
@@ -88,6 +90,7 @@ class Rooms {
   LocalMode mode_;
   LocalState followed_ = LocalState::closed;  ///< the last state of mode_ that was acted upon
   OrdersInDoubt doubts_;
+  ArrivedStudies arrived_studies_;
   std::unique_ptr<LocalOpening> opening_;
   /// The room that each connection named, except those of the shared room.
   std::map<Connection, std::uint64_t> local_connections_;

@@ -112,6 +112,16 @@ void Rooms::prepare_local(Command& command) const {
   }
 }
 
+void Rooms::copy_exams_of_arrived_studies(Now now) {
+  if (status().state != LocalState::open || !opening_ || !opening_->host().is_in_service()) return;
+  const auto& local = opening_->host().room();
+  for (const ExamId exam :
+       arrived_studies_.take_exams(shared_.room().state(), local.state(), local.applied())) {
+    propose_local(now, ReadHere{exam, {}}, [](const Answer&) {});
+    needs_pump_ = true;
+  }
+}
+
 bool Rooms::may_be_final(const Request& request) const {
   const room::State& shared = shared_.room().state();
   return mode_.state() == LocalState::open && !doubts_.contains(request.key) &&
