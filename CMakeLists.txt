@@ -373,20 +373,5 @@ set(hot messages_types messages_codec messages_hl7 actors_core_routing actors_co
         nodes_site storage_journal storage_memory storage_wal storage_rocks storage_search tests_verify_linear tests_sim
         nodes_capacity tests_sim_night)
 list(TRANSFORM hot PREPEND vigie_)
-vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie-data|vigie_nodes_vigie_.*|vigie-scenarios)$"
+vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie-data|vigie_nodes_vigie_.*|vigie-scenarios|vigie-sim)$"
               UNOPTIMISED vigie-pdf vigie-hl7 vigie-forge vigie-history vigie-journal-dump vigie-fuzz-seeds vigie-example)
-if(VIGIE_OPTIMISE)
-  set(room messages/types messages/codec actors/core/room storage/journal)
-  set(node ${room} actors/core/replica actors/host storage/memory)
-  vigie_link_first(vigie ${room})
-  vigie_link_first(vigie-journal-dump ${room})
-  set(capacity messages/types actors/core/routing actors/core/room nodes/capacity)
-  vigie_link_first(vigie-data ${capacity})
-  vigie_link_first(vigie-history ${capacity})
-  vigie_link_first(sim_night_test_test ${capacity})
-  vigie_link_first(actors_host_test ${node})
-  vigie_link_first(sim_test_test ${node} tests/sim tests/verify/linear nodes/client)
-  vigie_link_first(actors_core_replica_test actors/core/replica)
-  vigie_link_first(contract_faults_test storage/journal storage/memory storage/wal storage/rocks)
-  vigie_link_first(orders_test messages/types messages/hl7 nodes/hospital actors/core/room)
-endif()
