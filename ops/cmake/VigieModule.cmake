@@ -94,15 +94,6 @@ function(vigie_program name folder)
   set_property(GLOBAL APPEND PROPERTY VIGIE_COMPILED ${name})
 endfunction()
 
-# vigie_link_first(TARGET module...): the linker keeps the first copy of a template instance, so this makes
-# TARGET use the optimised copies of these modules.
-function(vigie_link_first target)
-  _vigie_resolve("${target}" modules ${ARGN})
-  foreach(module IN LISTS modules)
-    target_link_options(${target} PRIVATE $<TARGET_OBJECTS:${module}>)
-  endforeach()
-endfunction()
-
 # What may take longest begins first, so that short ones fill the other processors until it ends.
 # ctest is given two places for each processor (ops/test), and a test takes two.
 function(_vigie_run_test name label timeout)
