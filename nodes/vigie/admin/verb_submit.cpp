@@ -115,7 +115,8 @@ class Senders {
     const auto answers = carry_out(one, {std::move(submit), directory_, utc_now()});
     if (!answers) return answers.error();
     std::vector<Sent> sent;
-    for (const Answer& answer : *answers) sent.push_back({answer, one.client->welcome().site_name});
+    for (const Answer& answer : *answers)
+      sent.push_back({answer, one.client->site_of(answer.exam)});
     return sent;
   }
 
