@@ -2,8 +2,8 @@
 // the waiting room. It logs names from the settings, and nothing that identifies a patient or a
 // study.
 //
-// While the centre works alone, a second Tracker serves the local room. The shared room's Tracker
-// pauses, and catches up from the PACS and its worklists after the return.
+// While the centre works alone, a second Tracker serves the local room and the shared exams that
+// await images. The shared room's Tracker pauses, and catches up after the return.
 #pragma once
 
 #include <cstdint>

@@ -39,7 +39,7 @@ void add_exam(const Json& row, imaging::Worklist& worklist) {
 
 /// Throws Json::exception if a key is missing.
 Worklists worklists_in(const Json& reply, const Directory& directory, PersonId gateway) {
-  Worklists lists{0, LogIndex{reply.at("as_of").get<std::uint64_t>()}, {}};
+  Worklists lists{0, LogIndex{reply.at("as_of").get<std::uint64_t>()}, {}, {}};
   const Person* person = directory.person(gateway);
   const EstablishmentId only = person ? person->establishment : EstablishmentId{};
   for (const Establishment& place : directory.establishments) {
@@ -53,7 +53,9 @@ Worklists worklists_in(const Json& reply, const Directory& directory, PersonId g
   }
   for (const Json& row : reply.at("exams")) {
     const auto at = lists.hospitals.find(row.at("establishment").get<std::string>());
-    if (at != lists.hospitals.end()) add_exam(row, at->second);
+    if (at == lists.hospitals.end()) continue;
+    add_exam(row, at->second);
+    if (row.value("waits", false)) lists.awaiting_images.insert(at->second.exams.back().id);
   }
   return lists;
 }
@@ -66,6 +68,20 @@ void add_as_finished(const Worklists& shared, Worklists& local) {
     if (at == local.hospitals.end()) continue;
     for (const auto& [study, record] : worklist.records) {
       at->second.records.try_emplace(study, imaging::Record{record.state, record.images, true});
+    }
+  }
+}
+
+/// The node copies such an exam into the local room when its study is reported there. Priors are
+/// then sought for the copy.
+void add_awaiting_images(const Worklists& shared, Worklists& local) {
+  for (const auto& [name, worklist] : shared.hospitals) {
+    const auto at = local.hospitals.find(name);
+    if (at == local.hospitals.end()) continue;
+    for (const imaging::WantedExam& exam : worklist.exams) {
+      if (!shared.awaiting_images.contains(exam.id)) continue;
+      at->second.exams.push_back(exam);
+      at->second.exams.back().linked.clear();
     }
   }
 }
@@ -180,7 +196,9 @@ void RoomLink::take_local_studies(const std::string& json) {
   if (asked_room_ != active_room()) return;  // the room has closed, and the shared one has replied
   worklists_ = worklists_in(Json::parse(json), *directory_, client_->welcome().person);
   worklists_->room = asked_room_;
-  if (shared_) add_as_finished(*shared_, *worklists_);
+  if (!shared_) return;
+  add_as_finished(*shared_, *worklists_);
+  add_awaiting_images(*shared_, *worklists_);
 }
 
 std::optional<Worklists> RoomLink::take_worklists() { return std::exchange(worklists_, {}); }

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "actors/core/imaging/notes.hpp"
@@ -22,6 +23,7 @@ struct Worklists {
   LogIndex as_of;
   /// By name: every hospital with `images_from_pacs` that this key may report for.
   std::map<std::string, imaging::Worklist> hospitals;
+  std::set<ExamId> awaiting_images;
 };
 
 class RoomLink {

@@ -152,7 +152,7 @@ class Gateway(demo.Case):
 
 
 class WorkingAlone(demo.Case):
-    def test_local_exams_get_their_images_during_the_cut_and_shared_ones_after_it(self):
+    def test_local_and_shared_exams_get_their_images_during_a_cut(self):
         service, pacs = Service("lyon", "bordeaux", "marseille"), MockQido(None)
         self.addCleanup(service.end)
         self.addCleanup(pacs.end)
@@ -171,7 +171,14 @@ class WorkingAlone(demo.Case):
         local = service.order(during.accession, during.patient)
         pacs.studies = [before, during]
         self.assertEqual(linked(service.wait_ready(local)), [during.uid])
-        self.assertEqual(linked(service.exam(shared)), [])
+
+        def copy():
+            rows = service.ask("exams")["exams"]
+            return next((row["exam"] for row in rows if row["shared_exam"] == shared), None)
+
+        wait("a local copy of the shared exam", copy)
+        self.assertEqual(linked(service.wait_ready(copy())), [before.uid])
+        self.assertEqual(service.exam(copy())["protocol"], service.exam(shared)["protocol"])
 
         service.spawn("marseille")
         wait_for_state(service, "lyon", "closed")
