@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "messages/codec/client_codec.hpp"
+#include "messages/types/exam_number.hpp"
 #include "nodes/client/local_link.hpp"
 
 namespace vigie::client {
@@ -285,6 +286,17 @@ Millis Client::pause() const {
 const LocalStatus& Client::local() const { return local_->choice().status; }
 const std::string& Client::local_site() const { return local_->site(); }
 bool Client::works_alone() const { return local_->choice().active() == RoomKind::local; }
+
+const std::string& Client::site_of(ExamId exam) const {
+  const bool is_local = exam ? is_local_exam(exam) && local_->choice().has_room() : works_alone();
+  return is_local ? local_site() : welcome_.site_name;
+}
+
+bool ConnectionNews::is_silent() const {
+  const Why cause = reason.reason.why;
+  return !up && cause != Why::node_leaderless && cause != Why::node_stuck &&
+         cause != Why::node_halted;
+}
 
 void Client::receive(Millis timeout) {
   const Wire wire = connection_.wait(timeout, [&](std::string_view frame) { take(frame); });

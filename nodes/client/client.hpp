@@ -72,6 +72,8 @@ struct ConnectionNews {
   bool up = false;
   std::string why;    ///< of a loss or a refusal, for people
   Error reason = {};  ///< the same in code: text_of() has it in their language
+  /// The centre does not answer. Otherwise the client may have left it because it has no service.
+  bool is_silent() const;
 };
 
 class Client : private Lane {
@@ -146,6 +148,8 @@ class Client : private Lane {
   const std::string& local_site() const;
   /// Whether new work goes to that local room.
   bool works_alone() const;
+  /// The centre that answers for this exam; without an exam, the one that takes new work.
+  const std::string& site_of(ExamId exam = {}) const;
 
   LogIndex seen() const override { return seen_; }
   void begin_anew(LogIndex index) override { seen_ = index; }

@@ -184,6 +184,7 @@ Alert requester_event_alert(const Event& event) {
     case EventKind::report_preliminary:
     case EventKind::report_validated:
     case EventKind::report_revised:
+    case EventKind::read_twice:
       return Alert::chime;
     case EventKind::exam_cancelled:
       return is_only_announced(event) ? Alert::none : Alert::chime;
@@ -290,7 +291,7 @@ Alert requester_exam_alert(const Json& exam) {
       count_with(list_in(exam, "notes"), "event", name_of(EventKind::info_requested));
   const bool owes_answer = state == ExamState::needs_info ||
                            (!is_final(state) && questions > list_in(exam, "answers").size());
-  const bool is_replaced = newest == name_of(ReportKind::correction);
+  const bool is_replaced = newest == name_of(ReportKind::correction) || replaced_report(exam);
   return owes_answer || is_replaced || is_ended_unread(state) ? Alert::ring : Alert::chime;
 }
 

@@ -130,6 +130,31 @@ Emphasis emphasis_of(Group group, std::string_view name) {
   return known ? known->emphasis : Emphasis::none;
 }
 
+std::string report_standing(const Json& exam, const Json& report) {
+  const auto has_flag = [flags = exam.value("flags", Json::array())](const char* flag) {
+    return std::find(flags.begin(), flags.end(), flag) != flags.end();
+  };
+  const std::string kind = report.value("kind", ""), sent_as = report.value("sent_as", "");
+  if (kind == "late") {
+    // A node also sends a stored report as preliminary, and the room does not learn of that.
+    if (sent_as.empty()) return has_flag("read_twice") ? "late_unsure" : kind;
+    return (report.value("replaced", false) ? "replaced_" : "late_") + sent_as;
+  }
+  if (report.value("version", 0) == 0 || kind == "withdrawal") return kind;
+  if (has_flag("goes_preliminary")) return "sent_preliminary";
+  return kind == "final" && sent_as == "preliminary" ? "final_pending" : kind;
+}
+
+const Json* replaced_report(const Json& exam) {
+  const auto reports = exam.find("reports");
+  if (reports == exam.end()) return nullptr;
+  const Json* newest = nullptr;
+  for (const Json& report : *reports) {
+    if (report.value("replaced", false)) newest = &report;
+  }
+  return newest;
+}
+
 Json labels_json() {
   Json all = Json::object();
   const auto add = [&](Group group, std::string_view name) {

@@ -63,6 +63,13 @@ std::string label(Group group, std::string_view name, Language language = Langua
 bool has_label(Group group, std::string_view name);
 Emphasis emphasis_of(Group group, std::string_view name);
 
+/// The name under which Group::report labels a text: its kind, unless a cut has made it something
+/// else for its hospital. @param exam A reply to QueryKind::exam. @param report One of its reports.
+std::string report_standing(const Json& exam, const Json& report);
+/// The newest text that the hospital received during a cut and that another report has replaced;
+/// nullptr: there is none.
+const Json* replaced_report(const Json& exam);
+
 /// {GROUP: {NAME: {"fr": ..., "en": ..., "emphasis": ...}}}, events included. "emphasis" is left
 /// out where there is none.
 Json labels_json();

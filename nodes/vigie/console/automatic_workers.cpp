@@ -128,7 +128,7 @@ class Reading final : public Robot {
   void started() {
     if (hand_->sign_at) return;
     hand_->sign_at = when_done();
-    emit("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->welcome().site_name}},
+    emit("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->site_of(hand_->exam)}},
          "lecture de " + place_.exam(hand_->exam));
   }
 

@@ -213,7 +213,7 @@ void Console::look_at_filed(const Json& row) {
 }
 
 void Console::tell_filed(const Json& row, const Json& exam) {
-  emit("filed", row, filed_text(row, exam));
+  emit("filed", row, filed_text(row, exam, client_->local().room != 0));
   if (is_interactive()) look_at_text(exam, row.value("exam", ""));
 }
 
@@ -594,8 +594,7 @@ client::SessionHandler Console::handler() {
   handler.attached = [this](client::Session& session, const Answer& answer) {
     const bool was_cut = !client_->works_alone() && service_.on_attached();
     const std::string exam = answer.exam ? place_.exam(answer.exam) : std::string();
-    const std::string& site =
-        client_->works_alone() ? client_->local_site() : client_->welcome().site_name;
+    const std::string& site = client_->site_of(answer.exam);
     tell_attached(session, answer,
                   (was_cut ? "la liaison est revenue, " : "") + ("session ouverte par " + site) +
                       (exam.empty() || is_kept(exam) ? "" : ", " + exam + " est devant vous"));

@@ -60,6 +60,10 @@ class Console : public Worker {
   virtual std::vector<Help> local_help() const;
   /// @return Whether `word` is one of them.
   virtual bool handle_local_command(const std::string& word, const std::string& rest);
+  /// Asks the centre's copy of the shared room. A refusal is not printed.
+  void query_shared_room(QueryKind kind, const std::string& argument,
+                         std::function<void(const Json&)> then) const;
+  void emit_shared_age() const;
   /// Whether this console runs inside another.
   bool is_hosted() const { return host_ != nullptr; }
 
@@ -160,7 +164,7 @@ class Console : public Worker {
   void ask_about_confirmation(bool is_asked);
   void confirm_working_alone();
   void list_shared_room();
-  void emit_shared_age() const;
+  void count_shared_room();
   void read_here(const std::string& typed);
 
   struct Waiting {

@@ -1,4 +1,6 @@
 // The commands that every console has for a centre that works alone.
+#include <utility>
+
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -38,6 +40,23 @@ void Console::at_local(const LocalStatus& status) {
   Worker::at_local(status);
   confirmation_text_.clear();
   ask_confirmation_at_ = {};
+  if (client_->works_alone() && is_typed_ && !service_.is_at_hospital()) count_shared_room();
+}
+
+void Console::query_shared_room(QueryKind kind, const std::string& argument,
+                                std::function<void(const Json&)> then) const {
+  const auto take = [then = std::move(then)](const QueryReply& reply) {
+    if (const Json json = json_in(reply); json.is_object()) then(json);
+  };
+  client_->send_query_to(client::RoomKind::shared, {0, kind, argument, {}}, take);
+}
+
+void Console::count_shared_room() {
+  query_shared_room(QueryKind::exams, "open", [this](const Json& list) {
+    const std::string text = shared_room_summary(list);
+    if (!text.empty())
+      emit("shared_room", {{"counts", list.value("counts", Json::object())}}, text);
+  });
 }
 
 /// Who may confirm changes as people connect and leave, and the node sends no notice of that.
@@ -72,11 +91,16 @@ void Console::list_shared_room() {
     if (!list.is_object()) {
       return emit_usage("partagee : " + std::string(errc_info(reply.code).french));
     }
-    emit_shared_age();
-    const Json rows = most_urgent_first(list);
-    for (const Json& row : rows) emit("exam", row, exam_row_text(row));
-    if (rows.empty()) emit("empty", {}, "rien");
-    emit_if_truncated(list);
+    send_query({0, QueryKind::local, "{}", {}}, [this, list](const QueryReply& local) {
+      emit_shared_age();
+      const Json rows = most_urgent_first(list), state = json_in(local);
+      for (Json row : rows) {
+        row["stored_changes"] = stored_changes(state, row.value("exam", ""));
+        emit("exam", row, exam_row_text(row));
+      }
+      if (rows.empty()) emit("empty", {}, "rien");
+      emit_if_truncated(list);
+    });
   });
 }
 

@@ -268,7 +268,7 @@ void ReaderConsole::reading(const Event& event) {
 void ReaderConsole::started() {
   if (hand_->accepted) return;
   hand_->accepted = true;
-  emit("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->welcome().site_name}},
+  emit("reading", {{"exam", place_.exam(hand_->exam)}, {"site", client_->site_of(hand_->exam)}},
        "lecture de " + place_.exam(hand_->exam));
 }
 

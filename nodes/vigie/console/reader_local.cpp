@@ -36,10 +36,7 @@ void ReaderConsole::at_local(const LocalStatus& status) {
 void ReaderConsole::ask_for_notices(QueryKind kind, const std::string& argument,
                                     const std::function<void(const Json&)>& then) {
   if (kind != QueryKind::readers) return query_quietly(kind, argument, then);
-  const auto take = [then](const QueryReply& reply) {
-    if (const Json json = json_in(reply); json.is_object()) then(json);
-  };
-  client_->send_query_to(client::RoomKind::shared, {0, kind, argument, {}}, take);
+  query_shared_room(kind, argument, then);
 }
 
 bool ReaderConsole::open_regulation() {

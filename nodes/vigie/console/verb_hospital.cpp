@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <utility>
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
@@ -62,6 +63,12 @@ class Hospital : public Console {
       const bool is_own = row.value("establishment", "") == name_;
       if (!is_own || !row.value("parent", "").empty()) return;
       const std::string number = row.value("exam", "");
+      // Each reader has such an event. It concerns the hospital once, if its text is replaced.
+      const bool is_second_reading = event.kind == EventKind::read_twice;
+      if (is_second_reading &&
+          (!presentation::replaced_report(row) || !replaced_.insert(number).second)) {
+        return;
+      }
       const Alert strength =
           alert < Alert::chime ? alert : presentation::exam_alert(row, Role::requester);
       emit("heard",
@@ -86,29 +93,37 @@ class Hospital : public Console {
 
   /// What is open, with the questions that wait; and what is to be acknowledged.
   void list() {
-    query(QueryKind::exams, name_, [this](const Json& reply) {
-      static const std::set<std::string> ended = {"VALIDATED", "DELIVERED", "CLOSED", "REFUSED",
-                                                  "CANCELLED"};
-      bool any = false;
-      for (const Json& row : most_urgent_first(reply)) {
-        if (!row.value("parent", "").empty()) continue;
-        const std::string number = row.value("exam", ""), state = row.value("state", "");
-        const bool is_to_be_acked = is_critical(row);
-        const bool has_report = ended.contains(state) && !has_task(row, TaskKind::new_report);
-        if (has_report && !is_to_be_acked) continue;
-        any = true;
-        emit("exam", row,
-             number + ' ' + row.value("urgency", "") + ' ' + state_text(row, Group::progress) +
-                 ", " + order_text(row) + (is_to_be_acked ? " (accuser " + number + ')' : ""));
-        if (state != "NEEDS_INFO") continue;
-        Event asked;
-        asked.kind = EventKind::info_requested;
-        asked.exam = exam_in(row);
-        heard(asked, Alert::notice);
-      }
-      if (!any) emit("empty", {}, "rien en cours");
-      emit_if_truncated(reply);
-    });
+    query(QueryKind::exams, name_, [this](const Json& reply) { print_list(reply, false); });
+    if (!client_->works_alone()) return;
+    query_shared_room(QueryKind::exams, name_,
+                      [this](const Json& reply) { print_list(reply, true); });
+  }
+
+  void print_list(const Json& reply, bool is_before_cut) {
+    static const std::set<std::string> ended = {"VALIDATED", "DELIVERED", "CLOSED", "REFUSED",
+                                                "CANCELLED"};
+    bool any = false;
+    for (const Json& row : most_urgent_first(reply)) {
+      if (!row.value("parent", "").empty()) continue;
+      const std::string number = row.value("exam", ""), state = row.value("state", "");
+      const bool is_to_be_acked = is_critical(row);
+      const bool has_report = ended.contains(state) && !has_task(row, TaskKind::new_report);
+      if (has_report && !is_to_be_acked) continue;
+      if (!std::exchange(any, true) && is_before_cut) emit_shared_age();
+      emit("exam", row,
+           number + ' ' + row.value("urgency", "") + ' ' + state_text(row, Group::progress) + ", " +
+               order_text(row) + (is_to_be_acked ? " (accuser " + number + ')' : ""));
+      if (state != "NEEDS_INFO") continue;
+      Event asked;
+      asked.kind = EventKind::info_requested;
+      asked.exam = exam_in(row);
+      heard(asked, Alert::notice);
+    }
+    if (!any && !is_before_cut) {
+      emit("empty", {},
+           client_->works_alone() ? "rien en cours dans la salle locale" : "rien en cours");
+    }
+    emit_if_truncated(reply);
   }
 
   ExamId exam_in(const Json& row) const {
@@ -121,6 +136,7 @@ class Hospital : public Console {
 
   client::Session* session_ = nullptr;
   std::string name_;  ///< of the hospital
+  std::set<std::string> replaced_;
   DayService day_service_;
   presentation::EventAlerts alerts_{Role::requester, place_.client.person};
 };

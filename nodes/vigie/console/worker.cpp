@@ -59,10 +59,9 @@ void Worker::at_connection(const client::ConnectionNews& news) {
 void Worker::at_news(const CentreNews& news) {
   const std::string site = client_->welcome().site_name;
   const std::string text = service_.on_centre_news(site, news);
+  if (!globals_.json && text.empty()) return;
   if (news.has_leader) return emit("majority", {{"site", site}}, text);
-  if (globals_.json || !text.empty()) {
-    emit("cut_off", {{"site", site}, {"since", clock_text(news.since)}}, text);
-  }
+  emit("cut_off", {{"site", site}, {"since", clock_text(news.since)}}, text);
 }
 
 void Worker::at_local(const LocalStatus& status) {
@@ -112,7 +111,7 @@ client::SessionHandler Worker::handler() {
   client::SessionHandler handler;
   handler.attached = [this](client::Session& session, const Answer& answer) {
     if (!client_->works_alone()) service_.on_attached();
-    tell_attached(session, answer, "session ouverte par " + client_->welcome().site_name);
+    tell_attached(session, answer, "session ouverte par " + client_->site_of());
   };
   handler.lost = [this](client::Session&, const Answer& answer) {
     emit("lost", {{"code", errc_name(answer.code)}, {"text", answer.text}},
@@ -128,7 +127,7 @@ void Worker::tell_attached(const client::Session& session, const Answer& answer,
   emit("attached",
        {{"session", to_hex(Bits128{0, session.id().value}).substr(16)},
         {"incarnation", session.incarnation().value},
-        {"site", client_->welcome().site_name},
+        {"site", client_->site_of(answer.exam)},
         {"exam", answer.exam ? place_.exam(answer.exam) : std::string()},
         {"index", answer.index.value}},
        text);
@@ -140,9 +139,9 @@ void Worker::tell_signed(const Sign& sign, const Answer& answer) const {
        {{"exam", exam},
         {"code", errc_name(answer.code)},
         {"index", answer.index.value},
-        {"site", client_->welcome().site_name},
+        {"site", client_->site_of(sign.exam)},
         {"duplicate", answer.duplicate}},
-       signed_text(exam, answer));
+       signed_text(exam, answer, client_->local().room != 0 && !is_local_exam(sign.exam)));
   done_one();
 }
 

@@ -109,11 +109,12 @@ std::string local_state(const Json& status) {
   return field(status.value("local_room", Json::object()), "state");
 }
 
-void add_local_room_problems(Problems& all, const Json& status) {
+/// @param status The status itself, or the row of another centre.
+void add_local_room_problems(Problems& all, const std::string& site, const Json& status) {
   const Json local = status.value("local_room", Json::object());
   const std::string state = local_state(status), unavailable = field(local, "unavailable");
   const auto add = [&](const std::string& what, const char* anchor) {
-    all.push_back({field(status, "served_by") + ": " + what, alert_page(anchor)});
+    all.push_back({site + ": " + what, alert_page(anchor)});
   };
   const std::string left = " (local exams: " + field(local, "exams") +
                            ", stored HL7 messages: " + field(local, "stored_messages") + ')';
@@ -181,7 +182,7 @@ std::vector<StatusProblem> troubles(const Json& status) {
                        ", and its view may be outdated",
                    alert_page("vigienoleader")});
   }
-  add_local_room_problems(all, status);
+  add_local_room_problems(all, field(status, "served_by"), status);
   if (const std::string waits = field(status, "members_wait"); !waits.empty()) {
     all.push_back({"a membership change is waiting for more voters to be running: " + waits,
                    "ops/docs/runbook-rejoin.md"});
@@ -192,7 +193,10 @@ std::vector<StatusProblem> troubles(const Json& status) {
                        " days; the leader's log says why it cannot extend them",
                    alert_page("vigiecalendarsend")});
   }
-  for (const Json& row : status.value("sites", Json::array())) add_site_problems(all, row);
+  for (const Json& row : status.value("sites", Json::array())) {
+    add_site_problems(all, row);
+    add_local_room_problems(all, field(row, "site"), row);
+  }
   add_clock_problems(all, status);
   return all;
 }

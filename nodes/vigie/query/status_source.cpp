@@ -72,6 +72,23 @@ std::vector<CentreReply> ask_each(const Globals& globals, const Place& place,
   return replies;
 }
 
+void add_local_rooms(const Globals& globals, const Place& place, Json& status) {
+  if (!status.contains("local_room")) return;  // an older release
+  std::vector<std::string> others;
+  for (const Json& row : status["sites"]) {
+    const bool is_other = field(row, "site") != field(status, "served_by");
+    if (is_other && service_problem(row).empty()) others.push_back(field(row, "site"));
+  }
+  Globals brief = globals;
+  brief.patience_s = std::min<decltype(brief.patience_s)>(brief.patience_s, 2);
+  for (const CentreReply& reply : ask_each(brief, place, others, QueryKind::status)) {
+    for (Json& row : status["sites"]) {
+      if (field(row, "site") != field(reply.json, "served_by")) continue;
+      row["local_room"] = reply.json.value("local_room", Json::object());
+    }
+  }
+}
+
 Result<CentreReply> ask_status(const Globals& globals, Place place, const std::string& centre) {
   if (!centre.empty()) {
     if (const auto found = keep_only(place, centre); !found) return found.error();

@@ -24,6 +24,10 @@ struct CentreReply {
 /// @errors bad_value: `centre` is not in the client file. Otherwise as connect() and ask().
 Result<CentreReply> ask_status(const Globals& globals, Place place, const std::string& centre);
 
+/// A centre does not know whether the others have a local room. This asks each that is in service,
+/// and adds `local_room` to its row. A centre that does not answer within two seconds is left out.
+void add_local_rooms(const Globals& globals, const Place& place, Json& status);
+
 /// Asks those of `centres` that are in the client file, in parallel, and tries each once.
 /// @return The replies that came; a centre that is down or refuses the query has none.
 std::vector<CentreReply> ask_each(const Globals& globals, const Place& place,

@@ -4,19 +4,43 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {
 namespace {
 
 std::string who_confirms(const Json& reply) {
-  if (reply.value("may_confirm", false)) return "run `vigie local confirm`";
+  if (reply.value("may_confirm", false)) {
+    return "check by phone that the other centres are out of reach, then run `vigie local confirm`";
+  }
   std::string names;
   for (const Json& name : reply.value("confirmers", Json::array())) {
     names += (names.empty() ? "" : ", ") + text_of(name);
   }
   return "ask " + (names.empty() ? "its site lead, a duty head or one of its readers" : names);
 }
+
+std::string obstacle_text(const std::string& code) {
+  if (code == "level_too_low") return "the federation is below level 9";
+  if (code == "out_of_federation") return "its node is starting, quarantined, halted or removed";
+  return code == "journal_unusable" ? "the journal of its local room cannot be opened" : code;
+}
+
+std::string closed_text(const std::string& site, const Json& reply) {
+  const std::string obstacle = field(reply, "unavailable"), cut = field(reply, "cut_off_since");
+  const std::string state = site + (cut.empty() ? "" : " has been cut off since " + cut + ", and") +
+                            " is not working alone";
+  if (!obstacle.empty()) {
+    return state + ", and cannot: " + obstacle_text(obstacle) + " (" + obstacle + ')';
+  }
+  if (cut.empty()) return state;
+  return state +
+         " yet: the cut must first last timing.work_alone_after (1 min by default). Until then "
+         "its hospitals get no answer";
+}
+
+}  // namespace
 
 std::string local_room_text(const std::string& site, const Json& reply) {
   const std::string state = field(reply, "state"), since = " since " + clock(reply, "since");
@@ -33,9 +57,10 @@ std::string local_room_text(const std::string& site, const Json& reply) {
     return site + " has been working alone" + since + (by.empty() ? "" : ", confirmed by " + by) +
            exams + "\nits copy of the shared room dates from " + clock(reply, "shared_as_of");
   }
-  const std::string obstacle = field(reply, "unavailable");
-  return site + " is not working alone" + (obstacle.empty() ? "" : ", and cannot: " + obstacle);
+  return closed_text(site, reply);
 }
+
+namespace {
 
 Error confirmation_refusal(const std::string& site, Error error) {
   if (error.code == Errc::wrong_state) {
@@ -58,6 +83,8 @@ int run_local(const Globals& globals, const std::string& who, bool confirms) {
   if (!reply) return complain(confirms ? confirmation_refusal(site, reply.error()) : reply.error());
   Json row = *reply;
   row["site"] = site;
+  const CentreNews& news = (*client)->news();
+  row["cut_off_since"] = news.has_leader ? std::string() : clock_text(news.since);
   const bool is_opening = confirms && field(row, "state") == name_of(LocalState::awaiting);
   std::cout << (globals.json ? row.dump(2)
                 : is_opening ? site + " is opening its local waiting room"

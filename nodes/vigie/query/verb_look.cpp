@@ -38,12 +38,13 @@ int check_exams(const Globals& globals, client::Client& client) {
 int status(const Globals& globals, const StatusOptions& options) {
   const bool check = options.check || options.check_exams;
   const auto place = open_place(globals);
-  const auto got = place ? ask_status(globals, *place, options.centre) : place.error();
+  auto got = place ? ask_status(globals, *place, options.centre) : place.error();
   if (!got) {
     const int code = complain(got.error());
     if (got.error().code == Errc::bad_value) return Exit::usage;
     return check ? unavailable : code;
   }
+  if (check && options.centre.empty()) add_local_rooms(globals, *place, got->json);
   std::cout << (globals.json ? got->json.dump(2) + '\n' : status_text(got->json, options.wide));
   if (!check) return Exit::ok;
   const int code = health_code(got->json);
@@ -119,6 +120,7 @@ int exams(const Globals& globals, const std::string& filter) {
   }
   if (rows.size() > 1) {
     print_table(rows);
+    if (slug(filter) == "tasks") std::cout << '\n' << task_table(most_urgent_first(*got));
     const std::string note = cut_list_note(*got, Language::english);
     if (!note.empty()) std::cout << note << "; name a filter to see the others\n";
   } else {
@@ -195,9 +197,10 @@ void add_look(CLI::App& app, Globals& globals, int& code) {
       "while its own requests are committed. The answer comes from the first centre of the client "
       "file that is in service.");
   auto options = std::make_shared<StatusOptions>();
-  state->add_flag("--check", options->check,
-                  "exit 0 if healthy, 75 if a problem is listed (for example a centre out of "
-                  "service, a full disk or an undelivered report), 69 without service");
+  state->add_flag(
+      "--check", options->check,
+      "exit 0 if healthy, 75 if a problem is listed (for example a centre out of "
+      "service or returning, a full disk or an undelivered report), 69 without service");
   state->add_flag(
       "--check-exams", options->check_exams,
       "like --check; also list overdue exams and requests, and exit 75 if there is one");

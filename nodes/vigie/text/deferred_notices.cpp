@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/stored_reports.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -113,11 +114,13 @@ void DeferredNotices::tell_second_reading(const Json& exam) {
   const Json flags = exam.value("flags", Json::array());
   const bool is_read_twice = std::find(flags.begin(), flags.end(), "read_twice") != flags.end();
   if (!is_read_twice || !told_.insert(number + " read_twice").second) return;
-  desk_.emit("read_twice", {{"exam", number}, {"local_exam", local}},
-             bell_for(Alert::chime) + number +
-                 (local.empty() || local == number ? "" : " (" + local + ')') +
-                 " A ÉTÉ LU DEUX FOIS pendant une coupure : comparez les comptes rendus (voir " +
-                 number + ')');
+  desk_.emit(
+      "read_twice", {{"exam", number}, {"local_exam", local}},
+      bell_for(Alert::chime) + number +
+          (local.empty() || local == number ? "" : " (" + local + ')') +
+          " EST LU DEUX FOIS à cause d'une coupure : comparez avec le compte rendu de l'autre "
+          "lecteur dès qu'il y figure (voir " +
+          number + ')');
 }
 
 void DeferredNotices::tell_beside(const Json& exam) {
@@ -127,11 +130,10 @@ void DeferredNotices::tell_beside(const Json& exam) {
     const std::string id = report.value("report", "");
     const bool waits = report.value("kind", "") == "late" && !report.value("settled", false);
     if (waits && report.value("author", "") == desk_.name && beside.insert(id).second) {
-      desk_.emit(
-          "beside", {{"exam", number}},
-          number +
-              " : un texte de vous est gardé à côté, l'hôpital ne l'a pas comme définitif (voir " +
-              number + ')');
+      desk_.emit("beside", {{"exam", number}},
+                 number + " : un texte de vous est gardé à côté, " +
+                     late_receipt_text(presentation::report_standing(exam, report), false) +
+                     " (voir " + number + ')');
     }
     if (waits || beside.erase(id) == 0) continue;
     const bool counts = report.value("version", 0) > 0;

@@ -1,5 +1,6 @@
 #include "nodes/vigie/text/exam_text.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <sstream>
 #include <tuple>
@@ -179,7 +180,11 @@ class Page {
   void write_timeline() {
     std::vector<std::vector<std::string>> rows = {{"INDEX", "AT", "EVENT", "BY", "SITE"}};
     if (is_french_) rows = {{"HEURE", "", "PAR", "VIA"}};
-    for (const Json& t : exam_.value("timeline", Json::array())) {
+    // An import appends what happened in a local room.
+    auto items = exam_.value("timeline", std::vector<Json>());
+    std::stable_sort(items.begin(), items.end(),
+                     [](const Json& a, const Json& b) { return field(a, "at") < field(b, "at"); });
+    for (const Json& t : items) {
       std::vector<std::string> row = {named(t, "event", Group::event), field(t, "by"),
                                       field(t, "site")};
       row.insert(row.begin(), is_french_ ? clock(t, "at") : with_local_times(field(t, "at")));
@@ -189,9 +194,17 @@ class Page {
     write_table(out_, rows);
   }
 
+  std::string kind_text(const Json& report) const {
+    const std::string standing = presentation::report_standing(exam_, report);
+    if (is_french_) return report_said(standing);
+    return standing == field(report, "kind")
+               ? standing
+               : presentation::label(Group::report, standing, Language::english);
+  }
+
   void write_reports() {
     for (const Json& r : exam_.value("reports", Json::array())) {
-      out_ << say("report, ", "") << named(r, "kind", report_said);
+      out_ << say("report, ", "") << kind_text(r);
       if (r.value("version", 0) > 0) out_ << ", version " << field(r, "version");
       out_ << say(", by ", ", de ") << field(r, "author") << say(" at ", " via ")
            << field(r, "site") << ", " << clock(r, "at");
@@ -218,6 +231,19 @@ class Page {
 }  // namespace
 
 std::string exam_text(const Json& exam, Language language) { return Page(exam, language).text(); }
+
+std::string task_table(const Json& rows) {
+  std::vector<std::vector<std::string>> table = {{"EXAM", "TASK", "OWNER", "DUE", ""}};
+  for (const Json& row : rows) {
+    for (const Json& task : row.value("tasks", Json::array())) {
+      table.push_back({field(row, "exam"), field(task, "task"), field(task, "owner"),
+                       clock(task, "due_at"), task.value("overdue", false) ? "OVERDUE" : ""});
+    }
+  }
+  std::ostringstream out;
+  if (table.size() > 1) write_table(out, table);
+  return out.str();
+}
 
 std::string newest_note(const Json& exam, EventKind kind) {
   std::string text;

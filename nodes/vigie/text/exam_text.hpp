@@ -13,4 +13,7 @@ std::string exam_text(const Json& exam, Language language);
 /// The text of the exam's newest note about `kind`; empty if there is none.
 std::string newest_note(const Json& exam, EventKind kind);
 
+/// The open tasks of these rows of a list of exams, each with its owner and due time.
+std::string task_table(const Json& rows);
+
 }  // namespace vigie::cli

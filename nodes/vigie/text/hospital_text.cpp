@@ -44,6 +44,17 @@ std::string urgency_text(const Json& exam) {
   return asked == urgency || asked.empty() ? urgency : urgency + " (demandé " + asked + ')';
 }
 
+/// What a cut has made of its report.
+std::string cut_note(const Json& exam) {
+  if (const Json* replaced = presentation::replaced_report(exam)) {
+    return ", le texte de " + replaced->value("author", "") +
+           " reçu pendant la coupure est REMPLACÉ par un autre compte rendu";
+  }
+  const bool is_preliminary = has_flag(exam, "goes_preliminary") && !last_kind(exam).empty() &&
+                              last_kind(exam) != "withdrawal";
+  return is_preliminary ? ", PRÉLIMINAIRE (signé en autonomie)" : "";
+}
+
 /// Where its texts are, and what is to be done about them.
 std::string where_to_read(const Json& exam) {
   const std::string number = exam.value("exam", ""), see = " (voir " + number + ')';
@@ -102,7 +113,8 @@ std::string hospital_text(const Event& event, const Json& exam) {
     case EventKind::report_preliminary:
     case EventKind::report_validated:
     case EventKind::report_revised:
-      return text + where_to_read(exam);
+    case EventKind::read_twice:
+      return text + cut_note(exam) + where_to_read(exam);
     case EventKind::child_read: {
       std::string all;
       for (const Json& child : exam.value("children", Json::array())) {

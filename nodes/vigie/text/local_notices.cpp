@@ -33,7 +33,8 @@ std::string local_state_text(const std::string& site, const LocalStatus& status,
 std::string confirmation_text(const Json& reply) {
   if (field(reply, "state") != name_of(LocalState::awaiting)) return {};
   if (reply.value("may_confirm", false)) {
-    return "confirmer : les demandes de ses hôpitaux seront lues ici jusqu'au retour de la liaison";
+    return "vérifiez par téléphone que les autres centres sont bien injoignables, puis confirmer : "
+           "les demandes de ses hôpitaux seront lues ici jusqu'au retour de la liaison";
   }
   std::string names;
   for (const Json& name : reply.value("confirmers", Json::array())) {
@@ -44,9 +45,48 @@ std::string confirmation_text(const Json& reply) {
                         : names);
 }
 
+std::string shared_room_summary(const Json& list) {
+  const Json counts = list.value("counts", Json::object());
+  int all = 0;
+  std::string urgent;
+  for (const auto& [urgency, by_state] : counts.items()) {
+    int waiting = 0;
+    for (const auto& [state, count] : by_state.items()) {
+      all += count.get<int>();
+      if (state != "READING" && state != "PRELIMINARY") waiting += count.get<int>();
+    }
+    if (waiting == 0 || urgency > "p1") continue;
+    urgent += (urgent.empty() ? "" : " et ") + std::to_string(waiting) + ' ' + urgency;
+  }
+  if (all == 0) return {};
+  return "salle commune, à la coupure : " + std::to_string(all) +
+         (all == 1 ? " examen" : " examens") + " en cours" +
+         (urgent.empty() ? "" : ", dont " + urgent + " SANS LECTEUR") + " (partagee)";
+}
+
+Json stored_changes(const Json& reply, const std::string& exam) {
+  if (!reply.is_object()) return Json::array();
+  for (const Json& row : reply.value("stored", Json::array())) {
+    if (field(row, "exam") == exam) return row.value("changes", Json::array());
+  }
+  return Json::array();
+}
+
 std::string exam_row_text(const Json& row) {
-  return row.value("exam", "") + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
-         row.value("establishment", "") + side_text(row.value("side", ""));
+  const std::string number = field(row, "exam"), region = field(row, "region");
+  std::string text = number + ' ' + field(row, "urgency") + ' ' + state_text(row) + ", " +
+                     field(row, "establishment") + ", " +
+                     in_french(Group::modality, field(row, "modality"));
+  if (!region.empty() && region != "unknown") text += ' ' + in_french(Group::region, region);
+  const std::string procedure = procedure_said(field(row, "procedure"));
+  text += (procedure.empty() ? "" : ", " + procedure) + side_text(field(row, "side"));
+  if (field(row, "withheld") == "reason_required") {
+    text += ", côté masqué (voir " + number + " --reason MOTIF)";
+  }
+  for (const Json& change : row.value("stored_changes", Json::array())) {
+    text += ", " + in_french(Group::code, "stored_" + text_of(change));
+  }
+  return text;
 }
 
 std::string phone_prompt(const std::string& phone) {

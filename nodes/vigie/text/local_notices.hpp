@@ -16,7 +16,15 @@ std::string local_state_text(const std::string& site, const LocalStatus& status,
 /// @param reply To QueryKind::local.
 std::string confirmation_text(const Json& reply);
 
-/// A row of a list of exams: its number, urgency, state, hospital and side.
+/// How many exams were open at the cut, and how many urgent ones had no reader; empty: none was.
+/// @param list The shared room's reply to QueryKind::exams, "open".
+std::string shared_room_summary(const Json& list);
+
+/// What stored HL7 messages change in a shared exam, such as ["cancel"].
+/// @param reply To QueryKind::local; null if there was none.
+Json stored_changes(const Json& reply, const std::string& exam);
+
+/// A row of a list of exams, with its `stored_changes`.
 std::string exam_row_text(const Json& row);
 
 /// "TÉLÉPHONEZ le résultat au 04 92 00 11 22"

@@ -40,9 +40,12 @@ std::string ServiceNotices::on_connection(const client::ConnectionNews& news, Bo
     centre_ = news.site;
     failed_centres_.clear();
     disconnected_at_ = {};
-    return is_cut_off ? std::string() : "connecté à " + news.site;
+    const bool was_silent = std::exchange(is_cut_centre_silent_, false);
+    return is_cut_off && !was_silent ? std::string() : "connecté à " + news.site;
   }
   if (failed_centres_.empty() && !centre_.empty() && !is_cut_off) disconnected_at_ = now;
+  const bool loses_cut_centre = is_cut_off && news.site == centre_ && news.is_silent();
+  if (loses_cut_centre && !std::exchange(is_cut_centre_silent_, true)) disconnected_at_ = now;
   const Why why = news.reason.reason.why;
   const bool is_repeated = !failed_centres_.insert(news.site).second;
   if ((is_cut_off || is_repeated) && why != Why::key_revoked) return {};
@@ -53,8 +56,9 @@ std::string ServiceNotices::on_connection(const client::ConnectionNews& news, Bo
 
 std::string ServiceNotices::on_centre_news(const std::string& site, const CentreNews& news) {
   if (news.has_leader) {
-    on_attached();
-    return site + " est de nouveau en service";
+    // The local room's own notice says when the centre stops working alone.
+    const bool is_back = on_attached() && news.local.room == 0;
+    return is_back ? site + " est de nouveau en service" : std::string();
   }
   if (!cut_off_since_.empty()) return {};
   cut_off_since_ = clock_text(news.since);

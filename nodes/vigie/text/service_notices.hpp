@@ -42,7 +42,8 @@ class ServiceNotices {
   const Place& place_;
   std::string centre_;  ///< the last one that accepted the connection
   std::string cut_off_since_;
-  BootTime disconnected_at_;  ///< 0: connected, or reported already
+  BootTime disconnected_at_;           ///< 0: connected, or reported already
+  bool is_cut_centre_silent_ = false;  ///< the centre was cut off, and has stopped answering too
   std::set<std::string> failed_centres_, reported_hospitals_;
 };
 

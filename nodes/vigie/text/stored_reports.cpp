@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include "actors/core/presentation/labels.hpp"
+
 namespace vigie::cli {
 namespace {
 
 constexpr const char* must_call = ", TÉLÉPHONEZ";
-constexpr const char* beside_it = " : VOTRE TEXTE EST GARDÉ À CÔTÉ, l'hôpital ne l'a pas";
+constexpr const char* beside_it = " : VOTRE TEXTE EST GARDÉ À CÔTÉ, ";
 
 /// @param call How much they are to call; empty: they need not.
 std::string kept_text(const Json& row, const std::string& call, bool works_alone) {
@@ -39,19 +41,27 @@ std::string what_to_do(const Json& exam) {
 
 }  // namespace
 
-std::string signed_text(const std::string& exam, const Answer& answer) {
-  if (answer.code == Errc::stale) return exam + beside_it + " (voir " + exam + ')';
+std::string late_receipt_text(const std::string& standing, bool has_local_room) {
+  if (standing.ends_with("_preliminary")) return "l'hôpital l'a reçu comme PRÉLIMINAIRE";
+  if (standing.ends_with("_final")) return "l'hôpital l'a reçu comme DÉFINITIF";
+  return has_local_room || standing == "late_unsure"
+             ? "l'hôpital a pu le recevoir comme PRÉLIMINAIRE"
+             : "l'hôpital ne l'a pas";
+}
+
+std::string signed_text(const std::string& exam, const Answer& answer, bool has_local_room) {
+  if (answer.code == Errc::stale) {
+    return exam + beside_it + late_receipt_text("late", has_local_room) + " (voir " + exam + ')';
+  }
   const std::string more = text_of(answer.reason, Language::french);
   return "compte rendu signé : " + exam + (more.empty() ? "" : " ; " + more);
 }
 
-std::string filed_text(const Json& row, const Json& exam) {
+std::string filed_text(const Json& row, const Json& exam, bool has_local_room) {
   const std::string number = row.value("exam", "");
   if (exam.empty()) {
-    return number +
-           " : clos entre-temps, VOTRE TEXTE EST GARDÉ À PART, l'hôpital ne l'a pas ; "
-           "chef de garde : rouvrir " +
-           number;
+    return number + " : clos entre-temps, VOTRE TEXTE EST GARDÉ À PART, " +
+           late_receipt_text("late", has_local_room) + " ; chef de garde : rouvrir " + number;
   }
   const std::string there = number + " : enregistré (voir " + number + ")";
   for (const Json& report : exam.value("reports", Json::array())) {
@@ -65,7 +75,9 @@ std::string filed_text(const Json& row, const Json& exam) {
       return number +
              (is_there ? " : transmis à l'hôpital" : " : enregistré, en cours d'envoi à l'hôpital");
     }
-    return number + beside_it + " (voir " + number + ')' + what_to_do(exam);
+    const std::string standing = presentation::report_standing(exam, report);
+    return number + beside_it + late_receipt_text(standing, has_local_room) + " (voir " + number +
+           ')' + what_to_do(exam);
   }
   const bool is_replaced =
       row.value("kind", "") == "preliminary" && !exam.value("reports", Json::array()).empty();

@@ -17,10 +17,15 @@ namespace vigie::cli {
 using Json = nlohmann::ordered_json;
 
 /// What the room made of a report that was signed: it is one, or lies beside the exam.
-std::string signed_text(const std::string& exam, const Answer& answer);
+std::string signed_text(const std::string& exam, const Answer& answer, bool has_local_room = false);
 /// What has become of a report that a centre has filed. @param exam As QueryKind::exam has it;
 /// empty: it has left the room.
-std::string filed_text(const Json& row, const Json& exam);
+std::string filed_text(const Json& row, const Json& exam, bool has_local_room = false);
+
+/// What the hospital has of a late report.
+/// @param standing From presentation::report_standing().
+/// @param has_local_room The centre has one, and so may have sent a stored report as preliminary.
+std::string late_receipt_text(const std::string& standing, bool has_local_room);
 
 /// @param exam As QueryKind::exam has it.
 bool has_report(const Json& exam, const std::string& report);

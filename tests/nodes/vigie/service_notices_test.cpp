@@ -79,5 +79,25 @@ TEST_F(Outage, ACentreIsDescribedByItsServiceAndNotByItsMode) {
             "lyon : HORS SERVICE, n'enregistre plus rien, téléphone 04 00 00 00 01");
 }
 
+TEST_F(Outage, ACentreThatStillWorksAloneIsNotSaidToBeBack) {
+  cut_off();
+  CentreNews news{true, {}, {LocalState::open, 7}};
+  EXPECT_EQ(notices.on_centre_news("lyon", news), "");
+  news.local = {};
+  EXPECT_EQ(notices.on_centre_news("lyon", news), "") << "the local room's notice says it";
+  cut_off();
+  EXPECT_EQ(notices.on_centre_news("lyon", news), "lyon est de nouveau en service");
+  EXPECT_EQ(notices.on_centre_news("lyon", news), "");
+}
+
+TEST_F(Outage, ACutOffCentreThatStopsAnsweringIsReportedOnce) {
+  cut_off();
+  fail("lyon", Why::connection_lost);
+  EXPECT_TRUE(notices.on_tick(now + 5_s).ends_with("AUCUN CENTRE NE RÉPOND"));
+  fail("lyon", Why::no_answer);
+  EXPECT_EQ(notices.on_tick(now + 20_s), "");
+  EXPECT_EQ(notices.on_connection({"lyon", true, {}}, now), "connecté à lyon");
+}
+
 }  // namespace
 }  // namespace vigie::cli

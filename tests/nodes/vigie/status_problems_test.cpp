@@ -76,6 +76,15 @@ TEST(StatusProblems, ALocalRoomIsAProblemUntilItIsHandedOver) {
   EXPECT_EQ(listed(troubles(status)).find("accepts no requests"), std::string::npos);
 }
 
+TEST(StatusProblems, AnotherCentreThatIsReturningFailsTheCheck) {
+  Json status = healthy();
+  status["sites"][1]["local_room"] = {{"state", "closed"}, {"stored_messages", 0}};
+  EXPECT_EQ(health_code(status), 0);
+  status["sites"][1]["local_room"]["state"] = "returning";
+  EXPECT_EQ(health_code(status), 75);
+  EXPECT_TRUE(listed(troubles(status)).starts_with("nice: handing its local work"));
+}
+
 TEST(StatusProblems, ARelayedCentreIsOnlyAWarning) {
   Json status = healthy();
   status["sites"][1]["via"] = "pau";

@@ -79,5 +79,26 @@ TEST(Labels, ANameFromANewerNodeIsShownAsItIs) {
   EXPECT_EQ(label(Group::event, "FutureEvent"), "FutureEvent");
 }
 
+TEST(Labels, AReportIsNamedAsItsHospitalReceivedIt) {
+  const auto standing = [](const char* flag, const char* report) {
+    const std::string name = report_standing({{"flags", Json::array({flag})}}, Json::parse(report));
+    EXPECT_TRUE(has_label(Group::report, name)) << name;
+    return name;
+  };
+  EXPECT_EQ(standing("local", R"({"kind":"final","version":1})"), "final");
+  EXPECT_EQ(standing("goes_preliminary", R"({"kind":"final","version":1})"), "sent_preliminary");
+  EXPECT_EQ(standing("goes_preliminary", R"({"kind":"withdrawal","version":2})"), "withdrawal");
+  EXPECT_EQ(standing("local", R"({"kind":"final","version":1,"sent_as":"preliminary"})"),
+            "final_pending");
+  EXPECT_EQ(standing("late_report", R"({"kind":"late"})"), "late");
+  EXPECT_EQ(standing("read_twice", R"({"kind":"late"})"), "late_unsure");
+  EXPECT_EQ(standing("local", R"({"kind":"late","sent_as":"preliminary"})"), "late_preliminary");
+  EXPECT_EQ(standing("local", R"({"kind":"late","sent_as":"final"})"), "late_final");
+  EXPECT_EQ(standing("local", R"({"kind":"late","sent_as":"final","replaced":true})"),
+            "replaced_final");
+  EXPECT_EQ(standing("local", R"({"kind":"late","sent_as":"preliminary","replaced":true})"),
+            "replaced_preliminary");
+}
+
 }  // namespace
 }  // namespace vigie::presentation
