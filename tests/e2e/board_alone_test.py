@@ -102,7 +102,7 @@ class WorkingAlone(demo.Case):
         self.sign_and_pause(remote, "Pas d'occlusion.")
         self.sees("Passer en autonomie", "awaiting")
         self.press("Passer en autonomie")
-        self.sees("salle d’attente locale, vide", "confirm")
+        self.sees("Vérifiez d’abord par téléphone", "confirm")
         self.press("Confirmer l’autonomie")
         self.sees("FONCTIONNE EN AUTONOMIE")
         self.assertEqual(nodes.ask("local", config=nodes.only(SITE))["state"], "open")
@@ -110,12 +110,13 @@ class WorkingAlone(demo.Case):
         # The hospital logs in during the cut, and its request rings at the reader's.
         self.at(HOSPITAL)
         self.sees("Vos nouvelles demandes sont lues par ce centre")
+        self.sees("état à la coupure")
         local = self.api(HOSPITAL).ask("requests", FORM)["exam"]
         self.assertIn("-U", local)
         self.sees("AUTONOME", "hospital")
         self.at(READER)
-        self.sees("1 demande à réguler", "held")
-        self.press("1 demande à réguler")
+        self.sees("Réguler · 1 demande", "held")
+        self.press("Réguler")
         self.sees("AUTONOME", "regulate")
         reader = self.api(READER)
         reader.do("claim", "regulator", exam=local)
@@ -125,7 +126,9 @@ class WorkingAlone(demo.Case):
         self.sees(local, "steer")
 
         # The reader still holds the shared exam, with its text, and is offered no second one.
+        nodes.own.send_alone("HELD", stroke("HELD", "CA"))
         self.press("Lecture")
+        self.sees("ANNULÉ PAR L'HÔPITAL depuis la coupure", "cancelled")
         self.assertIn("avant la coupure", page.run(DRAFT))
         self.assertEqual(reader.ask("exams/" + local)["state"], "READY")
         self.press("Relire et signer")
@@ -134,16 +137,24 @@ class WorkingAlone(demo.Case):
         self.press("Signer et envoyer")
         self.sees("signé et gardé ici", "signed")
         self.accept_and_write(local, "pendant la coupure")
+        self.sees("ne sont pas listés ici", "priors")
 
         self.sees("1 P0 sans lecteur")
         self.press("Salle commune à")
         self.sees(waiting, "shared")
         self.sees("Lecture seule")
+        self.press("Afficher patients et côtés")
+        page.type("Motif", "Choix des examens à lire")
+        self.press("Accéder")
+        page.wait("the patients", lambda: "masqué" not in page.shown(), TIMEOUT)
         page.run(f"document.querySelector('tr[data-exam={waiting}] .button').click()")
         page.type("Motif", "AVC en attente")
         self.press("Lire ici")
         self.sees("Repris ici", "copied")
         console = self.read_the_copy_at_a_console(waiting)
+        self.at(HOSPITAL)
+        self.sees("PRÉLIMINAIRE (signé en autonomie)", "preliminary")
+        self.at(READER)
         self.press("Fédération")
         self.sees("En autonomie", "federation")
 
@@ -159,10 +170,20 @@ class WorkingAlone(demo.Case):
 
         for desk in (console, remote):
             desk.hears("read_twice", TIMEOUT, exam=waiting)
+        self.at(HOSPITAL)
+        self.sees("COMPTE RENDU REMPLACÉ", "replaced")
         self.at(DUTY_HEAD)
         self.sees("DEUX COMPTES RENDUS")
         self.sees("par un lecteur en autonomie", "duty")
         self.assertEqual(page.complaints(), [])
+
+        # A cut-off centre whose node dies no longer claims to store reports.
+        self.at(READER)
+        nodes.kill9("lyon", "bordeaux")
+        self.sees("CENTRE COUPÉ DES AUTRES")
+        nodes.kill9(SITE)
+        self.sees("LE CENTRE NE RÉPOND PLUS", "silent")
+        self.assertNotIn("est gardé ici", page.find("LE CENTRE", ".banner").text)
 
     def read_the_copy_at_a_console(self, shared):
         console = self.nodes.desk("read", CONSOLE_READER)

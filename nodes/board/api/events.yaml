@@ -76,11 +76,12 @@ components:
     CentreService:
       type: object
       description: Whether the centre is in service. Sent first, and at each change.
-      x-optional: [local]
+      x-optional: [local, is_silent]
       properties:
         op: {type: string, enum: [majority]}
         has_leader: {type: boolean}
         since: {type: integer, format: int64, nullable: true, description: "Since when it is not: Unix time in ms."}
+        is_silent: {type: boolean, description: "The cut-off centre has stopped answering too, so it stores nothing."}
         local: {$ref: LocalMode}
     LocalMode:
       type: object

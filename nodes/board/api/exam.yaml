@@ -98,6 +98,7 @@ components:
         parent: {$ref: ExamNumber, description: "For an additional reading, the original exam."}
         local_exam: {$ref: ExamNumber, description: "The number that it had in a local room, if that was another."}
         shared_exam: {$ref: ExamNumber, description: "In a local room, the shared exam of which it is a copy."}
+        claimed_until: {$ref: Timestamp, description: "With the flag `claimed_locally`: it is not offered before then."}
         purpose: {$ref: Purpose}
         tasks: {type: array, items: {$ref: Task}}
         flags: {type: array, items: {type: string, example: critical}}
@@ -119,7 +120,7 @@ components:
         withheld: {$ref: Withheld}
     Report:
       type: object
-      x-optional: [critical, text, is_utf8, author_id]
+      x-optional: [critical, text, is_utf8, author_id, sent_as, replaced, standing]
       properties:
         report: {type: string, description: Its id.}
         version: {type: integer, description: 0 if it is not a version of the exam's report.}
@@ -130,6 +131,15 @@ components:
         at: {$ref: Timestamp}
         index: {$ref: LogIndex}
         critical: {type: string}
+        sent_as:
+          type: string
+          enum: [preliminary, final]
+          description: How a local room sent it, if the hospital has nothing else of this text.
+        replaced: {type: boolean, description: "With `sent_as`: it is late, and another report is current."}
+        standing:
+          type: string
+          example: sent_preliminary
+          description: The label (group `report`) to show in place of `kind`, because of a cut.
         settled: {type: boolean, description: A late report was adopted or set aside.}
         text: {type: string}
         is_utf8: {type: boolean}

@@ -31,6 +31,15 @@ components:
         shared_as_of: {$ref: Timestamp, description: The time of the centre's copy of the shared room.}
         exams: {type: integer, description: The number of exams in the local room.}
         stored_messages: {type: integer, description: HL7 messages that wait for the shared room.}
+        stored:
+          type: array
+          description: The shared exams that those messages change. Their rows do not show it yet.
+          items:
+            type: object
+            x-optional: []
+            properties:
+              exam: {$ref: ExamNumber}
+              changes: {type: array, items: {type: string, enum: [cancel, side, order, patient]}}
         confirmed_by: {$ref: DirectoryName}
         unavailable: {type: string, description: Why the centre cannot work alone; empty if it can.}
         may_confirm: {type: boolean, description: Whether you may.}

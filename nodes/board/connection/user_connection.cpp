@@ -44,6 +44,9 @@ void UserConnection::open() {
                {"site", news.site},
                {"up", news.up},
                {"text", news.up ? std::string() : vigie::text_of(news.reason, Language::french)}});
+    const bool is_silent = !news.up && cut_off_since_ &&
+                           (is_silent_ || (news.site == cut_off_site_ && news.is_silent()));
+    if (std::exchange(is_silent_, is_silent) != is_silent) broadcast(service_message());
     if (news.up) finish_connect(client_->welcome().person);
     if (news.reason.reason.why != Why::key_revoked) return;
     if (on_key_refused) on_key_refused();
@@ -51,6 +54,7 @@ void UserConnection::open() {
   };
   client_->on_news = [this](const CentreNews& news) {
     cut_off_since_ = news.has_leader ? std::nullopt : std::optional(news.since);
+    cut_off_site_ = client_->welcome().site_name;
     broadcast(service_message());
   };
   client_->on_local = [this](const LocalStatus&) { broadcast(service_message()); };
@@ -67,6 +71,7 @@ Json UserConnection::service_message() const {
   Json message = {{"op", "majority"},
                   {"has_leader", !cut_off_since_},
                   {"since", has_since ? Json(cut_off_since_->value) : Json()}};
+  if (is_silent_) message["is_silent"] = true;
   if (!client_ || client_->local().state == LocalState::closed) return message;
   const LocalStatus& local = client_->local();
   message["local"] = {{"site", client_->local_site()},
@@ -184,7 +189,7 @@ client::SessionHandler UserConnection::handler(Role role) {
     if (!client_->works_alone() && std::exchange(cut_off_since_, std::nullopt)) {
       broadcast(service_message());
     }
-    tell(role, {{"op", "attached"}, {"site", client_->welcome().site_name}});
+    tell(role, {{"op", "attached"}, {"site", client_->site_of()}});
     for (auto& [number, watch] : listeners_) {
       if (watch.listener.role == role) follow(watch, session);
     }
@@ -235,7 +240,7 @@ std::uint64_t UserConnection::listen(Listener listener, LogIndex from) {
   watch.listener.hear(service_message());
   const client::Session& mine = session(role);
   if (mine.state() == client::Session::State::live) {
-    watch.listener.hear({{"op", "attached"}, {"site", client_->welcome().site_name}});
+    watch.listener.hear({{"op", "attached"}, {"site", client_->site_of()}});
     follow(watch, mine);
   }
   soon();
@@ -294,6 +299,7 @@ bool UserConnection::rest() {
   desks_.clear();
   client_.reset();
   cut_off_since_.reset();
+  is_silent_ = false;
   wires_ = 0;
   for (auto& [number, watch] : listeners_) watch.subscription = 0;
   return true;

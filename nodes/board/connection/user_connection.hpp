@@ -101,6 +101,8 @@ class UserConnection {
   std::unique_ptr<client::Client> client_;
   /// Set by a centre's notice, and kept while the client tries the other centres.
   std::optional<UtcTime> cut_off_since_;
+  std::string cut_off_site_;
+  bool is_silent_ = false;  ///< the cut-off centre has stopped answering, and no other answers
   std::map<Role, Desk> desks_;
   std::map<std::uint64_t, Watch> listeners_;
   std::uint64_t next_listener_ = 1;

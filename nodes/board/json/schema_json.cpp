@@ -130,6 +130,12 @@ std::string french_label(std::string_view event) {
 }  // namespace
 
 void add_french_labels(Json& detail) {
+  if (const auto reports = detail.find("reports"); reports != detail.end()) {
+    for (Json& report : *reports) {
+      std::string standing = presentation::report_standing(detail, report);
+      if (standing != report.value("kind", "")) report["standing"] = std::move(standing);
+    }
+  }
   for (const char* list : {"timeline", "notes"}) {
     const auto items = detail.find(list);
     if (items == detail.end()) continue;

@@ -108,6 +108,7 @@ export class Link {
     isAttached: false,
     majority: true,
     since: 0,
+    isSilent: false,
     local: null,
     heldUntil: 0,
     lost: '',
@@ -214,7 +215,12 @@ export class Link {
       this.set({centre: message.site, centreUp: true, isAttached: true, lost: ''});
     if (message.op === 'centre') this.set({centre: message.site, centreUp: message.up, isAttached: false});
     if (message.op === 'majority') {
-      this.set({majority: message.has_leader, since: message.since || 0, local: message.local ?? null});
+      this.set({
+        majority: message.has_leader,
+        since: message.since || 0,
+        isSilent: !!message.is_silent,
+        local: message.local ?? null,
+      });
     }
     if (message.op === 'lost' && this.hasEvents)
       this.set({lost: message.text || message.code, isAttached: false});

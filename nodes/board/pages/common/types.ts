@@ -34,6 +34,7 @@ export interface LinkState {
   isAttached: boolean; // a session is open on the current connection
   majority: boolean; // false: the centre is out of service
   since: number; // since when, UTC in ms
+  isSilent: boolean; // the centre was out of service, and has stopped answering too
   local: LocalMode | null; // null: no centre awaits a confirmation, works alone or returns
   heldUntil: number; // what is in hand is nobody else's until then, by performance.now(); 0: not
   lost: string; // why the page lost its session; empty: it has not

@@ -69,7 +69,7 @@ export function Table<T>({
   examOf,
 }: TableProps<T>) {
   const open = (row: T, target: EventTarget) => {
-    const isOwnControl = (target as Element).closest('a, button, input, label');
+    const isOwnControl = (target as Element).closest('a, button, input, label, dialog');
     if (isOwnControl || String(getSelection() ?? '')) return;
     if (hrefOf) location.hash = hrefOf(row);
     onOpen?.(row);

@@ -27,6 +27,10 @@ addTexts({
     'Garder à côté : rien ne change pour l’hôpital, le texte reste avec l’examen.',
     'File it: nothing changes for the hospital, and the text stays with the exam.',
   ],
+  duty_late_received: [
+    'L’hôpital a reçu ce texte tardif : téléphonez-lui s’il diffère du compte rendu.',
+    'The hospital has received this late text: phone it if the report differs.',
+  ],
   duty_is_final: [
     'Un compte rendu est déjà signé : le tardif peut seulement rester à côté.',
     'A report is already signed: the late one can only be filed with the exam.',
@@ -97,6 +101,7 @@ export function LateReportDialog({view, number}: ViewProps & {number: string}) {
           {view.heads && (
             <p>
               {tr(mayAdopt ? 'duty_adopt_how' : 'duty_is_final', exam.reader)} {tr('duty_keep_how')}
+              {late?.sent_as && <b className="warn">{' ' + tr('duty_late_received')}</b>}
             </p>
           )}
         </>

@@ -35,6 +35,13 @@ export function reportsInForce(exam: Exam) {
   return sent.slice(Math.max(lastWhole, 0));
 }
 
+/** The kind of a text, as its hospital received it. */
+export const reportLabel = (report: Report) => tr('report_' + (report.standing ?? report.kind));
+
+export function ReportLabel({report}: {report: Report}) {
+  return report.standing ? <b className="warn">{reportLabel(report)}</b> : <>{reportLabel(report)}</>;
+}
+
 /** Each text in full, under its kind and author. */
 export function ReportTexts({reports}: {reports: Report[]}) {
   return (
@@ -42,7 +49,8 @@ export function ReportTexts({reports}: {reports: Report[]}) {
       {reports.map((one) => (
         <div key={one.report}>
           <p className="soft">
-            {[tr('report_' + one.kind), one.author, moment(one.at)].filter(Boolean).join(' · ')}
+            <ReportLabel report={one} />
+            {[one.author, moment(one.at)].map((part) => part && ` · ${part}`)}
             {one.critical && <span className="bad">{' ' + criticalText(one.critical)}</span>}
           </p>
           {one.text && <pre className="report">{one.text}</pre>}

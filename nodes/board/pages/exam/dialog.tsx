@@ -16,19 +16,21 @@ const statedReasonBytes = 200;
 
 interface AskReasonProps {
   exam?: string;
+  /** In place of the usual reasons. */
+  choices?: string[];
   onReason: (reason: string) => void;
   onClose: (isGiven: boolean) => void;
 }
 
 /** Asks a reader why they need a patient who is not theirs. */
-export function AskReason({exam, onReason, onClose}: AskReasonProps) {
+export function AskReason({exam, choices, onReason, onClose}: AskReasonProps) {
   return (
     <AskText
       title={[tr('access_title'), exam].filter(Boolean).join(' · ')}
       text={tr('access_how')}
       label={tr('reason')}
       confirm={tr('access_confirm')}
-      choices={['access_opinion', 'access_callback', 'access_prior'].map((key) => tr(key))}
+      choices={choices ?? ['access_opinion', 'access_callback', 'access_prior'].map((key) => tr(key))}
       exam={exam}
       maxBytes={statedReasonBytes}
       onConfirm={async (reason) => {

@@ -63,7 +63,7 @@ export const countUnfinished = (list: ExamList) => countOf(list, {}) - countOf(l
 
 /**
  * A list that follows the events, most urgent first.
- * @param filter the API's `of`; empty: nothing is asked
+ * @param filter the API's `of`, or `all`; empty: nothing is asked
  * @param concerns the events that reload it
  * @param room while the centre works alone; the default is the room that the screen shows
  */
@@ -74,7 +74,7 @@ export function useExamList(
   room?: 'shared' | 'local',
 ): ExamList {
   const path = (of: string) =>
-    `exams?of=${encodeURIComponent(of)}&role=${link.role}${room ? '&room=' + room : ''}`;
+    `exams?of=${encodeURIComponent(of === 'all' ? '' : of)}&role=${link.role}${room ? '&room=' + room : ''}`;
   const [reply, reload] = useReply(link, filter && path(filter), concerns);
   // A node of an older release cuts by age and may leave out a new P0.
   const isCutByAge = !!reply && reply.complete === false && !reply.counts && filter === 'open';

@@ -36,7 +36,9 @@ const milestones = ['RequestSubmitted', 'ProtocolAssigned', 'ExamReady', 'Report
 
 export function timelineRows(timeline: Item[]): TimelineRow[] {
   const rows: TimelineRow[] = [];
-  for (const item of timeline.filter((one) => !hidden.includes(one.event))) {
+  const shown = timeline.filter((one) => !hidden.includes(one.event));
+  // An import appends what happened in a local room.
+  for (const item of shown.sort((a, b) => Date.parse(a.at) - Date.parse(b.at))) {
     const by = automatic.includes(item.event) ? '' : item.by;
     const last = rows[rows.length - 1];
     if (last?.event === item.event && last.by === by) {

@@ -10,6 +10,7 @@ import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/
 import {AskText, DraftStatus} from '../drafts/ask_text';
 import {useDraft} from '../drafts/drafts';
 import {usePhonePrompt} from '../local/reports';
+import {reportLabel} from './brief';
 import {criticalText, examText, patientLine} from './facts';
 import {ReportPdfButtons} from './pdf';
 import {ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from './read_back';
@@ -78,7 +79,7 @@ function OneText({exam, report, reason, children}: OneTextProps) {
   const successor = successorOf(exam, report);
   const isWithdrawn = !!successor && successor.kind === 'withdrawal';
   const heading = [
-    tr('report_' + report.kind),
+    reportLabel(report),
     report.version && tr('report_version', report.version),
     report.author,
     moment(report.at),
@@ -91,7 +92,7 @@ function OneText({exam, report, reason, children}: OneTextProps) {
   return (
     <article>
       <div className="report-header">
-        <h3 className={report.kind === 'withdrawal' ? 'bad' : ''}>
+        <h3 className={report.kind === 'withdrawal' ? 'bad' : report.standing ? 'warn' : ''}>
           {heading.filter(Boolean).join(' · ')}
           {report.critical && <span className="bad">{' ' + criticalText(report.critical)}</span>}
         </h3>

@@ -30,8 +30,8 @@ export function Deadline({exam, link}: {exam: Card | Exam; link: Link}) {
 export function Timeline({exam}: {exam: Exam}) {
   return (
     <ol className="timeline" data-region="timeline">
-      {timelineRows(exam.timeline).map((row) => (
-        <li key={`${row.index} ${row.event}`} className={row.isMilestone ? 'milestone' : undefined}>
+      {timelineRows(exam.timeline).map((row, position) => (
+        <li key={position} className={row.isMilestone ? 'milestone' : undefined}>
           <time className="number">{moment(row.at)}</time>
           <span>
             {row.label}

@@ -12,6 +12,7 @@ import {AskText, type AskTextProps} from '../drafts/ask_text';
 import {ExamDialog} from '../exam/dialog';
 import type {ExamList} from '../exam/lists';
 import {printReport} from '../exam/pdf';
+import {ReadHereButton} from '../local/before_cut';
 import {useAddressedExam} from '../worklist/addressed_exam';
 import {canRecordDose} from './acquisition';
 import {DoseDialog} from './completion';
@@ -76,7 +77,7 @@ function actionsOn(exam: HospitalExam) {
   const allows = (name: string) => !exam.parent && exam.state !== 'CANCELLED' && exam.allows.includes(name);
   return [
     {name: 'raise', key: 'u', isOffered: allows('set_urgency') && exam.urgency !== 'p0'},
-    {name: 'dose', key: 'd', isOffered: canRecordDose(exam)},
+    {name: 'dose', key: 'd', isOffered: canRecordDose(exam) && !exam.isBeforeCut},
     {name: 'second', key: 'r', isOffered: allows('ask_read')},
     {name: 'give', key: 'j', isOffered: allows('hand_over')},
     {name: 'drop', key: 'x', isOffered: allows('cancel')},
@@ -125,7 +126,8 @@ export function ExamRecord({link, exam, phone, onConfirmed, onClose, onAdd}: Exa
   const textAction = textActions(link, exam)[asked];
   return (
     <>
-      <ExamDialog number={exam.exam} link={link} onClose={onClose}>
+      <ExamDialog number={exam.exam} link={link} isReadOnly={exam.isBeforeCut} onClose={onClose}>
+        {exam.isBeforeCut && <ReadHereButton link={link} exam={exam} />}
         <DialogKeys keys={[...keys, ...printKeys]} />
         {keys.map(({key, label, run}) => (
           <Button

@@ -12,6 +12,7 @@ import {Context} from '../exam/context';
 import {Changes, Safety, safetyCodes} from '../exam/facts';
 import {AckChange} from '../exam/history';
 import {PatientBanner} from '../exam/patient_banner';
+import {BeforeCut} from '../local/before_cut';
 import {mayUseContrast} from '../regulator/risks';
 import {MessagesPart} from '../worklist/messages_part';
 import {
@@ -89,7 +90,7 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
   const isOver = !isToPerform(exam);
   const isChanged = exam.flags.includes('unacked_change');
   // Without the details, no warning is on screen yet.
-  const isBlocked = isOver || isChanged || !hasDetails(exam);
+  const isBlocked = isOver || isChanged || !!exam.isBeforeCut || !hasDetails(exam);
   const isDisabled = isBlocked || state.isBusy;
 
   const send = (name: string, fields = {}) =>
@@ -119,6 +120,7 @@ export function CurrentExam({link, exam, isSeen, onSeen, onOpen, onConfirmed, on
       <PatientBanner exam={{images: 0, ...exam}}>
         <Button label={tr('hospital_whole')} hint="e" kind="quiet" icon="document" onClick={onOpen} />
       </PatientBanner>
+      {exam.isBeforeCut && <BeforeCut link={link} exam={exam} />}
       {isOver && (
         <div
           className={isPerformed(exam) ? 'callout calm hospital-over' : 'callout hospital-over'}

@@ -6,7 +6,11 @@ import type {Exam, Report, Row} from '../common/types';
 import {examName} from '../exam/facts';
 
 /** A list row, with the exam's details once they are loaded. */
-export type HospitalExam = Row & Partial<Exam>;
+export type HospitalExam = Row &
+  Partial<Exam> & {
+    /** It is shown as it was at the cut, and accepts no command. */
+    isBeforeCut?: boolean;
+  };
 
 export function hasDetails(exam: HospitalExam): exam is Exam {
   return !!exam.timeline;
@@ -79,6 +83,11 @@ export function reportsOf({reports = []}: HospitalExam): Report[] {
 
 export function lastReport(exam: HospitalExam): Report | undefined {
   return reportsOf(exam)[0];
+}
+
+/** A text that the hospital received during a cut, and that another report has replaced since. */
+export function supersededReport({reports = []}: HospitalExam) {
+  return reports.filter((one) => one.replaced).pop();
 }
 
 export function isWithdrawn(exam: HospitalExam) {

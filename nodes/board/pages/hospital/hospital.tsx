@@ -43,7 +43,7 @@ function alarmsOf({kind, key, exam, isNoted}: Need, openedAt: number): Alarm[] {
 
 /** A request from another system or computer is completed there, or by a message. */
 function canAddTo(exam: HospitalExam) {
-  return !isOver(exam) && !exam.parent && !!exam.sealed && !!sentRequestId(exam.exam);
+  return !isOver(exam) && !exam.isBeforeCut && !exam.parent && !!exam.sealed && !!sentRequestId(exam.exam);
 }
 
 function focusFirstNeed() {

@@ -24,6 +24,19 @@ addTexts({
   hospital_older: ['Chercher un examen plus ancien', 'Find an older exam'],
   hospital_version: ['{0} versions', '{0} versions'],
   hospital_find: ['Chercher un patient', 'Find a patient'],
+  hospital_need_superseded: ['COMPTE RENDU REMPLACÉ', 'REPORT REPLACED'],
+  hospital_superseded_how: [
+    'Le texte de {0}, reçu pendant la coupure, est remplacé par un autre compte rendu. Comparez-les.',
+    'The text by {0}, received during the cut, has been replaced by another report. Compare them.',
+  ],
+  hospital_supersedes: [
+    'remplace le texte reçu pendant la coupure',
+    'replaces the text received during the cut',
+  ],
+  hospital_ack_later: [
+    'L’accusé de réception ne pourra être enregistré qu’après la coupure. Agissez sans l’attendre.',
+    'The acknowledgement can be recorded only after the cut. Do not wait for that to act.',
+  ],
   hospital_draft: ['Brouillon non envoyé : {0}', 'Draft not sent: {0}'],
   hospital_go: ['Aller à ce qui vous attend', 'Go to the next action'],
 

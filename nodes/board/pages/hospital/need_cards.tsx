@@ -11,10 +11,19 @@ import {DraftStatus} from '../drafts/ask_text';
 import {useDraft} from '../drafts/drafts';
 import {reportsInForce, ReportTexts} from '../exam/brief';
 import {criticalCode} from '../exam/facts';
+import {BeforeCut} from '../local/before_cut';
 import {WithPhones} from '../worklist/columns';
 import {classes, joined} from '../worklist/text';
 import {CardHeader} from './columns';
-import {hasDetails, isHandedOver, questionOf, reasonText, since, type HospitalExam} from './exam_state';
+import {
+  hasDetails,
+  isHandedOver,
+  questionOf,
+  reasonText,
+  since,
+  supersededReport,
+  type HospitalExam,
+} from './exam_state';
 import {reportKey, type Need, type NeedKind} from './needs';
 
 interface NeedProps {
@@ -42,11 +51,13 @@ function WholeReport({exam}: {exam: HospitalExam}) {
   // The newest first, because an addendum may be what raised the alarm.
   const reports = hasDetails(exam) ? reportsInForce(exam).reverse() : [];
   const lines = reports.reduce((sum, {text = ''}) => sum + 1 + text.split('\n').length, 0);
+  const superseded = supersededReport(exam);
   return (
     <>
       <SecondQuestion exam={exam} />
+      {superseded && <p className="hospital-question">{tr('hospital_superseded_how', superseded.author)}</p>}
       <div className={classes('hospital-report', lines > longReportLines && 'long')}>
-        <ReportTexts reports={reports} />
+        <ReportTexts reports={superseded ? [...reports, superseded] : reports} />
       </div>
     </>
   );
@@ -60,9 +71,14 @@ function Critical({link, need: {exam}, onSeen, children}: BodyProps) {
     <>
       <WholeReport exam={exam} />
       <div className="actions">
-        <Button label={tr('hospital_ack')} kind="main" onClick={acknowledge} disabled={state.isBusy} />
+        <Button
+          label={tr('hospital_ack')}
+          kind="main"
+          onClick={acknowledge}
+          disabled={state.isBusy || exam.isBeforeCut}
+        />
         {children}
-        <small>{tr('hospital_ack_how')}</small>
+        <small>{tr(exam.isBeforeCut ? 'hospital_ack_later' : 'hospital_ack_how')}</small>
       </div>
       {state.text && <Trouble text={state.text} />}
     </>
@@ -100,13 +116,19 @@ function NewText({need: {exam, key}, onSeen, children}: BodyProps) {
   );
 }
 
+function Superseded({onSeen, ...props}: BodyProps) {
+  return (
+    <NewText {...props} onSeen={(key) => [key, reportKey(props.need.exam)].forEach((one) => onSeen(one))} />
+  );
+}
+
 function Question({link, need: {exam, isNoted}, children}: BodyProps) {
   const draft = useDraft(exam.exam, 'answer_' + (exam.answers?.length ?? 0), '');
   const [state, run] = useAction();
   const text = draft.value.trim();
   const send = (event: FormEvent) => {
     event.preventDefault();
-    if (!text || state.isBusy) return;
+    if (!text || state.isBusy || exam.isBeforeCut) return;
     const input = event.currentTarget.querySelector('input');
     run(async () => {
       await command('provide_info', link.role, {exam: exam.exam, text});
@@ -124,7 +146,7 @@ function Question({link, need: {exam, isNoted}, children}: BodyProps) {
       <p className="hospital-question">{questionOf(exam)}</p>
       <div className="hospital-answer">
         <Field label={tr('hospital_answer')} value={draft.value} onChange={draft.set} purpose="answer" />
-        <button type="submit" className="button main" disabled={!text || state.isBusy}>
+        <button type="submit" className="button main" disabled={!text || state.isBusy || exam.isBeforeCut}>
           {tr('hospital_answer_send')}
         </button>
         {children}
@@ -164,6 +186,7 @@ function Ended({need: {exam, key}, phone, onSeen, children}: BodyProps) {
 const cards: Record<NeedKind, {Body: (props: BodyProps) => JSX.Element; tone: Tone}> = {
   critical: {Body: Critical, tone: 'bad'},
   withdrawn: {Body: Withdrawn, tone: 'bad'},
+  superseded: {Body: Superseded, tone: 'bad'},
   question: {Body: Question, tone: 'warn'},
   replaced: {Body: NewText, tone: 'warn'},
   refused: {Body: Ended, tone: 'bad'},
@@ -185,6 +208,7 @@ function NeedCard({onOpen, ...props}: NeedProps & {onOpen: (exam: HospitalExam) 
       <CardHeader title={title} exam={exam}>
         <span className="soft number">{clock(since(exam))}</span>
       </CardHeader>
+      {exam.isBeforeCut && <BeforeCut link={props.link} exam={exam} />}
       <Body {...props}>
         <Button label={tr('hospital_whole')} kind="quiet" icon="document" onClick={() => onOpen(exam)} />
       </Body>

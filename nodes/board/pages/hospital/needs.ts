@@ -1,12 +1,21 @@
 // The items that need action at the hospital: critical results, withdrawals, questions, refusals,
 // cancellations and new reports.
 
-import {isSigned, isWithdrawn, lastReport, questionOf, since, type HospitalExam} from './exam_state';
+import {
+  isSigned,
+  isWithdrawn,
+  lastReport,
+  questionOf,
+  since,
+  supersededReport,
+  type HospitalExam,
+} from './exam_state';
 
 /** The most pressing first. */
 const kinds = [
   'critical',
   'withdrawn',
+  'superseded',
   'question',
   'replaced',
   'refused',
@@ -33,7 +42,9 @@ export type IsSeen = (key: string) => boolean;
 /** The key of the exam's newest report; empty without a report. */
 export function reportKey(exam: HospitalExam) {
   const report = lastReport(exam);
-  return report ? `${exam.exam} report ${report.report}` : '';
+  // The final version of a text that came as preliminary is news.
+  const suffix = report?.standing === 'sent_preliminary' ? ' preliminary' : '';
+  return report ? `${exam.exam} report ${report.report}${suffix}` : '';
 }
 
 function need(exam: HospitalExam, kind: NeedKind, about: string | number = ''): Need {
@@ -65,6 +76,9 @@ export function needsOf(exams: HospitalExam[], isSeen: IsSeen, user: string): Ne
       return {...withdrawn, isNoted: isSeen(withdrawn.key), replacement};
     }
     if (exam.flags.includes('critical')) return need(exam, 'critical', report);
+    const superseded = supersededReport(exam);
+    const replacement = superseded && need(exam, 'superseded', superseded.report);
+    if (replacement && !isSeen(replacement.key)) return replacement;
     const news = newsOf(exam, user);
     return questionNeed(exam) ?? (news && !isSeen(news.key) ? news : null);
   };

@@ -9,9 +9,11 @@ import {useTicks} from '../common/queries';
 import {clock, moment} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Empty, Panel} from '../design/layout';
+import {ReportLabel} from '../exam/brief';
 import {countUnfinished, type ExamList} from '../exam/lists';
 import {ReportPdfButtons} from '../exam/pdf';
 import {durationText} from '../exam/progress';
+import {BeforeCutBadge} from '../local/before_cut';
 import {UnreadBadge} from '../messages/thread';
 import {column} from '../worklist/columns';
 import {folded, joined} from '../worklist/text';
@@ -24,6 +26,7 @@ import {
   nameOf,
   reportsOf,
   since,
+  supersededReport,
   vitalRequestState,
   type HospitalExam,
 } from './exam_state';
@@ -39,7 +42,7 @@ function Progress({exam, now, phone}: {exam: HospitalExam; now: number; phone: s
   const vitalRequest = vitalRequestState(exam);
   return (
     <>
-      {tr('progress_' + exam.state)} <UnreadBadge row={exam} />
+      {tr('progress_' + exam.state)} <UnreadBadge row={exam} /> <BeforeCutBadge exam={exam} />
       <small>
         {joined(
           exam.state === 'READING' && exam.reader,
@@ -95,7 +98,12 @@ function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
   return (
     <div className="hospital-report-status">
       <div>
-        {isGone ? <Badge tone="bad">{tr('report_withdrawal')}</Badge> : report && tr('report_' + report.kind)}{' '}
+        {isGone ? (
+          <Badge tone="bad">{tr('report_withdrawal')}</Badge>
+        ) : (
+          report && <ReportLabel report={report} />
+        )}{' '}
+        {supersededReport(exam) && <Badge tone="warn">{tr('hospital_supersedes')}</Badge>}{' '}
         {isNew && !isGone && <Badge tone="good">{tr('hospital_unread')}</Badge>} <UnreadBadge row={exam} />
         <small>{joined(report?.author, versions > 1 && tr('hospital_version', versions))}</small>
         <SecondQuestion exam={exam} />

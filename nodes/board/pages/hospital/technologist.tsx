@@ -11,6 +11,7 @@ import {Badge, Empty, Panel} from '../design/layout';
 import {Notices} from '../design/notices';
 import {protocolText} from '../exam/facts';
 import {CutNote} from '../exam/lists';
+import {BeforeCutBadge} from '../local/before_cut';
 import {UnreadBadge} from '../messages/thread';
 import {PendingList} from '../shell/outage';
 import type {ScreenProps} from '../shell/sections';
@@ -66,6 +67,7 @@ function Upcoming({exams, onOpen}: ListProps) {
         {exam.flags.includes('unacked_change') && <Badge tone="bad">{tr('making_changed_request')}</Badge>}
         {imagesWanted(exam) && <Badge tone="warn">{tr('making_more')}</Badge>}
         {exam.state === 'ACQUIRING' && <Badge tone="info">{tr('state_ACQUIRING')}</Badge>}
+        <BeforeCutBadge exam={exam} />
         {exam.instructions && <Badge tone="warn">{tr('making_has_instructions')}</Badge>}
         <UnreadBadge row={exam} />
       </div>

@@ -1,57 +1,17 @@
 // Loads a hospital's exams with their details, and remembers which items the user has seen on this
 // computer.
 
-import {useEffect, useMemo, useState} from 'react';
+import {useCallback, useEffect, useMemo, useState} from 'react';
 
-import {call, personalKey, type Link} from '../common/link';
-import {useMessages} from '../common/queries';
+import {personalKey, type Link} from '../common/link';
+import {useLinkState, useMessages, usePolling} from '../common/queries';
 import type {Exam, Row} from '../common/types';
+import {DetailLoader} from '../exam/detail_loader';
 import {isFinished, useExamList, type ExamList} from '../exam/lists';
+import {isFromSharedCopy, worksAlone} from '../local/mode';
+import {withSharedRows} from '../local/shared_rows';
 import type {HospitalExam} from './exam_state';
 import type {IsSeen} from './needs';
-
-const requestsMax = 4;
-const repeatPauseMs = 500;
-
-/** Loads exams a few at a time, and pauses between two requests for the same exam. */
-class DetailLoader {
-  private wanted = new Set<string>();
-  private readonly paused = new Set<string>();
-  private requests = 0;
-
-  constructor(
-    private readonly role: string,
-    private readonly onLoaded: (exam: Exam) => void,
-  ) {}
-
-  loadUnlessRecent(number: string) {
-    if (!this.paused.has(number)) this.load(number);
-  }
-
-  /** @param isUrgent It goes before the backlog of a long list. */
-  load(number: string, isUrgent = false) {
-    this.wanted = isUrgent ? new Set([number, ...this.wanted]) : this.wanted.add(number);
-    this.next();
-  }
-
-  private next() {
-    const number = [...this.wanted].find((one) => !this.paused.has(one));
-    if (!number || this.requests >= requestsMax) return;
-    this.wanted.delete(number);
-    this.paused.add(number);
-    this.requests += 1;
-    const finish = () => {
-      this.requests -= 1;
-      setTimeout(() => {
-        this.paused.delete(number);
-        this.next();
-      }, repeatPauseMs);
-      this.next();
-    };
-    call<Exam>(`exams/${number}?role=${this.role}`).then(this.onLoaded).then(finish, finish);
-    this.next();
-  }
-}
 
 /**
  * Opinions between readers are not the hospital's business. A second reading is; so is a
@@ -72,7 +32,10 @@ const isPressing = (row: Row) =>
   row.state === 'NEEDS_INFO' ||
   (row.urgency === 'p0' && !isFinished(row));
 
-/** The hospital's exams, the most urgent first, and the list that they come from. */
+/**
+ * The hospital's exams, the most urgent first, and the list that they come from. While the centre works
+ * alone, they include those from before the cut.
+ */
 export function useExams(link: Link, hospital: string): [HospitalExam[], ExamList] {
   const [details, setDetails] = useState<Record<string, Exam>>({});
   const loader = useMemo(
@@ -82,11 +45,14 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
   const list = useExamList(link, hospital, (event) => !!event.exam);
   // A cut list keeps open exams first: it may lack a critical result or a withdrawal.
   const tasks = useExamList(link, list.isCut ? 'tasks' : '', (event) => !!event.exam);
+  const state = useLinkState(link);
+  const shared = useExamList(link, worksAlone(state) ? hospital : '', () => false, 'shared');
+  usePolling(useCallback(() => link.state.majority && shared.reload(), [link, shared.reload])); // it sends no events
   const rows = useMemo(() => {
     const listed = new Set(list.rows.map((row) => row.exam));
     const unlisted = tasks.rows.filter((row) => row.establishment === hospital && !listed.has(row.exam));
-    return [...list.rows, ...unlisted].filter(concernsHospital);
-  }, [list, tasks]);
+    return withSharedRows([...list.rows, ...unlisted], shared.rows).filter(concernsHospital);
+  }, [list, tasks, shared]);
   useEffect(() => {
     // Details that lag behind their row are loaded again: a request may have failed.
     const outdated = rows.filter(
@@ -99,18 +65,30 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
     if (message.op === 'view') Object.keys(details).forEach((number) => loader.load(number));
     if (message.op === 'events') message.events.forEach(({exam}) => exam && loader.load(exam, true));
   });
-  const exams = useMemo(() => rows.map((row) => ({...row, ...details[row.exam]})), [rows, details]);
+  const exams = useMemo(
+    () =>
+      rows.map((row) => ({
+        ...row,
+        ...details[row.exam],
+        ...(isFromSharedCopy(state, row.flags) && {isBeforeCut: true, allows: []}),
+      })),
+    [rows, details, state.majority, worksAlone(state)],
+  );
   return [exams, list];
 }
 
-/** The exam that the user has selected. It stays when an event takes it off the list. */
+/** The exam that the user has selected. It stays when an event takes it off the list, and follows its order
+ * into a local room and back. */
 export function useSelectedExam(
   exams: HospitalExam[],
 ): [HospitalExam | null, (exam: HospitalExam | null) => void] {
   const [selected, select] = useState<HospitalExam | null>(null);
-  const listed = exams.find((exam) => exam.exam === selected?.exam);
+  const number = selected?.exam;
+  const listed =
+    exams.find((exam) => exam.exam === number) ??
+    exams.find((exam) => !!number && [exam.shared_exam, exam.local_exam].includes(number));
   useEffect(() => {
-    if (listed) select((before) => (before?.exam === listed.exam ? listed : before));
+    if (listed) select((before) => (before?.exam === number ? listed : before));
   }, [listed]);
   return [listed ?? selected, select];
 }

@@ -9,13 +9,16 @@ import {useAlarm} from '../common/alarms';
 import type {LocalMode, LocalRoom} from '../common/api_types';
 import {placeName, tr, trCount} from '../common/labels';
 import {call, type Link} from '../common/link';
-import {useLinkState, usePolling, useReply} from '../common/queries';
+import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
+import {useAddress} from '../common/router';
 import {chime} from '../common/sound';
 import {age, moment} from '../common/time';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {notify} from '../design/notices';
-import {isFinished, useExamList} from '../exam/lists';
+import {PhoneLink} from '../worklist/columns';
 import './labels';
+import {SharedRoomLink} from './shared_waiting';
+import {useStoredChangePolling} from './stored_changes';
 import {useWaitingRequests} from './waiting_requests';
 
 interface BannerProps {
@@ -25,12 +28,27 @@ interface BannerProps {
 
 function ConfirmDialog({site, onClose}: {site: string; onClose: () => void}) {
   const [state, run] = useAction();
+  const others = useDirectory()?.sites.filter((one) => one.name !== site) ?? [];
   const confirm = () => run(() => call('local/confirm', {}).then(onClose));
   const action = (
     <Button label={tr('local_confirm_now')} kind="main" disabled={state.isBusy} onClick={confirm} />
   );
   return (
-    <Dialog title={tr('local_confirm_title', site)} region="confirm-alone" onClose={onClose} actions={action}>
+    <Dialog
+      title={tr('local_confirm_title', placeName(site))}
+      region="confirm-alone"
+      onClose={onClose}
+      actions={action}>
+      <div className="callout">
+        <b>{tr('local_confirm_phone')}</b>
+        <ul>
+          {others.map(({name, phone}) => (
+            <li key={name}>
+              {placeName(name)} <PhoneLink phone={phone} />
+            </li>
+          ))}
+        </ul>
+      </div>
       <p>{tr('local_confirm_how')}</p>
       <p>{tr('local_confirm_risk')}</p>
       <Trouble text={state.text} />
@@ -57,37 +75,35 @@ export function ConfirmationBanner({link, local}: BannerProps) {
           <Button label={tr('local_confirm')} isSmall onClick={() => setIsAsking(true)} />
         )}
       </div>
-      {isAsking && <ConfirmDialog site={site} onClose={() => setIsAsking(false)} />}
+      {isAsking && <ConfirmDialog site={local.site} onClose={() => setIsAsking(false)} />}
     </>
   );
 }
 
 function ReaderLinks() {
   const waiting = useWaitingRequests();
+  const {section} = useAddress();
+  const current = (name: string) => (section === name ? 'page' : undefined);
   return (
     <>
-      <a href={href('regulate')} className={waiting > 0 ? 'pressing' : undefined} aria-live="polite">
-        {waiting > 0 ? trCount('local_to_regulate', waiting) : tr('local_regulate')}
+      <a
+        href={href('regulate')}
+        className={waiting > 0 ? 'pressing' : undefined}
+        aria-current={current('regulate')}
+        aria-live="polite">
+        {tr('local_regulate')}
+        {waiting > 0 && ` · ${trCount('local_to_regulate', waiting)}`}
       </a>
-      <a href={href('steer')}>{tr('local_steer')}</a>
+      <a href={href('steer')} aria-current={current('steer')}>
+        {tr('local_steer')}
+      </a>
     </>
-  );
-}
-
-/** The local room does not list the P0 exams that had no reader at the cut, so this link counts them. */
-function SharedRoomLink({link, local, isAtHospital}: BannerProps & {isAtHospital: boolean}) {
-  const {rows} = useExamList(link, isAtHospital ? '' : 'p0', () => false, 'shared');
-  const unread = rows.filter((row) => !isFinished(row) && !['READING', 'PRELIMINARY'].includes(row.state));
-  return (
-    <a href={href('shared')}>
-      {tr('local_shared_link', moment(local.shared_as_of))}
-      {unread.length > 0 && ` · ${tr('local_shared_vital', unread.length)}`}
-    </a>
   );
 }
 
 export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHospital: boolean}) {
   const site = placeName(local.site).toUpperCase();
+  useStoredChangePolling(link);
   const isOpen = local.state === 'open';
   const title = tr(
     isOpen ? 'local_open' : 'local_returning',
@@ -110,7 +126,7 @@ export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHosp
       {local.is_active && link.hasEvents && (
         <nav aria-label={tr('local_indicator')}>
           {link.role === 'reader' && <ReaderLinks />}
-          <SharedRoomLink link={link} local={local} isAtHospital={isAtHospital} />
+          <SharedRoomLink link={link} local={local} />
         </nav>
       )}
     </div>

@@ -16,8 +16,8 @@ addTexts({
     'This screen shows the local waiting room.',
   ],
   local_open_hospital: [
-    'Vos nouvelles demandes sont lues par ce centre. Celles d’avant la coupure sont dans la salle commune.',
-    'This centre reads your new requests. Those from before the cut are in the shared room.',
+    'Vos nouvelles demandes sont lues par ce centre. Celles d’avant la coupure ne sont plus mises à jour.',
+    'This centre reads your new requests. Those from before the cut are no longer updated.',
   ],
   local_open_elsewhere: [
     'Il ne répond pas à cet écran, qui montre la salle commune.',
@@ -33,7 +33,18 @@ addTexts({
   ],
   local_ended: ['{0} a rejoint la fédération : fin de l’autonomie.', '{0} has rejoined the federation.'],
   local_shared_link: ['Salle commune à {0}', 'Shared room at {0}'],
-  local_shared_vital: ['{0} P0 sans lecteur', '{0} P0 without a reader'],
+  local_shared_count: ['{0} examens', '{0} exams'],
+  local_shared_count_one: ['{0} examen', '{0} exam'],
+  local_shared_urgent: ['{0} sans lecteur', '{0} without a reader'],
+  local_shared_notice: ['Salle commune, à la coupure : {0}', 'Shared room, at the cut: {0}'],
+  local_silent: [
+    'LE CENTRE NE RÉPOND PLUS : rien n’est enregistré, et l’affichage n’est plus à jour. Reconnexion en cours…',
+    'THE CENTRE HAS STOPPED ANSWERING: nothing is being recorded, and the display is outdated. Reconnecting…',
+  ],
+  local_silent_reports: [
+    'Aucun compte rendu ne part : téléphonez tout résultat urgent.',
+    'No report is being sent: phone any urgent result.',
+  ],
   local_vital_none: [
     'Aucun P0 sans lecteur dans la salle locale',
     'No P0 without a reader in the local room',
@@ -52,6 +63,10 @@ addTexts({
   local_confirm: ['Passer en autonomie', 'Work alone'],
   local_confirm_alarm: ['AUTONOMIE À CONFIRMER', 'CONFIRM WORKING ALONE'],
   local_confirm_title: ['{0} : fonctionner en autonomie', '{0}: work alone'],
+  local_confirm_phone: [
+    'Vérifiez d’abord par téléphone que les autres centres sont bien injoignables par le réseau, ou arrêtés.',
+    'First check by phone that the other centres are really unreachable over the network, or down.',
+  ],
   local_confirm_how: [
     'Le centre ouvre une salle d’attente locale, vide, et lit lui-même les nouvelles demandes de ses hôpitaux. Il rejoint la fédération tout seul quand la liaison est rétablie.',
     'The centre opens an empty local waiting room, and reads its hospitals’ new requests itself. It rejoins the federation by itself once the link is back.',
@@ -80,6 +95,13 @@ addTexts({
   local_shared_exams: ['Examens à la coupure', 'Exams at the cut'],
   local_moved_exams: ['Transfert interrompu par une nouvelle coupure', 'Transfer interrupted by another cut'],
   local_not_alone: ['Le centre ne fonctionne pas en autonomie.', 'The centre is not working alone.'],
+  local_before_cut: ['état à la coupure', 'as at the cut'],
+  local_hidden: ['masqué', 'hidden'],
+  local_show_patients: ['Afficher patients et côtés', 'Show patients and sides'],
+  local_reason_choosing: [
+    'Choix des examens à lire en autonomie',
+    'Choosing exams to read while working alone',
+  ],
   local_read_here: ['Lire ici', 'Read here'],
   local_continue_here: ['Poursuivre ici', 'Continue here'],
   local_copied: ['Repris ici :', 'Continued here:'],
@@ -97,8 +119,8 @@ addTexts({
   // A reader who regulates and steers.
   local_regulate: ['Réguler', 'Regulate'],
   local_steer: ['Piloter', 'Steer'],
-  local_to_regulate: ['{0} demandes à réguler', '{0} requests to regulate'],
-  local_to_regulate_one: ['{0} demande à réguler', '{0} request to regulate'],
+  local_to_regulate: ['{0} demandes', '{0} requests'],
+  local_to_regulate_one: ['{0} demande', '{0} request'],
   local_borrowed: [
     'En autonomie, tout radiologue peut réguler et piloter. Le chef de garde le reverra après le retour.',
     'While the centre works alone, any reader may regulate and steer. The duty head reviews it after the return.',
@@ -121,8 +143,8 @@ addTexts({
   local_phone: ['Téléphonez le résultat au {0}.', 'Phone the result to {0}.'],
   local_phone_unknown: ['Téléphonez le résultat à l’hôpital.', 'Phone the result to the hospital.'],
   local_read_twice: [
-    'LU DEUX FOIS pendant une coupure : comparez les comptes rendus.',
-    'READ TWICE during a cut: compare the reports.',
+    'LU DEUX FOIS à cause d’une coupure : comparez les comptes rendus dès que les deux y figurent.',
+    'READ TWICE because of a cut: compare the reports once both are shown.',
   ],
   local_number: ['Numéro dans la salle locale : {0}', 'Number in the local room: {0}'],
   local_copy_of: ['Copie de {0}, de la salle commune', 'A copy of {0}, of the shared room'],

@@ -8,6 +8,7 @@ import type {Card, Exam, Json} from '../common/types';
 import {notify} from '../design/notices';
 import {WithPhones} from '../worklist/columns';
 import {isFromSharedCopy, phonePrompt, preliminaryWarning, worksAlone} from './mode';
+import {StoredMessages} from './stored_changes';
 
 function useCallbackPhone(exam: Card | Exam) {
   const hospital = useDirectory()?.establishments.find((one) => one.name === exam.establishment);
@@ -20,9 +21,12 @@ export function PreliminaryWarning({exam, link}: {exam: Card | Exam; link: Link}
   const phone = useCallbackPhone(exam);
   if (!warning) return null;
   return (
-    <p className="callout" data-region="preliminary">
-      <b>{tr(warning)}</b> <WithPhones text={phonePrompt(phone)} />
-    </p>
+    <>
+      <p className="callout" data-region="preliminary">
+        <b>{tr(warning)}</b> <WithPhones text={phonePrompt(phone)} />
+      </p>
+      <StoredMessages exam={exam} />
+    </>
   );
 }
 
@@ -49,6 +53,7 @@ export function CutNotes({exam, link}: {exam: Exam; link: Link}) {
       {isFromSharedCopy(state, exam.flags) && (
         <p className="callout">{tr('local_shared_exam', moment(state.local?.shared_as_of ?? 0))}</p>
       )}
+      <StoredMessages exam={exam} />
       {exam.flags.includes('read_twice') && (
         <p className="callout" data-region="read-twice">
           <b>{tr('local_read_twice')}</b>

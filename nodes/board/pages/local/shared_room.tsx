@@ -1,30 +1,31 @@
 // The shared room as the centre last knew it, read-only. An exam can be taken into the local room.
 
-import {useState} from 'react';
+import {useEffect, useMemo, useState} from 'react';
 
 import {href} from '../common/address';
 import {placeName, tr} from '../common/labels';
-import {command, type Link} from '../common/link';
+import type {Link} from '../common/link';
 import {useLinkState, usePolling, useTicks} from '../common/queries';
 import {age, moment} from '../common/time';
-import type {Row} from '../common/types';
+import type {Exam, Row} from '../common/types';
 import {Button} from '../design/controls';
 import {Empty, PageHeader, Panel} from '../design/layout';
-import {notify} from '../design/notices';
 import {Table, type Column} from '../design/table';
-import {AskText} from '../drafts/ask_text';
 import {Urgency} from '../exam/context';
-import {ExamDialog} from '../exam/dialog';
-import {examText, Side} from '../exam/facts';
+import {DetailLoader} from '../exam/detail_loader';
+import {AskReason, ExamDialog} from '../exam/dialog';
+import {procedureOf, Side} from '../exam/facts';
 import {CutNote, isFinished, useExamList} from '../exam/lists';
 import type {SectionProps} from '../shell/sections';
-import {ExamLink} from '../worklist/columns';
+import {ExamLink, PatientCell} from '../worklist/columns';
+import {ReadHereButton} from './before_cut';
 import {worksAlone} from './mode';
+import {StoredMessages} from './stored_changes';
 
-const reasonBytes = 128;
-const takingRoles = ['requester', 'technologist', 'regulator', 'assistant', 'reader', 'duty_head'];
+type SharedExam = Row & Partial<Exam>;
 
-const takeLabel = (row: Row) => tr(row.ready_at ? 'local_read_here' : 'local_continue_here');
+/** Each exam whose patient is shown costs a query and an audit line. */
+const namedCount = 50;
 
 export function NotAlone({role}: {role: string}) {
   return (
@@ -34,37 +35,36 @@ export function NotAlone({role}: {role: string}) {
   );
 }
 
-function ReadHereDialog({link, row, onClose}: {link: Link; row: Row; onClose: () => void}) {
-  const take = async (reason: string) => {
-    const {exam} = await command('read_here', link.role, {exam: row.exam, reason});
-    notify({text: tr('local_read_here_done', row.exam, exam), exam, tone: 'good'});
-  };
-  return (
-    <AskText
-      title={`${takeLabel(row)} · ${row.exam}`}
-      exam={row.exam}
-      patient={[examText(row), placeName(row.establishment), row.placer_order].filter(Boolean).join(' · ')}
-      text={tr('local_read_here_how')}
-      label={tr('reason')}
-      confirm={takeLabel(row)}
-      choices={[tr('local_reason_urgent'), tr('local_reason_asked')]}
-      maxBytes={reasonBytes}
-      onConfirm={take}
-      onClose={onClose}
-    />
+/** Adds patient, region and side to the first rows, as far as the user may see them. */
+function useDetails(link: Link, rows: Row[], reason: string): SharedExam[] {
+  const [details, setDetails] = useState<Record<string, Exam>>({});
+  const loader = useMemo(
+    () => new DetailLoader(link.role, (exam) => setDetails((all) => ({...all, [exam.exam]: exam})), reason),
+    [link, reason],
   );
+  useEffect(() => {
+    const mayOpen = (row: Row) => !row.withheld || (row.withheld === 'reason_required' && !!reason);
+    const missing = rows.slice(0, namedCount).filter((row) => mayOpen(row) && !details[row.exam]);
+    missing.forEach((row) => loader.loadUnlessRecent(row.exam));
+  }, [rows, loader]);
+  return rows.map((row) => {
+    if (!details[row.exam]) return row;
+    const {sealed, region, side, procedure} = details[row.exam];
+    const opened = row.withheld && {region, side, procedure, withheld: undefined};
+    return {...row, sealed, ...opened};
+  });
 }
 
 interface RowActions {
+  link: Link;
   show: (row: Row) => void;
-  /** Null: the role may not. */
-  take: ((row: Row) => void) | null;
+  onTaken: () => void;
   /** Local exams by the number of the shared exam that they copy. */
   copies: Map<string | undefined, string>;
   user: string;
 }
 
-function TakeCell({row, take, copies, user}: RowActions & {row: Row}) {
+function TakeCell({row, link, onTaken, copies, user}: RowActions & {row: SharedExam}) {
   const copy = copies.get(row.exam);
   if (copy) {
     return (
@@ -74,21 +74,27 @@ function TakeCell({row, take, copies, user}: RowActions & {row: Row}) {
     );
   }
   const isOwnReading = row.reader === user && ['READING', 'PRELIMINARY'].includes(row.state);
-  if (!take || row.parent || isFinished(row) || isOwnReading) return null;
-  return <Button label={takeLabel(row)} isSmall onClick={() => take(row)} />;
+  return isOwnReading ? null : <ReadHereButton link={link} exam={row} onTaken={onTaken} />;
 }
 
-function columns(actions: RowActions): Column<Row>[] {
+function columns(actions: RowActions): Column<SharedExam>[] {
   return [
     {title: tr('worklist_urgency'), from: 'tablet', cell: (row) => <Urgency value={row.urgency} />},
+    {
+      title: tr('worklist_patient'),
+      cell: (row) => (
+        <PatientCell
+          sealed={row.sealed}
+          fallback={row.withheld ? tr('local_hidden') : row.exam}
+          onOpen={() => actions.show(row)}
+        />
+      ),
+    },
     {
       title: tr('worklist_exam'),
       cell: (row) => (
         <>
-          <button type="button" className="row-opener" onClick={() => actions.show(row)}>
-            {examText(row) || row.exam}
-          </button>{' '}
-          <Side exam={row} />
+          {procedureOf(row)} <Side exam={row} />
           <small className="number">{[row.exam, row.placer_order].filter(Boolean).join(' · ')}</small>
         </>
       ),
@@ -100,6 +106,7 @@ function columns(actions: RowActions): Column<Row>[] {
         <>
           {tr('state_' + row.state)}
           <small>{row.reader}</small>
+          <StoredMessages exam={row} />
         </>
       ),
     },
@@ -108,7 +115,7 @@ function columns(actions: RowActions): Column<Row>[] {
   ];
 }
 
-function ExamPanel({title, rows, actions}: {title: string; rows: Row[]; actions: RowActions}) {
+function ExamPanel({title, rows, actions}: {title: string; rows: SharedExam[]; actions: RowActions}) {
   return (
     <Panel title={title} count={rows.length} isFlush>
       <Table
@@ -127,22 +134,30 @@ function SharedExams({me, link}: SectionProps) {
   useTicks();
   const {local, majority} = link.state;
   const [shown, show] = useState<Row | null>(null);
-  const [taken, take] = useState<Row | null>(null);
+  const [reason, setReason] = useState('');
+  const [isAskingReason, setIsAskingReason] = useState(false);
   const shared = useExamList(link, me.establishment || 'open', () => majority, 'shared');
-  const here = useExamList(link, me.establishment || 'open', undefined, 'local');
+  const here = useExamList(link, me.establishment || 'all', undefined, 'local');
   usePolling(here.reload); // a reader gets no event about other exams
   const copies = new Map(here.rows.map((row) => [row.shared_exam, row.exam]));
-  const actions = {show, take: takingRoles.includes(link.role) ? take : null, copies, user: me.name};
-  const moved = here.rows.filter((row) => row.flags.includes('moved') && !isFinished(row));
-  const rows = [...shared.rows].sort((a, b) => Number(isFinished(a)) - Number(isFinished(b)));
-  const closeTaken = () => {
-    take(null);
-    here.reload();
-  };
+  const actions = {link, show, onTaken: here.reload, copies, user: me.name};
+  const movedRows = useMemo(
+    () => here.rows.filter((row) => row.flags.includes('moved') && !isFinished(row)),
+    [here],
+  );
+  const sharedRows = useMemo(() => {
+    // This centre's own hospitals may reach no other centre.
+    const rank = (row: Row) => (isFinished(row) ? 2 : Number(row.origin_site !== local?.site));
+    return [...shared.rows].sort((a, b) => rank(a) - rank(b));
+  }, [shared]);
+  const moved = useDetails(link, movedRows, reason);
+  const rows = useDetails(link, sharedRows, reason);
+  const needsReason = !reason && rows.some((row) => row.withheld === 'reason_required');
   const asOf = local?.shared_as_of ?? 0;
   return (
     <div className="local-shared" data-region="shared-room">
       <PageHeader title={tr('local_shared_title')}>
+        {needsReason && <Button label={tr('local_show_patients')} onClick={() => setIsAskingReason(true)} />}
         <a className="button plain" href={href(link.role)}>
           {tr('shell_return')}
         </a>
@@ -156,8 +171,22 @@ function SharedExams({me, link}: SectionProps) {
       {rows.length === 0 && (
         <Empty icon="inbox" title={tr(shared.isLoaded ? 'local_shared_none' : 'list_unavailable')} />
       )}
-      {shown && <ExamDialog number={shown.exam} link={link} isReadOnly onClose={() => show(null)} />}
-      {taken && <ReadHereDialog link={link} row={taken} onClose={closeTaken} />}
+      {shown && (
+        <ExamDialog
+          number={shown.exam}
+          link={link}
+          reason={reason || undefined}
+          isReadOnly
+          onClose={() => show(null)}
+        />
+      )}
+      {isAskingReason && (
+        <AskReason
+          choices={[tr('local_reason_choosing')]}
+          onReason={setReason}
+          onClose={() => setIsAskingReason(false)}
+        />
+      )}
     </div>
   );
 }

@@ -117,8 +117,8 @@ addTexts({
   notice_ReportRevised: ['le compte rendu a une nouvelle version', 'the report has a new version'],
   notice_ReportLate: ['un autre lecteur a signé un texte', 'another reader has signed a text'],
   notice_ReadTwice: [
-    'LU DEUX FOIS pendant une coupure, comparez les comptes rendus',
-    'READ TWICE during a cut, compare the reports',
+    'LU DEUX FOIS à cause d’une coupure, comparez avec le compte rendu de l’autre lecteur',
+    'READ TWICE because of a cut, compare with the other reader’s report',
   ],
   reader_news_alarm: ['Du nouveau sur un de vos examens', 'News about one of your exams'],
   draft_report: ['Compte rendu', 'Report'],

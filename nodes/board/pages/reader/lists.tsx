@@ -18,6 +18,7 @@ import {ExamDialog} from '../exam/dialog';
 import {examText, patientLine} from '../exam/facts';
 import {durationText} from '../exam/progress';
 import {worksAlone} from '../local/mode';
+import {SharedWaitingNote} from '../local/shared_waiting';
 import {UnreadBadge} from '../messages/thread';
 import type {Opened} from './reading';
 import {StepDialog} from './steps';
@@ -68,6 +69,7 @@ export function Waiting({link, isCompact}: {link: Link; isCompact?: boolean}) {
           </div>
         ))}
       </dl>
+      {isAlone && <SharedWaitingNote link={link} />}
     </Panel>
   );
 }

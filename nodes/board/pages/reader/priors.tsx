@@ -2,10 +2,11 @@
 
 import {useState} from 'react';
 
+import {href} from '../common/address';
 import type {SearchRow} from '../common/api_types';
 import {addTexts, tr} from '../common/labels';
 import type {Link} from '../common/link';
-import {useExam} from '../common/queries';
+import {useExam, useLinkState} from '../common/queries';
 import {clock} from '../common/time';
 import type {Exam} from '../common/types';
 import {Button} from '../design/controls';
@@ -31,6 +32,10 @@ addTexts({
     'Priors cannot be searched without a patient number.',
   ],
   prior_failed: ['Antériorités indisponibles.', 'Priors are unavailable.'],
+  prior_local: [
+    'En autonomie, les examens antérieurs de ce patient ne sont pas listés ici, mais il peut en avoir. Cherchez-les dans le PACS, ou par son IPP :',
+    'While the centre works alone, this patient’s earlier exams are not listed here, but there may be some. Look in the PACS, or search by patient number:',
+  ],
   prior_incomplete: [
     'Des examens clos peuvent manquer : ce centre reconstruit son index.',
     'Closed exams may be missing: this centre is rebuilding its index.',
@@ -86,13 +91,19 @@ function Prior({row, link, isFirst}: {row: SearchRow; link: Link; isFirst: boole
 export function usePriorsTab(exam: Exam, link: Link): FileTab {
   const [size, setSize] = useState(sizes.first);
   const patient = exam.sealed?.patient?.number ?? '';
-  const {results, hasFailed, again} = useSearch({priors_of: exam.exam, size}, patient);
+  const isInLocalRoom = !!useLinkState(link).local && exam.flags.includes('local');
+  const {results, hasFailed, again} = useSearch({priors_of: exam.exam, size}, `${patient} ${isInLocalRoom}`);
   // Opinions are shown with their exam, and the original of this exam with the request.
   const rows = results?.exams.filter((one) => !one.purpose && one.exam !== exam.parent) ?? [];
   const hasNone = !!results?.complete && !results.next && rows.length === 0;
   const content = (
     <div data-region="priors">
-      {hasFailed && (
+      {hasFailed && isInLocalRoom && (
+        <p className="warn">
+          {tr('prior_local')} <a href={href('exams')}>{tr('section_exams')}</a>
+        </p>
+      )}
+      {hasFailed && !isInLocalRoom && (
         <p className="warn">
           {tr('prior_failed')} <Button label={tr('reader_retry')} isSmall onClick={again} />
         </p>

@@ -48,6 +48,10 @@ addTexts({
     '{0}: stored at your centre, to be sent as soon as possible',
   ],
   beside: ['{0} : conservé avec l’examen, NON ENVOYÉ ({1})', '{0}: filed with the exam, NOT SENT ({1})'],
+  beside_after_cut: [
+    '{0} : conservé avec l’examen ; l’hôpital a pu le recevoir comme PRÉLIMINAIRE ({1})',
+    '{0}: filed with the exam; the hospital may have received it as PRELIMINARY ({1})',
+  ],
   preliminary_sent: ['{0} : préliminaire envoyé', '{0}: preliminary report sent'],
 });
 
@@ -77,6 +81,7 @@ async function sign(
   {report, text}: Snapshot,
   critical: string,
   promptToPhone: (answer: Json) => boolean,
+  link: Link,
 ) {
   try {
     const answer = await command('sign', 'reader', {exam: exam.exam, epoch, report, text, critical});
@@ -86,7 +91,9 @@ async function sign(
   } catch (error) {
     // Another reader has the exam, or has signed it: the room keeps the text as a late one.
     if (!(error instanceof Refused && ['stale', 'already_final'].includes(error.code))) throw error;
-    warnUnsent(exam.exam, tr('beside', exam.exam, error.message));
+    // A centre that works alone sends a shared exam's stored report before the room has seen it.
+    const mayBeSent = !!link.state.local && !exam.flags.includes('local');
+    warnUnsent(exam.exam, tr(mayBeSent ? 'beside_after_cut' : 'beside', exam.exam, error.message));
   }
   return '';
 }
@@ -134,7 +141,7 @@ export function Editor(props: EditorProps) {
       else confirm(tr('preliminary_sent', exam.exam));
       setAsked(null);
     } else {
-      confirm(await sign(exam, epoch, asked, critical, promptToPhone));
+      confirm(await sign(exam, epoch, asked, critical, promptToPhone, props.link));
       asked.forget();
       props.onSigned();
     }

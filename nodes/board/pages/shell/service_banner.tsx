@@ -111,6 +111,8 @@ export function ServiceBanner({link, site}: {link: Link; site: string}) {
       <Button label={tr('take_back')} onClick={() => location.reload()} />,
     );
   }
+  if (state.isSilent)
+    return banner(tr('local_silent'), ' ', link.role === 'reader' && tr('local_silent_reports'), advice);
   const isAwaiting = local?.state === 'awaiting';
   const isServed = state.centreUp && (state.majority || worksAlone(state));
   if (local && !isAwaiting && isServed)

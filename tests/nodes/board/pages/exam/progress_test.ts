@@ -31,3 +31,17 @@ test('a prior’s age has the unit that suits it', () => {
     ['il y a 5 min', 'il y a 25 h', 'il y a 3 jours', 'il y a 8 mois', 'il y a 2 ans'],
   );
 });
+
+test('what happened in a local room is shown at its time, not at its import', () => {
+  const item = (event: string, minutes: number) => ({
+    index: 1,
+    at: new Date(after(minutes)).toISOString(),
+    event,
+    by: '',
+  });
+  const rows = timelineRows([item('ExamReady', 0), item('ExamDelivered', 9), item('ExamCopied', 4)]);
+  assert.deepEqual(
+    rows.map((row) => row.event),
+    ['ExamReady', 'ExamCopied', 'ExamDelivered'],
+  );
+});

@@ -82,3 +82,15 @@ test('an open exam of the same patient is pointed out', () => {
   assert.equal(duplicateOf({name: 'martin ', birth: '3/4/1959'}, exams).exam, 'B');
   assert.equal(duplicateOf({name: 'martin', birth: '4/4/1959'}, exams), undefined);
 });
+
+test('a text from a cut is news again when it becomes final, and needs action when it is replaced', () => {
+  const withReports = (...reports) => [exam('A', 'DELIVERED', {reports})];
+  const final = {report: '7', kind: 'final'};
+  const [{key}] = needsOf(withReports({...final, standing: 'sent_preliminary'}), () => false, 'me');
+  const kindsAfter = (...reports) =>
+    needsOf(withReports(...reports), (one) => one === key, 'me').map((one) => one.kind);
+  assert.deepEqual(kindsAfter(final), ['report']);
+  assert.deepEqual(kindsAfter({report: '8', kind: 'final'}, {report: '7', kind: 'late', replaced: true}), [
+    'superseded',
+  ]);
+});

@@ -1,0 +1,80 @@
+// An exam of the last known shared room: what its hospital has sent since, and the action that takes it
+// into the local room.
+
+import {useState} from 'react';
+
+import {placeName, tr} from '../common/labels';
+import {command, type Link} from '../common/link';
+import {patientName} from '../common/patient';
+import {moment} from '../common/time';
+import type {Row, Sealed} from '../common/types';
+import {Button} from '../design/controls';
+import {Badge} from '../design/layout';
+import {notify} from '../design/notices';
+import {AskText} from '../drafts/ask_text';
+import {examText} from '../exam/facts';
+import {isFinished} from '../exam/lists';
+import './labels';
+import {StoredMessages} from './stored_changes';
+
+const reasonBytes = 128;
+const takingRoles = ['requester', 'technologist', 'regulator', 'assistant', 'reader', 'duty_head'];
+
+interface ExamProps {
+  link: Link;
+  exam: Row & {sealed?: Sealed};
+}
+
+/** Draws nothing if the exam cannot be taken, or not by this role. */
+export function ReadHereButton({link, exam, onTaken}: ExamProps & {onTaken?: () => void}) {
+  const [isAsking, setIsAsking] = useState(false);
+  if (!takingRoles.includes(link.role) || exam.parent || isFinished(exam)) return null;
+  const label = tr(exam.ready_at ? 'local_read_here' : 'local_continue_here');
+  const take = async (reason: string) => {
+    const {exam: copy} = await command('read_here', link.role, {exam: exam.exam, reason});
+    notify({text: tr('local_read_here_done', exam.exam, copy), exam: copy, tone: 'good'});
+    onTaken?.();
+  };
+  const about = [patientName(exam.sealed), examText(exam), placeName(exam.establishment), exam.placer_order];
+  return (
+    <>
+      <Button label={label} isSmall onClick={() => setIsAsking(true)} />
+      {isAsking && (
+        <AskText
+          title={`${label} · ${exam.exam}`}
+          exam={exam.exam}
+          patient={about.filter(Boolean).join(' · ')}
+          text={tr('local_read_here_how')}
+          label={tr('reason')}
+          confirm={label}
+          choices={[tr('local_reason_urgent'), tr('local_reason_asked')]}
+          maxBytes={reasonBytes}
+          onConfirm={take}
+          onClose={() => setIsAsking(false)}>
+          <StoredMessages exam={exam} />
+        </AskText>
+      )}
+    </>
+  );
+}
+
+/** Says why a card's actions are disabled. */
+export function BeforeCut({link, exam}: ExamProps) {
+  return (
+    <div className="callout local-before" data-region="before-cut">
+      <span>{tr('local_shared_exam', moment(link.state.local?.shared_as_of ?? 0))}</span>
+      <StoredMessages exam={exam} />
+      <ReadHereButton link={link} exam={exam} />
+    </div>
+  );
+}
+
+export function BeforeCutBadge({exam}: {exam: Row & {isBeforeCut?: boolean}}) {
+  if (!exam.isBeforeCut) return null;
+  return (
+    <>
+      <Badge tone="warn">{tr('local_before_cut')}</Badge>
+      <StoredMessages exam={exam} />
+    </>
+  );
+}

@@ -1,0 +1,34 @@
+// What a screen takes from the last known shared room while its centre works alone. Pure.
+
+import {tr} from '../common/labels';
+import type {Row} from '../common/types';
+import './labels';
+
+const taken = ['READING', 'PRELIMINARY', 'VALIDATED', 'DELIVERED', 'CLOSED', 'REFUSED', 'CANCELLED'];
+
+/** A local copy stands for its original, unless the original has a critical result to acknowledge. */
+export function withSharedRows(local: Row[], shared: Row[]) {
+  if (shared.length === 0) return local;
+  const known = new Set(local.flatMap((row) => [row.exam, row.shared_exam]));
+  const listed = new Set(local.map((row) => row.exam));
+  const isKept = (row: Row) =>
+    !known.has(row.exam) || (row.flags.includes('critical') && !listed.has(row.exam));
+  return [...local, ...shared.filter(isKept)].sort(
+    (a, b) => a.urgency.localeCompare(b.urgency) || a.received_at.localeCompare(b.received_at),
+  );
+}
+
+/** The P0 and P1 exams that had no reader at the cut, and have no local copy. */
+export function urgentWaiting(shared: Row[], local: Row[]) {
+  const copied = new Set(local.map((row) => row.shared_exam));
+  return shared.filter((row) => row.urgency <= 'p1' && !taken.includes(row.state) && !copied.has(row.exam));
+}
+
+/** "1 P0, 2 P1 sans lecteur"; empty for none. */
+export function urgentText(rows: Row[]) {
+  const counts = ['p0', 'p1'].flatMap((urgency) => {
+    const {length} = rows.filter((row) => row.urgency === urgency);
+    return length > 0 ? [`${length} ${urgency.toUpperCase()}`] : [];
+  });
+  return counts.length > 0 ? tr('local_shared_urgent', counts.join(', ')) : '';
+}

@@ -1,0 +1,69 @@
+// The local room does not list the exams from before the cut. These parts count them, so that an urgent
+// one is not forgotten.
+
+import {useEffect, useRef} from 'react';
+
+import {href} from '../common/address';
+import type {LocalMode} from '../common/api_types';
+import {tr, trCount} from '../common/labels';
+import type {Link} from '../common/link';
+import {usePolling} from '../common/queries';
+import {navigate} from '../common/router';
+import {chime} from '../common/sound';
+import {moment} from '../common/time';
+import {dismissNotices, notify} from '../design/notices';
+import {countOf, useExamList} from '../exam/lists';
+import {urgentText, urgentWaiting} from './shared_rows';
+
+const noticeKey = 'shared urgent';
+
+function useSharedWaiting(link: Link) {
+  const shared = useExamList(link, 'open', () => false, 'shared');
+  const hasUrgent = urgentWaiting(shared.rows, []).length > 0;
+  const here = useExamList(link, hasUrgent ? 'all' : '', () => false, 'local');
+  usePolling(here.reload);
+  const urgent = here.isLoaded ? urgentWaiting(shared.rows, here.rows) : [];
+  return {count: countOf(shared, {}), urgent};
+}
+
+/** Chimes and leaves a notice when the first urgent exam is found. */
+function useUrgentNotice(text: string) {
+  const hadText = useRef(false);
+  useEffect(() => {
+    if (text && !hadText.current) chime();
+    hadText.current = !!text;
+    if (!text) return undefined;
+    const onOpen = () => navigate(href('shared'));
+    notify({key: noticeKey, text: tr('local_shared_notice', text), tone: 'bad', onOpen});
+    return () => dismissNotices((notice) => notice.key === noticeKey);
+  }, [text]);
+}
+
+/** Only an exam that came through this centre is pressing: its hospital may reach no other. */
+export function SharedRoomLink({link, local}: {link: Link; local: LocalMode}) {
+  const {count, urgent} = useSharedWaiting(link);
+  const own = urgent.filter((row) => row.origin_site === local.site);
+  const mayRead = ['reader', 'regulator', 'duty_head'].includes(link.role);
+  useUrgentNotice(mayRead ? urgentText(own) : '');
+  const parts = [
+    tr('local_shared_link', moment(local.shared_as_of)),
+    count > 0 && trCount('local_shared_count', count),
+    urgentText(urgent),
+  ];
+  return (
+    <a href={href('shared')} className={mayRead && own.length > 0 ? 'pressing' : undefined}>
+      {parts.filter(Boolean).join(' · ')}
+    </a>
+  );
+}
+
+/** Follows the local room's counts, which would otherwise say that no exam waits. */
+export function SharedWaitingNote({link}: {link: Link}) {
+  const text = urgentText(useSharedWaiting(link).urgent);
+  if (!text) return null;
+  return (
+    <p className="warn local-waiting">
+      <a href={href('shared')}>{tr('local_shared_notice', text)}</a>
+    </p>
+  );
+}

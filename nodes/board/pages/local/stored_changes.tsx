@@ -1,0 +1,38 @@
+// What hospitals have sent about shared exams since the cut. The node stores those messages until the
+// return, so the exams do not show them. The banner polls the list, and any view of an exam shows its part.
+
+import {useEffect} from 'react';
+
+import type {LocalRoom} from '../common/api_types';
+import {tr} from '../common/labels';
+import type {Link} from '../common/link';
+import {usePolling, useReply} from '../common/queries';
+import {Signal, useSignal} from '../common/signal';
+
+let stored: LocalRoom['stored'];
+const changed = new Signal();
+
+function setStored(value: LocalRoom['stored']) {
+  stored = value;
+  changed.emit();
+}
+
+export function useStoredChangePolling(link: Link) {
+  const [room, again] = useReply<LocalRoom>(link, 'local', () => false);
+  usePolling(again);
+  useEffect(() => setStored(room?.stored), [room]);
+  useEffect(() => () => setStored(undefined), []);
+}
+
+export function StoredMessages({exam}: {exam: {exam: string}}) {
+  useSignal(changed);
+  const changes = stored?.find((one) => one.exam === exam.exam)?.changes;
+  if (!changes) return null;
+  return (
+    <ul className="local-stored bad" data-region="stored-changes">
+      {changes.map((change) => (
+        <li key={change}>{tr('code_stored_' + change)}</li>
+      ))}
+    </ul>
+  );
+}
