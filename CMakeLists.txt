@@ -16,6 +16,7 @@ include(VigiePages)
 
 find_package(PkgConfig REQUIRED)
 find_package(Threads REQUIRED)
+find_package(absl REQUIRED)
 find_package(CapnProto REQUIRED)
 find_package(RocksDB REQUIRED)
 find_package(cppzmq REQUIRED)
@@ -59,7 +60,7 @@ vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines repor
              EXTERNAL PkgConfig::sodium PkgConfig::utf8proc PkgConfig::pugixml)
 
 # Cores: deterministic logic without clocks, threads or I/O.
-vigie_module(actors/core/routing DEPS messages/types)
+vigie_module(actors/core/routing DEPS messages/types PUBLIC_EXTERNAL absl::btree absl::inlined_vector)
 vigie_module(actors/core/room FOLDERS rules local DEPS messages/types actors/core/routing
              EXTERNAL PkgConfig::xxhash PkgConfig::sodium)
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
@@ -105,7 +106,7 @@ vigie_module(actors/host FOLDERS base cluster storage clients exports local
 vigie_module(actors/role DEPS actors/core/subscription actors/loop)
 vigie_module(actors/reader DEPS actors/role)
 vigie_module(actors/regulator DEPS actors/role)
-vigie_module(actors/queue DEPS actors/role)
+vigie_module(actors/queue DEPS actors/role PUBLIC_EXTERNAL absl::btree)
 vigie_module(actors/delivery DEPS messages/types actors/core/delivery PRIVATE_DEPS actors/loop ops/telemetry
              PUBLIC_EXTERNAL caf_core)
 vigie_module(actors/supervisor DEPS messages/types actors/delivery

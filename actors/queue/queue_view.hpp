@@ -2,7 +2,7 @@
 // of one hospital's exams. The view is the open exams with their states, without cards. Pure.
 #pragma once
 
-#include <map>
+#include <absl/container/btree_map.h>
 
 #include "actors/core/subscription/role_view.hpp"
 
@@ -24,7 +24,7 @@ class QueueView final : public subscription::RoleView {
     EstablishmentId hospital;
     Epoch epoch;
   };
-  std::map<ExamId, OpenExam> exams_;
+  absl::btree_map<ExamId, OpenExam> exams_;
 };
 
 }  // namespace vigie::actors

@@ -149,7 +149,7 @@ void Load::submit(Lane& lane) {
   r.modality = settings_.modality;
   r.asked = settings_.urgency;
   r.procedure = "ACQK001^TDM^CCAM";
-  r.sealed.assign(200, 'x');
+  r.sealed.assign(settings_.payload_bytes, 'x');
   r.protocol = std::string(name_of(r.modality)) + " v1";
   r.images_complete = true;
   r.images = 400;

@@ -41,6 +41,7 @@ struct LoadSettings {
   bool looks = false;       ///< clients ask what is shown, too (Looker)
   std::string history_dir;  ///< empty: no histories
   int readers = 0;          ///< sessions; 0: as many as outstanding, -1: none
+  std::size_t payload_bytes = 200;
   Urgency urgency = Urgency::p2;
   Modality modality = Modality::ct;  ///< the readers may read no other
 };

@@ -22,6 +22,7 @@ using Json = nlohmann::ordered_json;
 
 struct Options {
   int nodes = 3, outstanding = 64, backlog = 0, rounds = 20, exams = 365'000, screens = 1;
+  std::size_t payload_bytes = LoadSettings{}.payload_bytes;
   double seconds = 5, warm_up = 1, every_ms = 15;
   std::string dir = "/var/tmp", history, directory;
   bool json = false;
@@ -116,6 +117,7 @@ int dispatch(const Options& o) {
   LoadSettings settings;
   settings.outstanding = o.outstanding;
   settings.history_dir = o.history;
+  settings.payload_bytes = o.payload_bytes;
   if (o.backlog > 0) settings.urgency = Urgency::p1;
   Load load(**f, settings);
   if (!load.connect(15_s)) return fail("clients could not attach within 15 s");
@@ -381,6 +383,9 @@ int main(int argc, char** argv) {
   d->add_option("--outstanding,-C", o.outstanding, "exams under way at a time")
       ->check(CLI::Range(1, 700));
   d->add_option("--backlog", o.backlog, "additional waiting exams that are never read");
+  d->add_option("--payload-bytes", o.payload_bytes,
+                "size of each request's patient payload (default 200)")
+      ->check(CLI::Range(0, 4096));
   d->add_option("--directory", o.directory,
                 "add the hospitals, people and agreements of this file, such as "
                 "config/samples/federation-8/directory.toml");

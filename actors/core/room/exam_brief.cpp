@@ -39,7 +39,9 @@ ExamBrief brief_of(const Exam& exam) {
           .has_had_reader = has_had_reader(exam),
           .has_reminder = exam.reminders > 0,
           .is_undelivered = std::ranges::any_of(exam.deliveries, is_unacknowledged),
-          .has_message = !exam.messages.empty()};
+          .has_message = !exam.messages.empty(),
+          .has_assignment =
+              exam.epoch != Epoch{} || exam.reader || exam.reader_session || exam.reading_site};
 }
 
 std::uint32_t order_number_hash(std::string_view number) {

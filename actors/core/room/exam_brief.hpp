@@ -1,5 +1,5 @@
 // The few facts by which lists select and rank the exams of the room. In a long queue the exams are
-// packed, and a loop over State::exams() unpacks each of them on the dispatch thread. A query
+// blocks, and a loop over State::exams() decodes each of them on the dispatch thread. A query
 // therefore loops over State::briefs(), and reads only the exams that it shows.
 #pragma once
 
@@ -31,6 +31,8 @@ struct ExamBrief {
   bool has_reminder : 1 = false;    ///< in its present state
   bool is_undelivered : 1 = false;  ///< a delivery is pending or has failed
   bool has_message : 1 = false;
+  bool has_assignment : 1 =
+      false;  ///< any of epoch, reader, reader_session and reading_site is set
   bool operator==(const ExamBrief&) const = default;
 };
 

@@ -23,8 +23,8 @@ bool has_number(const Exam& exam, const std::string& accession, const std::strin
          lists(exam.request.studies, &Study::uid, uid);
 }
 
-std::vector<std::uint64_t> State::number_hashes(const Exam& exam) {
-  std::vector<std::uint64_t> hashes;
+State::NumberHashes State::number_hashes(const Exam& exam) {
+  NumberHashes hashes;
   if (exam.parent) return hashes;
   const auto add = [&](const std::string& number) {
     if (!number.empty()) hashes.push_back(number_hash(exam.request.establishment, number));

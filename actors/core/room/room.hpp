@@ -82,7 +82,7 @@ class SnapshotLoader {
   Result<Room> finish();
 
  private:
-  Result<void> take_block(std::string_view block);
+  Result<void> take_block(std::string_view block, const Bits128& hash);
   Result<void> take_privacy(std::string_view block);
   std::string pending_;
   int section_ = 0;

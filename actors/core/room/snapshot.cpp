@@ -79,10 +79,8 @@ bool read_privacy(std::string_view block, std::uint32_t format_number, PrivacyBl
   return reader.ok() && reader.at_end() && format_for(privacy) == format_number;
 }
 
-/// What a block adds to the seal.
-void add_to_seal(Bits128& seal, std::string_view block) {
-  seal = hash_canonical(seal, hash_of(block));
-}
+/// @param hash Of the next block.
+void add_to_seal(Bits128& seal, const Bits128& hash) { seal = hash_canonical(seal, hash); }
 
 /// Calls `take` for each whole block of `bytes`. @return the position after the last one.
 template <class Take>
@@ -158,7 +156,8 @@ std::string Room::next_snapshot_piece(std::size_t bytes_max) {
     if (p.table == 7) over = state_.objections_for_walk().walk(piece, bytes_max);
     if (over) ++p.table;
   }
-  for_each_block(piece, [&](std::string_view block) { return add_to_seal(p.seal, block), true; });
+  for_each_block(piece,
+                 [&](std::string_view block) { return add_to_seal(p.seal, hash_of(block)), true; });
   if (p.table == table_count && piece.size() < bytes_max) {
     Writer(piece).put(canonical_bytes(p.seal));
     ++p.table;
@@ -195,8 +194,9 @@ Result<void> SnapshotLoader::feed(std::string_view piece) {
   pending_.append(piece);
   Result<void> taken;
   const std::size_t at = for_each_block(pending_, [&](std::string_view block) {
-    taken = take_block(block);
-    if (section_ <= seal_section) add_to_seal(seal_, block);
+    const Bits128 hash = hash_of(block);
+    taken = take_block(block, hash);
+    if (section_ <= seal_section) add_to_seal(seal_, hash);
     return static_cast<bool>(taken);
   });
   pending_.erase(0, at);
@@ -215,7 +215,7 @@ Result<void> SnapshotLoader::take_privacy(std::string_view block) {
   return {};
 }
 
-Result<void> SnapshotLoader::take_block(std::string_view block) {
+Result<void> SnapshotLoader::take_block(std::string_view block, const Bits128& hash) {
   State& state = room_.state_;
   const auto next_section = [&] {
     while (section_ >= first_table_section && section_ < seal_section &&
@@ -251,8 +251,8 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
     }
     case 3: {
       Exam exam;
-      if (!from_canonical(block, exam) || state.exams().find(exam.id)) return corrupt("exam");
-      state.load_exam(std::move(exam), block);
+      if (!from_canonical(block, exam) || state.exams().contains(exam.id)) return corrupt("exam");
+      state.load_exam(std::move(exam), block, hash);
       --counts_[0];
       break;
     }
@@ -267,8 +267,9 @@ Result<void> SnapshotLoader::take_block(std::string_view block) {
     }
     case 5: {
       OrderRecord order;
-      if (!from_canonical(block, order) || state.orders().find(order.exam)) return corrupt("order");
-      state.load_order(order, block);
+      if (!from_canonical(block, order) || state.orders().contains(order.exam))
+        return corrupt("order");
+      state.load_order(order, block, hash);
       --counts_[2];
       break;
     }

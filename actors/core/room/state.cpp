@@ -22,8 +22,7 @@ bool is_open_reader(const Session& s) {
 
 }  // namespace
 
-Millis oldest(const std::set<std::tuple<Urgency, FedTime, ExamId>>& by_age, Urgency urgency,
-              FedTime now) {
+Millis oldest(const State::ByAge& by_age, Urgency urgency, FedTime now) {
   const auto at = by_age.lower_bound({urgency, FedTime{}, ExamId{}});
   const bool is_one = at != by_age.end() && std::get<0>(*at) == urgency;
   return is_one ? std::max(now - std::get<1>(*at), Millis{}) : Millis{};
@@ -71,13 +70,13 @@ Exam& State::insert_exam(Exam exam) {
   return exams_.insert(id, std::move(exam));
 }
 
-void State::load_exam(Exam exam, std::string_view bytes) {
+void State::load_exam(Exam&& exam, std::string_view bytes, const Bits128& hash) {
   const ExamId id = exam.id;
   if (exam.request.patient_key) by_patient_.insert(exam.request.patient_key, id);
-  enter_place(id, place_of(exam));
+  move_place(id, {}, place_of(exam));
   briefs_.put(brief_of(exam));
   const bool can_wait = waits_for_long(exam);
-  exams_.load(id, std::move(exam), bytes, can_wait);
+  exams_.load(id, std::move(exam), bytes, hash, can_wait);
 }
 
 bool State::waits_for_long(const Exam& exam) const {
@@ -89,8 +88,7 @@ void State::erase_exam(ExamId id) {
   const Exam* exam = exams_.find(id);
   VIGIE_ASSERT(exam != nullptr);
   const auto changed = changed_.extract(id);
-  const std::optional<Indexed> place = changed ? changed.mapped() : place_of(*exam);
-  if (place) leave_place(id, *place);
+  move_place(id, changed ? changed.mapped() : place_of(*exam), {});
   if (exam->request.patient_key) by_patient_.erase(exam->request.patient_key, id);
   briefs_.erase(id);
   exams_.erase(id);
@@ -130,11 +128,11 @@ OrderRecord& State::insert_order(OrderRecord record) {
   return orders_.insert(exam, std::move(record));  // settle() lists it if it is closed
 }
 
-void State::load_order(OrderRecord record, std::string_view bytes) {
+void State::load_order(OrderRecord record, std::string_view bytes, const Bits128& hash) {
   const ExamId exam = record.exam;
   by_order_.insert(record.key, exam);
   if (record.closed_at) closed_orders_.emplace(record.closed_at, exam);
-  orders_.load(exam, std::move(record), bytes);
+  orders_.load(exam, std::move(record), bytes, hash);
 }
 
 void State::erase_order(ExamId exam) {
@@ -235,13 +233,13 @@ void State::set_patient(ExamId id, const PatientKey& patient) {
 }
 
 void State::settle() {
-  const std::vector<ExamId> left_before = std::exchange(to_put_away_, {});
+  const std::vector<ExamId> left_before = std::exchange(to_evict_, {});
   for (ExamId id : exams_.edited()) {
     const Exam* exam = exams_.find(id);
     if (!exam) continue;
     index_exam(*exam);
     briefs_.put(brief_of(*exam));
-    if (waits_for_long(*exam)) to_put_away_.push_back(id);
+    if (waits_for_long(*exam)) to_evict_.push_back(id);
   }
   changed_.clear();
   for (SessionId id : sessions_.edited()) index_session(id);
@@ -250,7 +248,7 @@ void State::settle() {
     if (record && record->closed_at) closed_orders_.emplace(record->closed_at, exam);
   }
   exams_.settle();
-  for (ExamId id : left_before) exams_.put_away(id);
+  for (ExamId id : left_before) exams_.evict(id);
   sessions_.settle();
   orders_.settle();
   parked_.settle();
@@ -260,23 +258,9 @@ void State::settle() {
   objections_.settle();
 }
 
-void State::leave_place(ExamId id, const Indexed& place) {
-  if (place.waiting) waiting_.erase(place.waiting->first, place.waiting->second);
-  if (place.due) due_.erase({place.due, id});
-  if (place.age) by_age_.erase({place.urgency, place.age, id});
-  if (place.untouched) untouched_.erase({place.urgency, place.untouched, id});
-  if (place.claimed) claimed_.erase({place.claimed, id});
-  if (is_reported(place.state)) reported_.erase(id);
-  if (place.is_renumbered) renumbered_.erase(id);
-  pacs_exams_.erase(id);
-  for (const std::uint64_t number : place.numbers) by_number_.erase({number, id});
-  if (is_urgent_without_images(place.state, place.urgency)) urgent_without_images_.erase(id);
-  for (SiteId owner : place.owed) owed_.erase({owner, id});
-  --counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
-}
-
 State::Indexed State::place_of(const Exam& exam) const {
   Indexed place;
+  place.is_counted = true;
   place.state = exam.state;
   place.urgency = exam.urgency;
   place.is_renumbered = has_former_numbers(exam.request.sealed);
@@ -295,29 +279,52 @@ State::Indexed State::place_of(const Exam& exam) const {
   return place;
 }
 
-/// Who comes is mostly the last of each index.
-void State::enter_place(ExamId id, const Indexed& place) {
-  if (place.waiting) waiting_.insert(place.waiting->first, place.waiting->second);
-  if (place.due) due_.emplace_hint(due_.end(), place.due, id);
-  if (place.age) by_age_.emplace_hint(by_age_.end(), place.urgency, place.age, id);
-  if (place.untouched) untouched_.emplace(place.urgency, place.untouched, id);
-  if (place.claimed) claimed_.emplace(place.claimed, id);
-  if (is_reported(place.state)) reported_.insert(id);
-  if (place.is_renumbered) renumbered_.insert(id);
-  if (place.is_of_pacs) pacs_exams_.insert(id);
-  for (const std::uint64_t number : place.numbers) by_number_.emplace(number, id);
-  if (is_urgent_without_images(place.state, place.urgency)) urgent_without_images_.insert(id);
-  for (SiteId owner : place.owed) owed_.emplace(owner, id);
-  ++counts_[static_cast<std::size_t>(place.state)][static_cast<std::size_t>(place.urgency)];
+/// Touches only the indexes in which the two places differ.
+void State::move_place(ExamId id, const Indexed& from, const Indexed& to) {
+  const auto move = [&](auto& index, const auto& key_of) {
+    const auto before = key_of(from), after = key_of(to);
+    if (before == after) return;
+    if (before) index.erase(*before);
+    if (after) index.insert(index.end(), *after);  // a new key is mostly the last
+  };
+  const auto key = [](const auto& is_listed, const auto& value) {
+    return is_listed ? std::optional(value) : std::nullopt;
+  };
+  using Place = const Indexed&;
+  move(due_, [&](Place p) { return key(p.due, std::pair{p.due, id}); });
+  move(by_age_, [&](Place p) { return key(p.age, std::tuple{p.urgency, p.age, id}); });
+  move(untouched_, [&](Place p) {
+    return key(p.untouched, std::tuple{p.urgency, p.untouched, id});
+  });
+  move(claimed_, [&](Place p) { return key(p.claimed, std::pair{p.claimed, id}); });
+  move(reported_, [&](Place p) { return key(is_reported(p.state), id); });
+  move(renumbered_, [&](Place p) { return key(p.is_renumbered, id); });
+  move(urgent_without_images_,
+       [&](Place p) { return key(is_urgent_without_images(p.state, p.urgency), id); });
+  // Not by difference: `from` may date from before the directory changed the hospital's setting.
+  to.is_of_pacs ? void(pacs_exams_.insert(id)) : void(pacs_exams_.erase(id));
+  if (from.waiting != to.waiting) {
+    if (from.waiting) waiting_.erase(from.waiting->first, from.waiting->second);
+    if (to.waiting) waiting_.insert(to.waiting->first, to.waiting->second);
+  }
+  if (from.numbers != to.numbers) {
+    for (const std::uint64_t number : from.numbers) by_number_.erase({number, id});
+    for (const std::uint64_t number : to.numbers) by_number_.emplace(number, id);
+  }
+  for (const SiteId owner : from.owed) owed_.erase({owner, id});
+  for (const SiteId owner : to.owed) owed_.emplace(owner, id);
+  const auto count = [&](Place p) -> std::uint32_t& {
+    return counts_[static_cast<std::size_t>(p.state)][static_cast<std::size_t>(p.urgency)];
+  };
+  if (from.is_counted) --count(from);
+  if (to.is_counted) ++count(to);
 }
 
 void State::index_exam(const Exam& exam) {
   const auto at = changed_.find(exam.id);
   if (at == changed_.end()) return;
   Indexed place = place_of(exam);
-  if (at->second == place) return;
-  if (at->second) leave_place(exam.id, *at->second);
-  enter_place(exam.id, place);
+  move_place(exam.id, at->second, place);
   at->second = std::move(place);
 }
 

@@ -5,6 +5,10 @@
 // rebuilt.
 #pragma once
 
+#include <absl/container/btree_map.h>
+#include <absl/container/btree_set.h>
+#include <absl/container/inlined_vector.h>
+
 #include <array>
 #include <map>
 #include <optional>
@@ -25,9 +29,13 @@ class Savepoint;
 
 class State {
  public:
-  /// Some megabytes of exams are in use at a time; no guard has as many.
-  using Exams = Table<ExamId, Exam, 16'384>;
-  /// Where more wait, most that join them will wait for long, and all do so packed.
+  using Exams = Table<ExamId, Exam>;
+  /// (urgency, since, exam).
+  using ByAge = absl::btree_set<std::tuple<Urgency, FedTime, ExamId>>;
+  using ByTime = absl::btree_set<std::pair<FedTime, ExamId>>;
+  /// How many records stay decoded. No guard has as many open exams.
+  static constexpr std::size_t decoded_exams_max = 16'384, decoded_orders_max = 2048;
+  /// An exam that joins a longer queue will wait for long, so only its block is kept.
   static constexpr std::size_t short_queue = 1024;
 
   // Records.
@@ -61,8 +69,8 @@ class State {
 
   Exam& edit_exam(ExamId id);
   Exam& insert_exam(Exam exam);
-  /// Of a photograph, whose directory is there already. @param bytes It, as it is there.
-  void load_exam(Exam exam, std::string_view bytes);
+  /// Of a photograph, whose directory is there already. @param hash Of its `bytes` there.
+  void load_exam(Exam&& exam, std::string_view bytes, const Bits128& hash);
   /// Takes the exam out of every index and the table.
   void erase_exam(ExamId id);
   /// Changes an exam's patient key, in the record and in the index.
@@ -72,8 +80,8 @@ class State {
   void erase_session(SessionId id);
   OrderRecord& edit_order(ExamId exam);
   OrderRecord& insert_order(OrderRecord record);
-  /// Of a photograph. @param bytes It, as it is there.
-  void load_order(OrderRecord record, std::string_view bytes);
+  /// Of a photograph. @param hash Of its `bytes` there.
+  void load_order(OrderRecord record, std::string_view bytes, const Bits128& hash);
   void erase_order(ExamId exam);
   /// Drops closed order keys older than the retention, oldest first, and those beyond its count; at
   /// most limits::deadlines_per_entry at a time.
@@ -114,11 +122,12 @@ class State {
   /// One for each exam. Up to date in the middle of an entry too.
   const ExamBriefs& briefs() const;
 
-  // Indexes: valid after settle(), and for what was reindexed since.
+  // Indexes: valid after settle(), and for what was reindexed since. Reindexing invalidates the
+  // iterators of a B-tree, so a rule collects the ids before it changes anything.
   const routing::WaitingQueues& waiting() const { return waiting_; }
   /// Readers' sessions that could take an exam now, longest idle first; as they were when indexed:
   /// see current().
-  using FreeReaders = std::map<std::pair<FedTime, SessionId>, const routing::ReaderView*>;
+  using FreeReaders = absl::btree_map<std::pair<FedTime, SessionId>, const routing::ReaderView*>;
   const FreeReaders& free_readers() const { return free_; }
   /// `indexed` with what depends on its centre and its door as they are now.
   routing::ReaderView current(const routing::ReaderView& indexed) const;
@@ -134,7 +143,7 @@ class State {
   /// Those of a group who read or could: neither off nor away nor resting.
   std::size_t readers_of(GroupId group) const;
   /// (when, exam): the next thing that time alone will do to it.
-  const std::set<std::pair<FedTime, ExamId>>& due() const { return due_; }
+  const ByTime& due() const { return due_; }
   /// Exams with a delivery pending, by its owner.
   const std::set<std::pair<SiteId, ExamId>>& owed() const { return owed_; }
   const ExamCounts& counts() const { return counts_; }
@@ -145,9 +154,9 @@ class State {
   /// Exams whose patient had other numbers before.
   const std::set<ExamId>& renumbered() const { return renumbered_; }
   /// Waiting exams (READY, OFFERED) by urgency, oldest first.
-  const std::set<std::tuple<Urgency, FedTime, ExamId>>& by_age() const { return by_age_; }
+  const ByAge& by_age() const { return by_age_; }
   /// Requests that no regulator has taken up (REQUESTED) by urgency, oldest first.
-  const std::set<std::tuple<Urgency, FedTime, ExamId>>& untouched() const { return untouched_; }
+  const ByAge& untouched() const { return untouched_; }
   /// Exams claimed by regulators' sessions.
   const std::set<std::pair<SessionId, ExamId>>& claimed() const { return claimed_; }
   /// The order with that order_hash(); none when it was never seen, or forgotten.
@@ -189,7 +198,8 @@ class State {
   Bits128 recomputed_digest() const;
 
  private:
-  /// Where an exam stands in the indexes.
+  using NumberHashes = absl::InlinedVector<std::uint64_t, 4>;
+  /// Where an exam stands in the indexes. The default is in none of them.
   struct Indexed {
     ExamState state = ExamState::none;
     Urgency urgency = Urgency::p2;
@@ -197,10 +207,9 @@ class State {
     FedTime due;
     FedTime age, untouched;
     SessionId claimed;
-    std::vector<SiteId> owed;
-    bool is_renumbered = false, is_of_pacs = false;
-    std::vector<std::uint64_t> numbers;  ///< number_hashes()
-    bool operator==(const Indexed&) const = default;
+    absl::InlinedVector<SiteId, 4> owed;
+    bool is_counted = false, is_renumbered = false, is_of_pacs = false;
+    NumberHashes numbers;
   };
   /// Where a reader's session stands in the indexes, as last indexed.
   struct IndexedReader {
@@ -222,21 +231,20 @@ class State {
   routing::ReaderView indexed_view_of(const Session& session) const;
   bool waits_for_long(const Exam& exam) const;
   Indexed place_of(const Exam& exam) const;
-  void enter_place(ExamId id, const Indexed& place);
-  void leave_place(ExamId id, const Indexed& place);
+  void move_place(ExamId id, const Indexed& from, const Indexed& to);
   void index_exam(const Exam& exam);
   void index_session(SessionId id);
   Bits128 singles_digest() const;
   // imaging_index.cpp
-  static std::vector<std::uint64_t> number_hashes(const Exam& exam);
+  static NumberHashes number_hashes(const Exam& exam);
   bool is_of_pacs(const Exam& exam) const;
   /// After the directory has changed.
   void index_pacs_exams();
   void unlist(const Unmatched& record);
 
-  Exams exams_;
+  Exams exams_{decoded_exams_max};
   Table<SessionId, Session> sessions_;
-  Table<ExamId, OrderRecord> orders_;
+  Table<ExamId, OrderRecord> orders_{decoded_orders_max};
   Table<ReportId, ParkedReport> parked_;
   Table<PublicKey, StoredAccount> accounts_;
   Table<Bits128, Unmatched> unmatched_;
@@ -250,26 +258,26 @@ class State {
   Bits128 directory_hash_;
   std::vector<GroupId> groups_with_overflow_;
 
-  /// The exams that this entry has changed, as last indexed; nothing: not yet. Any other stands
-  /// where its record says.
-  std::map<ExamId, std::optional<Indexed>> changed_;
+  /// The exams that this entry has changed, as last indexed. Any other stands where its record
+  /// says.
+  std::map<ExamId, Indexed> changed_;
   /// Left waiting by the last entry: whoever tells of that entry still looks at them.
-  std::vector<ExamId> to_put_away_;
+  std::vector<ExamId> to_evict_;
   std::map<SessionId, IndexedReader> indexed_readers_;
   std::map<SiteId, SiteLoad> load_;
   routing::WaitingQueues waiting_;
   FreeReaders free_;  ///< into indexed_readers_
-  std::set<std::pair<FedTime, ExamId>> due_;
+  ByTime due_;
   std::set<std::pair<SiteId, ExamId>> owed_;
-  std::set<std::tuple<Urgency, FedTime, ExamId>> by_age_, untouched_;
+  ByAge by_age_, untouched_;
   Finder by_patient_;
   Finder by_order_;
   std::set<std::pair<SessionId, ExamId>> claimed_;
   std::set<ExamId> reported_, renumbered_, urgent_without_images_;
   std::map<std::pair<PersonId, Role>, SessionId> by_person_;
-  std::set<std::pair<FedTime, ExamId>> closed_orders_;
+  ByTime closed_orders_;
   ExamCounts counts_{};
-  std::set<std::pair<std::uint64_t, ExamId>> by_number_;
+  absl::btree_set<std::pair<std::uint64_t, ExamId>> by_number_;
   std::vector<EstablishmentId> pacs_hospitals_;  ///< ascending
   std::set<ExamId> pacs_exams_;
   std::set<std::pair<EstablishmentId, Bits128>> unmatched_by_hospital_;
@@ -291,8 +299,7 @@ bool has_number(const Exam& exam, const std::string& accession, const std::strin
 bool has_task(const Exam& exam, TaskKind kind);
 
 /// How long the oldest of them has waited, of one urgency; 0: there is none.
-Millis oldest(const std::set<std::tuple<Urgency, FedTime, ExamId>>& by_age, Urgency urgency,
-              FedTime now);
+Millis oldest(const State::ByAge& by_age, Urgency urgency, FedTime now);
 /// When what is owed was written. Doors take turns to deliver it, and each turn has its own time.
 FedTime owed_since(const Exam& exam, const Delivery& delivery);
 /// How long ago the report was signed that has waited longest for a hospital. @param owner The door

@@ -1,24 +1,30 @@
-// A table of records that can say its digest and be photographed while it changes.
+// A table of records that has a digest, and can be written to a snapshot while it changes.
 //
-// Digest: the sum modulo 2^128 of H(id, record), brought up to date when somebody asks: a record
-// that changes often, or leaves before, is hashed once or never. Photograph: walk() hands out
-// records in id order, a slice at a time; the first edit of a record that the walk has not reached
-// yet keeps its old bytes, so that the slices together are the state at the moment of begin_walk().
-// A table that says how many of its records are in use keeps the others packed.
+// Storage: a record is a Block, a decoded value, or both. Looking at a record decodes it and keeps
+// the block; editing it drops the block. A table with a limit drops the values that were not used
+// for longest, after it has built the blocks that they lack.
+// Digest: the sum modulo 2^128 of the records' hashes, brought up to date on request, so a record
+// that changes often, or leaves early, is hashed once or never.
+// Snapshot: walk() writes the records in id order, a slice at a time. The first edit of a record
+// that it has not reached sets the old block aside, so the slices are the state at begin_walk().
 #pragma once
 
+#include <absl/container/btree_map.h>
+
 #include <cstddef>
-#include <deque>
+#include <cstdint>
 #include <iterator>
+#include <list>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
-#include <type_traits>
+#include <string_view>
+#include <utility>
 #include <vector>
 
+#include "actors/core/room/block.hpp"
 #include "actors/core/room/canonical.hpp"
-#include "actors/core/room/packed.hpp"
 #include "messages/types/assert.hpp"
 
 namespace vigie::room {
@@ -40,309 +46,160 @@ const Record& record_in_digest(const Record& record) {
   return record;
 }
 
-/// @param open_max How many records are in use at a time; those beyond that nobody has looked at
-/// for longest are packed. 0: none is ever.
-template <class Id, class Record, std::size_t open_max = 0>
+/// table.cpp instantiates it for the room's records.
+template <class Id, class Record>
 class Table {
-  static constexpr bool packs = open_max > 0;
-  struct Cell {
-    std::conditional_t<packs, Packed<Record>, Open<Record>> kept;
+  struct Decoded {
+    Decoded(const Id& key, Record&& value, const Bits128& known)
+        : id(key), record(std::move(value)), hash(known) {}
+    Id id;
+    Record record;
     Bits128 hash;              ///< what it adds to digest_
     bool is_edited = false;    ///< since the last settle()
     bool is_unhashed = false;  ///< `hash` is of before an edit
-    bool is_used = false;      ///< looked at since it was last thought of packing it
-    bool is_listed = false;    ///< in opened_
+    bool is_used = false;      ///< since evict_some() last considered it
+    typename std::list<Decoded>::iterator self;
   };
-  using Cells = std::map<Id, Cell>;
+  /// Has at least one of the two.
+  struct Cell {
+    Block block;
+    Decoded* decoded = nullptr;
+  };
+  using Cells = absl::btree_map<Id, Cell>;
 
  public:
   /// What a loop over the table is shown: `for (const auto& [id, slot] : table.slots())`.
   struct Slot {
     const Record& record;
   };
-  class Slots;
-
-  /// The record stays where it is until the next settle().
-  const Record* find(const Id& id) const {
-    Cell* const cell = locate(id);
-    return cell ? &use(id, *cell) : nullptr;
-  }
-  std::size_t size() const { return cells_.size(); }
-  /// How many of them are not packed.
-  std::size_t open_count() const { return packs ? open_ : size(); }
-  Slots slots() const { return Slots(cells_); }
-
-  /// The record, to be changed before the next settle(). Must exist.
-  Record& edit(const Id& id) {
-    Cell* const cell = locate(id);
-    VIGIE_ASSERT(cell);
-    if (!cell->is_edited) {
-      keep_before_image(id, *cell);
-      mark(id, *cell);
-    }
-    return use(id, *cell);
-  }
-  /// A new record. Must not exist.
-  Record& insert(const Id& id, Record&& record) {
-    const auto [at, is_fresh] = cells_.try_emplace(id, Cell{{std::move(record)}, {}});
-    VIGIE_ASSERT(is_fresh);
-    if (unreached(id)) before_images_.try_emplace(id, std::nullopt);
-    mark(id, at->second);
-    if constexpr (packs) note_open(id, at->second);
-    return use(id, at->second);
-  }
-  /// A record of a photograph, with its bytes there. It is neither edited nor hashed again, and
-  /// packed if it `can_wait` or enough others are in use. Must not exist.
-  void load(const Id& id, Record&& record, std::string_view bytes, bool can_wait = false) {
-    const std::size_t before = size();
-    Cell& cell =
-        cells_.try_emplace(cells_.end(), id, loaded(std::move(record), bytes, can_wait))->second;
-    VIGIE_ASSERT(size() > before);
-    digest_ = plus(digest_, cell.hash);
-    if (packs && !cell.kept.is_packed()) note_open(id, cell);
-  }
-  void erase(const Id& id) {
-    const auto at = cells_.find(id);
-    VIGIE_ASSERT(at != cells_.end());
-    keep_before_image(id, at->second);
-    digest_ = minus(digest_, at->second.hash);
-    if constexpr (packs) open_ -= at->second.kept.is_packed() ? 0 : 1;
-    if (last_.cell == &at->second) last_.cell = nullptr;
-    cells_.erase(at);
-  }
-
-  /// Ids edited or inserted since the last settle(), each once; erased ones may be among them.
-  const std::vector<Id>& edited() const { return edited_; }
-  /// Ends an entry: references to records are good no longer.
-  void settle() {
-    const std::size_t count = edited_.size();
-    for (const Id& id : edited_) {
-      if (Cell* const cell = locate(id)) cell->is_edited = false;
-    }
-    edited_.clear();
-    if constexpr (packs) pack_some(32 + 2 * count);
-  }
-
-  /// Packs a record before its turn, if it is still there. Right after settle() only.
-  void put_away(const Id& id) {
-    VIGIE_ASSERT(edited_.empty());
-    Cell* const cell = locate(id);
-    if (cell && !cell->kept.is_packed()) pack(*cell);
-  }
-
-  /// Cost: linear in the records that were changed since it was last asked for.
-  const Bits128& digest() const {
-    for (const Id& id : unhashed_) {
-      Cell* const cell = locate(id);
-      if (cell && cell->is_unhashed) set_hash(*cell, hash(*cell));
-    }
-    unhashed_.clear();
-    return digest_;
-  }
-
-  void begin_walk() {
-    VIGIE_ASSERT(edited_.empty());
-    is_walking_ = true;
-    reached_.reset();
-    before_images_.clear();
-  }
-  void end_walk() {
-    is_walking_ = false;
-    before_images_.clear();
-  }
-  /// Appends length-prefixed records to `out` until it holds `bytes_max` or the walk is over.
-  /// @return true when the walk is over.
-  bool walk(std::string& out, std::size_t bytes_max) {
-    auto live = reached_ ? cells_.upper_bound(*reached_) : cells_.begin();
-    while (out.size() < bytes_max) {
-      const auto saved = before_images_.begin();
-      const bool has_saved = saved != before_images_.end();
-      if (live == cells_.end() && !has_saved) return true;
-      if (has_saved && (live == cells_.end() || saved->first <= live->first)) {
-        if (live != cells_.end() && saved->first == live->first) ++live;
-        reached_ = saved->first;
-        if (saved->second) append_block(out, *saved->second);
-        before_images_.erase(saved);
-      } else {
-        reached_ = live->first;
-        append_block(out, live->second.kept);
-        ++live;
-      }
-    }
-    return false;
-  }
-
-  /// The digest computed from nothing but the records: what digest() must equal.
-  Bits128 recomputed_digest() const {
-    Bits128 sum;
-    for (const auto& [id, cell] : cells_) sum = plus(sum, hash(cell));
-    return sum;
-  }
-
- private:
-  static void append_block(std::string& out, const std::string& bytes) {
-    const auto size = static_cast<std::uint32_t>(bytes.size());
-    out.append(reinterpret_cast<const char*>(&size), sizeof size).append(bytes);
-  }
-  template <class Kept>
-  static void append_block(std::string& out, const Kept& kept) {
-    if (kept.is_packed()) return append_block(out, kept.bytes());
-    const std::size_t start = out.size();
-    out.append(sizeof(std::uint32_t), '\0');
-    Writer(out).put(kept.record());
-    const auto size = static_cast<std::uint32_t>(out.size() - start - sizeof(std::uint32_t));
-    std::memcpy(out.data() + start, &size, sizeof size);
-  }
-
-  Cell loaded(Record&& record, std::string_view bytes, bool can_wait) const {
-    if constexpr (packs) {
-      if (can_wait || open_ >= open_max) return {{bytes}, hash_of(bytes)};
-    }
-    return {{std::move(record)}, hash_of(bytes)};
-  }
-  static Bits128 hash(const Cell& cell) {
-    return cell.kept.is_packed() ? hash_of(cell.kept.bytes())
-                                 : hash_canonical(record_in_digest(cell.kept.record()));
-  }
-  void set_hash(Cell& cell, const Bits128& hash) const {
-    digest_ = plus(minus(digest_, std::exchange(cell.hash, hash)), hash);
-    cell.is_unhashed = false;
-  }
-  bool unreached(const Id& id) const { return is_walking_ && (!reached_ || *reached_ < id); }
-  void keep_before_image(const Id& id, const Cell& cell) {
-    if (!unreached(id) || before_images_.contains(id)) return;
-    before_images_.emplace(
-        id, cell.kept.is_packed() ? cell.kept.bytes() : canonical_bytes(cell.kept.record()));
-  }
-  void mark(const Id& id, Cell& cell) {
-    cell.is_edited = true;
-    edited_.push_back(id);
-    if (!std::exchange(cell.is_unhashed, true)) unhashed_.push_back(id);
-  }
-
-  /// Who was looked for last. Who takes the table takes it along.
-  struct Last {
-    Last() = default;
-    Last(Last&& other) noexcept : id(other.id), cell(std::exchange(other.cell, nullptr)) {}
-    Last& operator=(Last&& other) noexcept {
-      id = other.id;
-      cell = std::exchange(other.cell, nullptr);
-      return *this;
-    }
-    Id id{};
-    Cell* cell = nullptr;
-  };
-
-  /// An entry is about few records, and asks for each many times.
-  Cell* locate(const Id& id) const {
-    if (last_.cell && last_.id == id) return last_.cell;
-    const auto at = cells_.find(id);
-    if (at == cells_.end()) return nullptr;
-    last_.id = id;
-    return last_.cell = &at->second;
-  }
-  Record& use(const Id& id, Cell& cell) const {
-    if constexpr (packs) {
-      cell.is_used = true;
-      if (cell.kept.is_packed()) note_open(id, cell);
-    }
-    return cell.kept.open();
-  }
-  void note_open(const Id& id, Cell& cell) const {
-    ++open_;
-    if (!std::exchange(cell.is_listed, true)) opened_.push_back(id);
-  }
-  /// Looks at the records that were opened longest ago.
-  void pack_some(std::size_t steps) {
-    for (; steps > 0 && (open_ > open_max || opened_.size() > 2 * open_ + 64); --steps) {
-      const Id id = opened_.front();
-      opened_.pop_front();
-      const auto at = cells_.find(id);
-      if (at == cells_.end()) continue;
-      Cell& cell = at->second;
-      const bool was_used = std::exchange(cell.is_used, false);
-      if (!cell.kept.is_packed() && !was_used && open_ > open_max) pack(cell);
-      cell.is_listed = !cell.kept.is_packed();
-      if (cell.is_listed) opened_.push_back(id);
-    }
-  }
-  /// Its bytes are made once, for the digest too.
-  void pack(Cell& cell) {
-    Writer writer;
-    writer.put(cell.kept.record());
-    if (cell.is_unhashed) set_hash(cell, hash_of(writer.bytes()));
-    cell.kept = {writer.bytes()};
-    --open_;
-  }
-
-  // Looking at a record may unpack it, and digest() hashes what it finds changed: neither changes
-  // what the table holds.
-  mutable Cells cells_;
-  mutable Bits128 digest_;
-  mutable std::vector<Id> unhashed_;
-  mutable std::deque<Id> opened_;
-  mutable std::size_t open_ = 0;
-  mutable Last last_;
-  std::vector<Id> edited_;
-  bool is_walking_ = false;
-  std::optional<Id> reached_;
-  std::map<Id, std::optional<std::string>> before_images_;
-};
-
-/// The records in id order. Does not unpack them for good: a loop's reference to a record ends with
-/// the iterator.
-template <class Id, class Record, std::size_t open_max>
-class Table<Id, Record, open_max>::Slots {
- public:
   struct Item {
     Id first;
     Slot second;
   };
-  class Iterator {
-   public:
-    using iterator_category = std::input_iterator_tag;
-    using value_type = Item;
-    using difference_type = std::ptrdiff_t;
-    using reference = Item;
-    struct pointer {
-      Item item;
-      const Item* operator->() const { return &item; }
-    };
+  class Iterator;
+  class Slots;
 
-    Iterator() = default;
-    explicit Iterator(typename Cells::const_iterator at) : at_(at) {}
-    Item operator*() const {
-      const auto& kept = at_->second.kept;
-      if (!kept.is_packed()) return {at_->first, {kept.record()}};
-      unpacked_ = std::make_shared<const Record>(kept.unpacked());
-      return {at_->first, {*unpacked_}};
-    }
-    pointer operator->() const { return {**this}; }
-    Iterator& operator++() {
-      ++at_;
-      return *this;
-    }
-    Iterator operator++(int) {
-      Iterator before = *this;
-      ++at_;
-      return before;
-    }
-    bool operator==(const Iterator& o) const { return at_ == o.at_; }
+  /// @param decoded_max How many records stay decoded between entries; 0: all.
+  explicit Table(std::size_t decoded_max = 0);
+  Table(Table&& other) noexcept;
+  Table& operator=(Table&& other) noexcept;
+  ~Table();
 
-   private:
-    typename Cells::const_iterator at_;
-    mutable std::shared_ptr<const Record> unpacked_;
-  };
+  /// The record stays where it is until the next settle().
+  const Record* find(const Id& id) const;
+  /// Decodes nothing.
+  bool contains(const Id& id) const;
+  std::size_t size() const { return cells_.size(); }
+  std::size_t decoded_count() const { return decoded_.size(); }
+  Slots slots() const { return Slots(*this); }
 
-  explicit Slots(const Cells& cells) : cells_(&cells) {}
-  Iterator begin() const { return Iterator(cells_->begin()); }
-  Iterator end() const { return Iterator(cells_->end()); }
-  Iterator lower_bound(const Id& id) const { return Iterator(cells_->lower_bound(id)); }
-  std::size_t size() const { return cells_->size(); }
-  bool empty() const { return cells_->empty(); }
+  /// The record, to be changed before the next settle(). Must exist.
+  Record& edit(const Id& id);
+  /// A new record. Must not exist.
+  Record& insert(const Id& id, Record&& record);
+  /// A record of a snapshot, with its bytes there and their hash. Only its block is kept if it
+  /// `can_wait`, or if enough others are decoded. Must not exist.
+  void load(const Id& id, Record&& record, std::string_view bytes, const Bits128& hash,
+            bool can_wait = false);
+  void erase(const Id& id);
+
+  /// Ids edited or inserted since the last settle(), each once; erased ones may be among them.
+  const std::vector<Id>& edited() const { return edited_; }
+  /// Ends an entry: references to records are good no longer.
+  void settle();
+  /// Keeps only the block of a record, if it is still there. Right after settle() only.
+  void evict(const Id& id);
+
+  /// Cost: linear in the records that were changed since it was last asked for.
+  const Bits128& digest() const;
+  /// The digest computed from nothing but the records: what digest() must equal.
+  Bits128 recomputed_digest() const;
+
+  void begin_walk();
+  void end_walk();
+  /// Appends length-prefixed records to `out` until it holds `bytes_max` or the walk is over.
+  /// @return true when the walk is over.
+  bool walk(std::string& out, std::size_t bytes_max);
 
  private:
-  const Cells* cells_;
+  Decoded& adopt(const Id& id, Cell& cell, Record&& record, const Bits128& hash) const;
+  /// Null if the record does not exist or is not decoded.
+  Decoded* already_decoded(const Id& id) const;
+  Decoded& use(const Id& id, Cell& cell) const;
+  void drop(Cell& cell);
+  void evict_cell(Cell& cell);
+  void evict_some(std::size_t steps);
+  void mark_edited(Decoded& decoded);
+  void set_hash(Decoded& decoded, const Bits128& hash) const;
+  bool is_unreached(const Id& id) const { return is_walking_ && (!reached_ || *reached_ < id); }
+  void release_block(const Id& id, Cell& cell);
+
+  // Looking at a record may decode it, and digest() hashes what it finds changed: neither changes
+  // what the table holds.
+  mutable Cells cells_;
+  mutable std::list<Decoded> decoded_;  ///< the next to be evicted first
+  mutable Bits128 digest_;
+  mutable std::vector<Id> unhashed_;
+  mutable Decoded* last_ = nullptr;  ///< an entry asks for the same few records many times
+  std::size_t decoded_max_ = 0;
+  std::uint64_t layout_ = 0;  ///< counts insertions and removals, which move cells
+  std::vector<Id> edited_;
+  bool is_walking_ = false;
+  std::optional<Id> reached_;
+  std::map<Id, Block> before_images_;  ///< an empty block: the record did not exist
+};
+
+/// Stays valid while other records are inserted or erased. A record that is not decoded stays so,
+/// and the reference to it ends with the iterator.
+template <class Id, class Record>
+class Table<Id, Record>::Iterator {
+ public:
+  using iterator_category = std::input_iterator_tag;
+  using value_type = Item;
+  using difference_type = std::ptrdiff_t;
+  using reference = Item;
+  struct pointer {
+    Item item;
+    const Item* operator->() const { return &item; }
+  };
+
+  /// The end.
+  Iterator() = default;
+  Item operator*() const;
+  pointer operator->() const { return {**this}; }
+  Iterator& operator++();
+  Iterator operator++(int) {
+    Iterator before = *this;
+    ++*this;
+    return before;
+  }
+  bool operator==(const Iterator& other) const { return id_ == other.id_; }
+
+ private:
+  friend class Slots;
+  Iterator(const Table& table, typename Cells::const_iterator at);
+  void move_to(typename Cells::const_iterator at);
+
+  const Table* table_ = nullptr;
+  std::optional<Id> id_;
+  typename Cells::const_iterator at_;  ///< valid while layout_ is the table's
+  std::uint64_t layout_ = 0;
+  mutable std::shared_ptr<const Record> temporary_;
+};
+
+/// The records in id order.
+template <class Id, class Record>
+class Table<Id, Record>::Slots {
+ public:
+  explicit Slots(const Table& table) : table_(&table) {}
+  Iterator begin() const;
+  Iterator end() const { return {}; }
+  Iterator lower_bound(const Id& id) const;
+  std::size_t size() const { return table_->size(); }
+  bool empty() const { return size() == 0; }
+
+ private:
+  const Table* table_;
 };
 
 }  // namespace vigie::room

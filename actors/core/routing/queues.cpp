@@ -55,7 +55,7 @@ std::vector<ExamId> WaitingQueues::of(GroupId group, std::size_t count_max) cons
 }
 
 void WaitingQueues::insert(const QueueKey& key, const Rank& rank) {
-  std::set<Rank>& ranks = queues_[key];
+  auto& ranks = queues_[key];
   const std::size_t before = ranks.size();
   ranks.insert(ranks.end(), rank);  // who comes is mostly the last
   VIGIE_ASSERT(ranks.size() > before);

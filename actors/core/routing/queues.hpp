@@ -6,11 +6,12 @@
 // keys, not exams.
 #pragma once
 
+#include <absl/container/btree_set.h>
+
 #include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "messages/types/directory.hpp"
@@ -79,7 +80,7 @@ class WaitingQueues {
   static constexpr int depth_max = 16;
 
  private:
-  std::map<QueueKey, std::set<Rank>> queues_;
+  std::map<QueueKey, absl::btree_set<Rank>> queues_;
   std::size_t size_ = 0;
 };
 

@@ -139,7 +139,7 @@ void SearchRun::choose_open_exams(const views::View& view) {
 }
 
 void SearchRun::copy_open_exams(const room::State& state, std::size_t count_max) {
-  const auto slots = state.exams().slots();  // unlike find(), it leaves a packed exam packed
+  const auto slots = state.exams().slots();  // unlike find(), it keeps no exam decoded
   for (std::size_t count = 0; count < count_max && !to_copy_.empty(); ++count) {
     const ExamId id = to_copy_.back();
     to_copy_.pop_back();

@@ -109,8 +109,17 @@ std::vector<Event> EventBatches::view() const {
     event.hospital = exam.request.establishment;
     view.push_back(std::move(event));
   };
-  for (const auto& [id, slot] : room_.state().exams().slots()) {
-    const Exam& exam = slot.record;
+  Exam waiting;  // a long queue is shown from its briefs, so that its exams are not decoded
+  waiting.state = ExamState::ready;
+  room_.state().briefs().each([&](const room::ExamBrief& brief) {
+    if (brief.state == ExamState::ready && !brief.has_assignment) {
+      waiting.id = brief.id;
+      waiting.urgency = brief.urgency;
+      waiting.request.establishment = brief.hospital;
+      return show(waiting, EventKind::request_submitted, false);
+    }
+    const auto at = room_.state().exams().slots().lower_bound(brief.id);
+    const Exam& exam = at->second.record;
     if (exam.state == ExamState::offered) show(exam, EventKind::read_offered);
     if (is_in_hand(exam.state)) show(exam, EventKind::read_accepted);
     const bool is_regulated = exam.state == ExamState::requested ||
@@ -119,7 +128,7 @@ std::vector<Event> EventBatches::view() const {
     const bool is_told_of = has(exam.flags, ExamFlag::announced);
     if (is_told_of && exam.state == ExamState::held) show(exam, EventKind::exam_held);
     if (is_open(exam)) show(exam, EventKind::request_submitted, is_regulated);
-  }
+  });
   for (const auto& [id, slot] : room_.state().sessions().slots()) {
     const room::Session& session = slot.record;
     if (!session.live || session.role != Role::reader) continue;

@@ -26,7 +26,7 @@ LogIndex Snapshots::trailing_from(LogIndex index) const {
 }
 
 /// When the log since the last one weighs twice as much as that one: its share of the work stays
-/// constant. Of a very full room a quarter will do: memory holds that log, and a start reads it.
+/// constant. Of a very full room an eighth will do: memory holds that log, and a start reads it.
 /// But long before the log is full, which only a snapshot makes shorter: a room of that size would
 /// stop for ever. Also when the log has as many entries as whoever runs the node wants to have read
 /// at a start. And at once after an erasure: the last snapshot and the log may hold erased exams.
@@ -34,7 +34,7 @@ bool Snapshots::is_due() const {
   if (room_.state().forgotten().changed > replica_.snapshot().index) return true;
   const std::uint64_t log_max = settings_.raft.log_bytes_max;
   constexpr std::uint64_t plenty = 10 * 1024 * 1024;
-  const std::uint64_t share = std::min(2 * snapshot_bytes_, std::max(plenty, snapshot_bytes_ / 4));
+  const std::uint64_t share = std::min(2 * snapshot_bytes_, std::max(plenty, snapshot_bytes_ / 8));
   // Where it takes a while, centres take turns: a majority has its disks for the log.
   const std::uint64_t turn = snapshot_bytes_ > plenty ? settings_.self.value % 3 : 0;
   const std::uint64_t due =

@@ -61,7 +61,7 @@ std::optional<ResearchPage::Candidate> ResearchPage::candidate_of(const Exam& ex
 }
 
 void ResearchPage::add_room_exams(const room::State& state) {
-  const auto slots = state.exams().slots();  // unlike find(), it leaves a packed exam packed
+  const auto slots = state.exams().slots();  // unlike find(), it keeps no exam decoded
   auto at = slots.lower_bound(request_.page.exam);
   for (std::size_t count = 0; at != slots.end() && count < research_room_exams_max; ++at, ++count) {
     if (auto candidate = candidate_of((*at).second.record, {})) {

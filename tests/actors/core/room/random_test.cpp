@@ -398,11 +398,11 @@ Room backlog(std::size_t count) {
 TEST(RandomNights, BehindALongQueueExamsWaitPackedAlsoAfterARestart) {
   Room few = backlog(State::short_queue), many = backlog(State::short_queue + 200);
   ASSERT_EQ(many.state().waiting().size(), State::short_queue + 200);
-  EXPECT_EQ(few.state().exams().open_count(), State::short_queue);
-  EXPECT_EQ(many.state().exams().open_count(), State::short_queue + 1);  // and the newest
+  EXPECT_EQ(few.state().exams().decoded_count(), State::short_queue);
+  EXPECT_EQ(many.state().exams().decoded_count(), State::short_queue + 1);  // and the newest
   const auto loaded = load(photograph(many, 4096), 4096);
   ASSERT_TRUE(loaded) << loaded.error().what;
-  EXPECT_EQ(loaded->state().exams().open_count(), State::short_queue);
+  EXPECT_EQ(loaded->state().exams().decoded_count(), State::short_queue);
 }
 
 /// Whether an exam is packed differs from node to node, so no answer, event or digest may show it.
@@ -418,7 +418,7 @@ TEST(RandomNights, ARoomOfPackedExamsDoesWhatAnyOtherDoes) {
       ASSERT_TRUE(same(packed.effects, open.effects)) << replay(seed);
       driver.saw(open.effects);
     }
-    EXPECT_LT(packed.room.state().exams().open_count(), exams.open_count() - 500);
+    EXPECT_LT(packed.room.state().exams().decoded_count(), exams.decoded_count() - 500);
     EXPECT_EQ(packed.room.digest(), open.room.digest()) << replay(seed);
     EXPECT_EQ(violations(packed.room), std::vector<std::string>{}) << replay(seed);
     EXPECT_EQ(wrong_index(packed.room), "") << replay(seed);

@@ -1,4 +1,4 @@
-// A table that keeps some of its records packed is the same table.
+// A table that keeps only the blocks of some records is the same table.
 #include "actors/core/room/table.hpp"
 
 #include <gtest/gtest.h>
@@ -9,8 +9,7 @@
 namespace vigie::room {
 namespace {
 
-using Few = Table<ExamId, Exam, 4>;
-using All = Table<ExamId, Exam>;
+using Exams = Table<ExamId, Exam>;
 
 Exam exam(std::uint64_t id, const std::string& reason) {
   Exam exam;
@@ -47,8 +46,8 @@ std::string photograph(Tested& table, std::uint64_t from) {
 }
 
 TEST(Table, PackedRecordsAreFoundChangedCountedAndWalkedAsAllOthers) {
-  Few few;
-  All all;
+  Exams few(4);
+  Exams all;
   work(few, 1, 200);
   work(all, 1, 200);
   EXPECT_EQ(few.digest(), all.digest());
@@ -65,41 +64,66 @@ TEST(Table, PackedRecordsAreFoundChangedCountedAndWalkedAsAllOthers) {
 }
 
 TEST(Table, WhatIsPutAwayAndTakenOutAgainStillGivesWayToOthers) {
-  Few few;
+  Exams few(4);
   few.insert({1}, exam(1, "new"));
   for (int i = 0; i < 200; ++i) {
     few.edit({1}).reason = std::to_string(i);
     few.settle();
-    few.put_away({1});
-    few.put_away({99});  // gone meanwhile
-    ASSERT_EQ(few.open_count(), 0u);
+    few.evict({1});
+    few.evict({99});  // gone meanwhile
+    ASSERT_EQ(few.decoded_count(), 0u);
   }
   EXPECT_EQ(few.find({1})->reason, "199");
   work(few, 2, 40);
-  EXPECT_EQ(few.open_count(), 4u);
+  EXPECT_EQ(few.decoded_count(), 4u);
   EXPECT_EQ(few.digest(), few.recomputed_digest());
 }
 
-TEST(Packed, BytesAreTheSameAgain) {
+TEST(Block, BytesAreTheSameAgain) {
   for (std::size_t size = 0; size < 200; ++size) {
     std::string bytes(size, '\0');
     for (std::size_t i = 0; i < size; i += 3) bytes[i] = static_cast<char>(i + 200);
-    EXPECT_EQ(unsqueezed(squeezed(bytes)), bytes) << size;
+    EXPECT_EQ(Block(bytes, {}).bytes(), bytes) << size;
     for (std::size_t zeros = 0; zeros <= size; ++zeros) {
       for (const std::string& mixed : {std::string(zeros, '\0') + std::string(size - zeros, 'x'),
                                        std::string(size - zeros, 'x') + std::string(zeros, '\0')}) {
-        ASSERT_EQ(unsqueezed(squeezed(mixed)), mixed) << size << " " << zeros;
+        ASSERT_EQ(Block(mixed, {}).bytes(), mixed) << size << " " << zeros;
       }
     }
   }
 }
 
+TEST(Block, KeepsItsHashAndEveryByteValue) {
+  std::string bytes;
+  for (int value = 0; value < 256; ++value) {
+    bytes.append(static_cast<std::size_t>(value % 11), '\0').append(3, static_cast<char>(value));
+  }
+  const Block block(bytes, hash_of(bytes));
+  std::string out = "before";
+  block.append_to(out);
+  EXPECT_EQ(out, "before" + bytes);
+  EXPECT_EQ(block.hash(), hash_of(bytes));
+}
+
+TEST(Table, ALoopAndItsReferencesSurviveInsertionsAndRemovals) {
+  Exams table;
+  for (std::uint64_t id = 10; id <= 3000; id += 10) table.insert({id}, exam(id, "old"));
+  std::uint64_t expected = 10;
+  for (const auto& [id, slot] : table.slots()) {
+    table.erase({id.value + 10});
+    table.insert({id.value - 1}, exam(id.value - 1, "new"));
+    ASSERT_EQ(slot.record.id.value, expected);
+    expected += 20;
+  }
+  EXPECT_EQ(expected, 3010u);
+}
+
 TEST(Table, WhatItWasIsNotMixedUpWithWhatItBecame) {
-  Few one;
+  Exams one(4);
   one.insert({1}, exam(1, "here"));
   EXPECT_EQ(one.find({1})->reason, "here");
-  Few other = std::move(one);
-  one = Few();
+  Exams other = std::move(one);
+  one = Exams(4);
   EXPECT_EQ(one.find({1}), nullptr);
   EXPECT_EQ(other.find({1})->reason, "here");
   other.erase({1});
