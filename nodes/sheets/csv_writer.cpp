@@ -67,6 +67,14 @@ void append_real(std::string& out, double number, CsvStyle style) {
   out += text;
 }
 
+void append_date(std::string& out, const Date& date, CsvStyle style) {
+  const auto two_digits = [](int number) { return std::to_string(100 + number).substr(1); };
+  const std::string year = std::to_string(date.year);
+  out += style == CsvStyle::french
+             ? two_digits(date.day) + '/' + two_digits(date.month) + '/' + year
+             : year + '-' + two_digits(date.month) + '-' + two_digits(date.day);
+}
+
 }  // namespace
 
 std::optional<Format> format_of(std::string_view file_name) {
@@ -85,6 +93,7 @@ std::string write_csv(const Table& table, CsvStyle style) {
       if (const auto* text = std::get_if<std::string>(&value)) append_text(out, *text, style);
       if (const auto* whole = std::get_if<std::int64_t>(&value)) out += std::to_string(*whole);
       if (const auto* real = std::get_if<double>(&value)) append_real(out, *real, style);
+      if (const auto* date = std::get_if<Date>(&value)) append_date(out, *date, style);
     }
     out += "\r\n";
   }

@@ -27,7 +27,8 @@ struct Cell {
   std::string text;  ///< UTF-8; of a number, its digits
   /// Only in a workbook, which also stores dates and times as numbers of days.
   std::optional<double> number = {};
-  bool is_error = false;  ///< a formula failed, such as with #REF!, or has no saved value
+  bool is_error = false;   ///< a formula failed, such as with #REF!, or has no saved value
+  bool is_struck = false;  ///< its text, or a part of it, is struck through
 };
 
 struct Row {

@@ -2,6 +2,7 @@
 // leading zeros and is never evaluated as a formula.
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -13,12 +14,19 @@
 
 namespace vigie::sheets {
 
-/// Empty, UTF-8 text, or a number.
-using Value = std::variant<std::monostate, std::string, std::int64_t, double>;
+/// A day that a spreadsheet can sort and format as a date.
+struct Date {
+  int year = 1970, month = 1, day = 1;
+  auto operator<=>(const Date&) const = default;
+};
+
+/// Empty, UTF-8 text, a number or a date.
+using Value = std::variant<std::monostate, std::string, std::int64_t, double, Date>;
 
 struct Table {
   std::string name;  ///< of its worksheet: at most 31 characters, and none of []:*?/ or backslash
-  std::vector<std::vector<Value>> rows;  ///< the first is the header
+  std::vector<std::vector<Value>> rows;  ///< the first after the titles is the header
+  std::uint32_t title_rows = 0;
 };
 
 enum class Format : std::uint8_t { csv, xlsx };

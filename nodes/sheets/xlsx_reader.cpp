@@ -46,6 +46,19 @@ std::string string_of(pugi::xml_node item) {
   return text;
 }
 
+/// @param font Of a style, or of a run of text.
+bool is_struck(pugi::xml_node font) {
+  const pugi::xml_node strike = child_named(font, "strike");
+  const std::string_view value = attribute_named(strike, "val");
+  return strike && value != "0" && value != "false";
+}
+
+Cell string_cell(pugi::xml_node item) {
+  const pugi::xml_node struck_run =
+      item.find_child([](pugi::xml_node run) { return is_struck(child_named(run, "rPr")); });
+  return {.text = string_of(item), .is_struck = !struck_run.empty()};
+}
+
 template <class Number>
 std::optional<Number> whole_text_as(std::string_view text) {
   Number number{};
@@ -115,19 +128,36 @@ class XlsxReader {
   }
 
   void read_relations(pugi::xml_node relations) {
-    std::string strings_part;
+    std::string strings_part, styles_part;
     for (const pugi::xml_node relation : relations.children()) {
       const std::string target(attribute_named(relation, "Target"));
       const std::string part = target.starts_with('/') ? target.substr(1) : "xl/" + target;
       const std::string_view type = attribute_named(relation, "Type");
       if (type.ends_with("/sharedStrings")) strings_part = part;
+      if (type.ends_with("/styles")) styles_part = part;
       if (type.ends_with("/worksheet")) worksheets_.emplace(attribute_named(relation, "Id"), part);
     }
-    pugi::xml_document strings;
+    pugi::xml_document styles, strings;
+    if (!styles_part.empty() && load(styles_part, styles)) read_styles(styles.document_element());
     if (strings_part.empty() || !load(strings_part, strings)) return;
     for (const pugi::xml_node item : strings.document_element().children()) {
-      if (local_name(item.name()) == "si") strings_.push_back(string_of(item));
+      if (local_name(item.name()) == "si") strings_.push_back(string_cell(item));
     }
+  }
+
+  void read_styles(pugi::xml_node styles) {
+    std::vector<bool> fonts;
+    for (const pugi::xml_node font : child_named(styles, "fonts").children()) {
+      fonts.push_back(is_struck(font));
+    }
+    for (const pugi::xml_node style : child_named(styles, "cellXfs").children()) {
+      struck_styles_.push_back(flag_at(fonts, attribute_named(style, "fontId")));
+    }
+  }
+
+  static bool flag_at(const std::vector<bool>& flags, std::string_view index) {
+    const std::size_t at = whole_text_as<std::size_t>(index).value_or(0);
+    return at < flags.size() && flags[at];
   }
 
   void read_sheets(pugi::xml_node book) {
@@ -202,6 +232,7 @@ class XlsxReader {
       if (named && named <= column) fail_as_damaged();
       column = named ? named : column + 1;
       Cell cell = cell_of(node);
+      cell.is_struck |= flag_at(struck_styles_, attribute_named(node, "s"));
       if (!is_utf8(cell.text)) fail_as_damaged();
       const bool exceeds_limit = column > columns_max || cell.text.size() > cell_bytes_max;
       if (cell.text.empty()) continue;
@@ -214,14 +245,14 @@ class XlsxReader {
   Cell cell_of(pugi::xml_node node) {
     const std::string_view type = attribute_named(node, "t");
     const std::string_view value = child_named(node, "v").text().get();
-    if (type == "inlineStr") return {string_of(child_named(node, "is"))};
+    if (type == "inlineStr") return string_cell(child_named(node, "is"));
     if (type == "str" || type == "d") return {std::string(value)};
     if (value.empty()) return child_named(node, "f") ? Cell{"=", {}, true} : Cell{};
     if (type == "e") return {std::string(value), {}, true};
     if (type == "b") return {value == "0" ? "FALSE" : "TRUE"};
     if (type == "s") {
       const auto index = whole_text_as<std::size_t>(value);
-      if (index && *index < strings_.size()) return {strings_[*index]};
+      if (index && *index < strings_.size()) return strings_[*index];
     } else if (const auto number = whole_text_as<double>(value); number && std::isfinite(*number)) {
       return number_cell(*number);
     }
@@ -232,7 +263,8 @@ class XlsxReader {
   XlsxArchive archive_;
   WorkbookBuilder builder_;
   std::map<std::string, std::string, std::less<>> worksheets_;  ///< parts by relationship id
-  std::vector<std::string> strings_;
+  std::vector<Cell> strings_;
+  std::vector<bool> struck_styles_;
 };
 
 }  // namespace

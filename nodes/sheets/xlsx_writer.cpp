@@ -15,23 +15,31 @@ namespace {
 struct Formats {
   lxw_format* text;
   lxw_format* header;
+  lxw_format* date;
 };
 
 Formats add_formats(lxw_workbook* book) {
-  const Formats formats{workbook_add_format(book), workbook_add_format(book)};
+  const Formats formats{workbook_add_format(book), workbook_add_format(book),
+                        workbook_add_format(book)};
   format_set_num_format(formats.text, "@");
   format_set_num_format(formats.header, "@");
   format_set_bold(formats.header);
+  constexpr std::uint8_t short_local_date = 14;
+  format_set_num_format_index(formats.date, short_local_date);
   return formats;
 }
 
 lxw_error write_value(lxw_worksheet* sheet, lxw_row_t row, lxw_col_t column, const Value& value,
-                      lxw_format* text_format) {
+                      lxw_format* text_format, lxw_format* date_format) {
   if (const auto* text = std::get_if<std::string>(&value)) {
     return worksheet_write_string(sheet, row, column, text->c_str(), text_format);
   }
   if (const auto* whole = std::get_if<std::int64_t>(&value)) {
     return worksheet_write_number(sheet, row, column, static_cast<double>(*whole), nullptr);
+  }
+  if (const auto* date = std::get_if<Date>(&value)) {
+    lxw_datetime day{date->year, date->month, date->day, 0, 0, 0};
+    return worksheet_write_datetime(sheet, row, column, &day, date_format);
   }
   const auto* real = std::get_if<double>(&value);
   if (!real || !std::isfinite(*real)) return LXW_NO_ERROR;
@@ -40,8 +48,8 @@ lxw_error write_value(lxw_worksheet* sheet, lxw_row_t row, lxw_col_t column, con
 
 /// A column without numbers is formatted as text, so that what people add keeps its zeros too.
 void lay_out(lxw_worksheet* sheet, const Table& table, const Formats& formats) {
-  for (std::size_t column = 0; column < table.rows.front().size(); ++column) {
-    std::size_t width = 8;
+  for (std::size_t column = 0; column < table.rows.at(table.title_rows).size(); ++column) {
+    std::size_t width = 10;
     bool is_text = true;
     for (const auto& row : table.rows) {
       if (column >= row.size() || std::holds_alternative<std::monostate>(row[column])) continue;
@@ -53,7 +61,7 @@ void lay_out(lxw_worksheet* sheet, const Table& table, const Formats& formats) {
     worksheet_set_column(sheet, at, at, static_cast<double>(width + 2),
                          is_text ? formats.text : nullptr);
   }
-  worksheet_freeze_panes(sheet, 1, 0);
+  worksheet_freeze_panes(sheet, table.title_rows + 1, 0);
 }
 
 lxw_error add_worksheet(lxw_workbook* book, const Table& table, const Formats& formats) {
@@ -63,10 +71,11 @@ lxw_error add_worksheet(lxw_workbook* book, const Table& table, const Formats& f
   if (table.rows.empty()) return LXW_NO_ERROR;
   lay_out(sheet, table, formats);
   for (lxw_row_t row = 0; row < table.rows.size(); ++row) {
-    lxw_format* format = row == 0 ? formats.header : formats.text;
+    lxw_format* format = row == table.title_rows ? formats.header : formats.text;
     lxw_col_t column = 0;
     for (const Value& value : table.rows[row]) {
-      if (const lxw_error error = write_value(sheet, row, column++, value, format)) return error;
+      const lxw_error error = write_value(sheet, row, column++, value, format, formats.date);
+      if (error) return error;
     }
   }
   return LXW_NO_ERROR;

@@ -1,6 +1,7 @@
 #include "nodes/tables/export.hpp"
 
 #include <array>
+#include <set>
 #include <span>
 
 #include "nodes/tables/columns/cell_texts.hpp"
@@ -36,15 +37,25 @@ Result<sheets::Table> shifts_table(const Directory& directory, const ExportOptio
   const auto clocks = CentreClocks::of(directory);
   if (!clocks) return clocks.error();
   sheets::Table table = with_header(TableKind::shifts, columns, options.language);
+  std::set<LocalTime> days;
   for (const Shift& shift : directory.roster) {
     const LocalTime day = midnight_of(clocks->local(shift.site, shift.from));
     if (options.centre && shift.site != options.centre) continue;
     if (day < options.first_day.value_or(day) || day > options.last_day.value_or(day)) continue;
+    days.insert(day);
     const Person& reader = *directory.person(shift.person);
     table.rows.push_back({day_text(day, options.language), clocks->start_text(shift),
                           clocks->end_text(shift, options.language), reader.name, reader.rpps,
                           directory.site(shift.site)->name});
   }
+  if (days.empty() || !(options.first_day || options.last_day)) return table;
+  // Without its period, an import could take the other days of the month for deleted.
+  table.rows.insert(table.rows.begin(),
+                    std::vector<sheets::Value>{
+                        std::string(options.language == Language::french ? "Période" : "Period"),
+                        day_text(options.first_day.value_or(*days.begin()), options.language),
+                        day_text(options.last_day.value_or(*days.rbegin()), options.language)});
+  table.title_rows = 1;
   return table;
 }
 

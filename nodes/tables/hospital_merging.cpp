@@ -6,6 +6,7 @@
 #include "messages/types/limits.hpp"
 #include "nodes/tables/cells/values.hpp"
 #include "nodes/tables/columns/name_index.hpp"
+#include "nodes/tables/columns/names.hpp"
 #include "nodes/tables/columns/terms.hpp"
 #include "nodes/tables/merging.hpp"
 
@@ -40,15 +41,19 @@ std::vector<std::string> recipients_in(const TableRow& row) {
 
 class HospitalMerger {
  public:
-  explicit HospitalMerger(ImportPlan& plan)
-      : plan_(plan),
+  HospitalMerger(const ImportOptions& options, ImportPlan& plan)
+      : options_(options),
+        plan_(plan),
         d_(plan.directory),
         centres_(centre_index(d_)),
         hospitals_(hospital_index(d_)),
         entities_(index_of(d_.entities, {"legal entity", "entité juridique"})),
         areas_(index_of(d_.areas, {"area", "territoire"})),
         calendars_(index_of(d_.calendars, {"calendar", "calendrier"})) {
-    for (const Establishment& hospital : d_.establishments) remember(hospital);
+    for (const Establishment& hospital : d_.establishments) {
+      remember(hospital);
+      by_words_.emplace(place_words(display_name_of(hospital)), hospital.id);
+    }
   }
 
   void merge(const TableRow& row) {
@@ -61,6 +66,7 @@ class HospitalMerger {
       if (is_edited(d_, hospital, row, column)) read(row, column, hospital);
     }
     if (!is_identified) return;
+    known ? check_identity(row, *known, hospital, *finess) : warn_of_namesake(row, hospital);
     const bool has_default = !known && !hospital.calendar && d_.calendars.size() == 1;
     if (has_default) hospital.calendar = d_.calendars.front().id;
     if (row.table().has(Column::finess) && *finess != hospital.finess) {
@@ -90,7 +96,10 @@ class HospitalMerger {
     } else if (const auto& name = row.text(Column::hospital_name);
                !hospitals_.matches(name).empty()) {
       known = d_.establishment(hospitals_.find<EstablishmentId>(row, Column::hospital_name));
-      if (known && !finess.empty() && !known->finess.empty()) known = nullptr;
+      if (known && !finess.empty() && !known->finess.empty()) {
+        refuse_other_finess(row, *known);
+        return nullptr;
+      }
     }
     if (const auto earlier = known ? rows_.find(known->id) : rows_.end(); earlier != rows_.end()) {
       row.refuse(known->finess == finess && !finess.empty() ? Column::finess
@@ -100,6 +109,49 @@ class HospitalMerger {
                          {earlier->second->number_for(row)}));
     }
     return known;
+  }
+
+  static void refuse_other_finess(const TableRow& row, const Establishment& known) {
+    row.refuse(
+        Column::finess,
+        message(
+            "the directory has {} with the FINESS number {}; correct this row, or give it a Code: "
+            "{} to change that number, or a new one for another hospital",
+            "l'annuaire connaît déjà {} sous le numéro FINESS {} ; corrigez cette ligne, ou "
+            "donnez-lui un Code : {} pour changer ce numéro, ou un nouveau pour un autre hôpital",
+            {display_name_of(known), known.finess, known.name}));
+  }
+
+  /// A wrong digit can also give another hospital's number.
+  void check_identity(const TableRow& row, const Establishment& known, const Establishment& edited,
+                      const std::string& finess) const {
+    if (!known.finess.empty() && !finess.empty() && finess != known.finess) {
+      row.warn(Column::finess, message("the FINESS number of {} changes from {} to {}",
+                                       "le numéro FINESS de {} passe de {} à {}",
+                                       {display_name_of(known), known.finess, finess}));
+    }
+    const bool is_renamed =
+        !edited.display_name.empty() && edited.display_name != known.display_name;
+    if (!is_renamed || options_.allows_renames || finess.empty() || !row.text(Column::code).empty())
+      return;
+    const NameWords written = place_words(edited.display_name),
+                    before = place_words(display_name_of(known));
+    if (written == before || share_a_word(written, before)) return;
+    row.refuse(Column::hospital_name,
+               wholly_different_name(finess, display_name_of(known), edited.display_name));
+  }
+
+  void warn_of_namesake(const TableRow& row, const Establishment& added) const {
+    const auto similar = by_words_.find(place_words(display_name_of(added)));
+    if (similar == by_words_.end() || similar->first.empty()) return;
+    const Establishment& other = *d_.establishment(similar->second);
+    row.warn(
+        Column::hospital_name,
+        message(
+            "the directory has {} (code {}); this row adds a second hospital with a similar name",
+            "l'annuaire connaît déjà {} (code {}) ; cette ligne ajoute un deuxième hôpital au nom "
+            "voisin",
+            {display_name_of(other), other.name}));
   }
 
   Establishment new_hospital(const TableRow& row) const {
@@ -232,17 +284,20 @@ class HospitalMerger {
     }
   }
 
+  const ImportOptions& options_;
   ImportPlan& plan_;
   Directory& d_;
   NameIndex centres_, hospitals_, entities_, areas_, calendars_;
   std::map<std::string, EstablishmentId> by_finess_, by_code_;
+  std::map<NameWords, EstablishmentId> by_words_;  ///< as before the import
   std::map<EstablishmentId, const TableRow*> rows_;
 };
 
 }  // namespace
 
-void merge_hospitals(const std::vector<TableRow>& rows, ImportPlan& plan) {
-  HospitalMerger merger(plan);
+void merge_hospitals(const std::vector<TableRow>& rows, const ImportOptions& options,
+                     ImportPlan& plan) {
+  HospitalMerger merger(options, plan);
   for (const TableRow& row : rows) merger.merge(row);
 }
 

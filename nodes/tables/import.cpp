@@ -85,7 +85,7 @@ void merge_tables(const std::vector<FoundTable>& tables, const ImportOptions& op
       check_count(people.size(), limits::people_count, {"people", "personnes"}, findings) &&
       check_count(shifts.size(), limits::roster_count, {"shifts", "gardes"}, findings);
   if (!fits) return;
-  if (!hospitals.empty()) merge_hospitals(hospitals, plan);
+  if (!hospitals.empty()) merge_hospitals(hospitals, options, plan);
   if (!people.empty()) merge_people(people, options, plan);
   if (!shifts.empty()) merge_shifts(shifts, options, plan, findings);
 }

@@ -4,12 +4,14 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/sheets/problem.hpp"
+#include "nodes/tables/cells/dates.hpp"
 #include "nodes/tables/cells/headings.hpp"
 
 namespace vigie::tables {
@@ -33,6 +35,10 @@ struct ImportOptions {
   SiteId own_centre = {};           ///< of a site lead, who may change no other
   bool only_adds = false;           ///< removes no shift
   bool discards_swaps = false;      ///< the files override the changes made with SetShift
+  /// The days whose shifts are replaced. Nothing: the files state them, or their rows imply them.
+  std::optional<DayRange> period = {};
+  bool replaces_all_centres = false;  ///< also those without a row in the files
+  bool allows_renames = false;        ///< a known number may get a wholly different name
 };
 
 struct Change {
@@ -44,7 +50,7 @@ struct Change {
   };
   Action action = Action::added;
   TableKind table = TableKind::people;
-  std::string subject;  ///< the name of a person or hospital
+  std::string subject;  ///< the name of a hospital, or person_label()
   sheets::Message detail;
 };
 

@@ -11,11 +11,22 @@
 
 namespace vigie::tables {
 
-void merge_hospitals(const std::vector<TableRow>& rows, ImportPlan& plan);
+void merge_hospitals(const std::vector<TableRow>& rows, const ImportOptions& options,
+                     ImportPlan& plan);
 void merge_people(const std::vector<TableRow>& rows, const ImportOptions& options,
                   ImportPlan& plan);
 void merge_shifts(const std::vector<TableRow>& rows, const ImportOptions& options, ImportPlan& plan,
                   Findings& findings);
+
+/// For a row whose register number is `known_name`'s, and whose name has nothing in common with it.
+inline Message wholly_different_name(const std::string& number, const std::string& known_name,
+                                     const std::string& name) {
+  return message(
+      "the number {} is that of {}, not of \"{}\"; correct it, or allow renaming (--rename)",
+      "le numéro {} est celui de {}, pas de « {} » ; corrigez-le, ou autorisez les changements de "
+      "nom (--rename)",
+      {number, known_name, excerpt(name)});
+}
 
 /// Whether the row has that column, and another text in it than an export of `item` has.
 template <class Item>

@@ -5,9 +5,11 @@
 #include <set>
 #include <utility>
 
+#include "config/settings/values.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/tables/cells/values.hpp"
 #include "nodes/tables/columns/name_index.hpp"
+#include "nodes/tables/columns/names.hpp"
 #include "nodes/tables/columns/terms.hpp"
 #include "nodes/tables/merging.hpp"
 
@@ -61,6 +63,7 @@ class PeopleMerger {
         people_(index_of(d_.people, {"person", "personne"})) {
     for (const Person& person : d_.people) {
       if (!person.rpps.empty()) by_rpps_[person.rpps] = person.id;
+      by_words_.emplace(name_words(person.name), person.id);
     }
     for (const Shift& shift : d_.roster) on_roster_.insert(shift.person);
   }
@@ -71,8 +74,10 @@ class PeopleMerger {
     const Person* known = rpps ? identify(row, *rpps) : nullptr;
     const bool is_identified = row.problem_count() == problems;
     Person person = known ? *known : Person{};
+    if (is_identified || !known) read_name(row, person);
     read_cells(row, person);
     if (!is_identified) return;
+    if (!known && !rpps->empty()) check_new_namesake(row, *rpps);
     if (!known) person.id = {d_.people.empty() ? 1 : d_.people.back().id.value + 1};
     if (!rpps->empty() && *rpps != person.rpps) {
       warn_of_check_digit(row, Column::rpps, person.rpps = *rpps);
@@ -99,6 +104,12 @@ class PeopleMerger {
                 "plusieurs personnes ne peuvent s'appeler « {} » que si chacune a un numéro RPPS");
       }
     }
+  }
+
+  /// Once all rows are merged, since a later one may add a namesake.
+  void label_changes() {
+    const auto labels = person_labels(d_);
+    for (const auto& [id, change] : changed_) plan_.changes[change].subject = labels.at(id);
   }
 
  private:
@@ -131,11 +142,62 @@ class PeopleMerger {
     return known;
   }
 
-  void read_cells(const TableRow& row, Person& person) const {
+  /// Two doctors may share a name, but one wrong digit always breaks the check digit.
+  void check_new_namesake(const TableRow& row, const std::string& rpps) const {
+    const auto namesake = by_words_.find(name_words(person_name_in(row)));
+    if (namesake == by_words_.end() || namesake->first.empty()) return;
+    const Person& other = *d_.person(namesake->second);
+    const std::vector<std::string> values = {other.name, other.rpps.empty() ? "–" : other.rpps,
+                                             rpps};
+    if (!settings::has_check_digit(rpps)) {
+      return row.refuse(Column::rpps, message("the directory has {} (RPPS {}), and the check digit "
+                                              "of {} is wrong; correct the number",
+                                              "l'annuaire connaît déjà {} (RPPS {}), et la clé de "
+                                              "contrôle de {} est fausse ; corrigez le numéro",
+                                              values));
+    }
+    row.warn(
+        Column::rpps,
+        message(
+            "the directory has {} (RPPS {}), so the number {} adds a second person of that name",
+            "l'annuaire connaît déjà {} (RPPS {}) : le numéro {} ajoute une deuxième personne de "
+            "ce nom",
+            values));
+  }
+
+  void read_name(const TableRow& row, Person& person) {
     const std::string name = person_name_in(row);
-    if (!name.empty() && name != tidied(person.name)) {
+    if (name.empty() || name == tidied(person.name)) return;
+    if (person.name.empty() || is_accepted_rename(row, person, name)) {
       check_text(row, Column::name, person.name = name, limits::name_bytes);
     }
+  }
+
+  bool is_accepted_rename(const TableRow& row, const Person& person, const std::string& name) {
+    const NameWords written = name_words(name), known = name_words(person.name);
+    if (is_part_of_name(known, written)) return true;  // respelled or completed
+    if (is_part_of_name(written, known)) {
+      if (std::exchange(has_kept_name_, true)) return false;
+      row.warn(
+          Column::name,
+          message("\"{}\" is only a part of {}; here and in such rows below, the full name stays",
+                  "« {} » n'est qu'une partie de {} ; ici et aux lignes semblables, le nom complet "
+                  "est conservé",
+                  {excerpt(name), person.name}));
+      return false;
+    }
+    if (!options_.allows_renames && !share_a_word(written, known)) {
+      row.refuse(Column::name, wholly_different_name(person.rpps, person.name, name));
+      return false;
+    }
+    row.warn(Column::name,
+             message("{} (RPPS {}) is renamed \"{}\"; check that it is the same person",
+                     "{} (RPPS {}) prend le nom « {} » ; vérifiez qu'il s'agit de la même personne",
+                     {person.name, person.rpps, excerpt(name)}));
+    return true;
+  }
+
+  void read_cells(const TableRow& row, Person& person) const {
     const Person before = person;
     for (const Column column : person_columns) {
       if (is_edited(d_, before, row, column)) read(row, column, person);
@@ -224,6 +286,13 @@ class PeopleMerger {
       row.refuse(Column::privileges, "a reader needs privileges, such as \"CT, MRI\"",
                  "un lecteur doit avoir des habilitations, par exemple « TDM, IRM »");
     }
+    const auto has_expired = [&](const Privilege& one) {
+      return one.until && one.until <= options_.now;
+    };
+    if (std::ranges::any_of(person.privileges, has_expired)) {
+      row.warn(Column::privileges,
+               {"a privilege has already expired", "une habilitation a déjà expiré"});
+    }
   }
 
   void check_other(const TableRow& row, const Person& person) const {
@@ -240,7 +309,7 @@ class PeopleMerger {
   }
 
   void keep(const Person* known, Person person) {
-    changed_.insert(person.id);
+    changed_[person.id] = plan_.changes.size();
     plan_.changes.push_back({known ? Change::Action::changed : Change::Action::added,
                              TableKind::people, person.name,
                              differences(d_, known, person, person_columns)});
@@ -257,7 +326,10 @@ class PeopleMerger {
   NameIndex centres_, hospitals_, areas_;
   NameIndex people_;  ///< as before the import
   std::map<std::string, PersonId> by_rpps_;
-  std::set<PersonId> on_roster_, changed_;
+  std::map<NameWords, PersonId> by_words_;  ///< as before the import
+  std::set<PersonId> on_roster_;
+  std::map<PersonId, std::size_t> changed_;  ///< positions in ImportPlan::changes
+  bool has_kept_name_ = false;
   std::map<PersonId, const TableRow*> rows_;
 };
 
@@ -268,6 +340,7 @@ void merge_people(const std::vector<TableRow>& rows, const ImportOptions& option
   PeopleMerger merger(options, plan);
   for (const TableRow& row : rows) merger.merge(row);
   merger.check_namesakes();
+  merger.label_changes();
 }
 
 }  // namespace vigie::tables

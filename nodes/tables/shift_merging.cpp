@@ -1,4 +1,4 @@
-// The rows replace the shifts of the centres and days that they cover. What SetShift has changed
+// The rows replace the shifts of their periods (replaced_periods.hpp). What SetShift has changed
 // (Directory::swaps) stays: a shift that it took out is not put back, and one that it made is not
 // removed.
 #include <algorithm>
@@ -10,17 +10,15 @@
 #include "messages/types/limits.hpp"
 #include "nodes/tables/columns/centre_clocks.hpp"
 #include "nodes/tables/columns/name_index.hpp"
+#include "nodes/tables/columns/names.hpp"
 #include "nodes/tables/columns/reader_index.hpp"
+#include "nodes/tables/columns/shift_doubts.hpp"
 #include "nodes/tables/columns/shift_hours.hpp"
 #include "nodes/tables/merging.hpp"
+#include "nodes/tables/replaced_periods.hpp"
 
 namespace vigie::tables {
 namespace {
-
-/// A longer gap ends a period, so that one mistyped year does not remove a year of shifts.
-constexpr Millis period_gap_max = 24_h * 7;
-/// A shift that begins earlier in the day may be the end of the previous month's last night.
-constexpr Millis night_end = 6_h;
 
 /// Cells have no seconds, but SetShift may.
 Shift to_the_minute(Shift shift) {
@@ -52,13 +50,17 @@ class ShiftMerger {
         plan_(plan),
         d_(plan.directory),
         findings_(findings),
+        centres_(centre_index(d_)),
+        labels_(person_labels(d_)),
         roster_(d_.roster.begin(), d_.roster.end()) {}
 
   void merge(const std::vector<TableRow>& rows) {
     read(rows);
-    if (!options_.only_adds) find_periods();
+    const ReplacedPeriods periods(rows_, d_.roster, options_, clocks_);
+    plan_.periods = periods.texts(d_);
     if (!options_.discards_swaps) find_swaps();
-    remove_unlisted();
+    remove_unlisted(periods);
+    warn_of_survivors(periods);
     add_listed();
     if (!findings_.problems.empty()) return;
     make_room();
@@ -69,20 +71,17 @@ class ShiftMerger {
   }
 
  private:
-  struct Period {
-    LocalTime first, last;  ///< of its shifts' starts, inclusive
-  };
+  using Cover = ReplacedPeriods::Cover;
 
   void read(const std::vector<TableRow>& rows) {
     const ReaderIndex readers(d_);
-    const NameIndex centres = centre_index(d_);
     std::map<Shift, Shift> published;
     for (const RosterSwap& swap : d_.swaps) published[to_the_minute(swap.before)] = swap.before;
     for (const Shift& shift : roster_) published[to_the_minute(shift)] = shift;
     for (const TableRow& row : rows) {
       const Person* reader = readers.find(row);
       const bool is_at_home = reader && row.text(Column::centre).empty();
-      const SiteId centre = is_at_home ? reader->site : centres.find<SiteId>(row, Column::centre);
+      const SiteId centre = is_at_home ? reader->site : centres_.find<SiteId>(row, Column::centre);
       if (is_at_home && !centre) row.refuse(Column::centre, "no centre", "le centre manque");
       const Shift who_and_where{reader ? reader->id : PersonId{}, centre, {}, {}};
       for (const Shift& shift : shifts_in(row, who_and_where, clocks_)) {
@@ -110,22 +109,6 @@ class ShiftMerger {
                                           {name_of(shift), number}));
   }
 
-  void find_periods() {
-    std::map<SiteId, std::set<LocalTime>> starts;
-    for (const Shift& shift : listed_) starts[shift.site].insert(start_of(shift));
-    for (const auto& [centre, times] : starts) {
-      std::vector<Period>& periods = periods_[centre];
-      for (const LocalTime time : times) {
-        if (periods.empty() || time - periods.back().last > period_gap_max) {
-          periods.push_back({std::min(time, midnight_of(time) + night_end), time});
-        }
-        const bool ends_a_night = time < midnight_of(time) + night_end;
-        periods.back().last = ends_a_night ? time : midnight_of(time) + 24_h - 1_ms;
-      }
-      for (const Period& period : periods) plan_.periods.push_back(period_text(centre, period));
-    }
-  }
-
   void find_swaps() {
     for (const auto& [before, after] : d_.swaps) {
       if (before.person && !roster_.contains(before)) withdrawn_.insert(before);
@@ -133,22 +116,14 @@ class ShiftMerger {
     }
   }
 
-  bool is_replaced(const Shift& shift) const {
-    const auto periods = periods_.find(shift.site);
-    const LocalTime start = start_of(shift);
-    return periods != periods_.end() &&
-           std::ranges::any_of(periods->second, [&](const Period& period) {
-             return period.first <= start && start <= period.last;
-           });
-  }
-
   bool may_change(const Shift& shift) const {
     return options_.role != Role::site_lead || shift.site == options_.own_centre;
   }
 
-  void remove_unlisted() {
+  void remove_unlisted(const ReplacedPeriods& periods) {
     for (const Shift& shift : d_.roster) {
-      if (listed_.contains(shift) || !is_replaced(shift)) continue;
+      const Cover cover = periods.cover_of(shift);
+      if (listed_.contains(shift) || cover < Cover::inferred) continue;
       if (pinned_.contains(shift)) {
         note(Change::Action::kept, shift,
              {"; stays on guard, as changed since publication",
@@ -156,12 +131,48 @@ class ShiftMerger {
       } else if (may_change(shift)) {
         roster_.erase(shift);
         removed_.push_back(shift);
-      } else {
+        if (cover == Cover::certain) continue;
+        findings_.warnings.push_back(
+            {about(shift, {" is removed, because the file corrects its month and no longer has it; "
+                           "to keep it, state a shorter period",
+                           " est retirée, car le fichier corrige ce mois et ne la contient plus ; "
+                           "pour la conserver, indiquez une période plus courte"})});
+      } else if (cover == Cover::certain) {
         findings_.problems.push_back(
             {about(shift, {" would be removed, but a site lead changes only their own centre",
                            " serait retirée, mais un chef de site ne modifie que son centre"})});
       }
     }
+  }
+
+  /// The user may have meant to delete these by leaving them out.
+  void warn_of_survivors(const ReplacedPeriods& periods) const {
+    std::map<Cover, std::vector<Shift>> staying;
+    for (const Shift& shift : d_.roster) {
+      const bool matters =
+          shift.until > options_.now && may_change(shift) && !pinned_.contains(shift);
+      if (matters && !listed_.contains(shift)) staying[periods.cover_of(shift)].push_back(shift);
+    }
+    warn_of_staying(
+        staying[Cover::same_month],
+        {" stays, because it is outside the period; to remove it, state the period (--from, --to)",
+         " est conservée, car elle est hors de la période ; pour la retirer, indiquez la période "
+         "(--from, --to)"});
+    warn_of_staying(staying[Cover::same_days],
+                    {" stays, because the file has no row for its centre; to remove it, replace "
+                     "all centres (--all-centres)",
+                     " est conservée, car le fichier n'a aucune ligne pour son centre ; pour la "
+                     "retirer, remplacez tous les centres (--all-centres)"});
+  }
+
+  void warn_of_staying(const std::vector<Shift>& shifts, const Message& why) const {
+    if (shifts.empty()) return;
+    Message text = about(shifts.front(), why);
+    if (const std::size_t others = shifts.size() - 1; others > 0) {
+      text.english += ". The same holds for " + counted(others, "other shift", "other shifts");
+      text.french += ". Il en va de même pour " + counted(others, "autre garde", "autres gardes");
+    }
+    findings_.warnings.push_back({std::move(text)});
   }
 
   void add_listed() {
@@ -175,6 +186,8 @@ class ShiftMerger {
       } else if (can_add(*row, shift)) {
         roster_.insert(shift);
         added_.push_back(shift);
+        warn_of_hours(*row, shift, clocks_, options_.now);
+        warn_of_sheet_name(*row, shift, d_, centres_);
       }
     }
   }
@@ -213,9 +226,9 @@ class ShiftMerger {
     }
     if (dropped == 0) return;
     findings_.warnings.push_back(
-        {message("the roster holds {} shifts, so the {} oldest finished ones are dropped",
-                 "le tableau contient au plus {} gardes : les {} plus anciennes, terminées, sont "
-                 "effacées",
+        {message("the roster holds {} shifts; the oldest finished ones are dropped: {}",
+                 "le tableau contient au plus {} gardes ; gardes terminées effacées, les plus "
+                 "anciennes : {}",
                  {std::to_string(limits::roster_count), std::to_string(dropped)})});
   }
 
@@ -233,8 +246,8 @@ class ShiftMerger {
       if (!added.contains(shift)) continue;
       rows_.at(shift)->warn(
           Column::centre,
-          message("{} readers are on guard then, for {} posts",
-                  "{} lecteurs sont alors de garde, pour {} postes",
+          message("more readers are on guard then ({}) than the centre has posts ({})",
+                  "il y a alors plus de lecteurs de garde ({}) que de postes au centre ({})",
                   {std::to_string(on_guard + 1), std::to_string(d_.site(shift.site)->posts)}));
     }
     for (const settings::HeavyMonth& month : settings::heavy_months(d_)) {
@@ -245,13 +258,12 @@ class ShiftMerger {
           message("{} has {} shifts that month, {} % of their working hours; the limit is {} %",
                   "{} a {} gardes ce mois-là, soit {} % de son temps de travail ; le plafond est "
                   "de {} %",
-                  {month.reader->name, std::to_string(month.shifts), std::to_string(month.percent),
+                  {name_of(first), std::to_string(month.shifts), std::to_string(month.percent),
                    std::to_string(settings::guard_share_max_percent)}));
     }
   }
 
-  LocalTime start_of(const Shift& shift) const { return clocks_.local(shift.site, shift.from); }
-  std::string name_of(const Shift& shift) const { return name_or_nothing(d_.person(shift.person)); }
+  std::string name_of(const Shift& shift) const { return labels_.at(shift.person); }
 
   std::string shift_text(const Shift& shift, Language language) const {
     return clocks_.hours_text(shift, language) + ", " + display_name_of(*d_.site(shift.site));
@@ -262,14 +274,6 @@ class ShiftMerger {
                 rest.english,
             "la garde de " + name_of(shift) + " (" + shift_text(shift, Language::french) + ')' +
                 rest.french};
-  }
-
-  Message period_text(SiteId centre, const Period& period) const {
-    const auto in = [&](Language language) {
-      return display_name_of(*d_.site(centre)) + ", " + day_text(period.first, language) + " – " +
-             day_text(period.last, language) + " (" + clocks_.zone(centre) + ')';
-    };
-    return {in(Language::english), in(Language::french)};
   }
 
   void note(Change::Action action, const Shift& shift, const Message& remark) {
@@ -286,10 +290,11 @@ class ShiftMerger {
   ImportPlan& plan_;
   Directory& d_;
   Findings& findings_;
+  NameIndex centres_;
+  std::map<PersonId, std::string> labels_;
   std::set<Shift> roster_;  ///< becomes the new one
   std::set<Shift> listed_;  ///< in the files
-  std::map<Shift, const TableRow*> rows_;
-  std::map<SiteId, std::vector<Period>> periods_;
+  ListedShifts rows_;
   std::set<Shift> withdrawn_, pinned_;  ///< taken out, and made, by SetShift
   std::vector<Shift> removed_, added_;
   std::multimap<std::pair<UtcTime, SiteId>, Change> changes_;

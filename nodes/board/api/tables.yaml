@@ -58,7 +58,7 @@ components:
   schemas:
     ImportRequest:
       type: object
-      x-optional: [only_add, discard_swaps]
+      x-optional: [only_add, discard_swaps, from, to, all_centres, rename]
       properties:
         into: {type: string, enum: [directory, roster]}
         files:
@@ -68,6 +68,15 @@ components:
           items: {$ref: ImportFile}
         only_add: {type: boolean, description: Remove no shift.}
         discard_swaps: {type: boolean, description: Let the files override the changes made with `set_shift`.}
+        from:
+          type: string
+          format: date
+          description: >-
+            With `to`, the days whose shifts are replaced. By default those that the files state; else their own days, or
+            the whole month that they correct.
+        to: {type: string, format: date, description: Included.}
+        all_centres: {type: boolean, description: Also replace the shifts of centres that have no row in the files.}
+        rename: {type: boolean, description: Let a known RPPS or FINESS number get a wholly different name.}
     ImportFile:
       type: object
       x-optional: []
@@ -93,7 +102,7 @@ components:
           description: "`kept`: a change made with `set_shift`, which the files would have undone."
           enum: [added, changed, removed, kept]
         table: {type: string, enum: [people, hospitals, shifts]}
-        subject: {type: string, description: The name of the person or hospital.}
+        subject: {type: string, description: The name of the hospital or person; a namesake's has the RPPS number.}
         detail: {type: string}
     ImportPreview:
       type: object

@@ -13,6 +13,7 @@
 #include "nodes/board/routes/whole_directory.hpp"
 #include "nodes/tables/export.hpp"
 #include "nodes/tables/plan_json.hpp"
+#include "nodes/tables/typed_values.hpp"
 
 namespace vigie::board {
 namespace {
@@ -71,6 +72,14 @@ Result<ImportRequest> import_request_in(const Json& body, bool applies) {
   request.options.subject = into == "roster" ? tables::Subject::roster : tables::Subject::directory;
   request.options.only_adds = body.value("only_add", false);
   request.options.discards_swaps = body.value("discard_swaps", false);
+  request.options.replaces_all_centres = body.value("all_centres", false);
+  request.options.allows_renames = body.value("rename", false);
+  if (body.contains("from") || body.contains("to")) {
+    const auto period =
+        tables::typed_days("from", body.value("from", ""), "to", body.value("to", ""));
+    if (!period) return period.error();
+    request.options.period = *period;
+  }
   if (applies) request.version = id_in(body.value("version", Json()));
   if (request.version == 0U) return field_error("version", "must be the version of the preview");
   const auto files = body.find("files");

@@ -241,6 +241,13 @@ std::optional<std::pair<std::string, std::string>> two_times_in(std::string_view
 
 LocalTime midnight_of(LocalTime time) { return {time.value - time.value % (24_h).value}; }
 
+DayRange month_around(LocalTime time) {
+  const auto first_of = [](LocalTime in_month) {
+    return midnight_of(in_month) - 24_h * (calendar::civil_time({in_month.value}).day - 1);
+  };
+  return {first_of(time), first_of(first_of(time) + 24_h * 31) - 24_h};
+}
+
 std::string day_text(LocalTime time, Language language) {
   constexpr std::array french = {"lun. ", "mar. ", "mer. ", "jeu. ", "ven. ", "sam. ", "dim. "};
   constexpr std::array english = {"Mon ", "Tue ", "Wed ", "Thu ", "Fri ", "Sat ", "Sun "};

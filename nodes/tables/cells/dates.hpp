@@ -28,7 +28,13 @@ DateTime date_time_in(const sheets::Cell& cell, std::int64_t serial_of_1970);
 /// The two times of "18h-8h", "18:00 – 08:00" or "de 18h à 8h". Nothing: there are not two.
 std::optional<std::pair<std::string, std::string>> two_times_in(std::string_view text);
 
+/// Local days, by their midnights. Both are included.
+struct DayRange {
+  LocalTime first, last;
+};
+
 LocalTime midnight_of(LocalTime time);
+DayRange month_around(LocalTime time);
 /// "lun. 04/01/2027" or "Mon 2027-01-04".
 std::string day_text(LocalTime time, Language language);
 /// "18h00"

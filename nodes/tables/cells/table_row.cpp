@@ -63,6 +63,25 @@ void tidy_rows(std::vector<sheets::Row>& rows) {
   std::erase_if(rows, [](const sheets::Row& row) { return row.cells.empty(); });
 }
 
+std::optional<DayRange> period_in(const sheets::Row& row, std::int64_t serial_of_1970) {
+  if (row.cells.size() != 3 || !is_listed(folded(row.cells[0].text), "periode|period")) return {};
+  const DateTime first = date_time_in(row.cells[1], serial_of_1970);
+  const DateTime last = date_time_in(row.cells[2], serial_of_1970);
+  if (!first.day || !last.day) return {};
+  return DayRange{*first.day, *last.day};
+}
+
+void warn_of_struck_cell(const FoundTable& table, const sheets::Row& row, Findings& findings) {
+  const auto struck = std::ranges::find_if(row.cells, &sheets::Cell::is_struck);
+  if (struck == row.cells.end()) return;
+  findings.warnings.push_back(table.problem_at(
+      row.number, static_cast<std::uint32_t>(struck - row.cells.begin() + 1),
+      message(
+          "\"{}\" is struck through, but counts like any other text; delete what no longer applies",
+          "« {} » est barré, mais compte comme tout autre texte ; effacez ce qui ne vaut plus",
+          {excerpt(struck->text)})));
+}
+
 bool check_header(const FoundTable& table, Findings& findings) {
   bool is_sound = true;
   for (std::uint32_t at = 1; at <= table.header.cells.size(); ++at) {
@@ -113,6 +132,9 @@ std::optional<FoundTable> find_table(const std::string& file, sheets::Sheet shee
     }
   }
   if (best == 0) return std::nullopt;
+  for (std::size_t i = 0; rows[i].number < table.header.number && !table.period; ++i) {
+    table.period = period_in(rows[i], sheet.serial_of_1970);
+  }
   std::erase_if(rows, [&](const sheets::Row& row) {
     return row.number < table.header.number || repeats_header(row, table.header);
   });
@@ -124,6 +146,7 @@ bool check_layout(const FoundTable& table, Findings& findings) {
   if (!check_header(table, findings)) return false;
   const bool is_csv = table.sheet.name.empty();
   for (const sheets::Row& row : table.sheet.rows) {
+    warn_of_struck_cell(table, row, findings);
     const auto width = static_cast<std::uint32_t>(row.cells.size());
     if (is_csv && width > table.header.cells.size()) {
       findings.problems.push_back(table.problem_at(

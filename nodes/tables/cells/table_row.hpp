@@ -24,6 +24,8 @@ struct FoundTable {
   sheets::Sheet sheet;  ///< the rows below the header, their texts tidied
   sheets::Row header;
   std::map<Column, std::uint32_t> columns;  ///< from 1
+  /// From a row above the header with the cells "Période", a first and a last day.
+  std::optional<DayRange> period = {};
 
   bool has(Column column) const { return columns.contains(column); }
   /// @param column From 1; 0: none.
@@ -33,7 +35,8 @@ struct FoundTable {
 /// Finds the header among the first rows, and which table it begins. Nothing: there is none.
 std::optional<FoundTable> find_table(const std::string& file, sheets::Sheet sheet,
                                      bool expects_shifts);
-/// Reports columns that are unknown or given twice, and cells without a heading or a value.
+/// Reports columns that are unknown or given twice, and cells that are struck through or lack a
+/// heading or a value.
 /// @return False: the header has a problem, so the rows cannot be read.
 bool check_layout(const FoundTable& table, Findings& findings);
 

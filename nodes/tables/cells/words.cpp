@@ -95,6 +95,10 @@ Message message(std::string_view english, std::string_view french,
   return {filled(english, values), filled(french, values)};
 }
 
+std::string counted(std::size_t count, std::string_view one, std::string_view several) {
+  return (std::to_string(count) + ' ').append(count == 1 ? one : several);
+}
+
 std::string excerpt(std::string_view text) {
   std::size_t size = 60;
   if (text.size() <= size) return std::string(text);

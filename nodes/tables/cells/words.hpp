@@ -24,6 +24,8 @@ bool is_listed(std::string_view word, std::string_view list);
 /// Replaces each {} by the next of `values`, in both languages.
 Message message(std::string_view english, std::string_view french,
                 const std::vector<std::string>& values = {});
+/// "1 shift" or "2 shifts".
+std::string counted(std::size_t count, std::string_view one, std::string_view several);
 /// The beginning of a cell's text, for a message.
 std::string excerpt(std::string_view text);
 

@@ -1,33 +1,9 @@
 #include "nodes/tables/columns/reader_index.hpp"
 
-#include <algorithm>
-
 #include "nodes/tables/cells/values.hpp"
+#include "nodes/tables/columns/names.hpp"
 
 namespace vigie::tables {
-namespace {
-
-/// Folded and sorted, without titles.
-std::vector<std::string> name_words(std::string_view name) {
-  std::vector<std::string> words = split(folded(name), " ");
-  std::erase_if(words, [](const std::string& word) {
-    return is_listed(word, "dr|dre|docteur|doctor|pr|prof|professeur|mme");
-  });
-  std::ranges::sort(words);
-  return words;
-}
-
-/// Each word of `part` is one of `whole`, or an initial.
-bool is_part_of_name(const std::vector<std::string>& part, const std::vector<std::string>& whole) {
-  return std::ranges::all_of(part, [&](const std::string& word) {
-    const bool is_initial = word.size() == 1 && word.front() >= 'a';
-    return std::ranges::any_of(whole, [&](const std::string& other) {
-      return is_initial ? other.starts_with(word) : other == word;
-    });
-  });
-}
-
-}  // namespace
 
 ReaderIndex::ReaderIndex(const Directory& directory) {
   for (const Person& person : directory.people) {

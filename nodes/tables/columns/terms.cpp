@@ -126,12 +126,21 @@ std::string privilege_text(const Privilege& privilege, Language language) {
   return joined(parts, ", ");
 }
 
+void refuse_privilege(const TableRow& row, const Message& cause) {
+  row.refuse(Column::privileges,
+             {cause.english + "; put a comma between terms and a | between privileges, as in \"CT, "
+                              "X-ray | MRI, child, supervised, expires 01/07/2027\"",
+              cause.french +
+                  " ; mettez une virgule entre les termes et un | entre les habilitations, comme "
+                  "dans « TDM, radiographie | IRM, enfant, supervisé, expire le 01/07/2027 »"});
+}
+
 /// @return False: `term` is not about an expiry.
 bool read_expiry(const TableRow& row, const std::string& term, Privilege& privilege) {
   for (const std::string_view start : {"expire le ", "Expire le ", "expires ", "Expires "}) {
     if (!term.starts_with(start)) continue;
     const DateTime found = date_time_in({term.substr(start.size())}, 0);
-    if (found.fault) row.refuse(Column::privileges, *found.fault);
+    if (found.fault) refuse_privilege(row, *found.fault);
     if (found.day) privilege.until = {found.day->value};
     return found.day || found.fault;
   }
@@ -162,17 +171,17 @@ Privilege privilege_in(const TableRow& row, const std::string& text) {
     if (read_expiry(row, term, privilege)) continue;
     for (const std::string& word : split(term, "/")) {
       if (read_privilege_word(word, privilege)) continue;
-      row.refuse(Column::privileges,
-                 message("\"{}\" is not a modality (CT, MRI, X-ray...), a region, an age group, "
-                         "\"supervised\", \"trainee\" or \"expires DATE\"",
-                         "« {} » n'est ni une modalité (TDM, IRM, radiographie…), ni une région, "
-                         "un âge, « supervisé », « en formation » ou « expire le DATE »",
-                         {excerpt(word)}));
+      refuse_privilege(row, message("\"{}\" is not a modality, a region, an age group, "
+                                    "\"supervised\", \"trainee\" or \"expires DATE\"",
+                                    "« {} » n'est ni une modalité, ni une région, un âge, « "
+                                    "supervisé », « en formation » ou « expire le DATE »",
+                                    {excerpt(word)}));
     }
   }
   if (privilege.modalities.bits == 0 && row.problem_count() == problems) {
-    row.refuse(Column::privileges, "each privilege in \"{}\" needs a modality",
-               "chaque habilitation de « {} » doit citer une modalité");
+    refuse_privilege(row,
+                     message("the privilege \"{}\" needs a modality",
+                             "l'habilitation « {} » doit citer une modalité", {excerpt(text)}));
   }
   return privilege;
 }

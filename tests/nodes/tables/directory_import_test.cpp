@@ -1,5 +1,6 @@
 // People and hospitals.
 #include "nodes/tables/export.hpp"
+#include "nodes/tables/typed_values.hpp"
 #include "tests/nodes/tables/samples.hpp"
 
 namespace vigie::tables {
@@ -86,7 +87,8 @@ TEST(DirectoryImport, ListsAllErrorsWithRowAndColumn) {
                   {"B2: the spreadsheet has shortened", "D2: centre \"paris\" is not",
                    "B3: a reader needs an RPPS", "E3: a reader needs privileges",
                    "C5: \"pilote\" is not one of", "E5: \"écho\" is not a modality",
-                   "B6: the directory has \"Radiologue homonyme\"", "B8: row 7 is already",
+                   "B6: the directory has \"Radiologue homonyme\"",
+                   "A7: the number 99900070014 is that of", "B8: row 7 is already",
                    "9: a regulator needs a qualification", "F10: the row has more cells"});
 }
 
@@ -100,6 +102,75 @@ TEST(DirectoryImport, RefusesWhatIsAmbiguous) {
   expect(sample("roster.csv"), {"1: this table has shifts"});
   expect("Code;FINESS\nautre;" + staffed().establishments[1].finess + '\n',
          {"A2: this FINESS number is that of hopital-exemple-sud"});
+}
+
+TEST(DirectoryImport, AWrongDigitAddsNoSecondPersonOrHospital) {
+  const auto plan = [](const std::string& file) {
+    return plan_of(staffed(), file, into_directory);
+  };
+  const std::string person = "Nom;Centre;Habilitations;RPPS\nNEURO Radiologue;lyon;TDM;";
+  expect_problems(plan(person + "99900070015"),
+                  {"D2: the directory has Radiologue neuro (RPPS 99900070014), and the check"});
+  expect_warnings(plan(person + "01234567897"),
+                  {"D2: the directory has Radiologue neuro (RPPS 99900070014), so"});
+  expect_problems(plan("Hôpital;FINESS;Centres\nHôpital exemple Sud;990070022;lyon"),
+                  {"B2: the directory has Hôpital exemple Sud with the FINESS number 990070021"});
+  expect_problems(plan("Hôpital;FINESS\nCH de Foix;990070021"),
+                  {"A2: the number 990070021 is that of"});
+  expect_warnings(plan("Hôpital;Centres;Flux des comptes rendus\nCH exemple Sud;lyon;ris"),
+                  {"A2: the directory has Hôpital exemple Sud"});
+}
+
+TEST(DirectoryImport, RenamesNobodySilently) {
+  const auto named = [](const std::string& name, const ImportOptions& options = into_directory) {
+    return plan_of(staffed(), "RPPS;Nom\n99900070014;" + name, options);
+  };
+  expect_problems(named("Paul Exemple"),
+                  {"B2: the number 99900070014 is that of Radiologue neuro"});
+  ImportOptions renaming = into_directory;
+  renaming.allows_renames = true;
+  expect_warnings(named("Paul Exemple", renaming),
+                  {"B2: Radiologue neuro (RPPS 99900070014) is renamed"});
+  EXPECT_EQ(named("Paul Exemple", renaming).directory.people[0].name, "Paul Exemple");
+  expect_warnings(named("Radiologue Exemple"),
+                  {"B2: Radiologue neuro (RPPS 99900070014) is renamed"});
+  for (const char* part : {"NEURO", "Dr R. Neuro"}) {
+    expect_warnings(named(part), {std::string("B2: \"") + part + "\" is only a part"});
+    EXPECT_FALSE(named(part, renaming).has_effect());
+  }
+  expect_warnings(named("Radiologue NEURO"), {});
+  EXPECT_EQ(named("Radiologue homonyme").changes.at(0).subject,
+            "Radiologue homonyme (99900070014)");
+}
+
+TEST(DirectoryImport, AWrongPrivilegeGetsAnExampleThatIsAccepted) {
+  const std::string row = "RPPS;Habilitations\n99900070014;";
+  const sheets::Message cause =
+      plan_of(staffed(), row + "TDM, IRM enfant", into_directory).problems.at(0).cause;
+  const std::string english = cause.english.substr(cause.english.find("as in \"") + 6);
+  const std::string french = cause.french.substr(cause.french.rfind("« ") + 3);
+  for (const std::string& example : {english, french.substr(0, french.find(" »"))}) {
+    EXPECT_EQ(imported(staffed(), row + example, into_directory).people[0].privileges.size(), 2U)
+        << example;
+  }
+}
+
+TEST(TypedValues, AreReadAsPeopleSeeThem) {
+  for (const char* typed : {"lyon", "Lyon", "LYS"})
+    EXPECT_EQ(*typed_centre(staffed(), "--close", typed), "lyon");
+  EXPECT_EQ(typed_centre(staffed(), "--close", "Lion").error().what,
+            "--close: \"Lion\" is not one of the centres: lyon, bordeaux, marseille");
+  for (const char* typed : {"Hôpital exemple Sud", "990070021"}) {
+    EXPECT_EQ(*typed_hospital(staffed(), "--hospital", typed), "hopital-exemple-sud");
+  }
+  for (const char* typed : {"04/01/2027", "2027-01-04", "4 janvier 2027"}) {
+    EXPECT_EQ(*typed_iso_day("--from", typed), "2027-01-04");
+  }
+  for (const char* typed : {"02/2027", "2027-02", "février 2027"})
+    EXPECT_EQ(*typed_month("--month", typed), "2027-02");
+  EXPECT_FALSE(typed_iso_day("--from", "31/02/2027"));
+  EXPECT_FALSE(typed_month("--month", "2027"));
+  EXPECT_FALSE(typed_days("--from", "02/01/2027", "--to", "01/01/2027"));
 }
 
 TEST(DirectoryImport, KeepsAnAdministratorAndTheReadersOfTheRoster) {

@@ -5,6 +5,7 @@
 #include "config/settings/values.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/tables/export.hpp"
+#include "nodes/tables/typed_values.hpp"
 #include "tests/nodes/tables/samples.hpp"
 
 namespace vigie::tables {
@@ -25,6 +26,21 @@ Texts hours_of(const ImportPlan& plan) {
                     std::to_string((shift.until - shift.from).value / 60'000));
   }
   return hours;
+}
+
+/// Nights of March 2027: the first reader's at Lyon, and the second's at Marseille.
+std::string march_nights(const std::vector<int>& lyon, const std::vector<int>& marseille = {}) {
+  std::string file = roster_header;
+  for (const int day : lyon)
+    file += "Radiologue neuro;" + std::to_string(day) + "/03/2027 18h;8h\n";
+  for (const int day : marseille) {
+    file += "Radiologue pédiatrique;" + std::to_string(day) + "/03/2027 18h;8h\n";
+  }
+  return file;
+}
+
+Directory with_nights(const std::vector<int>& lyon, const std::vector<int>& marseille = {}) {
+  return imported(staffed(), march_nights(lyon, marseille), into_roster);
 }
 
 void set_shift(Directory& directory, Shift before, Shift after) {
@@ -105,6 +121,89 @@ TEST(RosterImport, ReplacesOnlyTheCentresAndDaysThatTheFileCovers) {
   ImportOptions adding = into_roster;
   adding.only_adds = true;
   EXPECT_EQ(imported(march, file, adding).roster.size(), march.roster.size() + 2);
+}
+
+TEST(RosterImport, ACorrectedMonthLosesItsMovedOrDeletedFirstAndLastShifts) {
+  const Directory published = with_nights({1, 6, 20}, {2, 6, 31});
+  const ImportPlan plan = plan_of(published, march_nights({6, 21}, {3, 6}), into_roster);
+  EXPECT_EQ(plan.directory.roster, with_nights({6, 21}, {3, 6}).roster);
+  EXPECT_EQ(plan.periods.at(0).english, "lyon, Mon 2027-03-01 – Wed 2027-03-31 (Europe/Paris)");
+  EXPECT_EQ(plan.warnings.size(), 4U);
+  expect_warnings(
+      plan_of(published, march_nights({1, 6}, {2, 6, 31}), into_roster),
+      {"0: the shift of Radiologue neuro (Sat 2027-03-20 18h00 – 08h00, lyon) is removed"});
+}
+
+TEST(RosterImport, APartOfAMonthRemovesNothingOutsideItsDaysAndSaysWhatStays) {
+  const Directory published = with_nights({1, 2, 3, 8, 10}, {1, 2, 3, 8, 10});
+  const ImportPlan week = plan_of(published, march_nights({8, 10}, {8}), into_roster);
+  EXPECT_EQ(week.directory.roster, with_nights({1, 2, 3, 8, 10}, {1, 2, 3, 8}).roster);
+  EXPECT_TRUE(week.warnings.back().cause.english.ends_with("The same holds for 5 other shifts"));
+  const ImportPlan addition = plan_of(with_nights({6}), march_nights({20}), into_roster);
+  EXPECT_EQ(addition.directory.roster, with_nights({6, 20}).roster);
+  expect_warnings(addition,
+                  {"0: the shift of Radiologue neuro (Sat 2027-03-06 18h00 – 08h00, lyon) stays"});
+}
+
+TEST(RosterImport, AMonthLeavesTheEndOfThePreviousNightAndTheNextMonth) {
+  const std::string others =
+      "Radiologue neuro;01/03/2027 0h;8h\nRadiologue neuro;01/04/2027 18h;8h\n";
+  const Directory published = imported(staffed(), march_nights({5, 31}) + others, into_roster);
+  EXPECT_EQ(imported(published, march_nights({5}), into_roster).roster,
+            imported(staffed(), march_nights({5}) + others, into_roster).roster);
+}
+
+TEST(RosterImport, AStatedPeriodIsReplacedExactly) {
+  const Directory published = with_nights({1, 2, 3, 4, 5, 9}, {3});
+  ImportOptions stated = into_roster;
+  stated.period = *typed_days("from", "02/03/2027", "to", "2027-03-08");
+  const ImportPlan plan = plan_of(published, march_nights({7}), stated);
+  EXPECT_EQ(plan.directory.roster, with_nights({1, 7, 9}, {3}).roster);
+  expect_warnings(
+      plan,
+      {"0: the shift of Radiologue pédiatrique (Wed 2027-03-03 18h00 – 08h00, marseille) stays"});
+  EXPECT_EQ(imported(published, "Période;02/03/2027;08/03/2027\n" + march_nights({7}), into_roster)
+                .roster,
+            plan.directory.roster);
+  expect_problems(plan_of(published, march_nights({9}), stated),
+                  {"B2: this shift is outside the stated period"});
+  stated.replaces_all_centres = true;
+  EXPECT_EQ(imported(published, march_nights({7}), stated).roster, with_nights({1, 7, 9}).roster);
+}
+
+TEST(RosterExport, APartOfAMonthImportedAgainChangesNothing) {
+  const Directory published = with_nights({1, 2, 31});
+  for (const sheets::Format format : {sheets::Format::csv, sheets::Format::xlsx}) {
+    ExportOptions options{{TableKind::shifts}, format};
+    options.last_day = *typed_day("to", "30/03/2027");
+    const ImportPlan plan = plan_of(published, *export_tables(published, options), into_roster);
+    expect_warnings(plan, {});
+    EXPECT_EQ(plan.unchanged, 2U);
+    EXPECT_FALSE(plan.has_effect());
+  }
+}
+
+TEST(RosterImport, WarnsOfImprobableShifts) {
+  expect_warnings(one_shift("13/01/2026 18h;8h"), {"B2: this shift is in the past"});
+  expect_warnings(one_shift("13/01/2029 18h;8h"), {"B2: this shift is more than a year ahead"});
+  expect_warnings(one_shift("16/01/2027 18h30;18h"), {"B2: this shift lasts 23 h 30 min"});
+  expect_warnings(one_shift("16/01/2027 18h;18h"), {"B2: this shift lasts 24 h 0 min"});
+  expect_warnings(one_shift("16/01/2027 18h;18h08"), {"B2: this shift lasts 0 h 8 min"});
+  expect_warnings(one_shift("27/03/2027 8h;8h"), {});
+  const auto on_sheet = [](const char* name) {
+    const auto book = sheets::write_xlsx(
+        {{name, {{"Nom", "Début", "Fin"}, {"Radiologue neuro", "04/01/2027 18h", "8h"}}}});
+    return plan_of(staffed(), *book, into_roster);
+  };
+  expect_warnings(on_sheet("Bordeaux janvier"),
+                  {"2: the sheet is named \"Bordeaux janvier\", but this shift is at lyon"});
+  expect_warnings(on_sheet("Lyon"), {});
+}
+
+TEST(RosterImport, ShowsNamesakesWithTheirNumbers) {
+  const ImportPlan plan = plan_of(staffed(), sample("roster.csv"), into_roster);
+  EXPECT_EQ(plan.changes.at(0).subject, "Radiologue neuro");
+  EXPECT_EQ(plan.changes.at(1).subject, "Radiologue homonyme (99900070048)");
 }
 
 TEST(RosterImport, KeepsSwapsUnlessAskedToDiscardThem) {

@@ -39,14 +39,25 @@ inline Texts texts_of(const std::vector<sheets::Problem>& problems) {
   return texts;
 }
 
-/// Each problem begins as expected, and nothing would change.
-inline void expect_problems(const ImportPlan& plan, const Texts& beginnings) {
-  Texts found = texts_of(plan.problems);
+inline void expect_beginnings(const std::vector<sheets::Problem>& problems,
+                              const Texts& beginnings) {
+  Texts found = texts_of(problems);
   for (std::size_t i = 0; i < std::min(found.size(), beginnings.size()); ++i) {
     if (found[i].starts_with(beginnings[i])) found[i] = beginnings[i];
   }
   EXPECT_EQ(found, beginnings);
+}
+
+/// Each problem begins as expected, and nothing would change.
+inline void expect_problems(const ImportPlan& plan, const Texts& beginnings) {
+  expect_beginnings(plan.problems, beginnings);
   EXPECT_FALSE(plan.has_effect());
+}
+
+/// Each warning begins as expected, and there is no problem.
+inline void expect_warnings(const ImportPlan& plan, const Texts& beginnings) {
+  EXPECT_EQ(texts_of(plan.problems), Texts{});
+  expect_beginnings(plan.warnings, beginnings);
 }
 
 inline Directory imported(const Directory& directory, const std::string& file,

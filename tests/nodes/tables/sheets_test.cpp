@@ -130,6 +130,31 @@ TEST(XlsxReader, ReadsInlineRichMergedAndComputedCells) {
   EXPECT_EQ(sheet.serial_of_1970, 24107);
 }
 
+TEST(XlsxReader, MarksStruckCellsAndRuns) {
+  const std::string bytes = zipped(
+      {{"xl/workbook.xml", R"(<workbook><sheets><sheet name="S" r:id="1"/></sheets></workbook>)"},
+       {"xl/_rels/workbook.xml.rels",
+        R"(<r><Relationship Id="1" Type="x/worksheet" Target="s.xml"/>)"
+        R"(<Relationship Id="2" Type="x/styles" Target="f.xml"/></r>)"},
+       {"xl/f.xml", R"(<s><fonts><font><strike val="false"/></font><font><strike/></font></fonts>)"
+                    R"(<cellXfs><xf fontId="0"/><xf fontId="1"/></cellXfs></s>)"},
+       {"xl/s.xml",
+        R"(<w><sheetData><row><c><v>1</v></c><c s="1"><v>2</v></c><c s="9"><v>3</v></c>)"
+        R"(<c t="inlineStr"><is><r><rPr><strike/></rPr><t>a</t></r></is></c></row></sheetData></w>)"}});
+  const Workbook book = workbook_in(bytes);
+  std::vector<bool> struck;
+  for (const Cell& cell : book.sheets.at(0).rows.at(0).cells) struck.push_back(cell.is_struck);
+  EXPECT_EQ(struck, (std::vector{false, true, false, true}));
+}
+
+TEST(Sheets, ADateIsWrittenAsADate) {
+  const Table table{"t", {{Date{2027, 1, 4}}}};
+  EXPECT_EQ(write_csv(table, CsvStyle::french),
+            "\xef\xbb\xbf"
+            "04/01/2027\r\n");
+  EXPECT_EQ(grid_in(*write_xlsx({table})), (Grid{{"46391"}}));
+}
+
 TEST(Sheets, AFileBeyondALimitIsRefused) {
   EXPECT_TRUE(is_refused_for(std::string(file_bytes_max + 1, 'a'), "larger than 8 MiB"));
   EXPECT_TRUE(is_refused_for(std::string(cell_bytes_max + 1, 'a'), "bytes in one cell"));

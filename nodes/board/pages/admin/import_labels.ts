@@ -12,8 +12,8 @@ addTexts({
   import_title_roster: ['Tableau de garde', 'Roster'],
   import_title_directory: ['Personnes et hôpitaux', 'People and hospitals'],
   import_how_roster: [
-    'Une ligne par garde : Date, Début, Fin, Nom ou RPPS, Centre, à l’heure locale du centre. Le fichier remplace les gardes des centres et des jours qu’il couvre.',
-    'One row for each shift: Date, Start, End, Name or RPPS, Centre, in the centre’s local time. The file replaces the shifts of the centres and days that it covers.',
+    'Une ligne par garde : Date, Début, Fin, Nom ou RPPS, Centre, à l’heure locale du centre. Sans période indiquée, le fichier remplace les gardes de ses centres pour ses jours, ou pour tout le mois qu’il corrige.',
+    'One row for each shift: Date, Start, End, Name or RPPS, Centre, in the centre’s local time. Unless you state a period, the file replaces its centres’ shifts on its days, or in the whole month that it corrects.',
   ],
   import_how_directory: [
     'Une ligne par personne (Nom, RPPS, Rôles, Centre, Habilitations) ou par hôpital (Hôpital, FINESS, Centres). L’import ajoute et modifie ; il ne supprime rien.',
@@ -31,6 +31,20 @@ addTexts({
   ],
   import_unreadable: ['Le fichier n’a pas pu être lu.', 'The file could not be read.'],
   import_only_add: ['Ajouter seulement, sans retirer de garde', 'Only add, and remove no shift'],
+  import_all_centres: [
+    'Remplacer tous les centres, même absents du fichier',
+    'Replace all centres, even those that the file lacks',
+  ],
+  import_rename: [
+    'Autoriser les changements de nom complets, pour un même numéro RPPS ou FINESS',
+    'Allow renaming: a known RPPS or FINESS number may get a wholly different name',
+  ],
+  import_from: ['Période du', 'Period from'],
+  import_to: ['au', 'to'],
+  import_period_incomplete: [
+    'Indiquez les deux jours dans l’ordre, ou aucun.',
+    'Give both days in order, or neither.',
+  ],
   import_discard_swaps: [
     'Annuler les échanges et remplacements faits depuis la publication',
     'Undo the swaps and replacements made since publication',

@@ -68,7 +68,7 @@ function Summary({preview}: {preview: ImportPreview}) {
         <Stat label={tr('import_unchanged')} value={preview.unchanged} />
       </div>
       {!preview.has_effect && <p role="status">{tr('import_nothing')}</p>}
-      {preview.has_effect && preview.periods.length > 0 && (
+      {preview.periods.length > 0 && (
         <div className="soft">
           {tr('import_periods')}
           <ul>

@@ -18,6 +18,20 @@ export const exportsOf: Record<Subject, string[]> = {
   directory: ['directory.xlsx', 'people.csv', 'hospitals.csv'],
 };
 
+export type Options = Omit<ImportRequest, 'into' | 'files'>;
+type Switch = Exclude<keyof Options, 'from' | 'to'>;
+
+export const switchesOf: Record<Subject, Switch[]> = {
+  roster: ['only_add', 'all_centres', 'discard_swaps'],
+  directory: ['rename'],
+};
+
+/** The options to send. Null: the period lacks a day, ends before it begins, or a year is still being typed. */
+export function sentOptions({from = '', to = '', ...switches}: Options): Options | null {
+  if (switches.only_add || (!from && !to)) return switches;
+  return from >= '2000' && from <= to ? {...switches, from, to} : null;
+}
+
 export function isWithinLimits(files: {size: number}[]) {
   const bytes = files.reduce((sum, file) => sum + file.size, 0);
   return files.length <= uploadFilesMax && bytes <= uploadKibMax * 1024;

@@ -1,12 +1,12 @@
 // Import and export of spreadsheets: `#admin/tables?of=roster|directory`.
 
-import {useRef, useState, type DragEvent} from 'react';
+import {useEffect, useRef, useState, type DragEvent} from 'react';
 
 import {href} from '../common/address';
-import type {ImportPreview, ImportRequest} from '../common/api_types';
+import type {ImportFile, ImportPreview, ImportRequest} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import {call, Refused} from '../common/link';
-import {Button, Trouble, useAction} from '../design/controls';
+import {Button, Field, Trouble, useAction} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Panel, Tabs} from '../design/layout';
 import './import_labels';
@@ -15,9 +15,12 @@ import {
   exportsOf,
   importFile,
   isWithinLimits,
+  sentOptions,
   subjectsOf,
+  switchesOf,
   uploadFilesMax,
   uploadKibMax,
+  type Options,
   type Subject,
 } from './import_rules';
 import type {TabProps} from './parts';
@@ -54,11 +57,11 @@ async function readFiles(files: File[]) {
   }
 }
 
-type Options = Pick<ImportRequest, 'only_add' | 'discard_swaps'>;
-
 /** A preview, with the request that gave it: that request is the one that is applied. */
 interface Previewed {
   request: ImportRequest;
+  /** Of the request, as JSON. */
+  options: string;
   preview: ImportPreview;
   /** It replaces a preview that was out of date when the user applied it. */
   isRenewed: boolean;
@@ -66,44 +69,48 @@ interface Previewed {
 
 function Import({subject}: {subject: Subject}) {
   const [options, setOptions] = useState<Options>({});
-  const [shown, setShown] = useState<Previewed | null>(null);
+  const [files, setFiles] = useState<ImportFile[]>([]);
+  const [previewed, setPreviewed] = useState<Previewed | null>(null);
   const [done, setDone] = useState('');
   const [state, run] = useAction();
+  const sent = sentOptions(options);
+  const wanted = sent && JSON.stringify(sent);
+  const asked = useRef<{files: ImportFile[]; options: string} | null>(null);
+  // A preview of other files or options must not be applied.
+  const shown = previewed?.request.files === files && previewed.options === wanted ? previewed : null;
 
-  const show = async (request: ImportRequest, isRenewed = false) => {
-    setShown(null);
-    setShown({request, preview: await call<ImportPreview>('imports/preview', request), isRenewed});
+  const show = async (request: ImportRequest, of: string, isRenewed = false) => {
+    setPreviewed(null);
+    const preview = await call<ImportPreview>('imports/preview', request);
+    setPreviewed({request, options: of, preview, isRenewed});
   };
-  const choose = (files: File[]) => {
-    if (state.isBusy || files.length === 0) return;
+  useEffect(() => {
+    if (state.isBusy || files.length === 0 || !wanted) return;
+    if (asked.current?.files === files && asked.current.options === wanted) return;
+    asked.current = {files, options: wanted};
+    run(() => show({into: subject, files, ...sent}, wanted));
+  });
+  const choose = (chosen: File[]) => {
+    if (state.isBusy || chosen.length === 0) return;
     setDone('');
-    setShown(null);
-    run(async () => show({into: subject, files: await readFiles(files), ...options}));
+    setFiles([]);
+    run(async () => setFiles(await readFiles(chosen)));
   };
-  const changeOptions = (changed: Options) => {
-    setOptions(changed);
-    if (shown) run(() => show({...shown.request, ...changed}));
-  };
-  const apply = async ({request, preview}: Previewed) => {
+  const apply = async ({request, options: of, preview}: Previewed) => {
     try {
       await call('imports/apply', {...request, version: preview.version});
     } catch (error) {
       if ((error as Refused).code !== 'stale') throw error;
-      return show(request, true);
+      return show(request, of, true);
     }
-    setShown(null);
+    setFiles([]);
     setOptions({});
     setDone(tr('import_done', request.files.map((file) => file.name).join(', ')));
   };
 
   const actions = shown && (
     <>
-      <Button
-        label={tr('import_cancel')}
-        kind="quiet"
-        disabled={state.isBusy}
-        onClick={() => setShown(null)}
-      />
+      <Button label={tr('import_cancel')} kind="quiet" disabled={state.isBusy} onClick={() => setFiles([])} />
       {shown.preview.has_effect && (
         <Button
           label={tr('import_apply')}
@@ -119,14 +126,9 @@ function Import({subject}: {subject: Subject}) {
       <div className="import-panels">
         <Panel title={`${tr('import_files')} · ${tr('import_title_' + subject)}`} region="import">
           <p className="soft">{tr('import_how_' + subject)}</p>
-          <FileChoice
-            names={shown?.request.files.map((file) => file.name) ?? []}
-            isBusy={state.isBusy}
-            onChoose={choose}
-          />
-          {subject === 'roster' && (
-            <RosterOptions options={options} isBusy={state.isBusy} onChange={changeOptions} />
-          )}
+          <FileChoice names={files.map((file) => file.name)} isBusy={state.isBusy} onChoose={choose} />
+          {subject === 'roster' && !options.only_add && <Period options={options} onChange={setOptions} />}
+          <Switches subject={subject} options={options} onChange={setOptions} />
         </Panel>
         <Exports subject={subject} />
       </div>
@@ -181,21 +183,38 @@ function FileChoice({names, isBusy, onChoose}: FileChoiceProps) {
   );
 }
 
-interface RosterOptionsProps {
+interface OptionsProps {
   options: Options;
-  isBusy: boolean;
   onChange: (options: Options) => void;
 }
 
-function RosterOptions({options, isBusy, onChange}: RosterOptionsProps) {
+function Period({options, onChange}: OptionsProps) {
+  return (
+    <div className="import-options import-period">
+      {(['from', 'to'] as const).map((name) => (
+        <Field
+          key={name}
+          label={tr('import_' + name)}
+          type="date"
+          value={options[name] ?? ''}
+          onChange={(day) => onChange({...options, [name]: day})}
+        />
+      ))}
+      <span className="warn" aria-live="polite">
+        {sentOptions(options) ? '' : tr('import_period_incomplete')}
+      </span>
+    </div>
+  );
+}
+
+function Switches({subject, options, onChange}: OptionsProps & {subject: Subject}) {
   return (
     <div className="import-options">
-      {(['only_add', 'discard_swaps'] as const).map((name) => (
+      {switchesOf[subject].map((name) => (
         <label key={name}>
           <input
             type="checkbox"
             checked={options[name] ?? false}
-            disabled={isBusy}
             onChange={() => onChange({...options, [name]: !options[name]})}
           />{' '}
           {tr('import_' + name)}

@@ -24,18 +24,26 @@ std::string problem_place(const sheets::Problem& problem, Language language) {
 
 sheets::Message plan_summary(const tables::ImportPlan& plan) {
   using Action = tables::Change::Action;
-  if (!plan.problems.empty()) {
-    return tables::message("errors: {}; nothing was imported",
-                           "erreurs : {} ; rien n'a été importé",
-                           {std::to_string(plan.problems.size())});
+  if (const std::size_t errors = plan.problems.size(); errors > 0) {
+    return {tables::counted(errors, "error", "errors") + "; nothing was imported",
+            tables::counted(errors, "erreur", "erreurs") + " ; rien n'a été importé"};
   }
   const auto count = [&](Action action) {
     return std::to_string(std::ranges::count(plan.changes, action, &tables::Change::action));
   };
-  return tables::message("to add: {}, to change: {}, to remove: {}, unchanged: {}",
-                         "à ajouter : {}, à modifier : {}, à retirer : {}, sans changement : {}",
-                         {count(Action::added), count(Action::changed), count(Action::removed),
-                          std::to_string(plan.unchanged)});
+  sheets::Message summary =
+      tables::message("to add: {}, to change: {}, to remove: {}, unchanged: {}",
+                      "à ajouter : {}, à modifier : {}, à retirer : {}, sans changement : {}",
+                      {count(Action::added), count(Action::changed), count(Action::removed),
+                       std::to_string(plan.unchanged)});
+  const auto add = [&](const std::string& number, const char* english, const char* french) {
+    if (number == "0") return;
+    summary.english += english + number;
+    summary.french += french + number;
+  };
+  add(count(Action::kept), ", kept as swapped: ", ", échanges conservés : ");
+  add(std::to_string(plan.warnings.size()), "; warnings: ", " ; points à vérifier : ");
+  return summary;
 }
 
 }  // namespace

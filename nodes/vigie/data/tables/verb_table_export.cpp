@@ -2,9 +2,9 @@
 #include <nlohmann/json.hpp>
 
 #include "config/settings/directory_file.hpp"
-#include "nodes/tables/columns/name_index.hpp"
 #include "nodes/tables/columns/reader_index.hpp"
 #include "nodes/tables/export.hpp"
+#include "nodes/tables/typed_values.hpp"
 #include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
@@ -42,13 +42,12 @@ std::string export_misuse(const TableExportFlags& flags) {
   return {};
 }
 
-Result<std::optional<calendar::LocalTime>> export_day(const std::string& typed) {
+Result<std::optional<calendar::LocalTime>> export_day(const char* option,
+                                                      const std::string& typed) {
   if (typed.empty()) return std::optional<calendar::LocalTime>();
-  const tables::DateTime found = tables::date_time_in({typed}, 0);
-  if (found.fault) return bad_value(found.fault->english);
-  if (!found.day || found.time)
-    return bad_value('"' + typed + "\" is not a date such as 2027-01-04");
-  return found.day;
+  const auto day = tables::typed_day(option, typed);
+  if (!day) return day.error();
+  return std::optional(*day);
 }
 
 Result<std::string> spreadsheet_bytes(const Directory& directory, const TableExportFlags& flags) {
@@ -58,16 +57,14 @@ Result<std::string> spreadsheet_bytes(const Directory& directory, const TableExp
     if (flags.table.empty() || flags.table == tables::name_of(kind)) options.tables.push_back(kind);
   }
   if (flags.subject == tables::Subject::roster) options.tables = {TableKind::shifts};
-  const auto first_day = export_day(flags.first_day), last_day = export_day(flags.last_day);
+  const auto first_day = export_day("--from", flags.first_day),
+             last_day = export_day("--to", flags.last_day);
   if (!first_day || !last_day) return (first_day ? last_day : first_day).error();
   options.first_day = *first_day;
   options.last_day = *last_day;
-  if (!flags.centre.empty()) {
-    const tables::NameIndex centres = tables::centre_index(directory);
-    const auto& found = centres.matches(flags.centre);
-    if (found.size() != 1) return bad_value("no centre is named \"" + flags.centre + '"');
-    options.centre = {static_cast<SiteId::rep>(*found.begin())};
-  }
+  const auto centre = tables::typed_centre(directory, "--site", flags.centre);
+  if (!centre) return centre.error();
+  if (!centre->empty()) options.centre = directory.site_named(*centre)->id;
   return tables::export_tables(directory, options);
 }
 

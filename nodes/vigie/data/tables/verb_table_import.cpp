@@ -8,6 +8,7 @@
 #include "nodes/sheets/reader.hpp"
 #include "nodes/tables/cells/words.hpp"
 #include "nodes/tables/plan_json.hpp"
+#include "nodes/tables/typed_values.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/data/tables/import_target.hpp"
 #include "nodes/vigie/data/tables/plan_text.hpp"
@@ -19,11 +20,12 @@ namespace {
 struct TableImportFlags {
   tables::Subject subject = tables::Subject::directory;
   std::vector<std::string> files;
-  std::string directory_file;
+  std::string directory_file, first_day, last_day;
   Language language = Language::english;
   std::uint32_t if_version = 0;
   bool is_dry = false, is_confirmed = false;
   bool only_adds = false, discards_swaps = false, takes_console = false;
+  bool replaces_all_centres = false, allows_renames = false;
 };
 
 Result<std::vector<tables::ImportFile>> read_import_files(const std::vector<std::string>& names) {
@@ -73,6 +75,35 @@ sheets::Message applied_text(const TableImportFlags& flags, const tables::Import
                          {flags.directory_file, flags.directory_file});
 }
 
+Result<void> set_import_options(tables::ImportOptions& options, const TableImportFlags& flags) {
+  options.subject = flags.subject;
+  options.now = utc_now();
+  options.only_adds = flags.only_adds;
+  options.discards_swaps = flags.discards_swaps;
+  options.replaces_all_centres = flags.replaces_all_centres;
+  options.allows_renames = flags.allows_renames;
+  if (flags.first_day.empty() && flags.last_day.empty()) return {};
+  const auto period = tables::typed_days("--from", flags.first_day, "--to", flags.last_day);
+  if (!period) return period.error();
+  options.period = *period;
+  return {};
+}
+
+void add_roster_import_options(CLI::App& verb, TableImportFlags& flags) {
+  auto* add = verb.add_flag("--add", flags.only_adds, "only add shifts, and remove none");
+  auto* from = verb.add_option("--from", flags.first_day,
+                               "the first day whose shifts are replaced, such as 01/03/2027");
+  from->excludes(add)->needs(
+      verb.add_option("--to", flags.last_day, "the last such day")->needs(from));
+  verb.add_flag("--all-centres", flags.replaces_all_centres,
+                "also remove the period's shifts at centres that have no row in the files")
+      ->excludes(add);
+  verb.add_flag("--discard-swaps", flags.discards_swaps,
+                "let the files override the changes made by duty heads and site leads");
+  verb.add_flag("--take", flags.takes_console,
+                "as a duty head or site lead, close your open console or screen");
+}
+
 int import_tables(const Globals& globals, const TableImportFlags& flags) {
   const auto files = read_import_files(flags.files);
   if (!files) return complain(files.error());
@@ -80,10 +111,8 @@ int import_tables(const Globals& globals, const TableImportFlags& flags) {
                     ? live_target(globals, flags.subject, flags.takes_console)
                     : file_target(flags.directory_file);
   if (!target) return complain(target.error());
-  target->options.subject = flags.subject;
-  target->options.now = utc_now();
-  target->options.only_adds = flags.only_adds;
-  target->options.discards_swaps = flags.discards_swaps;
+  if (const auto set = set_import_options(target->options, flags); !set)
+    return complain(set.error());
   const tables::ImportPlan plan = tables::plan_import(target->directory, *files, target->options);
   if (!globals.json) std::cout << plan_text(plan, flags.language) << std::flush;
   const bool is_due = plan.has_effect() && !flags.is_dry;
@@ -106,8 +135,10 @@ void add_table_import(CLI::App& parent, tables::Subject subject, Globals& global
   const bool is_roster = subject == tables::Subject::roster;
   const std::string purpose =
       is_roster
-          ? "import shifts from a spreadsheet\nThe files replace the shifts of the centres "
-            "and days that they cover, except those that a duty head or site lead has changed."
+          ? "import shifts from a spreadsheet\nThe files replace their centres' shifts in a "
+            "period: "
+            "by default their days, or the whole month that they correct. They keep the shifts "
+            "that a duty head or site lead has changed."
           : "import people and hospitals from spreadsheets\nAdds and changes them by RPPS and "
             "FINESS number, and removes none.";
   CLI::App& verb = *parent.add_subcommand(
@@ -130,11 +161,10 @@ void add_table_import(CLI::App& parent, tables::Subject subject, Globals& global
                   "apply only to this version of the directory, as --dry-run --json printed it");
   add_language_option(verb, flags->language, "language of the errors and changes");
   if (is_roster) {
-    verb.add_flag("--add", flags->only_adds, "only add shifts, and remove none");
-    verb.add_flag("--discard-swaps", flags->discards_swaps,
-                  "let the files override the changes made by duty heads and site leads");
-    verb.add_flag("--take", flags->takes_console,
-                  "as a duty head or site lead, close your open console or screen");
+    add_roster_import_options(verb, *flags);
+  } else {
+    verb.add_flag("--rename", flags->allows_renames,
+                  "let a known RPPS or FINESS number get a wholly different name");
   }
   verb.callback([&globals, &code, flags] { code = import_tables(globals, *flags); });
 }

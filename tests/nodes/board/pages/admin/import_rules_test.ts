@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {actionCounts, importFile, isWithinLimits, subjectsOf, uploadKibMax} from 'pages/admin/import_rules';
+import {
+  actionCounts,
+  importFile,
+  isWithinLimits,
+  sentOptions,
+  subjectsOf,
+  uploadKibMax,
+} from 'pages/admin/import_rules';
 import {currentTab} from 'pages/admin/rules';
 
 test('a site lead lands on the import, and only an administrator imports the directory', () => {
@@ -16,6 +23,14 @@ test('a file is sent byte for byte, and the largest fits a request', () => {
   assert.ok(isWithinLimits([{size: largest.length}]));
   assert.ok(!isWithinLimits([{size: largest.length}, {size: 1}]));
   assert.ok(JSON.stringify(importFile('a.csv', largest)).length < 1020 * 1024);
+});
+
+test('a period is sent only when it is whole, and not when the import only adds', () => {
+  const march = {from: '2027-03-01', to: '2027-03-31'};
+  assert.deepEqual(sentOptions(march), march);
+  assert.deepEqual(sentOptions({from: '', to: '', rename: true}), {rename: true});
+  assert.deepEqual(sentOptions({...march, only_add: true}), {only_add: true});
+  for (const from of ['', '0002-03-01', '2027-04-01']) assert.equal(sentOptions({...march, from}), null);
 });
 
 test('the summary counts only the actions that occur', () => {
