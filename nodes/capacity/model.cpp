@@ -47,6 +47,7 @@ Model::Model(const Directory& directory, History history, LocalClock clock)
 
 void Model::add_exam(const MeasuredExam& exam) {
   ++evidence_.exams;
+  ++evidence_.exams_by_urgency[position_of(exam.urgency)];
   const Source source{exam.hospital, exam.modality, exam.urgency};
   sources_[source_list_of(clock_.hour_of_week(exam.ready_at))].push_back(source);
   sources_.back().push_back(source);

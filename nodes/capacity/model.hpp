@@ -30,6 +30,7 @@ struct Evidence {
 
   UtcTime from, until;
   std::size_t exams = 0, readings = 0;
+  std::array<std::size_t, urgency_count> exams_by_urgency{};
   bool is_complete = true;
   double turnaround_minutes = 0;  ///< the mean
   std::vector<ReadingTimes> modalities;

@@ -155,7 +155,10 @@ Result<Outlook> outlook_of(const Directory& directory, const Model& model, const
     night.day = days.first + day;
     judge_night(night, runs, static_cast<std::size_t>(day), tolerance);
     count_readers(night, model, schedule, needed);
+    if (!schedule.follows_roster()) night.verdict = Night::Verdict::no_roster;
   }
+  const auto last = last_night_of_roster(directory, model.clock());
+  if (last && *last >= days.first + days.count) outlook.roster_continues_to = last;
   outlook.staffed = mean_staffing(model.clock(), schedule);
   return outlook;
 }

@@ -11,12 +11,13 @@
 namespace vigie::capacity {
 
 struct Night {
-  enum class Verdict : std::uint8_t { sufficient, borderline, understaffed };
+  enum class Verdict : std::uint8_t { sufficient, borderline, understaffed, no_roster };
 
   std::int64_t day = 0;  ///< on whose evening it begins
   Verdict verdict = Verdict::sufficient;
   Service service;
-  Urgency worst_urgency = Urgency::p0;  ///< with the largest share of delayed exams
+  /// With the largest share of delayed exams; nothing if each has too few exams to tell.
+  std::optional<Urgency> worst_urgency;
   Range worst_delayed_percent;
   int readers_min = 0, readers_max = 0;
   double missing_reader_hours = 0;  ///< against Needed
@@ -27,6 +28,8 @@ struct Night {
 struct Outlook {
   Days days;
   bool follows_roster = false;
+  /// The roster's last night, if that is after `days`.
+  std::optional<std::int64_t> roster_continues_to;
   std::size_t runs = 0;
   Service all;
   std::array<Service, urgency_count> by_urgency;
@@ -36,7 +39,8 @@ struct Outlook {
 
 /// A night is understaffed if more than `tolerance` of one urgency's exams are delayed, beyond the
 /// simulation's own error; if most P0 and P1 exams of one hour are; or if it has no reader while
-/// exams are expected. It is borderline if the tolerance is within that error.
+/// exams are expected. It is borderline if the tolerance is within that error. Nights are
+/// not judged if none of them has a shift, since the simulated readers are then only assumed.
 /// @errors As replay().
 Result<Outlook> outlook_of(const Directory& directory, const Model& model, const Schedule& schedule,
                            const Needed& needed, double tolerance, const Effort& effort);

@@ -36,6 +36,7 @@ Json evidence_json(const Evidence& evidence) {
           {"complete", evidence.is_complete},
           {"days", evidence.days()},
           {"exams", evidence.exams},
+          {"exams_by_urgency", evidence.exams_by_urgency},
           {"readings", evidence.readings},
           {"days_wanted", is_enough ? Evidence::days_good : Evidence::days_min},
           {"readings_wanted", is_enough ? Evidence::readings_good : Evidence::readings_min},
@@ -53,7 +54,16 @@ Json service_json(const Service& service) {
           {"reachable_percent", tenths(service.reachable_percent)}};
 }
 
-Json hours_json(const Plan& plan) {
+/// Null for an urgency that the history lacks: any number of readers would seem to suffice.
+Json by_urgency_json(const Needed::Hour& hour, const Evidence& evidence) {
+  Json readers = Json::array();
+  for (std::size_t i = 0; i < hour.by_urgency.size(); ++i) {
+    readers.push_back(evidence.exams_by_urgency[i] > 0 ? Json(hour.by_urgency[i]) : Json());
+  }
+  return readers;
+}
+
+Json hours_json(const Plan& plan, const Evidence& evidence) {
   Json rows = Json::array();
   for (std::size_t i = 0; i < hours_per_week; ++i) {
     const Needed::Hour& hour = plan.needed.hours[i];
@@ -64,26 +74,26 @@ Json hours_json(const Plan& plan) {
                     {"readers", hour.readers},
                     {"low", hour.low},
                     {"high", hour.high},
-                    {"by_urgency", hour.by_urgency},
+                    {"by_urgency", by_urgency_json(hour, evidence)},
                     {"staffed", staffed ? Json(tenths(*staffed)) : Json()}});
   }
   return rows;
 }
 
 Json night_json(const Night& night) {
-  constexpr const char* verdicts[] = {"sufficient", "borderline", "understaffed"};
+  constexpr const char* verdicts[] = {"sufficient", "borderline", "understaffed", "no_roster"};
   return {{"date", iso_day(night.day)},
           {"verdict", verdicts[static_cast<std::size_t>(night.verdict)]},
           {"readers_min", night.readers_min},
           {"readers_max", night.readers_max},
           {"missing_reader_hours", tenths(night.missing_reader_hours)},
           {"shortest_hour", night.shortest_hour ? Json(*night.shortest_hour) : Json()},
-          {"worst_urgency", name_of(night.worst_urgency)},
+          {"worst_urgency", night.worst_urgency ? Json(name_of(*night.worst_urgency)) : Json()},
           {"worst_delayed_percent", range_json(night.worst_delayed_percent)},
           {"service", service_json(night.service)}};
 }
 
-Json plan_json(const Rules& rules, const Plan& plan) {
+Json plan_json(const Rules& rules, const Plan& plan, const Evidence& evidence) {
   const Outlook& outlook = plan.outlook;
   Json urgencies = Json::array(), nights = Json::array();
   for (std::size_t i = 0; i < outlook.by_urgency.size(); ++i) {
@@ -103,6 +113,8 @@ Json plan_json(const Rules& rules, const Plan& plan) {
   return {{"from", iso_day(outlook.days.first)},
           {"to", iso_day(outlook.days.first + outlook.days.count - 1)},
           {"staffing", outlook.follows_roster ? "roster" : "history"},
+          {"roster_continues_to",
+           outlook.roster_continues_to ? Json(iso_day(*outlook.roster_continues_to)) : Json()},
           {"runs", outlook.runs},
           {"exams_per_day", tenths(per_week / 7)},
           {"reader_hours_per_week", reader_hours},
@@ -112,7 +124,7 @@ Json plan_json(const Rules& rules, const Plan& plan) {
           {"service", service_json(outlook.all)},
           {"urgencies", std::move(urgencies)},
           {"nights", std::move(nights)},
-          {"hours", hours_json(plan)}};
+          {"hours", hours_json(plan, evidence)}};
 }
 
 Json outcome_json(const Forecast::Outcome& outcome) {
@@ -134,7 +146,7 @@ Json study_json(const Directory& directory, const Question& question, const Stud
                  {"join_like", scenario.join_like},
                  {"close", scenario.close}}},
                {"history", evidence_json(study.evidence)}};
-  if (study.plan) json["plan"] = plan_json(directory.rules, *study.plan);
+  if (study.plan) json["plan"] = plan_json(directory.rules, *study.plan, study.evidence);
   return json;
 }
 

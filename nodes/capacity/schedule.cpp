@@ -5,21 +5,20 @@
 
 namespace vigie::capacity {
 
+std::optional<std::int64_t> last_night_of_roster(const Directory& directory,
+                                                 const LocalClock& clock) {
+  const auto latest = std::ranges::max_element(directory.roster, {}, &Shift::until);
+  if (latest == directory.roster.end()) return std::nullopt;
+  const std::int64_t day = clock.service_day(latest->until - 1_ms);
+  return latest->until <= clock.start_of_night(day) ? day - 1 : day;
+}
+
 Days days_of_roster(const Directory& directory, const LocalClock& clock, UtcTime now,
                     std::optional<std::int64_t> first, int count_max) {
-  const std::int64_t earliest = first.value_or(clock.day(now));
-  const UtcTime evening = clock.start_of_night(earliest);
-  UtcTime begins, ends;
-  for (const Shift& shift : directory.roster) {
-    if (shift.until <= evening) continue;
-    if (!begins) begins = shift.from;
-    ends = std::max(ends, shift.until);
-  }
-  if (!begins) return {earliest, 7};
-  const std::int64_t day = first.value_or(std::max(earliest, clock.service_day(begins)));
-  std::int64_t last = clock.service_day(ends - 1_ms);
-  if (ends <= clock.start_of_night(last)) --last;
-  return {day, static_cast<int>(std::clamp<std::int64_t>(last - day + 1, 1, count_max))};
+  const std::int64_t day = first.value_or(clock.day(now));
+  const auto last = last_night_of_roster(directory, clock);
+  if (!last || *last < day) return {day, 7};
+  return {day, static_cast<int>(std::min<std::int64_t>(*last - day + 1, count_max))};
 }
 
 Schedule::Schedule(const Directory& directory, const Model& model, Days days, SiteId closed)

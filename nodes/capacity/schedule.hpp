@@ -15,7 +15,11 @@ struct Days {
   int count = 0;
 };
 
-/// From tonight, or the roster's first night, to its last night, at most `count_max`. Without
+/// The day on whose evening it begins. Nothing: the roster is empty.
+std::optional<std::int64_t> last_night_of_roster(const Directory& directory,
+                                                 const LocalClock& clock);
+
+/// From tonight, even if it has no shift, to the roster's last night, at most `count_max`. Without
 /// coming shifts, seven days.
 /// @param first Begin on this day instead.
 Days days_of_roster(const Directory& directory, const LocalClock& clock, UtcTime now,

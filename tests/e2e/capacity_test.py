@@ -53,7 +53,8 @@ class Capacity(demo.Case):
     def test_from_a_nodes_history_to_the_screens(self):
         self.nodes = self.federation("lyon")
         self.nodes.start()
-        self.assertIn("too little history", self.nodes.vigie("capacity", code=75))
+        self.assertIn("too little history", self.nodes.vigie(
+            "capacity", "--close", "Lyon", "--join-like", "Centre hospitalier de Gap", code=75))
         self.nodes.vigie("capacity", config=self.nodes.person(READER), code=77)
         today = datetime.datetime.now(zoneinfo.ZoneInfo("Europe/Paris")).date()
         give_history(self.nodes, 8, 100, 4)
@@ -76,7 +77,12 @@ class Capacity(demo.Case):
         header, *rows = sheets["hours"].values
         self.assertEqual([row[header.index("readers")] for row in rows],
                          [hour["readers"] for hour in plan["hours"]])
-        text = self.nodes.vigie("capacity", "--growth", "20", "--days", "1")
+        self.assertEqual([row[0].date().isoformat() for row in list(sheets["nights"].values)[1:]],
+                         [night["date"] for night in plan["nights"]])
+        later = (today + datetime.timedelta(days=40)).strftime("%d/%m/%Y")
+        text = self.nodes.vigie("capacity", "--growth", "20", "--days", "1", "--from", later)
+        self.assertIn("NO SHIFT IS PUBLISHED for 1 night from", text)
+        self.assertNotIn("sufficient", text)
         self.assertIn("the history is short", text)
         before, after = map(int, re.search(r"(?m)^exams a day +(\d+) +(\d+)", text).groups())
         self.assertAlmostEqual(after, 1.2 * before, delta=2)

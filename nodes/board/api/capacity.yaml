@@ -19,9 +19,13 @@ paths:
           description: The IANA time zone of days and hours. By default the first calendar's, or else Europe/Paris.
           schema: {type: string, maxLength: 64}
           example: Europe/Paris
+        - name: from
+          in: query
+          description: The first day to simulate, as 2027-01-31 or 31/01/2027, at most 300 days ahead. By default today.
+          schema: {type: string, maxLength: 40}
         - name: days
           in: query
-          description: How many days to simulate. By default those of the roster, at most 31, or 7 without a roster.
+          description: How many days to simulate. By default up to the roster's last night, at most 31, or 7 without a roster.
           schema: {type: integer, minimum: 1, maximum: 62}
           example: 7
         - name: tolerance
@@ -41,12 +45,12 @@ paths:
           example: 30
         - name: join_like
           in: query
-          description: What if a hospital with the load of this one joins; its name in the directory.
+          description: What if a hospital with the load of this one joins; its name, code or FINESS number.
           schema: {type: string, maxLength: 200}
           example: ch-gap
         - name: close
           in: query
-          description: What if this centre closes and its shifts are lost; its name in the directory.
+          description: What if this centre closes and its shifts are lost; its name or code.
           schema: {type: string, maxLength: 200}
           example: lyon
       x-reply:
@@ -84,6 +88,7 @@ components:
         complete: {type: boolean, description: "False while the node builds its search index: exams are missing."}
         days: {type: integer}
         exams: {type: integer}
+        exams_by_urgency: {type: array, minItems: 4, maxItems: 4, items: {type: integer}, description: P0 to P3.}
         readings: {type: integer, description: Signed exams whose reading time is known.}
         days_wanted: {type: integer, description: "For the next better `quality`, like `readings_wanted`."}
         readings_wanted: {type: integer}
@@ -130,6 +135,11 @@ components:
           type: string
           enum: [roster, history]
           description: "`history`: these days have no roster, so the usual number of readers works."
+        roster_continues_to:
+          type: string
+          format: date
+          nullable: true
+          description: The roster's last night, if that is after `to`.
         runs: {type: integer, description: How many times the days were simulated.}
         exams_per_day: {type: number}
         reader_hours_per_week: {type: integer, description: The sum of `readers` in `hours`.}
@@ -170,12 +180,15 @@ components:
       x-optional: []
       properties:
         date: {type: string, format: date, description: Of its evening.}
-        verdict: {type: string, enum: [sufficient, borderline, understaffed]}
+        verdict:
+          type: string
+          enum: [sufficient, borderline, understaffed, no_roster]
+          description: "`no_roster`: no simulated night has a shift, so the figures are those of the usual readers."
         readers_min: {type: integer}
         readers_max: {type: integer}
         missing_reader_hours: {type: number, description: Against the readers needed in each hour.}
         shortest_hour: {type: integer, nullable: true, description: The local hour that lacks most readers.}
-        worst_urgency: {$ref: Urgency}
+        worst_urgency: {type: string, nullable: true, description: "`p0` to `p3`; null if each has too few exams."}
         worst_delayed_percent: {$ref: CapacityRange, description: "`delayed_percent` of that urgency."}
         service: {$ref: CapacityService}
     CapacityHour:
@@ -190,10 +203,10 @@ components:
         high: {type: integer}
         by_urgency:
           type: array
-          description: Needed for the target of P0 alone, then of P1, P2 and P3.
+          description: Needed for the target of P0 alone, then of P1, P2 and P3. Null if the history has no such exam.
           minItems: 4
           maxItems: 4
-          items: {type: integer}
+          items: {type: integer, nullable: true}
         staffed: {type: number, nullable: true, description: The mean in the simulated days; null if none has this hour.}
     CapacityForecast:
       type: object

@@ -14,6 +14,7 @@
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/capacity/report.hpp"
+#include "nodes/tables/typed_values.hpp"
 
 namespace vigie::board {
 namespace {
@@ -21,11 +22,19 @@ namespace {
 /// Threads that the caller starts inherit it. A failure only leaves the priority as it was.
 void lower_thread_priority() { (void)setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), 15); }
 
-Result<capacity::Question> capacity_question(const WebRequest& request) {
+Result<capacity::Question> capacity_question(const Directory& directory,
+                                             const WebRequest& request) {
+  const auto from = tables::typed_iso_day("from", request.value("from"));
+  const auto like = tables::typed_hospital(directory, "join_like", request.value("join_like"));
+  const auto closed = tables::typed_centre(directory, "close", request.value("close"));
+  for (const auto* typed : {&from, &like, &closed}) {
+    if (!*typed) return typed->error();
+  }
   capacity::Question question;
   question.zone = request.value("zone");
-  question.scenario.join_like = request.value("join_like");
-  question.scenario.close = request.value("close");
+  question.from = *from;
+  question.scenario.join_like = *like;
+  question.scenario.close = *closed;
   for (const auto& [name, number] :
        {std::pair{"weeks", &question.weeks}, std::pair{"days", &question.days},
         std::pair{"tolerance", &question.tolerance_percent},
@@ -61,7 +70,7 @@ class CapacityStudies {
     // Also a stored study is shown only once a node has accepted the user's key for this query.
     ask_workload(
         call, capacity::present_argument(), [this](const Call& allowed, const std::string&) {
-          const auto question = capacity_question(allowed.request);
+          const auto question = capacity_question(allowed.directory(), allowed.request);
           const auto valid = question ? check_question(allowed.directory(), *question, utc_now())
                                       : question.error();
           if (!valid) return allowed.refuse(valid.error());

@@ -1,9 +1,11 @@
 // The parts of nodes/capacity, and the node's side of it (actors/core/search/workload).
 #include <cmath>
+#include <nlohmann/json.hpp>
 #include <numeric>
 
 #include "actors/core/search/workload/collector.hpp"
 #include "actors/core/search/workload/history_run.hpp"
+#include "nodes/capacity/report.hpp"
 #include "tests/sim/night_test/capacity_rig.hpp"
 
 namespace vigie::night {
@@ -147,6 +149,29 @@ TEST(Capacity, TheReadersNeededAreThoseOfTheErlangModel) {
   }
   EXPECT_NEAR(mean, 4, 0.4);
   EXPECT_FALSE(plan.outlook.follows_roster);
+  ASSERT_EQ(plan.outlook.nights.size(), 7U);
+  for (const Night& night : plan.outlook.nights)
+    EXPECT_EQ(night.verdict, Night::Verdict::no_roster);
+}
+
+TEST(Capacity, BeginsTonightEvenIfTheRosterBeginsLater) {
+  const capacity::History history = rig::markov_history(1.5, 5, 7);
+  Directory directory = rig::federation();
+  rig::add_shifts(directory, 2, site_of(0), history.now + 42_h, history.now + 80_h);
+  capacity::Question question;
+  const auto study = run_study(directory, history, question, least_effort);
+  const std::vector<Night>& nights = study->plan.value().outlook.nights;
+  ASSERT_EQ(nights.size(), 3U);
+  EXPECT_EQ(nights[0].verdict, Night::Verdict::understaffed);
+  EXPECT_EQ(nights[0].readers_max, 0);
+  question.days = 1;
+  const auto json =
+      study_json(directory, question, *run_study(directory, history, question, least_effort));
+  EXPECT_EQ(json["plan"]["nights"][0]["verdict"], "no_roster");
+  EXPECT_EQ(json["plan"]["roster_continues_to"], "2027-01-13");
+  const auto& by_urgency = json["plan"]["hours"][20]["by_urgency"];
+  EXPECT_TRUE(by_urgency[0].is_null()) << "the history has only P2";
+  EXPECT_TRUE(by_urgency[2].is_number());
 }
 
 TEST(Capacity, FindsTheNightsThatLackReadersOrPrivileges) {

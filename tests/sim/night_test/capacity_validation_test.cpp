@@ -45,10 +45,16 @@ double mean_turnaround(const Service& service, UtcTime from, UtcTime until) {
   return minutes / count;
 }
 
+struct FiveWeeks {
+  double predicted = 0, fifth = 0;  ///< mean turnarounds
+  double first_four = 0;
+
+  double error() const { return predicted / fifth - 1; }
+};
+
 /// The study is made before the fifth week happens. It gets the history and the directory only.
-/// @return The absolute error of the mean turnaround, relative to the true one.
-double fifth_week_error(double exams_per_day, double utilisation, std::uint64_t seed,
-                        const capacity::Effort& effort) {
+FiveWeeks five_weeks(double exams_per_day, double utilisation, std::uint64_t seed,
+                     const capacity::Effort& effort) {
   room::Room room = founded_room();
   Service service(room, {seed, exams_per_day, utilisation, rig::monday, 36, 36});
   const UtcTime now = rig::monday + 24_h * 28, from = now + 8_h, until = from + 24_h * 7;
@@ -63,29 +69,36 @@ double fifth_week_error(double exams_per_day, double utilisation, std::uint64_t 
             << ": predicted " << predicted.mean << " (" << predicted.low << " to " << predicted.high
             << "), of which waiting " << study->plan->outlook.all.wait_minutes.mean << "; actual "
             << actual << "; error " << 100 * (predicted.mean / actual - 1) << " %\n";
-  return std::abs(predicted.mean / actual - 1);
+  return {predicted.mean, actual, mean_turnaround(service, rig::monday, now)};
 }
 
 TEST(CapacityValidation, FourWeeksPredictTheFifth) {
-  EXPECT_LT(fifth_week_error(300, 0.7, 1, {.exams = 0}), 0.1);
+  EXPECT_LT(std::abs(five_weeks(300, 0.7, 1, {.exams = 0}).error()), 0.1);
 }
 
 TEST(CapacityValidation, DISABLED_FourWeeksPredictTheFifthAtAThousandExamsADay) {
   for (const double utilisation : {0.7, 0.88}) {
     for (std::uint64_t seed = 2; seed <= 5; ++seed) {
-      EXPECT_LT(fifth_week_error(1000, utilisation, seed, {.threads = 2}), 0.1);
+      EXPECT_LT(std::abs(five_weeks(1000, utilisation, seed, {.threads = 2}).error()), 0.1);
     }
   }
 }
 
-// With two readers at night, the true mean itself varies by about 7 % between such weeks, so a
-// single one can be more than 10 % from any prediction.
-TEST(CapacityValidation, DISABLED_FourWeeksPredictASmallServiceOnAverage) {
-  double sum = 0;
-  for (std::uint64_t seed = 2; seed <= 5; ++seed) {
-    sum += fifth_week_error(300, 0.7, seed, {.threads = 2});
+// With two readers at night, the true mean varies so much from week to week that a single week can
+// be more than 10 % from any prediction. Many weeks together show whether the estimate is biased.
+TEST(CapacityValidation, DISABLED_TheEstimateForASmallServiceIsUnbiased) {
+  constexpr int seeds = 20;
+  double predicted = 0, actual = 0, squares = 0;
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    const FiveWeeks weeks = five_weeks(300, 0.7, seed, {.exams = 0, .threads = 2});
+    predicted += weeks.predicted;
+    actual += (4 * weeks.first_four + weeks.fifth) / 5;
+    squares += std::pow(weeks.fifth / weeks.first_four - 1, 2);
   }
-  EXPECT_LT(sum / 4, 0.1);
+  std::cout << "bias over " << 5 * seeds << " weeks: " << 100 * (predicted / actual - 1)
+            << " %; the fifth week differs from the true mean of the first four by "
+            << 100 * std::sqrt(squares / seeds) << " % (root mean square)\n";
+  EXPECT_NEAR(predicted / actual, 1, 0.03);
 }
 
 /// Estimation and replay together. The tolerance covers the sampling error of the history.

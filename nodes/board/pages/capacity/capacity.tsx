@@ -1,10 +1,10 @@
 // The staffing page: the readers needed, the understaffed nights, and what a change would do to them.
 
-import {useEffect} from 'react';
+import {useEffect, useState} from 'react';
 
 import {href, type Query} from '../common/address';
 import type {CapacityPlan, CapacityStudy} from '../common/api_types';
-import {placeName, tr} from '../common/labels';
+import {placeName, tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
 import {navigate} from '../common/router';
@@ -21,6 +21,17 @@ function useStudy(link: Link, path: string) {
     if (reply?.state === 'computing') again();
   }, [reply, again]);
   return {study: refusal ? undefined : reply?.study, refusal};
+}
+
+/** Only a whole date starts a study: a year is typed digit by digit. */
+function FirstDay({query}: {query: Query}) {
+  const [typed, setTyped] = useState(query.from ?? '');
+  useEffect(() => setTyped(query.from ?? ''), [query.from]);
+  const change = (from: string) => {
+    setTyped(from);
+    if (!from || from >= '2000') navigate(href('capacity', '', {...query, from}));
+  };
+  return <Field label={tr('capacity_from')} type="date" value={typed} onChange={change} />;
 }
 
 function ScenarioForm({query}: {query: Query}) {
@@ -44,6 +55,7 @@ function ScenarioForm({query}: {query: Query}) {
   const hospitals = places(directory?.establishments, (name) => tr('capacity_join_like', name));
   return (
     <div className="capacity-scenario">
+      <FirstDay query={query} />
       {choice('growth', tr('capacity_growth'), tr('capacity_unchanged'), growths)}
       {choice('join_like', tr('capacity_join'), tr('capacity_none'), hospitals)}
       {choice('close', tr('capacity_close'), tr('capacity_none'), places(directory?.sites))}
@@ -59,6 +71,7 @@ function Warnings({study, plan}: {study: CapacityStudy; plan: CapacityPlan}) {
   const unread = plan.service.unread.mean;
   const warnings = [
     study.history.complete && study.history.quality === 'limited' && historyText('capacity_limited', study),
+    plan.staffing === 'history' && tr('capacity_no_roster'),
     !plan.targets_met && tr('capacity_not_met'),
     plan.readers_peak > plan.posts && tr('capacity_posts', plan.readers_peak, plan.posts),
     unread >= 1 && tr('capacity_unread', numberText(unread)),
@@ -70,7 +83,9 @@ function Warnings({study, plan}: {study: CapacityStudy; plan: CapacityPlan}) {
           {text}
         </p>
       ))}
-      {plan.staffing === 'history' && <p className="callout calm">{tr('capacity_no_roster')}</p>}
+      {plan.roster_continues_to && (
+        <p className="callout calm">{tr('capacity_roster_continues', nightText(plan.roster_continues_to))}</p>
+      )}
     </>
   );
 }
@@ -84,7 +99,9 @@ function Totals({plan, baseline, exams}: {plan: CapacityPlan; baseline?: Capacit
       detail={
         <>
           {detail}
-          {baseline && <span className="capacity-baseline">{tr('capacity_without_change', value(baseline))}</span>}
+          {baseline && (
+            <span className="capacity-baseline">{tr('capacity_without_change', value(baseline))}</span>
+          )}
         </>
       }
     />
@@ -94,8 +111,10 @@ function Totals({plan, baseline, exams}: {plan: CapacityPlan; baseline?: Capacit
     <div className="stats" data-region="capacity-totals">
       {stat(
         tr('capacity_short_nights'),
-        (of) => String(countNights(of, 'understaffed')),
-        tr('capacity_of_nights', plan.nights.length, countNights(plan, 'borderline')),
+        (of) => (of.staffing === 'roster' ? String(countNights(of, 'understaffed')) : '–'),
+        plan.staffing === 'roster'
+          ? tr('capacity_of_nights', plan.nights.length, countNights(plan, 'borderline'))
+          : tr('capacity_verdict_no_roster'),
         countNights(plan, 'understaffed') > 0,
       )}
       {stat(
@@ -106,7 +125,7 @@ function Totals({plan, baseline, exams}: {plan: CapacityPlan; baseline?: Capacit
       {stat(
         tr('capacity_reader_hours'),
         (of) => numberText(of.reader_hours_per_week),
-        tr('capacity_peak', plan.readers_peak),
+        trCount('capacity_peak', plan.readers_peak),
       )}
       {stat(
         tr('capacity_per_day'),
@@ -144,9 +163,11 @@ function Results({study, baseline}: {study: CapacityStudy; baseline?: CapacityPl
 
 export function Capacity({link, address: {query}}: SectionProps) {
   const scenario = scenarioOf(query);
-  const today = useStudy(link, 'capacity');
-  const changed = useStudy(link, scenario && 'capacity?' + scenario);
-  const {study, refusal} = scenario ? changed : today;
+  const days = scenarioOf({from: query.from});
+  const isChanged = scenario !== days;
+  const today = useStudy(link, days ? 'capacity?' + days : 'capacity');
+  const changed = useStudy(link, isChanged ? 'capacity?' + scenario : '');
+  const {study, refusal} = isChanged ? changed : today;
   const plan = study?.plan;
   return (
     <div className="capacity" data-region="capacity">
@@ -165,7 +186,7 @@ export function Capacity({link, address: {query}}: SectionProps) {
         </p>
       )}
       {study && !study.history.complete && <p className="callout">{tr('capacity_incomplete')}</p>}
-      {study && <Results study={study} baseline={scenario ? today.study?.plan : undefined} />}
+      {study && <Results study={study} baseline={isChanged ? today.study?.plan : undefined} />}
       {!study && !refusal && (
         <div className="panel" role="status">
           <Empty icon="clock" title={tr('capacity_computing')}>

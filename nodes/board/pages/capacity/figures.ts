@@ -15,7 +15,12 @@ export interface ChartColumn extends CapacityRange {
   mark: number | null;
 }
 
-export const VERDICT_TONES = {sufficient: 'info', borderline: 'warn', understaffed: 'bad'} as const;
+export const VERDICT_TONES = {
+  sufficient: 'info',
+  borderline: 'warn',
+  understaffed: 'bad',
+  no_roster: 'warn',
+} as const;
 
 export function numberText(value: number, decimals = 0) {
   return value.toLocaleString(language(), {minimumFractionDigits: decimals, maximumFractionDigits: decimals});
@@ -88,8 +93,8 @@ export function ticksTo(greatest: number) {
   return Array.from({length: Math.max(1, Math.ceil(greatest / step)) + 1}, (_, i) => i * step);
 }
 
-/** The query of the scenario in the address; empty if it has none. */
+/** The query of the first day and the scenario in the address; empty if it has none. */
 export function scenarioOf(query: Query) {
-  const names = ['growth', 'join_like', 'close'].filter((name) => query[name]);
+  const names = ['from', 'growth', 'join_like', 'close'].filter((name) => query[name]);
   return String(new URLSearchParams(names.map((name) => [name, query[name]])));
 }

@@ -16,7 +16,7 @@ addTexts({
   ],
   capacity_insufficient: ['Historique insuffisant', 'Too little history'],
   capacity_insufficient_hint: [
-    'Il faut au moins {2} jours et {3} examens lus. Historique actuel : {0} j, {1} lus.',
+    'Il faut au moins {2} jours et {3} examens lus. Historique actuel : {0} j ; examens lus : {1}.',
     'An estimate needs {2} days and {3} readings. The history has {0} and {1}.',
   ],
   capacity_limited: [
@@ -28,20 +28,26 @@ addTexts({
     'The history is being indexed, so the load is underestimated. Try again later.',
   ],
   capacity_no_roster: [
-    'Aucun tableau de garde n’est publié pour ces jours : la simulation reprend l’effectif habituel.',
-    'No roster is published for these days, so the usual number of readers is simulated.',
+    'Aucune garde n’est publiée pour ces nuits : elles ne sont pas évaluées. La simulation suppose l’effectif habituel.',
+    'No shift is published for these nights, so they are not judged. The simulation assumes the usual readers.',
   ],
+  capacity_roster_continues: [
+    'Le tableau de garde continue jusqu’au {0} : choisissez un autre premier jour pour voir la suite.',
+    'The roster continues to {0}: choose another first day to see the rest.',
+  ],
+  capacity_from: ['À partir du', 'From'],
+  capacity_verdict_no_roster: ['Aucune garde publiée', 'No shift is published'],
   capacity_not_met: [
     'Même avec ces effectifs, la simulation dépasse la tolérance.',
     'Even these numbers missed the tolerance in the simulation.',
   ],
   capacity_posts: [
-    'La pointe demande {0} radiologues, mais les centres n’ont que {1} postes.',
-    'The peak needs {0} readers, but the centres have only {1} posts.',
+    'La pointe demande plus de radiologues ({0}) que les centres n’ont de postes ({1}).',
+    'The peak needs more readers ({0}) than the centres have posts ({1}).',
   ],
   capacity_unread: [
-    'Environ {0} examens ne seraient jamais lus, faute de radiologue disponible ou habilité.',
-    'About {0} exams would never be read: too few readers, or none who may read them.',
+    'Examens qui ne seraient jamais lus, faute de radiologue disponible ou habilité : environ {0}.',
+    'Exams that would never be read, for lack of readers who may read them: about {0}.',
   ],
   capacity_growth: ['Volume', 'Volume'],
   capacity_unchanged: ['Inchangé', 'Unchanged'],
@@ -56,6 +62,7 @@ addTexts({
   capacity_turnaround: ['Délai moyen prévu', 'Expected mean turnaround'],
   capacity_reader_hours: ['Heures de radiologue par semaine', 'Reader-hours needed a week'],
   capacity_peak: ['{0} radiologues en pointe', '{0} readers at the peak'],
+  capacity_peak_one: ['{0} radiologue en pointe', '{0} reader at the peak'],
   capacity_per_day: ['Examens par jour', 'Exams a day'],
   capacity_measured: ['{0} examens mesurés', '{0} exams measured'],
   capacity_hours: ['Radiologues nécessaires par heure', 'Readers needed in each hour'],

@@ -34,7 +34,7 @@ function hourTableColumns(): Column<CapacityHour>[] {
     numeric(tr('capacity_needed'), (row) => <Estimate range={neededRange(row)} />),
     numeric(tr('capacity_staffed'), (row) => (row.staffed === null ? '–' : numberText(row.staffed, 1))),
     ...[0, 1, 2, 3].map((i) =>
-      numeric<CapacityHour>(tr('capacity_only', 'P' + i), (row) => row.by_urgency[i], 'tablet'),
+      numeric<CapacityHour>(tr('capacity_only', 'P' + i), (row) => row.by_urgency[i] ?? '–', 'tablet'),
     ),
   ];
 }
@@ -77,7 +77,11 @@ function nightTableColumns(): Column<CapacityNight>[] {
       title: tr('capacity_verdict'),
       cell: (row) => <Badge tone={VERDICT_TONES[row.verdict]}>{tr('capacity_verdict_' + row.verdict)}</Badge>,
     },
-    numeric(tr('capacity_readers'), (row) => `${row.readers_min}–${row.readers_max}`, 'tablet'),
+    numeric(
+      tr('capacity_readers'),
+      (row) => [...new Set([row.readers_min, row.readers_max])].join('–'),
+      'tablet',
+    ),
     numeric(tr('capacity_missing'), (row) => numberText(row.missing_reader_hours)),
     numeric(
       tr('capacity_most_at'),
@@ -86,11 +90,14 @@ function nightTableColumns(): Column<CapacityNight>[] {
     ),
     numeric(
       tr('capacity_delayed') + ', %',
-      (row) => (
-        <>
-          {row.worst_urgency.toUpperCase()} · <Estimate range={row.worst_delayed_percent} />
-        </>
-      ),
+      (row) =>
+        !row.worst_urgency ? (
+          '–'
+        ) : (
+          <>
+            {row.worst_urgency.toUpperCase()} · <Estimate range={row.worst_delayed_percent} />
+          </>
+        ),
       'tablet',
     ),
   ];
@@ -98,13 +105,15 @@ function nightTableColumns(): Column<CapacityNight>[] {
 
 export function NightsPanel({plan, tolerance}: PlanProps) {
   const title = tr('capacity_nights');
-  const doubtful = plan.nights.filter((night) => night.verdict !== 'sufficient');
+  const doubtful = plan.nights.filter(({verdict}) => verdict === 'borderline' || verdict === 'understaffed');
+  const verdicts: CapacityNight['verdict'][] =
+    plan.staffing === 'roster' ? ['sufficient', 'borderline', 'understaffed'] : ['no_roster'];
   return (
     <Panel title={title} region="capacity-nights">
       <RangeChart
         label={title}
         columns={plan.nights.map((night) => nightColumn(night, tolerance))}
-        tones={Object.entries(VERDICT_TONES).map(([name, tone]) => [tone, tr('capacity_verdict_' + name)])}
+        tones={verdicts.map((name) => [VERDICT_TONES[name], tr('capacity_verdict_' + name)])}
         markLabel={tr('capacity_tolerance')}
       />
       <p className="capacity-note">{tr('capacity_nights_note')}</p>
@@ -126,7 +135,9 @@ export function ServicePanel({plan}: {plan: CapacityPlan}) {
         columns={[
           {title: tr('capacity_urgency'), cell: (row) => row.urgency.toUpperCase()},
           numeric(tr('capacity_target'), (row) => `${numberText(row.target_minutes)} min`, 'tablet'),
-          numeric(tr('capacity_mean_turnaround'), (row) => <Estimate range={row.service.turnaround_minutes} />),
+          numeric(tr('capacity_mean_turnaround'), (row) => (
+            <Estimate range={row.service.turnaround_minutes} />
+          )),
           numeric(tr('capacity_on_time'), (row) => <Estimate range={row.service.on_time_percent} />),
           numeric(tr('capacity_reachable'), (row) => numberText(row.service.reachable_percent), 'tablet'),
         ]}

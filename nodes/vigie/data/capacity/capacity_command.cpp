@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "nodes/capacity/report.hpp"
+#include "nodes/tables/typed_values.hpp"
 #include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/capacity/capacity_tables.hpp"
@@ -86,13 +87,30 @@ Result<void> write_capacity_tables(AtomicFile& file, const CapacityFlags& flags,
   return file.keep();
 }
 
+/// With the directory's own names, and the day as 2027-01-04.
+Result<capacity::Question> typed_question(const Directory& directory, capacity::Question question) {
+  capacity::Scenario& scenario = question.scenario;
+  const auto from = tables::typed_iso_day("--from", question.from);
+  const auto like = tables::typed_hospital(directory, "--join-like", scenario.join_like);
+  const auto closed = tables::typed_centre(directory, "--close", scenario.close);
+  for (const auto* typed : {&from, &like, &closed}) {
+    if (!*typed) return typed->error();
+  }
+  question.from = *from;
+  scenario.join_like = *like;
+  scenario.close = *closed;
+  return question;
+}
+
 Result<Json> capacity_reply(const Globals& globals, const CapacityFlags& flags) {
   const auto live = ask_for_directory(globals, false);
   if (!live) return live.error();
+  const auto question = typed_question(live->directory, flags.question);
+  if (!question) return question.error();
   auto history = fetch_history(globals, *live, flags.question.weeks);
   if (!history) return history.error();
-  if (flags.next_hour) return forecast_reply(globals, *live, flags.question, std::move(*history));
-  return study_reply(live->directory, *history, flags.question);
+  if (flags.next_hour) return forecast_reply(globals, *live, *question, std::move(*history));
+  return study_reply(live->directory, *history, *question);
 }
 
 int run_capacity(const Globals& globals, const CapacityFlags& flags) {
@@ -113,9 +131,10 @@ int run_capacity(const Globals& globals, const CapacityFlags& flags) {
     write_study(std::cout, *reply, flags.urgency);
   }
   if (!reply->contains(flags.next_hour ? "next_hour" : "plan")) return Exit::try_again;
-  if (flags.out.empty()) return Exit::ok;
+  const int code = lacks_urgency(*reply, flags.urgency) ? Exit::try_again : Exit::ok;
+  if (flags.out.empty()) return code;
   const auto written = write_capacity_tables(file, flags, reply->at("plan"));
-  return written ? Exit::ok : complain(written.error());
+  return written ? code : complain(written.error());
 }
 
 /// The options that --next-hour excludes.
@@ -129,12 +148,11 @@ std::vector<CLI::Option*> add_study_options(CLI::App& command, CapacityFlags& fl
       command.add_option("--table", flags.table, "the table of a .csv file (default: hours)")
           ->check(CLI::IsMember({"hours", "nights", "urgencies"}))
           ->needs(out),
-      command.add_option(
-          "--from", question.from,
-          "the first day to simulate, as 2027-01-04 (default: the roster's next night)"),
+      command.add_option("--from", question.from,
+                         "the first day to simulate, as 2027-01-31 or 31/01/2027 (default: today)"),
       command
           .add_option("--days", question.days,
-                      "how many days to simulate (default: the roster's, at most 31)")
+                      "how many days to simulate (default: to the roster's last night, at most 31)")
           ->check(CLI::Range(1, capacity::Question::days_max)),
       command.add_option("--tolerance", question.tolerance_percent,
                          "the percentage of each urgency's exams that may be late for lack of a "

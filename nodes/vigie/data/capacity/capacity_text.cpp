@@ -1,13 +1,16 @@
 #include "nodes/vigie/data/capacity/capacity_text.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <iomanip>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <ostream>
 #include <sstream>
 
 #include "messages/calendar/civil.hpp"
 #include "nodes/capacity/forecast.hpp"
+#include "nodes/tables/cells/words.hpp"
 #include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {
@@ -29,14 +32,29 @@ std::string range(const Json& values, int decimals = 0) {
 
 std::string hour_text(const Json& hour) { return calendar::digits(hour.get<int>(), 2) + ":00"; }
 
+std::string counted(const Json& count, const std::string& noun) {
+  return tables::counted(static_cast<std::size_t>(std::llround(count.get<double>())), noun,
+                         noun + 's');
+}
+
+bool has_roster(const Json& plan) { return plan["staffing"] == "roster"; }
+
+/// Nothing: `urgency` is empty.
+std::optional<std::size_t> exams_of(const Json& study, const std::string& urgency) {
+  Urgency one{};
+  if (!urgency_of(urgency, one)) return std::nullopt;
+  return study["history"]["exams_by_urgency"][static_cast<std::size_t>(one)].get<std::size_t>();
+}
+
 std::string count_nights(const Json& plan, const char* verdict) {
+  if (!has_roster(plan)) return "no roster";
   return std::to_string(std::ranges::count_if(
       plan["nights"], [&](const Json& night) { return night["verdict"] == verdict; }));
 }
 
 void write_history(std::ostream& out, const Json& history) {
-  out << "History: " << history["days"] << " days, " << history["exams"] << " exams, "
-      << history["readings"] << " readings";
+  out << "History: " << counted(history["days"], "day") << ", " << counted(history["exams"], "exam")
+      << ", " << counted(history["readings"], "reading");
   if (history["readings"] > 0) {
     out << "; mean turnaround " << number(history["turnaround_minutes"], 1) << " min";
   }
@@ -70,14 +88,24 @@ void write_reading_times(std::ostream& out, const Json& history) {
   write_table(out, rows);
 }
 
+int readers_of(const Json& hour, const std::string& urgency) {
+  Urgency one{};
+  return (urgency_of(urgency, one) ? hour["by_urgency"][static_cast<std::size_t>(one)]
+                                   : hour["readers"])
+      .get<int>();
+}
+
 std::string readers_cell(const Json& hour, const std::string& urgency) {
-  if (Urgency one{}; urgency_of(urgency, one)) {
-    return number(hour["by_urgency"][static_cast<std::size_t>(one)]);
-  }
+  if (!urgency.empty()) return std::to_string(readers_of(hour, urgency));
   return range({{"low", hour["low"]}, {"mean", hour["readers"]}, {"high", hour["high"]}});
 }
 
 void write_needed(std::ostream& out, const Json& study, const std::string& urgency) {
+  constexpr std::size_t urgency_exams_good = 30;
+  if (const auto exams = exams_of(study, urgency); exams && *exams < urgency_exams_good) {
+    out << "\nwarning: the history has only " << counted(*exams, urgency + " exam")
+        << ", so the next table is rough.\n";
+  }
   const Json& plan = study["plan"];
   Rows rows = {{"HOUR", "MON", "TUE", "WED", "THU", "FRI", "SAT", "SUN"}};
   for (std::size_t hour = 0; hour < 24; ++hour) {
@@ -86,18 +114,25 @@ void write_needed(std::ostream& out, const Json& study, const std::string& urgen
       rows.back().push_back(readers_cell(plan["hours"][24 * day + hour], urgency));
     }
   }
+  rows.push_back({"total"});
+  for (std::size_t day = 0; day < 7; ++day) {
+    int reader_hours = 0;
+    for (std::size_t hour = 0; hour < 24; ++hour)
+      reader_hours += readers_of(plan["hours"][24 * day + hour], urgency);
+    rows.back().push_back(std::to_string(reader_hours));
+  }
   out << "\nReaders needed (" << field(study, "zone") << "), so that at most "
       << study["tolerance_percent"] << " % of " << (urgency.empty() ? "each urgency's" : urgency)
       << " exams are late for lack of a reader\n";
   write_table(out, rows);
-  out << "For all urgencies: " << plan["reader_hours_per_week"] << " reader-hours a week, for "
-      << number(plan["exams_per_day"]) << " exams a day.\n";
+  out << "For all urgencies: " << counted(plan["reader_hours_per_week"], "reader-hour")
+      << " a week, for " << counted(plan["exams_per_day"], "exam") << " a day.\n";
   if (plan["targets_met"] == false) {
     out << "warning: even these numbers missed the tolerance in the simulation.\n";
   }
   if (plan["readers_peak"] > plan["posts"]) {
-    out << "warning: the peak needs " << plan["readers_peak"] << " readers; the centres have "
-        << plan["posts"] << " posts.\n";
+    out << "warning: the peak needs " << counted(plan["readers_peak"], "reader")
+        << "; the centres have " << counted(plan["posts"], "post") << ".\n";
   }
 }
 
@@ -123,29 +158,40 @@ void write_service(std::ostream& out, const Json& plan) {
   }
   rows.push_back(service_row("all", "", plan["service"]));
   out << "\nExpected from " << field(plan, "from") << " to " << field(plan, "to") << ", "
-      << (plan["staffing"] == "roster" ? "with the published roster"
-                                       : "with the usual readers (no roster is published)")
+      << (has_roster(plan) ? "with the published roster"
+                           : "with the usual readers (no roster is published)")
       << "; mean times in minutes\n";
   write_table(out, rows);
   if (plan["service"]["unread"]["mean"] >= 1) {
-    out << "warning: " << range(plan["service"]["unread"])
-        << " exams are never read: too few readers, or none who may read them.\n";
+    out << "warning: exams that are never read, for lack of readers who may read them: "
+        << range(plan["service"]["unread"]) << ".\n";
   }
 }
 
 void write_nights(std::ostream& out, const Json& plan) {
+  const std::string nights = counted(plan["nights"].size(), "night");
+  if (!has_roster(plan)) {
+    out << "\nwarning: NO SHIFT IS PUBLISHED for " << nights << " from " << field(plan, "from")
+        << ", so no night is judged. The figures above assume the usual readers.\n";
+    return;
+  }
   Rows rows = {{"NIGHT", "VERDICT", "READERS", "READER-HOURS SHORT", "MOST AT", "TURNAROUND",
                 "LATE, NO READER %"}};
   for (const Json& night : plan["nights"]) {
     if (night["verdict"] == "sufficient") continue;
     rows.push_back({field(night, "date"), field(night, "verdict"),
-                    number(night["readers_min"]) + '-' + number(night["readers_max"]),
+                    number(night["readers_min"]) + (night["readers_min"] == night["readers_max"]
+                                                        ? ""
+                                                        : '-' + number(night["readers_max"])),
                     number(night["missing_reader_hours"]),
                     night["shortest_hour"].is_null() ? "" : hour_text(night["shortest_hour"]),
                     range(night["service"]["turnaround_minutes"]),
-                    field(night, "worst_urgency") + ": " + range(night["worst_delayed_percent"])});
+                    night["worst_urgency"].is_null() ? ""
+                                                     : field(night, "worst_urgency") + ": " +
+                                                           range(night["worst_delayed_percent"])});
   }
-  out << "\nNights: " << count_nights(plan, "understaffed") << " understaffed, "
+  out << '\n'
+      << nights << ": " << count_nights(plan, "understaffed") << " understaffed, "
       << count_nights(plan, "borderline") << " borderline, " << count_nights(plan, "sufficient")
       << " sufficient\n";
   if (rows.size() > 1) write_table(out, rows);
@@ -158,7 +204,7 @@ std::string scenario_text(const Json& scenario) {
     add("a hospital like " + like + " joins");
   }
   if (scenario["join"] != 0) {
-    add("a hospital with " + number(scenario["join"]) + " exams a day joins");
+    add("a hospital with " + counted(scenario["join"], "exam") + " a day joins");
   }
   if (const std::string centre = field(scenario, "close"); !centre.empty()) add(centre + " closes");
   if (scenario["growth"] != 0) add("the volume changes by " + number(scenario["growth"]) + " %");
@@ -192,17 +238,30 @@ void write_comparison(std::ostream& out, const Json& study) {
 }  // namespace
 }  // namespace capacity_text
 
+bool lacks_urgency(const Json& study, const std::string& urgency) {
+  return capacity_text::exams_of(study, urgency) == std::size_t{0};
+}
+
 void write_study(std::ostream& out, const Json& study, const std::string& urgency) {
   using namespace capacity_text;
   write_history(out, study["history"]);
   write_shortage(out, study["history"]);
   if (!study.contains("plan")) return;
+  if (lacks_urgency(study, urgency)) {
+    out << "The history has no " << urgency
+        << " exam, so the readers needed for that urgency cannot be "
+           "estimated. Try more --weeks, or leave out --urgency.\n";
+    return;
+  }
   out << "A range in brackets holds 8 outcomes in 10.\n";
   write_reading_times(out, study["history"]);
   if (study.contains("baseline")) write_comparison(out, study);
   write_needed(out, study, urgency);
   write_service(out, study["plan"]);
   write_nights(out, study["plan"]);
+  if (const std::string last = field(study["plan"], "roster_continues_to"); !last.empty()) {
+    out << "The roster continues to " << last << ": use --from or --days for its later nights.\n";
+  }
 }
 
 void write_forecast(std::ostream& out, const Json& forecast) {
@@ -218,7 +277,7 @@ void write_forecast(std::ostream& out, const Json& forecast) {
   }
   const Json& hour = forecast["next_hour"];
   out << "Now: " << forecast["waiting"] << " waiting, " << forecast["readers"]
-      << " reading or free. Expected within the hour: " << range(hour["arrivals"]) << " exams.\n\n";
+      << " reading or free. Exams expected within the hour: " << range(hour["arrivals"]) << ".\n\n";
   Rows rows = {{"IN ONE HOUR", "AS STAFFED",
                 "ONE MORE READER IN " + number(forecast["call_in_minutes"]) + " MIN"}};
   for (const auto& [name, key] :
@@ -228,8 +287,8 @@ void write_forecast(std::ostream& out, const Json& forecast) {
   }
   write_table(out, rows);
   if (forecast["omitted"] > 0) {
-    out << "warning: the last " << forecast["omitted"]
-        << " exams of the queue count only as waiting.\n";
+    out << "warning: exams at the end of the queue that count only as waiting: "
+        << forecast["omitted"] << ".\n";
   }
 }
 

@@ -14,4 +14,7 @@ void write_study(std::ostream& out, const Json& study, const std::string& urgenc
 /// @param forecast From capacity::forecast_json().
 void write_forecast(std::ostream& out, const Json& forecast);
 
+/// Whether `urgency` is given, and the history of the study has no such exam.
+bool lacks_urgency(const Json& study, const std::string& urgency);
+
 }  // namespace vigie::cli
