@@ -55,8 +55,8 @@ class Export(guard.Guard):
         self.vigie("export", "--new-key", path, "--study", study)
         return path
 
-    def export(self, key, *words, **more):
-        return self.vigie("export", "--pseudonymise", key, *words, **more)
+    def export(self, key, *words, reason=REASON, **more):
+        return self.vigie("export", "--pseudonymise", key, *words, *reason, **more)
 
     def cancelled(self, places=()):
         patient, shapes = next(self.patients), itertools.cycle(SHAPES)
@@ -93,7 +93,7 @@ class Export(guard.Guard):
 
     def check_files(self, key, exams):
         for name in ("rows.csv", "rows.xlsx"):
-            self.export(key, "--to", self.nodes.path(name), *REASON)
+            self.export(key, "--to", self.nodes.path(name))
         text, dictionary = (Path(self.nodes.path(name)).read_text("utf-8")
                             for name in ("rows.csv", "rows.dictionary.csv"))
         with zipfile.ZipFile(self.nodes.path("rows.xlsx")) as workbook:
@@ -145,8 +145,13 @@ class Export(guard.Guard):
 
     def check_refusals(self, key):
         for person in (ADMINISTRATOR, DUTY_HEAD):
-            self.export(key, person=person, code=77)
-        self.assertIn("no hospital named nowhere", self.export(key, "--hospital", "nowhere", code=65))
+            self.assertIn("the role `auditor`", self.export(key, person=person, code=77))
+        self.assertRegex(self.vigie("service-report", HOSPITAL, code=77), "roles for it are: .*duty_head")
+        for reason in ((), ("--reason", "stroke study"), ("--reason", "2027-003")):
+            self.assertIn("such as DPO-2027-003", self.export(key, reason=reason, code=64))
+        self.assertIn('"nowhere" is not the name', self.export(key, "--hospital", "nowhere", code=65))
+        self.assertEqual(self.export(key, "--hospital", "Centre hospitalier de Gap", "--from", "31/01/2020"),
+                         self.export(key))
         self.export(key, "--to", self.nodes.path("rows.csv"), code=73)
         self.vigie("export", "--new-key", key, "--study", "first", code=73)
         self.assertNotIn("hunter2", self.export("hunter2", code=66))

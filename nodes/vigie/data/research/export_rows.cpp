@@ -8,21 +8,28 @@
 #include "actors/core/search/words.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/utf8.hpp"
+#include "nodes/audit/masking.hpp"
+#include "nodes/tables/typed_values.hpp"
 
 namespace vigie::cli {
 namespace {
 
 using ExportRow = std::vector<sheets::Value>;
 
-Result<Json> export_argument(const search::StudyKey& key, const ExportSelection& selection) {
+Result<Json> export_argument(const Directory& directory, const search::StudyKey& key,
+                             const ExportSelection& selection) {
   constexpr std::size_t cursor_bytes_max = 64;
-  if (selection.reason.size() > limits::name_bytes || !is_utf8(selection.reason)) {
-    return bad_value("--reason takes at most 128 bytes of UTF-8");
-  }
+  const auto from = tables::typed_iso_day("--from", selection.from);
+  const auto until = tables::typed_iso_day("--until", selection.until);
+  if (!from || !until) return (from ? until : from).error();
   Json argument = {{"study", key.study()}, {"secret", key.secret_text()}};
-  if (!selection.from.empty()) argument["from"] = selection.from;
-  if (!selection.until.empty()) argument["until"] = selection.until;
-  if (!selection.hospitals.empty()) argument["hospitals"] = selection.hospitals;
+  if (!from->empty()) argument["from"] = *from;
+  if (!until->empty()) argument["until"] = *until;
+  for (const std::string& typed : selection.hospitals) {
+    const auto hospital = tables::typed_hospital(directory, "--hospital", typed);
+    if (!hospital) return hospital.error();
+    argument["hospitals"].push_back(*hospital);
+  }
   const std::string text = argument.dump(-1, ' ', false, Json::error_handler_t::replace);
   if (text.size() + cursor_bytes_max > limits::query_object_bytes) {
     return bad_value(
@@ -71,7 +78,9 @@ Result<Json> ask_for_export_page(const Globals& globals, Live& live, const Json&
   auto page = ask(globals, *live.client, query);
   if (is_stopped()) return Error{Errc::stopping, "interrupted"};
   if (!page && page.error().code == Errc::unauthorised) {
-    return Error{Errc::unauthorised, "only an auditor may run `vigie export --pseudonymise`"};
+    return Error{Errc::unauthorised,
+                 "`vigie export --pseudonymise` needs the role `auditor`: pass an auditor's client "
+                 "file with -C"};
   }
   if (!page || is_export_page(*page)) return page;
   return Error{Errc::malformed, "the node exports other columns; use the `vigie` of its release"};
@@ -79,10 +88,23 @@ Result<Json> ask_for_export_page(const Globals& globals, Live& live, const Json&
 
 }  // namespace
 
+Result<std::string> recorded_reason(const std::string& reason) {
+  if (reason.size() > limits::name_bytes || !is_utf8(reason)) {
+    return bad_value("--reason takes at most 128 bytes of UTF-8");
+  }
+  std::string recorded = audit::masked_reason({.reason = reason});
+  if (recorded.find_first_of("0123456789") != std::string::npos) return recorded;
+  return bad_value(
+      "--reason must give the approval's reference, such as DPO-2027-003. The audit trail masks "
+      "words without a digit and long numbers, which could identify a patient, so it would not "
+      "show "
+      "why this export was made");
+}
+
 Result<ExportedRows> fetch_export_rows(const Globals& globals, Live& live,
                                        const search::StudyKey& key,
                                        const ExportSelection& selection) {
-  auto argument = export_argument(key, selection);
+  auto argument = export_argument(live.directory, key, selection);
   if (!argument) return argument.error();
   ExportedRows exported;
   std::map<std::string, ExportRow> by_exam;

@@ -28,6 +28,9 @@ struct ExportedRows {
 /// The rows are held in memory, at about 1.3 kB each.
 inline constexpr std::size_t export_rows_max = 400'000;
 
+/// What the audit trail will keep of `reason`. @errors bad_value: no reference would be left.
+Result<std::string> recorded_reason(const std::string& reason);
+
 /// @errors The node's refusal. limit_reached: more than export_rows_max. malformed: the node has
 /// other columns than this program.
 Result<ExportedRows> fetch_export_rows(const Globals& globals, Live& live,

@@ -98,6 +98,11 @@ std::string research_summary(const ExportedRows& rows, const search::StudyKey& k
 }
 
 int export_pseudonymised(const Globals& globals, const ResearchFlags& flags) {
+  const auto reason = recorded_reason(flags.selection.reason);
+  if (!reason) {
+    complain(reason.error());
+    return Exit::usage;
+  }
   const auto key = read_study_key(flags.key_file);
   if (!key) return complain(key.error());
   catch_signals();
@@ -110,6 +115,10 @@ int export_pseudonymised(const Globals& globals, const ResearchFlags& flags) {
   auto rows = fetch_export_rows(globals, *live, *key, flags.selection);
   if (!rows) return complain(rows.error());
   const std::string summary = research_summary(*rows, *key);
+  if (*reason != flags.selection.reason) {
+    std::cerr << "vigie: the audit trail records the reason as \"" << on_one_line(*reason)
+              << "\"\n";
+  }
   if (flags.file.empty()) {
     print_research_table(globals, rows->table);
     if (!std::cout) return complain({Errc::io_error, "cannot write to standard output"});
@@ -154,14 +163,15 @@ void add_export(CLI::App& app, Globals& globals, int& code) {
                    "a .csv or .xlsx file to create, with its data dictionary (default: CSV on "
                    "standard output)")
       ->needs(key);
-  verb->add_option("--from", flags->selection.from, "first day of the requests, in UTC: 2027-01-01")
+  verb->add_option("--from", flags->selection.from,
+                   "first day of the requests, in UTC: 2027-01-31 or 31/01/2027")
       ->needs(key);
   verb->add_option("--until", flags->selection.until, "last day, included")->needs(key);
   verb->add_option("--hospital", flags->selection.hospitals, "only this hospital; may be repeated")
       ->allow_extra_args(false)
       ->needs(key);
   verb->add_option("--reason", flags->selection.reason,
-                   "the approval's reference, such as DPO-2027-003, for the audit trail")
+                   "required: the approval's reference, such as DPO-2027-003, for the audit trail")
       ->needs(key);
   auto* new_key = verb->add_option("--new-key", flags->new_key_file,
                                    "generate a study's key into this file (exit 73 if it exists)")

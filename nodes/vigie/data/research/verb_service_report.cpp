@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "nodes/service_report/report.hpp"
+#include "nodes/tables/typed_values.hpp"
 #include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
@@ -70,8 +71,10 @@ Result<void> write_service_report(const service_report::Report& report,
 int run_service_report(const Globals& globals, const ServiceReportFlags& flags) {
   const auto live = ask_for_directory(globals, false);
   if (!live) return complain(live.error());
-  const auto month =
-      service_report::month_of(live->directory, flags.hospital, flags.month, utc_now());
+  const auto hospital = tables::typed_hospital(live->directory, "HOSPITAL", flags.hospital);
+  const auto typed = tables::typed_month("--month", flags.month);
+  if (!hospital || !typed) return complain((hospital ? typed : hospital).error());
+  const auto month = service_report::month_of(live->directory, *hospital, *typed, utc_now());
   if (!month) return complain(month.error());
   auto statistics = ask(globals, *live->client, QueryKind::statistics, month->query);
   if (!statistics) return complain(statistics.error());
@@ -105,9 +108,10 @@ void add_service_report(CLI::App& app, Globals& globals, int& code) {
       "results and incidents, for the hospital's local month. Exit code 75: the centre's search "
       "index is incomplete. See ops/docs/data-exports.md.");
   auto flags = std::make_shared<ServiceReportFlags>();
-  verb->add_option("HOSPITAL", flags->hospital, "the hospital's name in the directory")->required();
+  verb->add_option("HOSPITAL", flags->hospital, "the hospital's name, code or FINESS number")
+      ->required();
   verb->add_option("--month", flags->month,
-                   "such as 2027-01 (default: the last month that has ended)");
+                   "such as 2027-01 or 01/2027 (default: the last month that has ended)");
   verb->add_option("--to", flags->file, "a .csv or .xlsx file to create (exit 73 if it exists)");
   add_language_option(*verb, flags->language, "language of the report");
   verb->callback([&globals, &code, flags] { code = run_service_report(globals, *flags); });
