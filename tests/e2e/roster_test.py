@@ -12,7 +12,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
-os.environ["TZ"] = "Europe/Paris"  # of the desks
+os.environ["TZ"] = "America/Cayenne"  # the consoles must use the centres' zone instead
 PARIS = zoneinfo.ZoneInfo("Europe/Paris")
 HOUR = datetime.timedelta(hours=1)
 NO_SHOW_S = 25  # after the nodes began; who is on the roster sits down meanwhile

@@ -11,6 +11,7 @@ import re
 import shutil
 import sys
 import tomllib
+import unittest.mock
 from pathlib import Path
 
 import icalendar
@@ -114,7 +115,10 @@ class Tables(demo.Case):
         preview = administrator.ask("imports/preview", upload("roster", longer))
         self.assertEqual([change["action"] for change in preview["changes"]], ["kept", "kept", "added"])
         administrator.ask("imports/apply", upload("roster", longer, version=preview["version"]))
-        self.assertFalse(self.nodes.ask("roster", "import", ROSTER, "--yes")["has_effect"])
+        period = ("--from", "25/03/2027", "--to", "28/03/2027")
+        self.assertFalse(self.nodes.ask("roster", "import", ROSTER, *period, "--yes")["has_effect"])
+        self.assertIn("- lecteur neuro Lyon: Mon 2027-03-29",
+                      self.nodes.vigie("roster", "import", ROSTER, "--dry-run"))
         readers = [shift["person"] for shift in self.live()["shift"]]
         self.assertEqual((len(readers), "lecteur thorax Lyon" in readers, NAMESAKE in readers),
                          (8, True, False))
@@ -136,6 +140,24 @@ class Tables(demo.Case):
             (event,) = icalendar.Calendar.from_ical(text).walk("VEVENT")
             self.assertEqual(event.decoded("dtstart"), utc(2027, 3, 29, 16))
 
+    def test_4_the_duty_console_knows_imported_people_and_uses_the_centres_time(self):
+        with unittest.mock.patch.dict(os.environ, TZ="America/Cayenne"):
+            said = self.nodes.vigie(
+                "duty", "--take", "--say", f"renfort {NAMESAKE} Lyon 02/04/2027 18h-8h un pic",
+                config=self.nodes.person(DUTY_HEAD))
+        self.assertIn(f"{NAMESAKE} lyon 2027-04-02 18:00-08:00 (Europe/Paris)", said)
+        self.assertEqual(self.live()["shift"][-1]["from"], utc(2027, 4, 2, 16))
+        self.assertIn("nobody is on shift now", self.nodes.vigie("roster"))
+
+    def test_4_an_import_warns_of_a_struck_cell(self):
+        book = openpyxl.Workbook()
+        for row in (("Date", "Horaires", "Nom"), ("05/05/2027", "18h-8h", "Radiologue neuro")):
+            book.active.append(row)
+        book.active["C2"].font = openpyxl.styles.Font(strike=True)
+        book.save(file := self.nodes.path("struck.xlsx"))
+        self.assertIn('row 2, column C (Nom): warning: "Radiologue neuro" is struck through',
+                      self.nodes.vigie("roster", "import", file, "--dry-run"))
+
     def test_5_a_site_lead_corrects_a_file_and_applies_it_in_the_browser(self):
         def choose(rows, expected, picture):
             file = self.file("avril.csv", "Gardes d'avril\n\nDate;Horaires;Lecteur\n" + rows)
@@ -152,6 +174,13 @@ class Tables(demo.Case):
                    "un chef de site ne modifie que les gardes de son centre", "errors")
             page.reads("la date « 31/04/2027 » n'existe pas")
             choose(good, "sam. 10/04/2027 18h00 – 08h00, Bordeaux", "preview")
+            page.reads("Bordeaux, jeu. 01/04/2027 – ven. 30/04/2027")
+            page.run("""for (const field of document.querySelectorAll('input[type=date]')) {
+                Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value').set
+                    .call(field, '2027-04-10');
+                field.dispatchEvent(new Event('input', {bubbles: true}));
+            }""")
+            page.reads("Bordeaux, sam. 10/04/2027 – sam. 10/04/2027", TIMEOUT)
             page.press("Appliquer les changements")
             page.reads("Import terminé : avril.csv", TIMEOUT)
             self.assertEqual(page.complaints(), [])

@@ -2,8 +2,14 @@
 
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <ctime>
 #include <optional>
+
+#include "config/settings/centre_zones.hpp"
+#include "config/zones/zones.hpp"
+#include "messages/calendar/civil.hpp"
+#include "messages/calendar/local_time.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -21,14 +27,23 @@ std::string shown(UtcTime at, const char* format) {
   return {text, std::strftime(text, sizeof text, format, &parts)};
 }
 
-/// The moment at which the clocks say so; days beyond a month's end are those of the next.
-UtcTime moment(std::tm day, int days_later, int minutes) {
-  day.tm_mday += days_later;
-  day.tm_hour = minutes / 60;
-  day.tm_min = minutes % 60;
-  day.tm_sec = 0;
-  day.tm_isdst = -1;
-  return UtcTime{std::int64_t{std::mktime(&day)} * 1000};
+Millis ahead_in(const std::string& zone, UtcTime at) {
+  const auto ahead = zone.empty() ? std::nullopt : zones::offset_at(zone, at);
+  return ahead ? *ahead : 1_s * clocks_at(at).tm_gmtoff;
+}
+
+/// The first of a time that occurs twice; a time that the clocks skip counts as not yet changed.
+/// @param day Since 1970.
+UtcTime moment(std::int64_t day, int minutes, const std::string& zone) {
+  const calendar::LocalTime time = calendar::LocalTime{} + 24_h * day + 1_min * minutes;
+  const auto found = calendar::instants_of(time, [&](UtcTime at) { return ahead_in(zone, at); });
+  if (!found.empty()) return found.front();
+  return calendar::utc_time(time, ahead_in(zone, calendar::utc_time(time, 24_h)));
+}
+
+std::string time_of_day_text(UtcTime at, const std::string& zone) {
+  const calendar::CivilTime time = calendar::civil_time(at, ahead_in(zone, at));
+  return calendar::digits(time.hour, 2) + ':' + calendar::digits(time.minute, 2);
 }
 
 /// "2026-11-23T17:00:07.123Z"
@@ -46,16 +61,22 @@ std::optional<UtcTime> parse_iso(const std::string& text) {
   return UtcTime{std::int64_t{timegm(&parts)} * 1000 + ms};
 }
 
-std::optional<std::tm> parse_day(const std::string& text) {
-  std::tm day{};
-  int end = 0;
-  const int found =
-      std::sscanf(text.c_str(), "%4d-%2d-%2d%n", &day.tm_year, &day.tm_mon, &day.tm_mday, &end);
-  if (found != 3 || end != static_cast<int>(text.size())) return std::nullopt;
-  day.tm_year -= 1900;
-  day.tm_mon -= 1;
-  if (day_of(moment(day, 0, 12 * 60)) != text) return std::nullopt;  // a 31st of February
-  return day;
+std::optional<std::int64_t> parse_day(const std::string& text) {
+  int day = 0, month = 0, year = 0, end = 0;
+  const int found = std::sscanf(text.c_str(), "%2d/%2d/%4d%n", &day, &month, &year, &end);
+  const bool is_day_first = found == 3 && end == static_cast<int>(text.size()) && year >= 1970;
+  return is_day_first ? calendar::day_number(year, month, day) : calendar::parse_iso_day(text);
+}
+
+/// "18:00", "18h30" or "8h", in minutes after midnight.
+std::optional<int> parse_clock(const std::string& text) {
+  const std::size_t mark = text.find_first_not_of("0123456789");
+  if (mark < 1 || mark > 2 || (text[mark] != ':' && text[mark] != 'h')) return std::nullopt;
+  const std::string after =
+      text.ends_with('h') && mark + 1 == text.size() ? "00" : text.substr(mark + 1);
+  if (after.size() != 2 || after.find_first_not_of("0123456789") != after.npos) return std::nullopt;
+  const int hour = std::stoi(text), minute = std::stoi(after);
+  return hour < 24 && minute < 60 ? std::optional(hour * 60 + minute) : std::nullopt;
 }
 
 /// In minutes after midnight.
@@ -63,17 +84,16 @@ struct Clocks {
   int from = 0, until = 0;
 };
 std::optional<Clocks> parse_clocks(const std::string& text) {
-  int h1 = 0, m1 = 0, h2 = 0, m2 = 0, end = 0;
-  const int found = std::sscanf(text.c_str(), "%2d:%2d-%2d:%2d%n", &h1, &m1, &h2, &m2, &end);
-  if (found != 4 || end != static_cast<int>(text.size())) return std::nullopt;
-  const auto is_clock = [](int h, int m) { return h >= 0 && h < 24 && m >= 0 && m < 60; };
-  if (!is_clock(h1, m1) || !is_clock(h2, m2)) return std::nullopt;
-  return Clocks{h1 * 60 + m1, h2 * 60 + m2};
+  const std::size_t dash = text.find('-');
+  if (dash == std::string::npos) return std::nullopt;
+  const auto from = parse_clock(text.substr(0, dash)), until = parse_clock(text.substr(dash + 1));
+  if (!from || !until) return std::nullopt;
+  return Clocks{*from, *until};
 }
 
-Hours hours_on(const std::tm& day, int days_later, Clocks clocks) {
+Hours hours_on(std::int64_t day, Clocks clocks, const std::string& zone) {
   const int next_day = clocks.until <= clocks.from ? 1 : 0;
-  return {moment(day, days_later, clocks.from), moment(day, days_later + next_day, clocks.until)};
+  return {moment(day, clocks.from, zone), moment(day + next_day, clocks.until, zone)};
 }
 
 }  // namespace
@@ -83,12 +103,28 @@ UtcTime utc_now() {
   return UtcTime{std::chrono::duration_cast<std::chrono::milliseconds>(now).count()};
 }
 
-std::string day_of(UtcTime at) { return shown(at, "%Y-%m-%d"); }
+void use_time_zone(const std::string& zone) {
+  if (zone.empty() || !zones::offset_at(zone, utc_now())) return;
+  ::setenv("TZ", zone.c_str(), 1);
+  ::tzset();
+}
 
-std::string clock_text(UtcTime at) { return shown(at, "%Y-%m-%d %H:%M"); }
+std::string zone_of_centre(const Directory& directory, SiteId centre) {
+  return settings::centre_zones(directory)[centre];
+}
 
-std::string hours_text(UtcTime from, UtcTime until) {
-  return clock_text(from) + '-' + shown(until, "%H:%M");
+std::string day_of(UtcTime at, const std::string& zone) {
+  const calendar::CivilTime date = calendar::civil_time(at, ahead_in(zone, at));
+  return calendar::digits(date.year, 4) + '-' + calendar::digits(date.month, 2) + '-' +
+         calendar::digits(date.day, 2);
+}
+
+std::string clock_text(UtcTime at, const std::string& zone) {
+  return day_of(at, zone) + ' ' + time_of_day_text(at, zone);
+}
+
+std::string hours_text(UtcTime from, UtcTime until, const std::string& zone) {
+  return clock_text(from, zone) + '-' + time_of_day_text(until, zone);
 }
 
 std::string moment_text(UtcTime at) { return shown(at, "%Y-%m-%d %H:%M:%S %Z"); }
@@ -110,19 +146,21 @@ std::string with_local_times(std::string text) {
   return text;
 }
 
-Result<Hours> hours_in(const std::string& day, const std::string& typed, UtcTime now) {
+Result<Hours> hours_in(const std::string& day, const std::string& typed, UtcTime now,
+                       const std::string& zone) {
   const auto clocks = parse_clocks(typed);
   if (!clocks) return Error{Errc::bad_value, "des heures, comme 18:00-08:00, pas : " + typed};
   if (!day.empty()) {
     const auto named = parse_day(day);
-    if (!named) return Error{Errc::bad_value, "un jour, comme " + day_of(now) + ", pas : " + day};
-    return hours_on(*named, 0, *clocks);
+    if (!named)
+      return Error{Errc::bad_value, "un jour, comme " + day_of(now, zone) + ", pas : " + day};
+    return hours_on(*named, *clocks, zone);
   }
-  const std::tm today = clocks_at(now);
-  const Hours since_yesterday = hours_on(today, -1, *clocks);
+  const std::int64_t today = (now + ahead_in(zone, now)).value / (24_h).value;
+  const Hours since_yesterday = hours_on(today - 1, *clocks, zone);
   if (since_yesterday.until > now) return since_yesterday;
-  const Hours of_today = hours_on(today, 0, *clocks);
-  return of_today.until > now ? of_today : hours_on(today, 1, *clocks);
+  const Hours of_today = hours_on(today, *clocks, zone);
+  return of_today.until > now ? of_today : hours_on(today + 1, *clocks, zone);
 }
 
 }  // namespace vigie::cli

@@ -1,9 +1,11 @@
-// Hours of guard as they are typed and shown at a desk: on the clocks of its machine, since whoever
-// types reads them there. The federation has UTC.
+// Times as they are typed and shown at a console. The federation has UTC. A parameter `zone` is an
+// IANA name, such as that of a shift's centre; if it is empty or unknown, the machine's zone
+// counts.
 #pragma once
 
 #include <string>
 
+#include "messages/types/directory.hpp"
 #include "messages/types/result.hpp"
 #include "messages/types/roster.hpp"
 #include "messages/types/time.hpp"
@@ -15,12 +17,16 @@ struct Hours {
 };
 
 UtcTime utc_now();
-/// "2026-11-23", where it begins on this machine's clocks.
-std::string day_of(UtcTime at);
-/// "2026-11-23 18:00", on this machine's clocks.
-std::string clock_text(UtcTime at);
-/// "2026-11-23 18:00-08:00", on this machine's clocks.
-std::string hours_text(UtcTime from, UtcTime until);
+/// Makes `zone` this process's time zone. Call it before any other thread starts.
+void use_time_zone(const std::string& zone);
+/// Empty if the directory has no such centre.
+std::string zone_of_centre(const Directory& directory, SiteId centre);
+/// "2026-11-23"
+std::string day_of(UtcTime at, const std::string& zone = {});
+/// "2026-11-23 18:00"
+std::string clock_text(UtcTime at, const std::string& zone = {});
+/// "2026-11-23 18:00-08:00"
+std::string hours_text(UtcTime from, UtcTime until, const std::string& zone = {});
 /// "2026-11-23 18:00:07 CET", on this machine's clocks.
 std::string moment_text(UtcTime at);
 /// "CET": by which zone this machine's clocks go then.
@@ -31,10 +37,11 @@ std::string seconds_text(const std::string& iso);
 /// moment_text() shows it.
 std::string with_local_times(std::string text);
 
-/// Reads "18:00-08:00"; an end that is not later is one of the next day.
-/// @param day "2026-11-23", on which they begin. Empty: the hours that are under way at `now`, else
-/// the next such.
+/// Reads "18:00-08:00" or "18h-8h"; an end that is not later is one of the next day.
+/// @param day "2026-11-23" or "23/11/2026", on which they begin. Empty: the hours that are under
+/// way at `now`, else the next such.
 /// @errors bad_value: no such day, no such hours; in words for whoever typed them.
-Result<Hours> hours_in(const std::string& day, const std::string& typed, UtcTime now);
+Result<Hours> hours_in(const std::string& day, const std::string& typed, UtcTime now,
+                       const std::string& zone = {});
 
 }  // namespace vigie::cli

@@ -8,6 +8,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
+#include "nodes/vigie/text/shifts.hpp"
 
 namespace vigie::cli {
 
@@ -86,9 +87,16 @@ PersonId Rest::person_if_named() {
 
 SiteId Rest::site() {
   const std::string typed = word();
-  const Site* found = place_.directory->site_named(typed);
-  if (!found) complain("centre inconnu : " + typed);
-  return found ? found->id : SiteId{};
+  if (const Site* exact = place_.directory->site_named(typed)) return exact->id;
+  std::string names;
+  for (const Site& site : place_.directory->sites) {
+    for (const std::string* name : {&site.name, &site.display_name, &site.code}) {
+      if (!name->empty() && slug(*name) == slug(typed)) return site.id;
+    }
+    names += (names.empty() ? "" : ", ") + site.name;
+  }
+  complain("centre inconnu : " + typed + " ; les centres sont " + names);
+  return {};
 }
 
 std::uint16_t Rest::number() {
@@ -152,11 +160,15 @@ Shift Rest::shift() {
   std::vector<Shift> found;
   std::string all;
   for (const Shift& s : roster_) {
-    const bool fits = s.person == person && s.until > utc_now() &&
-                      clock_text(s.from).find(when) != std::string::npos;
-    if (!fits) continue;
+    if (s.person != person || s.until <= utc_now()) continue;
+    const std::string zone = zone_of(place_, s), start = clock_text(s.from, zone);
+    const auto named_day = hours_in(when, "00:00-00:00", {}, zone);
+    const bool is_that_day =
+        !when.empty() && named_day && named_day->from <= s.from && s.from < named_day->until;
+    if (!is_that_day && start.find(when) == std::string::npos) continue;
     found.push_back(s);
-    all += (all.empty() ? "" : ", ") + place_.site(s.site) + ' ' + hours_text(s.from, s.until);
+    all +=
+        (all.empty() ? "" : ", ") + place_.site(s.site) + ' ' + hours_text(s.from, s.until, zone);
   }
   if (found.size() == 1) return found.front();
   const std::string name = place_.person(person);
@@ -164,20 +176,21 @@ Shift Rest::shift() {
     complain("rien au tableau pour " + name + (when.empty() ? "" : ", " + when));
   } else {
     complain("plusieurs gardes de " + name + " : " + all + " ; laquelle ? " + typed.text + '@' +
-             day_of(found.front().from));
+             day_of(found.front().from, zone_of(place_, found.front())));
   }
   return {};
 }
 
 void Rest::hours(Shift& shift) {
+  const std::string zone = zone_of(place_, shift);
   std::string day, typed = word();
-  if (typed.find(':') == std::string::npos) {
+  if (typed.find_first_of(":h") == std::string::npos) {
     day = std::move(typed);
     typed = word();
   } else if (shift.from) {
-    day = day_of(shift.from);
+    day = day_of(shift.from, zone);
   }
-  const auto found = hours_in(day, typed, utc_now());
+  const auto found = hours_in(day, typed, utc_now(), zone);
   if (!found) return complain(found.error().what);
   shift.from = found->from;
   shift.until = found->until;

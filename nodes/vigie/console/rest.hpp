@@ -46,7 +46,8 @@ class Rest {
   /// The one of the roster that LECTEUR, or LECTEUR@QUAND, has: under way or to come. QUAND is a
   /// part of when it begins: "2026-11-23", "18:00".
   Shift shift();
-  /// "[2026-11-23] 18:00-08:00": of `shift`, whose day it is unless another one is named.
+  /// "[2026-11-23] 18:00-08:00": of `shift`, whose day it is unless another one is named, and in
+  /// the time of its centre.
   void hours(Shift& shift);
 
   /// The exam's number, to be told.

@@ -3,32 +3,56 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "config/settings/centre_zones.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/shifts.hpp"
 
 namespace vigie::cli {
 namespace {
 
-int roster(const Globals& globals, const std::string& who, unsigned days) {
-  const auto got = look(globals, who, QueryKind::roster, std::to_string(days));
-  if (!got) return complain(got.error());
-  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
-  std::vector<std::vector<std::string>> rows = {{"READER", "SITE", "FROM", "UNTIL", "STATE"}};
-  for (const Json& r : got->value("shifts", Json::array())) {
+void print_shifts(const Directory& directory, const Json& shifts) {
+  auto zones = settings::centre_zones(directory);
+  std::vector<std::vector<std::string>> rows = {
+      {"READER", "SITE", "FROM", "UNTIL", "ZONE", "STATE"}};
+  for (const Json& r : shifts) {
     const Shift shift = shift_in(r);
-    const auto shown = [](UtcTime at) { return clock_text(at) + ' ' + zone_text(at); };
-    rows.push_back({field(r, "reader"), field(r, "site"), shown(shift.from), shown(shift.until),
-                    field(r, "state")});
+    const std::string& zone = zones[shift.site];
+    rows.push_back({field(r, "reader"), field(r, "site"), clock_text(shift.from, zone),
+                    clock_text(shift.until, zone), zone, field(r, "state")});
   }
   if (rows.size() > 1) print_table(rows);
+}
+
+std::string nobody_on_shift_text(const Directory& directory) {
+  const std::string text = "nobody is on shift now, so every logged-in reader is offered exams; ";
+  const Shift* next = next_shift(directory, utc_now());
+  if (!next) return text + "no later shift is published";
+  const std::string zone = zone_of_centre(directory, next->site);
+  return text + "the next shift begins " + clock_text(next->from, zone) + " (" + zone +
+         "), and --days lists more";
+}
+
+int roster(const Globals& globals, const std::string& who, unsigned days) {
+  const auto place = who.empty() ? open_place(globals) : place_of(globals, who);
+  if (!place) return complain(place.error());
+  const auto client = connect(globals, *place);
+  if (!client) return complain(client.error());
+  const auto got = ask(globals, **client, QueryKind::roster, std::to_string(days));
+  if (!got) return complain(got.error());
+  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
+  const auto directory = fetch_directory(globals, **client, false);
+  if (!directory) return complain(directory.error());
+  print_shifts(*directory, got->value("shifts", Json::array()));
   for (const Json& r : got->value("understaffed", Json::array())) {
     std::cout << "problem: " << field(r, "agreement") << " requires " << field(r, "readers_min")
-              << " readers; the roster has " << field(r, "readers") << '\n';
+              << (r.value("readers_min", 0) == 1 ? " reader" : " readers") << "; the roster has "
+              << field(r, "readers") << '\n';
   }
   std::cout << (got->value("binds", false)
                     ? "the roster applies now: only readers on it are offered exams"
-                    : "the roster is empty now: every logged-in reader is offered exams")
+                    : nobody_on_shift_text(*directory))
             << '\n';
   return Exit::ok;
 }

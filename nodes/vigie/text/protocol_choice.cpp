@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "actors/core/presentation/protocols.hpp"
+#include "messages/types/person_label.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 
@@ -19,8 +20,8 @@ People people_named(const Directory& directory, const std::string& typed) {
   People people, namesakes{{}, true};
   for (const Person& p : directory.people) {
     const std::string name = slug(p.name), wanted = slug(typed);
-    if (std::to_string(p.id.value) == typed || (!typed.empty() && p.rpps == typed))
-      return {{&p}, true};
+    const bool has_rpps = !p.rpps.empty() && (p.rpps == typed || name + '-' + p.rpps == wanted);
+    if (std::to_string(p.id.value) == typed || has_rpps) return {{&p}, true};
     if (name == wanted) namesakes.found.push_back(&p);
     if (name.find(wanted) != std::string::npos) people.found.push_back(&p);
   }
@@ -36,7 +37,8 @@ Result<PersonId> person_in(const Directory& directory, const std::string& typed)
   if (found.size() == 1) return found.front()->id;
   std::string some;
   for (std::size_t i = 0; i < std::min<std::size_t>(found.size(), 10); ++i) {
-    some += (i == 0 ? "" : ", ") + std::to_string(found[i]->id.value) + ' ' + found[i]->name;
+    some += (i == 0 ? "" : ", ") + std::to_string(found[i]->id.value) + ' ' +
+            person_label(directory, *found[i]);
   }
   return Error{Errc::bad_value, typed + " : plusieurs personnes, tapez le numéro : " + some};
 }

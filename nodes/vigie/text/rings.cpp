@@ -17,7 +17,7 @@ std::string missed(const Event& event, const Place& place, const Json& shifts, J
     const bool his = shift.person == event.by && shift.site == event.site;
     if (!his || shift_row.value("state", "") != "absent") continue;
     row["since"] = shift_row.value("from", "");
-    text += " depuis " + clock_text(shift.from);
+    text += " depuis " + clock_text(shift.from, zone_of(place, shift));
     break;
   }
   return text;

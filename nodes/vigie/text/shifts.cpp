@@ -18,10 +18,23 @@ std::vector<Shift> shifts_in(const Json& rows) {
   return shifts;
 }
 
+std::string zone_of(const Place& place, const Shift& shift) {
+  return place.directory ? zone_of_centre(*place.directory, shift.site) : std::string();
+}
+
 std::string shift_text(const Place& place, const Shift& shift) {
   if (!shift.person) return "personne";
+  const std::string zone = zone_of(place, shift);
   return place.person(shift.person) + ' ' + place.site(shift.site) + ' ' +
-         hours_text(shift.from, shift.until);
+         hours_text(shift.from, shift.until, zone) + (zone.empty() ? "" : " (" + zone + ')');
+}
+
+const Shift* next_shift(const Directory& directory, UtcTime now) {
+  const Shift* next = nullptr;
+  for (const Shift& shift : directory.roster) {
+    if (shift.from > now && (!next || shift.from < next->from)) next = &shift;
+  }
+  return next;
 }
 
 }  // namespace vigie::cli

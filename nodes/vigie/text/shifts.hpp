@@ -13,7 +13,11 @@ namespace vigie::cli {
 Shift shift_in(const Json& row);
 std::vector<Shift> shifts_in(const Json& rows);
 
-/// "lecteur os Lyon lyon 2026-11-23 18:00-08:00", on this machine's clocks; "personne" without one.
+/// The time zone of the shift's centre; empty without a directory.
+std::string zone_of(const Place& place, const Shift& shift);
+/// "lecteur os Lyon lyon 2026-11-23 18:00-08:00 (Europe/Paris)"; "personne" without one.
 std::string shift_text(const Place& place, const Shift& shift);
+/// The first that begins after `now`; null: there is none.
+const Shift* next_shift(const Directory& directory, UtcTime now);
 
 }  // namespace vigie::cli

@@ -45,6 +45,14 @@ TEST_F(TypedHours, BeginOnTheDayThatIsNamed) {
   EXPECT_EQ(read("00:00-00:00", at(23, 19), "2026-12-31"), "2026-12-31 00:00, 2027-01-01 00:00");
 }
 
+TEST_F(TypedHours, AreThoseOfTheCentreWhateverTheMachinesZone) {
+  const auto hours = hours_in("23/11/2026", "18h-8h30", at(1, 0), "Indian/Reunion");
+  ASSERT_TRUE(hours);
+  EXPECT_EQ(hours->from, at(23, 14));
+  EXPECT_EQ(hours_text(hours->from, hours->until, "Indian/Reunion"), "2026-11-23 18:00-08:30");
+  EXPECT_EQ(hours_in({}, "01:00-08:00", at(23, 21), "Indian/Reunion")->from, at(23, 21));
+}
+
 TEST_F(TypedHours, OfTheNightsWhoseClocksChangeAreThirteenAndFifteenHours) {
   const auto spring = hours_in("2027-03-27", "18:00-08:00", at(23, 19));
   const auto autumn = hours_in("2027-10-30", "18:00-08:00", at(23, 19));
@@ -66,7 +74,7 @@ TEST_F(TypedHours, OfTheFederationAreShownByLocalClocksWithTheirZone) {
 
 TEST_F(TypedHours, ThatAreNoneAreSaidSo) {
   for (const char* typed : {"", "18", "18:00", "18:00-", "24:00-08:00", "18:60-08:00",
-                            "18:00-08:00x", "-1:00-08:00", "18h-8h"}) {
+                            "18:00-08:00x", "-1:00-08:00", "18h-8", "18h5-8h"}) {
     EXPECT_NE(read(typed, at(23, 19)).find("des heures, comme 18:00-08:00"), std::string::npos)
         << typed;
   }

@@ -21,6 +21,19 @@ Directory staff() {
   return directory;
 }
 
+TEST(PersonNamed, NamesakesAreShownAndTypedWithTheirNumbers) {
+  Directory directory = staff();
+  directory.people[0].name = directory.people[1].name = "Léa Exemple";
+  directory.people[0].rpps = "99900070030";
+  directory.people[1].rpps = "99900070048";
+  EXPECT_TRUE(person_in(directory, "Léa Exemple")
+                  .error()
+                  .what.ends_with("101 Léa Exemple (99900070030), 104 Léa Exemple (99900070048)"));
+  const Name name = name_in(directory, {"Léa", "Exemple", "(99900070048)", "malade"});
+  EXPECT_EQ(name.words, 3U);
+  EXPECT_EQ(*person_in(directory, name.text), PersonId{104});
+}
+
 TEST(PersonNamed, AWholeNameMayHaveSeveralWords) {
   const Directory directory = staff();
   const Name name = name_in(directory, {"lecteur", "neuro", "Bordeaux", "malade"});

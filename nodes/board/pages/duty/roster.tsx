@@ -15,8 +15,8 @@ import type {DutyView, ViewProps} from './view';
 addTexts({
   duty_roster: ['Tableau de garde', 'Roster'],
   duty_roster_none: [
-    'Aucune garde prévue : tout lecteur connecté reçoit des examens.',
-    'No shifts are planned: every connected reader gets exams.',
+    'Personne n’est de garde en ce moment : tout lecteur connecté reçoit des examens.',
+    'Nobody is on shift now: every connected reader gets exams.',
   ],
   duty_roster_import: ['Importer', 'Import'],
   duty_shift_add: ['Ajouter un renfort', 'Add a reader'],
@@ -37,9 +37,10 @@ addTexts({
     '{0} gets no more exams, but can sign the current one.',
   ],
   duty_binds: [
-    'ATTENTION : le tableau est vide en ce moment, donc tout lecteur connecté reçoit des examens. Avec cette garde, LES LECTEURS HORS DU TABLEAU N’EN REÇOIVENT PLUS.',
-    'WARNING: the roster is empty, so every connected reader gets exams. Once this shift is added, READERS WHO ARE NOT ON THE ROSTER GET NONE.',
+    'ATTENTION : personne n’est de garde en ce moment, donc tout lecteur connecté reçoit des examens. Avec cette garde, LES LECTEURS HORS DU TABLEAU N’EN REÇOIVENT PLUS.',
+    'WARNING: nobody is on shift now, so every connected reader gets exams. Once this shift is added, READERS WHO ARE NOT ON THE ROSTER GET NONE.',
   ],
+  duty_shift_zone: ['Les heures sont celles de ce poste ({0}).', 'Times are those of this computer ({0}).'],
   duty_why_needed: ['il manque un lecteur', 'a reader is missing'],
   duty_change: ['Changer', 'Change'],
   duty_later: ['À venir : {0}', 'Upcoming: {0}'],
@@ -53,6 +54,8 @@ const changes = ['replace', 'hours', 'strike'] as const;
 type Change = (typeof changes)[number];
 
 const hoursText = ({from, until}: ShiftRow) => `${moment(from)} – ${moment(until)}`;
+
+const zoneText = () => tr('duty_shift_zone', Intl.DateTimeFormat().resolvedOptions().timeZone);
 
 function hourFields(from: string | number, until: string | number): AskedField[] {
   return [
@@ -78,7 +81,7 @@ export function openNewShift(view: DutyView, proposed?: ReaderRow) {
     title: tr('duty_shift_add'),
     text: (
       <>
-        {tr('duty_shift_how_add')}
+        {tr('duty_shift_how_add')} {zoneText()}
         {startsToBind && <span className="warn"> {tr('duty_binds')}</span>}
       </>
     ),
@@ -104,7 +107,7 @@ export function openShiftChange(view: DutyView, change: Change, shift: ShiftRow)
   };
   openAsk(view, (now) => ({
     title: `${tr('duty_shift_' + change)} · ${shift.reader}`,
-    text: tr('duty_shift_how_' + change, shift.reader),
+    text: tr('duty_shift_how_' + change, shift.reader) + (change === 'hours' ? ' ' + zoneText() : ''),
     fields: [
       ...(change === 'replace' ? [readerField(readerNames(now).filter((one) => one !== shift.reader))] : []),
       ...(change === 'hours' ? hourFields(shift.from, shift.until) : []),
