@@ -167,7 +167,7 @@ vigie_module(nodes/service_report DEPS messages/types nodes/sheets
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
               DEPS nodes/capacity nodes/vigie/admin nodes/service_report actors/core/search
-                   nodes/vigie/common nodes/sheets nodes/tables ops/telemetry)
+                   nodes/vigie/common nodes/sheets nodes/tables nodes/audit ops/telemetry)
 
 # The web board: a client of the nodes that serves browsers.
 vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL ZLIB::ZLIB)

@@ -11,6 +11,7 @@
 #include "messages/types/limits.hpp"
 #include "messages/types/utf8.hpp"
 #include "nodes/vigie/common/look.hpp"
+#include "nodes/vigie/common/text_input.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -52,7 +53,10 @@ Result<Json> ask_for_page(const Globals& globals, client::Client& client, Query 
     return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
   Json json = Json::parse((*got)->json, nullptr, false);
   const Errc code = (*got)->code;
-  if (code == Errc::unauthorised) return Error{code, "only an auditor may run `vigie patient`"};
+  if (code == Errc::unauthorised) {
+    return Error{code,
+                 "only an auditor may run `vigie patient`: pass an auditor's client file with -C"};
+  }
   if (code != Errc::ok) return Error{code, json.is_object() ? field(json, "error") : ""};
   if (!json.is_object() || !json["exams"].is_array()) {
     return Error{Errc::malformed, "the reply is not a list of exams"};
@@ -90,7 +94,12 @@ Result<Live> connect_as_auditor(const Globals& globals) {
 Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelection& selection) {
   const Establishment* hospital = live.directory.establishment_named(selection.hospital);
   if (hospital) return hospital->id;
-  return Error{Errc::bad_value, "the directory has no hospital named " + selection.hospital};
+  std::string hint;
+  for (const Establishment& one : live.directory.establishments) {
+    if (slug(display_name_of(one)) == slug(selection.hospital))
+      hint = "; give its code, " + one.name;
+  }
+  return Error{Errc::bad_value, "the directory has no hospital named " + selection.hospital + hint};
 }
 
 Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,

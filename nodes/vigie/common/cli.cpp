@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "config/settings/directory_file.hpp"
+#include "messages/types/access.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
 #include "nodes/link/curve.hpp"
@@ -64,6 +65,18 @@ std::map<std::uint32_t, fs::path> people_of(const fs::path& client_file) {
     people.emplace(static_cast<std::uint32_t>(std::stoul(stem.substr(0, digits))), entry.path());
   }
   return people;
+}
+
+Error missing_role(QueryKind kind) {
+  std::string roles;
+  for (std::size_t i = 0; i < role_count; ++i) {
+    const auto role = static_cast<Role>(i);
+    const bool is_program = role == Role::node || role == Role::gateway || role == Role::board;
+    if (is_program || !viewer_of({}, Person{}, Set<Role>::of(role), {}).may_ask(kind)) continue;
+    roles.append(roles.empty() ? "" : ", ").append(name_of(role));
+  }
+  return {Errc::unauthorised, std::string(errc_info(Errc::unauthorised).text) +
+                                  (roles.empty() ? "" : "; the roles for it are: " + roles)};
 }
 
 }  // namespace
@@ -251,6 +264,9 @@ Result<Json> ask(const Globals& globals, client::Client& client, const Query& qu
   client.send_query(query, [&](const QueryReply& reply) { got = reply; });
   if (!client.poll_until([&] { return got.has_value(); }, Millis{1000} * globals.patience_s)) {
     return Error{Errc::timeout, "no reply in " + std::to_string(globals.patience_s) + " s"};
+  }
+  if (got->code == Errc::unauthorised && (got->json.empty() || !has_object_argument(query.kind))) {
+    return missing_role(query.kind);
   }
   if (got->code != Errc::ok && has_object_argument(query.kind)) {
     // The argument is not repeated, since it may name a patient.
