@@ -56,6 +56,7 @@ int Console::run() {
     polled = client_->poll(20_ms);
     if (kept_.any() && client_->now() >= look_at_kept_) look_at_kept();
     tell_of_waiting();
+    if (is_typed_) directory_updates_.poll(*client_, place_);
     if (is_typed_) report_outage();
     if (is_typed_) ask_about_confirmation(false);
     work(client_->now());

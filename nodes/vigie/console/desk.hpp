@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "nodes/vigie/common/directory_updates.hpp"
 #include "nodes/vigie/console/worker.hpp"
 #include "nodes/vigie/terminal/console_input.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
@@ -133,6 +134,7 @@ class Console : public Worker {
 
   bool is_typed_ = true;  ///< somebody types here, or a program does in his place
   bool quit_ = false;
+  DirectoryUpdates directory_updates_;
   int exit_code_ = Exit::ok;  ///< when all went well but for what was typed
 
  private:
