@@ -46,16 +46,6 @@ std::string critical_before(const Exam& exam, const Report& report) {
   return finding;
 }
 
-bool misses_change(const Exam& exam, const Report& report) {
-  bool is_missed = false;
-  for (const TimelineItem& item : exam.timeline) {
-    const auto kind = static_cast<EventKind>(item.event);
-    if (kind == EventKind::procedure_changed) is_missed = true;
-    if (kind == EventKind::change_acked && item.index < report.index) is_missed = false;
-  }
-  return is_missed;
-}
-
 std::vector<std::string> preliminary_findings(const Exam& exam, const Report& report) {
   std::vector<std::string> out;
   const auto is_withdrawal = [](const Report* r) { return r->kind == ReportKind::withdrawal; };

@@ -6,6 +6,7 @@
 
 #include "actors/core/delivery/local_clock.hpp"
 #include "messages/types/exam.hpp"
+#include "messages/types/node/report_timeline.hpp"
 
 namespace vigie::delivery {
 
@@ -22,9 +23,6 @@ std::string text_of(const Report& report);
 
 /// The critical finding of the text that stood before `report`; empty: none.
 std::string critical_before(const Exam& exam, const Report& report);
-
-/// The order changed after `report`, or before it and nobody had acknowledged that.
-bool misses_change(const Exam& exam, const Report& report);
 
 /// The critical findings of preliminary reports, which may never have reached the hospital: each
 /// by its code, or by its text where the reader gave no code. A withdrawal takes them back.

@@ -7,6 +7,7 @@
 
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/local_room.hpp"
+#include "messages/types/node/report_timeline.hpp"
 
 namespace vigie::room {
 
@@ -25,6 +26,9 @@ Bits128 order_version(const Request& request);
 DoorCounter& raise_local_sequence(State& state, SiteId site, std::uint64_t sequence);
 /// Removes the sessions, tasks and flags that have a meaning only in the room that it comes from.
 void detach_from_room(const Context& ctx, Exam& exam);
+/// Makes the order key of `exam` mean it, in place of an exam that has ended.
+/// @param before The record in the room that it comes from.
+void register_arrived_order(Context& ctx, const Exam& exam, const OrderRecord& before);
 
 // restrictions.cpp
 /// Does this entry found a local room? There is no level and no key yet that could allow it.
@@ -38,8 +42,6 @@ bool is_refused_in_local_room(const Context& ctx);
 void finish_local_command(Context& ctx, Answer& answer);
 /// Marks a new exam if this is a local room.
 void mark_if_local(const Context& ctx, Exam& exam);
-/// After a new version in a local room: asks its author to phone if it goes out as preliminary.
-void ask_to_phone(Context& ctx, Exam& exam);
 /// Qualification::by of a reader who may regulate only because the room is local.
 inline constexpr std::string_view local_qualifier = "local room";
 
@@ -60,6 +62,26 @@ void check_second_reading(Context& ctx, Exam& exam, PersonId author);
 void settle_conflict(Exam& exam);
 /// True for the duty head's tasks that stay open when their exam is cancelled or refused.
 bool outlasts_exam(const Task& task);
+
+/// A report that was parked while its exam was closed joins the reopened exam as a late one.
+void keep_parked_as_late(Context& ctx, Exam& exam, Report report);
+
+// preliminaries.cpp
+/// After a new version: asks to phone if it goes out as preliminary, or replaces one that did.
+void ask_to_phone(Context& ctx, Exam& exam);
+/// `report` went out as preliminary, and becomes late: no final report will confirm it.
+void ask_to_phone_late(Context& ctx, Exam& exam, const Report& report);
+/// Does the hospital have such a report?
+bool has_late_preliminary(const Exam& exam);
+
+// claims.cpp
+void apply_claims(Context& ctx, const std::vector<LocalClaim>& claims);
+/// If the exam is claimed, readers may have it again.
+void end_claim(Context& ctx, Exam& exam);
+/// The same when the import has not come in time, with a task for the duty head.
+void expire_claim(Context& ctx, Exam& exam);
+/// The import has come: ends the claim, and closes that task unless a conflict needs it too.
+void settle_claim(Context& ctx, Exam& exam);
 
 // import.cpp
 /// `command` with the shared exam in place of a local exam that was joined to it. Nothing: it can

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 
+#include "actors/core/room/local_room.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/types/node/report_timeline.hpp"
 #include "messages/types/utf8.hpp"
 
 namespace vigie::views {
@@ -23,6 +25,20 @@ std::string day_service_of(const Exam& e) {
 std::string local_number_of(const View& v, const Exam& e) {
   if (!e.local.numbers.empty()) return exam_number(v.directory, e.local.numbers.back());
   return is_local_exam(e.id) ? exam_number(v.directory, e.id) : std::string();
+}
+
+/// What the hospital has of a report that was signed in a local room, where its kind does not say.
+std::string_view sent_as(const Exam& e, const Report& report) {
+  const bool is_late = report.kind == ReportKind::late;
+  if (!was_sent_as_preliminary(e, report)) {
+    const bool was_version = has_local_event(e, report, EventKind::report_validated) ||
+                             has_local_event(e, report, EventKind::report_revised);
+    return is_late && was_version ? "final" : "";
+  }
+  const bool awaits_final = std::ranges::any_of(e.deliveries, [&](const Delivery& line) {
+    return line.version == report.version && line.state != DeliveryState::acked;
+  });
+  return is_late || e.local.room || awaits_final ? "preliminary" : "";
 }
 
 Json tasks_of(const View& v, const Exam& e) {
@@ -158,6 +174,10 @@ Json exam_row(const View& v, const Exam& e) {
       {"tasks", tasks_of(v, e)},
       {"flags", flags_of(e.flags)},
       {"unread_messages", unread_counts(e)}};
+  if (room::is_claimed_locally(e) && is_open(e)) {
+    row["flags"].push_back("claimed_locally");
+    row["claimed_until"] = v.when(e.reserved_until);
+  }
   if (!has(e.flags, ExamFlag::local)) return row;
   row["local_exam"] = local_number_of(v, e);
   row["shared_exam"] = e.local.shared ? exam_number(v.directory, e.local.shared) : std::string();
@@ -233,6 +253,10 @@ Json exam_detail(const View& v, const Exam& e) {
                        {"settled", r.settled},
                        {"text", r.text},
                        {"is_utf8", is_utf8(r.text)}});
+    if (const std::string_view how = sent_as(e, r); !how.empty()) {
+      reports.back()["sent_as"] = how;
+      reports.back()["replaced"] = r.kind == ReportKind::late && is_final(e.state);
+    }
   }
   row["reports"] = std::move(reports);
   Json deliveries = Json::array();

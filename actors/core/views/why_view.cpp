@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "actors/core/room/local_room.hpp"
 #include "actors/core/routing/readers.hpp"
 #include "messages/types/assignment_events.hpp"
 #include "messages/types/exam_number.hpp"
@@ -219,13 +220,18 @@ Json why(const View& v, const Exam& e, bool clinical) {
   std::string text = exam_number(v.directory, e.id) + ' ';
   if (e.state == ExamState::ready) {
     const KeptFrom kept = kept_from(v, e);
+    const bool is_claimed = room::is_claimed_locally(e);
     row["waits"] = {{"since", v.when(e.ready_at)},
                     {"relax_step", e.relax_step},
-                    {"reserved_for", v.person(e.reserved_for)},
+                    {"reserved_for", is_claimed ? "salle locale" : v.person(e.reserved_for)},
                     {"readers", names_of(kept)}};
     text += "has been waiting since " + v.when(e.ready_at) + ", relax step " +
             std::to_string(e.relax_step);
-    if (e.reserved_for) text += ", reserved for " + v.person(e.reserved_for);
+    if (is_claimed) {
+      text += ", claimed by a local room until " + v.when(e.reserved_until);
+    } else if (e.reserved_for) {
+      text += ", reserved for " + v.person(e.reserved_for);
+    }
     text += ". " + (kept.empty() ? "no reader has a session open" : listed(kept));
   } else if (is_unread(e)) {
     const std::string reason = clinical ? reason_of(e, v.directory) : std::string();

@@ -14,9 +14,11 @@ constexpr std::string_view tracked_of_exam[] = {
     "received_at", "ready_at", "deadline_at", "wait_ms", "parent", "purpose", "tasks", "flags",
     "agreement", "generation", "message_id", "images", "protocol_version", "protocol_acked",
     "reserved_for", "children", "signed_at", "delivered_at", "reports", "deliveries", "timeline",
-    "unread_messages", "first_image_at", "acquisition_reported_at", "local_exam", "shared_exam"};
+    "unread_messages", "first_image_at", "acquisition_reported_at", "local_exam", "shared_exam",
+    "claimed_until"};
 constexpr std::string_view tracked_of_report[] = {
-    "report", "version", "kind", "author", "author_id", "site", "at", "index", "settled", "is_utf8"};
+    "report", "version", "kind", "author", "author_id", "site", "at", "index", "settled", "is_utf8",
+    "sent_as", "replaced"};
 // clang-format on
 
 void keep_only(Json& object, std::span<const std::string_view> allowed, bool keeps_keys) {

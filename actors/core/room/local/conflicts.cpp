@@ -14,6 +14,9 @@ bool has_note(const Exam& exam, EventKind kind, const std::string& text) {
   });
 }
 
+/// Of a parked report: it was imported or forwarded. One that came directly has no kind.
+bool follows_cut(const Report& parked) { return parked.kind != ReportKind::none; }
+
 }  // namespace
 
 void open_conflict(Context& ctx, Exam& exam, std::string what) {
@@ -51,6 +54,34 @@ void check_second_reading(Context& ctx, Exam& exam, PersonId author) {
     open_conflict(ctx, exam, "compte rendu signé alors que l'examen est annulé ou refusé");
   } else if (is_second && !has_disputed_report(ctx.state, exam)) {
     open_conflict(ctx, exam, "deux comptes rendus du même radiologue");
+  }
+}
+
+std::vector<ExamId> exams_to_reopen(const State& shared) {
+  std::vector<ExamId> exams;
+  for (const auto& [id, slot] : shared.parked().slots()) {
+    const ParkedReport& parked = slot.record;
+    if (parked.report.settled || !follows_cut(parked.report)) continue;
+    const OrderRecord* order = shared.orders().find(parked.exam);
+    const bool was_read = order && order->closed_at && !order->unread;
+    if (was_read && order->archived_at > shared.forgotten().through) exams.push_back(parked.exam);
+  }
+  std::ranges::sort(exams);
+  exams.erase(std::unique(exams.begin(), exams.end()), exams.end());
+  return exams;
+}
+
+void keep_parked_as_late(Context& ctx, Exam& exam, Report report) {
+  if (!follows_cut(report)) return (void)keep_late(ctx, exam, std::move(report));
+  if (report.epoch.origin) set_flag(exam, ExamFlag::local, true);
+  // The shared room had the order, so the local room sent its versions as preliminary.
+  if (is_version(report.kind)) ask_to_phone_late(ctx, exam, report);
+  const FedTime written = std::exchange(ctx.written, report.at);
+  (void)keep_late(ctx, exam, std::move(report));
+  ctx.written = written;
+  // The parked report was a task, and must remain one.
+  if (!has_disputed_report(ctx.state, exam) && !has_task(exam, TaskKind::local_conflict)) {
+    open_conflict(ctx, exam, "compte rendu reçu après la clôture de l'examen");
   }
 }
 

@@ -61,7 +61,7 @@ bool was_erased(const State& state, ExamId exam, EstablishmentId hospital) {
 }
 
 /// Where an open exam or a later order has its number, it gets a key of its own.
-void register_order(Context& ctx, Exam& exam, OrderRecord order) {
+void register_order(Context& ctx, Exam& exam, const OrderRecord& order) {
   const OrderRecord* known = ctx.state.order_of(order_hash(exam.request.key));
   const Exam* rival = known ? ctx.state.exams().find(known->exam) : nullptr;
   const bool is_taken = rival && !is_ended_unread(rival->state);
@@ -71,18 +71,8 @@ void register_order(Context& ctx, Exam& exam, OrderRecord order) {
   } else if (known) {
     exam.generation = static_cast<std::uint16_t>(known->generation + 1);
     set_flag(exam, ExamFlag::reused_number, true);
-    ctx.state.erase_order(known->exam);
   }
-  ctx.state.insert_order({order_hash(exam.request.key),
-                          exam.id,
-                          exam.generation,
-                          false,
-                          ctx.index,
-                          order.message_hash,
-                          order.content,
-                          {},
-                          {},
-                          {}});
+  register_arrived_order(ctx, exam, order);
 }
 
 /// The shared room sends whatever the hospital has not acknowledged as final.
@@ -235,7 +225,7 @@ bool is_importable(const ExamTransfer& transfer) {
 
 bool has_event(const Exam& exam, EventKind kind, LogIndex after) {
   return std::ranges::any_of(exam.timeline, [&](const TimelineItem& item) {
-    return item.index > after && item.event == static_cast<std::uint8_t>(kind);
+    return item.index > after && is_event(item, kind);
   });
 }
 
@@ -293,6 +283,11 @@ std::optional<Command> with_resolved_exam(const State& state, const Command& com
 }
 
 Answer on_import_exams(Context& ctx, const ImportExams& command) {
+  if (const auto claims =
+          command.records.size() == 1 ? read_claims(command.records.front()) : std::nullopt) {
+    apply_claims(ctx, *claims);
+    return {};
+  }
   std::vector<ExamTransfer> transfers;
   for (const std::string& record : command.records) {
     auto transfer = read_transfer(record);

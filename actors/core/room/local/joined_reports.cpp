@@ -26,6 +26,44 @@ bool is_next_version(const Exam& exam, const Exam& local, const Report& report) 
          !is_another(exam.request.patient_key, local.request.patient_key);
 }
 
+/// The values whose change must be acknowledged.
+bool has_same_values(const Request& one, const Request& other) {
+  return one.side == other.side && one.procedure == other.procedure &&
+         one.modality == other.modality && one.region == other.region;
+}
+
+/// Makes misses_change() true of an imported version if its author did not know the order as the
+/// shared exam has it, and false if they did, whichever room recorded the change.
+void join_known_changes(const Context& ctx, Exam& exam, const Exam& local, const Report& original,
+                        const Report& report) {
+  const bool was_changed = has_event(exam, EventKind::procedure_changed);
+  const bool is_missed = misses_change(local, original) ||
+                         (was_changed && !has_same_values(exam.request, local.request));
+  if (is_missed == misses_change(exam, report)) return;
+  const EventKind kind = is_missed ? EventKind::procedure_changed : EventKind::change_acked;
+  add_to_timeline(exam, {ctx.index, report.at, is_missed ? PersonId{} : report.author, report.site,
+                         static_cast<std::uint8_t>(kind)});
+}
+
+/// An acknowledgement in the local room counts here too, unless another reader has the exam.
+void join_change_ack(Context& ctx, Exam& exam, const Arrival& arrival) {
+  const Exam& local = arrival.exam;
+  const ReportVersion newest = previous(next_version(exam));
+  const bool is_acked = arrival.has_new(EventKind::change_acked) &&
+                        !has(local.flags, ExamFlag::unacked_change) &&
+                        has_same_values(exam.request, local.request);
+  if (!is_acked || !has(exam.flags, ExamFlag::unacked_change) || is_being_read(exam)) return;
+  if (report_at(exam, newest) != report_at(local, newest)) return;
+  TimelineItem ack;
+  for (const TimelineItem& item : local.timeline) {
+    if (is_event(item, EventKind::change_acked)) ack = item;
+  }
+  ack.index = ctx.index;
+  add_to_timeline(exam, ack);
+  set_flag(exam, ExamFlag::unacked_change, false);
+  close_task(ctx, exam, TaskKind::ack_change);
+}
+
 /// Its reader in the shared room, if it has one, loses it and is told why.
 void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
   std::vector<PersonId> readers = {report.author};
@@ -42,7 +80,9 @@ void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
   if (exam.decisions.empty()) exam.decisions = local.decisions;
   exam.reserved_for = {};
   exam.reserved_until = {};
-  set_flag(exam, ExamFlag::unacked_change, has(local.flags, ExamFlag::unacked_change));
+  if (has_same_values(exam.request, local.request) || has(local.flags, ExamFlag::unacked_change)) {
+    set_flag(exam, ExamFlag::unacked_change, has(local.flags, ExamFlag::unacked_change));
+  }
   close_task(ctx, exam, TaskKind::call_technologist);
   close_task(ctx, exam, TaskKind::find_patient);
   if (std::ranges::count(readers, report.author) < std::ssize(readers)) {
@@ -56,13 +96,14 @@ void adopt_final(Context& ctx, Exam& exam, const Exam& local, Report report) {
   }
 }
 
-void keep_beside(Context& ctx, Exam& exam, Report report) {
+void keep_beside(Context& ctx, Exam& exam, const Exam& local, Report report) {
   const bool was_version = is_version(report.kind);
   report.version = {};
   if (report.kind == ReportKind::preliminary || report.settled) {
     if (exam.reports.size() < limits::reports_per_exam) exam.reports.push_back(std::move(report));
     return;
   }
+  if (was_sent_as_preliminary(local, report)) ask_to_phone_late(ctx, exam, report);
   (void)keep_late(ctx, exam, std::move(report));
   if (was_version && is_open(exam)) {
     open_conflict(ctx, exam,
@@ -88,19 +129,22 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
     if (is_open(exam)) cancel_exam(ctx, exam, "parent");  // its text comes with its parent
     return;
   }
-  for (Report report : local.reports) {
-    if (arrival.has_brought(report.id) || ctx.state.parked().find(report.id)) continue;
+  for (const Report& original : local.reports) {
+    if (arrival.has_brought(original.id) || ctx.state.parked().find(original.id)) continue;
+    Report report = original;
     report.index = ctx.index;
     const auto is_same = [&](const Report& known) {
       return known.id == report.id &&
              (known.kind != ReportKind::preliminary || report.kind == ReportKind::preliminary);
     };
     if (!is_next_version(exam, local, report)) {
-      if (std::ranges::none_of(exam.reports, is_same)) keep_beside(ctx, exam, std::move(report));
+      if (std::ranges::none_of(exam.reports, is_same))
+        keep_beside(ctx, exam, local, std::move(report));
       continue;
     }
     std::erase_if(exam.reports, is_same);  // it came as a late report, and was adopted since
     clear_late_flag(exam);
+    join_known_changes(ctx, exam, local, original, report);
     if (report.kind == ReportKind::final_) {
       adopt_final(ctx, exam, local, std::move(report));
     } else {
@@ -108,6 +152,7 @@ void join_reports(Context& ctx, Exam& exam, const Arrival& arrival) {
     }
   }
   join_critical_ack(ctx, exam, local);
+  join_change_ack(ctx, exam, arrival);
 }
 
 void join_deliveries(Context& ctx, Exam& exam, const Arrival& arrival) {

@@ -41,6 +41,9 @@ void join_history(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   for (TimelineItem item : local.timeline) {
     if (arrival.before && item.index <= arrival.before->revision) continue;
+    // The shared exam has its own record of each change. See join_known_changes().
+    if (is_event(item, EventKind::procedure_changed) || is_event(item, EventKind::change_acked))
+      continue;
     item.index = ctx.index;
     add_to_timeline(exam, item);
   }
@@ -157,7 +160,13 @@ void join_ending(Context& ctx, Exam& exam, const Arrival& arrival) {
   }
   const bool is_cancelled = local.state == ExamState::cancelled;
   const bool is_asked = has(local.flags, ExamFlag::cancel_asked) || is_cancelled;
-  if (is_asked && local.cancel_asked_at) {
+  // A person granted it although acquisition had begun, and need not be asked again.
+  const bool is_granted =
+      is_cancelled && local.cancel_asked_at && has_event(local, EventKind::cancel_asked);
+  if (is_granted && is_open(exam) && !is_being_read(exam)) {
+    exam.cancel_asked_at = local.cancel_asked_at;
+    cancel_exam(ctx, exam, local.reason);
+  } else if (is_asked && local.cancel_asked_at) {
     (void)obey(ctx, Cancel{{exam.id, {}}, is_cancelled ? local.reason : "hospital"});
   }
   const bool hospital_was_told = is_ended_unread(local.state) && !local.deliveries.empty();
@@ -203,6 +212,7 @@ bool is_other_exam(const Request& one, const Request& other) {
 void join_exam(Context& ctx, Exam& exam, const Arrival& arrival) {
   const Exam& local = arrival.exam;
   set_flag(exam, ExamFlag::local, true);
+  settle_claim(ctx, exam);
   join_order(ctx, exam, arrival);
   if (local.id != exam.id) add_missing(exam.local.numbers, {local.id}, limits::local_numbers_count);
   // Only the order's number says that they are one exam, and it may be of two patients.

@@ -23,7 +23,27 @@ ExamState state_of_copy(const Context& ctx, const Exam& shared) {
                                            : std::min(stage, ExamState::ready);
 }
 
-Exam& insert_copy(Context& ctx, Exam exam, OrderRecord order) {
+void add_item(const Context& ctx, Exam& exam, EventKind kind) {
+  add_to_timeline(exam, {ctx.index, ctx.at, {}, ctx.door, static_cast<std::uint8_t>(kind)});
+}
+
+/// The node's confirmation is an item exam_copied after those of the copy's first entry.
+bool is_outdated_copy(const Exam& exam) {
+  return exam.local.shared && !is_moved(exam) &&
+         std::ranges::none_of(exam.timeline, [&](const TimelineItem& item) {
+           return is_event(item, EventKind::exam_copied) && !item.by &&
+                  item.index != exam.timeline.front().index;
+         });
+}
+
+Answer confirm_copy(Context& ctx, const Exam& copy) {
+  if (!is_outdated_copy(copy)) return done_again(copy);
+  Exam& exam = ctx.state.edit_exam(copy.id);
+  add_item(ctx, exam, EventKind::exam_copied);
+  return done(exam);
+}
+
+Exam& insert_copy(Context& ctx, Exam exam, const OrderRecord& order) {
   exam.local = {};
   exam.local.shared = exam.id;
   exam.local.shared_order = order_version(exam.request);
@@ -41,21 +61,12 @@ Exam& insert_copy(Context& ctx, Exam exam, OrderRecord order) {
   set_flag(exam, ExamFlag::goes_preliminary, true);
   mark_if_local(ctx, exam);
   enter(ctx, exam, state_of_copy(ctx, exam));
-  order.key = order_hash(exam.request.key);
-  if (const OrderRecord* ended = ctx.state.order_of(order.key)) {
+  if (const OrderRecord* ended = ctx.state.order_of(order_hash(exam.request.key))) {
     exam.generation = std::max(exam.generation, static_cast<std::uint16_t>(ended->generation + 1));
-    ctx.state.erase_order(ended->exam);
   }
-  ctx.state.insert_order({order.key,
-                          exam.id,
-                          exam.generation,
-                          false,
-                          ctx.index,
-                          order.message_hash,
-                          order.content,
-                          {},
-                          {},
-                          {}});
+  register_arrived_order(ctx, exam, order);
+  // The copy has no history, but its report must warn of a change that nobody acknowledges.
+  if (has(exam.flags, ExamFlag::unacked_change)) add_item(ctx, exam, EventKind::procedure_changed);
   return insert_arrived(ctx, std::move(exam));
 }
 
@@ -77,11 +88,23 @@ Answer take_local(Context& ctx, const Exam& found, const std::string& reason) {
 
 }  // namespace
 
+std::vector<Exam> outdated_copies(const State& local) {
+  std::vector<Exam> copies;
+  local.briefs().each([&](const ExamBrief& brief) {
+    const Exam& exam = *local.exams().find(brief.id);
+    if (is_outdated_copy(exam)) copies.push_back(exam);
+  });
+  return copies;
+}
+
+ReadHere copy_confirmation(ExamId copy) { return {copy, "stored messages applied"}; }
+
 Answer on_read_here(Context& ctx, const ReadHere& command) {
   if (!ctx.state.local_room()) return refuse(Errc::wrong_state, Why::no_local_room);
   if (ctx.role != Role::node && !is_reason(command.reason)) return refuse_reason();
   if (const Exam* here = ctx.state.exams().find(command.exam)) {
-    return take_local(ctx, *here, command.reason);
+    const bool confirms = ctx.role == Role::node && !command.reason.empty();
+    return confirms ? confirm_copy(ctx, *here) : take_local(ctx, *here, command.reason);
   }
   auto transfer = read_transfer(command.record);
   if (!transfer || !is_open(transfer->exams.front()) || transfer->exams.front().parent) {

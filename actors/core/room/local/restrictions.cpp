@@ -86,9 +86,4 @@ void mark_if_local(const Context& ctx, Exam& exam) {
   if (has_other_entry && !exam.parent) set_flag(exam, ExamFlag::goes_preliminary, true);
 }
 
-void ask_to_phone(Context& ctx, Exam& exam) {
-  if (!has(exam.flags, ExamFlag::goes_preliminary) || exam.parent) return;
-  open_task(ctx, exam, TaskKind::phone_preliminary, ctx.rules().task);
-}
-
 }  // namespace vigie::room

@@ -83,6 +83,18 @@ void detach_from_room(const Context& ctx, Exam& exam) {
   for (Study& study : exam.imaging.studies) study.changed = ctx.index;
 }
 
+void register_arrived_order(Context& ctx, const Exam& exam, const OrderRecord& before) {
+  OrderRecord order;
+  order.key = order_hash(exam.request.key);
+  order.exam = exam.id;
+  order.generation = exam.generation;
+  order.index = ctx.index;
+  order.message_hash = before.message_hash;
+  order.content = before.content;
+  if (const OrderRecord* ended = ctx.state.order_of(order.key)) ctx.state.erase_order(ended->exam);
+  ctx.state.insert_order(order);
+}
+
 std::string record_for_local(const State& shared, ExamId id) {
   const Exam* found = shared.exams().find(shared.resolve(id));
   if (!found || !is_open(*found) || found->parent) return {};

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/local_room.hpp"
 
 namespace vigie::room {
 namespace {
@@ -115,8 +116,9 @@ void make_ready(Context& ctx, Exam& exam) {
   if (is_overflowing(ctx.state, exam.group)) set_flag(exam, ExamFlag::overflow, true);
   enter(ctx, exam, ExamState::ready);
   set_deadline(ctx.directory(), exam);
-  if (exam.reserved_for) reserve(ctx, exam, exam.reserved_for);
-  const bool is_vital = exam.reserved_for && exam.urgency == Urgency::p0;
+  const bool has_reader = exam.reserved_for && !is_claimed_locally(exam);
+  if (has_reader) reserve(ctx, exam, exam.reserved_for);
+  const bool is_vital = has_reader && exam.reserved_for && exam.urgency == Urgency::p0;
   if (is_vital && levels::keeps_vital_for_present(ctx.level())) {
     const Session* his = ctx.state.session_of(exam.reserved_for, Role::reader);
     const bool is_there = his && ctx.state.view_of(*his).free && ctx.state.view_of(*his).reachable;

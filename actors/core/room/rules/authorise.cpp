@@ -1,5 +1,7 @@
 // Who may send what (commands.inc), decided in apply against the directory at that index (design
 // D10).
+#include <algorithm>
+
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/local_rules.hpp"
@@ -49,6 +51,8 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     const bool is_hold = std::holds_alternative<Hold>(proposal.command) ||
                          std::holds_alternative<Resume>(proposal.command);
     if (is_hold && !levels::lets_hospital_hold(state.scalars().level)) return Errc::unauthorised;
+    const auto* reopen = std::get_if<Reopen>(&proposal.command);
+    if (reopen && std::ranges::count(exams_to_reopen(state), reopen->exam) > 0) return Errc::ok;
     role = Role::node;
   }
   return command_info(proposal.command.index()).is_for(role) ? Errc::ok : Errc::unauthorised;

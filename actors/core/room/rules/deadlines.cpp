@@ -96,6 +96,10 @@ FedTime cancel_due(const Exam& exam, const Rules& rules) {
   return is_asked ? exam.cancel_asked_at + rules.cancel_answer : FedTime{};
 }
 
+FedTime claim_due(const Exam& exam) {
+  return is_claimed_locally(exam) ? exam.reserved_until : FedTime{};
+}
+
 void offer_expired(Context& ctx, Exam& exam) {
   const SessionId session = exam.reader_session;
   record_leaving(ctx, exam, EventKind::offer_expired, ExamState::ready).session = session;
@@ -281,6 +285,7 @@ void fire(Context& ctx, ExamId id) {
   if (is_open(exam) && exam.guard_until && exam.guard_until <= ctx.at) guard_is_over(ctx, exam);
   const FedTime answer = cancel_due(exam, ctx.rules());
   if (answer && answer <= ctx.at) refuse_cancel(ctx, exam, "unanswered");
+  if (claim_due(exam) && claim_due(exam) <= ctx.at) expire_claim(ctx, exam);
   const Deadline due = deadline_of(exam, ctx.directory());
   if (due.at && due.at <= ctx.at) due.fire(ctx, exam);
 }
@@ -291,7 +296,8 @@ FedTime next_due(const Exam& exam, const Directory& directory) {
   if (is_moved(exam)) return {};  // a change would need another import
   const FedTime guard = is_open(exam) ? exam.guard_until : FedTime{};
   const FedTime own = earlier(guard, earlier(task_due(exam), cancel_due(exam, directory.rules)));
-  return earlier(earlier(own, message_due(exam)), deadline_of(exam, directory).at);
+  const FedTime other = earlier(message_due(exam), claim_due(exam));
+  return earlier(earlier(own, other), deadline_of(exam, directory).at);
 }
 
 void fire_deadlines(Context& ctx, bool roster_turned) {

@@ -44,7 +44,8 @@ void delivered_if_complete(Context& ctx, Exam& exam) {
   close_task(ctx, exam, TaskKind::undelivered);
   if (is_notice) return;
   close_task(ctx, exam, TaskKind::call_hospital);
-  if (!exam.local.room) close_task(ctx, exam, TaskKind::phone_preliminary);
+  const bool is_confirmed = !exam.local.room && !has_late_preliminary(exam);
+  if (is_confirmed) close_task(ctx, exam, TaskKind::phone_preliminary);
   exam.delivered_at = ctx.at;
   enter(ctx, exam, ExamState::delivered);
   record(ctx, exam, EventKind::exam_delivered);

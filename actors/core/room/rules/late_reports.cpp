@@ -105,6 +105,9 @@ void clear_late_flag(Exam& exam) {
 void park_report(Context& ctx, ExamId exam, Report report) {
   if (ctx.state.parked().find(report.id)) return;
   const ReportId id = report.id;
+  // Its kind tells a forwarded report from one that its author sent directly: see follows_cut().
+  const bool is_forwarded = ctx.written && levels::notifies_second_reading(ctx.level());
+  if (is_forwarded && !ctx.state.local_room()) report.kind = ReportKind::late;
   ctx.state.insert_parked({id, exam, std::move(report)});
   if (levels::opens_late_report_task(ctx.level())) {
     announce_closed(ctx, exam, EventKind::task_opened, name_of(TaskKind::settle_late));

@@ -6,6 +6,7 @@
 
 #include "actors/core/room/blank.hpp"
 #include "actors/core/room/context.hpp"
+#include "actors/core/room/local_rules.hpp"
 
 namespace vigie::room {
 namespace {
@@ -26,7 +27,7 @@ void take_parked_in(Context& ctx, Exam& exam) {
     if (report.settled) {
       exam.reports.emplace_back(std::move(report)).kind = ReportKind::late;
     } else {
-      (void)keep_late(ctx, exam, std::move(report));
+      keep_parked_as_late(ctx, exam, std::move(report));
     }
   }
 }

@@ -55,6 +55,7 @@ Answer direct_to_who_reads(Context& ctx, const Exam& found, const Session& reade
   }
   Exam& exam = ctx.state.edit_exam(found.id);
   std::erase(exam.excluded, reader.person);
+  end_claim(ctx, exam);
   note(ctx, exam, EventKind::exam_directed, reason);
   record(ctx, exam, EventKind::exam_directed, reason);
   if (exam.state == ExamState::ready) ctx.to_give.push_back(exam.id);

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <random>
 
+#include "messages/types/node/report_timeline.hpp"
 #include "tests/actors/core/room/two_rooms.hpp"
 
 namespace vigie::room::test {
@@ -28,6 +29,37 @@ struct Import : ::testing::Test, TwoRooms {
   static Request of_patient(Request request, std::uint64_t patient) {
     request.patient_key = {patient, patient};
     return request;
+  }
+  void claim() {
+    shared.at = std::max(shared.at, local().at);
+    EXPECT_EQ(shared.node(marseille, claim_command(claims_of(local().room.state()))).code,
+              Errc::ok);
+  }
+  /// Mia accepts the local exam, and does not sign it.
+  Actor& hold(ExamId exam) {
+    Actor& mia = local().read(p_mia);
+    mia.free();
+    EXPECT_EQ(mia.accept_offer(exam).code, Errc::ok);
+    mia.away();
+    return mia;
+  }
+  static void change_side(Night& night, const std::string& number, Side side) {
+    night.pass(1_s);
+    EXPECT_EQ(night.node(marseille, Amend{with_side(night.request(number), side), "XO"}).code,
+              Errc::ok);
+  }
+  static void ack_change(Actor& reader, ExamId exam) {
+    reader.night->pass(1_s);
+    const Request request = reader.night->exam(exam).request;
+    AckChange ack;
+    ack.exam.id = exam;
+    ack.modality = request.modality;
+    ack.side = request.side;
+    ack.procedure = request.procedure;
+    EXPECT_EQ(reader.say(ack).code, Errc::ok);
+  }
+  bool warns_of_change(ExamId exam) const {
+    return misses_change(shared.exam(exam), shared.exam(exam).reports.at(0));
   }
   /// Lea signs it in the shared room, and it closes.
   void read_and_close(ExamId exam) {
@@ -206,15 +238,170 @@ TEST_F(Import, AnOrderSentAgainAfterItsCancellationIsANewExam) {
   EXPECT_EQ(shared.state(again), ExamState::requested);
 }
 
-TEST_F(Import, TheReportOfAClosedExamIsParked) {
+TEST_F(Import, AChangeCountsAsKnownOnlyIfTheLocalAuthorAcknowledgedItBeforeSigning) {
+  enum class Ack { before, after, never };
+  for (const bool is_copy : {true, false}) {
+    for (const Ack ack : {Ack::before, Ack::after, Ack::never}) {
+      const std::string number = std::to_string(static_cast<int>(ack)) + (is_copy ? "C" : "L");
+      SCOPED_TRACE(number);
+      if (!room) open();
+      const ExamId there = is_copy ? copy(shared.ready(number)) : local().ready(number);
+      Actor& mia = hold(there);
+      change_side(local(), number, Side::right);
+      if (ack == Ack::before) ack_change(mia, there);
+      mia.sign(there, there.value);
+      if (ack == Ack::after) ack_change(mia, there);
+      local().acknowledge(there);
+      if (is_copy) change_side(shared, number, Side::right);  // the replay
+      const ExamId exam = hand_over(there);
+      EXPECT_EQ(warns_of_change(exam), ack != Ack::before);
+      EXPECT_EQ(has_task(shared.exam(exam), TaskKind::ack_change), ack == Ack::never);
+    }
+  }
+}
+
+TEST_F(Import, AChangeFromBeforeTheCopyMustBeAcknowledgedThereToo) {
+  const ExamId exam = shared.ready("A1");
+  change_side(shared, "A1", Side::right);
+  open();
+  const ExamId there = read(copy(exam), 1);
+  EXPECT_TRUE(misses_change(local().exam(there), local().exam(there).reports.at(0)));
+  EXPECT_TRUE(warns_of_change(hand_over(there)));
+}
+
+TEST_F(Import, ALocalAcknowledgementDoesNotCoverAChangeMadeElsewhere) {
+  const ExamId exam = shared.ready("A1");
+  open();
+  const ExamId there = copy(exam);
+  Actor& mia = hold(there);
+  change_side(local(), "A1", Side::right);
+  ack_change(mia, there);
+  mia.sign(there, 1);
+  local().acknowledge(there);
+  Request changed = with_side(shared.request("A1"), Side::right);
+  changed.region = Region::head;
+  shared.node(lyon, Amend{changed, "XO"});
+  EXPECT_TRUE(warns_of_change(hand_over(there)));
+  EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::ack_change));
+}
+
+TEST_F(Import, ACancellationGrantedLocallyEndsTheExamUnlessAReaderHoldsIt) {
+  const ExamId held = shared.being_read("A1", shared.read(p_lea)), waiting = shared.ready("A2");
+  open();
+  for (const ExamId exam : {held, waiting}) {
+    const ExamId there = copy(exam);
+    Actor& mia = hold(there);
+    local().node(marseille, Cancel{{there, {}}, "no longer"});
+    ASSERT_EQ(mia.say(AnswerCancel{there, true, "agreed"}).code, Errc::ok);
+    local().node(marseille, DeliveryResult{there, {}, 0, DeliveryOutcome::acked, "AA"});
+    claim();
+    EXPECT_TRUE(is_claimed_locally(shared.exam(exam)));
+    hand_over(there);
+  }
+  EXPECT_EQ(shared.state(waiting), ExamState::cancelled);
+  EXPECT_TRUE(is_delivered(shared.exam(waiting))) << "the hospital has its notice";
+  EXPECT_TRUE(shared.exam(waiting).tasks.empty());
+  EXPECT_TRUE(has(shared.exam(held).flags, ExamFlag::cancel_asked));
+  EXPECT_TRUE(has_conflict(held));
+}
+
+TEST_F(Import, AClaimedExamIsOfferedToNobodyUntilItsImport) {
+  Actor& lea = shared.read(p_lea);
+  lea.free();
+  const ExamId offered = shared.ready("A1"), early = shared.protocolled("A2", Urgency::p0);
+  const Request request = open().request(edouard, "E1");
+  const ExamId twin = shared.complete(shared.accepted(shared.submit(lyon, request, "M").exam));
+  read(local().complete(copy(early)), 1);
+  order_and_read(request, 2);
+  const ExamId there = copy(offered);
+  Actor& mia = hold(there);
+  ASSERT_EQ(lea.in_hand(), offered);
+  claim();
+  shared.complete(early);
+  shared.read(p_mia).free();
+  shared.wait(claim_duration - 1_s);
+  claim();
+  shared.wait(claim_duration - 1_s);
+  for (const ExamId exam : {offered, early, twin}) EXPECT_EQ(shared.state(exam), ExamState::ready);
+
+  const ImportExams delayed = claim_command(claims_of(local().room.state()));
+  mia.release(there);
+  hand_over(there);
+  shared.node(marseille, delayed);
+  EXPECT_EQ(shared.state(offered), ExamState::offered);
+}
+
+TEST_F(Import, AClaimWarnsTheHolderOnce) {
+  Actor &lea = shared.read(p_lea), &mia = shared.read(p_mia);
+  const ExamId exam = shared.being_read("A1", lea);
+  open();
+  hold(copy(exam));
+  claim();
+  claim();
+  EXPECT_EQ(lea.in_hand(), exam);
+  EXPECT_TRUE(was_told_twice(lea) && was_told_twice(mia));
+  EXPECT_EQ(shared.count(EventKind::read_twice), 2u);
+  lea.release(exam);
+  shared.read(p_luc).free();
+  EXPECT_EQ(shared.state(exam), ExamState::ready);
+}
+
+TEST_F(Import, AClaimExpiresWithATaskAndYieldsToTheDutyHead) {
+  const ExamId left = shared.ready("A1"), directed = shared.ready("A2");
+  open();
+  const ExamId there = read(copy(left), 1);
+  read(copy(directed), 2);
+  claim();
+  Actor &lea = shared.read(p_lea), &luc = shared.read(p_luc);
+  lea.free();
+  luc.free();
+  ASSERT_EQ(shared.head().say(Direct{directed, p_luc, "cannot wait"}).code, Errc::ok);
+  claim();
+  EXPECT_EQ(luc.accept_offer(directed).code, Errc::ok);
+  shared.wait(claim_duration);
+  EXPECT_EQ(lea.in_hand(), left);
+  EXPECT_TRUE(has_conflict(left));
+  hand_over(there);
+  EXPECT_FALSE(has_conflict(left));
+}
+
+TEST_F(Import, APreliminaryReportThatBecomesLateMustBePhonedWhateverIsDelivered) {
+  Actor& lea = shared.read(p_lea);
+  const ExamId exam = shared.being_read("A1", lea);
+  open();
+  const ExamId there = read(copy(exam), 1);
+  local().read(p_mia).say(TellResult{there, "Dr X", "phoned"});
+  lea.sign(exam, 2);
+  hand_over(there);
+  shared.acknowledge(exam);
+  EXPECT_TRUE(was_sent_as_preliminary(shared.exam(exam), shared.exam(exam).reports.at(1)));
+  EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::phone_preliminary));
+  lea.say(TellResult{exam, "Dr X", "the final one differs"});
+  EXPECT_FALSE(has_task(shared.exam(exam), TaskKind::phone_preliminary));
+}
+
+TEST_F(Import, TheReportOfAClosedExamIsParkedAndANodeReopensItForBothReaders) {
   const ExamId exam = shared.ready("A1");
   open();
   const ExamId there = read(copy(exam), 1);
   read_and_close(exam);
+  Reopen reopen;
+  reopen.exam = exam;
+  reopen.reason = "late report";
+  reopen.record = shared.archive.back().bytes;
+  EXPECT_EQ(shared.node(lyon, reopen).code, Errc::unauthorised);
   EXPECT_EQ(hand_over(there), exam);
   ASSERT_NE(shared.room.state().parked().find({1}), nullptr);
   EXPECT_EQ(shared.room.state().parked().find({1})->exam, exam);
   EXPECT_NE(shared.said(EventKind::task_opened), nullptr);
+
+  EXPECT_EQ(exams_to_reopen(shared.room.state()), std::vector{exam});
+  ASSERT_EQ(shared.node(lyon, reopen).code, Errc::ok);
+  EXPECT_TRUE(was_told_twice(shared.read(p_lea)));
+  EXPECT_EQ(kinds_of(exam), (std::vector{ReportKind::final_, ReportKind::late}));
+  EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::settle_late));
+  EXPECT_TRUE(has_task(shared.exam(exam), TaskKind::phone_preliminary));
+  EXPECT_TRUE(exams_to_reopen(shared.room.state()).empty());
 }
 
 TEST_F(Import, NothingOfAnErasedExamComesBack) {
@@ -276,6 +463,16 @@ TEST_F(Import, ADamagedOrUnmovedRecordIsRefusedWithTheWholeCommand) {
   EXPECT_EQ(shared.room.state().exams().size(), 0u);
   Night older(three_centres(), Level{8});
   EXPECT_EQ(older.node(marseille, ImportExams{{good}}).code, Errc::unknown_command);
+}
+
+TEST_F(Import, ACopyIsOutdatedUntilTheNodeConfirmsIt) {
+  const ExamId exam = shared.ready("A1");
+  open().ready("A2");
+  const ExamId there = copy(exam);
+  local().node(marseille, ReadHere{there, {}});
+  ASSERT_EQ(outdated_copies(local().room.state()).size(), 1u);
+  local().node(marseille, copy_confirmation(there));
+  EXPECT_TRUE(outdated_copies(local().room.state()).empty());
 }
 
 TEST_F(Import, ARefusedMessageIsOneTask) {

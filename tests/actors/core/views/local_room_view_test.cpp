@@ -26,6 +26,32 @@ TEST_F(LocalRoomViews, AJoinedExamIsFoundByItsLocalNumber) {
   EXPECT_EQ(exam_row(view_of(shared), *found)["local_exam"], number(there));
 }
 
+TEST_F(LocalRoomViews, AReportIsPreliminaryUntilItsFinalArrivesAndForGoodIfItIsLate) {
+  room::test::Actor& lea = shared.read(room::test::p_lea);
+  const ExamId twice = shared.being_read("A1", lea);
+  lea.away();
+  const ExamId once = shared.ready("A2");
+  open();
+  const ExamId first = read(copy(twice), 1), second = read(copy(once), 2);
+  const auto report = [](const room::test::Night& night, ExamId exam) {
+    return exam_detail(view_of(night), night.exam(exam))["reports"].back();
+  };
+  EXPECT_EQ(report(local(), first)["sent_as"], "preliminary");
+  EXPECT_FALSE(report(local(), order_and_read(local().request("A3"), 3)).contains("sent_as"));
+  shared.node(room::test::marseille, room::claim_command(room::claims_of(local().room.state())));
+  EXPECT_EQ(exam_row(view_of(shared), shared.exam(once))["flags"].back(), "claimed_locally");
+
+  lea.sign(twice, 4);
+  hand_over(first);
+  hand_over(second);
+  EXPECT_EQ(report(shared, once)["sent_as"], "preliminary");
+  EXPECT_EQ(report(shared, once)["replaced"], false);
+  for (const ExamId exam : {once, twice}) shared.acknowledge(exam);
+  EXPECT_FALSE(report(shared, once).contains("sent_as"));
+  EXPECT_EQ(report(shared, twice)["sent_as"], "preliminary");
+  EXPECT_EQ(report(shared, twice)["replaced"], true);
+}
+
 TEST_F(LocalRoomViews, AMovedExamIsAnIncidentUntilItIsRemoved) {
   const ExamId exam = open().ready("A1");
   EXPECT_TRUE(incidents(view_of(local()))["moved"].empty());
