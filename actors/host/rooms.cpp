@@ -57,10 +57,25 @@ void Rooms::work(Now now) {
   settle_doubts(now);
   announce(now);
   copy_exams_of_arrived_studies(now);
+  follow_readings(now);
   const bool may_return = status().state == LocalState::returning && mode_.is_in_service() &&
                           shared_.local_room().stored_messages == 0;
   if (may_return && opening_->handover().work(now)) needs_pump_ = true;
   is_idle_ = mode_.is_in_service() && mode_.state() == LocalState::closed;
+}
+
+Local Rooms::to_shared() {
+  return [this](Now now, Command command, Done done) {
+    shared_.on_local(now, std::move(command), std::move(done));
+  };
+}
+
+/// Prevents second readings where it can, and has the readers notified of the others.
+void Rooms::follow_readings(Now now) {
+  const bool has_leader = static_cast<bool>(shared_.replica().leader());
+  if (opening_ && claims_.work(now, opening_->host().room(), has_leader)) needs_pump_ = true;
+  const bool leads = shared_.replica().is_leader() && mode_.is_in_service();
+  if (leads && reopenings_.work(now, shared_.room().state())) needs_pump_ = true;
 }
 
 LocalMode::Facts Rooms::facts() const {
@@ -133,9 +148,10 @@ void Rooms::resume(Now now, const LocalRecord& record) {
   confirmed_by_ = record.confirmed_by;
   followed_ = record.is_returning ? LocalState::returning : LocalState::open;
   mode_.resume(now.boot, followed_);
+  const bool has_copy = shared_.room().applied() >= record.copy_index;
+  if (has_copy) served_until_ = std::max(served_until_, record.copy_time);
   if (record.is_returning) return;
-  const bool is_same_copy = next(record.shared_boot) == shared_.settings().boot &&
-                            shared_.room().applied() >= record.copy_index;
+  const bool is_same_copy = has_copy && next(record.shared_boot) == shared_.settings().boot;
   if (record.doubts && is_same_copy) doubts_.restore(*record.doubts);
   stop_shared_orders();
   store_record(now);
@@ -149,6 +165,7 @@ void Rooms::store_record(Now now) {
   record.confirmed_by = confirmed_by_;
   record.shared_boot = shared_.settings().boot;
   record.copy_index = shared_.room().applied();
+  record.copy_time = served_until_;
   record.doubts = is_returning ? OrdersInDoubt::List() : doubts_.list();
   opening_->store(std::move(record));
   needs_pump_ = true;

@@ -13,6 +13,8 @@
 
 #include "actors/host/host.hpp"
 #include "actors/host/local/arrived_studies.hpp"
+#include "actors/host/local/late_reopenings.hpp"
+#include "actors/host/local/local_claims.hpp"
 #include "actors/host/local/local_mode.hpp"
 #include "actors/host/local/local_ports.hpp"
 #include "actors/host/local/orders_in_doubt.hpp"
@@ -58,7 +60,9 @@ class Rooms {
 
  private:
   // rooms.cpp: opening and closing
+  Local to_shared();
   void work(Now now);
+  void follow_readings(Now now);
   LocalMode::Facts facts() const;
   std::string_view obstacle() const;
   void follow_mode(Now now);
@@ -91,13 +95,15 @@ class Rooms {
   LocalState followed_ = LocalState::closed;  ///< the last state of mode_ that was acted upon
   OrdersInDoubt doubts_;
   ArrivedStudies arrived_studies_;
+  LocalClaims claims_{to_shared()};
+  LateReopenings reopenings_{to_shared()};
   std::unique_ptr<LocalOpening> opening_;
   /// The room that each connection named, except those of the shared room.
   std::map<Connection, std::uint64_t> local_connections_;
   std::vector<AskedQuery> confirmations_;  ///< answered once the room is open
   PersonId confirmed_by_;
   std::uint64_t last_room_ = 0;  ///< the newest id that this process has used
-  UtcTime served_until_;         ///< 0: this process has not been in service yet
+  UtcTime served_until_;         ///< the last time in service; 0: unknown
   bool has_leftover_ = false;    ///< an earlier process left a journal that is not open yet
   Errc journal_error_ = Errc::ok;
   BootTime open_at_, probe_at_;  ///< after a failure, these are not tried again before

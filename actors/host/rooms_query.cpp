@@ -4,15 +4,18 @@
 #include <set>
 #include <utility>
 
+#include "actors/core/room/visibility.hpp"
 #include "actors/core/views/queries.hpp"
 #include "actors/host/lookups.hpp"
 #include "actors/host/node_status.hpp"
 #include "actors/host/rooms.hpp"
+#include "messages/types/exam_number.hpp"
 
 namespace vigie::actors {
 namespace {
 
 constexpr std::size_t confirmations_max = 64;
+constexpr std::size_t stored_rows_max = 500;
 
 /// Nothing: the argument is neither {} nor {"confirm": BOOLEAN}.
 std::optional<bool> asks_to_confirm(const std::string& argument) {
@@ -57,6 +60,29 @@ Role confirming_role(const Host& shared, const Viewer& viewer, Millis awaited_fo
 Result<Viewer> asker_of(const Host& shared, Now now, const AskedQuery& asked) {
   const views::View view{shared.room().state(), shared.directory(), shared.fed_now(now)};
   return views::viewer_of(view, asked.query, asked.key);
+}
+
+/// For the exams of the shared copy that the viewer may list. It holds no patient data.
+views::Json stored_json(const Host& shared, const std::vector<StoredChange>& changes,
+                        const Viewer& viewer) {
+  constexpr const char* names[] = {"cancel", "side", "order", "patient"};
+  const room::State& state = shared.room().state();
+  views::Json rows = views::Json::array();
+  if (!viewer.may_ask(QueryKind::exams)) return rows;
+  ExamId last;
+  for (const StoredChange& change : changes) {
+    const Exam* exam = state.exams().find(change.exam);
+    if (!exam || room::disclosure_of(viewer, *exam, state) == Disclosure::hidden) continue;
+    const EstablishmentId hospital = viewer.only_hospital();
+    if (hospital && exam->request.establishment != hospital) continue;
+    if (std::exchange(last, change.exam) != change.exam) {
+      if (rows.size() == stored_rows_max) break;
+      rows.push_back({{"exam", exam_number(shared.directory(), change.exam)},
+                      {"changes", views::Json::array()}});
+    }
+    rows.back()["changes"].push_back(names[static_cast<std::size_t>(change.kind)]);
+  }
+  return rows;
 }
 
 void send_reply(Host& host, const AskedQuery& asked, Errc code, std::string json = {}) {
@@ -113,6 +139,8 @@ void Rooms::reply_to_local_query(Now now, const AskedQuery& asked) {
   for (const PersonId id : is_awaited ? connected_confirmers(shared_) : std::set<PersonId>{}) {
     reply["confirmers"].push_back(shared_.directory().person(id)->name);
   }
+  const auto changes = setup_.ports ? setup_.ports->stored_changes() : std::vector<StoredChange>{};
+  reply["stored"] = stored_json(shared_, changes, *viewer);
   send_reply(*host, asked, Errc::ok,
              reply.dump(-1, ' ', false, views::Json::error_handler_t::replace));
 }

@@ -3,10 +3,15 @@
 #include <algorithm>
 
 #include "actors/core/room/invariants.hpp"
+#include "actors/core/room/local_room.hpp"
+#include "messages/types/assignment_events.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::sim {
 namespace {
+
+/// Two attempts of the leader.
+constexpr Millis reopening_within = 80_s;
 
 bool has_conflict_task(const Exam& exam) {
   return std::ranges::count(exam.tasks, TaskKind::local_conflict, &Task::kind) > 0;
@@ -85,11 +90,13 @@ void LocalRules::look_at_shared(const room::State& shared,
   std::set<ExamId> changed;
   for (const Event* event : events) {
     take(shared, *event);
+    check_claim(shared, *event);
     if (imported_.contains(event->exam)) changed.insert(event->exam);
   }
   for (const ExamId id : changed) {
     if (const Exam* exam = shared.exams().find(id)) check_second_reading(shared, *exam);
   }
+  look_at_parked(shared);
   std::erase_if(messages_, [&](const Message& message) { return has_arrived(shared, message); });
   std::erase_if(reports_under_way_,
                 [&](ReportId id) { return has_arrived(shared, id, reports_.at(id)); });
@@ -97,6 +104,10 @@ void LocalRules::look_at_shared(const room::State& shared,
 
 void LocalRules::take(const room::State& shared, const Event& event) {
   if (event.kind == EventKind::read_twice) notified_.emplace(event.exam, event.by);
+  if (event.kind == EventKind::exam_reopened && !event.by) {
+    count(LocalCase::reopened_for_late_report);
+    imported_.insert(event.exam);
+  }
   const bool is_import = event.kind == EventKind::exam_imported;
   const bool is_task =
       event.kind == EventKind::task_opened && (event.text == name_of(TaskKind::settle_late) ||
@@ -163,6 +174,39 @@ void LocalRules::check_second_reading(const room::State& shared, const Exam& exa
   }
 }
 
+void LocalRules::check_claim(const room::State& shared, const Event& event) {
+  const auto claimed = claimed_.find(event.exam);
+  if (event.kind == EventKind::exam_copied) {
+    count(LocalCase::claimed);
+    claimed_[event.exam] = event.at + room::claim_duration;
+  } else if (event.kind == EventKind::exam_imported || event.kind == EventKind::exam_directed ||
+             event.kind == EventKind::images_wanted) {
+    claimed_.erase(event.exam);
+  } else if (is_given(event.kind) && claimed != claimed_.end() && event.at < claimed->second) {
+    const bool is_new = event.epoch.index == event.index.value;
+    if (is_new) {
+      findings_.add("I15", "a claimed exam was given to a reader", shared.scalars().index,
+                    event.exam);
+    }
+  }
+}
+
+/// A local report on an exam that another reader signed, and that has closed since.
+void LocalRules::look_at_parked(const room::State& shared) {
+  shared_at_ = shared.scalars().at;
+  std::map<ExamId, FedTime> waiting;
+  for (const auto& [id, slot] : shared.parked().slots()) {
+    const room::ParkedReport& parked = slot.record;
+    const room::OrderRecord* order = shared.orders().find(parked.exam);
+    const bool was_read = order && order->closed_at && !order->unread &&
+                          order->archived_at > shared.forgotten().through;
+    if (!reports_.contains(id) || parked.report.settled || !was_read) continue;
+    const auto known = parked_since_.find(parked.exam);
+    waiting[parked.exam] = known == parked_since_.end() ? shared_at_ : known->second;
+  }
+  parked_since_ = std::move(waiting);
+}
+
 // What was acknowledged.
 
 void LocalRules::acknowledged(SiteId site, const OrderKey& key, const Command& command) {
@@ -224,6 +268,10 @@ void LocalRules::check_end(const std::set<SiteId>& still_alone) {
     if (!report.is_acknowledged || still_alone.contains(report.site)) continue;
     findings_.add("I7", "a report signed in a local room did not reach the shared room", {},
                   report.exam, report.site);
+  }
+  for (const auto& [exam, since] : parked_since_) {
+    if (shared_at_ - since < reopening_within) continue;
+    findings_.add("I15", "a closed exam was read twice, and its reader was not notified", {}, exam);
   }
   for (const auto& [key, order] : orders_) {
     if (order.preliminaries.empty() || order.finals.empty()) continue;

@@ -6,7 +6,8 @@
 //         its order has one exam
 //   I15   a local report may be final only if the order enters the shared room by its own import;
 //         a hospital gets differing final reports only after a task; both readers of an exam that
-//         was read twice are notified; local exam ids are never reused
+//         was read twice are notified, also if it had closed; a claimed exam is given to nobody;
+//         local exam ids are never reused
 #pragma once
 
 #include <array>
@@ -29,7 +30,8 @@ namespace vigie::sim {
   X(order_arrived) X(images_arrived) X(change_arrived) X(cancellation_arrived) X(report_arrived)  \
   X(addendum_arrived) X(message_replayed) X(copied_from_shared_room) X(moved_exam_taken_back)     \
   X(imported_waiting) X(imported_finished) X(imported_onto_known_order) X(imported_again)         \
-  X(sent_as_final) X(sent_as_preliminary) X(final_after_preliminary) X(read_twice)
+  X(sent_as_final) X(sent_as_preliminary) X(final_after_preliminary) X(read_twice)              \
+  X(claimed) X(reopened_for_late_report)
 // clang-format on
 
 /// What the coverage floors count.
@@ -100,6 +102,8 @@ class LocalRules {
   void check_final(const Order& order);
   void check_import(const room::State& shared, const Exam& exam);
   void check_second_reading(const room::State& shared, const Exam& exam);
+  void check_claim(const room::State& shared, const Event& event);
+  void look_at_parked(const room::State& shared);
   bool has_arrived(const room::State& shared, const Message& message);
   bool has_arrived(const room::State& shared, ReportId id, const LocalReport& report);
 
@@ -116,6 +120,10 @@ class LocalRules {
   std::set<ExamId> imported_;
   std::set<ReportId> second_readings_;  ///< late reports that were checked
   std::set<std::pair<ExamId, PersonId>> notified_;
+  std::map<ExamId, FedTime> claimed_;  ///< until when, at least
+  /// Since when the closed exam has had a local report, of which its reader is not notified yet.
+  std::map<ExamId, FedTime> parked_since_;
+  FedTime shared_at_;
   Counts counts_{};
 };
 

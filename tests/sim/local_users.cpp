@@ -72,6 +72,8 @@ class LocalSession {
     const Exam* exam = local.room().state().exams().find(held.exam);
     if (!exam) return look_for_work(local, is_returning);
     if (exam->state == ExamState::offered) return caller_.send(AcceptOffer{held.exam, held.epoch});
+    if (has(exam->flags, ExamFlag::cancel_asked) && chance_.percent(50))
+      return caller_.send(AnswerCancel{held.exam, true, "agreed"});
     if (!chance_.percent(town_.calm ? 40 : 15)) return;
     if (town_.calm || !chance_.percent(8)) return sign(held);
     released_ = held;

@@ -164,6 +164,8 @@ void Records::committed(LogIndex index, FedTime at, const Proposal* proposal) {
   if (proposal) entry.proposal = *proposal;
   if (const auto* import = proposal ? std::get_if<ImportExams>(&proposal->command) : nullptr) {
     for (const std::string& record : import->records) {
+      for (const auto& claim : room::read_claims(record).value_or(std::vector<room::LocalClaim>{}))
+        entry.imported.push_back({claim.exam, claim.shared, claim.key});
       const auto transfer = room::read_transfer(record);
       if (!transfer) continue;
       for (const Exam& exam : transfer->exams)

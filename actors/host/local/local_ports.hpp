@@ -3,11 +3,13 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "actors/core/room/room.hpp"
 #include "actors/host/base/ports.hpp"
 #include "actors/host/local/local_mode.hpp"
 #include "messages/types/audit.hpp"
+#include "messages/types/node/local_room_port.hpp"
 
 namespace vigie::actors {
 
@@ -45,6 +47,8 @@ class LocalRoomPorts {
   /// Acknowledged HL7 messages that wait to be replayed. They are older than what the local room
   /// knows of their exams, so no exam is handed over before they are done.
   virtual std::size_t stored_messages() const { return 0; }
+  /// What those messages will change, by exam.
+  virtual std::vector<StoredChange> stored_changes() const { return {}; }
   /// A connection to the local room has closed: its role actors drop its subscriptions.
   virtual void forget(Connection) {}
   /// Called at each change, before clients are notified.

@@ -6,7 +6,7 @@
 namespace vigie::actors {
 namespace {
 
-constexpr std::uint8_t local_record_format = 1;
+constexpr std::uint8_t local_record_format = 2;  // 1 had no copy_time
 
 }  // namespace
 
@@ -20,6 +20,7 @@ std::string LocalRecord::bytes() const {
   put_little(out, confirmed_by.value);
   put_little(out, shared_boot.value);
   put_little(out, copy_index.value);
+  put_little(out, copy_time.value);
   put_little(out, static_cast<std::uint8_t>(doubts.has_value()));
   if (!doubts) return out;
   for (const Bits128& hash : *doubts) storage::put_bits(out, hash);
@@ -28,7 +29,8 @@ std::string LocalRecord::bytes() const {
 
 std::optional<LocalRecord> LocalRecord::parse(std::string_view bytes) {
   storage::ByteReader in(bytes);
-  if (in.little<std::uint8_t>() != local_record_format) return std::nullopt;
+  const auto version = in.little<std::uint8_t>();
+  if (version == 0 || version > local_record_format) return std::nullopt;
   LocalRecord record;
   record.room = in.little<std::uint64_t>();
   record.is_returning = in.little<std::uint8_t>() != 0;
@@ -36,6 +38,7 @@ std::optional<LocalRecord> LocalRecord::parse(std::string_view bytes) {
   record.confirmed_by.value = in.little<std::uint32_t>();
   record.shared_boot.value = in.little<std::uint32_t>();
   record.copy_index.value = in.little<std::uint64_t>();
+  if (version >= 2) record.copy_time.value = in.little<std::int64_t>();
   if (in.little<std::uint8_t>() != 0) {
     std::set<Bits128>& hashes = record.doubts.emplace();
     while (!in.at_end()) hashes.insert(in.bits());

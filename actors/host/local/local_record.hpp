@@ -20,6 +20,7 @@ struct LocalRecord {
   /// shared copy then has `copy_index`.
   BootCount shared_boot;
   LogIndex copy_index;
+  UtcTime copy_time;  ///< when the centre was last in service; 0: unknown
   OrdersInDoubt::List doubts;
   bool operator==(const LocalRecord&) const = default;
 

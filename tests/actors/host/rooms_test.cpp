@@ -12,11 +12,12 @@ namespace {
 
 using room::test::p_lead, room::test::p_mia;
 
-Options working_alone(WorksAlone how) {
+Options working_alone(WorksAlone how, Millis close_after) {
   Options options;
   options.is_overseas = true;
   options.local_timing = LocalTiming{20_s, 10_s};
-  options.change_founding = [how](Directory& directory) {
+  options.change_founding = [=](Directory& directory) {
+    directory.rules.close_after = close_after;
     for (vigie::Site& site : directory.sites) site.works_alone = how;
     for (Person& person : directory.people) {
       if (person.id == p_admin) person.roles.add(Role::auditor);
@@ -30,7 +31,8 @@ Options working_alone(WorksAlone how) {
 }
 
 struct Island : Cluster {
-  explicit Island(WorksAlone how = WorksAlone::automatic) : Cluster(working_alone(how)) {
+  explicit Island(WorksAlone how = WorksAlone::automatic, Millis close_after = 12_h)
+      : Cluster(working_alone(how, close_after)) {
     require([&] { return all_in_service(*this) && shared().room().level() == level_max; }, 30_s);
     run(2_s);
   }
@@ -210,6 +212,53 @@ TEST(Rooms, ReadHereCopiesFromTheSharedRoomWhateverTheClientSent) {
   ASSERT_EQ(copied.code, Errc::ok);
   EXPECT_EQ(c.local_exam(copied.exam).request.sealed, "sealed OLD");
   EXPECT_TRUE(has(c.local_exam(copied.exam).flags, ExamFlag::goes_preliminary));
+}
+
+TEST(Rooms, AnExamThatIsReadHereIsClaimedAtTheFirstContactAndNotAfterASecondCut) {
+  Island c;
+  const ExamId exam = c.await(c.local(marseille, one("OLD"))).exam;
+  const auto is_claimed = [&] {
+    return room::is_claimed_locally(*c.host(lyon).room().state().exams().find(exam));
+  };
+  c.work_alone();
+  Client mia(c, p_mia, Role::reader, marseille);
+  c.read(mia, c.take(one("OLD")).exam);
+  c.heal(marseille);
+  c.require([&] { return c.shared().is_in_service(); });
+  EXPECT_TRUE(c.run_until(is_claimed, 1_s));
+  EXPECT_EQ(c.status().state, LocalState::open);
+  c.cut(marseille);
+  EXPECT_TRUE(c.run_until([&] { return !is_claimed(); }, room::claim_duration + 2_s));
+}
+
+TEST(Rooms, AClosedExamIsReopenedForALateLocalReport) {
+  Island c(WorksAlone::automatic, 1_s);
+  const ExamId exam = c.await(c.local(marseille, one("OLD"))).exam;
+  const auto in_lyon = [&] { return c.host(lyon).room().state().exams().find(exam); };
+  c.work_alone();
+  const ExamId here = c.take(one("OLD")).exam;
+  Client mia(c, p_mia, Role::reader, marseille), lea(c, room::test::p_lea, Role::reader, lyon);
+  c.read(mia, here);
+  c.sign(mia, here);
+  ASSERT_TRUE(lea.attach(lyon));
+  ASSERT_EQ(lea.ask(SetReader{ReaderMode::free, AcceptMode::automatic}).code, Errc::ok);
+  ASSERT_EQ(lea.ask(Sign{exam, in_lyon()->epoch, {8}, "normal"}).code, Errc::ok);
+  c.await(c.local(lyon, DeliveryResult{exam, ReportVersion{1}, 0, DeliveryOutcome::acked, {}}));
+  c.require([&] { return !in_lyon(); });
+  c.heal(marseille);
+  ASSERT_TRUE(c.run_until([&] { return in_lyon() != nullptr; }, 60_s));
+  EXPECT_TRUE(has(in_lyon()->flags, ExamFlag::read_twice));
+  EXPECT_TRUE(room::has_task(*in_lyon(), TaskKind::settle_late));
+}
+
+TEST(Rooms, TheAgeOfTheSharedCopySurvivesARestart) {
+  Island c;
+  c.run(25_s);
+  c.work_alone();
+  const UtcTime before = c.status().shared_as_of;
+  c.restart();
+  EXPECT_GE(c.status().shared_as_of, before);
+  EXPECT_LT(c.status().shared_as_of, before + 10_s);
 }
 
 TEST(Rooms, StoredMessagesGoFirstAndASecondCutReopensTheSameRoom) {
