@@ -415,7 +415,7 @@ void MllpDoor::Implementation::RoomSender::notify(ExamId exam, EventKind event) 
   if (event == EventKind::exam_cancelled || event == EventKind::exam_moved)
     inbox->post([this, exam] { door.withdraw_notices(exam); });
   if (event == EventKind::exam_copied && origin == Origin::local_room) {
-    inbox->post([this, exam] { door.router->on_read_here(exam); });
+    inbox->post([this] { door.router->on_read_here(); });
   }
   if (!door.wanted_events.contains(event)) return;  // saves a lookup for each exam
   ExamLookup& room = origin == Origin::local_room ? *door.settings.local_room : door.lookup;
@@ -497,6 +497,11 @@ ReportSender& MllpDoor::local_sender() { return implementation_->local_sender; }
 
 std::size_t MllpDoor::stored_messages() const {
   return implementation_->router ? implementation_->router->stored_messages() : 0;
+}
+
+std::vector<StoredChange> MllpDoor::stored_changes() const {
+  if (!implementation_->router) return {};
+  return implementation_->router->stored_changes();
 }
 
 std::uint64_t MllpDoor::failed_replays() const {

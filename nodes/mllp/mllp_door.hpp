@@ -85,6 +85,7 @@ class MllpDoor : public ReportSender {
   ReportSender& local_sender();
   /// Acknowledged messages that wait for the shared room. Any thread.
   std::size_t stored_messages() const;
+  std::vector<StoredChange> stored_changes() const;
   /// Those that the shared room then refused, or that were unreadable. Any thread.
   std::uint64_t failed_replays() const;
 

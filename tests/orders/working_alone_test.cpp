@@ -5,6 +5,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "nodes/hospital/alone/message_router.hpp"
 #include "tests/orders/hospital_line.hpp"
@@ -32,12 +33,38 @@ struct SecondRoom final : LocalRoomPort {
     const Exam exam = room::look_up(shared.night.room.state(), {{{id, {}}, {}}}).at(0).at(0);
     const Answer answer = room.night.submit(room::test::marseille, exam.request, exam.message_id);
     if (!exam.protocol.empty()) room.night.accepted(answer.exam);
+    if (stage_of(exam) >= ExamState::ready) room.night.complete(answer.exam);
+    outdated.insert(answer.exam);
     done(answer);
   }
+  void outdated_copies(std::function<void(std::vector<Exam>)> done) override {
+    std::vector<Exam> copies;
+    for (const ExamId id : outdated) copies.push_back(room.night.exam(id));
+    done(std::move(copies));
+  }
+  void confirm_copy(ExamId copy, std::function<void(const Answer&)> done) override {
+    outdated.erase(copy);
+    done({});
+  }
 
+  std::set<ExamId> outdated;
   Hospital& shared;
   Hospital room;
   Phase current = Phase::open;
+};
+
+/// The shared room's intake. With `is_full`, it takes nothing but the note of a refusal.
+struct SharedIntake final : Intake {
+  explicit SharedIntake(Hospital& of) : room(of) {}
+  void propose(Command command, std::function<void(const Answer&)> done) override {
+    if (is_full && !std::holds_alternative<NoteRefusedMessage>(command)) {
+      return done(refuse(Error{Errc::limit_reached, {}}));
+    }
+    room.propose(std::move(command), std::move(done));
+  }
+
+  Hospital& room;
+  bool is_full = false;
 };
 
 class WorkingAlone : public testing::Test {
@@ -57,7 +84,7 @@ class WorkingAlone : public testing::Test {
     router.reset();
     inbox->take();
     router.emplace(
-        room::test::marseille, hospital::OrderRun::Ports{shared, shared, inbox}, local,
+        room::test::marseille, hospital::OrderRun::Ports{intake, shared, inbox}, local,
         folder / "messages", "test",
         [this](const hospital::StoredMessage& message) -> Result<hospital::Received> {
           hospital::Received all = received(message.content), some = all;
@@ -106,6 +133,10 @@ class WorkingAlone : public testing::Test {
     router->second_passed();
     settle();
   }
+  void read_here() {
+    local.take_over(shared.exams().at(0).id, [&](const Answer&) { router->on_read_here(); });
+    settle();
+  }
   /// The shared room has Léa's left ankle, at that stage.
   void ordered_before(ExamState state) {
     shared.order(lea + limb("NW", "L"));
@@ -113,6 +144,7 @@ class WorkingAlone : public testing::Test {
   }
 
   Hospital shared;
+  SharedIntake intake{shared};
   SecondRoom local{shared};
   hospital::LiveFeed feed;
   std::filesystem::path folder;
@@ -184,13 +216,62 @@ TEST_F(WorkingAlone, ANewerMessageWaitsBehindAStoredOneAboutItsOrder) {
 TEST_F(WorkingAlone, AnExamThatIsReadHereGetsTheStoredAndTheLaterChanges) {
   ordered_before(ExamState::ready);
   send(lea + limb("XO", "R"));
-  local.take_over(shared.exams().at(0).id, [&](const Answer& a) { router->on_read_here(a.exam); });
-  settle();
+  read_here();
   EXPECT_EQ(local.room.exams().at(0).request.side, Side::right);
   send(lea + limb("XO", "B"));
   EXPECT_EQ(local.room.exams().at(0).request.side, Side::both);
   start_return();
   EXPECT_EQ(shared.exams().at(0).request.side, Side::both);
+}
+
+TEST_F(WorkingAlone, ACopyGetsTheStoredChangesAfterACrashAndOnlyOnce) {
+  ordered_before(ExamState::ready);
+  for (const char* side : {"B", "R"}) send(lea + limb("XO", side));
+  local.take_over(shared.exams().at(0).id, [](const Answer&) {});
+  for (int start = 0; start < 2; ++start) {
+    restart();
+    router->second_passed();
+    settle();
+    EXPECT_EQ(local.room.exams().at(0).request.side, Side::right);
+    EXPECT_EQ(local.room.night.count(EventKind::procedure_changed), 2u);
+  }
+}
+
+TEST_F(WorkingAlone, TheStoredChangesAreKnownByExamUntilTheirReplay) {
+  using Kind = StoredChange::Kind;
+  ordered_before(ExamState::ready);
+  const ExamId exam = shared.exams().at(0).id;
+  send(lea + limb("SC^CM", ""));
+  EXPECT_TRUE(router->stored_changes().empty());
+  for (const char* side : {"B", "R"}) send(lea + limb("XO", side));
+  send(lea + limb("CA", ""));
+  restart();
+  EXPECT_EQ(router->stored_changes(),
+            (std::vector<StoredChange>{{exam, Kind::cancel}, {exam, Kind::side}}));
+  start_return();
+  EXPECT_TRUE(router->stored_changes().empty());
+}
+
+TEST_F(WorkingAlone, ACancellationThatTheCopyHasIsLeftToItsImport) {
+  ordered_before(ExamState::ready);
+  send(lea + limb("CA", ""));
+  read_here();
+  ASSERT_TRUE(has(local.room.exams().at(0).flags, ExamFlag::cancel_asked));
+  start_return();
+  EXPECT_FALSE(has(shared.exams().at(0).flags, ExamFlag::cancel_asked));
+  EXPECT_EQ(router->failed_replays(), 0u);
+  EXPECT_EQ(router->stored_messages(), 0u);
+}
+
+TEST_F(WorkingAlone, AMessageThatTheSharedRoomCannotTakeBecomesATask) {
+  ordered_before(ExamState::ready);
+  send(lea + limb("XO", "R"));
+  intake.is_full = true;
+  for (int i = 1; i < hospital::MessageReplay::tries_max; ++i) start_return();
+  EXPECT_EQ(router->stored_messages(), 1u);
+  start_return();
+  EXPECT_EQ(router->stored_messages(), 0u);
+  EXPECT_TRUE(has_task(shared.exams().at(0), TaskKind::refused_message));
 }
 
 TEST_F(WorkingAlone, AnotherPatientUnderASharedExamsNumberGetsAnotherKey) {

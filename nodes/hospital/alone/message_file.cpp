@@ -16,7 +16,8 @@
 namespace vigie::hospital {
 namespace {
 
-constexpr std::string_view message_format = "vigie stored message 1";
+constexpr std::string_view message_format = "vigie stored message 2";
+constexpr std::string_view format_without_changes = "vigie stored message 1";
 
 std::string checksum_of(std::string_view bytes) {
   std::array<unsigned char, crypto_generichash_BYTES_MIN> hash{};
@@ -37,6 +38,24 @@ template <class Number>
 std::vector<Number> numbers_in_line(const std::string& line) {
   std::istringstream in(line);
   return {std::istream_iterator<Number>(in), {}};
+}
+
+std::string line_of_changes(const std::vector<StoredChange>& changes) {
+  std::vector<std::uint64_t> numbers;
+  for (const StoredChange& change : changes) {
+    numbers.insert(numbers.end(), {change.exam.value, static_cast<std::uint64_t>(change.kind)});
+  }
+  return line_of_numbers(numbers);
+}
+
+std::vector<StoredChange> changes_in_line(const std::string& line) {
+  const auto numbers = numbers_in_line<std::uint64_t>(line);
+  std::vector<StoredChange> changes;
+  for (std::size_t i = 0; i + 1 < numbers.size(); i += 2) {
+    if (numbers[i + 1] > static_cast<std::uint64_t>(StoredChange::Kind::patient)) continue;
+    changes.push_back({ExamId{numbers[i]}, static_cast<StoredChange::Kind>(numbers[i + 1])});
+  }
+  return changes;
 }
 
 std::string take_line(std::string& text) {
@@ -79,7 +98,7 @@ Result<void> write_message_file(const std::filesystem::path& file, const StoredM
   }
   const std::string body = message.feed + '\n' + line_of_numbers(message.positions) +
                            line_of_numbers(message.subjects) + std::to_string(message.seen.value) +
-                           '\n' + message.content;
+                           '\n' + line_of_changes(message.changes) + message.content;
   const std::string fresh = file.string() + ".new";
   auto written =
       write_and_sync(fresh, O_WRONLY | O_CREAT | O_TRUNC,
@@ -94,7 +113,8 @@ std::optional<StoredMessage> read_message_file(const std::filesystem::path& file
   std::ostringstream bytes;
   bytes << std::ifstream(file, std::ios::binary).rdbuf();
   std::string text = std::move(bytes).str();
-  if (take_line(text) != message_format) return std::nullopt;
+  const std::string version = take_line(text);
+  if (version != message_format && version != format_without_changes) return std::nullopt;
   if (const std::string checksum = take_line(text); checksum != checksum_of(text)) {
     return std::nullopt;
   }
@@ -103,6 +123,7 @@ std::optional<StoredMessage> read_message_file(const std::filesystem::path& file
   message.positions = numbers_in_line<std::size_t>(take_line(text));
   message.subjects = numbers_in_line<Subject>(take_line(text));
   std::istringstream(take_line(text)) >> message.seen.value;
+  if (version == message_format) message.changes = changes_in_line(take_line(text));
   message.content = std::move(text);
   return message;
 }

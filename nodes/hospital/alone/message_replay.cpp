@@ -26,6 +26,22 @@ bool was_changed(const Exam& exam, LogIndex seen, SiteId self) {
   });
 }
 
+/// The local copy has the cancellation, and its import brings the outcome. A replay would tell the
+/// hospital that it came too late.
+bool is_left_to_import(const hl7::Order& order, const BothRooms& rooms, std::size_t i) {
+  const auto has_it = [&](const Exam* exam) {
+    const Exam* shared = rooms.in_shared_copy(*exam);
+    const bool is_ordered_again = shared && exam->generation > shared->generation;
+    return rooms.is_local(*exam) && (exam->cancel_asked_at || is_ordered_again);
+  };
+  const auto exams = rooms.exams_of(i);
+  return order.action == hl7::Action::cancel && !exams.empty() &&
+         std::ranges::all_of(exams, has_it);
+}
+
+/// The shared room is in service, and does not take this message.
+bool is_caused_by_message(Errc code) { return code == Errc::limit_reached || code == Errc::stale; }
+
 std::string kind_in_french(const Received& message) {
   switch (message.orders.front().action) {
     case hl7::Action::cancel:
@@ -77,7 +93,11 @@ void MessageReplay::on_found(const Received& message, const BothRooms& rooms) {
   const LogIndex seen = store_.all().at(under_way_).seen;
   std::vector<ExamId> exams;
   bool is_conflict = false;
+  Received rest = message;
+  rest.orders.clear();
   for (std::size_t i = 0; i < message.orders.size(); ++i) {
+    if (is_left_to_import(message.orders[i], rooms, i)) continue;
+    rest.orders.push_back(message.orders[i]);
     for (const Exam* exam : rooms.exams_of(i)) {
       const Exam* shared = rooms.in_shared_copy(*exam);
       if (shared == nullptr || has_left(*shared)) continue;
@@ -86,9 +106,9 @@ void MessageReplay::on_found(const Received& message, const BothRooms& rooms) {
           is_conflict || (overwrites(message.orders[i]) && was_changed(*shared, seen, self_));
     }
   }
-  if (!is_conflict) return run(message, exams);
-  report_refusal(message, {{}, {}, "La demande a été modifiée entre-temps par une autre voie"},
-                 exams);
+  if (rest.orders.empty()) return finish();
+  if (!is_conflict) return run(rest, exams);
+  report_refusal(rest, {{}, {}, "La demande a été modifiée entre-temps par une autre voie"}, exams);
 }
 
 void MessageReplay::run(const Received& message, const std::vector<ExamId>& exams) {
@@ -96,7 +116,10 @@ void MessageReplay::run(const Received& message, const std::vector<ExamId>& exam
     if (const hl7::Refusal* refusal = refusal_in(verdict)) {
       return report_refusal(message, *refusal, exams);
     }
-    if (!taken_in(verdict)) {
+    if (const Errc* code = std::get_if<Errc>(&verdict.answer)) {
+      if (is_caused_by_message(*code) && ++tries_ >= tries_max) {
+        return report_refusal(message, {{}, {}, "La salle commune ne peut pas l'appliquer"}, exams);
+      }
       under_way_ = 0;
       return;
     }
@@ -136,6 +159,7 @@ void MessageReplay::log_failure(std::string_view control_id, std::string_view wh
 }
 
 void MessageReplay::finish() {
+  tries_ = 0;
   store_.remove(std::exchange(under_way_, 0));
   if (store_.all().empty()) telemetry::log_info("stored_messages_replayed", {});
   shared_.inbox->post([this] { resume(); });

@@ -22,6 +22,9 @@ class MessageReplay {
   using Parse = std::function<Result<Received>(const StoredMessage&)>;
   using Tell = std::function<void(LiveFeed&, const Notice&)>;
 
+  /// A message that the shared room cannot take is then refused, so that the return goes on.
+  static constexpr int tries_max = 30;
+
   MessageReplay(SiteId self, OrderRun::Ports shared, LocalRoomPort& local, MessageStore& store,
                 Parse parse, Tell tell);
 
@@ -46,6 +49,7 @@ class MessageReplay {
   Parse parse_;
   Tell tell_;
   std::uint64_t under_way_ = 0;  ///< the message's number; 0: none
+  int tries_ = 0;                ///< of the oldest message
   std::atomic<std::uint64_t> failures_ = 0;
 };
 

@@ -11,18 +11,6 @@ namespace {
 
 Verdict nothing_stored() { return {hl7::Answer(hl7::Taken{{}, hl7::Stored::nothing}), {}}; }
 
-/// Those of `rooms`' orders that refer to the local exam with that key.
-std::vector<hl7::Order> orders_about(const OrderKey& key, const BothRooms& rooms) {
-  std::vector<hl7::Order> orders;
-  for (std::size_t i = 0; i < rooms.matches().size(); ++i) {
-    const auto is_it = [&](const Exam* exam) {
-      return exam->request.key == key && rooms.is_local(*exam);
-    };
-    if (std::ranges::any_of(rooms.exams_of(i), is_it)) orders.push_back(rooms.received(i));
-  }
-  return orders;
-}
-
 }  // namespace
 
 MessageRouter::MessageRouter(SiteId self, const OrderRun::Ports& shared, LocalRoomPort& local,
@@ -32,9 +20,9 @@ MessageRouter::MessageRouter(SiteId self, const OrderRun::Ports& shared, LocalRo
       local_room_(local),
       local_{local, local, shared.inbox},
       federation_(std::move(federation)),
-      parse_(std::move(parse)),
       store_(std::move(folder), shared.inbox),
-      replay_(self, shared, local, store_, parse_, std::move(tell)) {}
+      copies_(shared, local, store_, federation_, parse),
+      replay_(self, shared, local, store_, std::move(parse), std::move(tell)) {}
 
 bool MessageRouter::is_needed() const {
   const LocalRoomPort::Phase phase = local_room_.phase();
@@ -46,6 +34,11 @@ void MessageRouter::run(Received message, std::string content, Done done) {
   const auto job =
       std::make_shared<Job>(Job{std::move(message), std::move(content), std::move(done)});
   if (job->message.orders.empty()) return run_engine_results(job);
+  // Older messages come first. If they cannot be applied, a stroke must not wait for them.
+  copies_.update([this, job](Errc) { route(job); });
+}
+
+void MessageRouter::route(const JobPtr& job) {
   BothRooms::look_up(local_room_, shared_, job->message.context, job->message.orders,
                      [this, job](const std::shared_ptr<const BothRooms>& rooms) {
                        const bool is_open = local_room_.phase() == LocalRoomPort::Phase::open;
@@ -75,12 +68,12 @@ void MessageRouter::take_over_next(const JobPtr& job) {
     job->choice.to_take_over.pop_back();
     take_over_next(job);
   };
-  const Exam& exam = job->choice.to_take_over.back();
-  local_room_.take_over(exam.id, [=, this, inbox = shared_.inbox](const Answer& answer) {
-    inbox->post([=, this, code = answer.code] {
-      code == Errc::ok ? apply_stored(exam, 0, taken_over) : taken_over(code);
-    });
-  });
+  local_room_.take_over(job->choice.to_take_over.back(),
+                        [=, this, inbox = shared_.inbox](const Answer& answer) {
+                          inbox->post([=, this, code = answer.code] {
+                            code == Errc::ok ? copies_.update(taken_over) : taken_over(code);
+                          });
+                        });
 }
 
 void MessageRouter::run_locally(const JobPtr& job) {
@@ -111,45 +104,25 @@ void MessageRouter::store_and_answer(const JobPtr& job, Verdict verdict) {
     std::string number = exam_number(*job->message.context.directory, exam);
     if (std::ranges::count(taken.exams, number) == 0) taken.exams.push_back(std::move(number));
   }
-  store_.add({job->message.feed->settings.name, std::move(choice.stored),
-              std::move(choice.subjects), choice.seen, std::move(job->content)},
-             [this, job, verdict = std::move(verdict)](Errc code) {
-               job->done(code == Errc::ok ? verdict : Verdict{code, {}});
-               replay_.resume();
-             });
+  store_.add(
+      {job->message.feed->settings.name, std::move(choice.stored), std::move(choice.subjects),
+       choice.seen, std::move(job->content), std::move(choice.changes)},
+      [this, job, verdict = std::move(verdict)](Errc code) {
+        job->done(code == Errc::ok ? verdict : Verdict{code, {}});
+        resume_replay();
+      });
 }
 
-void MessageRouter::on_read_here(ExamId local_exam) {
-  local_room_.find({{{local_exam, {}}, {}}}, [this, inbox = shared_.inbox](
-                                                 std::vector<std::vector<Exam>> found) {
-    if (found.front().empty()) return;
-    inbox->post([this, exam = found.front().front()] { apply_stored(exam, 0, [](Errc) {}); });
+void MessageRouter::on_read_here() {
+  copies_.update([](Errc) {});
+}
+
+/// A replayed message is deleted, so the copies get it first.
+void MessageRouter::resume_replay() {
+  if (!is_needed()) return;
+  copies_.update([this](Errc code) {
+    if (code == Errc::ok) replay_.resume();
   });
-}
-
-/// The shared copy lacks these messages, and one may change the side or the patient. They stay
-/// stored, and a refusal is reported when they are replayed.
-void MessageRouter::apply_stored(const Exam& exam, std::uint64_t number,
-                                 std::function<void(Errc)> done) {
-  const std::vector<Subject> subjects = subjects_of(exam, federation_);
-  for (auto at = store_.all().upper_bound(number); at != store_.all().end(); ++at) {
-    const std::vector<Subject>& own = at->second.subjects;
-    if (std::ranges::find_first_of(own, subjects) == own.end()) continue;
-    auto message = parse_(at->second);
-    if (!message || message->orders.empty()) continue;
-    const auto applied = [=, this, number = at->first](const Verdict& verdict) {
-      const Errc* code = std::get_if<Errc>(&verdict.answer);
-      code ? done(*code) : apply_stored(exam, number, done);
-    };
-    return BothRooms::look_up(local_room_, shared_, message->context, message->orders,
-                              [this, applied, key = exam.request.key, about = *message](
-                                  const std::shared_ptr<const BothRooms>& rooms) mutable {
-                                about.orders = orders_about(key, *rooms);
-                                about.orders.empty() ? applied(nothing_stored())
-                                                     : run_in(local_, about, applied);
-                              });
-  }
-  done(Errc::ok);
 }
 
 }  // namespace vigie::hospital

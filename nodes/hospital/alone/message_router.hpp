@@ -11,7 +11,9 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <vector>
 
+#include "nodes/hospital/alone/copy_updater.hpp"
 #include "nodes/hospital/alone/message_replay.hpp"
 #include "nodes/hospital/alone/room_choice.hpp"
 
@@ -31,12 +33,13 @@ class MessageRouter final : public Router {
   void load() { replay_.count_failures(store_.load()); }
   bool is_needed() const override;
   void run(Received message, std::string content, Done done) override;
-  /// A person has copied a shared exam to the local room. It gets the stored messages about it.
-  void on_read_here(ExamId local_exam);
-  void second_passed() { replay_.resume(); }
+  /// A shared exam was copied to the local room. It gets the stored messages about it.
+  void on_read_here();
+  void second_passed() { resume_replay(); }
 
   /// Any thread.
   std::size_t stored_messages() const { return store_.count(); }
+  std::vector<StoredChange> stored_changes() const { return store_.changes(); }
   std::uint64_t failed_replays() const { return replay_.failures(); }
 
  private:
@@ -48,19 +51,19 @@ class MessageRouter final : public Router {
   };
   using JobPtr = std::shared_ptr<Job>;
 
+  void route(const JobPtr& job);
   void run_engine_results(const JobPtr& job);
   void take_over_next(const JobPtr& job);
   void run_locally(const JobPtr& job);
   void store_and_answer(const JobPtr& job, Verdict verdict);
-  /// Runs the stored messages after `number` that concern `exam` against the local room.
-  void apply_stored(const Exam& exam, std::uint64_t number, std::function<void(Errc)> done);
+  void resume_replay();
 
   OrderRun::Ports shared_;
   LocalRoomPort& local_room_;
   OrderRun::Ports local_;
   std::string federation_;
-  MessageReplay::Parse parse_;
   MessageStore store_;
+  CopyUpdater copies_;
   MessageReplay replay_;
 };
 

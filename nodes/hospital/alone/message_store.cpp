@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <iterator>
 #include <system_error>
 #include <utility>
 
@@ -70,6 +71,10 @@ std::size_t MessageStore::load() {
 void MessageStore::insert(std::uint64_t number, StoredMessage message) {
   bytes_ += stored_size(message);
   subjects_.insert(message.subjects.begin(), message.subjects.end());
+  {
+    const std::lock_guard lock(mutex_);
+    changes_.insert(message.changes.begin(), message.changes.end());
+  }
   messages_.emplace(number, std::move(message));
   count_ = messages_.size();
 }
@@ -94,9 +99,20 @@ void MessageStore::remove(std::uint64_t number) {
   const auto node = messages_.extract(number);
   bytes_ -= stored_size(node.mapped());
   for (const Subject subject : node.mapped().subjects) subjects_.erase(subjects_.find(subject));
+  {
+    const std::lock_guard lock(mutex_);
+    for (const StoredChange& change : node.mapped().changes) changes_.erase(changes_.find(change));
+  }
   count_ = messages_.size();
   run_on_writer(
       [this, number] { log_file_failure(remove_message_file(folder_ / std::to_string(number))); });
+}
+
+std::vector<StoredChange> MessageStore::changes() const {
+  const std::lock_guard lock(mutex_);
+  std::vector<StoredChange> all;
+  std::unique_copy(changes_.begin(), changes_.end(), std::back_inserter(all));
+  return all;
 }
 
 bool MessageStore::has_any(const std::vector<Subject>& subjects) const {

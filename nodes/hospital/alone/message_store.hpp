@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "messages/types/ids.hpp"
+#include "messages/types/node/local_room_port.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/hospital/inbox.hpp"
 
@@ -35,12 +36,13 @@ struct StoredMessage {
   std::vector<Subject> subjects;
   LogIndex seen;        ///< of the last change to its exams that the shared copy had
   std::string content;  ///< as received
+  std::vector<StoredChange> changes = {};
   bool operator==(const StoredMessage&) const = default;
 };
 
 inline constexpr std::size_t stored_bytes_max = std::size_t{64} * 1024 * 1024;
 
-/// On the listener's thread, except count().
+/// On the listener's thread, except count() and changes().
 class MessageStore {
  public:
   using Messages = std::map<std::uint64_t, StoredMessage>;
@@ -67,6 +69,8 @@ class MessageStore {
   bool is_half_full() const { return bytes_ > bytes_max_ / 2; }
   /// Any thread.
   std::size_t count() const { return count_; }
+  /// Of all the messages: sorted, and each once. Any thread.
+  std::vector<StoredChange> changes() const;
 
  private:
   void insert(std::uint64_t number, StoredMessage message);
@@ -82,7 +86,8 @@ class MessageStore {
   std::uint64_t last_number_ = 0;
   std::atomic<std::size_t> count_ = 0;
 
-  std::mutex mutex_;  ///< of jobs_ and is_stopping_
+  mutable std::mutex mutex_;  ///< of changes_, jobs_ and is_stopping_
+  std::multiset<StoredChange> changes_;
   std::condition_variable has_job_;
   std::deque<std::function<void()>> jobs_;
   bool is_stopping_ = false;

@@ -1,6 +1,7 @@
 #include "nodes/hospital/alone/room_choice.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 #include "nodes/hospital/plan/exam_progress.hpp"
@@ -10,6 +11,19 @@ namespace {
 
 /// Another centre may be reading it, or has read it.
 bool is_readable(const Exam& exam) { return stage_of(exam) >= ExamState::ready && !is_ended(exam); }
+
+/// Nothing: the order only repeats what the exam has, or reports its progress.
+std::optional<StoredChange::Kind> change_of(const hl7::Order& order, const Exam& exam) {
+  using Kind = StoredChange::Kind;
+  if (order.action == hl7::Action::cancel) return Kind::cancel;
+  if (hl7::is_about_patient(order.action)) return Kind::patient;
+  const bool is_repeat = !order.message_id.empty() && order.message_id == exam.message_id;
+  const bool is_order = order.action == hl7::Action::amend || order.action == hl7::Action::submit;
+  if (is_repeat || (!is_order && !order.states_order)) return std::nullopt;
+  const Side side = order.request.side;
+  if (side != Side::none && side != exam.request.side) return Kind::side;
+  return is_order ? std::optional(Kind::order) : std::nullopt;
+}
 
 class RoomChooser {
  public:
@@ -85,7 +99,7 @@ class RoomChooser {
     } else if (stage_of(exam) >= ExamState::ready) {
       rooms.is_stored = true;
     } else {
-      choice_.to_take_over.push_back(exam);
+      choice_.to_take_over.push_back(exam.id);
       rooms.is_local = true;
     }
   }
@@ -133,6 +147,9 @@ class RoomChooser {
       const Exam* shared = rooms_.in_shared_copy(*exam);
       if (shared == nullptr || shared->timeline.empty()) continue;
       choice_.seen = std::max(choice_.seen, shared->timeline.back().index);
+      if (const auto kind = change_of(matches_.order(i), *shared)) {
+        choice_.changes.push_back({shared->id, *kind});
+      }
     }
   }
 

@@ -22,13 +22,14 @@
 namespace vigie::hospital {
 
 struct RoomChoice {
-  bool is_for_shared_room = false;  ///< the whole message; the other members are then unused
-  std::vector<Exam> to_take_over;   ///< before `local` is run
+  bool is_for_shared_room = false;   ///< the whole message; the other members are then unused
+  std::vector<ExamId> to_take_over;  ///< before `local` is run
   std::vector<hl7::Order> local;
-  std::vector<std::size_t> stored;   ///< positions in the message
-  std::vector<Subject> subjects;     ///< of those
-  LogIndex seen;                     ///< see StoredMessage
-  std::vector<ExamId> stored_exams;  ///< that those refer to, for the acknowledgement
+  std::vector<std::size_t> stored;    ///< positions in the message
+  std::vector<Subject> subjects;      ///< of those
+  LogIndex seen;                      ///< see StoredMessage
+  std::vector<StoredChange> changes;  ///< likewise
+  std::vector<ExamId> stored_exams;   ///< that those refer to, for the acknowledgement
 };
 
 RoomChoice choose_rooms(const BothRooms& rooms, bool is_local_room_open, const MessageStore& store);

@@ -15,6 +15,8 @@ struct FakeLocalRoom final : LocalRoomPort {
   }
   void catch_up(std::function<void(Errc)> done) override { done(Errc::ok); }
   void take_over(ExamId, std::function<void(const Answer&)> done) override { done(accepted()); }
+  void outdated_copies(std::function<void(std::vector<Exam>)> done) override { done({}); }
+  void confirm_copy(ExamId, std::function<void(const Answer&)> done) override { done(accepted()); }
   void stored_reports(std::function<void(std::vector<FileReport>)> done) override { done(reports); }
 
   FakeIntake intake;
