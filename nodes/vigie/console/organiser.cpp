@@ -44,6 +44,9 @@ class Organiser : public Console {
       return Error{Errc::not_found, "no directory.toml beside " + place_.file.string() +
                                         "; this console needs it for names"};
     }
+    directory_updates_.poll(*client_, place_);
+    client_->poll_until([this] { return !directory_updates_.is_downloading(); },
+                        1_s * globals_.patience_s);
     const auto& orders = plan_.orders;
     const bool only_looks =
         !plan_.hands_over && !orders.empty() && std::all_of(orders.begin(), orders.end(), looks);
@@ -52,13 +55,16 @@ class Organiser : public Console {
         const auto free = check_no_desk(globals_, *client_, place_, plan_.role);
         if (!free) return free;
       }
+      warn_of_missing_role();
       session_ = &client_->open(wish(plan_.role, Desk::none), handler());
     }
     if (is_short()) return {};
     client_->subscribe(Desk::all, {}, [this](bool gap, LogIndex, const std::vector<Event>& events) {
+      if (gap) directory_updates_.expire();
       if (gap && heads()) list_messages(plan_.role, false);
       if (gap) return look_at_late();  // also at first
       for (const Event& event : events) {
+        if (event.kind == EventKind::directory_applied) directory_updates_.expire();
         if (take_message_event(event, plan_.role)) continue;
         if (const Alert alert = alerts_.take(event); alert != Alert::none) ring(event, alert);
       }
@@ -85,6 +91,14 @@ class Organiser : public Console {
     }
     for (Help& word : words_of(plan_.role)) all.push_back(std::move(word));
     return all;
+  }
+
+  /// The federation's refusal does not name the role.
+  void warn_of_missing_role() const {
+    const Person* person = place_.directory->person(place_.client.person);
+    if (!person || person->roles.contains(plan_.role)) return;
+    emit_usage("cette console demande le rôle « " +
+               in_french(Group::role, std::string(name_of(plan_.role))) + " »");
   }
 
   bool is_short() const { return plan_.hands_over || !plan_.orders.empty(); }
@@ -295,7 +309,11 @@ class Organiser : public Console {
            shift_text(place_, shift_in(row)) + ", " +
                in_french(Group::shift, row.value("state", "")));
     }
-    if (shifts.empty()) emit("empty", {}, "rien au tableau : lit qui vient");
+    if (!shifts.empty()) return;
+    const Shift* next = next_shift(*place_.directory, utc_now());
+    emit("empty", {},
+         "aucune garde dans les 24 heures : tout lecteur connecté reçoit des examens" +
+             (next ? " ; prochaine garde : " + shift_text(place_, *next) : ""));
   }
 
   /// What the hours are taken for is shown before they are sent.
@@ -313,12 +331,15 @@ class Organiser : public Console {
     }
     if (begins_to_bind && is_interactive() && std::exchange(shown_, line) != line) {
       return wrong(
-          "rien n'est fait : le tableau est vide en ce moment, et lit qui vient. Avec cette "
-          "garde, QUI N'Y EST PAS NE REÇOIT PLUS RIEN. La même ligne encore : c'est voulu");
+          "rien n'est fait : personne n'est de garde en ce moment, donc tout lecteur connecté "
+          "reçoit des examens. Avec cette "
+          "garde, QUI N'EST PAS AU TABLEAU NE REÇOIT PLUS RIEN. Pour confirmer, retapez la même "
+          "ligne");
     }
     send_and_report(*session_, **command, [this, begins_to_bind](bool done) {
       if (done && begins_to_bind) {
-        emit("binds", {}, "le tableau était vide : qui n'y est pas ne reçoit plus rien (renfort)");
+        emit("binds", {},
+             "personne n'était de garde : qui n'est pas au tableau ne reçoit plus rien (renfort)");
       }
       end_step(done);
     });
@@ -395,6 +416,17 @@ Role role_of(const Place& place, const Plan& plan) {
   return place.client.role;
 }
 
+/// Of the centre where the person sits, else of their own, else of the first that they connect to.
+std::string console_zone(const Place& place) {
+  if (!place.directory) return {};
+  const Person* person = place.directory->person(place.client.person);
+  SiteId centre = place.site_id(place.client.site);
+  if (!centre && person) centre = person->site;
+  if (!centre && !place.client.centres.empty())
+    centre = place.site_id(place.client.centres.front().site);
+  return zone_of_centre(*place.directory, centre);
+}
+
 int organise(const Globals& globals, const ConsoleFlags& flags, Plan plan) {
   for (const std::string& order : plan.orders) {
     const std::string encoding(encoding_of(order));
@@ -410,6 +442,7 @@ int organise(const Globals& globals, const ConsoleFlags& flags, Plan plan) {
   }
   Place place = std::move(people->front());
   plan.role = role_of(place, plan);
+  use_time_zone(console_zone(place));
   const bool is_short = !plan.orders.empty() || plan.hands_over;
   auto desk = std::make_unique<Organiser>(globals, flags, std::move(place), std::move(plan));
   const Organiser& worker = *desk;
