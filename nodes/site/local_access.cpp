@@ -4,6 +4,7 @@
 
 #include "actors/core/room/exam_lookup.hpp"
 #include "actors/core/room/levels.hpp"
+#include "actors/core/room/local_room.hpp"
 
 namespace vigie::site {
 
@@ -42,6 +43,17 @@ void LocalAccess::catch_up(std::function<void(Errc)> done) {
 }
 
 Level LocalAccess::level() const { return room::levels::of_local_rooms; }
+
+void LocalAccess::outdated_copies(std::function<void(std::vector<Exam>)> done) {
+  room_.post_one(actors::AskRooms{[done = std::move(done)](actors::Rooms& rooms, actors::Now) {
+    const actors::Host* local = rooms.local();
+    done(local ? room::outdated_copies(local->room().state()) : std::vector<Exam>{});
+  }});
+}
+
+void LocalAccess::confirm_copy(ExamId copy, std::function<void(const Answer&)> done) {
+  propose(room::copy_confirmation(copy), std::move(done));
+}
 
 void LocalAccess::stored_reports(std::function<void(std::vector<FileReport>)> done) {
   room_.post_one(actors::Ask{

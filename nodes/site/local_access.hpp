@@ -22,6 +22,8 @@ class LocalAccess final : public LocalRoomPort {
             std::function<void(std::vector<std::vector<Exam>>)> done) override;
   void catch_up(std::function<void(Errc)> done) override;
   Level level() const override;
+  void outdated_copies(std::function<void(std::vector<Exam>)> done) override;
+  void confirm_copy(ExamId copy, std::function<void(const Answer&)> done) override;
   void stored_reports(std::function<void(std::vector<FileReport>)> done) override;
 
  private:

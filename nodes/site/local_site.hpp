@@ -37,6 +37,9 @@ class LocalSite final : public actors::LocalRoomPorts {
   Result<actors::LocalJournal> open() override;
   void remove() override;
   std::size_t stored_messages() const override { return node_.hospitals.stored_messages(); }
+  std::vector<StoredChange> stored_changes() const override {
+    return node_.hospitals.stored_changes();
+  }
   void forget(Connection connection) override;
   void status_changed(const LocalStatus& status) override { node_.access.set_state(status.state); }
 
