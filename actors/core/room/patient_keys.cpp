@@ -11,9 +11,9 @@ namespace {
 /// The round function of a Feistel network, of which four rounds are a secure permutation.
 /// libsodium has no block cipher that runs on every processor.
 std::uint64_t feistel_round(const Bits128& secret, std::uint64_t round, std::uint64_t half) {
-  using Block = std::array<unsigned char, crypto_shorthash_siphash24_KEYBYTES>;
-  const auto key = std::bit_cast<Block>(secret);
-  const auto input = std::bit_cast<Block>(Bits128{round, half});
+  using Bytes128 = std::array<unsigned char, crypto_shorthash_siphash24_KEYBYTES>;
+  const auto key = std::bit_cast<Bytes128>(secret);
+  const auto input = std::bit_cast<Bytes128>(Bits128{round, half});
   std::array<unsigned char, crypto_shorthash_siphash24_BYTES> output{};
   crypto_shorthash_siphash24(output.data(), input.data(), input.size(), key.data());
   return std::bit_cast<std::uint64_t>(output);
