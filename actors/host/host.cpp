@@ -69,6 +69,7 @@ void Host::on_local(Now now, Command command, std::function<void(const Answer&)>
   proposal.command = std::move(command);
   Pending pending;
   pending.done = std::move(done);
+  if (reopening_.brings_record(proposal, pending)) return;
   proposals_.propose(now, std::move(proposal), std::move(pending));
 }
 

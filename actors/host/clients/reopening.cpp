@@ -23,8 +23,9 @@ bool Reopening::brings_record(Proposal& proposal, Pending& pending) {
   const ExamId exam = exam_of(proposal.command);
   const room::OrderRecord* order = room_.state().orders().find(exam);
   const room::Session* session = room_.state().sessions().find(proposal.session);
-  const bool may = session && session->key == proposal.key &&
-                   command_info(proposal.command.index()).is_for(session->role);
+  const bool is_own = static_cast<bool>(pending.done);
+  const bool may = is_own || (session && session->key == proposal.key &&
+                              command_info(proposal.command.index()).is_for(session->role));
   if (!may || !order || !order->archived_at || !record->empty()) return false;
   DiskJob job;
   archives_.add_to(job);  // it may be among what is on its way there
