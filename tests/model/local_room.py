@@ -34,18 +34,22 @@ RULES = {
     "final_after_import": "a report that was sent as preliminary is sent as final after its import",
     "late_task": "every late report opens a task, whether it is imported, forwarded or signed",
     "late_notice": "and both readers are told",
+    "closed_reopened": "also if the exam has closed: the leader reopens it",
+    "claim": "from the first contact, the shared room does not assign an exam that is read or held locally",
+    "claim_expires": "unless the centre stops renewing that claim",
     "stored_report_preliminary": "a report that is stored for the shared room goes out as preliminary",
 }
 
 # messages: what the hospital sends, each after the last was acknowledged. A number is a change of identity.
 # events: what else can happen, once each. At this centre: kill, lost_ack, in_flight, delayed_import,
-# read_here, held_here, addendum. At another one: pacs, cancel, change, correct.
+# read_here, held_here, addendum, contact, lost. At another one: pacs, cancel, change, correct, close.
 Scenario = namedtuple("Scenario", "name messages entries events")
 
 # state: None, ordered, ready, held, signed or cancelled. written_for: the identity that the author saw.
 Shared = namedtuple(
-    "Shared", "state identity changed_elsewhere current late written_for sent revision tasks told",
-    defaults=(None, 0, False, (), frozenset(), 0, None, 0, frozenset(), frozenset()))
+    "Shared", "state identity changed_elsewhere current late written_for sent revision tasks told "
+    "is_claimed is_closed",
+    defaults=(None, 0, False, (), frozenset(), 0, None, 0, frozenset(), frozenset(), False, False))
 # base: the identity at creation. handed: how many versions were signed at the last mark; None if unmarked.
 Local = namedtuple(
     "Local", "name state identity base is_final reports written_for sent sent_final has_task handed",
@@ -53,12 +57,13 @@ Local = namedtuple(
 Copy = namedtuple("Copy", "state identity", defaults=(None, 0))
 Hospital = namedtuple("Hospital", "acknowledged finals last", defaults=(0, frozenset(), None))
 # In memory: copy, in_doubt, imported. On disk: mode, local, revision, stored, doubt_list, stored_report.
-# In the network: proposal, delayed. For the properties only: signed, identity_due, identity_here.
+# In the network: proposal, delayed. For the properties only: signed, identity_due, identity_here, and
+# is_known_read: the centre is in contact, and had read or held the exam when it last proposed.
 State = namedtuple(
     "State", "shared hospital copy in_doubt imported mode local revision stored doubt_list stored_report "
-    "proposal delayed readers spent signed identity_due identity_here",
+    "proposal delayed readers spent signed identity_due identity_here is_known_read",
     defaults=(Shared(), Hospital(), Copy(), False, None, "closed", None, 0, (), None, None,
-              None, None, frozenset(), frozenset(), frozenset(), 0, 0))
+              None, None, frozenset(), frozenset(), frozenset(), 0, 0, False))
 
 
 def reading(report):
@@ -121,7 +126,7 @@ class Model:
 
     def moves(self, s):
         parts = (self.hospital, self.node, self.local_room, self.hand_over, self.shared_room, self.readers)
-        for part in parts:
+        for part in (self.shared_room, self.readers) if s.mode == "lost" else parts:
             for step, after in part(s):
                 if after != s:
                     yield step, self.reduced(after)
@@ -205,6 +210,12 @@ class Model:
             yield "the return begins", after
         if s.mode == "returning" and not s.local and not s.stored:
             yield "the local room closes", s._replace(mode="closed")
+        if s.local and s.local.state in ("held", "signed") and "contact" in self.scenario.events:
+            claimed = s.shared._replace(is_claimed="claim" in self.rules and s.shared.state is not None)
+            after = committed(s, claimed)
+            yield "the centre is in contact", after._replace(is_known_read=s.shared.state is not None)
+        if s.mode != "closed" and self.can(s, "lost"):
+            yield "the centre is lost for good", spend(s, "lost", mode="lost", is_known_read=False)
         if self.can(s, "kill"):
             yield "kill -9", self.restarted(s, s.copy)
             yield "kill -9, and the copy restarts from an older index", self.restarted(s, Copy())
@@ -285,7 +296,7 @@ class Model:
         if self.can(s, "delayed_import"):
             yield "the import is proposed, with no answer", spend(s, "delayed_import", delayed=entry)
         after = committed(s, self.imported(s.shared, *entry))
-        yield "the import commits", after._replace(imported=s.revision)
+        yield "the import commits", after._replace(imported=s.revision, is_known_read=False)
         is_imported = s.imported == s.revision if "remove_unchanged" in self.rules else s.imported is not None
         if is_imported or "remove_after_import" not in self.rules:
             yield "the local exam is removed", s._replace(local=None, imported=None)
@@ -303,7 +314,7 @@ class Model:
             return shared
         if shared.state is None:
             shared = shared._replace(state="ordered", identity=local.identity)
-        shared = shared._replace(revision=max(revision, shared.revision))
+        shared = shared._replace(revision=max(revision, shared.revision), is_claimed=False)
         if not local.reports or "import_changes" in self.rules:
             shared = self.with_messages(shared, local)
         if local.has_task and "import_tasks" in self.rules:
@@ -339,7 +350,8 @@ class Model:
     def with_late(self, shared, report):
         shared = shared._replace(late=shared.late | {report})
         if "late_notice" in self.rules:
-            shared = shared._replace(told=shared.told | {reading(r) for r in (*shared.late, *shared.current)})
+            reports = (*shared.late, *(() if shared.is_closed else shared.current))
+            shared = shared._replace(told=shared.told | {reading(r) for r in reports})
         return with_task(shared, "late") if "late_task" in self.rules else shared
 
     # The shared room and the other centres
@@ -355,6 +367,14 @@ class Model:
             report = shared.current[-1]
             yield (f"the shared room sends {report} as final",
                    deliver(s._replace(shared=shared._replace(sent=report)), report, True))
+        if shared.is_claimed and "claim_expires" in self.rules:
+            yield "the claim expires", s._replace(shared=shared._replace(is_claimed=False),
+                                                  is_known_read=False)
+        if shared.current and shared.sent == shared.current[-1] and not shared.late and self.can(s, "close"):
+            yield "the exam closes", spend(s, "close", shared=shared._replace(is_closed=True))
+        if self.awaits_reopening(shared):
+            reopened = self.with_late(shared._replace(is_closed=False), min(shared.late))
+            yield "the leader reopens the exam", s._replace(shared=reopened)
         if shared.state == "ordered" and self.can(s, "pacs"):
             yield "another centre makes the exam ready", s._replace(shared=shared._replace(state="ready"))
         if shared.state in ("ordered", "ready") and self.can(s, "cancel"):
@@ -368,11 +388,16 @@ class Model:
             corrected = shared._replace(current=shared.current + (shared.current[-1] + "*",))
             yield "the report is corrected in the shared room", spend(s, "correct", shared=corrected)
 
+    def awaits_reopening(self, shared):
+        return shared.is_closed and shared.late and "closed_reopened" in self.rules
+
     def readers(self, s):
         """`remote` reads at another centre. `here` is at this one, and holds an exam of the shared room."""
         shared = s.shared
-        if shared.state == "ready":
+        if shared.state == "ready" and not shared.is_claimed:
             held = s._replace(shared=shared._replace(state="held"))
+            if s.is_known_read:
+                held = spend(held, "assigned in vain")
             if "remote" not in s.signed:
                 yield "the shared room assigns it to remote", held._replace(readers=s.readers | {"remote"})
             if s.mode == "closed" and self.can(s, "held_here"):
@@ -405,10 +430,12 @@ class Model:
     # Properties
 
     def is_settled(self, s):
-        """The centre is back, and nothing is left to send, forward or sign."""
+        """The centre is back or lost, and nothing is left to send, forward or sign."""
         shared = s.shared
+        if s.mode == "lost":
+            return shared.state not in ("ready", "held")
         return (s.mode == "closed" and s.hospital.acknowledged == len(self.scenario.messages)
-                and not s.readers and not s.stored_report
+                and not s.readers and not s.stored_report and not self.awaits_reopening(shared)
                 and (not shared.current or shared.sent == shared.current[-1]))
 
     def violation(self, s):
@@ -418,6 +445,11 @@ class Model:
             return "the exam has two current reports"
         if s.local and s.local.state == "held" and s.local.identity < s.identity_here:
             return "the local reader does not see a change that this centre acknowledged"
+        if "assigned in vain" in s.spent:
+            return "the shared room assigned an exam although the centre could have told it of its reading"
+        if s.mode == "lost":
+            is_stranded = s.shared.state == "ready" and not any(self.moves(s))
+            return "a lost centre keeps an exam from every reader" if is_stranded else None
         return (self.lost(s) or self.unnoticed(s)) if self.is_settled(s) else None
 
     def lost(self, s):

@@ -23,6 +23,8 @@ SCENARIOS = {s.name: s for s in (
     Scenario("changes at two entries", ("order", 1, 2), 2, set()),
     Scenario("cancellation", ("complete", "cancel"), 1, {"read_here"}),
     Scenario("decisions elsewhere", ("order", "complete"), 1, {"cancel", "change"}),
+    Scenario("first contact", ("complete",), 1, {"read_here", "contact", "lost"}),
+    Scenario("closed meanwhile", ("complete",), 1, {"read_here", "close"}),
 )}
 
 Result = collections.namedtuple("Result", "violation trace states stuck")
@@ -88,6 +90,9 @@ WITHOUT = {
     "final_after_import": ("proposal in flight", "never got the current report", 11),
     "late_task": ("proposal in flight", "no task", 14),
     "late_notice": ("proposal in flight", "was not told", 14),
+    "closed_reopened": ("closed meanwhile", "was not told", 14),
+    "claim": ("first contact", "could have told", 6),
+    "claim_expires": ("first contact", "lost centre", 6),
     "stored_report_preliminary": ("stored report", "two readings", 8),
 }
 
