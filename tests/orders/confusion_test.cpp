@@ -1,6 +1,7 @@
 // Any messages in any order, of patients and procedures that have few numbers for all: whatever
 // comes, nothing that is said of one reaches another.
 #include <array>
+#include <cstdlib>
 #include <map>
 #include <random>
 #include <set>
@@ -214,12 +215,14 @@ class Confusion {
 };
 
 #ifdef VIGIE_SANITIZED
-constexpr int seeds = 50;  // a second each
+constexpr int default_seeds = 50;  // a second each
 #else
-constexpr int seeds = 400;
+constexpr int default_seeds = 400;
 #endif
 
 TEST(Confusion, NothingReachesAnotherPatientOrProcedure) {
+  const char* wanted = std::getenv("VIGIE_CONFUSION_SEEDS");
+  const int seeds = wanted ? std::stoi(wanted) : default_seeds;
   constexpr int shown_max = 5;
   std::string problems;
   int found = 0;

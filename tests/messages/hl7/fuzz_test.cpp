@@ -1,8 +1,10 @@
 // Any bytes end in a value or in a refusal. 50,000 mutated messages from a fixed seed; a failure
 // prints its round, and a debugger stops there with the same bytes every time.
+// VIGIE_HL7_MUTATIONS=N sets another number of messages.
 #include <gtest/gtest.h>
 
 #include <array>
+#include <cstdlib>
 
 #include "messages/hl7/reports/report.hpp"
 #include "messages/hl7/syntax/ack.hpp"
@@ -114,7 +116,9 @@ TEST(Fuzz, FiftyThousandMutatedMessagesEndInAValueOrARefusal) {
   latin.text = FeedText::tx;
   latin.sections = latin.cda = true;
   const std::array<Feed, 2> feeds = {gap_feed(), latin};
-  for (int round = 0; round < 50'000; ++round) {
+  const char* wanted = std::getenv("VIGIE_HL7_MUTATIONS");
+  const int rounds = wanted ? std::stoi(wanted) : 50'000;
+  for (int round = 0; round < rounds; ++round) {
     SCOPED_TRACE(round);
     std::string bytes = seeds[chance.below(seeds.size())];
     for (std::size_t n = 1 + chance.below(6); n > 0; --n) {
