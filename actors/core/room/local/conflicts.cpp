@@ -14,7 +14,8 @@ bool has_note(const Exam& exam, EventKind kind, const std::string& text) {
   });
 }
 
-/// Of a parked report: it was imported or forwarded. One that came directly has no kind.
+/// A parked report has a kind only if it was imported, or if park_report() found that a cut may
+/// explain it.
 bool follows_cut(const Report& parked) { return parked.kind != ReportKind::none; }
 
 }  // namespace

@@ -30,6 +30,17 @@ std::vector<const Report*> unsettled_parked(const State& state, ExamId exam) {
   return reports;
 }
 
+/// The report was forwarded, or its exam has been in a local room. Its kind records that, for
+/// exams_to_reopen(). Cost: linear in the import records.
+bool may_follow_cut(const Context& ctx, ExamId exam) {
+  if (ctx.state.local_room() || !levels::notifies_second_reading(ctx.level())) return false;
+  if (ctx.written) return true;
+  for (const auto& [local, slot] : ctx.state.imports().slots()) {
+    if (slot.record.exam == exam) return true;
+  }
+  return false;
+}
+
 void announce_closed(Context& ctx, ExamId exam, EventKind kind, std::string_view text) {
   Event& event = announce(ctx, kind, std::string(text));
   event.exam = exam;
@@ -105,9 +116,7 @@ void clear_late_flag(Exam& exam) {
 void park_report(Context& ctx, ExamId exam, Report report) {
   if (ctx.state.parked().find(report.id)) return;
   const ReportId id = report.id;
-  // Its kind tells a forwarded report from one that its author sent directly: see follows_cut().
-  const bool is_forwarded = ctx.written && levels::notifies_second_reading(ctx.level());
-  if (is_forwarded && !ctx.state.local_room()) report.kind = ReportKind::late;
+  if (report.kind == ReportKind::none && may_follow_cut(ctx, exam)) report.kind = ReportKind::late;
   ctx.state.insert_parked({id, exam, std::move(report)});
   if (levels::opens_late_report_task(ctx.level())) {
     announce_closed(ctx, exam, EventKind::task_opened, name_of(TaskKind::settle_late));

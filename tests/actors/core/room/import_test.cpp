@@ -404,6 +404,13 @@ TEST_F(Import, TheReportOfAClosedExamIsParkedAndANodeReopensItForBothReaders) {
   EXPECT_TRUE(exams_to_reopen(shared.room.state()).empty());
 }
 
+TEST_F(Import, ASignatureAfterAnImportedExamHasClosedReopensItToo) {
+  const ExamId exam = hand_over(order_and_read(open().request("A1"), 1));
+  shared.wait(13_h);
+  EXPECT_EQ(shared.read(p_lea).sign(exam, 2, {}).code, Errc::unknown_exam);
+  EXPECT_EQ(exams_to_reopen(shared.room.state()), std::vector{exam});
+}
+
 TEST_F(Import, NothingOfAnErasedExamComesBack) {
   const ExamId exam = shared.ready("A1");
   open();
