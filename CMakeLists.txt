@@ -362,8 +362,10 @@ vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE 
 vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(system/wide_area tests/system/wide_area_test.py LABEL unit TIMEOUT 60)
 vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
-vigie_tests_that_wait(contract/faults ops/readme e2e/alone e2e/erasure e2e/board e2e/board_people e2e/feed e2e/in_service e2e/keys e2e/login e2e/notify e2e/pacs e2e/pacs_qido e2e/rejoin
-                      e2e/roster e2e/tls e2e/typing)
+vigie_tests_that_wait(contract contract/faults e2e/alone e2e/audit e2e/backup e2e/board e2e/board_people e2e/desks
+                      e2e/directory e2e/erasure e2e/feed e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify
+                      e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
+                      nodes/site ops/readme)
 
 include(VigieInstall)
 
