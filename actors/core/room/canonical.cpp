@@ -210,6 +210,29 @@ bool take_tail(const DirectoryTail& tail, Directory& directory) {
   return tail != DirectoryTail{} && tail_of(directory) == tail;
 }
 
+// Defined in the header, these four would make every unit instantiate the largest field lists.
+
+void Writer::put(const Directory& x) {
+  fields(*this, x);
+  put_tails(*this, x);
+}
+
+void Writer::put(const Exam& x) {
+  fields(*this, x);
+  put_tail(*this, x);
+}
+
+void Reader::get(Directory& x) {
+  fields(*this, x);
+  if (!ok_ || at_end()) return;
+  ok_ = get_tails(*this, x);
+}
+
+void Reader::get(Exam& x) {
+  fields(*this, x);
+  if (ok_) ok_ = get_tail(*this, x);
+}
+
 void put_tails(Writer& writer, const Directory& directory) {
   const DirectoryTail tail = tail_of(directory);
   const PrivacyTail privacy = privacy_tail_of(directory);

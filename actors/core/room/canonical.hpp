@@ -314,14 +314,8 @@ class Writer {
   requires std::is_class_v<T> && requires(Writer& w, const T& x) { fields(w, x); }
   void put(const T& x) { fields(*this, x); }
   /// The last of its bytes: only their end says whether it has a tail.
-  void put(const Directory& x) {
-    fields(*this, x);
-    put_tails(*this, x);
-  }
-  void put(const Exam& x) {
-    fields(*this, x);
-    put_tail(*this, x);
-  }
+  void put(const Directory& x);
+  void put(const Exam& x);
 
  private:
   struct Room {
@@ -453,15 +447,8 @@ class Reader {
   template <class T>
   requires std::is_class_v<T> && requires(Reader& r, T& x) { fields(r, x); }
   void get(T& x) { fields(*this, x); }
-  void get(Directory& x) {
-    fields(*this, x);
-    if (!ok_ || at_end()) return;
-    ok_ = get_tails(*this, x);
-  }
-  void get(Exam& x) {
-    fields(*this, x);
-    if (ok_) ok_ = get_tail(*this, x);
-  }
+  void get(Directory& x);
+  void get(Exam& x);
 
  private:
   void get_time(std::int64_t& x) {
