@@ -95,7 +95,7 @@ function(vigie_program name folder)
 endfunction()
 
 # What may take longest begins first, so that short ones fill the other processors until it ends.
-# ctest is given two places for each processor (ops/test), and a test takes two.
+# ctest is given five slots for two processors (ops/test). A test takes two, which leaves one for a test that waits.
 function(_vigie_run_test name label timeout)
   math(EXPR limit "2 * ${timeout}")  # `timeout` is for an idle machine, and CI runs lint beside the tests
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${limit} COST ${timeout} PROCESSORS 2)
