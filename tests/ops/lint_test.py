@@ -94,6 +94,16 @@ class Lint(unittest.TestCase):
         self.assert_refused("messages/types/new.hpp", MOVED, "bugprone-use-after-move")
         os.remove(os.path.join(self.tree, "messages/types/new.cpp"))
 
+    def test_names_of_two_modules_may_clash_and_hide_no_fault(self) -> None:
+        clashing = ("messages/calendar/new.cpp", "actors/core/routing/new.cpp")
+        for path in clashing:
+            self.write(path, "static int one() { return 1; }\n")
+            self.addCleanup(os.remove, os.path.join(self.tree, path))
+        code, said = self.lint("--since", "HEAD")
+        self.assertEqual((code, "checked again alone" in said), (0, True), said)
+        self.assert_refused("messages/types/new.cpp", "double third(int n) { return 1.0 * (n / 3); }\n",
+                            "bugprone-integer-division")
+
     def test_older_files_and_tests_without_types_are_left_alone(self) -> None:
         self.git("mv", "ops/old.py", "ops/moved.py")
         self.write("tests/ops/new.py", UNTYPED)
