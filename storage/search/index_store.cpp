@@ -3,7 +3,6 @@
 #include <rocksdb/cache.h>
 #include <rocksdb/db.h>
 #include <rocksdb/table.h>
-#include <rocksdb/utilities/write_batch_with_index.h>
 
 #include <utility>
 
@@ -53,6 +52,8 @@ rocksdb::Options index_options() {
   options.max_bytes_for_level_base = 16 * mebibyte;
   options.max_open_files = 64;
   options.allow_fallocate = false;
+  // One thread writes. The memtable then starts each search for a place from the previous key's.
+  options.allow_concurrent_memtable_write = false;
   options.bytes_per_sync = mebibyte;  // so that the journal's syncs do not wait behind a whole file
   options.max_bgerror_resume_count = 0;
   options.stats_dump_period_sec = options.stats_persist_period_sec = 0;
@@ -86,8 +87,7 @@ Result<std::unique_ptr<IndexStore>> IndexStore::open(const std::filesystem::path
   return std::make_unique<IndexStore>(std::unique_ptr<rocksdb::DB>(db));
 }
 
-IndexStore::IndexStore(std::unique_ptr<rocksdb::DB> db)
-    : db_(std::move(db)), batch_(std::make_unique<rocksdb::WriteBatchWithIndex>()) {}
+IndexStore::IndexStore(std::unique_ptr<rocksdb::DB> db) : db_(std::move(db)) {}
 
 IndexStore::~IndexStore() {
   if (!compaction_.valid()) return;
@@ -107,9 +107,13 @@ Result<std::optional<IndexMark>> IndexStore::mark() const {
 
 Result<std::optional<search::Entry>> IndexStore::entry(ExamId exam) const {
   std::string bytes;
-  const auto status = batch_->GetFromBatchAndDB(db_.get(), {}, index_key::entry(exam), &bytes);
-  if (status.IsNotFound()) return std::optional<search::Entry>{};
-  if (!status.ok()) return to_error(status);
+  if (const auto changed = entries_.find(exam); changed != entries_.end()) {
+    bytes = changed->second;
+  } else if (const auto status = db_->Get({}, index_key::entry(exam), &bytes);
+             !status.ok() && !status.IsNotFound()) {
+    return to_error(status);
+  }
+  if (bytes.empty()) return std::optional<search::Entry>{};
   auto found = search::decode_entry(bytes);
   if (!found) return undecodable("an entry");
   return found;
@@ -123,22 +127,22 @@ Result<void> IndexStore::put(const search::Entry& added,
     if (auto removed = remove(**earlier); !removed) return removed;
   }
   if (kpi::first_of(added.exam, EventKind::exam_reopened)) {  // its earlier record may be erased
-    batch_->Delete(index_key::erased(added.exam.request.establishment) +
+    pending_.erase(index_key::erased(added.exam.request.establishment) +
                    index_key::position(added.position()));
   }
-  batch_->Put(index_key::entry(added.exam.id), search::encode(added));
-  for (const std::string& key : posting_keys(added)) batch_->Put(key, {});
+  entries_[added.exam.id] = search::encode(added);
+  for (std::string& key : posting_keys(added)) pending_.put(std::move(key), {});
   if (outcome) {
-    batch_->Put(index_key::outcome(added.position()),
-                room::canonical_bytes(StoredOutcome{*outcome, added.archived_at}));
+    pending_.put(index_key::outcome(added.position()),
+                 room::canonical_bytes(StoredOutcome{*outcome, added.archived_at}));
   }
   return set_row(added.position(), search::encode_row(added));
 }
 
 Result<void> IndexStore::remove(const search::Entry& removed) {
-  batch_->Delete(index_key::entry(removed.exam.id));
-  batch_->Delete(index_key::outcome(removed.position()));
-  for (const std::string& key : posting_keys(removed)) batch_->Delete(key);
+  entries_[removed.exam.id].clear();
+  pending_.erase(index_key::outcome(removed.position()));
+  for (const std::string& key : posting_keys(removed)) pending_.erase(key);
   return set_row(removed.position(), {});
 }
 
@@ -162,23 +166,22 @@ Result<void> IndexStore::set_row(const search::Position& at, std::string_view ro
 
 void IndexStore::put_order(std::string_view number, const search::Position& at,
                            EstablishmentId hospital) {
-  batch_->Put(index_key::orders(number) + index_key::position(at), room::canonical_bytes(hospital));
+  pending_.put(index_key::orders(number) + index_key::position(at),
+               room::canonical_bytes(hospital));
 }
 
 void IndexStore::put_erased(const search::Position& at, EstablishmentId hospital) {
-  batch_->Put(index_key::erased(hospital) + index_key::position(at), {});
+  pending_.put(index_key::erased(hospital) + index_key::position(at), {});
 }
 
 Result<void> IndexStore::commit(const IndexMark& mark) {
-  for (const auto& [key, block] : std::exchange(blocks_, {})) {
-    block.empty() ? batch_->Delete(key) : batch_->Put(key, block);
-  }
-  batch_->Put(index_key::mark, room::canonical_bytes(mark));
-  rocksdb::WriteOptions options;
-  options.disableWAL = true;
-  const auto status = db_->Write(options, batch_->GetWriteBatch());
-  batch_->Clear();
-  return to_result(status);
+  const auto set = [this](std::string key, std::string& value) {
+    value.empty() ? pending_.erase(std::move(key)) : pending_.put(std::move(key), std::move(value));
+  };
+  for (auto& [exam, bytes] : std::exchange(entries_, {})) set(index_key::entry(exam), bytes);
+  for (auto& [key, block] : std::exchange(blocks_, {})) set(key, block);
+  pending_.put(std::string(index_key::mark), room::canonical_bytes(mark));
+  return pending_.write_to(*db_);
 }
 
 Result<void> IndexStore::scan(const search::Selection& selection,

@@ -11,10 +11,10 @@
 
 #include "actors/core/search/index.hpp"
 #include "messages/types/result.hpp"
+#include "storage/search/pending_writes.hpp"
 
 namespace rocksdb {
 class DB;
-class WriteBatchWithIndex;
 }  // namespace rocksdb
 
 namespace vigie::storage {
@@ -79,7 +79,8 @@ class IndexStore {
   Result<void> set_row(const search::Position& at, std::string_view row);
 
   std::unique_ptr<rocksdb::DB> db_;
-  std::unique_ptr<rocksdb::WriteBatchWithIndex> batch_;
+  PendingWrites pending_;
+  std::map<ExamId, std::string> entries_;      ///< changed since the last commit(); empty: removed
   std::map<std::string, std::string> blocks_;  ///< changed since the last commit(), by key
   std::future<Result<void>> compaction_;
 };
