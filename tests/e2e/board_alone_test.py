@@ -128,7 +128,7 @@ class WorkingAlone(demo.Case):
         # The reader still holds the shared exam, with its text, and is offered no second one.
         nodes.own.send_alone("HELD", stroke("HELD", "CA"))
         self.press("Lecture")
-        self.sees("ANNULÉ PAR L'HÔPITAL depuis la coupure", "cancelled")
+        self.sees("ANNULÉ PAR L’HÔPITAL depuis la coupure", "cancelled")
         self.assertIn("avant la coupure", page.run(DRAFT))
         self.assertEqual(reader.ask("exams/" + local)["state"], "READY")
         self.press("Relire et signer")

@@ -121,7 +121,10 @@ export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHosp
   return (
     <div className="banner calm local-banner" data-region="local" data-state={local.state}>
       <span>
-        <b>{title}</b> <span role="status">{tr(detail)}</span>
+        <b>{title}</b>{' '}
+        <span role="status" className={detail === 'local_open_staff' ? 'local-hint' : undefined}>
+          {tr(detail)}
+        </span>
       </span>
       {local.is_active && link.hasEvents && (
         <nav aria-label={tr('local_indicator')}>
