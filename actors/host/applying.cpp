@@ -7,6 +7,7 @@
 #include "actors/host/host.hpp"
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/types/batch.hpp"
+#include "messages/types/holds.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
 
@@ -111,7 +112,7 @@ void Host::apply_one(Now now, const LogEntry& entry, room::Effects& effects) {
   }
   count_command(shell_.metrics.room, proposal->command, answer);
   if (effects.directory_changed || !shell_.own_key) shell_.learn_own_key();
-  if (std::holds_alternative<Tick>(proposal->command)) leadership_.ticked();
+  if (holds_any<Tick>(proposal->command)) leadership_.ticked();
   store_and_forward_.forget_if_there(proposal->command, answer);
   checkpoints_.applied(now, entry.index);
   if (proposal->door == shell_.settings.self) proposals_.committed(proposal->correlation, answer);

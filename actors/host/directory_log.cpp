@@ -4,6 +4,7 @@
 #include <variant>
 #include <vector>
 
+#include "messages/types/holds.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
@@ -63,10 +64,7 @@ void note_key(const Key* was, const Key& key, PersonId by) {
 }  // namespace
 
 bool concerns_directory(const Command& command) {
-  return std::holds_alternative<ApplyDirectory>(command) ||
-         std::holds_alternative<ChangeSite>(command) ||
-         std::holds_alternative<RotateKey>(command) || std::holds_alternative<ChangeKey>(command) ||
-         std::holds_alternative<MoveSite>(command) || std::holds_alternative<SetShift>(command);
+  return holds_any<ApplyDirectory, ChangeSite, RotateKey, ChangeKey, MoveSite, SetShift>(command);
 }
 
 void note_directory(const Directory& before, const Directory& now, const Proposal& proposal) {

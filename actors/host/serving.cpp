@@ -4,12 +4,13 @@
 #include "actors/host/host.hpp"
 #include "actors/host/lookups.hpp"
 #include "messages/types/batch.hpp"
+#include "messages/types/holds.hpp"
 
 namespace vigie::actors {
 
 void Host::on_client(Now now, ClientInput in) {
   // Version and federation come first: after a bad Hello only another Hello is looked at.
-  if (!presence_.is_greeted(in.connection) && !std::holds_alternative<Hello>(in.message)) {
+  if (!presence_.is_greeted(in.connection) && !holds_any<Hello>(in.message)) {
     return shell_.outbox.tell(in.connection,
                               Complaint{Errc::wrong_version, "send a valid Hello first"});
   }
@@ -36,7 +37,7 @@ NodeMode Host::mode() const {
 
 void Host::handle(Now now, ClientInput& in, ClientRequest& request) {
   const auto good = shell_.good_key(in.key);
-  const bool attach = std::holds_alternative<Attach>(request.command);
+  const bool attach = holds_any<Attach>(request.command);
   const auto refuse_early = [&](const Error& error) {
     ClientAnswer refused{request.session, request.incarnation, refuse(error)};
     refused.answer.request = request.request;
@@ -200,7 +201,7 @@ Errc Host::refused_now(Now now, const Command& command) const {
 /// A quarantined node tells its state, and does nothing else. @return true: it is refused
 bool Host::refuse_quarantined(const ClientInput& in) {
   Outbox& outbox = shell_.outbox;
-  if (std::holds_alternative<Hello>(in.message)) return false;
+  if (holds_any<Hello>(in.message)) return false;
   if (const auto* query = std::get_if<Query>(&in.message)) {
     if (query->kind == QueryKind::status && !query->linearizable) return false;
     outbox.tell(in.connection,

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "messages/types/assignment_events.hpp"
+#include "messages/types/holds.hpp"
 
 namespace vigie::client {
 
@@ -155,8 +156,7 @@ void ReaderRooms::set_finished(ExamId exam, bool is_finished) {
 }
 
 bool ends_reading(const Command& command) {
-  return std::holds_alternative<Sign>(command) || std::holds_alternative<Release>(command) ||
-         std::holds_alternative<Suspend>(command) || std::holds_alternative<WantImages>(command);
+  return holds_any<Sign, Release, Suspend, WantImages>(command);
 }
 
 }  // namespace vigie::client

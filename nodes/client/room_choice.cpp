@@ -1,6 +1,7 @@
 #include "nodes/client/room_choice.hpp"
 
 #include "messages/types/exam_number.hpp"
+#include "messages/types/holds.hpp"
 #include "nodes/client/merged_lists.hpp"
 
 namespace vigie::client {
@@ -12,7 +13,7 @@ RoomKind RoomChoice::active() const {
 
 Route RoomChoice::route(const Command& command, Role role) const {
   if (!has_room() || !works_locally(role)) return Route::shared;
-  if (std::holds_alternative<ReadHere>(command)) return Route::local;
+  if (holds_any<ReadHere>(command)) return Route::local;
   if (const ExamId exam = exam_of(command)) {
     return is_local_exam(exam) ? Route::local_first : Route::shared;
   }
@@ -46,10 +47,9 @@ bool works_locally(Role role) {
 }
 
 bool follows_its_exam(const Command& command) {
-  if (std::holds_alternative<ReadHere>(command)) return false;
-  if (std::holds_alternative<NoteStudy>(command)) return false;  // it carries a local log index
-  return exam_of(command) || std::holds_alternative<Submit>(command) ||
-         std::holds_alternative<Amend>(command);
+  if (holds_any<ReadHere>(command)) return false;
+  if (holds_any<NoteStudy>(command)) return false;  // it carries a local log index
+  return exam_of(command) || holds_any<Submit, Amend>(command);
 }
 
 }  // namespace vigie::client

@@ -2,6 +2,7 @@
 
 #include "messages/codec/client_codec.hpp"
 #include "messages/types/assignment_events.hpp"
+#include "messages/types/holds.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -52,7 +53,7 @@ void Session::send_to(RoomKind room, Command command, Done done) {
 void Session::send_here(Command command, Done done) {
   Answer refused;
   if (state_ == State::lost) refused.code = Errc::superseded;
-  const bool is_directory = std::holds_alternative<ApplyDirectory>(command);
+  const bool is_directory = holds_any<ApplyDirectory>(command);
   const std::size_t bytes = frame_bytes(ClientRequest{id_, {}, {}, {}, command});
   if (bytes > (is_directory ? limits::upload_bytes : limits::client_frame_bytes)) {
     refused.code = Errc::too_large;
@@ -331,7 +332,7 @@ void Session::try_again(Sent& sent, const Answer& answer) {
 void Session::finish(Sent& sent, const Answer& answer) {
   sent.answered = true;
   --unanswered_;
-  if (answer.code == Errc::ok && std::holds_alternative<Detach>(sent.command)) {
+  if (answer.code == Errc::ok && holds_any<Detach>(sent.command)) {
     has_left_ = true;
     holds_until_ = {};
     state_ = State::settling;

@@ -2,12 +2,14 @@
 
 #include <utility>
 
+#include "messages/types/holds.hpp"
+
 namespace vigie::client {
 namespace {
 
 Answer room_closed() { return refuse(error_of(Errc::wrong_state, Why::no_local_room)); }
 
-bool is_order(const Command& command) { return std::holds_alternative<Submit>(command); }
+bool is_order(const Command& command) { return holds_any<Submit>(command); }
 
 }  // namespace
 
@@ -99,8 +101,7 @@ void SessionPair::release_local() {
     if (follows_its_exam(asked.command) && !wish_.is_local_only) {
       shared_->send_here(std::move(asked.command), std::move(asked.done));
     } else if (asked.done) {
-      const bool is_moot = std::holds_alternative<SetReader>(asked.command) ||
-                           std::holds_alternative<Detach>(asked.command);
+      const bool is_moot = holds_any<SetReader, Detach>(asked.command);
       asked.done(is_moot ? Answer{} : room_closed());
     }
   }
@@ -148,7 +149,7 @@ void SessionPair::keep_reader_in_one_room() {
 // Commands.
 
 void SessionPair::send(Command command, Done done) {
-  if (std::holds_alternative<Detach>(command)) return detach(std::move(done));
+  if (holds_any<Detach>(command)) return detach(std::move(done));
   if (std::exchange(has_left_, false) && local_) come_back();
   if (const auto* mode = reader_ ? std::get_if<SetReader>(&command) : nullptr) {
     reader_->want(*mode);
@@ -157,7 +158,7 @@ void SessionPair::send(Command command, Done done) {
   if (wish_.is_local_only) return send_to(RoomKind::local, std::move(command), std::move(done));
   const Route route = local_ ? choice_.route(command, wish_.role) : Route::shared;
   if (route == Route::local_first) return send_local_first(std::move(command), std::move(done));
-  const bool is_local = route == Route::local || std::holds_alternative<ReadHere>(command);
+  const bool is_local = route == Route::local || holds_any<ReadHere>(command);
   send_to(is_local ? RoomKind::local : RoomKind::shared, std::move(command), std::move(done));
 }
 

@@ -5,6 +5,8 @@
 #include <array>
 #include <bit>
 
+#include "messages/types/holds.hpp"
+
 namespace vigie::room {
 namespace {
 
@@ -43,8 +45,7 @@ PatientKey public_patient_key(const State& state, const PatientKey& stored) {
 }
 
 std::optional<Command> with_stored_patient_keys(const State& state, const Command& command) {
-  const bool has_requests =
-      std::holds_alternative<Submit>(command) || std::holds_alternative<Amend>(command);
+  const bool has_requests = holds_any<Submit, Amend>(command);
   if (!has_requests || !state.patient_secret()) return std::nullopt;
   std::optional<Command> converted = command;
   const auto convert = [&](Request& request) {

@@ -184,6 +184,7 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
     return on_##name(ctx, command);                                      \
   }
 #include "messages/types/commands.inc"
+#include "messages/types/holds.hpp"
 #undef COMMAND
 
 void take_directory(Context& ctx, Directory directory) {
@@ -196,7 +197,7 @@ void take_directory(Context& ctx, Directory directory) {
 
 Answer execute(Context& ctx) {
   const Session* session = ctx.state.sessions().find(ctx.proposal.session);
-  const bool opens = std::holds_alternative<Attach>(ctx.proposal.command);
+  const bool opens = holds_any<Attach>(ctx.proposal.command);
   if (opens) session = nullptr;
   if (const Errc code = authorise(ctx.state, ctx.proposal, session); code != Errc::ok) {
     const Key* key = ctx.directory().key(ctx.proposal.key);
@@ -231,7 +232,7 @@ Answer execute(Context& ctx) {
 /// D6: numbers apply strictly in order, each once; what was answered is answered the same again.
 Answer Room::answer_request(Context& ctx) {
   const Proposal& p = ctx.proposal;
-  const bool numbered = p.session && !std::holds_alternative<Attach>(p.command);
+  const bool numbered = p.session && !holds_any<Attach>(p.command);
   if (!numbered) return execute(ctx);
   const Session* session = ctx.state.sessions().find(p.session);
   if (!session) return refuse(Errc::no_session);

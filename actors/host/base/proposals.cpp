@@ -5,6 +5,7 @@
 #include "actors/core/replica/checksum.hpp"
 #include "actors/host/base/frame_lanes.hpp"
 #include "messages/codec/proposal_codec.hpp"
+#include "messages/types/holds.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
@@ -21,8 +22,7 @@ Millis replication_time(const Pending& pending) {
 }
 
 bool brings_directory(const Command& command) {
-  return std::holds_alternative<ApplyDirectory>(command) ||
-         std::holds_alternative<FoundLocalRoom>(command);
+  return holds_any<ApplyDirectory, FoundLocalRoom>(command);
 }
 
 using EntryBatch = std::vector<std::pair<EntryKind, Payload>>;
@@ -57,8 +57,7 @@ bool Proposals::fits_entry(const std::string& proposal, bool is_founding) const 
 /// would be answered by nobody. What clients sent was decoded already; feeds and hospitals bring
 /// bytes of their own.
 Errc Proposals::unfit(const Pending& pending, const Command& command) const {
-  const bool may_be_large =
-      brings_directory(command) || std::holds_alternative<ImportExams>(command);
+  const bool may_be_large = brings_directory(command) || holds_any<ImportExams>(command);
   const bool fits = may_be_large ? fits_entry(pending.proposal, room_.directory().version == 0)
                                  : pending.proposal.size() + stamp_bytes <= limits::entry_bytes;
   if (!fits) return Errc::too_large;
@@ -108,8 +107,8 @@ void Proposals::propose_own(Now now, Command command) {
   proposal.key = shell_.own_key;
   proposal.command = std::move(command);
   Pending pending;
-  pending.of_leader = !std::holds_alternative<ApplyDirectory>(proposal.command);
-  pending.is_promised = std::holds_alternative<ExpireSession>(proposal.command);
+  pending.of_leader = !holds_any<ApplyDirectory>(proposal.command);
+  pending.is_promised = holds_any<ExpireSession>(proposal.command);
   propose(now, std::move(proposal), std::move(pending));
 }
 

@@ -11,6 +11,7 @@
 #include "actors/core/views/view.hpp"
 #include "actors/host/clients/login_events.hpp"
 #include "messages/types/batch.hpp"
+#include "messages/types/holds.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -94,7 +95,7 @@ std::string command_detail(const Command& command, const Answer& answer) {
       objection && !objection->objects) {
     detail += "withdrawn=true ";
   }
-  if (std::holds_alternative<ReadHere>(command) && answer.code == Errc::ok) {
+  if (holds_any<ReadHere>(command) && answer.code == Errc::ok) {
     detail += "local_exam=" + std::to_string(answer.exam.value) + ' ';
   }
   if (const auto* forget = std::get_if<Forget>(&command); forget && forget->through) {
@@ -120,7 +121,7 @@ bool Auditing::is_of_this_process(const Proposal& proposal) const {
 
 std::optional<Auditing::Subject> Auditing::before(LogIndex index, const Proposal& proposal) const {
   const bool is_own = proposal.door == settings_.self;
-  if (!is_own && !std::holds_alternative<WitnessAudit>(proposal.command)) return std::nullopt;
+  if (!is_own && !holds_any<WitnessAudit>(proposal.command)) return std::nullopt;
   if (index <= recorded_ && !is_of_this_process(proposal)) return std::nullopt;
   if (const auto* batch = std::get_if<Batch>(&proposal.command)) {
     Subject all;
@@ -164,7 +165,7 @@ Accessor Auditing::sender_of(const Proposal& proposal) const {
 void Auditing::applied(const Proposal& proposal, const Answer& answer, Subject subject) {
   const Command& command = proposal.command;
   if (answer.code == Errc::retry_from) return;  // it was not looked at, and is sent again
-  if (std::holds_alternative<Batch>(command)) {
+  if (holds_any<Batch>(command)) {
     return record_batch(proposal, answer, std::move(subject.steps));
   }
   const auto* head = std::get_if<WitnessAudit>(&command);

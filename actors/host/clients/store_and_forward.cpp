@@ -4,6 +4,7 @@
 
 #include "messages/codec/proposal_codec.hpp"
 #include "messages/codec/stored_reports_codec.hpp"
+#include "messages/types/holds.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -106,7 +107,7 @@ void StoreAndForward::forget(const FileReport& report) {
 
 void StoreAndForward::forget_if_there(const Command& command, const Answer& answer) {
   if (kept_.all().empty()) return;
-  const bool is_late = std::holds_alternative<Sign>(command) &&
+  const bool is_late = holds_any<Sign>(command) &&
                        (answer.code == Errc::stale || answer.code == Errc::already_final);
   if (answer.code != Errc::ok && !is_late) return;
   const auto is_it = [&](const FileReport& kept) {

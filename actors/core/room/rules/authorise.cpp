@@ -5,15 +5,14 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/local_rules.hpp"
+#include "messages/types/holds.hpp"
 
 namespace vigie::room {
 namespace {
 
 /// What only a leader proposes: a centre that was removed does it until another one leads.
 bool is_leaders_duty(const Command& command) {
-  return std::holds_alternative<Tick>(command) || std::holds_alternative<ExpireSession>(command) ||
-         std::holds_alternative<SiteContact>(command) ||
-         std::holds_alternative<Checkpoint>(command);
+  return holds_any<Tick, ExpireSession, SiteContact, Checkpoint>(command);
 }
 
 }  // namespace
@@ -21,7 +20,7 @@ bool is_leaders_duty(const Command& command) {
 Errc authorise(const State& state, const Proposal& proposal, const Session* session) {
   // The first directory is brought by a node's own file: there is nobody yet who could allow it.
   const bool founding =
-      state.directory().version == 0 && std::holds_alternative<ApplyDirectory>(proposal.command);
+      state.directory().version == 0 && holds_any<ApplyDirectory>(proposal.command);
   if (founding || founds_local_room(state, proposal.command)) return Errc::ok;
   const Key* key = state.directory().key(proposal.key);
   if (!key || !key->is_good(state.utc())) return Errc::unknown_key;
@@ -37,7 +36,7 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     if (is_limited) return Errc::unauthorised;
     role = session->role;
     // Of all who hold the role, one has the duty and its rights (R3).
-    const bool takes_it = std::holds_alternative<TakeDuty>(proposal.command);
+    const bool takes_it = holds_any<TakeDuty>(proposal.command);
     if (role == Role::duty_head && !takes_it && !has_duty(state, session->person))
       role = Role::none;
   } else if (key->node) {
@@ -46,10 +45,9 @@ Errc authorise(const State& state, const Proposal& proposal, const Session* sess
     if (!site) return Errc::unauthorised;
     const bool is_gone = site->membership == Membership::removed;
     if (is_gone && !is_leaders_duty(proposal.command)) return Errc::unauthorised;
-    const bool is_survivors = std::holds_alternative<ChangeSite>(proposal.command);
+    const bool is_survivors = holds_any<ChangeSite>(proposal.command);
     if (is_survivors && !levels::hears_survivors(state.scalars().level)) return Errc::unauthorised;
-    const bool is_hold = std::holds_alternative<Hold>(proposal.command) ||
-                         std::holds_alternative<Resume>(proposal.command);
+    const bool is_hold = holds_any<Hold, Resume>(proposal.command);
     if (is_hold && !levels::lets_hospital_hold(state.scalars().level)) return Errc::unauthorised;
     const auto* reopen = std::get_if<Reopen>(&proposal.command);
     if (reopen && std::ranges::count(exams_to_reopen(state), reopen->exam) > 0) return Errc::ok;
