@@ -69,13 +69,16 @@ TEST(OrdersInDoubt, ALaterCommitSettlesOnlyWhatWasSentBeforeIt) {
 }
 
 TEST(LocalRecord, IsReadBackWholeOrNotAtAll) {
-  LocalRecord record{7, false, UtcTime{1234}, p_head, BootCount{3}, LogIndex{99}, {}};
+  LocalRecord record{7, false, UtcTime{1234}, p_head, BootCount{3}, LogIndex{99}, {1200}, {}};
   EXPECT_EQ(LocalRecord::parse(record.bytes()), record);
   record.doubts = std::set<Bits128>{Bits128{1, 2}, Bits128{3, 4}};
   const std::string bytes = record.bytes();
   EXPECT_EQ(LocalRecord::parse(bytes), record);
   EXPECT_FALSE(LocalRecord::parse(bytes.substr(0, bytes.size() - 1)));
-  EXPECT_FALSE(LocalRecord::parse('\2' + bytes.substr(1)));
+  EXPECT_FALSE(LocalRecord::parse('\3' + bytes.substr(1)));
+  const auto first_format = LocalRecord::parse('\1' + bytes.substr(1, 33) + bytes.substr(42));
+  record.copy_time = {};
+  EXPECT_EQ(first_format, record);
 }
 
 TEST(LocalAudit, MarksItsLinesAndLeavesTheSharedIndexAlone) {
