@@ -205,6 +205,7 @@ TEST_F(WorkingAlone, MessagesAboutAReadyExamSurviveARestartAndAreReplayedInOrder
 TEST_F(WorkingAlone, ANewerMessageWaitsBehindAStoredOneAboutItsOrder) {
   ordered_before(ExamState::ready);
   send(lea + limb("XO", "B"));
+  settle();
   local.current = Phase::closed;
   EXPECT_EQ(send(noe + orc("NW", "B1")), hl7::Stored::replicated);
   EXPECT_EQ(send(lea + limb("XO", "R")), hl7::Stored::local);

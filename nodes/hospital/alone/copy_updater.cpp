@@ -34,11 +34,14 @@ void CopyUpdater::update(Done done) {
 }
 
 void CopyUpdater::update_next() {
-  local_.outdated_copies([this, inbox = shared_.inbox](std::vector<Exam> copies) {
-    inbox->post([this, copies = std::move(copies)] {
-      copies.empty() ? finish(Errc::ok) : apply_stored(copies.front(), 0);
-    });
-  });
+  local_.outdated_copies(
+      [this, inbox = shared_.inbox, callers = waiting_.size()](std::vector<Exam> copies) {
+        inbox->post([this, callers, copies = std::move(copies)] {
+          if (!copies.empty()) return apply_stored(copies.front(), 0);
+          // A later caller may know of a copy that is newer than this answer.
+          waiting_.size() == callers ? finish(Errc::ok) : update_next();
+        });
+      });
 }
 
 void CopyUpdater::confirm(ExamId copy) {

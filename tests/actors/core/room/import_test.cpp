@@ -307,7 +307,6 @@ TEST_F(Import, ACancellationGrantedLocallyEndsTheExamUnlessAReaderHoldsIt) {
 
 TEST_F(Import, AClaimedExamIsOfferedToNobodyUntilItsImport) {
   Actor& lea = shared.read(p_lea);
-  lea.free();
   const ExamId offered = shared.ready("A1"), early = shared.protocolled("A2", Urgency::p0);
   const Request request = open().request(edouard, "E1");
   const ExamId twin = shared.complete(shared.accepted(shared.submit(lyon, request, "M").exam));
@@ -315,6 +314,7 @@ TEST_F(Import, AClaimedExamIsOfferedToNobodyUntilItsImport) {
   order_and_read(request, 2);
   const ExamId there = copy(offered);
   Actor& mia = hold(there);
+  lea.free();
   ASSERT_EQ(lea.in_hand(), offered);
   claim();
   shared.complete(early);
