@@ -183,7 +183,7 @@ void LocalRules::check_claim(const room::State& shared, const Event& event) {
              event.kind == EventKind::images_wanted) {
     claimed_.erase(event.exam);
   } else if (is_given(event.kind) && claimed != claimed_.end() && event.at < claimed->second) {
-    const bool is_new = event.epoch.index == event.index.value;
+    const bool is_new = event.epoch.index == event.index.value && event.text != "resumed";
     if (is_new) {
       findings_.add("I15", "a claimed exam was given to a reader", shared.scalars().index,
                     event.exam);
