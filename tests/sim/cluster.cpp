@@ -11,6 +11,8 @@ Directory founding_directory(const Options& options) {
   if (options.seed % 3 == 0 && options.directed.empty()) add_privacy(directory);
   if (options.local_room == LocalRoom::often) {
     add_feed_hospitals(directory, lone_site_of(options));
+    if (options.seed % 8 == 5)
+      directory.rules.close_after = 5_s;  // so that exams close during a cut
     for (Site& site : directory.sites) {  // only a directory of level 9 can say so
       if (needs_level_9(directory)) site.works_alone = WorksAlone::automatic;
     }

@@ -11,7 +11,7 @@ namespace vigie::sim {
 namespace {
 
 /// Two attempts of the leader.
-constexpr Millis reopening_within = 80_s;
+constexpr Millis reopening_within = 40_s;
 
 bool has_conflict_task(const Exam& exam) {
   return std::ranges::count(exam.tasks, TaskKind::local_conflict, &Task::kind) > 0;

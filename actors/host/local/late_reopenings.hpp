@@ -12,7 +12,7 @@ namespace vigie::actors {
 class LateReopenings {
  public:
   /// After a failure, as when this node's archive lacks the exam.
-  static constexpr Millis retry_after = 1_min;
+  static constexpr Millis retry_after = 15_s;
   static constexpr std::size_t per_second_max = 16;
 
   explicit LateReopenings(Local propose) : propose_(std::move(propose)) {}
