@@ -2,6 +2,7 @@
 
 #include <rocksdb/cache.h>
 #include <rocksdb/db.h>
+#include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
 
 #include <utility>
@@ -52,8 +53,9 @@ rocksdb::Options index_options() {
   options.max_bytes_for_level_base = 16 * mebibyte;
   options.max_open_files = 64;
   options.allow_fallocate = false;
-  // One thread writes. The memtable then starts each search for a place from the previous key's.
+  // The memtable starts each search from the last key of the same kind. It needs a single writer.
   options.allow_concurrent_memtable_write = false;
+  options.memtable_insert_with_hint_prefix_extractor.reset(rocksdb::NewCappedPrefixTransform(1));
   options.bytes_per_sync = mebibyte;  // so that the journal's syncs do not wait behind a whole file
   options.max_bgerror_resume_count = 0;
   options.stats_dump_period_sec = options.stats_persist_period_sec = 0;
