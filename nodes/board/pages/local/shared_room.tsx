@@ -9,7 +9,7 @@ import {useLinkState, usePolling, useTicks} from '../common/queries';
 import {age, moment} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import {Button} from '../design/controls';
-import {Empty, PageHeader, Panel} from '../design/layout';
+import {Badge, Empty, PageHeader, Panel} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {Urgency} from '../exam/context';
 import {DetailLoader} from '../exam/detail_loader';
@@ -107,6 +107,7 @@ function columns(actions: RowActions): Column<SharedExam>[] {
           {tr('state_' + row.state)}
           <small>{row.reader}</small>
           <StoredMessages exam={row} />
+          {row.flags.includes('cancel_asked') && <Badge tone="warn">{tr('flag_cancel_asked')}</Badge>}
         </>
       ),
     },

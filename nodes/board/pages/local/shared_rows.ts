@@ -18,10 +18,17 @@ export function withSharedRows(local: Row[], shared: Row[]) {
   );
 }
 
-/** The P0 and P1 exams that had no reader at the cut, and have no local copy. */
+/**
+ * The P0 and P1 exams that the local room offers to nobody: shared ones that had no reader at the cut and
+ * have no local copy, and local ones whose transfer a second cut has interrupted.
+ */
 export function urgentWaiting(shared: Row[], local: Row[]) {
   const copied = new Set(local.map((row) => row.shared_exam));
-  return shared.filter((row) => row.urgency <= 'p1' && !taken.includes(row.state) && !copied.has(row.exam));
+  const listed = new Set(local.map((row) => row.exam));
+  return [
+    ...shared.filter((row) => !copied.has(row.exam) && !listed.has(row.exam)),
+    ...local.filter((row) => row.flags.includes('moved')),
+  ].filter((row) => row.urgency <= 'p1' && !taken.includes(row.state));
 }
 
 /** "1 P0, 2 P1 sans lecteur"; empty for none. */

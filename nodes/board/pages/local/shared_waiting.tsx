@@ -20,7 +20,7 @@ const noticeKey = 'shared urgent';
 function useSharedWaiting(link: Link) {
   const shared = useExamList(link, 'open', () => false, 'shared');
   const hasUrgent = urgentWaiting(shared.rows, []).length > 0;
-  const here = useExamList(link, hasUrgent ? 'all' : '', () => false, 'local');
+  const here = useExamList(link, hasUrgent ? 'all' : 'HELD', () => false, 'local');
   usePolling(here.reload);
   const urgent = here.isLoaded ? urgentWaiting(shared.rows, here.rows) : [];
   return {count: countOf(shared, {}), urgent};

@@ -35,4 +35,6 @@ test('urgent shared exams are counted until a reader or the local room has them'
   const local = [row('U1', 'p1', 'DELIVERED', {shared_exam: 'E'})];
   assert.equal(urgentText(urgentWaiting(shared, local)), '1 P0, 2 P1 sans lecteur');
   assert.equal(urgentText([]), '');
+  const stranded = row('U2', 'p0', 'HELD', {shared_exam: 'A', flags: ['moved']});
+  assert.equal(numbers(urgentWaiting(shared, [...local, stranded])), 'C,D,U2');
 });
