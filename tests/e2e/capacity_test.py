@@ -62,9 +62,10 @@ class Capacity(demo.Case):
 
     def check_command(self, today):
         workbook = self.nodes.path("capacity.xlsx")
-        study = self.nodes.ask("capacity", "--out", workbook)
+        study = self.nodes.ask("capacity", "--out", workbook, "--urgency", "p0", code=75)
         history, plan = study["history"], study["plan"]
         self.assertEqual(history["quality"], "limited")
+        self.assertEqual((history["exams_by_urgency"][0], plan["hours"][20]["by_urgency"][0]), (0, None))
         self.assertAlmostEqual(plan["exams_per_day"], 107, delta=15)  # with the nightly burst
         times = {row["modality"]: row["mean_minutes"] for row in history["modalities"]}
         self.assertAlmostEqual(times["CT"], 14, delta=2)

@@ -101,7 +101,8 @@ class Service::Driver {
     for (int day = 0; day < options.days; ++day) {
       LoadOptions load = usual_day(options, day);
       load.exams_per_day *= random_.lognormal(1, 0.03);
-      for (const Arrival& arrival : draw_load(load)) {
+      for (Arrival arrival : draw_load(load)) {
+        arrival.urgency = std::max(arrival.urgency, options.most_urgent);
         at(options.first_midnight + 24_h * day + arrival.at, [this, arrival] { order(arrival); });
       }
     }

@@ -22,7 +22,8 @@ struct ServiceOptions {
   UtcTime first_midnight;     ///< of the local time, which is assumed not to change
   int days = 35;              ///< with exams
   int roster_days = 35;
-  int shift_hours = 2;  ///< a divisor of 24
+  int shift_hours = 2;                ///< a divisor of 24
+  Urgency most_urgent = Urgency::p0;  ///< more urgent exams are lowered to it
   int thin_night = -1;  ///< in the night that begins on this day, half the shifts are missing
 };
 

@@ -1,6 +1,7 @@
 // vigie-history DATA_FOLDER DAYS EXAMS_PER_DAY ROSTER_DAYS: gives a stopped node, which was just
 // founded alone, the history of a service that has run for DAYS days until now. Its roster goes on
-// for ROSTER_DAYS more, and the third night from today has half its shifts. For tests only.
+// for ROSTER_DAYS more, and the third night from today has half its shifts. A service of
+// under 500 exams a day has no P0. For tests only.
 #include <chrono>
 #include <cstdint>
 #include <cstdlib>
@@ -84,6 +85,7 @@ int main(int argc, char** argv) {
   night::ServiceOptions options;
   options.exams_per_day = std::atoi(argv[3]);
   options.utilisation = options.exams_per_day < 500 ? 0.3 : 0.62;
+  if (options.exams_per_day < 500) options.most_urgent = Urgency::p1;
   options.first_midnight = UtcTime{} + 24_h * ((now + ahead).value / (24_h).value - days) - ahead;
   options.days = days + 1;
   options.roster_days = days + std::atoi(argv[4]);
