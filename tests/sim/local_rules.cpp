@@ -247,8 +247,12 @@ bool LocalRules::has_arrived(const room::State& shared, ReportId id, const Local
   const bool is_in_exam = exam && std::ranges::any_of(exam->reports, [&](const Report& one) {
                             return one.id == id && one.kind != ReportKind::preliminary;
                           });
-  if (!is_in_exam && !shared.parked().find(id))
-    return !exam && shared.forgotten().changed && shared.imports().find(report.exam);
+  // An exam that was delivered long before its import closes with the next entry.
+  const room::ImportRecord* import = shared.imports().find(report.exam);
+  const bool is_archived =
+      !exam && there == report.exam && import && std::ranges::count(import->reports, id) > 0;
+  if (!is_in_exam && !is_archived && !shared.parked().find(id))
+    return !exam && shared.forgotten().changed && import;
   records_.imported(id, there, shared.scalars().index);
   count(report.kind == ReportKind::final_ ? LocalCase::report_arrived
                                           : LocalCase::addendum_arrived);
