@@ -149,6 +149,17 @@ class Tables(demo.Case):
         self.assertEqual(self.live()["shift"][-1]["from"], utc(2027, 4, 2, 16))
         self.assertIn("nobody is on shift now", self.nodes.vigie("roster"))
 
+    def test_4_the_open_duty_console_learns_of_an_import(self):
+        head = self.desk(self.nodes, "duty")
+        head.hears("attached")
+        late = self.file("late.csv", "Nom;RPPS;Centre;Habilitations\nRadiologue tardif;1234567897;lyon;TDM\n")
+        self.nodes.vigie("directory", "import", late, "--yes")
+
+        def is_known():
+            head.type("rayer Radiologue tardif erreur")
+            return any("rien au tableau pour Radiologue tardif" in row.get("text", "") for row in head.said)
+        demo.wait_until("the console to know the new reader", is_known, TIMEOUT)
+
     def test_4_an_import_warns_of_a_struck_cell(self):
         book = openpyxl.Workbook()
         for row in (("Date", "Horaires", "Nom"), ("05/05/2027", "18h-8h", "Radiologue neuro")):
