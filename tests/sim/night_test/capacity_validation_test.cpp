@@ -88,10 +88,11 @@ TEST(CapacityValidation, DISABLED_FourWeeksPredictTheFifthAtAThousandExamsADay) 
 // be more than 10 % from any prediction. Many weeks together show whether the estimate is biased.
 TEST(CapacityValidation, DISABLED_TheEstimateForASmallServiceIsUnbiased) {
   constexpr int seeds = 20;
-  double predicted = 0, actual = 0, squares = 0;
+  double predicted = 0, actual = 0, squares = 0, errors = 0;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     const FiveWeeks weeks = five_weeks(300, 0.7, seed, {.exams = 0, .threads = 2});
     predicted += weeks.predicted;
+    errors += std::abs(weeks.error());
     actual += (4 * weeks.first_four + weeks.fifth) / 5;
     squares += std::pow(weeks.fifth / weeks.first_four - 1, 2);
   }
@@ -99,6 +100,7 @@ TEST(CapacityValidation, DISABLED_TheEstimateForASmallServiceIsUnbiased) {
             << " %; the fifth week differs from the true mean of the first four by "
             << 100 * std::sqrt(squares / seeds) << " % (root mean square)\n";
   EXPECT_NEAR(predicted / actual, 1, 0.03);
+  EXPECT_LT(errors / seeds, 0.1);
 }
 
 /// Estimation and replay together. The tolerance covers the sampling error of the history.
