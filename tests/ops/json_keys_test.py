@@ -27,6 +27,7 @@ SECTIONS = {
     'nodes/vigie/admin/verb_directory.cpp': ('directory',),
     'nodes/vigie/text/study_text.cpp': ('exam',),
     'nodes/site/readiness.cpp': ('/readyz',),
+    'nodes/vigie/query/status_source.cpp': ('status',),
     'nodes/vigie/query/incident_text.cpp': ('incidents',),
     'nodes/vigie/query/verb_incidents.cpp': ('incidents',),
 }
