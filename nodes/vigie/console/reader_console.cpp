@@ -276,6 +276,7 @@ void ReaderConsole::work(BootTime now) {
   look_around(now);
   type_early(now);
   remind_of_aside(now);
+  report_stored_changes(now);
   if (regulation_) regulation_->work_within(now);
 }
 

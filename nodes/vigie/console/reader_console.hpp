@@ -159,6 +159,7 @@ class ReaderConsole : public Console {
   bool open_regulation();
   void steer(const std::string& line);
   void list_local_room();
+  void report_stored_changes(BootTime now);
   /// Warns that a signed text will go out as preliminary; empty if it will not.
   std::string preliminary_note(const KnownOrder& order) const;
   void tell_preliminary(const std::string& number);
@@ -166,6 +167,8 @@ class ReaderConsole : public Console {
   client::Session* session_ = nullptr;
   std::unique_ptr<RegulatorConsole> regulation_;  ///< in a local room
   client::Session* steering_ = nullptr;           ///< as the duty head of a local room
+  BootTime ask_stored_at_;
+  std::set<std::string> reported_changes_;  ///< exam and change
   std::optional<Hand> hand_;
   ReaderMode mode_ = ReaderMode::free;
   Sign last_signed_;

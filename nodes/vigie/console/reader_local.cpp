@@ -1,6 +1,7 @@
 // The reader's console while its centre works alone: the reader also regulates and steers.
 #include <utility>
 
+#include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 #include "nodes/vigie/console/words.hpp"
@@ -86,6 +87,22 @@ void ReaderConsole::list_local_room() {
     for (const Json& row : rows) emit("exam", row, exam_row_text(row));
     if (rows.empty()) emit("empty", {}, "rien");
     emit_if_truncated(reply);
+  });
+}
+
+/// The node stores a hospital's messages about a shared exam until the return, and sends no event.
+void ReaderConsole::report_stored_changes(BootTime now) {
+  const bool holds_shared_exam = hand_ && !is_local_exam(hand_->exam) && client_->works_alone();
+  if (!holds_shared_exam || now < ask_stored_at_) return;
+  ask_stored_at_ = now + 5_s;
+  query_quietly(QueryKind::local, "{}", [this, exam = place_.exam(hand_->exam)](const Json& reply) {
+    for (const Json& one : stored_changes(reply, exam)) {
+      const auto change = one.get<std::string>();
+      if (!reported_changes_.insert(exam + ' ' + change).second) continue;
+      emit("stored_change", {{"exam", exam}, {"change", change}},
+           bell_for(Alert::chime) + exam + " : " + in_french(Group::code, "stored_" + change) +
+               " ; téléphonez à l'hôpital avant de signer");
+    }
   });
 }
 
