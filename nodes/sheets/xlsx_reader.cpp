@@ -6,6 +6,7 @@
 #include <cmath>
 #include <map>
 #include <pugixml.hpp>
+#include <set>
 #include <utility>
 
 #include "messages/types/utf8.hpp"
@@ -51,6 +52,17 @@ bool is_struck(pugi::xml_node font) {
   const pugi::xml_node strike = child_named(font, "strike");
   const std::string_view value = attribute_named(strike, "val");
   return strike && value != "0" && value != "false";
+}
+
+/// The ids of the number formats that show a number of days as hours, such as [h]:mm.
+std::set<std::string_view> elapsed_time_formats(pugi::xml_node styles) {
+  std::set<std::string_view> ids = {"46"};  // built in
+  for (const pugi::xml_node format : child_named(styles, "numFmts").children()) {
+    const std::string_view code = attribute_named(format, "formatCode");
+    if (code.starts_with("[h") || code.starts_with("[H"))
+      ids.insert(attribute_named(format, "numFmtId"));
+  }
+  return ids;
 }
 
 Cell string_cell(pugi::xml_node item) {
@@ -150,7 +162,9 @@ class XlsxReader {
     for (const pugi::xml_node font : child_named(styles, "fonts").children()) {
       fonts.push_back(is_struck(font));
     }
+    const std::set<std::string_view> elapsed = elapsed_time_formats(styles);
     for (const pugi::xml_node style : child_named(styles, "cellXfs").children()) {
+      elapsed_time_styles_.push_back(elapsed.contains(attribute_named(style, "numFmtId")));
       struck_styles_.push_back(flag_at(fonts, attribute_named(style, "fontId")));
     }
   }
@@ -232,7 +246,10 @@ class XlsxReader {
       if (named && named <= column) fail_as_damaged();
       column = named ? named : column + 1;
       Cell cell = cell_of(node);
-      cell.is_struck |= flag_at(struck_styles_, attribute_named(node, "s"));
+      const std::string_view style = attribute_named(node, "s");
+      // Only its format tells a typed 24:00 from a typed 1.
+      if (cell.number == 1.0 && flag_at(elapsed_time_styles_, style)) cell = {"24:00"};
+      cell.is_struck |= flag_at(struck_styles_, style);
       if (!is_utf8(cell.text)) fail_as_damaged();
       const bool exceeds_limit = column > columns_max || cell.text.size() > cell_bytes_max;
       if (cell.text.empty()) continue;
@@ -264,7 +281,7 @@ class XlsxReader {
   WorkbookBuilder builder_;
   std::map<std::string, std::string, std::less<>> worksheets_;  ///< parts by relationship id
   std::vector<Cell> strings_;
-  std::vector<bool> struck_styles_;
+  std::vector<bool> struck_styles_, elapsed_time_styles_;
 };
 
 }  // namespace

@@ -54,7 +54,7 @@ void ReplacedPeriods::state(const Shift& shift, const TableRow& row, DayRange da
   const auto in = [&](Language language) {
     return day_text(days.first, language) + " – " + day_text(days.last, language);
   };
-  row.refuse(row.text(Column::date).empty() ? start_column(row) : Column::date,
+  row.refuse(start_date_column(row),
              {"this shift is outside the stated period, " + in(Language::english),
               "cette garde est hors de la période indiquée, " + in(Language::french)});
 }

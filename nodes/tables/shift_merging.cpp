@@ -63,6 +63,7 @@ class ShiftMerger {
     warn_of_survivors(periods);
     add_listed();
     if (!findings_.problems.empty()) return;
+    warn_of_interruptions();
     make_room();
     list_changes();
     d_.roster.assign(roster_.begin(), roster_.end());
@@ -78,6 +79,8 @@ class ShiftMerger {
     std::map<Shift, Shift> published;
     for (const RosterSwap& swap : d_.swaps) published[to_the_minute(swap.before)] = swap.before;
     for (const Shift& shift : roster_) published[to_the_minute(shift)] = shift;
+    refuse_month_first_dates(rows);
+    Shift above;
     for (const TableRow& row : rows) {
       const Person* reader = readers.find(row);
       const bool is_at_home = reader && row.text(Column::centre).empty();
@@ -85,6 +88,7 @@ class ShiftMerger {
       if (is_at_home && !centre) row.refuse(Column::centre, "no centre", "le centre manque");
       const Shift who_and_where{reader ? reader->id : PersonId{}, centre, {}, {}};
       for (const Shift& shift : shifts_in(row, who_and_where, clocks_)) {
+        warn_of_split_night(row, shift, std::exchange(above, shift), clocks_);
         const auto known = published.find(shift);
         if (reader) list(row, known == published.end() ? shift : known->second);
       }
@@ -197,23 +201,38 @@ class ShiftMerger {
       row.refuse(Column::centre, "a site lead changes only the shifts of their own centre",
                  "un chef de site ne modifie que les gardes de son centre");
     } else if (const Shift* other = overlapping(roster_, d_, shift)) {
-      row.refuse(start_column(row),
-                 about(*other, pinned_.contains(*other)
-                                   ? Message{" was set since publication, and overlaps this row",
-                                             " a été fixée depuis la publication, et chevauche "
-                                             "cette ligne"}
-                                   : Message{" is in the roster, and overlaps this row",
-                                             " figure au tableau, et chevauche cette ligne"}));
+      row.refuse(
+          start_column(row),
+          about(*other, pinned_.contains(*other)
+                            ? Message{" was set since publication, and overlaps this row; correct "
+                                      "the row, or use --discard-swaps",
+                                      " a été fixée depuis la publication, et chevauche "
+                                      "cette ligne ; corrigez la ligne, ou annulez les échanges"}
+                            : Message{" is in the roster, and overlaps this row",
+                                      " figure au tableau, et chevauche cette ligne"}));
     } else if (const Shift* taken = overlapping(withdrawn_, d_, shift)) {
-      row.refuse(start_column(row),
-                 about(*taken, {" was withdrawn since publication, and this row would put the "
-                                "reader back at other hours",
-                                " a été retirée depuis la publication, et cette ligne remettrait "
-                                "le lecteur à d'autres heures"}));
+      row.refuse(
+          start_column(row),
+          about(*taken,
+                {" was withdrawn since publication, and this row would put the "
+                 "reader back at other hours; correct the row, or use --discard-swaps",
+                 " a été retirée depuis la publication, et cette ligne remettrait "
+                 "le lecteur à d'autres heures ; corrigez la ligne, ou annulez les échanges"}));
     } else {
       return true;
     }
     return false;
+  }
+
+  void warn_of_interruptions() const {
+    for (const Shift& shift : removed_) {
+      if (shift.from > options_.now || shift.until <= options_.now) continue;
+      if (overlapping(roster_, d_, {shift.person, {}, options_.now, options_.now + 1_ms})) continue;
+      findings_.warnings.push_back({about(
+          shift,
+          {" is in progress, and is removed: the reader goes off guard at once",
+           " est en cours, et elle est retirée : le lecteur cesse aussitôt d'être de garde"})});
+    }
   }
 
   /// A full roster loses its oldest shifts, if they are over.

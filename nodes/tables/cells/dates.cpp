@@ -29,10 +29,6 @@ constexpr std::array<std::string_view, 7> weekday_names = {
     "jeudi|jeu|thursday|thu", "vendredi|ven|friday|fri", "samedi|sam|saturday|sat",
     "dimanche|dim|sunday|sun"};
 
-std::size_t weekday_of(LocalTime time) {
-  return static_cast<std::size_t>((time.value / (24_h).value + 10) % 7);  // day 0: a Thursday
-}
-
 bool is_decimal_digit(char c) { return c >= '0' && c <= '9'; }
 
 /// Runs of digits, folded words, and single other characters; no spaces.
@@ -237,6 +233,18 @@ std::optional<std::pair<std::string, std::string>> two_times_in(std::string_view
     return std::pair(tidied(text.substr(0, at)), tidied(text.substr(at + between.size())));
   }
   return std::nullopt;
+}
+
+std::optional<std::size_t> weekday_named(std::string_view text) {
+  const std::string word = folded(text);
+  for (std::size_t i = 0; i < weekday_names.size(); ++i) {
+    if (is_listed(word, weekday_names[i])) return i;
+  }
+  return std::nullopt;
+}
+
+std::size_t weekday_of(LocalTime time) {
+  return static_cast<std::size_t>((time.value / (24_h).value + 10) % 7);  // day 0: a Thursday
 }
 
 LocalTime midnight_of(LocalTime time) { return {time.value - time.value % (24_h).value}; }

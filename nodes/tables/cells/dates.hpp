@@ -1,6 +1,7 @@
 // Dates and times in cells. A date in digits is day/month/year, unless it begins with the year.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -27,6 +28,11 @@ struct DateTime {
 DateTime date_time_in(const sheets::Cell& cell, std::int64_t serial_of_1970);
 /// The two times of "18h-8h", "18:00 – 08:00" or "de 18h à 8h". Nothing: there are not two.
 std::optional<std::pair<std::string, std::string>> two_times_in(std::string_view text);
+
+/// 0 for "lundi" or "Mon.". Nothing: the text is not a weekday alone.
+std::optional<std::size_t> weekday_named(std::string_view text);
+/// 0 for a Monday.
+std::size_t weekday_of(LocalTime time);
 
 /// Local days, by their midnights. Both are included.
 struct DayRange {

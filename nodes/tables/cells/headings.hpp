@@ -45,6 +45,7 @@ enum class Column : std::uint8_t {
   recipients,
   // Shifts.
   date,
+  day,  ///< a weekday, or the date in a table without `date`
   start,
   end,
   end_date,

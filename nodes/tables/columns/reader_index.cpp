@@ -52,9 +52,12 @@ const Person* ReaderIndex::find(const TableRow& row) const {
   const std::vector<const Person*> found = matches(name);
   if (found.size() == 1) return found.front();
   if (found.empty()) {
-    row.refuse(Column::name,
-               message("no reader in the directory is named \"{}\"",
-                       "aucun lecteur de l'annuaire ne s'appelle « {} »", {excerpt(name)}));
+    row.refuse(
+        Column::name,
+        message("no reader in the directory is named \"{}\"; give the full name or the RPPS number",
+                "aucun lecteur de l'annuaire ne s'appelle « {} » ; indiquez le nom complet ou le "
+                "numéro RPPS",
+                {excerpt(name)}));
   } else {
     row.refuse(Column::rpps,
                message("several readers are named \"{}\"; give the RPPS number, such as {} or {}",

@@ -21,6 +21,12 @@ Column end_column(const TableRow& row) {
   return is_in_hours ? Column::hours : Column::end;
 }
 
+Column separate_date_column(const TableRow& row) {
+  const bool is_in_day = !row.table().has(Column::date) && row.table().has(Column::day) &&
+                         !weekday_named(row.text(Column::day));
+  return is_in_day ? Column::day : Column::date;
+}
+
 DateTime time_cell(const TableRow& row, Column column, bool is_start) {
   if (column != Column::hours) {
     DateTime found = row.date_time(column);
@@ -35,7 +41,7 @@ DateTime time_cell(const TableRow& row, Column column, bool is_start) {
 /// Nothing: a cell was refused.
 std::optional<Boundary> boundary_in(const TableRow& row, bool is_start) {
   const Column column = is_start ? start_column(row) : end_column(row);
-  const Column date_column = is_start ? Column::date : Column::end_date;
+  const Column date_column = is_start ? separate_date_column(row) : Column::end_date;
   const std::size_t problems = row.problem_count();
   const DateTime date = row.date_time(date_column);
   DateTime found = time_cell(row, column, is_start);
@@ -51,11 +57,30 @@ std::optional<Boundary> boundary_in(const TableRow& row, bool is_start) {
                            : Message{"the time is missing, such as 18:00 or 18h",
                                      "l'heure manque, par exemple 18:00 ou 18h"});
   } else if (is_start && !found.day && !date.day) {
-    row.refuse(Column::date, "the date is missing", "la date manque");
+    row.refuse(date_column, "the date is missing", "la date manque");
   }
   if (row.problem_count() > problems) return std::nullopt;
   if (!found.day) found.day = date.day;
   return Boundary{column, found};
+}
+
+/// Refuses a weekday or hours that contradict the other cells. Labels such as "nuit" state neither.
+void check_repeated_cells(const TableRow& row, const Boundary& start, const Boundary& end) {
+  const auto weekday = weekday_named(row.text(Column::day));
+  const auto day = date_time_in(row.cell(Column::day), row.table().sheet.serial_of_1970).day;
+  if ((weekday && *weekday != weekday_of(*start.written.day)) ||
+      (day && day != start.written.day)) {
+    row.refuse(Column::day, "\"{}\" is not the day of this shift's date",
+               "« {} » n'est pas le jour de la date de cette garde");
+  }
+  const auto differs = [&](const Boundary& boundary, bool is_start) {
+    const auto time = time_cell(row, Column::hours, is_start).time;
+    return time && (*time - *boundary.written.time).value % (24_h).value != 0;
+  };
+  if (differs(start, true) || differs(end, false)) {
+    row.refuse(Column::hours, "\"{}\" contradicts the start or the end in this row",
+               "« {} » contredit le début ou la fin de cette ligne");
+  }
 }
 
 /// Nothing: the cell was refused.
@@ -117,9 +142,15 @@ Column start_column(const TableRow& row) {
   return is_in_hours ? Column::hours : Column::start;
 }
 
+Column start_date_column(const TableRow& row) {
+  const Column separate = separate_date_column(row);
+  return row.text(separate).empty() ? start_column(row) : separate;
+}
+
 std::vector<Shift> shifts_in(const TableRow& row, Shift shift, const CentreClocks& clocks) {
   auto start = boundary_in(row, true), end = boundary_in(row, false);
   if (!start || !end || !shift.site) return {};
+  check_repeated_cells(row, *start, *end);
   if (!end->written.day) {
     end->written.day = midnight_of(start->shown());
     if (end->shown() <= start->shown()) end->written.day = *end->written.day + 24_h;

@@ -10,6 +10,8 @@ namespace vigie::tables {
 
 /// The column that says when the row's shift begins.
 Column start_column(const TableRow& row);
+/// The column that has the date of the start.
+Column start_date_column(const TableRow& row);
 
 /// An end without a date that is not later than the start is on the next day.
 /// @param shift Its person and its centre; without a centre, the cells are only checked.

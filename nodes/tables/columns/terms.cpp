@@ -164,6 +164,18 @@ bool read_privilege_word(const std::string& word, Privilege& privilege) {
          known.ages.read(word, privilege.ages.bits);
 }
 
+/// In "CT, adult; MRI, child", each restriction may be meant for one modality. Reading that as one
+/// privilege would also grant CT of children.
+bool may_be_several_privileges(const std::string& text) {
+  std::vector<bool> runs;  // of modalities (true), and of restrictions
+  for (const std::string& word : split(text, ",;+/")) {
+    std::uint16_t bits = 0;
+    const bool is_modality = vocabularies().modalities.read(word, bits);
+    if (runs.empty() || runs.back() != is_modality) runs.push_back(is_modality);
+  }
+  return std::count(runs.begin(), runs.end(), true) > 1;
+}
+
 Privilege privilege_in(const TableRow& row, const std::string& text) {
   const std::size_t problems = row.problem_count();
   Privilege privilege;
@@ -178,7 +190,12 @@ Privilege privilege_in(const TableRow& row, const std::string& text) {
                                     {excerpt(word)}));
     }
   }
-  if (privilege.modalities.bits == 0 && row.problem_count() == problems) {
+  if (row.problem_count() > problems) return privilege;
+  if (may_be_several_privileges(text)) {
+    refuse_privilege(
+        row, message("\"{}\" may be one privilege or several",
+                     "« {} » peut désigner une ou plusieurs habilitations", {excerpt(text)}));
+  } else if (privilege.modalities.bits == 0) {
     refuse_privilege(row,
                      message("the privilege \"{}\" needs a modality",
                              "l'habilitation « {} » doit citer une modalité", {excerpt(text)}));

@@ -143,6 +143,18 @@ TEST(DirectoryImport, RenamesNobodySilently) {
             "Radiologue homonyme (99900070014)");
 }
 
+TEST(DirectoryImport, RestrictionsOfDifferentModalitiesAreNeverMerged) {
+  const auto plan = [](const std::string& cell) {
+    return plan_of(staffed(), "RPPS;Habilitations\n99900070014;\"" + cell + '"', into_directory);
+  };
+  for (const std::string separator : {", ", " ; ", " / ", " + ", "\n"}) {
+    expect_problems(plan("TDM, adulte" + separator + "IRM, enfant"), {"B2: "});
+    expect_problems(plan("adulte, TDM" + separator + "enfant, IRM"), {"B2: "});
+  }
+  EXPECT_EQ(plan("TDM, adulte | IRM, enfant").directory.people[0].privileges.size(), 2U);
+  expect_warnings(plan("TDM / IRM, adulte, enfant, expire le 01/07/2027"), {});
+}
+
 TEST(DirectoryImport, AWrongPrivilegeGetsAnExampleThatIsAccepted) {
   const std::string row = "RPPS;Habilitations\n99900070014;";
   const sheets::Message cause =

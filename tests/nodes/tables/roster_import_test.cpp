@@ -77,6 +77,49 @@ TEST(RosterImport, FollowsTheClocksOnTheNightsWhenTheyChange) {
                   {"B2: Sat 2027-04-10 18h00 has the offset +01:00"});
 }
 
+TEST(RosterImport, CellsThatRepeatADayOrHoursMustAgree) {
+  const Texts evening = {"2027-01-04T17:00 360"};
+  const std::string headings = "Jour;Date;Horaires;Début;Fin";
+  for (const char* cells : {"lundi;04/01/2027;18h-0h", "Lun.;04/01/2027;18h-24h;18:00;0:00",
+                            "04/01/2027;04/01/2027;soirée;18h;0h", "férié;04/01/2027;18h-0h"}) {
+    EXPECT_EQ(hours_of(one_shift(cells, headings)), evening) << cells;
+  }
+  EXPECT_EQ(hours_of(one_shift("lundi;04/01/2027 18h;0h", "Jour;Début;Fin")), evening);
+  expect_problems(one_shift("mardi;04/01/2027;18h-8h;20h", headings),
+                  {"B2: \"mardi\" is not the day", "D2: \"18h-8h\" contradicts"});
+  expect_problems(one_shift("05/01/2027;04/01/2027;18h-8h;;6h", headings),
+                  {"B2: \"05/01/2027\" is not the day", "D2: \"18h-8h\" contradicts"});
+}
+
+TEST(RosterImport, RefusesDatesThatSeemToHaveTheMonthFirst) {
+  const auto nights = [](const Texts& dates) {
+    std::string file = roster_header;
+    for (const std::string& date : dates) file += "Radiologue neuro;" + date + " 18h;8h\n";
+    return plan_of(staffed(), file, into_roster);
+  };
+  expect_problems(nights({"2/1/2027", "2/2/2027", "2/3/2027"}), {"B2: \"2/1/2027 18h\" and the"});
+  expect_warnings(nights({"2027-01-02", "2027-02-02", "2027-03-02"}), {});
+  expect_warnings(nights({"13/1/2027", "13/2/2027", "13/3/2027"}), {});
+}
+
+TEST(RosterImport, WarnsOfTheSecondHalfOfANightUnderTheEveningsDate) {
+  const std::string evening =
+      roster_header + "Radiologue neuro;05/05/2027 18h;0h\nRadiologue neuro;";
+  expect_warnings(plan_of(staffed(), evening + "05/05/2027 0h;8h", into_roster),
+                  {"B3: this shift is in the night before"});
+  expect_warnings(plan_of(staffed(), evening + "06/05/2027 0h;8h", into_roster), {});
+}
+
+TEST(RosterImport, WarnsIfAReaderGoesOffGuardAtOnce) {
+  const Directory published = with_nights({5});
+  const ImportOptions during{Subject::roster, published.roster.at(0).from + 1_h};
+  const std::string row = roster_header + "Radiologue neuro;05/03/2027 ";
+  expect_warnings(
+      plan_of(published, row + "22h;8h", during),
+      {"0: the shift of Radiologue neuro (Fri 2027-03-05 18h00 – 08h00, lyon) is in progress"});
+  expect_warnings(plan_of(published, row + "18h;6h", during), {});
+}
+
 TEST(RosterImport, UsesTheTimeOfEachCentre) {
   const Directory nine = *settings::load_directory("config/samples/federation-9/directory.toml");
   const auto reader = std::ranges::find_if(

@@ -130,17 +130,30 @@ TEST(XlsxReader, ReadsInlineRichMergedAndComputedCells) {
   EXPECT_EQ(sheet.serial_of_1970, 24107);
 }
 
-TEST(XlsxReader, MarksStruckCellsAndRuns) {
-  const std::string bytes = zipped(
+std::string styled_workbook(const std::string& styles, const std::string& cells) {
+  return zipped(
       {{"xl/workbook.xml", R"(<workbook><sheets><sheet name="S" r:id="1"/></sheets></workbook>)"},
        {"xl/_rels/workbook.xml.rels",
         R"(<r><Relationship Id="1" Type="x/worksheet" Target="s.xml"/>)"
         R"(<Relationship Id="2" Type="x/styles" Target="f.xml"/></r>)"},
-       {"xl/f.xml", R"(<s><fonts><font><strike val="false"/></font><font><strike/></font></fonts>)"
-                    R"(<cellXfs><xf fontId="0"/><xf fontId="1"/></cellXfs></s>)"},
-       {"xl/s.xml",
-        R"(<w><sheetData><row><c><v>1</v></c><c s="1"><v>2</v></c><c s="9"><v>3</v></c>)"
-        R"(<c t="inlineStr"><is><r><rPr><strike/></rPr><t>a</t></r></is></c></row></sheetData></w>)"}});
+       {"xl/f.xml", "<s>" + styles + "</s>"},
+       {"xl/s.xml", "<w><sheetData><row>" + cells + "</row></sheetData></w>"}});
+}
+
+TEST(XlsxReader, OneDayInAnElapsedTimeFormatIsMidnight) {
+  const std::string bytes = styled_workbook(
+      R"(<numFmts><numFmt numFmtId="165" formatCode="[hh]:mm"/></numFmts>)"
+      R"(<cellXfs><xf numFmtId="0"/><xf numFmtId="46"/><xf numFmtId="165"/></cellXfs>)",
+      R"(<c><v>1</v></c><c s="1"><v>1</v></c><c s="2"><v>1</v></c>)");
+  EXPECT_EQ(grid_in(bytes), (Grid{{"1", "24:00", "24:00"}}));
+}
+
+TEST(XlsxReader, MarksStruckCellsAndRuns) {
+  const std::string bytes =
+      styled_workbook(R"(<fonts><font><strike val="false"/></font><font><strike/></font></fonts>)"
+                      R"(<cellXfs><xf fontId="0"/><xf fontId="1"/></cellXfs>)",
+                      R"(<c><v>1</v></c><c s="1"><v>2</v></c><c s="9"><v>3</v></c>)"
+                      R"(<c t="inlineStr"><is><r><rPr><strike/></rPr><t>a</t></r></is></c>)");
   const Workbook book = workbook_in(bytes);
   std::vector<bool> struck;
   for (const Cell& cell : book.sheets.at(0).rows.at(0).cells) struck.push_back(cell.is_struck);
