@@ -1,6 +1,7 @@
 #include "nodes/capacity/needed.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <optional>
 
 namespace vigie::capacity {
@@ -73,7 +74,37 @@ Result<Scores> try_week(const Directory& directory, const Model& model, UtcTime 
   return pooled;
 }
 
-/// @param chosen By urgency, the probability of waiting of the first candidate that sufficed.
+int reader_hours_of(const ByHour<int>& readers) {
+  return std::reduce(readers.begin(), readers.end());
+}
+
+struct Trial {
+  double wait_probability = 0;
+  int reader_hours = 0;
+  Scores scores;
+
+  double delayed_share(std::size_t urgency) const {
+    return scores[urgency].delayed / std::max(scores[urgency].exams, 1.0);
+  }
+};
+
+/// Two candidates can be an eighth apart in reader-hours, so choosing one would magnify the
+/// simulation's error. The delayed share is convex in them: a straight line errs towards more
+/// readers.
+double interpolated_probability(const ByHour<double>& load, const Trial& lean, const Trial& enough,
+                                std::size_t urgency, double tolerance) {
+  const double part = (lean.delayed_share(urgency) - tolerance) /
+                      (lean.delayed_share(urgency) - enough.delayed_share(urgency));
+  const double wanted = lean.reader_hours + part * (enough.reader_hours - lean.reader_hours);
+  double low = enough.wait_probability, high = lean.wait_probability;
+  for (int step = 0; step < 12; ++step) {
+    const double middle = (low + high) / 2;
+    (reader_hours_of(candidate_week(load, middle)) >= wanted ? low : high) = middle;
+  }
+  return low;
+}
+
+/// @param chosen By urgency, the highest probability of waiting that suffices.
 ByHour<Needed::Hour> hours_for(const Model& model, const ByHour<double>& load,
                                const std::array<double, urgency_count>& chosen) {
   constexpr double z_80_percent = 1.28;
@@ -98,19 +129,22 @@ Result<Needed> readers_needed(const Directory& directory, const Model& model, Ut
   std::array<double, urgency_count> chosen{};
   std::array<bool, urgency_count> is_met{};
   const auto are_all_met = [&] { return std::ranges::count(is_met, false) == 0; };
-  std::optional<ByHour<int>> tried;
+  std::optional<Trial> leaner;
   for (const double probability : wait_probabilities) {
     const ByHour<int> readers = candidate_week(load, probability);
-    if (readers == tried) continue;
-    tried = readers;
+    if (leaner && leaner->reader_hours == reader_hours_of(readers)) continue;
     const auto scores = try_week(directory, model, week, readers, effort);
     if (!scores) return scores.error();
+    const Trial trial{probability, reader_hours_of(readers), *scores};
     for (std::size_t urgency = 0; urgency < chosen.size(); ++urgency) {
       if (is_met[urgency]) continue;
-      chosen[urgency] = probability;
-      is_met[urgency] = (*scores)[urgency].delayed <= tolerance * (*scores)[urgency].exams;
+      is_met[urgency] = trial.delayed_share(urgency) <= tolerance;
+      chosen[urgency] = is_met[urgency] && leaner
+                            ? interpolated_probability(load, *leaner, trial, urgency, tolerance)
+                            : probability;
     }
     if (are_all_met()) break;
+    leaner = trial;
   }
   return Needed{hours_for(model, load, chosen), are_all_met()};
 }

@@ -2,7 +2,7 @@
 //
 // Searching 168 numbers by simulation would mostly fit noise. The candidates are therefore whole
 // weeks, each with the same Erlang C probability of waiting in every hour. They are replayed from
-// the leanest on, and the room's results decide which is the first that suffices for each urgency.
+// the leanest on, and each urgency's need is interpolated between the last that fails and the next.
 #pragma once
 
 #include <array>

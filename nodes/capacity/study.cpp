@@ -49,8 +49,10 @@ Result<Plan> make_plan(const Directory& directory, const Model& model, const Que
   const SiteId closed = site ? site->id : SiteId{};
   const Schedule schedule(directory, model, days, closed);
   const double tolerance = question.tolerance_percent / 100.0;
-  const auto needed =
-      readers_needed(directory, model, start_of_hour(schedule.from()), tolerance, effort);
+  // Always from a Monday, so that each hour gets the same random numbers whatever the first day is.
+  const auto weekday = static_cast<std::int64_t>(model.clock().hour_of_week(schedule.from()) / 24);
+  const UtcTime monday = model.clock().start_of_service_day(days.first + (7 - weekday) % 7);
+  const auto needed = readers_needed(directory, model, start_of_hour(monday), tolerance, effort);
   if (!needed) return needed.error();
   auto outlook = outlook_of(directory, model, schedule, *needed, tolerance, effort);
   if (!outlook) return outlook.error();

@@ -129,6 +129,36 @@ TEST(Capacity, TooLittleHistoryGivesNoPlan) {
   EXPECT_FALSE(model_of(rig::markov_history(10, 12, 14)).evidence().is_good());
 }
 
+int weekly_need(const capacity::History& history, capacity::Question question) {
+  Directory directory = rig::federation();
+  directory.rules.target_p2 = 1_ms;
+  question.days = 1;
+  const auto study = run_study(directory, history, question, least_effort);
+  int total = 0;
+  for (const auto& hour : study->plan.value().needed.hours) total += hour.readers;
+  return total;
+}
+
+TEST(Capacity, TheWeeklyNeedIgnoresTheFirstDayAndFollowsTheToleranceSmoothly) {
+  capacity::History history = rig::markov_history(12, 12, 28);
+  std::mt19937 random(1);  // thins the arrivals, so that each hour of the day has another load
+  std::erase_if(history.exams, [&](const auto& exam) {
+    return static_cast<std::int64_t>(random() % 24) > exam.ready_at.value / (1_h).value % 24;
+  });
+  capacity::Question question;
+  int need = weekly_need(history, question);
+  for (const char* day : {"2027-02-02", "2027-02-06", "2027-02-14"}) {
+    question.from = day;
+    EXPECT_EQ(weekly_need(history, question), need) << day;
+  }
+  for (const int tolerance : {11, 12, 13, 14}) {
+    question.tolerance_percent = tolerance;
+    const int stricter = std::exchange(need, weekly_need(history, question));
+    EXPECT_LE(need, stricter) << tolerance;
+    EXPECT_GT(need, 0.95 * stricter) << tolerance;
+  }
+}
+
 // In an M/M/c queue a wait is exponential, so the late share has a closed form.
 TEST(Capacity, TheReadersNeededAreThoseOfTheErlangModel) {
   constexpr double reading = 12, load = 1.5;

@@ -99,7 +99,7 @@ addTexts({
   capacity_target: ['Objectif', 'Target'],
   capacity_mean_turnaround: ['Délai moyen, min', 'Mean turnaround, min'],
   capacity_on_time: ['Dans les délais, %', 'On time, %'],
-  capacity_reachable: ['Sans aucune attente, %', 'Without any wait, %'],
+  capacity_reachable: ['Maximum atteignable, %', 'Best attainable, %'],
   capacity_reading_times: ['Durées de lecture mesurées', 'Measured reading times'],
   capacity_modality: ['Modalité', 'Modality'],
   capacity_readings: ['Examens lus', 'Readings'],

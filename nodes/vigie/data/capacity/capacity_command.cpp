@@ -137,6 +137,15 @@ int run_capacity(const Globals& globals, const CapacityFlags& flags) {
   return written ? code : complain(written.error());
 }
 
+/// Accepts "20", "+20%" and "20 %".
+std::string whole_percentage(std::string text) {
+  text.erase(text.find_last_not_of("% ") + 1);
+  if (text.empty() || text.find_first_not_of("+-0123456789") != std::string::npos) {
+    throw CLI::ValidationError("must be a whole percentage, such as 20");
+  }
+  return text;
+}
+
 /// The options that --next-hour excludes.
 std::vector<CLI::Option*> add_study_options(CLI::App& command, CapacityFlags& flags) {
   capacity::Question& question = flags.question;
@@ -154,15 +163,19 @@ std::vector<CLI::Option*> add_study_options(CLI::App& command, CapacityFlags& fl
           .add_option("--days", question.days,
                       "how many days to simulate (default: to the roster's last night, at most 31)")
           ->check(CLI::Range(1, capacity::Question::days_max)),
-      command.add_option("--tolerance", question.tolerance_percent,
-                         "the percentage of each urgency's exams that may be late for lack of a "
-                         "reader (default: 10)"),
+      command
+          .add_option("--tolerance", question.tolerance_percent,
+                      "the percentage of each urgency's exams that may be late for lack of a "
+                      "reader (default: 10)")
+          ->transform(whole_percentage),
       command
           .add_option("--urgency", flags.urgency,
                       "show the readers needed for this urgency's target alone")
           ->check(CLI::IsMember({"p0", "p1", "p2", "p3"})),
-      command.add_option("--growth", scenario.growth_percent,
-                         "what if the volume changes by this percentage"),
+      command
+          .add_option("--growth", scenario.growth_percent,
+                      "what if the volume changes by this percentage")
+          ->transform(whole_percentage),
       command.add_option("--join", scenario.join_exams_per_day,
                          "what if a hospital with this many exams a day joins"),
       command.add_option("--join-like", scenario.join_like,

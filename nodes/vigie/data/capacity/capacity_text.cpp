@@ -159,7 +159,7 @@ void write_service(std::ostream& out, const Json& plan) {
   rows.push_back(service_row("all", "", plan["service"]));
   out << "\nExpected from " << field(plan, "from") << " to " << field(plan, "to") << ", "
       << (has_roster(plan) ? "with the published roster"
-                           : "with the usual readers (no roster is published)")
+                           : "with the usual readers (these nights have no roster)")
       << "; mean times in minutes\n";
   write_table(out, rows);
   if (plan["service"]["unread"]["mean"] >= 1) {
