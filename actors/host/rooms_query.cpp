@@ -1,7 +1,9 @@
 // The part of Rooms that answers QueryKind::local: the state of the local room, and its
 // confirmation. It is a query because nobody can open a session while the centre is cut off.
+#include <map>
 #include <optional>
 #include <set>
+#include <string_view>
 #include <utility>
 
 #include "actors/core/room/visibility.hpp"
@@ -62,25 +64,43 @@ Result<Viewer> asker_of(const Host& shared, Now now, const AskedQuery& asked) {
   return views::viewer_of(view, asked.query, asked.key);
 }
 
-/// For the exams of the shared copy that the viewer may list. It holds no patient data.
-views::Json stored_json(const Host& shared, const std::vector<StoredChange>& changes,
-                        const Viewer& viewer) {
+using ChangesByExam = std::map<ExamId, std::set<std::string_view>>;
+
+/// What this centre knows about shared exams, and its copy of the shared room does not show.
+ChangesByExam changes_since_cut(const Host& shared, const Host* local,
+                                const std::vector<StoredChange>& stored) {
   constexpr const char* names[] = {"cancel", "side", "order", "patient"};
+  ChangesByExam changes;
+  for (const StoredChange& one : stored)
+    changes[one.exam].insert(names[static_cast<std::size_t>(one.kind)]);
+  for (const FileReport& kept : shared.kept_reports()) {
+    if (std::holds_alternative<Sign>(kept.report)) changes[exam_of(kept)].insert("signed");
+  }
+  if (!local) return changes;
+  for (const auto& [id, slot] : local->room().state().exams().slots()) {
+    const Exam* original = shared.room().state().exams().find(slot.record.local.shared);
+    if (!original) continue;
+    changes[original->id].insert("copied");
+    // In service, the original may be the newer of the two.
+    if (!shared.is_in_service() && original->request.side != slot.record.request.side) {
+      changes[original->id].insert("side");
+    }
+  }
+  return changes;
+}
+
+/// For the exams of the shared copy that the viewer may list. It holds no patient data.
+views::Json stored_json(const Host& shared, const ChangesByExam& changes, const Viewer& viewer) {
   const room::State& state = shared.room().state();
   views::Json rows = views::Json::array();
   if (!viewer.may_ask(QueryKind::exams)) return rows;
-  ExamId last;
-  for (const StoredChange& change : changes) {
-    const Exam* exam = state.exams().find(change.exam);
+  for (const auto& [id, names] : changes) {
+    const Exam* exam = state.exams().find(id);
     if (!exam || room::disclosure_of(viewer, *exam, state) == Disclosure::hidden) continue;
     const EstablishmentId hospital = viewer.only_hospital();
     if (hospital && exam->request.establishment != hospital) continue;
-    if (std::exchange(last, change.exam) != change.exam) {
-      if (rows.size() == stored_rows_max) break;
-      rows.push_back({{"exam", exam_number(shared.directory(), change.exam)},
-                      {"changes", views::Json::array()}});
-    }
-    rows.back()["changes"].push_back(names[static_cast<std::size_t>(change.kind)]);
+    if (rows.size() == stored_rows_max) break;
+    rows.push_back({{"exam", exam_number(shared.directory(), id)}, {"changes", names}});
   }
   return rows;
 }
@@ -139,8 +159,8 @@ void Rooms::reply_to_local_query(Now now, const AskedQuery& asked) {
   for (const PersonId id : is_awaited ? connected_confirmers(shared_) : std::set<PersonId>{}) {
     reply["confirmers"].push_back(shared_.directory().person(id)->name);
   }
-  const auto changes = setup_.ports ? setup_.ports->stored_changes() : std::vector<StoredChange>{};
-  reply["stored"] = stored_json(shared_, changes, *viewer);
+  const auto stored = setup_.ports ? setup_.ports->stored_changes() : std::vector<StoredChange>{};
+  reply["stored"] = stored_json(shared_, changes_since_cut(shared_, local(), stored), *viewer);
   send_reply(*host, asked, Errc::ok,
              reply.dump(-1, ' ', false, views::Json::error_handler_t::replace));
 }

@@ -16,7 +16,7 @@ sys.dont_write_bytecode = True
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path[:0] = [str(HERE), str(HERE.parent / "system")]
 import demo  # noqa: E402
-from alone_centre import AloneCentre, stroke  # noqa: E402
+from alone_centre import AloneCentre, stroke, with_side  # noqa: E402
 from federation.board import Board  # noqa: E402
 from federation.browser import Browser  # noqa: E402
 from federation.cut import wait_for_state  # noqa: E402
@@ -93,6 +93,7 @@ class WorkingAlone(demo.Case):
         self.press("Recevoir un examen")
         self.accept_and_write(held, "avant la coupure")
         waiting = self.ready_stroke("WAITING")
+        unimaged = nodes.own.send("UNIMAGED", with_side("UNIMAGED", "NW", "L"))[0]
         nodes.regulator.process.terminate()
         nodes.regulator.end(TIMEOUT)
 
@@ -154,6 +155,7 @@ class WorkingAlone(demo.Case):
         console = self.read_the_copy_at_a_console(waiting)
         self.at(HOSPITAL)
         self.sees("PRÉLIMINAIRE (signé en autonomie)", "preliminary")
+        self.check_outdated_rows(held, waiting, unimaged, console)
         self.at(READER)
         self.press("Fédération")
         self.sees("En autonomie", "federation")
@@ -172,6 +174,7 @@ class WorkingAlone(demo.Case):
             desk.hears("read_twice", TIMEOUT, exam=waiting)
         self.at(HOSPITAL)
         self.sees("COMPTE RENDU REMPLACÉ", "replaced")
+        self.check_change_after_the_report()
         self.at(DUTY_HEAD)
         self.sees("DEUX COMPTES RENDUS")
         self.sees("par un lecteur en autonomie", "duty")
@@ -184,6 +187,27 @@ class WorkingAlone(demo.Case):
         nodes.kill9(SITE)
         self.sees("LE CENTRE NE RÉPOND PLUS", "silent")
         self.assertNotIn("est gardé ici", page.find("LE CENTRE", ".banner").text)
+
+    def check_outdated_rows(self, held, waiting, unimaged, console):
+        self.nodes.own.send_alone("UNIMAGED", with_side("UNIMAGED", "XO", "R"))
+        self.press("Examens")
+        self.sees("CÔTÉ MODIFIÉ depuis la coupure", "list")
+        for exam, mark in ((held, "SIGNÉ ICI"), (waiting, "REPRIS DANS"), (unimaged, "CÔTÉ MODIFIÉ")):
+            row = self.page.run("return [...document.querySelectorAll('.found-list tr')]"
+                                f".find((row) => row.innerText.includes('{exam}')).innerText")
+            self.assertIn(mark, row)
+            self.assertIn("état à la coupure", row)
+        self.assertNotIn("signé et remis", self.page.run("return document.querySelector('tbody').innerText"))
+        self.press("Hôpital")
+        console.type(f"voir {unimaged} --reason choix")
+        self.assertEqual(console.hears("seen", TIMEOUT, exam=unimaged)["stored_changes"], ["copied", "side"])
+
+    def check_change_after_the_report(self):
+        self.assertNotIn("sans connaître la modification", self.page.shown())
+        self.nodes.own.send("WAITING", with_side("WAITING", "XO", "R"))
+        self.sees("sans connaître la modification")
+        self.page.run("document.querySelector('[data-region=superseded] .actions .button').click()")
+        self.sees("COMPTE RENDU À VÉRIFIER", "missed_change")
 
     def read_the_copy_at_a_console(self, shared):
         console = self.nodes.desk("read", CONSOLE_READER)

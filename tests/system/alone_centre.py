@@ -21,6 +21,12 @@ def stroke(number: str, control: str = "NW", status: str = "") -> list[str]:
                             13: "AVC ? hemiplegie droite", 24: "CT"})]
 
 
+def with_side(number: str, control: str, side: str) -> list[str]:
+    """A radiograph; with SC, its images are complete."""
+    return [segment("ORC", {1: control, 2: number, 5: "CM" * (control == "SC")}),
+            segment("OBR", {2: number, 4: "ZBQK002^Thorax^CCAM", 24: "CR", 46: side})]
+
+
 def expect(condition: object, problem: str) -> None:
     if not condition:
         raise Trouble(problem)

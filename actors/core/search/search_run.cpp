@@ -47,6 +47,9 @@ views::Json row_json(const views::View& view, const Entry& entry, Disclosure dis
       {"side", is_clinical ? name_of(request.side) : std::string_view()},
       {"procedure", is_clinical ? request.procedure : std::string()},
       {"patient", is_clinical ? patient_json(entry.patient) : views::Json()}};
+  if (view.state.local_room()) {
+    row["local"] = has(exam.flags, ExamFlag::goes_preliminary) ? "preliminary" : "final";
+  }
   if (!is_clinical)
     row["withheld"] = disclosure == Disclosure::tracking ? "role" : "reason_required";
   return row;

@@ -41,6 +41,14 @@ std::string_view sent_as(const Exam& e, const Report& report) {
   return is_late || e.local.room || awaits_final ? "preliminary" : "";
 }
 
+/// Only of the texts that the hospital may act on: a late one has its own warning.
+bool warns_of_missed_change(const Exam& e, const Report& report) {
+  const bool counts = report.kind == ReportKind::preliminary
+                          ? is_open(e)
+                          : is_version(report.kind) && report.kind != ReportKind::withdrawal;
+  return counts && misses_change(e, report);
+}
+
 Json tasks_of(const View& v, const Exam& e) {
   Json tasks = Json::array();
   for (const Task& t : e.tasks) {
@@ -253,6 +261,7 @@ Json exam_detail(const View& v, const Exam& e) {
                        {"settled", r.settled},
                        {"text", r.text},
                        {"is_utf8", is_utf8(r.text)}});
+    if (warns_of_missed_change(e, r)) reports.back()["misses_change"] = true;
     if (const std::string_view how = sent_as(e, r); !how.empty()) {
       reports.back()["sent_as"] = how;
       reports.back()["replaced"] = r.kind == ReportKind::late && is_final(e.state);

@@ -18,7 +18,7 @@ constexpr std::string_view tracked_of_exam[] = {
     "claimed_until"};
 constexpr std::string_view tracked_of_report[] = {
     "report", "version", "kind", "author", "author_id", "site", "at", "index", "settled", "is_utf8",
-    "sent_as", "replaced"};
+    "sent_as", "replaced", "misses_change"};
 // clang-format on
 
 void keep_only(Json& object, std::span<const std::string_view> allowed, bool keeps_keys) {

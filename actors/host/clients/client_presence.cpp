@@ -115,7 +115,11 @@ std::vector<std::pair<const Person*, Set<Role>>> ClientPresence::connected_peopl
 }
 
 CentreNews ClientPresence::news() const {
-  return {!is_cut_off_, is_cut_off_ ? shown_since_ : UtcTime{}, shell_.local_room.status};
+  const LocalStatus& local = shell_.local_room.status;
+  // After a restart during a cut, only the local room knows when the cut began.
+  const UtcTime since =
+      local.shared_as_of ? std::min(shown_since_, local.shared_as_of) : shown_since_;
+  return {!is_cut_off_, is_cut_off_ ? since : UtcTime{}, local};
 }
 
 /// Who has nothing under way would learn of it by silence only.

@@ -120,7 +120,7 @@ components:
         withheld: {$ref: Withheld}
     Report:
       type: object
-      x-optional: [critical, text, is_utf8, author_id, sent_as, replaced, standing]
+      x-optional: [critical, text, is_utf8, author_id, sent_as, replaced, standing, misses_change]
       properties:
         report: {type: string, description: Its id.}
         version: {type: integer, description: 0 if it is not a version of the exam's report.}
@@ -131,6 +131,7 @@ components:
         at: {$ref: Timestamp}
         index: {$ref: LogIndex}
         critical: {type: string}
+        misses_change: {type: boolean, description: "Its author did not know of a change of side, procedure or modality."}
         sent_as:
           type: string
           enum: [preliminary, final]

@@ -33,13 +33,13 @@ components:
         stored_messages: {type: integer, description: HL7 messages that wait for the shared room.}
         stored:
           type: array
-          description: The shared exams that those messages change. Their rows do not show it yet.
+          description: The shared exams that have changed at this centre since the cut. Their rows do not show it yet.
           items:
             type: object
             x-optional: []
             properties:
               exam: {$ref: ExamNumber}
-              changes: {type: array, items: {type: string, enum: [cancel, side, order, patient]}}
+              changes: {type: array, items: {type: string, enum: [cancel, side, order, patient, copied, signed]}}
         confirmed_by: {$ref: DirectoryName}
         unavailable: {type: string, description: Why the centre cannot work alone; empty if it can.}
         may_confirm: {type: boolean, description: Whether you may.}

@@ -47,7 +47,7 @@ components:
         reason: {type: string, description: Why a reader searches beyond their own patients. It is recorded.}
     SearchRow:
       type: object
-      x-optional: [withheld]
+      x-optional: [withheld, local]
       properties:
         exam: {$ref: ExamNumber}
         id: {type: string}
@@ -64,6 +64,7 @@ components:
         signed_at: {$ref: Timestamp}
         turnaround_ms: {type: integer, format: int64, nullable: true, description: From the first image to the signature.}
         late: {type: boolean, description: "It was signed after its deadline, or is still open after it."}
+        local: {type: string, enum: [preliminary, final], description: "Only in a local room: how its report is sent."}
         purpose: {$ref: Purpose}
         region: {$ref: Region}
         side: {$ref: Side}

@@ -12,6 +12,10 @@ namespace {
 /// Asks about one exam in the waiting room, then in the archive.
 Result<Json> ask_with_archive(const Globals& globals, client::Client& client, const Query& query) {
   auto open = ask(globals, client, query);
+  if (open && query.kind == QueryKind::exam && client.local().room != 0) {
+    const auto local = ask(globals, client, QueryKind::local, "{}");
+    if (local) (*open)["stored_changes"] = stored_changes(*local, field(*open, "exam"));
+  }
   const Errc code = open ? Errc::ok : open.error().code;
   if (!client::may_be_archived(code, open ? open->dump() : std::string())) return open;
   auto closed = ask(globals, client, client::archive_query(query));
@@ -28,6 +32,14 @@ Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind
   const auto client = connect(globals, *place);
   if (!client) return client.error();
   return ask(globals, **client, kind, argument);
+}
+
+Json stored_changes(const Json& reply, const std::string& exam) {
+  if (!reply.is_object()) return Json::array();
+  for (const Json& row : reply.value("stored", Json::array())) {
+    if (field(row, "exam") == exam) return row.value("changes", Json::array());
+  }
+  return Json::array();
 }
 
 std::string exam_number_in(const Place& place, const std::string& typed) {

@@ -15,6 +15,9 @@ Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind
 /// have it (as_exam_number()). @param reason Query::reason.
 Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed,
                           const std::string& reason = {});
+/// What stored HL7 messages change in a shared exam, such as ["cancel"].
+/// @param reply To QueryKind::local; null if there was none.
+Json stored_changes(const Json& reply, const std::string& exam);
 /// The exam's number that `typed` stands for, as every node knows it.
 std::string exam_number_in(const Place& place, const std::string& typed);
 

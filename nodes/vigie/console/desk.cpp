@@ -330,7 +330,7 @@ void Console::look_up(QueryKind kind, const std::string& typed) {
     }
   }
   query_open_or_closed(query, [this, query](const Json& reply) {
-    if (query.kind == QueryKind::exam) return show(reply);
+    if (query.kind == QueryKind::exam) return show_with_stored_changes(reply);
     Query of_exam = query;
     of_exam.kind = QueryKind::exam;
     of_exam.argument = reply.value("exam", "");

@@ -166,6 +166,7 @@ class Console : public Worker {
   void ask_about_confirmation(bool is_asked);
   void confirm_working_alone();
   void list_shared_room();
+  void show_with_stored_changes(const Json& exam);
   void count_shared_room();
   void read_here(const std::string& typed);
 

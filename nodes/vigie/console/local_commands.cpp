@@ -4,6 +4,7 @@
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
+#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/rest.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
@@ -101,6 +102,15 @@ void Console::list_shared_room() {
       if (rows.empty()) emit("empty", {}, "rien");
       emit_if_truncated(list);
     });
+  });
+}
+
+void Console::show_with_stored_changes(const Json& exam) {
+  if (client_->local().room == 0) return show(exam);
+  send_query({0, QueryKind::local, "{}", {}}, [this, exam](const QueryReply& local) {
+    Json marked = exam;
+    marked["stored_changes"] = stored_changes(json_in(local), field(exam, "exam"));
+    show(marked);
   });
 }
 

@@ -3,6 +3,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
+#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 #include "nodes/vigie/console/words.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
@@ -98,7 +99,7 @@ void ReaderConsole::report_stored_changes(BootTime now) {
   query_quietly(QueryKind::local, "{}", [this, exam = place_.exam(hand_->exam)](const Json& reply) {
     for (const Json& one : stored_changes(reply, exam)) {
       const auto change = one.get<std::string>();
-      if (!reported_changes_.insert(exam + ' ' + change).second) continue;
+      if (change == "signed" || !reported_changes_.insert(exam + ' ' + change).second) continue;
       emit("stored_change", {{"exam", exam}, {"change", change}},
            bell_for(Alert::chime) + exam + " : " + in_french(Group::code, "stored_" + change) +
                " ; téléphonez à l'hôpital avant de signer");

@@ -26,6 +26,9 @@ class Page {
     if (exam_.value("archived", false)) {
       out_ << say("closed: read from the archive", "clos : lu dans les archives") << '\n';
     }
+    for (const Json& change : exam_.value("stored_changes", Json::array())) {
+      write_warning("stored_" + text_of(change));
+    }
     write_withheld();
     for (const std::string& line : context_lines(context_of(exam_))) out_ << line << '\n';
     out_ << '\n';
@@ -110,6 +113,10 @@ class Page {
     const std::string code = field(exam_, "critical");
     if (!code.empty()) out_ << critical("critical result: ", code) << '\n';
     for (const std::string& line : study_lines(exam_, language())) out_ << line << '\n';
+  }
+
+  void write_warning(const std::string& code) {
+    out_ << presentation::label(Group::code, code, language()) << '\n';
   }
 
   /// Without this line, an empty side or question would read as if the hospital had given none.
@@ -212,6 +219,7 @@ class Page {
         out_ << ", " << critical("critical: ", field(r, "critical"));
       }
       out_ << (is_withdrawn(exam_, r) ? say(" (withdrawn)", " (retiré)") : "") << '\n';
+      if (r.value("misses_change", false)) write_warning("misses_change");
       write_quoted(field(r, "text"));
     }
     for (const Json& d : exam_.value("deliveries", Json::array())) {

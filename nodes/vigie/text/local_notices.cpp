@@ -64,14 +64,6 @@ std::string shared_room_summary(const Json& list) {
          (urgent.empty() ? "" : ", dont " + urgent + " SANS LECTEUR") + " (partagee)";
 }
 
-Json stored_changes(const Json& reply, const std::string& exam) {
-  if (!reply.is_object()) return Json::array();
-  for (const Json& row : reply.value("stored", Json::array())) {
-    if (field(row, "exam") == exam) return row.value("changes", Json::array());
-  }
-  return Json::array();
-}
-
 std::string exam_row_text(const Json& row) {
   const std::string number = field(row, "exam"), region = field(row, "region");
   std::string text = number + ' ' + field(row, "urgency") + ' ' + state_text(row) + ", " +

@@ -20,10 +20,6 @@ std::string confirmation_text(const Json& reply);
 /// @param list The shared room's reply to QueryKind::exams, "open".
 std::string shared_room_summary(const Json& list);
 
-/// What stored HL7 messages change in a shared exam, such as ["cancel"].
-/// @param reply To QueryKind::local; null if there was none.
-Json stored_changes(const Json& reply, const std::string& exam);
-
 /// A row of a list of exams, with its `stored_changes`.
 std::string exam_row_text(const Json& row);
 

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/query/verb_local.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"

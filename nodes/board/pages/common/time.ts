@@ -12,6 +12,12 @@ export function age(ms: number) {
   return `${tr('days', Math.floor(seconds / 86400))}  ${Math.floor(seconds / 3600) % 24} h`;
 }
 
+/** For a sentence, where "4:05" would read as a time of day. */
+export function ageInWords(ms: number) {
+  if (ms < 60000) return `${Math.max(0, Math.floor(ms / 1000))} s`;
+  return ms < 600000 ? `${Math.floor(ms / 60000)} min` : age(ms);
+}
+
 /** "21:14", on this machine's clock. */
 export function clock(at: string | number) {
   return at ? new Date(at).toLocaleTimeString('fr-FR', {hour: '2-digit', minute: '2-digit'}) : '';

@@ -4,7 +4,7 @@ import {useState, type ReactNode} from 'react';
 
 import type {ShiftRow, TaskKind} from '../common/api_types';
 import {addTexts, placeName, tr} from '../common/labels';
-import {age, moment} from '../common/time';
+import {ageInWords, moment} from '../common/time';
 import type {Row, Task} from '../common/types';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
@@ -183,8 +183,8 @@ function DecisionCard({view, decision}: ViewProps & {decision: Decision}) {
 }
 
 function timeText({now, directory}: DutyView, {kind, row, since}: ExamDecision) {
-  if (kind === 'overdue') return tr('duty_over', age(now - deadlineOf(row, directory)));
-  return isBeingRead(row) ? tr('duty_read_by', row.reader) : tr('duty_waits', age(now - since));
+  if (kind === 'overdue') return tr('duty_over', ageInWords(now - deadlineOf(row, directory)));
+  return isBeingRead(row) ? tr('duty_read_by', row.reader) : tr('duty_waits', ageInWords(now - since));
 }
 
 function ExamCard({view, decision}: ViewProps & {decision: ExamDecision}) {
@@ -279,7 +279,7 @@ function IncidentCard({view, group, incident}: ViewProps & {group: string; incid
     placeName(establishment),
     incident.author,
     delivery && tr('delivery_' + delivery),
-    since && tr('duty_since', age(view.now - Date.parse(since))),
+    since && tr('duty_since', ageInWords(view.now - Date.parse(since))),
     serviceProblem && tr('service_' + serviceProblem),
     isDraining && tr('duty_draining'),
   ]);

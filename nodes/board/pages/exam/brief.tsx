@@ -42,6 +42,15 @@ export function ReportLabel({report}: {report: Report}) {
   return report.standing ? <b className="warn">{reportLabel(report)}</b> : <>{reportLabel(report)}</>;
 }
 
+export function MissedChange({report}: {report?: Report}) {
+  if (!report?.misses_change) return null;
+  return (
+    <p className="bad" data-region="missed-change">
+      <b>{tr('code_misses_change')}</b>
+    </p>
+  );
+}
+
 /** Each text in full, under its kind and author. */
 export function ReportTexts({reports}: {reports: Report[]}) {
   return (
@@ -53,6 +62,7 @@ export function ReportTexts({reports}: {reports: Report[]}) {
             {[one.author, moment(one.at)].map((part) => part && ` · ${part}`)}
             {one.critical && <span className="bad">{' ' + criticalText(one.critical)}</span>}
           </p>
+          <MissedChange report={one} />
           {one.text && <pre className="report">{one.text}</pre>}
         </div>
       ))}

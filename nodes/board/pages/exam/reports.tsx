@@ -10,7 +10,7 @@ import {Button, Dialog, excessBytes, Field, Trouble, useAction} from '../design/
 import {AskText, DraftStatus} from '../drafts/ask_text';
 import {useDraft} from '../drafts/drafts';
 import {usePhonePrompt} from '../local/reports';
-import {reportLabel} from './brief';
+import {MissedChange, reportLabel} from './brief';
 import {criticalText, examText, patientLine} from './facts';
 import {ReportPdfButtons} from './pdf';
 import {ReadBack, reportBytes, snapshotOf, useForgetSigned, type Snapshot} from './read_back';
@@ -99,6 +99,7 @@ function OneText({exam, report, reason, children}: OneTextProps) {
         {hasPdf && <ReportPdfButtons exam={exam.exam} version={report.version} reason={reason} />}
       </div>
       {report.critical && report.kind !== 'late' && <Acknowledgement exam={exam} report={report} />}
+      <MissedChange report={report} />
       {isWithdrawn ? (
         <details>
           <summary className="bad">{tr('report_withdrawn')}</summary>

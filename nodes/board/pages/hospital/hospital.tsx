@@ -36,9 +36,8 @@ function alarmsOf({kind, key, exam, isNoted}: Need, openedAt: number): Alarm[] {
   const isArrival = kind === 'report' || kind === 'second';
   if (isNoted || (isArrival && Date.parse(since(exam)) < openedAt)) return [];
   const title = tr('hospital_need_' + kind);
-  return [
-    {key, title, patient: nameOf(exam), isVital: exam.alert === 'alarm', isOnce: exam.alert === 'chime'},
-  ];
+  const isOnce = exam.alert === 'chime' && kind !== 'outdated';
+  return [{key, title, patient: nameOf(exam), isVital: exam.alert === 'alarm', isOnce}];
 }
 
 /** A request from another system or computer is completed there, or by a message. */

@@ -187,6 +187,7 @@ const cards: Record<NeedKind, {Body: (props: BodyProps) => JSX.Element; tone: To
   critical: {Body: Critical, tone: 'bad'},
   withdrawn: {Body: Withdrawn, tone: 'bad'},
   superseded: {Body: Superseded, tone: 'bad'},
+  outdated: {Body: Superseded, tone: 'bad'},
   question: {Body: Question, tone: 'warn'},
   replaced: {Body: NewText, tone: 'warn'},
   refused: {Body: Ended, tone: 'bad'},

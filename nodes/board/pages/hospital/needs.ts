@@ -16,6 +16,7 @@ const kinds = [
   'critical',
   'withdrawn',
   'superseded',
+  'outdated',
   'question',
   'replaced',
   'refused',
@@ -55,6 +56,13 @@ export function questionNeed(exam: HospitalExam) {
   return exam.timeline && questionOf(exam) ? need(exam, 'question', exam.answers?.length ?? 0) : null;
 }
 
+/** The newest text ignores a change of the order. Each further change is news again. */
+function outdatedNeed(exam: HospitalExam) {
+  const report = lastReport(exam);
+  const changes = exam.timeline?.filter((one) => one.event === 'ProcedureChanged').length;
+  return report?.misses_change ? need(exam, 'outdated', `${report.report} ${changes}`) : null;
+}
+
 /** An end or a report that the user may dismiss. A user who cancels an exam needs no notice of it. */
 function newsOf(exam: HospitalExam, user: string): Need | null {
   const isOwnCancellation = exam.timeline?.some((one) => one.event === 'ExamCancelled' && one.by === user);
@@ -79,6 +87,8 @@ export function needsOf(exams: HospitalExam[], isSeen: IsSeen, user: string): Ne
     const superseded = supersededReport(exam);
     const replacement = superseded && need(exam, 'superseded', superseded.report);
     if (replacement && !isSeen(replacement.key)) return replacement;
+    const outdated = outdatedNeed(exam);
+    if (outdated && !isSeen(outdated.key)) return outdated;
     const news = newsOf(exam, user);
     return questionNeed(exam) ?? (news && !isSeen(news.key) ? news : null);
   };

@@ -9,7 +9,7 @@ import {useTicks} from '../common/queries';
 import {clock, moment} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Empty, Panel} from '../design/layout';
-import {ReportLabel} from '../exam/brief';
+import {MissedChange, ReportLabel} from '../exam/brief';
 import {countUnfinished, type ExamList} from '../exam/lists';
 import {ReportPdfButtons} from '../exam/pdf';
 import {durationText} from '../exam/progress';
@@ -106,12 +106,15 @@ function ReportStatus({exam, isNew}: {exam: HospitalExam; isNew: boolean}) {
         {supersededReport(exam) && <Badge tone="warn">{tr('hospital_supersedes')}</Badge>}{' '}
         {isNew && !isGone && <Badge tone="good">{tr('hospital_unread')}</Badge>} <UnreadBadge row={exam} />
         <small>{joined(report?.author, versions > 1 && tr('hospital_version', versions))}</small>
+        <MissedChange report={report} />
         <SecondQuestion exam={exam} />
       </div>
       {report && !isGone && <ReportPdfButtons exam={exam.exam} isCompact />}
     </div>
   );
 }
+
+const signedAt = (exam: HospitalExam) => lastReport(exam)?.at ?? since(exam);
 
 function reportColumns(isNew: (exam: HospitalExam) => boolean) {
   return [
@@ -120,7 +123,7 @@ function reportColumns(isNew: (exam: HospitalExam) => boolean) {
       (exam) => <ReportStatus exam={exam} isNew={isNew(exam)} />,
       tr('hospital_report'),
     ),
-    column<HospitalExam>('time', (exam) => moment(since(exam)), tr('hospital_signed')),
+    column<HospitalExam>('time', (exam) => moment(signedAt(exam)), tr('hospital_signed')),
   ];
 }
 
@@ -148,7 +151,7 @@ const filterFromCount = 8;
 
 export function Reports({exams, isSeen, onOpen}: TableProps & {isSeen: IsSeen}) {
   const [filter, setFilter] = useState('');
-  const signed = exams.filter(isSigned).sort((a, b) => since(b).localeCompare(since(a)));
+  const signed = exams.filter(isSigned).sort((a, b) => signedAt(b).localeCompare(signedAt(a)));
   const shown = signed.filter((exam) =>
     folded(`${nameOf(exam)} ${exam.exam}`).includes(folded(filter.trim())),
   );

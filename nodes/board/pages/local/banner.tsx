@@ -12,7 +12,7 @@ import {call, type Link} from '../common/link';
 import {useDirectory, useLinkState, usePolling, useReply} from '../common/queries';
 import {useAddress} from '../common/router';
 import {chime} from '../common/sound';
-import {age, moment} from '../common/time';
+import {ageInWords, moment} from '../common/time';
 import {Button, Dialog, Trouble, useAction} from '../design/controls';
 import {notify} from '../design/notices';
 import {PhoneLink} from '../worklist/columns';
@@ -109,7 +109,7 @@ export function AloneBanner({link, local, isAtHospital}: BannerProps & {isAtHosp
     isOpen ? 'local_open' : 'local_returning',
     site,
     moment(local.since),
-    age(link.now() - local.since),
+    ageInWords(link.now() - local.since),
   );
   const detail = !isOpen
     ? 'local_returning_how'

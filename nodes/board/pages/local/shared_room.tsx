@@ -6,7 +6,7 @@ import {href} from '../common/address';
 import {placeName, tr} from '../common/labels';
 import type {Link} from '../common/link';
 import {useLinkState, usePolling, useTicks} from '../common/queries';
-import {age, moment} from '../common/time';
+import {ageInWords, moment} from '../common/time';
 import type {Exam, Row} from '../common/types';
 import {Button} from '../design/controls';
 import {Badge, Empty, PageHeader, Panel} from '../design/layout';
@@ -164,7 +164,9 @@ function SharedExams({me, link}: SectionProps) {
         </a>
       </PageHeader>
       <p className="callout">
-        {majority ? tr('local_shared_live') : tr('local_shared_age', moment(asOf), age(link.now() - asOf))}
+        {majority
+          ? tr('local_shared_live')
+          : tr('local_shared_age', moment(asOf), ageInWords(link.now() - asOf))}
       </p>
       <CutNote lists={[shared]} />
       {moved.length > 0 && <ExamPanel title={tr('local_moved_exams')} rows={moved} actions={actions} />}

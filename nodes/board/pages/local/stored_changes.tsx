@@ -1,5 +1,5 @@
-// What hospitals have sent about shared exams since the cut. The node stores those messages until the
-// return, so the exams do not show them. The banner polls the list, and any view of an exam shows its part.
+// What has happened to shared exams at this centre since the cut: hospitals' messages, local copies and
+// signatures. The exams do not show it. The banner polls the list, and any view of an exam shows its part.
 
 import {useEffect} from 'react';
 

@@ -7,10 +7,12 @@ import {useRef, useState} from 'react';
 
 import type {SearchResults} from '../common/api_types';
 import {language, tr, trCount} from '../common/labels';
+import {useLinkState} from '../common/queries';
 import {clock} from '../common/time';
 import {Button} from '../design/controls';
 import {Empty, PageHeader} from '../design/layout';
 import {AskReason} from '../exam/dialog';
+import {worksAlone} from '../local/mode';
 import type {SectionProps} from '../shell/sections';
 import {pagingOf} from './cells';
 import {ExamTable} from './exam_table';
@@ -23,7 +25,8 @@ const patientSorts = /^-?(patient|birth_date|patient_number|procedure)$/;
 
 const grouped = (count: number) => count.toLocaleString(language());
 
-export function ExamList({me, address}: SectionProps) {
+export function ExamList({me, link, address}: SectionProps) {
+  const state = useLinkState(link);
   const {filters, isForeign, go} = useFilters(me, address.query);
   // A reason holds for the patient that was searched for, and for no other.
   const [stated, setStated] = useState({sealed: '', reason: ''});
@@ -67,6 +70,7 @@ export function ExamList({me, address}: SectionProps) {
         <ExamTable
           rows={results?.exams ?? []}
           seesPatients={seesPatients.current}
+          isAlone={worksAlone(state) && !state.majority}
           sort={filters.sort || defaultSort}
           onSort={(sort) => go({...filters, sort: sort === defaultSort ? '' : sort, page: ''})}
         />

@@ -10,6 +10,8 @@ import {clock} from '../common/time';
 import {Badge} from '../design/layout';
 import {Table, type Column} from '../design/table';
 import {examName, Side} from '../exam/facts';
+import '../local/labels';
+import {StoredMessages} from '../local/stored_changes';
 import {birthText, stateText, stateTone, turnaroundText} from './cells';
 
 type Cell = (row: SearchRow) => ReactNode;
@@ -51,6 +53,7 @@ const procedure: Cell = (row) => {
       <small>
         <Side exam={row} /> {details.join(' · ')}
       </small>
+      <StoredMessages exam={row} />
     </>
   );
 };
@@ -60,6 +63,17 @@ const urgency: Cell = (row) => (
     <b>{row.urgency.toUpperCase()}</b>
   </span>
 );
+
+function State({row, isAlone}: {row: SearchRow; isAlone: boolean}) {
+  if (row.local === 'preliminary' && row.signed_at)
+    return <Badge tone="warn">{tr('report_preliminary')}</Badge>;
+  return (
+    <>
+      <Badge tone={stateTone(row.state)}>{stateText(row.state)}</Badge>
+      {isAlone && !row.local && !row.archived && <small className="warn">{tr('local_before_cut')}</small>}
+    </>
+  );
+}
 
 const turnaround: Cell = ({turnaround_ms, late}) => (
   <>
@@ -77,7 +91,7 @@ function column(sortKey: string, cell: Cell, more?: Partial<Column<SearchRow>>):
   };
 }
 
-function columnsOf(seesPatients: boolean): Column<SearchRow>[] {
+function columnsOf(seesPatients: boolean, isAlone: boolean): Column<SearchRow>[] {
   const ofPatient = [
     column('patient', name),
     column('birth_date', birth),
@@ -88,7 +102,7 @@ function columnsOf(seesPatients: boolean): Column<SearchRow>[] {
     ...(seesPatients ? ofPatient : []),
     column('procedure', procedure, seesPatients ? {} : {sortKey: 'modality'}),
     column('urgency', urgency),
-    column('state', ({state}) => <Badge tone={stateTone(state)}>{stateText(state)}</Badge>),
+    column('state', (row) => <State row={row} isAlone={isAlone} />),
     column('hospital', (row) => placeName(row.establishment), {from: 'tablet'}),
     column('reader', (row) => row.reader, {from: 'laptop'}),
     column('turnaround', turnaround, {from: 'tablet', isNumeric: true}),
@@ -99,16 +113,18 @@ function columnsOf(seesPatients: boolean): Column<SearchRow>[] {
 interface ExamTableProps {
   rows: SearchRow[];
   seesPatients: boolean;
+  /** The rows that are not the local room's are outdated. */
+  isAlone: boolean;
   sort: string;
   onSort: (sort: string) => void;
 }
 
-export function ExamTable({rows, seesPatients, sort, onSort}: ExamTableProps) {
+export function ExamTable({rows, seesPatients, isAlone, sort, onSort}: ExamTableProps) {
   return (
     <div className="found-list" data-region="found">
       <Table
         caption={tr('search_results')}
-        columns={columnsOf(seesPatients)}
+        columns={columnsOf(seesPatients, isAlone)}
         rows={rows}
         keyOf={(row) => row.exam}
         hrefOf={(row) => examHref(row.exam)}

@@ -46,6 +46,21 @@ test('a critical result, a withdrawal and a question cannot be dismissed', () =>
   assert.deepEqual(kindsOf(night, true), ['critical', 'withdrawn', 'question']);
 });
 
+test('a report that was read is news again after each change that it ignores', () => {
+  const changed = (count) =>
+    exam('A', 'DELIVERED', {
+      reports: [{report: '7', kind: 'final', misses_change: count > 0}],
+      timeline: Array(count).fill({event: 'ProcedureChanged', at: '2'}),
+    });
+  const seen = new Set();
+  const kinds = [0, 0, 1, 1, 2].map((count) => {
+    const [need] = needsOf([changed(count)], (key) => seen.has(key), 'me');
+    seen.add(need?.key);
+    return need?.kind;
+  });
+  assert.deepEqual(kinds, ['report', undefined, 'outdated', undefined, 'outdated']);
+});
+
 test('a cancellation is news, except to the user who made it', () => {
   const cancelled = (by) => exam('A', 'CANCELLED', {timeline: [{event: 'ExamCancelled', by, at: '2'}]});
   assert.deepEqual(
