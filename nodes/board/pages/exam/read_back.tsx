@@ -242,7 +242,7 @@ export function ReadBack(props: ReadBackProps) {
     </>
   );
   const goesPreliminary =
-    kind !== 'preliminary' && !isOpinion(exam) && !!preliminaryWarning(link.state, exam.flags);
+    kind !== 'preliminary' && !isOpinion(exam) && !!preliminaryWarning(link.state, exam);
   // An opinion is read on the board, as it was typed.
   const shown = decoded && (isOpinion(exam) ? text : decoded.text);
   return (

@@ -70,7 +70,7 @@ export function useExams(link: Link, hospital: string): [HospitalExam[], ExamLis
       rows.map((row) => ({
         ...row,
         ...details[row.exam],
-        ...(isFromSharedCopy(state, row.flags) && {isBeforeCut: true, allows: []}),
+        ...(isFromSharedCopy(state, row) && {isBeforeCut: true, allows: []}),
       })),
     [rows, details, state.majority, worksAlone(state)],
   );

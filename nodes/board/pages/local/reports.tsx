@@ -17,7 +17,7 @@ function useCallbackPhone(exam: Card | Exam) {
 
 /** Draws nothing if the report will go out as final. */
 export function PreliminaryWarning({exam, link}: {exam: Card | Exam; link: Link}) {
-  const warning = preliminaryWarning(useLinkState(link), exam.flags);
+  const warning = preliminaryWarning(useLinkState(link), exam);
   const phone = useCallbackPhone(exam);
   if (!warning) return null;
   return (
@@ -50,7 +50,7 @@ export function CutNotes({exam, link}: {exam: Exam; link: Link}) {
   const isRenamed = !!exam.local_exam && exam.local_exam !== exam.exam;
   return (
     <>
-      {isFromSharedCopy(state, exam.flags) && (
+      {isFromSharedCopy(state, exam) && (
         <p className="callout">{tr('local_shared_exam', moment(state.local?.shared_as_of ?? 0))}</p>
       )}
       <StoredMessages exam={exam} />

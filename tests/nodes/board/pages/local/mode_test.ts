@@ -7,13 +7,21 @@ const local = {site: 'reunion', state: 'open' as const, is_active: true, since: 
 const alone = {local, majority: false};
 
 test('a local exam is preliminary only if the room says so, or once it has been moved', () => {
-  assert.equal(preliminaryWarning(alone, ['local']), '');
-  assert.equal(preliminaryWarning(alone, ['local', 'goes_preliminary']), 'local_preliminary');
-  assert.equal(preliminaryWarning(alone, ['local', 'moved']), 'local_preliminary');
+  assert.equal(preliminaryWarning(alone, {flags: ['local']}), '');
+  assert.equal(preliminaryWarning(alone, {flags: ['local', 'goes_preliminary']}), 'local_preliminary');
+  assert.equal(preliminaryWarning(alone, {flags: ['local', 'moved']}), 'local_preliminary');
 });
 
 test('a shared exam is preliminary only while the centre works alone without the shared room', () => {
-  assert.equal(preliminaryWarning(alone, []), 'local_preliminary_stored');
-  assert.equal(preliminaryWarning({local, majority: true}, []), '');
-  assert.equal(preliminaryWarning({local: null, majority: false}, []), '');
+  assert.equal(preliminaryWarning(alone, {flags: []}), 'local_preliminary_stored');
+  assert.equal(preliminaryWarning({local, majority: true}, {flags: []}), '');
+  assert.equal(preliminaryWarning({local: null, majority: false}, {flags: []}), '');
+});
+
+test('in a later cut, an exam that was imported is a shared one', () => {
+  const warning = (more) => preliminaryWarning(alone, {exam: 'A', flags: ['local'], ...more});
+  assert.equal(warning({epoch: {origin: '0', index: '12'}}), 'local_preliminary_stored');
+  assert.equal(warning({epoch: {origin: 0, index: 0}, local_exam: 'B'}), 'local_preliminary_stored');
+  assert.equal(warning({epoch: {origin: '1799', index: '3'}}), '');
+  assert.equal(warning({epoch: {origin: 0, index: 0}, local_exam: 'A'}), '');
 });
