@@ -25,6 +25,7 @@ class At:
     """A command of the page. @param place A centre's machine, or the office."""
     place: str
     command: str
+    asks_own_node: bool = False  # with a client file that names only this centre
 
 
 @dataclass(frozen=True)
@@ -139,7 +140,8 @@ class Drill:
             return re.sub(rf"(?<!\w)({known})(?!\w)", lambda found: meant[found[0]], text)
         meant = {"MOTIF": "exercice", **names}
         if isinstance(step, At):
-            code, said = stage.type(step.place, here(step.command))
+            config = f"VIGIE_CONFIG={stage.only(step.place)} " if step.asks_own_node else ""
+            code, said = stage.type(step.place, config + here(step.command))
             say(f"{self.name}: {step.place}$ {here(step.command)}   [{code}]")
             if code in (64, 66, 126, 127):  # not words that anything understands
                 raise Trouble(f"`{here(step.command)}` ended with {code}: {said.strip()}")

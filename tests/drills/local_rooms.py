@@ -4,14 +4,14 @@ from pathlib import Path
 
 from centres import line_is_cut, line_is_repaired
 from drill import At, Drill
-from federation import Trouble
+from federation import Trouble, wait_until
 from federation.cut import shorten_timers, wait_for_state
-from scene import BOTH_PHONES, CHECK, Scene
+from scene import BOTH_PHONES, CHECK, Scene, hospital_listens
 from stage import OFFICE, Stage
 
 SITES, CENTRE, READER, TIMER_SECONDS = ("lyon", "bordeaux", "marseille"), "marseille", "107", 10
 REQUESTER = 501  # of a hospital of that centre
-STATE = At(CENTRE, "vigie local")
+STATE = At(CENTRE, "vigie local", asks_own_node=True)
 CANCEL = (b"\x0bMSH|^~\\&|RIS|ch-gap|VIGIE|GARDE|||ORM^O01|DRILL-1|P|2.5.1\r"
           b"PID|1||1^^^ch-gap^PI||ESSAI^Un||19700101|F\rORC|CA|UNKNOWN\rOBR|1|UNKNOWN\r\x1c\r")
 
@@ -20,9 +20,17 @@ def timers_are_short(stage: Stage) -> None:
     shorten_timers(stage, CENTRE, TIMER_SECONDS)
 
 
+def has_open_page(stage: Stage, alert: str) -> bool:
+    return "firing" in {row["who"]: row["status"] for row in stage.calls(alert, 0)}.values()
+
+
 def centre_is_cut_off(stage: Stage) -> None:
     """A centre is cut off (its timers are 10 s)."""
     wait_for_state(stage, CENTRE, "closed", every=1)
+    # An Alertmanager does not page again for an alert that it has not yet reported as resolved.
+    alerts = ("VigieAwaitsConfirmation", "VigieWorksAlone")
+    wait_until("the end of the last cut's pages", lambda: not any(
+        stage.is_active(alert) or has_open_page(stage, alert) for alert in alerts), 180, every=1)
     line_is_cut(stage)
 
 
@@ -95,4 +103,5 @@ RETURN = Scene("return", SITES, (
            shorter={"15m": "1m"}, lasts=30, ends=CHECK),),
     (Drill("VigieStoredMessageRefused", unknown_order_is_cancelled, (
         At(OFFICE, "vigie exams tasks"), At(CENTRE, "journalctl -u vigied | grep stored_message_")),
-        grows=2 * TIMER_SECONDS, shorter={"[15m]": "[2m]"}, lasts=120),)), timers_are_short)
+        grows=2 * TIMER_SECONDS, shorter={"[15m]": "[2m]"}, lasts=120),)),
+    timers_are_short, hospital_listens)
