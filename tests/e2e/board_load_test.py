@@ -29,7 +29,9 @@ class Load(board_test.Web):
             board = self.at("lyon", person)
             cookie = "; ".join(f"{c.name}={c.value}" for c in board.jar)
             address = board.address.replace("http", "ws", 1) + "/api/v1/events?role=" + role
-            found.append(websocket.create_connection(address, cookie=cookie, timeout=20))
+            # That validation is slow Python, and would count as the board's delay. recv() still decodes.
+            found.append(websocket.create_connection(address, cookie=cookie, timeout=20,
+                                                     skip_utf8_validation=True))
         return found
 
     def test_screens_are_of_now(self):
