@@ -36,7 +36,8 @@ void Loop::run() {
     VIGIE_ASSERT(count >= 0 || errno == EINTR);
     for (int i = 0; i < count && running_; ++i) {
       const epoll_event& event = events[static_cast<std::size_t>(i)];
-      const auto at = watches_.find(event.data.u64);
+      const std::uint64_t id = event.data.u64;  // packed: a reference to it would be misaligned
+      const auto at = watches_.find(id);
       if (at == watches_.end()) continue;  // an earlier one of this round closed it
       const auto watch = at->second;       // it may unwatch itself
       watch->ready(event.events);
