@@ -139,7 +139,7 @@ void LocalRules::check_import(const room::State& shared, const Exam& exam) {
       std::ranges::any_of(exam.deliveries, [&](const Delivery& line) {
         return line.version == current->version && line.state == DeliveryState::acked;
       });
-  if (counts_as_delivered && !order_of(exam).finals.contains(current->id)) {
+  if (counts_as_delivered && !delivered_finals_.contains(current->id)) {
     findings_.add("I11", "an imported report counts as delivered, but never arrived as final",
                   shared.scalars().index, exam.id);
   }
@@ -298,6 +298,7 @@ void LocalRules::delivered(const DeliveryJob& job) {
   }
   if (exam.local.room) count(LocalCase::sent_as_final);
   order.finals.insert(report->id);
+  delivered_finals_.insert(report->id);
   if (order.finals.size() > 1 && !order.has_task && !order.is_lost) {
     findings_.add("I15", "a hospital got two differing final reports without a task", job.index,
                   job.exam);

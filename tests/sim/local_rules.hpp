@@ -118,6 +118,8 @@ class LocalRules {
   std::map<ExamId, std::uint64_t> room_of_;
   std::set<Bits128> shared_orders_;
   std::set<ExamId> imported_;
+  /// Of all orders, because an exam's key and patient can change after its delivery.
+  std::set<ReportId> delivered_finals_;
   std::set<ReportId> second_readings_;  ///< late reports that were checked
   std::set<std::pair<ExamId, PersonId>> notified_;
   std::map<ExamId, FedTime> claimed_;  ///< until when, at least

@@ -49,6 +49,14 @@ TEST(Simulation, KnownSeedsOfEachProfileAreClean) {
   }
 }
 
+// A phoned exam gets its order number after its delivery, and after the model stopped following it.
+TEST(Simulation, TheCheckersFollowAnOrderThatIsLinkedLate) {
+  for (Options options : {options_of("overseas", 1227064322), options_of("chaos", 1227064709)}) {
+    options.faults_for = 144 * minute / 60;
+    expect_no_violation(options);
+  }
+}
+
 TEST(Simulation, FiveAndNineCentresAreClean) {
   for (const int sites : {5, 9}) {
     Options options = options_of("wan", 1);

@@ -276,7 +276,11 @@ void Commands::operator()(const LinkOrder& c) {
     return;
   }
   Exam* exam = named(c.exam);
-  if (!exam) return;
+  if (!exam) {
+    const bool may_be_linked = m.find(c.exam) && (!seen || seen->code == E::ok);
+    if (may_be_linked) m.stop_following_order(c.key);
+    return;
+  }
   must(!c.key.number.empty() && c.key.legal_entity == exam->request.key.legal_entity,
        {E::bad_value});
   if (exam->request.key == c.key) return may((exam->may & ended) != 0, {E::unknown_exam});
@@ -293,8 +297,8 @@ void Commands::operator()(const LinkOrder& c) {
     const bool is_unsure = !own || own->blurred || exam->blurred;  // whose they are by now
     const bool may_be_others = is_unsure || (his && his != exam->request.patient_key);
     may(may_be_others && m.level_ >= Level{3}, {E::other_patient});
-    if (undecided()) m.blur_named_order(c.key);
   }
+  if (undecided()) m.stop_following_order(c.key);
   if (done()) joined(c.exam, *exam, c);
 }
 

@@ -10,8 +10,7 @@ void Model::take_imported(const Committed& entry) {
     blur(imported.local, exams_[imported.local]);
     if (Exam* original = find(imported.copy_of)) blur(imported.copy_of, *original);
     const bool was_known = orders_.contains(imported.key);
-    blur_named_order(imported.key);
-    orders_[imported.key] = {{}, {}, {}, false};
+    stop_following_order(imported.key);
     doors_[entry.proposal->door].maybe += was_known;  // its report may call for a further reading
   }
 }

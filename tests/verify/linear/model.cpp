@@ -133,6 +133,11 @@ void Model::blur_named_order(const OrderKey& key) {
   order.known = false;
 }
 
+void Model::stop_following_order(const OrderKey& key) {
+  blur_named_order(key);
+  orders_[key] = {{}, {}, {}, false};
+}
+
 /// It may have been done or not, whatever it is.
 void Model::blur_named(const Proposal& p) {
   const Said said = said_by(p.command);
@@ -159,7 +164,7 @@ void Model::blur_named(const Proposal& p) {
       amend && orders_.contains(amend->request.key)) {
     blur_named_order(amend->request.key);
   }
-  if (const auto* link = std::get_if<LinkOrder>(&p.command)) blur_named_order(link->key);
+  if (const auto* link = std::get_if<LinkOrder>(&p.command)) stop_following_order(link->key);
   if (std::holds_alternative<ClockCorrection>(p.command)) utc_offset_.reset();
   directory_followed_ &= !std::holds_alternative<SetShift>(p.command) &&
                          !std::holds_alternative<PublishRoster>(p.command) &&

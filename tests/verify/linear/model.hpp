@@ -215,6 +215,8 @@ class Model {
   void blur_hand(Session& session);
   void blur_named(const Proposal& p);
   void blur_named_order(const OrderKey& key);
+  /// The order may belong to any exam from now on, or to none.
+  void stop_following_order(const OrderKey& key);
   bool numbered_blurred(const Proposal& p, const Answer* seen, Session& s, Prediction& out);
   void back_to_queue(ExamId id, Exam& exam);
   void put_in_hand(ExamId id, Exam& exam, SessionId session);
