@@ -110,6 +110,11 @@ class Orders(Line):
         report = demo.wait_until("the report", lambda: self.hospital.came.get("K1"), PATIENCE)
         self.assertRegex(hl7_text.field(report, "OBR", 46), "(?i)droit|^RT?\\b")
 
+        requester = self.console("hospital", "--person", "501")
+        requester.hears("empty", PATIENCE)
+        self.send(marc, order("XX", "K1", "LT"), at="2200")
+        requester.hears("heard", PATIENCE, exam=exam, event="ProcedureChanged", alert="ring")
+
     def test_sides_holds_and_replacements(self):
         luc = patient("52", "PERRIN^Luc")
         left, right = self.send(luc, order("SN", "K2", "G"), order("SN", "K2", "D"))

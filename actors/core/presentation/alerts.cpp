@@ -186,6 +186,8 @@ Alert requester_event_alert(const Event& event) {
     case EventKind::report_revised:
     case EventKind::read_twice:
       return Alert::chime;
+    case EventKind::procedure_changed:  // a report may have gone out
+      return event.state >= ExamState::ready ? Alert::chime : Alert::none;
     case EventKind::exam_cancelled:
       return is_only_announced(event) ? Alert::none : Alert::chime;
     case EventKind::child_read:
@@ -291,8 +293,9 @@ Alert requester_exam_alert(const Json& exam) {
       count_with(list_in(exam, "notes"), "event", name_of(EventKind::info_requested));
   const bool owes_answer = state == ExamState::needs_info ||
                            (!is_final(state) && questions > list_in(exam, "answers").size());
-  const bool is_replaced = newest == name_of(ReportKind::correction) || replaced_report(exam);
-  return owes_answer || is_replaced || is_ended_unread(state) ? Alert::ring : Alert::chime;
+  const bool has_wrong_text = newest == name_of(ReportKind::correction) || replaced_report(exam) ||
+                              has_outdated_report(exam);
+  return owes_answer || has_wrong_text || is_ended_unread(state) ? Alert::ring : Alert::chime;
 }
 
 }  // namespace

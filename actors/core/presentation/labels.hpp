@@ -69,6 +69,8 @@ std::string report_standing(const Json& exam, const Json& report);
 /// The newest text that the hospital received during a cut and that another report has replaced;
 /// nullptr: there is none.
 const Json* replaced_report(const Json& exam);
+/// True if the newest text that the hospital has was written without knowing a change of the order.
+bool has_outdated_report(const Json& exam);
 
 /// {GROUP: {NAME: {"fr": ..., "en": ..., "emphasis": ...}}}, events included. "emphasis" is left
 /// out where there is none.

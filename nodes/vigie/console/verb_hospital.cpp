@@ -69,6 +69,9 @@ class Hospital : public Console {
           (!presentation::replaced_report(row) || !replaced_.insert(number).second)) {
         return;
       }
+      if (event.kind == EventKind::procedure_changed && !presentation::has_outdated_report(row)) {
+        return;
+      }
       const Alert strength =
           alert < Alert::chime ? alert : presentation::exam_alert(row, Role::requester);
       emit("heard",

@@ -55,6 +55,11 @@ std::string cut_note(const Json& exam) {
   return is_preliminary ? ", PRÉLIMINAIRE (signé en autonomie)" : "";
 }
 
+std::string change_note(const Json& exam) {
+  return presentation::has_outdated_report(exam) ? ", " + in_french(Group::code, "misses_change")
+                                                 : "";
+}
+
 /// Where its texts are, and what is to be done about them.
 std::string where_to_read(const Json& exam) {
   const std::string number = exam.value("exam", ""), see = " (voir " + number + ')';
@@ -114,7 +119,8 @@ std::string hospital_text(const Event& event, const Json& exam) {
     case EventKind::report_validated:
     case EventKind::report_revised:
     case EventKind::read_twice:
-      return text + cut_note(exam) + where_to_read(exam);
+    case EventKind::procedure_changed:
+      return text + cut_note(exam) + change_note(exam) + where_to_read(exam);
     case EventKind::child_read: {
       std::string all;
       for (const Json& child : exam.value("children", Json::array())) {

@@ -37,6 +37,18 @@ TEST(LocalNotices, AReportThatWentOutAsPreliminaryIsNotCalledFinal) {
   EXPECT_TRUE(mentions(hospital_text(event, exam_read_twice()), "le texte de mia"));
 }
 
+TEST(LocalNotices, TheHospitalIsWarnedWhileItsNewestTextMissesAChange) {
+  Json exam = Json::parse(R"({"exam": "RUN-7K2Q", "reports": [
+    {"kind": "final", "version": 1, "misses_change": true}, {"kind": "late", "version": 0}]})");
+  Event event;
+  for (const EventKind kind : {EventKind::procedure_changed, EventKind::report_validated}) {
+    event.kind = kind;
+    EXPECT_TRUE(mentions(hospital_text(event, exam), "vérifiez le côté"));
+  }
+  exam["reports"].push_back({{"kind", "correction"}, {"version", 2}});
+  EXPECT_FALSE(mentions(hospital_text(event, exam), "vérifiez le côté"));
+}
+
 TEST(LocalNotices, AnImportedExamShowsWhatWasReplacedAndItsEventsInOrder) {
   const std::string text = exam_text(exam_read_twice(), Language::english);
   EXPECT_TRUE(mentions(text, "preliminary, REPLACED by another report, by mia"));
