@@ -6,7 +6,7 @@ namespace vigie::door {
 
 DeliveryDone record_delivery(AuditRecorder& audit, std::string_view what, const Exam& exam,
                              const std::string& feed, ReportVersion version, DeliveryDone done) {
-  std::string detail = "feed=" + feed;
+  std::string detail = (exam.local.room ? "room=local feed=" : "feed=") + feed;
   if (version) detail += " version=" + std::to_string(version.value);
   auto record = [&audit, what, detail, id = exam.id, hospital = exam.request.establishment,
                  order = exam.request.key.number](std::string_view outcome) {

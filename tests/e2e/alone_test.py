@@ -41,6 +41,8 @@ class WorkingAlone(demo.Case):
         self.assertEqual([nodes.statuses(number) for number in ("OWN", "OTHER", "BEFORE")],
                          [["F"], ["P", "F"], ["P", "F"]])
         nodes.check_agreement()
+        trail = pathlib.Path(nodes.path(OVERSEAS, "data.audit")).glob("*.log")
+        self.assertIn("room=local feed=", "".join(file.read_text(encoding="utf-8") for file in trail))
 
 
 if __name__ == "__main__":
