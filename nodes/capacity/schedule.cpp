@@ -65,7 +65,8 @@ void Schedule::add_usual_readers(const Model& model, const std::vector<int>& pub
   std::vector<int> counts;
   for (UtcTime hour = start_of_hour(from_); hour < until_; hour = hour + 1_h) {
     const double mean = model.usual_readers(clock.hour_of_week(hour), closed);
-    const int usual = std::max(1, static_cast<int>(std::lround(mean)));
+    const bool loses_all = mean == 0 && model.usual_readers(clock.hour_of_week(hour), {}) > 0;
+    const int usual = loses_all ? 0 : std::max(1, static_cast<int>(std::lround(mean)));
     counts.push_back(0);
     for (UtcTime at = hour; at < hour + 1_h; at = at + slot) {
       if (published[slot_of(at)] > 0 || (follows_roster_ && clock.is_night(at))) continue;

@@ -47,6 +47,9 @@ Result<Plan> make_plan(const Directory& directory, const Model& model, const Que
   }
   const Site* site = directory.site_named(question.scenario.close);
   const SiteId closed = site ? site->id : SiteId{};
+  if (closed && open_posts(directory, closed) == 0) {
+    return bad_value("close: no other centre has reading posts, so no exam would be read");
+  }
   const Schedule schedule(directory, model, days, closed);
   const double tolerance = question.tolerance_percent / 100.0;
   // Always from a Monday, so that each hour gets the same random numbers whatever the first day is.

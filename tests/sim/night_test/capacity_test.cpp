@@ -50,6 +50,20 @@ Exam passed_on_exam(FedTime at) {
   return exam;
 }
 
+TEST(ClosedCentre, NoReaderIsAssumedInTheHoursThatOnlyItStaffed) {
+  capacity::History history = rig::markov_history(4, 10, 7);
+  auto& readers = history.readers.emplace_back();
+  readers.hour = monday + 24_h + 10_h;
+  readers.site = SiteId{1};
+  readers.count = 3;
+  capacity::Question question;
+  question.scenario.close = "lyon";
+  EXPECT_EQ(plan_of(rig::federation(), history, question.scenario).outlook.staffed[34], 0.0);
+  const auto alone = run_study(rig::federation({{"lyon", 30}}), history, question, least_effort);
+  ASSERT_FALSE(alone);
+  EXPECT_TRUE(alone.error().what.starts_with("close: no other centre"));
+}
+
 TEST(Workload, CountsTheTimeOfEveryReaderAndNamesNone) {
   const FedTime at{monday.value};
   workload::Collector collector(at + 72_h, 0_ms);
