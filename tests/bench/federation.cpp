@@ -52,6 +52,7 @@ Directory make_directory(const std::vector<std::string>& names,
                   {},
                   {}};
     system.roles.add(Role::requester);
+    system.roles.add(Role::duty_head);  // for the queries of `screens`
     d.keys.push_back({{key++}, client_keys[n].public_key, system.id, {}, true, false});
     d.people.push_back(std::move(system));
     for (int r = 0; r < readers_per_site; ++r) {
@@ -99,6 +100,7 @@ Directory make_directory(const std::vector<std::string>& names,
   d.protocols.push_back(
       {"MR v1", "MR", Modality::mr, Region::unknown, Skill::general, 13, false, {}});
   d.rules.close_after = 1_s;
+  d.rules.need_to_know = true;
   return d;
 }
 

@@ -95,6 +95,15 @@ Result<void> wait_for_snapshots(const Federation& f) {
   return Error{Errc::timeout, "snapshots were still running 60 s after the start"};
 }
 
+Result<void> wait_for_readings(Load& load, std::uint64_t count) {
+  const Nanos begun = nanos_now();
+  for (const std::uint64_t wanted = load.completed() + count; load.completed() < wanted;) {
+    if (seconds_since(begun) > 60) return Error{Errc::timeout, "too few exams to read in 60 s"};
+    pause_for(1_ms);
+  }
+  return {};
+}
+
 /// One reader works off what waits and signs at once, so that the room always has one assignment to
 /// make: for how long it made none.
 /// @param snapshots Are there any? Both is proved by what the nodes' journals hold.
@@ -114,13 +123,10 @@ Result<double> longest_pause(Federation& f, bool snapshots) {
   const auto before = stored(f);
   if (!before) return before.error();
   load.begin();
+  // The clients were not polled while the journals were read. Their start is no pause of the nodes.
+  if (auto started = wait_for_readings(load, 10); !started) return started.error();
   load.forget_samples();
-  const Nanos begun = nanos_now();
-  const std::uint64_t wanted = load.completed() + looked_at;
-  while (load.completed() < wanted) {
-    if (seconds_since(begun) > 60) return Error{Errc::timeout, "too few exams to read in 60 s"};
-    pause_for(1_ms);
-  }
+  if (auto read = wait_for_readings(load, looked_at); !read) return read.error();
   const double pause = static_cast<double>(load.totals().longest_gap) / 1e6;
   load.leave(5_s);
   const auto after = stored(f);
