@@ -366,6 +366,8 @@ vigie_tests_that_wait(contract contract/faults e2e/alone e2e/audit e2e/backup e2
                       e2e/directory e2e/erasure e2e/feed e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify
                       e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
                       nodes/site ops/readme)
+# CI has no time for these; `ops/check samples` and a plain ops/test run them.
+set_property(TEST e2e/bench e2e/board_load e2e/verify ops/layers ops/lint ops/speed APPEND PROPERTY LABELS long)
 
 include(VigieInstall)
 
