@@ -117,6 +117,11 @@ void LocalRules::take(const room::State& shared, const Event& event) {
   if (!exam || exam->parent) return;
   Order& order = order_of(*exam);
   order.has_task = order.has_task || is_task;
+  // The written order of a phoned exam is a new order if it arrives after that exam has closed.
+  const bool is_ordered_again = event.kind == EventKind::request_submitted &&
+                                !is_local_exam(exam->id) &&
+                                has(exam->flags, ExamFlag::reused_number);
+  if (is_ordered_again && !order.first_shared && !order.may_be_final) order.finals.clear();
   if (!order.first_shared) {
     order.first_shared = exam->id;
     shared_orders_.insert(room::order_hash(exam->request.key));
