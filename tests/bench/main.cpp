@@ -373,7 +373,8 @@ int main(int argc, char** argv) {
     verb->add_option("--dir", o.dir, "folder on a real disk for the nodes' data");
     verb->add_option("--history", o.history,
                      "folder for the clients' histories; dispatch and failover then keep the "
-                     "nodes' folders too");
+                     "nodes' folders too")
+        ->check(CLI::ExistingDirectory);
     verb->add_flag("--json", o.json, "one JSON object on standard output");
     return verb;
   };

@@ -36,6 +36,12 @@ class Bench(unittest.TestCase):
         for centre in ("lyon", "bordeaux", "marseille"):
             self.assertTrue(os.path.exists(os.path.join(said["folder"], centre, "data", "CURRENT")))
 
+    def test_a_missing_history_folder_is_named(self):
+        missing = os.path.join(self.folder, "missing")
+        run = subprocess.run([BENCH, "dispatch", "--history", missing], capture_output=True, text=True)
+        self.assertEqual(run.returncode, 64)
+        self.assertIn(missing, run.stderr)
+
     def test_the_screens_queries_are_answered_while_orders_are_offered(self):
         said = self.bench("screens", "--nodes", "1", "--backlog", "300", "--seconds", "0.5")
         self.assertEqual(said["refused_queries"], 0)
