@@ -235,7 +235,7 @@ vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec con
            actors/host ops/telemetry tests/ports)
 vigie_test(nodes/vigie WORDS_OF actors/core/room DEPS nodes/vigie/query nodes/vigie/journal storage/memory)
 if(TARGET nodes_vigie_test)
-  add_dependencies(nodes_vigie_test vigie vigie-data)  # it runs the program
+  add_dependencies(nodes_vigie_test vigie vigie-data)  # the tests run both programs
 endif()
 vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
 vigie_test(nodes/tables DEPS nodes/tables config/settings EXTERNAL PkgConfig::spreadsheets)

@@ -123,7 +123,7 @@ Result<double> longest_pause(Federation& f, bool snapshots) {
   const auto before = stored(f);
   if (!before) return before.error();
   load.begin();
-  // The clients were not polled while the journals were read. Their start is no pause of the nodes.
+  // A warm-up, so that the longest pause excludes the start of the clients.
   if (auto started = wait_for_readings(load, 10); !started) return started.error();
   load.forget_samples();
   if (auto read = wait_for_readings(load, looked_at); !read) return read.error();
