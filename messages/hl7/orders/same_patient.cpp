@@ -141,6 +141,14 @@ bool is_same_name(const Identity& one, const Identity& other) {
          is_same_birthday(one, other);
 }
 
+bool is_name_unchanged(const Identity& one, const Identity& other) {
+  const auto has_only_given = [](const Identity& who) {
+    return who.birth_name.empty() && who.usual_name.empty() && !who.given.empty();
+  };
+  if (!has_only_given(one) || !has_only_given(other)) return is_same_name(one, other);
+  return may_be_given(one.given, other.given) && is_same_birthday(one, other);
+}
+
 bool is_unnamed(const Identity& who) {
   constexpr std::string_view words[] = {"INCONNU", "INCONNUE",   "UNKNOWN", "ANONYME",  "IDENTITE",
                                         "SANS",    "PROVISOIRE", "TRAUMA",  "VICTIME",  "PATIENT",

@@ -25,6 +25,9 @@ bool are_two_people(const Identity& one, const Identity& other);
 /// anybody.
 bool is_same_patient(const Patient& one, const Patient& other);
 bool is_same_name(const Identity& one, const Identity& other);
+/// Compares two versions of one exam's identity. Unlike is_same_name(), it accepts a patient who
+/// has only a given name, which is too little to match the patients of two orders.
+bool is_name_unchanged(const Identity& one, const Identity& other);
 
 /// They have a number in common that no two authorities have given.
 bool may_share_number(const std::vector<PatientNumber>& one,

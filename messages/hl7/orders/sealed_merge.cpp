@@ -44,9 +44,10 @@ bool keeps_patient(const Sealed& newer, const Sealed& base) {
   const bool is_short = leaves_out(&Identity::birth_date) || leaves_out(&Identity::sex) ||
                         leaves_out(&Identity::status);
   if (newer.by_record) {
-    return is_short && is_same_name(said, known) && (said.ipp == known.ipp || said.ipp.empty());
+    return is_short && is_name_unchanged(said, known) &&
+           (said.ipp == known.ipp || said.ipp.empty());
   }
-  const bool is_initial = said.given.size() < known.given.size() && is_same_name(said, known);
+  const bool is_initial = said.given.size() < known.given.size() && is_name_unchanged(said, known);
   return !is_unnamed(known) &&
          (is_short || is_initial || leaves_out(&Identity::ipp) || leaves_out(&Identity::given));
 }
@@ -114,7 +115,7 @@ void take_times(const Sealed& newer, Lateness late, Sealed& out) {
 /// The name that the exam had stays visible, unless it was a placeholder.
 void record_identity(const Identity& before, Sealed& out) {
   const std::string old = name_and_birth(before), now = name_and_birth(out.identity);
-  if (has_name(before) && !is_unnamed(before) && !is_same_name(before, out.identity)) {
+  if (has_name(before) && !is_unnamed(before) && !is_name_unchanged(before, out.identity)) {
     record_change(out, "Patient", old, now);
   }
 }

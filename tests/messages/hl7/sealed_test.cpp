@@ -178,6 +178,33 @@ TEST(Sealed, AChangeReplacesWhatItSpeaksOfAndTakesAwayWhatItEmpties) {
   EXPECT_EQ(merge(before, *unseal(*seal(change))).context, after);
 }
 
+TEST(Sealed, RepeatingAnIdentityChangesNothingWhicheverPartsItLacks) {
+  const std::vector parts = {&Identity::birth_name, &Identity::usual_name, &Identity::given,
+                             &Identity::birth_date, &Identity::sex,        &Identity::ipp};
+  for (unsigned missing = 0; missing < 1u << parts.size(); ++missing) {
+    Sealed order = some();
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+      if ((missing >> i & 1u) != 0) (order.identity.*parts[i]).clear();
+    }
+    EXPECT_EQ(*seal(merge(order, order)), *seal(order)) << missing;
+  }
+}
+
+TEST(Sealed, APatientWithOnlyAGivenNameKeepsTheBirthDateAndShowsANewName) {
+  Sealed known = some();
+  known.identity.birth_name = known.identity.usual_name = "";
+  Sealed record = known;
+  record.by_record = true;
+  record.identity.birth_date.clear();
+  EXPECT_EQ(merge(known, record).identity, known.identity);
+
+  record.identity = known.identity;
+  record.identity.given = "Léa";
+  const Sealed renamed = merge(known, record);
+  EXPECT_EQ(renamed.identity.given, "Léa");
+  EXPECT_EQ(renamed.context.back().code, "changed");
+}
+
 TEST(Sealed, ExaminationDoneAddsItsContext) {
   Sealed done;
   done.context = {{"product", "V08 80 ml"}, {"weight", "70 kg"}};
