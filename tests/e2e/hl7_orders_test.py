@@ -114,6 +114,8 @@ class Orders(Line):
         requester.hears("empty", PATIENCE)
         self.send(marc, order("XX", "K1", "LT"), at="2200")
         requester.hears("heard", PATIENCE, exam=exam, event="ProcedureChanged", alert="ring")
+        next_shift = self.console("hospital", "--person", "501")
+        next_shift.hears("exam", PATIENCE, exam=exam, outdated_report=True)
 
     def test_sides_holds_and_replacements(self):
         luc = patient("52", "PERRIN^Luc")

@@ -155,18 +155,7 @@ const Json* replaced_report(const Json& exam) {
   return newest;
 }
 
-bool has_outdated_report(const Json& exam) {
-  int newest = 0;
-  bool is_outdated = false;
-  for (const Json& report : exam.value("reports", Json::array())) {
-    const int version = report.value("version", 0);
-    const bool is_sent = version > 0 || report.value("kind", "") == "preliminary";
-    if (!is_sent || version < newest) continue;
-    newest = version;
-    is_outdated = report.value("misses_change", false);
-  }
-  return is_outdated;
-}
+bool has_outdated_report(const Json& exam) { return exam.value("outdated_report", false); }
 
 Json labels_json() {
   Json all = Json::object();

@@ -49,6 +49,16 @@ bool warns_of_missed_change(const Exam& e, const Report& report) {
   return counts && misses_change(e, report);
 }
 
+/// The newest text that the hospital has was written without knowing a change of the order.
+bool has_outdated_report(const Exam& e) {
+  const Report* newest = nullptr;
+  for (const Report& report : e.reports) {
+    const bool is_sent = report.version.value > 0 || report.kind == ReportKind::preliminary;
+    if (is_sent && (!newest || report.version >= newest->version)) newest = &report;
+  }
+  return newest && warns_of_missed_change(e, *newest);
+}
+
 Json tasks_of(const View& v, const Exam& e) {
   Json tasks = Json::array();
   for (const Task& t : e.tasks) {
@@ -182,6 +192,7 @@ Json exam_row(const View& v, const Exam& e) {
       {"tasks", tasks_of(v, e)},
       {"flags", flags_of(e.flags)},
       {"unread_messages", unread_counts(e)}};
+  if (has_outdated_report(e)) row["outdated_report"] = true;
   if (room::is_claimed_locally(e) && is_open(e)) {
     row["flags"].push_back("claimed_locally");
     row["claimed_until"] = v.when(e.reserved_until);

@@ -15,7 +15,7 @@ constexpr std::string_view tracked_of_exam[] = {
     "agreement", "generation", "message_id", "images", "protocol_version", "protocol_acked",
     "reserved_for", "children", "signed_at", "delivered_at", "reports", "deliveries", "timeline",
     "unread_messages", "first_image_at", "acquisition_reported_at", "local_exam", "shared_exam",
-    "claimed_until"};
+    "claimed_until", "outdated_report"};
 constexpr std::string_view tracked_of_report[] = {
     "report", "version", "kind", "author", "author_id", "site", "at", "index", "settled", "is_utf8",
     "sent_as", "replaced", "misses_change"};

@@ -99,6 +99,7 @@ components:
         local_exam: {$ref: ExamNumber, description: "The number that it had in a local room, if that was another."}
         shared_exam: {$ref: ExamNumber, description: "In a local room, the shared exam of which it is a copy."}
         claimed_until: {$ref: Timestamp, description: "With the flag `claimed_locally`: it is not offered before then."}
+        outdated_report: {type: boolean, description: "The newest report text misses a change of side, procedure or modality."}
         purpose: {$ref: Purpose}
         tasks: {type: array, items: {$ref: Task}}
         flags: {type: array, items: {type: string, example: critical}}

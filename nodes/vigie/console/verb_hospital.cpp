@@ -49,7 +49,8 @@ class Hospital : public Console {
 
   std::vector<Help> help() const override {
     std::vector<Help> all = {
-        {"liste", "vos examens sans compte rendu, ou dont un résultat critique est à accuser"},
+        {"liste",
+         "vos examens sans compte rendu, à vérifier, ou dont un résultat critique est à accuser"},
         {"messages", "les messages non lus qui vous sont adressés"}};
     for (Help& word : words_of(Role::requester)) all.push_back(std::move(word));
     return all;
@@ -111,11 +112,13 @@ class Hospital : public Console {
       const std::string number = row.value("exam", ""), state = row.value("state", "");
       const bool is_to_be_acked = is_critical(row);
       const bool has_report = ended.contains(state) && !has_task(row, TaskKind::new_report);
-      if (has_report && !is_to_be_acked) continue;
+      const bool is_outdated = presentation::has_outdated_report(row);
+      if (has_report && !is_to_be_acked && !is_outdated) continue;
       if (!std::exchange(any, true) && is_before_cut) emit_shared_age();
       emit("exam", row,
            number + ' ' + row.value("urgency", "") + ' ' + state_text(row, Group::progress) + ", " +
-               order_text(row) + (is_to_be_acked ? " (accuser " + number + ')' : ""));
+               order_text(row) + change_note(row) +
+               (is_to_be_acked ? " (accuser " + number + ')' : ""));
       if (state != "NEEDS_INFO") continue;
       Event asked;
       asked.kind = EventKind::info_requested;

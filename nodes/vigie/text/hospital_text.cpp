@@ -55,11 +55,6 @@ std::string cut_note(const Json& exam) {
   return is_preliminary ? ", PRÉLIMINAIRE (signé en autonomie)" : "";
 }
 
-std::string change_note(const Json& exam) {
-  return presentation::has_outdated_report(exam) ? ", " + in_french(Group::code, "misses_change")
-                                                 : "";
-}
-
 /// Where its texts are, and what is to be done about them.
 std::string where_to_read(const Json& exam) {
   const std::string number = exam.value("exam", ""), see = " (voir " + number + ')';
@@ -76,6 +71,11 @@ bool DayService::took(const Event& event) {
 }
 
 bool is_critical(const Json& exam) { return has_flag(exam, "critical"); }
+
+std::string change_note(const Json& exam) {
+  return presentation::has_outdated_report(exam) ? ", " + in_french(Group::code, "misses_change")
+                                                 : "";
+}
 
 std::string reason_told(const Event& event, const Json& exam) {
   const bool is_its_own =

@@ -26,6 +26,8 @@ class DayService {
 /// It has a critical result that nobody has acknowledged yet.
 /// @param exam Also a row of QueryKind::exams.
 bool is_critical(const Json& exam);
+/// A warning to append to a line if the exam's report misses a change of the order; else empty.
+std::string change_note(const Json& exam);
 /// Why it is so, for what is done with a reason: of the event itself, or as the exam has it now. As
 /// the room writes it: a code is one.
 std::string reason_told(const Event& event, const Json& exam);

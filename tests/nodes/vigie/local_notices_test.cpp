@@ -38,14 +38,13 @@ TEST(LocalNotices, AReportThatWentOutAsPreliminaryIsNotCalledFinal) {
 }
 
 TEST(LocalNotices, TheHospitalIsWarnedWhileItsNewestTextMissesAChange) {
-  Json exam = Json::parse(R"({"exam": "RUN-7K2Q", "reports": [
-    {"kind": "final", "version": 1, "misses_change": true}, {"kind": "late", "version": 0}]})");
+  Json exam = Json::parse(R"({"exam": "RUN-7K2Q", "outdated_report": true})");
   Event event;
   for (const EventKind kind : {EventKind::procedure_changed, EventKind::report_validated}) {
     event.kind = kind;
     EXPECT_TRUE(mentions(hospital_text(event, exam), "vérifiez le côté"));
   }
-  exam["reports"].push_back({{"kind", "correction"}, {"version", 2}});
+  exam.erase("outdated_report");
   EXPECT_FALSE(mentions(hospital_text(event, exam), "vérifiez le côté"));
 }
 

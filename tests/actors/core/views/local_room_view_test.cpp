@@ -26,6 +26,31 @@ TEST_F(LocalRoomViews, AJoinedExamIsFoundByItsLocalNumber) {
   EXPECT_EQ(exam_row(view_of(shared), *found)["local_exam"], number(there));
 }
 
+TEST_F(LocalRoomViews, ARowWarnsFromAChangeOfTheOrderUntilAVersionThatKnowsIt) {
+  Exam exam = shared.exam(hand_over(order_and_read(open().request("A1"), 1)));
+  const auto warns = [&] { return exam_row(view_of(shared), exam).contains("outdated_report"); };
+  LogIndex index = exam.timeline.back().index;
+  const auto add_event = [&](EventKind kind) {
+    TimelineItem& item = exam.timeline.emplace_back();
+    item.event = static_cast<std::uint8_t>(kind);
+    item.index.value = ++index.value;
+  };
+  const auto add_report = [&](ReportKind kind, std::uint16_t version) {
+    Report& report = exam.reports.emplace_back();
+    report.kind = kind;
+    report.version.value = version;
+    report.index.value = ++index.value;
+  };
+  EXPECT_FALSE(warns());
+  add_event(EventKind::procedure_changed);
+  EXPECT_TRUE(warns());
+  add_event(EventKind::change_acked);
+  add_report(ReportKind::late, 0);
+  EXPECT_TRUE(warns());
+  add_report(ReportKind::correction, 2);
+  EXPECT_FALSE(warns());
+}
+
 TEST_F(LocalRoomViews, AReportIsPreliminaryUntilItsFinalArrivesAndForGoodIfItIsLate) {
   room::test::Actor& lea = shared.read(room::test::p_lea);
   const ExamId twice = shared.being_read("A1", lea);
