@@ -287,6 +287,7 @@ vigie_fuzz(journal DEPS storage/journal)
 vigie_fuzz(settings DEPS config/settings nodes/link)
 vigie_fuzz(snapshot DEPS messages/codec actors/core/room)
 vigie_fuzz(apply DEPS messages/codec actors/core/room)
+vigie_fuzz(workflow DEPS messages/codec actors/core/room)
 vigie_fuzz(replica DEPS actors/core/replica)
 vigie_fuzz_seeds(DEPS messages/codec messages/hl7 actors/core/room storage/journal config/settings)
 

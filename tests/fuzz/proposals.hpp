@@ -19,6 +19,7 @@ namespace vigie::fuzz {
 class Proposals {
  public:
   Proposals(Input& input, const room::Room& room) : in_(input), room_(room) {}
+  virtual ~Proposals() = default;
 
   /// The next one; none when the codec refuses it, as it would have at the door.
   std::optional<Proposal> next() {
@@ -47,7 +48,7 @@ class Proposals {
     return {in_.take<std::int64_t>()};
   }
 
- private:
+ protected:
   template <class Table>
   const auto* any_of(const Table& table) {
     const auto slots = table.slots();
@@ -112,7 +113,7 @@ class Proposals {
             "H",
             std::to_string(in_.below(6))};
   }
-  std::string text() { return std::string{in_.bytes(in_.chance(95) ? 12 : 300)}; }
+  virtual std::string text() { return std::string{in_.bytes(in_.chance(95) ? 12 : 300)}; }
   ReportId report_of(ExamId id) {
     const Exam* e = room_.state().exams().find(id);
     if (e != nullptr && !e->reports.empty() && in_.chance(40)) {

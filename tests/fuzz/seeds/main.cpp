@@ -186,8 +186,10 @@ std::string chance(std::uint64_t seed, std::size_t size) {
 
 void scripts(const fs::path& root) {
   Corpus apply(root, "apply"), replica(root, "replica"), snapshot(root, "snapshot");
+  Corpus workflow(root, "workflow");
   for (std::uint64_t i = 1; i <= 6; ++i) {
     apply.add("night_" + std::to_string(i), chance(i, 3800));
+    workflow.add("steps_" + std::to_string(i), chance(i, 600 * i));
     replica.add("peers_" + std::to_string(i), chance(i, 1500));
     snapshot.add("room_" + std::to_string(i), kind(2) + kind(9) + chance(i, 800));
   }

@@ -1,0 +1,219 @@
+// Bytes as proposals that mostly succeed: each command comes from a role that may send it, and many
+// take an exam to its next state. Short inputs therefore reach reports, corrections and closure.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "tests/fuzz/proposals.hpp"
+
+namespace vigie::fuzz {
+
+inline Proposal from_node(SiteId site, Command command) {
+  Proposal proposal;
+  proposal.door = site;
+  proposal.key = {site.value};
+  proposal.command = std::move(command);
+  return proposal;
+}
+
+inline Proposal from_session(const room::Session& session, Command command) {
+  Proposal proposal;
+  proposal.key = session.key;
+  proposal.door = session.door;
+  proposal.session = session.id;
+  proposal.incarnation = session.incarnation;
+  proposal.request = next(session.last_request);
+  proposal.command = std::move(command);
+  return proposal;
+}
+
+class WorkflowProposals : private Proposals {
+ public:
+  /// @param only_site The centre of a local room; 0 for the shared room.
+  WorkflowProposals(Input& input, const room::Room& room, SiteId only_site = {})
+      : Proposals(input, room), only_site_(only_site) {}
+
+  using Proposals::any_exam;
+
+  Proposal generate() {
+    const std::size_t kind = in_.below(100);
+    const Exam* subject = any_exam();
+    if (!subject || kind < 8) return from_node(entry_node(), new_order());
+    if (kind < 45) return next_step(*subject);
+    if (kind < 53) return from_node(entry_node(), batch());
+    if (kind < 58) return from_permitted_sender(order_change(*subject));
+    if (kind < 70) return from_permitted_sender(other_command(*subject));
+    if (kind < 80) return from_permitted_sender(steering_command());
+    if (kind < 88) return from_permitted_sender(recent_command());
+    if (kind < 90) return from_node(entry_node(), forwarded_report(*subject));
+    return from_permitted_sender(any_command());
+  }
+
+  Proposal from_permitted_sender(Command command) {
+    const CommandInfo& info = command_info(command.index());
+    std::vector<const room::Session*> senders;
+    for (const auto& [id, slot] : room_.state().sessions().slots()) {
+      if (slot.record.live && info.is_for(slot.record.role)) senders.push_back(&slot.record);
+    }
+    if (senders.empty() || (info.is_for(Role::node) && in_.chance(40))) {
+      return from_node(entry_node(), std::move(command));
+    }
+    const Exam* subject = room_.state().exams().find(vigie::exam_of(command));
+    const auto holder = std::ranges::find_if(senders, [&](const room::Session* one) {
+      return subject && (one->person == subject->reader || one->id == subject->regulator_session);
+    });
+    const bool is_holder = holder != senders.end() && in_.chance(80);
+    return from_session(is_holder ? **holder : *senders[in_.below(senders.size())],
+                        std::move(command));
+  }
+
+  Proposal for_closed_exam(const room::ArchivedExam& closed) {
+    const Command commands[] = {Reopen{closed.exam, "reason", closed.bytes},
+                                ResendReport{closed.exam, {}, "reason", closed.bytes},
+                                Forget{{}, 0, {closed.exam}, {}, {}, "reason"}};
+    return from_permitted_sender(commands[in_.below(std::size(commands))]);
+  }
+
+ private:
+  /// The codec would refuse most arbitrary bytes.
+  std::string text() override { return "text " + std::to_string(in_.below(4)); }
+  SiteId entry_node() { return only_site_ ? only_site_ : site(); }
+  /// Unique over both rooms, as the clients' random ids are.
+  ReportId new_report() const {
+    return {((std::uint64_t{only_site_.value} + 1) << 32) + room_.applied().value};
+  }
+
+  Submit new_order() {
+    Request order = request();
+    order.side = static_cast<Side>(in_.below(4));
+    order.accessions = {"A" + order.key.number};
+    order.sealed = "\nid.ipp=" + std::to_string(order.patient_key.low) + "\n";
+    return {{std::move(order)}, "M" + std::to_string(in_.below(8))};
+  }
+
+  Proposal next_step(const Exam& subject) {
+    for (const Delivery& line : subject.deliveries) {
+      if (line.state != DeliveryState::pending) continue;
+      return from_node(line.owner, DeliveryResult{subject.id, line.version, line.recipient,
+                                                  DeliveryOutcome::acked, "AA"});
+    }
+    return from_permitted_sender(next_command(subject));
+  }
+
+  Command next_command(const Exam& subject) {
+    const ExamId id = subject.id;
+    switch (subject.state) {
+      case ExamState::requested:
+        return Claim{id};
+      case ExamState::in_regulation:
+        return Accept{id, "R1", "TDM", urgency(), Modality::ct, Region::chest};
+      case ExamState::needs_info:
+        return ProvideInfo{{id, {}}, "answer"};
+      case ExamState::protocolled:
+      case ExamState::acquiring:
+        return AcquisitionComplete{{id, {}}, {}, {}, 10, false};
+      case ExamState::ready:
+        return SetReader{ReaderMode::free, static_cast<AcceptMode>(in_.below(2))};
+      case ExamState::offered:
+        return AcceptOffer{id, subject.epoch};
+      case ExamState::held:
+      case ExamState::suspended:
+        return Resume{id};
+      case ExamState::validated:
+      case ExamState::delivered:
+        return ReviseReport{id, new_report(), static_cast<ReportKind>(4 + in_.below(3)), "text"};
+      case ExamState::refused:
+      case ExamState::cancelled:
+        return new_order();
+      default:
+        return Sign{id, subject.epoch, new_report(), "text", in_.chance(80) ? "" : "bleed"};
+    }
+  }
+
+  /// A command that fits what the exam has, other than its usual next step.
+  Command other_command(const Exam& subject) {
+    const ExamId id = subject.id;
+    std::vector<Command> choices = {ask_read(id), Direct{id, person(), "reason"}};
+    const auto add = [&](auto... commands) { (choices.emplace_back(std::move(commands)), ...); };
+    if (subject.state == ExamState::in_regulation) add(AskInfo{id, "why"}, Refuse{id, "no", false});
+    if (subject.state == ExamState::reading) {
+      add(Suspend{id, subject.epoch}, Release{id, subject.epoch, "reason"}, TakeOver{id, "reason"},
+          WantImages{id, subject.epoch, "reason"}, AnswerCancel{id, in_.chance(50), "reason"},
+          Preliminary{id, subject.epoch, new_report(), "text"}, TellResult{id, "ward", "text"});
+    }
+    for (const Task& task : subject.tasks) add(CloseTask{id, task.kind, "reason"});
+    for (const ExamMessage& message : subject.messages) add(ReadMessages{id, message.id});
+    for (const Report& report : subject.reports) {
+      if (report.kind == ReportKind::late) add(SettleLate{id, report.id, in_.chance(50)});
+      if (report.version) add(ResendReport{id, report.version, "reason"});
+    }
+    for (const Study& study : subject.imaging.studies) {
+      add(SettleStudy{id, {}, study.uid, StudyAction::unlink, "reason"});
+    }
+    for (const Bits128& key : room_.state().unmatched_of(subject.request.establishment)) {
+      const StudyAction action = in_.chance(70) ? StudyAction::link : StudyAction::dismiss;
+      add(SettleStudy{id, {}, room_.state().unmatched().find(key)->study.uid, action, "reason"});
+    }
+    return choices[in_.below(choices.size())];
+  }
+
+  Command order_change(const Exam& subject) {
+    Request order = subject.request;
+    switch (in_.below(8)) {
+      case 0:
+        return Cancel{{subject.id, {}}, "reason"};
+      case 1:
+        return Hold{subject.id, "reason"};
+      case 2:
+        return Resume{subject.id};
+      case 3:
+        return AcquisitionComplete{{subject.id, {}}, {}, {study_uid()}, 10, false};
+      case 4:
+        return AckChange{{subject.id, {}}, order.modality, order.side, order.procedure};
+      case 5:
+        order.patient_key = {0, in_.below(4)};
+        order.sealed = "\nid.ipp=" + std::to_string(order.patient_key.low) + "\n";
+        return Amend{std::move(order), "ADT", true};
+      default:
+        order.patient_key = {};
+        order.side = static_cast<Side>(in_.below(4));
+        order.asked = urgency();
+        return Amend{std::move(order), "XO"};
+    }
+  }
+
+  Batch batch() {
+    Batch result;
+    result.found = room::fingerprint({});
+    for (std::size_t left = 1 + in_.below(4); left > 0; --left) {
+      auto step = batch_step(in_.chance(60)   ? order_change(*any_exam())
+                             : in_.chance(50) ? Command{new_order()}
+                                              : hospital_command());
+      if (!step) continue;
+      step->is_optional = in_.chance(10);
+      step->allows_progress = in_.chance(20);
+      result.steps.push_back(std::move(*step));
+    }
+    return result;
+  }
+
+  Command recent_command() {
+    using enum CommandNumber;
+    constexpr CommandNumber numbers[] = {
+        note_study,    note_study, note_study,     settle_study,  note_finding,        post_message,
+        read_messages, forget,     publish_roster, set_objection, note_refused_message};
+    return numbered_command(static_cast<std::uint16_t>(numbers[in_.below(std::size(numbers))]));
+  }
+
+  FileReport forwarded_report(const Exam& subject) {
+    return {in_.chance(70) ? subject.reader : person(), room_.now(),
+            Sign{subject.id, epoch_of(subject.id), new_report(), "text"}};
+  }
+
+  SiteId only_site_;
+};
+
+}  // namespace vigie::fuzz
