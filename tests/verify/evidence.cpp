@@ -37,7 +37,12 @@ Verdict verify(const Evidence& evidence) {
   const fs::path dir = evidence.dir;
   Journals journals;
   const auto dumps = files_in(evidence.dumps, ".dump");
-  if (dumps.empty()) verdict.add("missing", evidence.dumps + ": no journals");
+  if (dumps.empty()) {
+    // Any comparison would report every acknowledged exam as lost.
+    verdict.add("missing", (dir / "*/data").string() + ": no readable journal");
+    verdict.is_compared = false;
+    return verdict;
+  }
   journals.read(dumps, verdict);
   History history;
   const auto histories = files_in(dir / "histories", ".jsonl");

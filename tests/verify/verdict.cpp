@@ -50,6 +50,7 @@ std::string to_text(const Verdict& v) {
     out += std::to_string(count) + " x " + kind + "\n";
   }
   for (const std::string& note : v.notes()) out += "note: " + note + "\n";
+  if (!v.is_compared) return out + "NOTHING WAS COMPARED\n";
   out += std::to_string(v.exams) + " exams, " + std::to_string(v.reports_delivered) +
          " reports delivered, " + std::to_string(v.lost) + " lost, " +
          std::to_string(v.double_assignments) + " held twice, digests " +

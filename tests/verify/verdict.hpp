@@ -43,6 +43,7 @@ class Verdict {
   /// given that entry up; with nothing.
   std::uint64_t answers_by_entry = 0, answers_by_record = 0, answers_unchecked = 0;
   std::uint64_t entries = 0;  ///< log entries read, of the longest log
+  bool is_compared = true;    ///< false if there was no journal to compare with
   bool linearizable = true;   ///< nothing speaks against it (tests/verify/linear)
   /// Requests of clients; of these: predicted by the model of the room; in searches without the
   /// log; never answered for good; answered, or not, and not predicted.
