@@ -150,6 +150,14 @@ class Api(demo.Case):
         self.assertEqual(reply.headers["Cache-Control"], "no-store", request)
         return reply
 
+    def final_status(self, browser, request):
+        """Repeats a GET while its reply says `computing`: the board queues only a few capacity studies."""
+        def status():
+            reply = self.send(browser, request)
+            is_computing = isinstance(reply.json, dict) and reply.json.get("state") == "computing"
+            return None if is_computing else reply.status
+        return demo.wait_until(request, status, PATIENCE)
+
     def ok(self, browser, request, body=None, headers=None):
         reply = self.send(browser, request, body, headers)
         self.assertEqual(reply.status, 200, (request, reply.json))
@@ -271,7 +279,8 @@ class Api(demo.Case):
                                                       if method == "GET" else (), odd):
                 query = f"?{parameter['name']}={value}" if parameter["in"] == "query" else ""
                 if parameter["in"] != "header" and parameter["name"] != "as":
-                    self.send(head, "GET " + route.replace("{name}", exam if query else value) + query)
+                    path = route.replace("{name}", exam if query else value)
+                    self.final_status(head, f"GET {path}{query}")
         for page, size in ((2**63 + 1, 2), (3, 2**63), (2**64 + 1, 1)):
             self.assertEqual(self.ok(head, f"GET exams?page={page}&size={size}")["exams"], [])
         for query in ("sort=deadline", "size=ten", "page=-1", "of=nothing"):
@@ -522,7 +531,7 @@ class Api(demo.Case):
                 name = "roster.xlsx" if route == "exports/{name}" else exam
                 request = f"GET {route.replace('{name}', name)}?{query}"
                 if route != "events":
-                    self.assertIn(200, (self.send(browser, request).status for browser in browsers), request)
+                    self.assertIn(200, (self.final_status(browser, request) for browser in browsers), request)
 
     def test_13_messages_phrases_and_searches(self):
         hospital, reader = self.at(HOSPITAL), self.at(READER)

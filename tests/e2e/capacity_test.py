@@ -115,6 +115,16 @@ class Capacity(demo.Case):
             with self.assertRaises(Refused) as refused:
                 api.ask("capacity?" + query)
             self.assertEqual(refused.exception.status, 400, query)
+        self.check_full_queue(api)
+
+    def check_full_queue(self, api):
+        with self.assertRaises(Refused) as refused:
+            for growth in range(1, 200):
+                api.ask(f"capacity?days=62&growth={growth}")
+        self.assertGreater(growth, 4)
+        self.assertEqual(refused.exception.status, 503)
+        self.assertRegex(str(refused.exception), "the board has too many|le tableau a trop")
+        self.assertIn("study", api.ask("capacity"))  # a stored result needs no place in the queue
 
 
 if __name__ == "__main__":

@@ -18,7 +18,7 @@ class AuditRoute {
   void start(const Call& call) {
     const auto criteria = audit_criteria_in(call.body, call.directory());
     if (!criteria) return call.reply(field_refusal(call.request, criteria.error()));
-    if (running_.size() >= audit_queries_max) return call.refuse({Errc::busy, {}});
+    if (running_.size() >= audit_queries_max) return call.refuse_queue_full();
     const std::uint64_t number = next_++;
     running_[number] = std::make_unique<AuditQuery>(
         call.board.loop, call.board.logins.users(), call.user.keys, call.board.names.directory(),

@@ -116,7 +116,7 @@ class CapacityStudies {
     const auto entry = std::ranges::find(entries_, question, &Entry::question);
     if (entry == entries_.end()) {
       if (running_ < running_max) return false;
-      call.refuse({Errc::busy, {}});
+      call.refuse_queue_full();
     } else if (!entry->json) {
       call.answer({{"state", "computing"}});
     } else if (*entry->json) {
@@ -198,7 +198,7 @@ class CapacityForecasts {
     ask_workload(call, capacity::present_argument(),
                  [this, history = std::move(history), model = model_](const Call& resumed,
                                                                       const std::string& present) {
-                   if (worker_.waiting() >= waiting_max) return resumed.refuse({Errc::busy, {}});
+                   if (worker_.waiting() >= waiting_max) return resumed.refuse_queue_full();
                    start(resumed, history.empty() ? model : nullptr, history, present);
                  });
   }

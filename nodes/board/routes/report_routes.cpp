@@ -70,7 +70,7 @@ void render_report(PdfService& service, const Call& call, const Json& exam,
                               "Cet examen n'a pas ce compte rendu."));
   }
   if (!report) return call.reply(pdf_answer(call.request, *job, report.error()));
-  if (service.renderer.waiting() >= pdfs_waiting_max) return call.refuse({Errc::busy, {}});
+  if (service.renderer.waiting() >= pdfs_waiting_max) return call.refuse_queue_full();
   service.renderer.ask<Result<std::string>>(
       [report = std::move(report).value()] { return pdf::render(report); },
       [request = call.kept, reply = call.reply, job = std::move(job).value()](

@@ -46,6 +46,11 @@ struct Call {
   void answer(const Json& json) const;
   void answer_text(std::string json) const;
   void refuse(const Error& error) const { reply(refusal(request, error)); }
+  /// One of the board's own queues is full. The text of Errc::busy would blame the node.
+  void refuse_queue_full() const {
+    reply(refusal(request, 503, "busy", "the board has too many requests of this kind: try again",
+                  "le tableau a trop de demandes de ce type : réessayez"));
+  }
 
   /// Sends the query under the user's key; a query for one exam falls back to the archive, and
   /// `?room=` chooses the room. `then`

@@ -30,7 +30,7 @@ struct TableService {
   /// Runs `work` on the worker, and then `done` if the login is still valid.
   template <class T>
   void run(const Call& call, std::function<T()> work, std::function<void(const Call&, T)> done) {
-    if (worker.waiting() >= table_jobs_waiting_max) return call.refuse({Errc::busy, {}});
+    if (worker.waiting() >= table_jobs_waiting_max) return call.refuse_queue_full();
     worker.ask<T>(std::move(work),
                   [call, account = call.user.account, done = std::move(done)](T result) {
                     WebAnswer why;
