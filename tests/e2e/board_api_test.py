@@ -66,7 +66,7 @@ RELEASED_COMMANDS = """submit amend cancel claim release_claim ask_info provide_
     ack_critical close_task link_order ask_read take_duty offer_duty hand_over add_finding set_site set_away
     set_shift bypass reopen rotate_key""".split()
 RELEASED_PASSWORD = "password of the released sample"
-PATIENCE = 90  # seconds
+TIMEOUT = 90  # seconds
 READER, OTHER_READER, REGULATOR, TECHNOLOGIST = "101", "103", "201", "301"
 DUTY_HEAD, SUPPORT, AGENCY, HOSPITAL, OTHER_HOSPITAL = "401", "402", "407", "501", "502"
 ADMINISTRATOR, AUDITOR = "403", "408"
@@ -102,11 +102,11 @@ class Api(demo.Case):
 
         def printed():
             return re.findall(r"(?m)^enter (\S+) .*/(\d+)-.*\n", cls.nodes.log("board"))
-        demo.wait_until("the board's links", lambda: len(printed()) == len(people), PATIENCE)
+        demo.wait_until("the board's links", lambda: len(printed()) == len(people), TIMEOUT)
         cls.links = {person: link for link, person in printed()}
 
     def stop_board(self):
-        (code,) = demo.stop(self.nodes.running.pop("board"), seconds=PATIENCE)
+        (code,) = demo.stop(self.nodes.running.pop("board"), seconds=TIMEOUT)
         self.assertEqual((code, self.sanitiser_report()), (0, ""))
 
     def sanitiser_report(self):
@@ -135,7 +135,7 @@ class Api(demo.Case):
         headers = {"Accept-Language": "en", **(headers or {})}
         try:
             answer = browser.opener.open(urllib.request.Request(
-                f"{self.address}/api/v1/{target}", data, headers, method=method), timeout=PATIENCE)
+                f"{self.address}/api/v1/{target}", data, headers, method=method), timeout=TIMEOUT)
         except urllib.error.HTTPError as error:
             answer = error
         with answer:
@@ -156,7 +156,7 @@ class Api(demo.Case):
             reply = self.send(browser, request)
             is_computing = isinstance(reply.json, dict) and reply.json.get("state") == "computing"
             return None if is_computing else reply.status
-        return demo.wait_until(request, status, PATIENCE)
+        return demo.wait_until(request, status, TIMEOUT)
 
     def ok(self, browser, request, body=None, headers=None):
         reply = self.send(browser, request, body, headers)
@@ -180,7 +180,7 @@ class Api(demo.Case):
 
     def first(self, ear, *ops):
         return demo.wait_until(f"one of {ops}", lambda: next(
-            (message for message in list(ear.heard) if message["op"] in ops), None), PATIENCE)
+            (message for message in list(ear.heard) if message["op"] in ops), None), TIMEOUT)
 
     def request(self, hospital, **more):
         form = {**FORM, "id": str(next(self.ids)), **more}
@@ -196,14 +196,14 @@ class Api(demo.Case):
         reader = self.at(person)
         ear = self.listen(reader, "reader")
         self.do(reader, "set_reader", mode="free")
-        card = ear.hears("ReadOffered", PATIENCE, exam=exam)["card"]
+        card = ear.hears("ReadOffered", TIMEOUT, exam=exam)["card"]
         self.do(reader, "accept_offer", exam=exam)
         return card
 
     def account(self, name):
         login = {"name": name, "password": PASSWORD}
         command = self.ok(Board(self.address), "POST enrol", login)["command"]
-        self.nodes.vigie(*shlex.split(command)[1:], patience=PATIENCE)
+        self.nodes.vigie(*shlex.split(command)[1:], patience=TIMEOUT)
         return login
 
     def check_pages(self, browser, query, size):
@@ -351,12 +351,12 @@ class Api(demo.Case):
         self.assertEqual((set(blocks), (README + GUIDE).count("```")),
                          ({"", "sh", "toml", "haproxy", *interpreters}, 12))
         curl = shlex.split(blocks["sh"].replace("https://garde.example.org", self.address))
-        fetched = subprocess.check_output(curl, stderr=subprocess.DEVNULL, timeout=PATIENCE)
+        fetched = subprocess.check_output(curl, stderr=subprocess.DEVNULL, timeout=TIMEOUT)
         self.assertEqual(json.loads(fetched), self.description.document)
         printed = {}
         for language, command in interpreters.items():
             ran = subprocess.run(command, input=blocks[language], capture_output=True, text=True,
-                                 timeout=PATIENCE, check=False, env=environment)
+                                 timeout=TIMEOUT, check=False, env=environment)
             self.assertEqual(ran.returncode, 0, ran.stderr)
             printed[language] = ran.stdout
         self.assertEqual(printed["python"].split()[1:], ["REQUESTED", "Léa"])
@@ -365,7 +365,7 @@ class Api(demo.Case):
         login, browser = {"name": "régulateur 4", "password": PASSWORD}, Board(self.address)
         key = shlex.split(self.ok(browser, "POST enrol", login)["command"])[4]  # it may start with a dash
         mine = {"Dr A. MARTIN": login["name"], "PUBLIC KEY": key, "2027-12-31": "2099-12-31"}
-        self.nodes.vigie(*(mine.get(word, word) for word in shlex.split(blocks[""])[1:]), patience=PATIENCE)
+        self.nodes.vigie(*(mine.get(word, word) for word in shlex.split(blocks[""])[1:]), patience=TIMEOUT)
         self.ok(browser, "POST login", login)
         ear = self.listen(browser, "regulator")
         ear.socket.send(re.search(r'`(\{"op": "beat".*?)`', GUIDE)[1])
@@ -376,7 +376,7 @@ class Api(demo.Case):
         cursor = self.first(self.listen(head, "duty_head"), "view")["cursor"]
         exam = self.request(hospital)
         resumed = self.listen(head, "duty_head", f"&from={cursor}")
-        resumed.hears("RequestSubmitted", PATIENCE, exam=exam)
+        resumed.hears("RequestSubmitted", TIMEOUT, exam=exam)
         self.assertEqual(len(resumed.events("RequestSubmitted")), 1)
         self.first(self.listen(head, "duty_head", "&from=x"), "view")
         self.assertEqual(self.first(self.listen(head, "reader"), "lost")["code"], "unauthorised")
@@ -431,7 +431,7 @@ class Api(demo.Case):
     def test_11_a_released_account_and_draft_still_work(self):
         account = json.loads(next(RELEASED.glob("people/*.json")).read_text("utf-8"))
         self.nodes.vigie("key", "confirm", account["name"], f'public = "{account["public"]}"',
-                         patience=PATIENCE)
+                         patience=TIMEOUT)
         reader = Board(self.address)
         self.ok(reader, "POST login", {"name": account["name"], "password": RELEASED_PASSWORD})
         (draft,) = self.ok(reader, "GET drafts")["drafts"]
@@ -573,7 +573,7 @@ class Api(demo.Case):
         user = Board(self.address)
         self.ok(user, "POST login", login)
         self.ok(administrator, "POST keys/revoke", {"id": key["id"]})
-        demo.wait_until("the login to end", lambda: self.send(user, "GET me").status == 401, PATIENCE)
+        demo.wait_until("the login to end", lambda: self.send(user, "GET me").status == 401, TIMEOUT)
         self.assertEqual(self.refused(400, "bad_value", administrator, "POST keys/revoke",
                                       {"id": 0})["field"], "id")
 
@@ -594,27 +594,27 @@ class Api(demo.Case):
         ears = {"regulator": self.listen(regulator, "regulator"),
                 "duty_head": self.listen(self.at(DUTY_HEAD), "duty_head")}
         for role, console in consoles.items():
-            console.hears("attached", PATIENCE)
+            console.hears("attached", TIMEOUT)
             self.first(ears[role], "view")
         console, exams = consoles["regulator"], []
         for form, best in (({"question": "Suspicion d'AVC"}, "AVC-TDM v3"),
                            ({"modality": "DX", "region": "chest", "procedure": "Thorax"}, "THORAX-RX v1")):
             exam = self.request(hospital, **form)
             exams.append(exam)
-            console.hears("request", PATIENCE, exam=exam)
+            console.hears("request", TIMEOUT, exam=exam)
             console.type("prendre " + exam)
-            advice = console.hears("claimed", PATIENCE, exam=exam)["protocols"]
+            advice = console.hears("claimed", TIMEOUT, exam=exam)["protocols"]
             self.assertEqual((advice["suggested"][0], best in advice["fitting"]), (best, True))
-            card = ears["regulator"].hears("RequestSubmitted", PATIENCE, exam=exam)["card"]
+            card = ears["regulator"].hears("RequestSubmitted", TIMEOUT, exam=exam)["card"]
             self.assertEqual(card["protocols"], advice)
             self.assertEqual(self.ok(regulator, f"GET exams/{exam}?role=regulator")["protocols"], advice)
 
         self.do(hospital, "set_urgency", exam=exam, urgency="p0", reason="détresse")
         for role, console in consoles.items():
-            self.assertEqual((console.hears("rings", PATIENCE, exam=exam, event="UrgencySet")["alert"],
-                              ears[role].hears("UrgencySet", PATIENCE, exam=exam)["alert"]), ("alarm",) * 2)
+            self.assertEqual((console.hears("rings", TIMEOUT, exam=exam, event="UrgencySet")["alert"],
+                              ears[role].hears("UrgencySet", TIMEOUT, exam=exam)["alert"]), ("alarm",) * 2)
         labels = self.ok(regulator, "GET labels")
-        line = re.search(exam + ".*", self.nodes.vigie("duty", "--say", "taches", patience=PATIENCE))[0]
+        line = re.search(exam + ".*", self.nodes.vigie("duty", "--say", "taches", patience=TIMEOUT))[0]
         for group, name in (("state", "IN_REGULATION"), ("task", "urgency_asked"), ("role", "regulator")):
             self.assertIn(labels[group][name]["fr"], line)
         for exam in exams:
@@ -676,7 +676,7 @@ class Api(demo.Case):
         while pages[-1]["next"]:
             pages.append(self.ok(auditor, "POST audit", {**criteria, "page": pages[-1]["next"]}))
         trail = self.nodes.ask("audit", "list", "--person", HOSPITAL, config=self.nodes.person(int(AUDITOR)),
-                               patience=PATIENCE)["records"]
+                               patience=TIMEOUT)["records"]
         self.assertGreater(len(trail), 1000, "more than one page of a node")
         self.assertEqual([row["sequence"] for page in pages for row in page["records"]],
                          [row["sequence"] for row in trail if row["kind"] == "command"])
