@@ -1,6 +1,7 @@
 """A small federation of real nodes for a test: made, started, asked, ended with the test."""
 import json
 import os
+import random
 import shutil
 import subprocess
 import sys
@@ -98,9 +99,19 @@ class Case(unittest.TestCase):
         return desk
 
 
+class Loader(unittest.TestLoader):
+    """With VIGIE_SHUFFLE=SEED, the tests of each class run in an order drawn from that seed."""
+
+    def getTestCaseNames(self, testCaseClass):
+        names = super().getTestCaseNames(testCaseClass)
+        if seed := os.environ.get("VIGIE_SHUFFLE"):
+            random.Random(seed).shuffle(names)
+        return names
+
+
 def main():
     """usage: NAME_test.py BUILD [unittest's words]"""
     global BIN, LEVEL
     BIN = os.path.join(os.path.abspath(sys.argv.pop(1)), "bin")
     LEVEL = 2  # a federation that is founded goes from 1 to the newest in one step
-    unittest.main(module="__main__", verbosity=2)
+    unittest.main(module="__main__", verbosity=2, testLoader=Loader())
