@@ -20,6 +20,19 @@ class Desks(demo.Case):
         cls.nodes.listen()
         cls.nodes.start()
 
+    def setUp(self):
+        self.addCleanup(self.cancel_waiting_exams)  # runs last, once the test's consoles are closed
+
+    def cancel_waiting_exams(self):
+        """Readers and automatic workers take any exam that waits, so no test may leave one behind."""
+        for row in json.loads(self.look("exams", "--json"))["exams"]:
+            if row["state"] in ("REQUESTED", "IN_REGULATION", "PROTOCOLLED"):
+                self.nodes.vigie("duty", "--say", f"abandonner {row['exam']} essai")
+            elif row["state"] not in ("VALIDATED", "DELIVERED", "CLOSED", "CANCELLED"):
+                # Once there are images, a cancellation is first requested and then granted.
+                self.nodes.vigie("duty", "--say", f"abandonner {row['exam']} essai", code=65)
+                self.nodes.vigie("duty", "--say", f"annuler {row['exam']} essai")
+
     def open(self, verb, *words):
         desk = self.desk(self.nodes, verb, *words)
         desk.hears("attached")
@@ -309,7 +322,7 @@ class Desks(demo.Case):
                          "watch", "--count", "1", config=None, code=77)
 
     def test_6_a_desk_of_another_role_is_refused(self):
-        self.nodes.vigie("read", "--person", "501", "--seconds", "5", code=77)
+        self.nodes.vigie("read", "--person", "501", "--seconds", "50", code=77)
         self.nodes.vigie("finding", "LYS-0001", "aidoc", "1", "--person", "101", code=77)
 
     # domain F15
@@ -331,6 +344,7 @@ class Desks(demo.Case):
         with mock.patch.object(typing_test, "PERSON", file.removesuffix(".toml")):
             screen = typing_test.Screen(self.nodes, verb)
         self.addCleanup(screen.end)
+        self.addCleanup(demo.stop, screen.process)  # unlike a kill, this closes its session
         screen.sees("session ouverte")
         return screen
 
@@ -361,11 +375,9 @@ class Desks(demo.Case):
 
     # domain F9
     def test_9a_what_is_added_to_a_withdrawn_report_becomes_the_next_one(self):
-        self.ready("D9C")
+        exam = self.ready("D9C")
         reader = self.screen("101", "read")
-        offered = reader.sees("examen proposé : ")  # this one, or one that waited before it
-        reader.sees(",", offered)
-        exam = reader.shown[offered:].split()[0]
+        reader.sees(f"examen proposé : {exam}")
         reader.type("accepter\r")
         reader.sees(f"lecture de {exam}")
         reader.type("libre\r")

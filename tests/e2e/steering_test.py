@@ -67,6 +67,7 @@ class Steering(demo.Case):
         regulator.type(f"attente {exam}")
         demo.wait_until("what is missing", lambda: any(
             "motif" in row["text"] for row in regulator.said if row["op"] == "usage"))
+        self.nodes.vigie("read", "--auto", "--count", "1", "--read-seconds", "0")  # leaves no exam waiting
 
     # domain F15
     def test_what_was_phoned_in_is_joined_to_its_order(self):
@@ -79,6 +80,8 @@ class Steering(demo.Case):
         regulator.hears("link_order", exam=exam)
         again = self.nodes.rows("submit", "-e", "mesa-xyz", "-o", "S9", "--authority", "mesa-xyz-ris")
         self.assertEqual(again[0]["exam"], exam)
+        regulator.type(f"abandonner {exam} essai")  # leaves no request for another test's ready()
+        regulator.hears("cancel", exam=exam)
 
 
 if __name__ == "__main__":
