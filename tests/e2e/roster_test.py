@@ -15,7 +15,6 @@ import demo  # noqa: E402
 os.environ["TZ"] = "America/Cayenne"  # the consoles must use the centres' zone instead
 PARIS = zoneinfo.ZoneInfo("Europe/Paris")
 HOUR = datetime.timedelta(hours=1)
-NO_SHOW_S = 25  # after the nodes began; who is on the roster sits down meanwhile
 
 
 def clock(moment):
@@ -23,27 +22,26 @@ def clock(moment):
 
 
 class Roster(demo.Case):
-    @classmethod
-    def setUpClass(cls):
-        cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
-        cls.addClassCleanup(cls.nodes.end)
-        cls.nodes.listen()
-        cls.publish()
-        cls.nodes.start()
+    def setUp(self):
+        self.nodes = self.federation("lyon", "bordeaux", "marseille")
+        self.nodes.listen()
+        self.publish()
+        self.nodes.start()
 
-    @classmethod
-    def publish(cls):
+    def publish(self):
         """Two of Lyon are on guard since an hour; nobody knows yet that one of them does not come."""
         now = datetime.datetime.now(datetime.timezone.utc)
-        cls.since = now.replace(second=0, microsecond=0) - HOUR
-        cls.until = cls.since + 8 * HOUR
-        no_show_ms = int((now - cls.since).total_seconds() * 1000) + 1000 * NO_SHOW_S
-        cls.nodes.edit("directory.toml", (r"(?m)^no_show = .*", f'no_show = "{no_show_ms} ms"'),
-                       (r"(?m)^close_after = .*", 'close_after = "6 s"'))
-        with open(cls.nodes.path("directory.toml"), "a", encoding="utf-8") as file:
+        self.since = now.replace(second=0, microsecond=0) - HOUR
+        self.until = self.since + 8 * HOUR
+        self.nodes.set_rules(no_show="2 h")
+        with open(self.nodes.path("directory.toml"), "a", encoding="utf-8") as file:
             for person in ("lecteur neuro Lyon", "lecteur thorax Lyon"):
                 file.write(f'\n[[shift]]\nperson = "{person}"\nsite = "lyon"\n'
-                           f"from = {cls.since.isoformat()}\nuntil = {cls.until.isoformat()}\n")
+                           f"from = {self.since.isoformat()}\nuntil = {self.until.isoformat()}\n")
+
+    def change_rules(self, **rules):
+        self.nodes.set_rules(**rules)
+        self.nodes.vigie("directory", "apply", self.nodes.path("directory.toml"))
 
     def submit(self, order, *flags):
         exam = self.nodes.rows("submit", "-e", "mesa-xyz", "-o", order, *flags)[0]["exam"]
@@ -83,8 +81,12 @@ class Roster(demo.Case):
         head = self.desk(self.nodes, "duty")
         reader = self.desk(self.nodes, "read", "--person", "101")
         reader.hears("attached")
+        head.hears("attached")
+        # The deadline is set only now, so it cannot pass before the consoles are open.
+        elapsed = datetime.datetime.now(datetime.timezone.utc) - self.since
+        self.change_rules(no_show=f"{int(elapsed.total_seconds()) + 2} s")
         row = demo.wait_until("the no-show", lambda: next(
-            (r for r in head.said if r.get("event") == "ShiftMissed"), None), 4 * NO_SHOW_S)
+            (r for r in head.said if r.get("event") == "ShiftMissed"), None), 100)
         self.assertEqual((row["by"], row["site"]), ("lecteur thorax Lyon", "lyon"))
         self.assertEqual(row["since"][:16], self.since.isoformat()[:16])
         self.assertEqual([r["by"] for r in head.said if r.get("event") == "ShiftMissed"],
@@ -146,6 +148,7 @@ class Roster(demo.Case):
                            "--prior", "1.2.250.1.7", "--prior", "1.2.250.1.8",
                            "--instead-of-ultrasound")
         self.assertIn("instead_of_ultrasound", self.exam(exam)["flags"])
+        self.nodes.vigie("duty", "--say", "prendre")
         self.nodes.vigie("duty", "--person", "405", "--say", f"sans-protocole {exam} motif", code=65)
         self.nodes.vigie("duty", "--say", f"sans-protocole {exam} déchocage")
         offer = reader.hears("offered", exam=exam)
@@ -161,7 +164,9 @@ class Roster(demo.Case):
         exam = self.ready("G7")
         self.reads(reader, exam)
         self.nodes.vigie("duty", "--say", f"rouvrir {exam} trop tôt", code=65)
+        self.change_rules(close_after="1 s")
         demo.wait_until("it to be closed", lambda: "G7" not in self.nodes.vigie("exams"))
+        self.change_rules(close_after="12 h")
         self.nodes.vigie("duty", "--say", f"rouvrir {exam} fracture oubliée")
         self.assertIn("ExamReopened: fracture oubliée", self.nodes.vigie("exam", exam))
         reader.type(f"rectifier {exam} fracture costale")
@@ -228,14 +233,12 @@ class Roster(demo.Case):
         figures = json.loads(self.nodes.vigie("figures", *agency, "--json", config=None))
         self.assertEqual(figures["area"], "paca")
         self.assertEqual(set(figures["classes"]), {"p0", "p1", "p2", "p3"})
-        demo.wait_until("what was read to be closed", lambda: not any(
-            state in self.nodes.vigie("exams") for state in ("VALIDATED", "DELIVERED")))
         self.submit("G9")
         another = ("figures", "nouvelle-aquitaine", *agency, "--json")
         figures = json.loads(self.nodes.vigie(*another, config=None))
         self.assertEqual((figures["area"], figures["classes"]["p2"]["requests"]), ("paca", "<5"))
         self.assertIn("paca, establishments:", self.nodes.vigie("figures", *agency, config=None))
-        for verb in (["exams"], ["exam", "G1"], ["why", "G1"], ["status"], ["roster"], ["incidents"],
+        for verb in (["exams"], ["exam", "G9"], ["why", "G9"], ["status"], ["roster"], ["incidents"],
                      ["directory", "show"], ["watch"]):
             with self.subTest(verb=verb):
                 self.nodes.vigie(*verb, *agency, config=None, code=77)
