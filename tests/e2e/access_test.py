@@ -206,7 +206,7 @@ class Access(demo.Case):
         console = self.desk(self.nodes, "acquire", "--person", "603")
         self.assertEqual(console.hears("to_acquire", exam=waiting)["protocol"], "CRANE-TDM v2")
 
-    def test_1_with_need_to_know(self):
+    def test_with_need_to_know(self):
         exams, heard = self.play(10)
         self.check_table(0, exams, heard)
         tracked, whole = (json.loads(self.at_terminal(person, "exam", exams[0])) for person in (403, 404))
@@ -215,10 +215,14 @@ class Access(demo.Case):
         self.check_reason(exams[2])
         self.check_concentrator(*exams[:2])
 
-    def test_2_without_need_to_know(self):
-        self.nodes.set_rules(need_to_know=False)
+    def set_need_to_know(self, is_on):
+        self.nodes.set_rules(need_to_know=is_on)
         self.nodes.vigie("directory", "apply", self.nodes.path("directory.toml"))
         self.nodes.catch_up()
+
+    def test_without_need_to_know(self):
+        self.addCleanup(self.set_need_to_know, True)
+        self.set_need_to_know(False)
         self.check_table(1, *self.play(20))
 
 

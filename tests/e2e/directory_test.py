@@ -40,6 +40,7 @@ class Directory(demo.Case):
         cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
         cls.addClassCleanup(cls.nodes.end)
         cls.nodes.start()
+        cls.founded = cls.nodes.rows("directory", "show")  # tests restore the content, not the version
 
     def file(self, name, text):
         path = self.nodes.path(name)
@@ -60,7 +61,7 @@ class Directory(demo.Case):
 
     def test_1_what_is_shown_is_the_file_it_began_with(self):
         path = self.file("shown.toml", self.shown())
-        (row,) = self.nodes.rows("directory", "show")
+        (row,) = self.founded
         self.assertEqual((row["version"], row["federation"], row["sites"]), (1, "garde-sud", 3))
         for file in (path, self.nodes.path("directory.toml")):
             self.nodes.vigie("directory", "check", file)
@@ -77,7 +78,7 @@ class Directory(demo.Case):
 
     # domain F14
     def test_2_a_rule_and_an_agreement_are_changed(self):
-        before = self.shown()
+        before, version = self.shown(), self.version()
         head, rest = self.slower(before).split("[[agreement]]", 1)
         rest = rest.replace('after = ["sud-est', 'after = ["irm de nuit", "sud-est', 1)
         path = self.file("new.toml", head + AGREEMENT.lstrip() + "\n[[agreement]]" + rest)
@@ -86,21 +87,24 @@ class Directory(demo.Case):
         self.assertIn("~ agreement: order ", said)
         self.assertIn("~ rules: bundle 30 min -> 25 min\n", said)
         self.assertEqual(self.nodes.vigie("directory", "apply", path, "--dry-run"),
-                         said + "nothing sent; the version stays 1\n")
+                         said + f"nothing sent; the version stays {version}\n")
         self.assertEqual(self.shown(), before)
         applied = self.nodes.vigie("directory", "apply", path)
-        self.assertRegex(applied[len(said):], r"^directory version 2 applied at index \d+\n$")
+        self.assertRegex(applied[len(said):], rf"^directory version {version + 1} applied at index \d+\n$")
         self.assertEqual(applied[:len(said)], said)
         self.assertIn(AGREEMENT.strip(), self.shown())
         self.assertIn('bundle = "25 min"', self.shown())
         self.assertEqual(self.nodes.vigie("directory", "apply", path), "no difference\n")
-        self.assertEqual(self.version(), 2)
+        self.assertEqual(self.version(), version + 1)
         (row,) = self.nodes.rows("directory", "apply", self.file("old.toml", before))
-        self.assertEqual((row["applied"], row["version"], row["added"]), (True, 3, []))
+        self.assertEqual((row["applied"], row["version"], row["added"]), (True, version + 2, []))
         self.assertEqual(row["removed"], [{"kind": "agreement", "name": "irm de nuit"}])
 
     def test_every_centre_has_it(self):
         """Each node answers from its own state."""
+        before = self.shown()
+        for text in (self.slower(before), before):
+            self.nodes.vigie("directory", "apply", self.file("everywhere.toml", text))
         version = self.version()
         for centre in self.nodes.sites:
             client = self.nodes.only(centre)

@@ -4,7 +4,7 @@ import os
 import re
 import subprocess
 import sys
-import time
+from pathlib import Path
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
@@ -72,8 +72,12 @@ class Keys(demo.Case):
         said = self.said("-C", client, "status")
         self.assertIn(f'marseille has a new key. Update {client}, [[centre]] marseille:\n'
                       f'  key = "{public}"', said)
+        # Follow that advice in every client file, so that other tests can connect to Marseille.
+        retired = next(one["key"] for one in nodes.toml(client)["centre"] if one["site"] == "marseille")
+        for file in (client, *Path(nodes.path("people")).glob("*.toml")):
+            Path(file).write_text(Path(file).read_text("utf-8").replace(retired, public), "utf-8")
 
-    def test_1_who_is_revoked_hears_it_at_every_centre(self):
+    def test_who_is_revoked_hears_it_at_every_centre(self):
         nodes = self.nodes
         desks = []
         for number, site in zip((101, 104, 107), SITES):
@@ -84,10 +88,8 @@ class Keys(demo.Case):
         for number, site, desk in desks:
             name = re.search(rf'id = {number}\nname = "(.*)"', shown).group(1)
             key = re.search(rf'id = (\d+)\nkey = ".*"\nperson = "{name}"', shown).group(1)
-            begun = time.monotonic()
             nodes.vigie("key", "revoke", key)
-            lost = desk.hears("disconnected", 10, site=site)
-            print(f"{site}: {number} heard it {time.monotonic() - begun:.1f} s after the order")
+            lost = desk.hears("disconnected", site=site)
             self.assertIn("revoked", lost["why"])
             demo.wait_until("its end", lambda d=desk: d.process.poll() is not None)
             self.assertEqual(desk.process.returncode, 77)
