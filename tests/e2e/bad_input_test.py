@@ -125,6 +125,14 @@ class Three(demo.Case):
             exams.add(row["exam"])
         self.assertEqual(len(exams), 1)
 
+
+class Duplicate(demo.Case):
+    """The site stays quarantined for some seconds after its second node stops, so no other test follows."""
+
+    def setUp(self):
+        self.nodes = self.federation("lyon", "bordeaux", "marseille")
+        self.nodes.start()
+
     def heard_by_all(self, site):
         """Every node has heard `site`, and knows by which folder: whoever comes first is the site."""
         for centre in self.nodes.sites:

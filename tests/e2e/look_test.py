@@ -110,11 +110,6 @@ class Look(demo.Case):
             self.nodes.vigie("submit", *flags, "-o", "L3", code=65)
         self.assertIn("no exam: L3", self.nodes.vigie("exams", "L3"))
 
-    # domain O5
-    def test_submit_says_why_ultrasound_goes_elsewhere(self):
-        said = self.nodes.vigie("submit", "-e", "mesa-xyz", "-o", "L4", "--modality", "US")
-        self.assertIn("; ultrasound is not read remotely: ", said)
-
 
 class LongLists(demo.Case):
     def test_a_cut_list_begins_with_the_newest_urgent_exam_and_says_that_it_is_cut(self):

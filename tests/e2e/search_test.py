@@ -22,8 +22,8 @@ SIGNER, READER, SUPPORT, AUDITOR, GAP, PAU = "104", "101", "402", "408", "501", 
 PRIOR_REPORT = "Hypodensité séquellaire frontale. Conclusion : pas de lésion récente."
 
 
-class Search(demo.Case):
-    """Lefèvre has a closed exam and one that READER is reading; Ørsted and Quixjzvw a closed one each."""
+class WithExams(demo.Case):
+    """Lefèvre has a closed exam and an open one; Ørsted and Quixjzvw a closed one each."""
 
     @classmethod
     def setUpClass(cls):
@@ -43,6 +43,11 @@ class Search(demo.Case):
         cls.today = cls.order("4", "LEFÈVRE^Éléonore", "P1", "19590403")
         demo.wait_until("three closed exams", lambda: [
             row["exam"] for row in cls.world.api(ASSISTANT).ask("exams")["exams"]] == [cls.today], TIMEOUT)
+        cls.wait_for_index()
+
+    @classmethod
+    def wait_for_index(cls):
+        demo.wait_until("a complete index", lambda: cls.run_as(ASSISTANT, "search").returncode == 0, TIMEOUT)
 
     @classmethod
     def order(cls, number, name, patient, born):
@@ -69,20 +74,23 @@ class Search(demo.Case):
         demo.wait_until("its reader", lambda: cls.world.exam(exam)["state"] == "READING", TIMEOUT)
         return cls.world.exam(exam)["epoch"]
 
-    def run_as(self, person, *words):
-        return subprocess.run([self.nodes.program("vigie"), "-C", self.nodes.person(person), *words],
+    @classmethod
+    def run_as(cls, person, *words):
+        return subprocess.run([cls.nodes.program("vigie"), "-C", cls.nodes.person(person), *words],
                               capture_output=True, text=True, timeout=60, check=False)
 
     def found(self, person, *words):
         reply = self.nodes.ask("search", *words, config=self.nodes.person(person))
         return [row["exam"] for row in reply["exams"]]
 
+
+class Search(WithExams):
     def refusal(self, person, path, body=None):
         with self.assertRaises(Refused) as refused:
             self.world.api(person).ask(path, body)
         return refused.exception.code
 
-    def test_1_each_criterion_finds_open_and_closed_exams(self):
+    def test_each_criterion_finds_open_and_closed_exams(self):
         both = [self.today, self.prior]
         day = datetime.date.today()
         before, after = (str(day + datetime.timedelta(days)) for days in (-2, 2))
@@ -107,7 +115,7 @@ class Search(demo.Case):
         wrong = self.run_as(ASSISTANT, "search", "--birth-date", "1959-02-30")
         self.assertEqual((wrong.returncode, "birth_date: must be a year" in wrong.stderr), (64, True))
 
-    def test_2_a_closed_exam_is_read_from_the_archive(self):
+    def test_a_closed_exam_is_read_from_the_archive(self):
         for name in (self.prior, self.prior.lower().replace("-", ""), "ORD-1"):
             self.assertIn(PRIOR_REPORT, self.run_as(GAP, "exam", name).stdout)
         self.assertIn("went to lecteur neuro Bordeaux", self.run_as(ASSISTANT, "why", self.prior).stdout)
@@ -117,7 +125,7 @@ class Search(demo.Case):
         self.assertTrue(self.world.api(ASSISTANT).ask("why/" + self.prior)["archived"])
         self.assertEqual(self.refusal(ASSISTANT, "exams/ORD-9"), "unknown_exam")
 
-    def test_3_other_keys_learn_nothing_of_the_patient(self):
+    def test_other_keys_learn_nothing_of_the_patient(self):
         for person in (PAU, READER):
             for key in ("name", "text"):
                 replies = [self.world.api(person).ask("search", {key: name, "count": True})
@@ -134,14 +142,14 @@ class Search(demo.Case):
         for body in ({"from": "hier"}, {"sort": "name"}, {"reason": "x" * 201}, {"size": 1000}):
             self.assertEqual(self.refusal(ASSISTANT, "search", body), "bad_value")
 
-    def test_4_a_search_is_recorded_with_its_reason_and_without_the_name(self):
+    def test_a_search_is_recorded_with_its_reason_and_without_the_name(self):
         self.assertEqual(self.found(READER, "orsted", "--reason", "rappel pour Orsted"), [self.other])
         trail = self.run_as(AUDITOR, "audit", "list", "--exam", self.other, "--person", READER, "--json")
         self.assertIn("rappel pour", trail.stdout, trail.stderr)
         self.assertIn('"search"', trail.stdout)
         self.assertNotIn("rsted", trail.stdout.lower())
 
-    def test_5_the_exam_list_has_addresses_and_asks_a_reader_for_a_reason(self):
+    def test_the_exam_list_has_addresses_and_asks_a_reader_for_a_reason(self):
         def picture(name):
             if folder := os.environ.get("VIGIE_PICTURES"):
                 browser.picture(os.path.join(folder, name + ".png"))
@@ -199,6 +207,10 @@ class Search(demo.Case):
                       .map((row) => row.dataset.key)"""
         browser.wait(f"the rows {exams}", lambda: browser.run(rows) == exams)
 
+
+class Index(WithExams):
+    """These tests restart the node and erase an exam, so they have their own node."""
+
     def index_files(self):
         return list(pathlib.Path(self.nodes.path(SITE, "data", "search")).iterdir())
 
@@ -206,9 +218,9 @@ class Search(demo.Case):
         self.nodes.stop(SITE)
         meanwhile()
         self.nodes.start()
-        demo.wait_until("a complete index", lambda: self.run_as(ASSISTANT, "search").returncode == 0, TIMEOUT)
+        self.wait_for_index()
 
-    def test_6_a_damaged_index_is_rebuilt(self):
+    def test_a_damaged_index_is_rebuilt(self):
         def damage():
             for file in self.index_files():
                 file.write_bytes(b"damaged")
@@ -216,7 +228,7 @@ class Search(demo.Case):
         self.assertEqual(self.found(ASSISTANT, "orsted"), [self.other])
         self.assertIn("search_index_rebuilding", self.nodes.log(SITE))
 
-    def test_7_an_erased_exam_says_so_and_leaves_the_index(self):
+    def test_an_erased_exam_says_so_and_leaves_the_index(self):
         def is_in_index():
             return any(b"quixjzvw" in file.read_bytes().lower() for file in self.index_files())
         self.restart(lambda: self.assertTrue(is_in_index()))

@@ -145,6 +145,11 @@ class Submit(demo.Case):
         self.nodes.vigie("-C", files["501"], "finding", exam, "aidoc", "3.1", "--person", "101",
                          config=None, code=78)
 
+    # domain O5
+    def test_submit_says_why_ultrasound_goes_elsewhere(self):
+        said = self.nodes.vigie("submit", "-e", "mesa-xyz", "-o", "L4", "--modality", "US")
+        self.assertIn("; ultrasound is not read remotely: ", said)
+
     def test_what_is_no_message_is_refused_with_its_code(self):
         self.assertEqual(self.submit("", code=65), [])
         self.assertEqual(self.submit("no HL7\n", code=65), [])

@@ -1,8 +1,7 @@
 #!/usr/bin/python3
 """Spreadsheets in and out: on a directory file, on a live centre, and at its board in a browser.
 
-The tests run in the order of their names. VIGIE_PAGES=DIR serves other pages, and VIGIE_PICTURES=DIR keeps
-pictures of the screen.
+VIGIE_PAGES=DIR serves other pages, and VIGIE_PICTURES=DIR keeps pictures of the screen.
 """
 import base64
 import datetime
@@ -40,7 +39,7 @@ def upload(into, text, **more):
     return {"into": into, "files": [file], **more}
 
 
-class Tables(demo.Case):
+class WithBoard(demo.Case):
     @classmethod
     def setUpClass(cls):
         cls.nodes = nodes = demo.Nodes("lyon", "bordeaux", "marseille")
@@ -73,17 +72,15 @@ class Tables(demo.Case):
             board.ask(path, body)
         return refused.exception.status
 
-    def test_1_a_directory_file_is_filled_from_spreadsheets(self):
-        file = shutil.copy(SAMPLES / "directory.toml", self.nodes.path("founding.toml"))
-        self.nodes.vigie("directory", "import", PEOPLE, HOSPITALS, "--directory", file, "--yes", config=None)
-        self.nodes.vigie("roster", "import", ROSTER, "--directory", file, "--yes", config=None)
-        self.assertIn("3 establishments, 1 agreements, 7 people",
-                      self.nodes.vigie("directory", "check", file, config=None))
-        self.nodes.edit("founding.toml", ("from = 2027-03-28T06:00:00Z", "from = 2027-03-28T08:00:00+01:00"))
-        self.assertIn('which is 2027-03-28 09:00 at "marseille"',
-                      self.nodes.vigie("directory", "check", file, config=None))
 
-    def test_2_nothing_changes_without_consent_or_with_an_error(self):
+class FirstImport(WithBoard):
+    def test_the_samples_are_imported_amended_and_exported(self):
+        self.nothing_changes_without_consent_or_with_an_error()
+        self.a_swap_survives_a_preview_and_a_second_import()
+        self.exports_are_text_and_change_nothing()
+        self.the_duty_console_knows_imported_people_and_uses_the_centres_time()
+
+    def nothing_changes_without_consent_or_with_an_error(self):
         before = self.live()
         self.assertIn("+ Radiologue neuro: RPPS",
                       self.nodes.vigie("directory", "import", PEOPLE, HOSPITALS, code=64))
@@ -99,7 +96,7 @@ class Tables(demo.Case):
         board.ask("imports/apply", {**people, "version": board.ask("imports/preview", people)["version"]})
         self.assertEqual(len(self.live()["person"]), len(before["person"]) + 7)
 
-    def test_3_a_swap_survives_a_preview_and_a_second_import(self):
+    def a_swap_survives_a_preview_and_a_second_import(self):
         as_head = {"config": self.nodes.person(DUTY_HEAD)}
         self.nodes.vigie("roster", "import", ROSTER, "--yes", code=77, **as_head)  # before taking the duty
         self.nodes.vigie("duty", "--say", "prendre", **as_head)
@@ -124,7 +121,7 @@ class Tables(demo.Case):
                          (8, True, False))
         self.assertEqual(self.refusal(self.at(READER), "imports/preview", upload("roster", longer)), 403)
 
-    def test_4_exports_are_text_and_change_nothing(self):
+    def exports_are_text_and_change_nothing(self):
         for subject in ("directory", "roster"):
             file = self.nodes.path(subject + ".xlsx")
             self.nodes.vigie(subject, "export", file)
@@ -140,7 +137,7 @@ class Tables(demo.Case):
             (event,) = icalendar.Calendar.from_ical(text).walk("VEVENT")
             self.assertEqual(event.decoded("dtstart"), utc(2027, 3, 29, 16))
 
-    def test_4_the_duty_console_knows_imported_people_and_uses_the_centres_time(self):
+    def the_duty_console_knows_imported_people_and_uses_the_centres_time(self):
         with unittest.mock.patch.dict(os.environ, TZ="America/Cayenne"):
             said = self.nodes.vigie(
                 "duty", "--take", "--say", f"renfort {NAMESAKE} Lyon 02/04/2027 18h-8h un pic",
@@ -149,7 +146,19 @@ class Tables(demo.Case):
         self.assertEqual(self.live()["shift"][-1]["from"], utc(2027, 4, 2, 16))
         self.assertIn("nobody is on shift now", self.nodes.vigie("roster"))
 
-    def test_4_the_open_duty_console_learns_of_an_import(self):
+
+class Tables(WithBoard):
+    def test_a_directory_file_is_filled_from_spreadsheets(self):
+        file = shutil.copy(SAMPLES / "directory.toml", self.nodes.path("founding.toml"))
+        self.nodes.vigie("directory", "import", PEOPLE, HOSPITALS, "--directory", file, "--yes", config=None)
+        self.nodes.vigie("roster", "import", ROSTER, "--directory", file, "--yes", config=None)
+        self.assertIn("3 establishments, 1 agreements, 7 people",
+                      self.nodes.vigie("directory", "check", file, config=None))
+        self.nodes.edit("founding.toml", ("from = 2027-03-28T06:00:00Z", "from = 2027-03-28T08:00:00+01:00"))
+        self.assertIn('which is 2027-03-28 09:00 at "marseille"',
+                      self.nodes.vigie("directory", "check", file, config=None))
+
+    def test_the_open_duty_console_learns_of_an_import(self):
         head = self.desk(self.nodes, "duty")
         head.hears("attached")
         late = self.file("late.csv", "Nom;RPPS;Centre;Habilitations\nRadiologue tardif;1234567897;lyon;TDM\n")
@@ -160,16 +169,16 @@ class Tables(demo.Case):
             return any("rien au tableau pour Radiologue tardif" in row.get("text", "") for row in head.said)
         demo.wait_until("the console to know the new reader", is_known, TIMEOUT)
 
-    def test_4_an_import_warns_of_a_struck_cell(self):
+    def test_an_import_warns_of_a_struck_cell(self):
         book = openpyxl.Workbook()
-        for row in (("Date", "Horaires", "Nom"), ("05/05/2027", "18h-8h", "Radiologue neuro")):
+        for row in (("Date", "Horaires", "Nom"), ("05/05/2027", "18h-8h", "lecteur os Lyon")):
             book.active.append(row)
         book.active["C2"].font = openpyxl.styles.Font(strike=True)
         book.save(file := self.nodes.path("struck.xlsx"))
-        self.assertIn('row 2, column C (Nom): warning: "Radiologue neuro" is struck through',
+        self.assertIn('row 2, column C (Nom): warning: "lecteur os Lyon" is struck through',
                       self.nodes.vigie("roster", "import", file, "--dry-run"))
 
-    def test_5_a_site_lead_corrects_a_file_and_applies_it_in_the_browser(self):
+    def test_a_site_lead_corrects_a_file_and_applies_it_in_the_browser(self):
         def choose(rows, expected, picture):
             file = self.file("avril.csv", "Gardes d'avril\n\nDate;Horaires;Lecteur\n" + rows)
             page.wait("the file field", lambda: page.run("return document.querySelector('input[type=file]')"),
