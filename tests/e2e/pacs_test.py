@@ -19,6 +19,8 @@ from federation.orthanc import Orthanc  # noqa: E402
 from pacs_rig import (BIRTH_DATE, FAST, NAME, NUMBERS, TIMEOUT, Service, events_of, linked,  # noqa: E402
                       order_message, tasks_of, wait)
 
+SEARCHES = {("GET", "studies"), ("GET", "studies/UID/series")}
+
 
 def new_study(**more):
     number = next(NUMBERS)
@@ -58,6 +60,16 @@ class Acceptance(WithOrthanc):
     def setUpClass(cls):
         super().setUpClass()
         cls.gateway = cls.service.gateway(cls.orthanc.dicomweb, **FAST)
+
+    def tearDown(self):
+        """In every scenario, the log names no patient and only searches reach the PACS."""
+        self.assertNotRegex(self.service.log("pacs"), r"(?i)LEB|AUTRE|IPP\d|ACC\d|2\.25\.|" + BIRTH_DATE)
+        self.assertLessEqual(self.requests(), SEARCHES)
+        self.assertNotIn("frames", self.service.log("orthanc"))
+
+    def requests(self):
+        logged = re.findall(r"\(http\) (\w+) /dicom-web/(\S+)", self.service.log("orthanc"))
+        return {(method, re.sub(r"[\d.]+", "UID", path)) for method, path in logged}
 
     def pass_a_quiet_time(self):
         """Until a study that is sent now has been found by a sweep, and has become quiet."""
@@ -187,14 +199,10 @@ class Acceptance(WithOrthanc):
         self.sign(reader, exam)
 
     def test_11_the_log_has_no_patient_and_only_searches_reach_the_pacs(self):
+        # tearDown checks both logs; this shows that they are not empty.
         self.pass_a_quiet_time()
-        log = self.service.log("pacs")
-        self.assertIn("pacs_answers", log)
-        self.assertNotRegex(log, r"(?i)LEB|AUTRE|IPP\d|ACC\d|2\.25\.|" + BIRTH_DATE)
-        requests = set(re.findall(r"\(http\) (\w+) /dicom-web/(\S+)", self.service.log("orthanc")))
-        self.assertEqual({(method, re.sub(r"[\d.]+", "UID", path)) for method, path in requests},
-                         {("GET", "studies"), ("GET", "studies/UID/series")})
-        self.assertNotIn("frames", self.service.log("orthanc"))
+        self.assertIn("pacs_answers", self.service.log("pacs"))
+        self.assertEqual(self.requests(), SEARCHES)
 
     def test_orthanc_is_reachable_on_loopback_only(self):
         def listeners(table):
