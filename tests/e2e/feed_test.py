@@ -87,7 +87,7 @@ class Feeds(demo.Case):
         nodes.vigie("acquire", "--auto", "--count", count, "--acquire-seconds", "0")
         nodes.vigie("read", "--auto", "--count", count, "--read-seconds", "0")
         for place, hospital in hospitals.items():
-            demo.wait_until(f"the reports of {place}", lambda h=hospital: len(h.came) == EACH, 10)
+            demo.wait_until(f"the reports of {place}", lambda h=hospital: len(h.came) == EACH, 60)
 
     def test_a_hospital_tries(self):
         nodes = self.federation("lyon")

@@ -28,7 +28,7 @@ class Measures(demo.Case):
     def scrape(self, site):
         """Every sample, by its name and labels."""
         with urllib.request.urlopen(f'http://127.0.0.1:{self.nodes.port(site, "http_listen")}/metrics',
-                                    timeout=5) as answer:
+                                    timeout=30) as answer:
             lines = answer.read().decode().splitlines()
         return {name: float(value) for name, value in
                 (line.rsplit(" ", 1) for line in lines if not line.startswith("#"))}

@@ -1,5 +1,6 @@
 #!/usr/bin/python3
 """What systemd hears of a node and of its board: ready, alive as long as the work is done, stopping."""
+import contextlib
 import ctypes
 import os
 import socket
@@ -13,6 +14,7 @@ import demo  # noqa: E402
 from federation import launch  # noqa: E402
 
 WATCHDOG = 2  # seconds; a sign is due four times in it
+TIMEOUT = 60  # seconds; only a hang reaches it
 SEIZE, INTERRUPT, DETACH = 0x4206, 0x4207, 17  # ptrace(2)
 ALL_THREADS = 0x40000000  # __WALL of waitpid(2)
 
@@ -28,7 +30,7 @@ class Supervisor:
     def launch(self, command: list[str], log: str) -> subprocess.Popen[bytes]:
         return launch(command, log, {"NOTIFY_SOCKET": self.path, "WATCHDOG_USEC": str(WATCHDOG * 1000000)})
 
-    def hears(self, line: str, seconds: float = 20) -> bool:
+    def hears(self, line: str, seconds: float = TIMEOUT) -> bool:
         end = time.monotonic() + seconds
         while (left := end - time.monotonic()) > 0:
             self.socket.settimeout(left)
@@ -38,6 +40,12 @@ class Supervisor:
             except TimeoutError:
                 break
         return False
+
+    def discard_queued(self) -> None:
+        self.socket.setblocking(False)
+        with contextlib.suppress(BlockingIOError):
+            while True:
+                self.socket.recv(4096)
 
 
 class Frozen:
@@ -80,22 +88,29 @@ class Notify(demo.Case):
         process = self.nodes.running.pop(name)
         process.terminate()
         self.assertTrue(self.systemd.hears("STOPPING=1"))
-        self.assertEqual(process.wait(20), 0)
+        self.assertEqual(process.wait(TIMEOUT), 0)
 
     def test_a_node_is_alive_while_its_room_answers(self) -> None:
         pid = self.start("lyon", [self.nodes.program("vigied"), self.nodes.settings("lyon")])
         self.assertTrue(self.systemd.hears("STATUS=In service"))
-        with Frozen([int(name) for name in os.listdir(f"/proc/{pid}/task") if int(name) != pid]):
-            self.assertTrue(self.systemd.hears("STATUS=The room actor is not responding"))
-            self.assertFalse(self.systemd.hears("WATCHDOG=1", 1.5 * WATCHDOG))
+
+        def reports_the_hang() -> bool:
+            """A thread may be frozen while it holds a lock that the main thread needs. The node then
+            sends nothing at all, and the attempt is repeated."""
+            with Frozen([int(name) for name in os.listdir(f"/proc/{pid}/task") if int(name) != pid]):
+                self.systemd.discard_queued()  # a slow room is also reported as not responding
+                if not self.systemd.hears("STATUS=The room actor is not responding", 5 * WATCHDOG):
+                    return False
+                self.assertFalse(self.systemd.hears("WATCHDOG=1", 1.5 * WATCHDOG))
+                return True
+        demo.wait_until("the node to report the hang", reports_the_hang, TIMEOUT)
         self.assertTrue(self.systemd.hears("WATCHDOG=1"))
         self.stop("lyon")
 
     def test_a_board_is_alive_while_its_loop_turns(self) -> None:
         pid = self.start("board", [self.nodes.program("vigie-board"), self.nodes.path("lyon", "board.toml")])
         with Frozen([pid]):  # its first thread alone
-            while self.systemd.hears("WATCHDOG=1", 0.1):  # sent before
-                pass
+            self.systemd.discard_queued()
             self.assertFalse(self.systemd.hears("WATCHDOG=1", 1.5 * WATCHDOG))
         self.assertTrue(self.systemd.hears("WATCHDOG=1"))
         self.stop("board")

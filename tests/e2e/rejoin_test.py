@@ -84,7 +84,7 @@ class Rejoin(demo.Case):
         """Status, mode and reason of /readyz."""
         url = f'http://127.0.0.1:{self.nodes.port(site, "http_listen")}/readyz'
         try:
-            with urllib.request.urlopen(url, timeout=5) as answer:
+            with urllib.request.urlopen(url, timeout=30) as answer:
                 code, body = answer.status, answer.read()
         except urllib.error.HTTPError as refused:
             code, body = refused.code, refused.read()

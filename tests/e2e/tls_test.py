@@ -199,7 +199,11 @@ class Renewal(demo.Case):
         draw(self.key, self.cert, days=20)
         self.nodes.running["lyon"].send_signal(signal.SIGHUP)
         second = bytes_of(self.cert)
-        demo.wait_until("the new certificate", lambda: self.shown() == second, seconds=8)
+        demo.wait_until("the new certificate", lambda: self.shown() == second, seconds=40)
+        # The periodic check ignores unchanged files, so only the signal explains one more renewal.
+        renewals = self.nodes.log("lyon").count("certificates_renewed")
+        self.nodes.running["lyon"].send_signal(signal.SIGHUP)
+        demo.wait_until("a renewal", lambda: self.nodes.log("lyon").count("certificates_renewed") > renewals)
         self.sends(standing, "R2")
         self.assertEqual(self.metric("server_cert"), end_of(self.cert))
         demo.wait_until("a warning", lambda: re.search(

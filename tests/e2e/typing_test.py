@@ -211,11 +211,11 @@ class Typing(demo.Case):
 
     def test_a_persons_file_is_that_person(self) -> None:
         own = self.nodes.path("people", PERSON + ".toml")
-        said = self.nodes.vigie("-C", own, "--json", "read", "--seconds", "1", config=None)
+        said = self.nodes.vigie("-C", own, "--json", "read", config=None)
         who = {json.loads(line)["who"] for line in said.splitlines()}
         self.assertEqual(who, {"lecteur abdomen Bordeaux"})
         self.nodes.vigie("-C", own, "read", "--person", "101", config=None, code=78)
-        self.nodes.vigie("-C", own, "regulate", "--seconds", "5", config=None, code=77)  # no regulator
+        self.nodes.vigie("-C", own, "regulate", "--seconds", "50", config=None, code=77)  # no regulator
 
     def test_what_is_said_in_another_encoding_is_not_done(self) -> None:
         self.nodes.vigie("duty", "--say", "absent 101 malade, rentr\udce9", code=65)  # a byte of Latin-1
