@@ -104,7 +104,9 @@ class Documents(Guard):
         (document,) = observations(self.hospital.about("D1", count)[count - 1], "ED")
         xml = base64.b64decode(str(document[5]).rpartition("^")[2])
         keep(f"{self._testMethodName[5:20]}-{count}.xml", xml)
-        if os.environ.get("VIGIE_CDA_SCHEMA"):
+        with self.subTest("CDA schema", message=count):
+            if not os.environ.get("VIGIE_CDA_SCHEMA"):
+                self.skipTest("VIGIE_CDA_SCHEMA is not set: the CDA is not validated against its schema")
             schema = os.path.join(os.environ["VIGIE_CDA_SCHEMA"], "CDA_extended.xsd")
             run("xmllint", "--noout", "--nonet", "--schema", schema, "-", data=xml)
         cda = ElementTree.fromstring(xml)
