@@ -2,7 +2,7 @@
 """Every route and query parameter of the board's API, and every example in its guide. Each reply and each
 message of a WebSocket is validated against the OpenAPI document that the board serves.
 
-One room grows from empty to more exams than a list may hold, so the tests run in the order of their names.
+Each class has its own node and board. A run of all tests fails if they left out a route or a parameter.
 VIGIE_BOARD names another vigie-board to test, such as one built with AddressSanitizer.
 """
 import base64
@@ -17,6 +17,7 @@ import shlex
 import shutil
 import subprocess
 import sys
+import unittest
 import urllib.error
 import urllib.parse
 import urllib.request
@@ -80,6 +81,7 @@ Reply = collections.namedtuple("Reply", "status json headers")
 class Api(demo.Case):
     exercised = set()  # (method, path, query parameter or None)
     succeeded = set()  # (method, path)
+    started = set()  # test ids
     ids = itertools.count()
 
     @classmethod
@@ -90,7 +92,11 @@ class Api(demo.Case):
         shutil.copytree(RELEASED, cls.nodes.path("lyon", "board"), dirs_exist_ok=True)
         cls.address = "http://" + cls.nodes.toml("lyon", "board.toml")["listen"]
         cls.start_board()
-        cls.description = Description(Board(cls.address).ask("openapi.json"))
+        Api.description = Description(Board(cls.address).ask("openapi.json"))
+
+    @classmethod
+    def tearDownClass(cls):
+        cls().stop_board()
 
     @classmethod
     def start_board(cls):
@@ -113,7 +119,11 @@ class Api(demo.Case):
         found = re.search(r"(?s)(ERROR: \w+Sanitizer|runtime error).*", self.nodes.log("board"))
         return found[0] if found else ""
 
+    def setUp(self):
+        self.started.add(self.id())
+
     def tearDown(self):
+        self.assertNotIn("route_not_described", self.nodes.log("board"))
         self.assertEqual(self.sanitiser_report(), "")
         self.assertEqual(self.description.take_faults(), [])
 
@@ -186,6 +196,11 @@ class Api(demo.Case):
         form = {**FORM, "id": str(next(self.ids)), **more}
         return self.ok(hospital, "POST requests?role=requester", form)["exam"]
 
+    def request_many(self, count):
+        hospital = self.at(HOSPITAL)
+        for i in range(count):
+            self.request(hospital, urgency=f"p{3 - i % 3}", side=("left", "right", "")[i % 3])
+
     def protocol(self, exam):
         regulator = self.at(REGULATOR)
         self.do(regulator, "claim", exam=exam)
@@ -220,6 +235,13 @@ class Api(demo.Case):
         self.assertEqual(len(paged), whole["total"])
         return whole
 
+    def described(self):
+        """What openapi.json lists, in the form of `exercised`."""
+        return [(method, path, parameter) for (method, path), operation in self.description.operations.items()
+                for parameter in (None, *(p["name"] for p in operation["parameters"] if p["in"] == "query"))]
+
+
+class GrowingRoom(Api):
     def check_queries(self, count):
         """Every query, for people with each kind of sight, in a room of `count` new requests."""
         for person in (HOSPITAL, DUTY_HEAD, SUPPORT):
@@ -240,27 +262,35 @@ class Api(demo.Case):
             self.ok(head, "GET " + query)
             self.send(self.at(AGENCY), "GET " + query)
 
-    def test_01_an_empty_room(self):
+    def test_lists_of_no_exam_one_page_and_many_pages(self):
         self.check_queries(0)
         for request in ("GET exams/LYS-7K2Q", "GET why/LYS-7K2Q", "POST exams/LYS-7K2Q/read-back"):
             self.refused(409, "unknown_exam", self.at(READER), request, {"text": "x"})
         self.refused(401, "log_in", Board(self.address), "GET exams")
         self.refused(404, "not_found", self.at(READER), "GET nothing")
         self.refused(405, "bad_method", self.at(READER), "PUT exams", {})
-
-    def test_02_one_page(self):
-        hospital = self.at(HOSPITAL)
-        for urgency in ("p3", "p1", "p2"):
-            self.request(hospital, urgency=urgency)
+        self.request_many(3)
         self.check_queries(3)
-
-    def test_03_many_pages(self):
-        hospital = self.at(HOSPITAL)
-        for i in range(57):
-            self.request(hospital, urgency=f"p{3 - i % 3}", side=("left", "right", "")[i % 3])
+        self.request_many(57)
         self.check_queries(60)
 
-    def test_04_every_column_sorts_both_ways(self):
+
+class BusyRoom(Api):
+    """The duty head is on duty, and 60 requests wait."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        api = cls()
+        head = api.at(DUTY_HEAD)
+        api.do(head, "take_duty", number=api.ok(head, "GET status")["duty"]["number"])
+        api.request_many(60)
+
+
+class Routes(BusyRoom):
+    """A test leaves no reader free and no exam ready to be offered."""
+
+    def test_every_column_sorts_both_ways(self):
         hospital = self.at(HOSPITAL)
         keys = set(self.ok(hospital, "GET exams?size=1")["exams"][0]) - {"allows"}
         self.assertLessEqual({"side", "region", "procedure", "deadline_at"}, keys)
@@ -270,7 +300,7 @@ class Api(demo.Case):
             self.assertEqual(plain, sorted(plain, reverse=bool(sign)), sign + key)
             self.assertEqual(len(values), 45)
 
-    def test_05_odd_parameters_are_answered(self):
+    def test_odd_parameters_are_answered(self):
         head = self.at(DUTY_HEAD)
         exam = self.ok(head, "GET exams?size=1")["exams"][0]["exam"]
         odd = ("0", "-1", "1.5", str(2**63), str(2**64 - 1), str(2**64), "%FF%00", "%", "x" * 5000)
@@ -286,7 +316,7 @@ class Api(demo.Case):
         for query in ("sort=deadline", "size=ten", "page=-1", "of=nothing"):
             self.refused(400, "bad_value", head, "GET exams?" + query)
 
-    def test_06_the_released_routes_still_work(self):
+    def test_the_released_routes_still_work(self):
         self.assertLessEqual({("POST", "commands/" + name) for name in RELEASED_COMMANDS},
                              set(self.description.operations))
         exam, browser = self.request(self.at(HOSPITAL)), Board(self.address)
@@ -299,7 +329,7 @@ class Api(demo.Case):
             self.assertNotIn("request_warnings", reply, request)
         self.refused(401, "log_in", browser, "GET me")
 
-    def test_06_the_account_routes(self):
+    def test_the_account_routes(self):
         login, browser = self.account("support technique"), Board(self.address)
         new = "falaise tambour orange velours"
         self.ok(browser, "POST login", login)
@@ -313,7 +343,7 @@ class Api(demo.Case):
         for route, body in (("begin", None), ("finish", {"code": "C", "state": "S", "iss": "I"})):
             self.refused(404, "not_found", browser, "POST oidc/" + route, body)  # this board has no provider
 
-    def test_06_unknown_names_give_a_warning_and_misspelt_ones_a_refusal(self):
+    def test_unknown_names_give_a_warning_and_misspelt_ones_a_refusal(self):
         hospital = self.at(HOSPITAL)
         form = {**FORM, "id": "warned", "ward": "B2", "patient": {**FORM["patient"], "room": 12}}
         reply = self.send(hospital, "POST requests?trace=1", form)
@@ -336,14 +366,14 @@ class Api(demo.Case):
         self.assertNotIn("request_warnings", self.ok(hospital, "PUT drafts/free?kind=note", {"anything": 1}))
         self.ok(hospital, "DELETE drafts/free?kind=note")
 
-    def test_06_the_validation_finds_a_reply_that_differs_from_the_document(self):
+    def test_the_validation_finds_a_reply_that_differs_from_the_document(self):
         me = self.ok(self.at(READER), "GET me")
         missing = {key: value for key, value in me.items() if key != "person"}
         for wrong in ({**me, "extra": 1}, {**me, "roles": ["pilot"]}, {**me, "site": None}, missing):
             self.description.check_reply("GET", "me", 200, "application/json", wrong)
             self.assertEqual(len(self.description.take_faults()), 1, wrong)
 
-    def test_07_the_readme_programs_and_commands(self):
+    def test_the_readme_programs_and_commands(self):
         self.account("urgentiste ch-gap")
         environment = {**os.environ, "BOARD": self.address, "NAME": "urgentiste ch-gap", "PASSWORD": PASSWORD}
         interpreters = {"python": [sys.executable, "-"], "javascript": ["node", "--input-type=module", "-"]}
@@ -371,7 +401,7 @@ class Api(demo.Case):
         ear.socket.send(re.search(r'`(\{"op": "beat".*?)`', GUIDE)[1])
         self.assertEqual(self.first(ear, "beat")["mark"], 1000)
 
-    def test_08_events_resume_after_a_cursor(self):
+    def test_events_resume_after_a_cursor(self):
         head, hospital = self.at(DUTY_HEAD), self.at(HOSPITAL)
         cursor = self.first(self.listen(head, "duty_head"), "view")["cursor"]
         exam = self.request(hospital)
@@ -381,7 +411,7 @@ class Api(demo.Case):
         self.first(self.listen(head, "duty_head", "&from=x"), "view")
         self.assertEqual(self.first(self.listen(head, "reader"), "lost")["code"], "unauthorised")
 
-    def test_09_a_stale_tab_does_nothing_as_the_next_person(self):
+    def test_a_stale_tab_does_nothing_as_the_next_person(self):
         browser = self.at(REGULATOR)
         first = self.ok(browser, "GET me")
         open_tab = self.listen(browser, "regulator", "&as=" + first["person"])
@@ -402,7 +432,7 @@ class Api(demo.Case):
         self.assertEqual(self.ok(browser, f"GET exams/{exam}", None, own)["state"], "REQUESTED")
         self.assertEqual(self.send(browser, "POST logout", None, own).headers["Clear-Site-Data"], '"cache"')
 
-    def test_10_two_tabs_cannot_overwrite_each_other_across_a_restart(self):
+    def test_two_tabs_cannot_overwrite_each_other_across_a_restart(self):
         draft = "drafts/request-1?kind=request"
         hospital = self.at(HOSPITAL)
         key = self.ok(hospital, "GET me")["draft_key"]
@@ -428,7 +458,7 @@ class Api(demo.Case):
         for bad in ("x?revision=", "x?revision=undefined", "x?kind=all", "x?kind=A/B", "%FF", "x" * 129):
             self.refused(400, "bad_value", hospital, "PUT drafts/" + bad, {})
 
-    def test_11_a_released_account_and_draft_still_work(self):
+    def test_a_released_account_and_draft_still_work(self):
         account = json.loads(next(RELEASED.glob("people/*.json")).read_text("utf-8"))
         self.nodes.vigie("key", "confirm", account["name"], f'public = "{account["public"]}"',
                          patience=TIMEOUT)
@@ -442,7 +472,7 @@ class Api(demo.Case):
         self.ok(reader, f"PUT drafts/LYS-0018?revision={draft['revision']}", {"text": "suite"})
         self.assertEqual(self.ok(reader, "GET drafts/LYS-0018")["content"], {"text": "suite"})
 
-    def test_12_a_form_is_shown_whole_or_refused(self):
+    def test_a_form_is_shown_whole_or_refused(self):
         hospital = self.at(HOSPITAL)
         keys = set(self.description.document["components"]["schemas"]["ExamForm"]["properties"])
         texts = ("procedure", "question", "history", "weight", "allergy", "pregnancy", "implant",
@@ -471,9 +501,8 @@ class Api(demo.Case):
         self.do(browser, "ack_change", **shown)
         self.assertNotIn("ack_change", self.ok(browser, f"GET exams/{exam}")["allows"])
 
-    def test_13_an_exam_from_a_changed_side_to_a_resent_report(self):
+    def test_an_exam_from_a_changed_side_to_a_resent_report(self):
         hospital, head, reader = self.at(HOSPITAL), self.at(DUTY_HEAD), self.at(READER)
-        self.do(head, "take_duty", number=self.ok(head, "GET status")["duty"]["number"])
         exam = self.request(hospital, id="changes", side="left", allergy="iode")
         self.protocol(exam)
         self.assertEqual(self.request(hospital, id="changes", side="right", modality="OT"), exam)
@@ -533,7 +562,7 @@ class Api(demo.Case):
                 if route != "events":
                     self.assertIn(200, (self.final_status(browser, request) for browser in browsers), request)
 
-    def test_13_messages_phrases_and_searches(self):
+    def test_messages_phrases_and_searches(self):
         hospital, reader = self.at(HOSPITAL), self.at(READER)
         exam = self.request(hospital)
         self.do(hospital, "post_message", exam=exam, message="7", to="regulator", text="Patient en route")
@@ -548,7 +577,7 @@ class Api(demo.Case):
             self.assertIn(exam, [row["exam"] for row in found])
         self.do(hospital, "cancel", exam=exam, reason="fin du test")
 
-    def test_13_only_an_administrator_manages_keys(self):
+    def test_only_an_administrator_manages_keys(self):
         administrator = self.at(ADMINISTRATOR)
         login = {"name": "Manipulateur  CH-Avignon", "password": PASSWORD}
         public = self.ok(Board(self.address), "POST enrol", login)["public"]
@@ -577,7 +606,7 @@ class Api(demo.Case):
         self.assertEqual(self.refused(400, "bad_value", administrator, "POST keys/revoke",
                                       {"id": 0})["field"], "id")
 
-    def test_13_spreadsheets_are_imported_and_exported(self):
+    def test_spreadsheets_are_imported_and_exported(self):
         administrator = self.at(ADMINISTRATOR)
         content = base64.b64encode(b"Name;Roles\nsupport bis;support\n").decode()
         request = {"into": "directory", "files": [{"name": "people.csv", "content": content}]}
@@ -587,7 +616,7 @@ class Api(demo.Case):
         self.refused(409, "stale", administrator, "POST imports/apply", request)
         self.assertIn(b'"support bis"', self.ok(administrator, "GET exports/people.csv?language=fr"))
 
-    def test_14_the_console_and_the_api_give_the_same_answers(self):
+    def test_the_console_and_the_api_give_the_same_answers(self):
         hospital, regulator = self.at(HOSPITAL), self.at(REGULATOR)
         consoles = {"regulator": self.desk(self.nodes, "regulate", "--person", "203"),
                     "duty_head": self.desk(self.nodes, "duty", "--person", "405")}
@@ -620,7 +649,7 @@ class Api(demo.Case):
         for exam in exams:
             self.do(hospital, "cancel", exam=exam, reason="fin du test")
 
-    def test_14_the_pages_repeat_no_label_and_use_no_unknown_text(self):
+    def test_the_pages_repeat_no_label_and_use_no_unknown_text(self):
         labels = self.ok(self.at(READER), "GET labels")
         shared = {f"{group}_{name}" for group, names in labels.items() for name in names}
         source = "".join(page.read_text("utf-8") for page in (ROOT / "nodes/board/pages").rglob("*.ts*"))
@@ -631,7 +660,7 @@ class Api(demo.Case):
         for group in re.findall(r"\btr\(\s*'(\w+_)' \+", source):
             self.assertTrue(any(key.startswith(group) for key in own | shared), group)
 
-    def test_14_the_next_reader_sees_what_the_previous_one_said(self):
+    def test_the_next_reader_sees_what_the_previous_one_said(self):
         exam, first, second = self.request(self.at(HOSPITAL)), self.at(READER), self.at(OTHER_READER)
         self.protocol(exam)
         self.do(self.at(TECHNOLOGIST), "acquisition_complete", exam=exam, images=12)
@@ -649,29 +678,64 @@ class Api(demo.Case):
 
         self.do(second, "ask_read", exam=exam, purpose="opinion", question="Fracture associée ?")
         (child,) = self.ok(second, f"GET exams/{exam}")["children"]
+        self.addCleanup(self.do, self.at(DUTY_HEAD), "hold", exam=child, reason="fin du test")
+        self.addCleanup(self.do, second, "set_reader", mode="away")
         notes = self.ok(first, f"GET exams/{child}")["notes"]
         self.assertIn("Fracture associée ?", [note["text"] for note in notes])
         (opinion,) = self.ok(second, f"GET exams/{exam}")["opinions"]
         self.assertEqual(opinion["question"], "Fracture associée ?")
 
-    def test_15_a_list_that_is_cut_keeps_the_most_urgent(self):
-        hospital, head = self.at(HOSPITAL), self.at(DUTY_HEAD)
-        before = self.ok(head, "GET exams?of=REQUESTED&size=0")["matching"]
+    def test_a_centre_in_service_has_no_local_room(self):
+        head, reader = self.at(DUTY_HEAD), self.at(READER)
+        self.assertEqual(self.ok(head, "GET local")["state"], "closed")
+        self.refused(409, "wrong_state", head, "POST local/confirm", {})
+        for route in ("exams", "status"):
+            self.ok(head, f"GET {route}?room=shared")
+            self.refused(409, "wrong_state", head, f"GET {route}?room=local")
+            self.refused(400, "bad_value", head, f"GET {route}?room=other")
+        exam = self.request(self.at(HOSPITAL))
+        self.refused(403, "unauthorised", reader, "POST commands/claim?role=regulator", {"exam": exam})
+
+    def test_actions_follow_the_role_and_a_reader_needs_a_reason_for_another_exam(self):
+        regulator = self.at(REGULATOR)
+        for role, may_claim in (("regulator", True), ("reader", False)):
+            (row,) = self.ok(regulator, f"GET exams?of=REQUESTED&size=1&role={role}")["exams"]
+            self.assertEqual("claim" in row["allows"], may_claim)
+        exam = row["exam"]
+        for request in (f"GET exams/{exam}", f"GET why/{exam}", f"POST exams/{exam}/read-back"):
+            self.refused(403, "reason_required", self.at(READER), request, {"text": "x"})
+            self.ok(self.at(READER), request + "?reason=avis", {"text": "x"})
+
+
+class FullRoom(BusyRoom):
+    """1001 requests wait, which is more than a list may hold."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        api = cls()
+        hospital = api.at(HOSPITAL)
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
-            list(pool.map(lambda _: self.request(hospital, urgency="p3"), range(1001 - before)))
+            list(pool.map(lambda _: api.request(hospital, urgency="p3"), range(1001 - 60)))
+
+    def test_a_list_that_is_cut_keeps_the_most_urgent(self):
+        hospital, head = self.at(HOSPITAL), self.at(DUTY_HEAD)
         last = self.request(hospital, urgency="p3")
         self.do(head, "set_urgency", exam=last, urgency="p0", reason="engagement")
         whole = self.check_pages(head, "of=REQUESTED", 400)
         self.assertEqual((whole["complete"], whole["total"], whole["matching"]), (False, 1000, 1002))
         self.assertEqual((whole["exams"][0]["exam"], whole["counts"]["p0"]["REQUESTED"]), (last, 1))
 
-    def test_16_the_audit_pages_add_up_to_the_trail(self):
+    def test_the_audit_pages_add_up_to_the_trail(self):
         auditor, criteria = self.at(AUDITOR), {"person_id": int(HOSPITAL), "kind": "command", "size": 400}
         self.refused(403, "unauthorised", self.at(ADMINISTRATOR), "POST audit", {})
         for field, value in (("exam", "?"), ("kind", "all"), ("size", 0), ("page", "1.2"), ("from", "hier"),
                              ("order", "x" * 129), ("person_id", "anne")):
             self.assertEqual(self.refused(400, "bad_value", auditor, "POST audit", {field: value})["field"],
                              field)
+        hospital = self.at(HOSPITAL)
+        (row,) = self.ok(hospital, "GET exams?size=1")["exams"]
+        self.ok(hospital, "GET exams/" + row["exam"])  # a record of another kind
         pages = [self.ok(auditor, "POST audit", criteria)]
         while pages[-1]["next"]:
             pages.append(self.ok(auditor, "POST audit", {**criteria, "page": pages[-1]["next"]}))
@@ -681,7 +745,11 @@ class Api(demo.Case):
         self.assertEqual([row["sequence"] for page in pages for row in page["records"]],
                          [row["sequence"] for row in trail if row["kind"] == "command"])
 
-    def test_16_every_command_is_answered_in_each_of_its_roles(self):
+
+class Commands(BusyRoom):
+    """Some of these commands succeed, and leave the room in a state that no other test could rely on."""
+
+    def test_every_command_is_answered_in_each_of_its_roles(self):
         people = {}
         for person in (READER, REGULATOR, TECHNOLOGIST, HOSPITAL, DUTY_HEAD, SUPPORT, "403", "404", "406"):
             browser = self.at(person)
@@ -696,37 +764,15 @@ class Api(demo.Case):
                 reply = self.send(people[role], f"POST {path}?role={role}", body)
                 self.assertEqual(reply.status == 200, reply.json["code"] == "ok", (path, reply.json))
 
-    def test_16b_a_centre_in_service_has_no_local_room(self):
-        head, reader = self.at(DUTY_HEAD), self.at(READER)
-        self.assertEqual(self.ok(head, "GET local")["state"], "closed")
-        self.refused(409, "wrong_state", head, "POST local/confirm", {})
-        for route in ("exams", "status"):
-            self.ok(head, f"GET {route}?room=shared")
-            self.refused(409, "wrong_state", head, f"GET {route}?room=local")
-            self.refused(400, "bad_value", head, f"GET {route}?room=other")
-        exam = self.request(self.at(HOSPITAL))
-        self.refused(403, "unauthorised", reader, "POST commands/claim?role=regulator", {"exam": exam})
 
-    def described(self):
-        """What openapi.json lists, in the form of `exercised`."""
-        return [(method, path, parameter) for (method, path), operation in self.description.operations.items()
-                for parameter in (None, *(p["name"] for p in operation["parameters"] if p["in"] == "query"))]
-
-    def test_17_nothing_was_left_out_and_the_board_stops_cleanly(self):
-        regulator = self.at(REGULATOR)
-        for role, may_claim in (("regulator", True), ("reader", False)):
-            (row,) = self.ok(regulator, f"GET exams?of=REQUESTED&size=1&role={role}")["exams"]
-            self.assertEqual("claim" in row["allows"], may_claim)
-        exam = row["exam"]
-        for request in (f"GET exams/{exam}", f"GET why/{exam}", f"POST exams/{exam}/read-back"):
-            self.refused(403, "reason_required", self.at(READER), request, {"text": "x"})
-            self.ok(self.at(READER), request + "?reason=avis", {"text": "x"})
-        self.assertEqual(set(self.described()) - self.exercised, set())
-        unseen = {path for _, path in set(self.description.operations) - self.succeeded}
-        self.assertEqual({path for path in unseen if not path.startswith("commands/")},
-                         {"events", "local/confirm", "oidc/begin", "oidc/finish"})
-        self.assertNotIn("route_not_described", self.nodes.log("board"))
-        self.stop_board()
+def tearDownModule():
+    if len(Api.started) < unittest.TestLoader().loadTestsFromName(__name__).countTestCases():
+        return
+    api = Api()
+    api.assertEqual(set(api.described()) - api.exercised, set())
+    unseen = {path for _, path in set(api.description.operations) - api.succeeded}
+    api.assertEqual({path for path in unseen if not path.startswith("commands/")},
+                    {"events", "local/confirm", "oidc/begin", "oidc/finish"})
 
 
 if __name__ == "__main__":
