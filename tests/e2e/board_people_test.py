@@ -6,7 +6,6 @@ import os
 import shlex
 import socket
 import sys
-import unittest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
@@ -20,8 +19,6 @@ READER = {"name": "lecteur neuro Bordeaux", "password": board_test.PASSWORD}
 
 
 class People(board_test.Web):
-    """With what board_test does for one person at a time left out."""
-
     def window(self, person="", site="lyon"):
         browser = Browser()
         self.addCleanup(browser.end)
@@ -176,10 +173,6 @@ class People(board_test.Web):
         demo.kill(self.nodes.running.pop("marseille"))
         hospital.driver.refresh()
         hospital.reads("LISTE DES EXAMENS INDISPONIBLE", 60)
-
-
-def load_tests(_loader, _tests, _pattern):
-    return unittest.TestSuite([People("test_an_exam_goes_its_way")])
 
 
 if __name__ == "__main__":

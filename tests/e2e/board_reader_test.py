@@ -12,7 +12,6 @@ import re
 import shlex
 import sys
 import tomllib
-import unittest
 
 from selenium.webdriver import ActionChains, Keys
 
@@ -601,11 +600,6 @@ class ReaderScreen(board_test.Web):
         page.show(exam)
         page.reads_in("reports", "Ligne 239")
         self.assertGreaterEqual(self.printed_pages("signed"), 5)
-
-
-def load_tests(_loader, _tests, _pattern):
-    """Without the tests that it inherits."""
-    return unittest.TestSuite(ReaderScreen(name) for name in vars(ReaderScreen) if name.startswith("test_"))
 
 
 if __name__ == "__main__":

@@ -25,6 +25,8 @@ FORM = {"establishment": "ch-gap", "modality": "CT", "region": "head", "urgency"
 
 
 class Web(demo.Case):
+    """Three centres with a board each. It has no tests: other files derive from it too."""
+
     @classmethod
     def setUpClass(cls):
         cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
@@ -78,8 +80,11 @@ class Web(demo.Case):
         with open(f"/proc/{self.nodes.running['board-' + site].pid}/status", encoding="utf-8") as file:
             return int(re.search(r"VmRSS:\s*(\d+)", file.read())[1]) / 1024
 
-    def test_1_an_exam_goes_its_way_through_five_boards(self):
+
+class Boards(Web):
+    def test_an_exam_goes_its_way_through_five_boards(self):
         reader, ear = self.sit_down("bordeaux", "104")
+        self.addCleanup(reader.do, "set_reader", mode="away")
         exam = self.ready()
         offer = ear.hears("ReadOffered", exam=exam)
         self.assertEqual(offer["card"]["sealed"]["patient"]["given"], "Éléonore")
@@ -98,7 +103,7 @@ class Web(demo.Case):
             hospital.do("cancel", exam=exam, reason="trop tard")
         self.assertEqual(refused.exception.status, 409)
 
-    def test_2_a_key_is_confirmed_once(self):
+    def test_a_key_is_confirmed_once(self):
         board = Board(self.address("lyon"))
         name = {"name": "régulateur 3", "password": PASSWORD}
         drawn = board.ask("enrol", name)
@@ -121,14 +126,14 @@ class Web(demo.Case):
         Board(self.address("lyon")).ask("login", name)
         self.assertGreater(time.monotonic() - begun, 0.5 + 1 + 2)
 
-    def test_2_a_name_is_no_command(self):
+    def test_a_name_is_no_command(self):
         board = Board(self.address("lyon"))
         drawn = board.ask("enrol", {"name": "Dr D'ALMEIDA; echo x", "password": PASSWORD})
         words = shlex.split(drawn["command"])
         self.assertEqual(words[:4], ["vigie", "key", "confirm", "Dr D'ALMEIDA; echo x"])
         self.assertEqual(words[4:], [f'public = "{drawn["public"]}"'])
 
-    def test_2_nobody_sits_where_nobody_looks(self):
+    def test_nobody_sits_where_nobody_looks(self):
         reader, ear = self.sit_down("marseille", "108")
         ear.close()
         self.nodes.catch_up()
@@ -139,7 +144,7 @@ class Web(demo.Case):
             return "lecteur abdomen Marseille" not in [row["reader"] for row in there]
         demo.wait_until("the reader to be gone", is_gone, 20)
 
-    def test_3_only_the_boards_own_pages_ask(self):
+    def test_only_the_boards_own_pages_ask(self):
         host = self.address("lyon").removeprefix("http://")
         cookie = "; ".join(f"{c.name}={c.value}" for c in self.at("lyon", "201").jar)
 
@@ -158,35 +163,21 @@ class Web(demo.Case):
         flags = next(iter(self.at("lyon", "201").jar))
         self.assertTrue(flags.has_nonstandard_attr("HttpOnly"))
 
-    def send_long(self, head, piece, count):
-        """@return The first line of the answer to what is too long, and how long that took."""
+    def test_what_is_too_long_is_refused_before_its_end(self):
         host, port = self.address("lyon").removeprefix("http://").split(":")
-        begun = time.monotonic()
-        with socket.create_connection((host, int(port)), 10) as stream:
-            stream.sendall(head)
-            try:
-                for _ in range(count):
-                    stream.sendall(piece)
-            except OSError:
-                pass
-            stream.settimeout(10)
-            try:
-                said = stream.recv(100).decode()
-            except OSError:  # it was closed before all was read
-                said = ""
-        return said, time.monotonic() - begun
-
-    def test_4_what_is_too_long_is_ended_quickly(self):
         before = self.resident_mb("lyon")
         megabyte = b"x" * 2**20
         body = b"POST /api/v1/login HTTP/1.1\r\nHost: x\r\nContent-Length: 104857600\r\n\r\n"
-        for head, code in ((body, "413"), (b"GET / HTTP/1.1\r\nHost: x\r\nX: ", "431")):
-            said, seconds = self.send_long(head, megabyte, 100)
-            self.assertIn(code, said or code)
-            self.assertLess(seconds, 5)
+        for head, code in ((body, b" 413 "), (b"GET / HTTP/1.1\r\nHost: x\r\nX: ", b" 431 ")):
+            with socket.create_connection((host, int(port)), 60) as stream:
+                stream.sendall(head)
+                with self.assertRaises(ConnectionError):
+                    for _ in range(100):
+                        stream.sendall(megabyte)
+                self.assertIn(code, stream.recv(100))  # Linux keeps what arrived before the reset
         self.assertLess(self.resident_mb("lyon"), before + 20)
 
-    def test_5_a_browser_that_reads_nothing_holds_up_nobody(self):
+    def test_a_browser_that_reads_nothing_holds_up_nobody(self):
         idle = self.at("lyon", "401")
         host, port = self.address("lyon").removeprefix("http://").split(":")
         cookie = "; ".join(f"{c.name}={c.value}" for c in idle.jar)
@@ -205,18 +196,19 @@ class Web(demo.Case):
             other.hears("UrgencySet", exam=exam, urgency="p1")
         self.assertLess(self.resident_mb("lyon"), 160)
 
-    def test_6_a_reader_goes_on_when_the_node_dies(self):
+    def test_a_reader_goes_on_when_the_node_dies(self):
         reader, ear = self.sit_down("bordeaux", "105")
+        self.addCleanup(reader.do, "set_reader", mode="away")
         exam = self.ready(region="abdomen_pelvis", id="node dies")
         site = "bordeaux"
         offer = ear.hears("ReadOffered", exam=exam)
         reader.do("accept_offer", exam=exam, epoch=offer["epoch"])
-        self.nodes.running.pop(site).kill()
+        demo.kill(self.nodes.running.pop(site))
+        self.addCleanup(self.nodes.start, site)
         self.assertEqual(reader.do("sign", exam=exam, text="Sans particularité.")["code"], "ok")
         self.assertIn(reader.ask("exams/" + exam)["state"], ("VALIDATED", "DELIVERED"))
-        self.nodes.start(site)
 
-    def test_7_a_draft_outlives_its_board(self):
+    def test_a_draft_outlives_its_board(self):
         reader = self.at("marseille", "107")
         text = "TECHNIQUE :\n" + "é" * 100_000
         reader.ask("drafts/MRS-0018", {"text": text}, "PUT")
@@ -233,7 +225,7 @@ class Web(demo.Case):
         again.ask("drafts/MRS-0018", method="DELETE")
         self.assertEqual(again.ask("drafts")["drafts"], [])
 
-    def test_8_a_link_that_lay_unused_waits_for_a_slow_node(self):
+    def test_when_nodes_are_slow_a_link_that_lay_unused_waits(self):
         demo.wait_until("unused seats to be put to rest each second",
                         lambda: time.monotonic() - self.served > 16)
         for site in self.nodes.sites:
@@ -242,7 +234,9 @@ class Web(demo.Case):
             threading.Timer(1.3, node.send_signal, [signal.SIGCONT]).start()
         self.assertEqual(self.at("bordeaux", "202").ask("me")["roles"], ["regulator"])
 
-    def test_9_a_report_is_read_back_without_a_majority_and_without_a_node(self):
+
+class Outage(Web):
+    def test_a_report_is_read_back_without_a_majority_and_without_a_node(self):
         exam = self.ready(side="left")
         self.nodes.catch_up()
         reader = self.at("marseille", "109")
