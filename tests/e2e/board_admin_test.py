@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The administration screen in a browser, on three centres. The tests run in the order of their names.
+"""The administration screen in a browser, on three centres.
 
 VIGIE_PAGES=DIR serves other pages. VIGIE_PICTURES=DIR keeps pictures of the main steps.
 """
@@ -110,7 +110,7 @@ class Administration(demo.Case):
             return False
         demo.wait_until("the login to end", has_ended, TIMEOUT)
 
-    def test_1_an_account_is_confirmed_reset_and_revoked(self):
+    def test_an_account_is_confirmed_reset_and_revoked(self):
         public = Board(self.address).ask("enrol", ACCOUNT)["public"]
         namesake = {**ACCOUNT, "password": "falaise tambour orange velours"}
         other = Board(self.address).ask("enrol", namesake)["public"]
@@ -143,6 +143,18 @@ class Administration(demo.Case):
         self.assertEqual([row["state"] for row in listed["keys"] if row["kind"] == "account"],
                          ["revoked"] * 2)
 
+    def test_the_directory_is_filtered_by_its_address(self):
+        self.open(SUPPORT, "#admin/audit")
+        self.page.reads("Réservé aux auditeurs")
+        self.page.press("Annuaire")
+        self.page.press("Protocoles")
+        self.page.type("Filtrer", "crane tdm")
+        self.page.wait("the address", lambda: self.page.run("return location.hash").endswith("q=crane+tdm"))
+        self.page.driver.refresh()
+        rows = self.page.wait("the protocols", lambda: self.rows("directory"), TIMEOUT)
+        self.assertTrue(any("CRANE-TDM v2" in row for row in rows) and not any("ABDO" in row for row in rows),
+                        rows)
+
     def sign_a_report(self):
         exam = self.at(HOSPITAL).ask("requests", {"modality": "CT", "region": "head", "order": "CMD-77",
                                                   "patient": {"name": "ROUSSEL", "number": "42"}})["exam"]
@@ -158,7 +170,7 @@ class Administration(demo.Case):
         reader.do("sign", exam=exam, text="CONCLUSION : normal.")
         return exam
 
-    def test_2_a_refused_report_is_sent_again(self):
+    def test_a_refused_report_is_sent_again_and_audited(self):
         exam = self.sign_a_report()
         for person in (SUPPORT, ADMINISTRATOR):
             self.open(person, "#admin/feeds?state=trouble")
@@ -175,20 +187,9 @@ class Administration(demo.Case):
         hospital = self.at(HOSPITAL)
         demo.wait_until("the delivery", lambda: hospital.ask("exams/" + exam)["state"] == "DELIVERED",
                         TIMEOUT)
+        self.check_an_auditor_sees_every_centre_or_is_told_which_is_missing()
 
-    def test_3_the_directory_is_filtered_by_its_address(self):
-        self.open(SUPPORT, "#admin/audit")
-        self.page.reads("Réservé aux auditeurs")
-        self.page.press("Annuaire")
-        self.page.press("Protocoles")
-        self.page.type("Filtrer", "crane tdm")
-        self.page.wait("the address", lambda: self.page.run("return location.hash").endswith("q=crane+tdm"))
-        self.page.driver.refresh()
-        rows = self.page.wait("the protocols", lambda: self.rows("directory"), TIMEOUT)
-        self.assertTrue(any("CRANE-TDM v2" in row for row in rows) and not any("ABDO" in row for row in rows),
-                        rows)
-
-    def test_4_an_auditor_sees_every_centre_or_is_told_which_is_missing(self):
+    def check_an_auditor_sees_every_centre_or_is_told_which_is_missing(self):
         self.nodes.catch_up()
         elsewhere = self.nodes.only("bordeaux", self.nodes.person(ASSISTANT))
         self.nodes.edit(elsewhere, (r'(?m)^site = "lyon"', 'site = "bordeaux"'))
@@ -205,6 +206,7 @@ class Administration(demo.Case):
             paged, page = paged + reply["records"], reply["next"]
         self.assertEqual(paged, auditor.ask("audit", {"order": "CMD-77"})["records"])
         self.nodes.stop("marseille")
+        self.addCleanup(self.nodes.start, "marseille")
         self.page.press("Interroger")
         self.page.reads("Marseille ne répond pas", TIMEOUT)
 
