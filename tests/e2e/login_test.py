@@ -1,8 +1,5 @@
 #!/usr/bin/python3
-"""One account's life at the boards of a real federation. The tests run in the order of their names.
-
-The boards of Lyon and Bordeaux have their own key. That of Marseille has none, as after an upgrade.
-"""
+"""Accounts and logins at the boards of a real federation."""
 import csv
 import json
 import os
@@ -18,6 +15,7 @@ import demo  # noqa: E402
 from federation.board import Board, Refused, totp_code  # noqa: E402
 
 RELEASED = Path(__file__).resolve().parents[1] / "released/board-cd5ae5e"
+RELEASED_KEY = json.loads(next(RELEASED.glob("people/*.json")).read_text("utf-8"))["public"]
 RELEASED_LOGIN = {"name": "lecteur thorax Lyon", "password": "password of the released sample"}
 NAME, PERSON, HOSPITAL, AUDITOR = "régulateur 3", 203, 501, 408
 FIRST, SECOND = "falaise tambour orange velours", "brume citron marteau horizon"
@@ -25,22 +23,24 @@ OTHER = "cerise volcan pupitre mouette"
 PATIENCE = 60  # seconds
 
 
-class Logins(demo.Case):
+class LoginCase(demo.Case):
+    """The board of Lyon starts with an account of the previous release."""
+    sites, boards, has_key = ("lyon",), ("lyon",), True
+
     @classmethod
     def setUpClass(cls):
-        cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
+        cls.nodes = demo.Nodes(*cls.sites)
         cls.addClassCleanup(cls.nodes.end)
-        cls.nodes.edit("marseille/board.toml", (r"(?m)^key_file = .*\n", ""))
-        for site in ("lyon", "marseille"):
-            shutil.copytree(RELEASED, cls.nodes.path(site, "board"), dirs_exist_ok=True)
+        if not cls.has_key:
+            cls.nodes.edit("lyon/board.toml", (r"(?m)^key_file = .*\n", ""))
+        shutil.copytree(RELEASED, cls.nodes.path("lyon", "board"), dirs_exist_ok=True)
         cls.nodes.start()
-        released = json.loads(next(RELEASED.glob("people/*.json")).read_text("utf-8"))
-        cls.released_key = f'public = "{released["public"]}"'
-        cls.nodes.vigie("key", "confirm", released["name"], cls.released_key, patience=PATIENCE)
-        for site in cls.nodes.sites:
+        cls.nodes.vigie("key", "confirm", RELEASED_LOGIN["name"], f'public = "{RELEASED_KEY}"',
+                        patience=PATIENCE)
+        for site in cls.boards:
             cls.start_board(site)
-        for site in ("lyon", "bordeaux"):
-            cls.logged(site, "accounts_replicated")
+        for site in cls.boards:
+            cls.logged(site, "accounts_replicated" if cls.has_key else "why=no_key")
 
     @classmethod
     def start_board(cls, site):
@@ -82,22 +82,50 @@ class Logins(demo.Case):
             self.nodes.vigie(*shlex.split(command)[1:], patience=PATIENCE)
         self.nodes.catch_up()
 
-    def test_01_guessable_passwords_are_refused(self):
-        for code, password in (("bad_value", "ééééé"), ("weak_password", "1234567890"),
-                               ("weak_password", "Régulateur3Lyon")):
-            self.refused(code, self.at("lyon").ask, "enrol", {"name": NAME, "password": password})
 
-    def test_02_a_name_that_another_enrolled_first_is_not_lost(self):
+class Logins(LoginCase):
+    sites, boards = ("lyon", "bordeaux", "marseille"), ("lyon", "bordeaux")
+
+    def check_audited(self, person, *events):
+        """Waits for each (event, outcome) in the audit trail, which must hold no password."""
+        def trail():
+            text = self.nodes.vigie("audit", "list", "--format", "csv", code=None, patience=PATIENCE,
+                                    config=self.nodes.person(AUDITOR))
+            rows = [row for row in csv.DictReader(text.splitlines()) if row["kind"] == "login"]
+            found = {(row["what"], row["outcome"]) for row in rows if row["person"].lstrip("0") == person}
+            return rows if set(events) <= found else None
+        rows = demo.wait_until(f"{events} in the audit trail", trail, PATIENCE, every=0.5)
+        self.assertTrue(all("address=127.0.0.1" in row["detail"] for row in rows))
+        self.assertNotIn("falaise", json.dumps(rows))
+
+    def test_guessable_passwords_are_refused(self):
+        for code, password in (("bad_value", "ééééé"), ("weak_password", "1234567890"),
+                               ("weak_password", "Régulateur4Lyon")):
+            self.refused(code, self.at("lyon").ask, "enrol", {"name": "régulateur 4", "password": password})
+
+    def test_an_account_from_enrolment_to_reset(self):
+        self.check_a_name_that_another_enrolled_first_is_not_lost()
+        self.check_failures_at_different_routes_add_up_to_one_delay()
+        self.check_a_locked_login_gets_alarms_and_no_patient()
+        self.check_a_new_password_keeps_drafts_and_ends_other_logins_everywhere()
+        self.check_a_code_works_once_in_the_whole_federation()
+        self.check_a_reset_replaces_the_key_and_revocation_ends_everything()
+        self.check_audited(
+            str(PERSON), ("login", "ok"), ("login", "wrong_password"), ("login", "wrong_code"),
+            ("login", "code_used"), ("enrol", "known"), ("lock", "ok"), ("unlock", "ok"), ("password", "ok"),
+            ("logout", "ok"), ("second_factor", "ok"), ("reset", "ok"))
+
+    def check_a_name_that_another_enrolled_first_is_not_lost(self):
         squatter = self.at("lyon").ask("enrol", {"name": "Dr REGULATEUR-3", "password": OTHER})
         own = self.at("bordeaux").ask("enrol", {"name": NAME, "password": FIRST})
         self.assertTrue(own["replicated"])
         self.assertNotEqual(own["public"], squatter["public"])
         self.administer(own["command"])
-        type(self).lyon = self.log_in("lyon", FIRST, "Regulateur 3")
+        self.lyon = self.log_in("lyon", FIRST, "Regulateur 3")
         me = self.lyon.ask("me")
         self.assertEqual((me["person"], me["accounts"]["state"]), (str(PERSON), "replicated"))
 
-    def test_03_failures_at_different_routes_add_up_to_one_delay(self):
+    def check_failures_at_different_routes_add_up_to_one_delay(self):
         wrong = "ceci ne sera jamais le bon"
         self.refused("known", self.lyon.ask, "enrol", {"name": "RÉGULATEUR 3", "password": wrong})
         begun = time.monotonic()
@@ -106,7 +134,7 @@ class Logins(demo.Case):
         self.lyon.ask("login", {"name": NAME, "password": FIRST})
         self.assertGreater(time.monotonic() - begun, 0.4 + 1 + 2)
 
-    def test_04_a_locked_login_gets_alarms_and_no_patient(self):
+    def check_a_locked_login_gets_alarms_and_no_patient(self):
         older_tab = self.listen(self.lyon)
         self.lyon.ask("login", {"name": NAME, "password": FIRST})
         self.lyon.ask("lock", {})
@@ -126,7 +154,7 @@ class Logins(demo.Case):
         for tab in (older_tab, new_tab):
             demo.wait_until("the cards", lambda t=tab: "MARKED" in json.dumps(list(t.heard)), PATIENCE)
 
-    def test_05_a_new_password_keeps_drafts_and_ends_other_logins_everywhere(self):
+    def check_a_new_password_keeps_drafts_and_ends_other_logins_everywhere(self):
         self.lyon.ask("drafts/note", {"text": "à rappeler"}, "PUT")
         elsewhere = self.log_in("bordeaux", FIRST)
         ear = self.listen(elsewhere)
@@ -136,7 +164,7 @@ class Logins(demo.Case):
         self.assertEqual(self.lyon.ask("drafts/note")["content"], {"text": "à rappeler"})
         self.refused("wrong_password", self.log_in, "bordeaux", FIRST)
 
-    def test_06_a_code_works_once_in_the_whole_federation(self):
+    def check_a_code_works_once_in_the_whole_federation(self):
         offer, now = self.lyon.ask("totp", {"password": SECOND}), time.time()
         self.assertRegex(offer["uri"], rf"^otpauth://totp/.*\?secret={offer['secret']}&")
         confirmed = self.lyon.ask("totp/confirm", {"code": totp_code(offer["secret"], now)})
@@ -155,7 +183,7 @@ class Logins(demo.Case):
         browser.ask("unlock", {"password": SECOND})
         self.assertTrue(browser.ask("me")["second_factor"]["totp"])
 
-    def test_07_a_reset_replaces_the_key_and_revocation_ends_everything(self):
+    def check_a_reset_replaces_the_key_and_revocation_ends_everything(self):
         ear = self.listen(self.lyon)
         reset = self.at("bordeaux").ask("reset", {"name": NAME, "password": SECOND})
         self.assertEqual(self.lyon.ask("me")["person"], str(PERSON), "asking for it changes nothing")
@@ -163,52 +191,53 @@ class Logins(demo.Case):
         self.assertEqual(self.message(ear, "logged_out")["why"], "key_revoked")
         for path in ("me", "drafts", "directory", "exams"):
             self.assertEqual(self.refused("log_in", self.lyon.ask, path)["why"], "key_revoked")
-        type(self).lyon = self.log_in("lyon", SECOND)
+        self.lyon = self.log_in("lyon", SECOND)
         self.assertFalse(self.lyon.ask("me")["second_factor"]["totp"])
 
-    def test_08_a_released_account_works_at_another_centre_that_is_cut_off(self):
-        demo.kill(*(self.nodes.running.pop(name) for name in ("lyon", "marseille", "board-bordeaux")))
+    def test_a_released_account_works_at_a_centre_that_is_cut_off_and_events_wait_for_a_node(self):
+        folder = Path(self.nodes.path("bordeaux", "board"))
+        demo.wait_until("the account on Bordeaux's disk", lambda: any(
+            RELEASED_KEY in file.read_text("utf-8") for file in folder.rglob("*.json")), PATIENCE)
+        self.nodes.catch_up()
+        demo.kill(*(self.nodes.running.pop(name)
+                    for name in ("lyon", "marseille", "board-lyon", "board-bordeaux")))
         self.start_board("bordeaux")
         self.assertEqual(self.log_in("bordeaux", **RELEASED_LOGIN).ask("me")["roles"], ["reader"])
 
-    def test_09_events_wait_for_a_node_and_never_hold_the_typed_name(self):
         demo.kill(self.nodes.running.pop("bordeaux"))
         self.refused("wrong_password", self.log_in, "bordeaux", "typed in the wrong field", FIRST)
-        texts = self.nodes.log("board-bordeaux")
+        self.assertNotIn("falaise", self.nodes.log("board-bordeaux"))
         self.assertEqual(self.nodes.stop("board-bordeaux"), 0)
         self.start_board("bordeaux")
         self.nodes.start()
-        wanted = {(what, outcome, str(PERSON)) for what, outcome in (
-            ("login", "ok"), ("login", "wrong_password"), ("login", "wrong_code"), ("login", "code_used"),
-            ("enrol", "known"), ("lock", "ok"), ("unlock", "ok"), ("password", "ok"), ("logout", "ok"),
-            ("second_factor", "ok"), ("reset", "ok"))} | {("login", "wrong_password", "")}
+        self.start_board("lyon")
+        self.check_audited("", ("login", "wrong_password"))
+        for site in self.boards:
+            self.logged(site, "accounts_replicated")
 
-        def trail():
-            text = self.nodes.vigie("audit", "list", "--format", "csv", code=None, patience=PATIENCE,
-                                    config=self.nodes.person(AUDITOR))
-            rows = [row for row in csv.DictReader(text.splitlines()) if row["kind"] == "login"]
-            found = {(row["what"], row["outcome"], row["person"].lstrip("0")) for row in rows}
-            return rows if wanted <= found else None
-        rows = demo.wait_until("every kind of event in the audit trail", trail, PATIENCE, every=0.5)
-        self.assertTrue(all("address=127.0.0.1" in row["detail"] for row in rows))
-        self.assertNotIn("falaise", texts + json.dumps(rows))
 
-    def test_10_a_board_without_a_key_works_alone_and_says_so(self):
-        browser = self.log_in("marseille", **RELEASED_LOGIN)
+class UpgradedBoard(LoginCase):
+    has_key = False
+
+    def test_a_board_without_a_key_works_alone_and_says_so(self):
+        browser = self.log_in("lyon", **RELEASED_LOGIN)
         self.assertEqual(browser.ask("me")["accounts"]["state"], "no_key")
-        self.logged("marseille", "why=no_key")
-        self.nodes.vigie("key", "revoke", self.released_key, patience=PATIENCE)
-        self.logged("marseille", "detail=key_revoked")
+        self.nodes.vigie("key", "revoke", f'public = "{RELEASED_KEY}"', patience=PATIENCE)
+        self.logged("lyon", "detail=key_revoked")
         self.refused("log_in", browser.ask, "drafts")
         again = browser.ask("enrol", {**RELEASED_LOGIN, "password": OTHER})
         self.assertEqual((again["replicated"], "revoke" in again["command"]), (False, False))
 
+
+class SecondFactorRule(LoginCase):
     def test_11_the_rule_leads_an_account_without_a_factor_to_set_one_up(self):
+        self.administer(self.at("lyon").ask("enrol", {"name": NAME, "password": SECOND})["command"])
+        self.log_in("lyon", SECOND)
         live = self.nodes.path("directory.toml")
         Path(live).write_text(self.nodes.vigie("directory", "show", patience=PATIENCE), "utf-8")
         self.nodes.set_rules(second_factor=True)
         self.administer(f"vigie directory apply {shlex.quote(live)}")
-        browser = self.at("bordeaux")
+        browser = self.at("lyon")
         asked = self.refused("second_factor", browser.ask, "login", {"name": NAME, "password": SECOND})
         self.assertEqual((asked["methods"], asked["setup"]), ([], True))
         secret = browser.ask("totp", {})["secret"]
