@@ -26,12 +26,12 @@ Result<void> MllpReader::feed(std::string_view bytes, std::vector<std::string>& 
     }
     const std::size_t end = std::min(bytes.find(end_byte), bytes.size());
     if (frame_.size() + end > frame_bytes_max_) {
-      frame_ = {};
+      std::deque<char>().swap(frame_);
       in_frame_ = false;
       return Error{Errc::too_large,
                    "trame MLLP de plus de " + std::to_string(frame_bytes_max_) + " octets"};
     }
-    frame_.append(bytes.substr(0, end));
+    frame_.insert(frame_.end(), bytes.data(), bytes.data() + end);
     if (end < bytes.size()) {
       take(frames);
     }
@@ -41,19 +41,21 @@ Result<void> MllpReader::feed(std::string_view bytes, std::vector<std::string>& 
 }
 
 void MllpReader::take(std::vector<std::string>& frames) {
+  std::string text(frame_.size(), '\0');
+  std::copy(frame_.begin(), frame_.end(), text.data());
+  std::deque<char>().swap(frame_);
   // A sender that died in a message and began again: only the last start counts. A lone 0B is a
   // vertical tab of pasted text, and stays.
   for (const std::string_view header : {"MSH", "BHS|", "FHS|"}) {
-    const std::size_t restart = frame_.rfind(start_byte + std::string(header));
+    const std::size_t restart = text.rfind(start_byte + std::string(header));
     if (restart != std::string::npos) {
       skipped_bytes_ += restart + 1;
-      frame_.erase(0, restart + 1);
+      text.erase(0, restart + 1);
     }
   }
-  if (!frame_.empty()) {
-    frames.push_back(std::move(frame_));
+  if (!text.empty()) {
+    frames.push_back(std::move(text));
   }
-  frame_ = {};
   in_frame_ = false;
   after_end_ = true;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstddef>
+#include <deque>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,7 +38,9 @@ class MllpReader {
 
   std::size_t frame_bytes_max_;
   std::size_t skipped_bytes_ = 0;
-  std::string frame_;
+  /// In small blocks: a growing string leaves each smaller buffer with the allocator, so that a
+  /// flood of unfinished frames would take several times held_bytes().
+  std::deque<char> frame_;
   bool in_frame_ = false;
   bool after_end_ = false;
 };
