@@ -103,9 +103,12 @@ Names mode_names() {
   return names;
 }
 
-template <std::size_t... I>
-Names command_names(std::index_sequence<I...>) {
-  return {std::string(name_of(Command(std::in_place_index<I>)))...};
+Names command_names() {
+  Names names;
+  for (std::size_t i = 0; i < std::variant_size_v<Command>; ++i) {
+    names.emplace_back(command_info(i).name);
+  }
+  return names;
 }
 Names event_names() {
   constexpr int highest = 255;
@@ -290,7 +293,7 @@ RoomMetrics::RoomMetrics(Metrics& m, const NodeLabels&)
           "role", role_names())),
       commands(counters(m, "vigie_commands_applied_total",
                         "Commands applied, including refused and repeated ones", "command",
-                        command_names(std::make_index_sequence<std::variant_size_v<Command>>{}))),
+                        command_names())),
       commands_refused(counters(m, "vigie_commands_refused_total",
                                 "Commands that the state machine refused", "reason", errc_names())),
       duplicates(m.counter("vigie_commands_repeated_total",

@@ -123,14 +123,7 @@ std::uint64_t at(const std::array<std::uint64_t, event_kinds>& events, EventKind
   return events.at(static_cast<std::size_t>(kind));
 }
 
-template <std::size_t place = 0>
-std::string command_named(std::size_t wanted) {
-  if constexpr (place < std::variant_size_v<Command>) {
-    if (place == wanted) return std::string(name_of(Command(std::in_place_index<place>)));
-    return command_named<place + 1>(wanted);
-  }
-  return {};
-}
+std::string command_named(std::size_t number) { return std::string(command_info(number).name); }
 
 }  // namespace
 

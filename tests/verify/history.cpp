@@ -20,17 +20,16 @@ using nlohmann::json;
 
 using Names = std::map<std::string_view, std::uint16_t, std::less<>>;
 
-template <std::size_t... I>
-Names command_names(std::index_sequence<I...>) {
+Names command_names() {
   Names names;
-  const Command all[] = {Command{std::in_place_index<I>}...};
-  for (std::uint16_t i = 0; i < sizeof...(I); ++i) names.emplace(name_of(all[i]), i);
+  for (std::uint16_t i = 0; i < std::variant_size_v<Command>; ++i) {
+    names.emplace(command_info(i).name, i);
+  }
   return names;
 }
 
 const Names& commands() {
-  static const Names names =
-      command_names(std::make_index_sequence<std::variant_size_v<Command>>{});
+  static const Names names = command_names();
   return names;
 }
 const Names& codes() {
