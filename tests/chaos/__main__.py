@@ -123,12 +123,11 @@ class Run:
         verdict["ok"] = verdict["ok"] and ran.returncode == 0 and verdict.get("linearizable") is not False
         return verdict
 
-    def judge(self, kinds: list[str], left_out: dict[str, str]) -> dict:
+    def judge(self, required: list[str], left_out: dict[str, str]) -> dict:
         rig, args = self.rig, self.args
         rig.progress.read()
         verdict = self.verify()
-        done = {event.kind for event in rig.events}
-        below = [kind for kind in kinds if kind not in done] if args.minutes >= FLOOR_MINUTES else []
+        below = rig.missing(required)
         completed = sum(len(times) for times in rig.progress.done.values())
         return {"ok": verdict["ok"] and not rig.anomalies and not below and completed > 0,
                 "seed": args.seed, "minutes": args.minutes, "daemons": args.daemons,
@@ -149,9 +148,10 @@ class Run:
             return 70
         self.say(f"seed {self.args.seed}; {', '.join(kinds)}")
         self.load()
-        self.rig.run(60 * self.args.minutes, kinds)
+        required = kinds if only or self.args.minutes >= FLOOR_MINUTES else []
+        self.rig.run(60 * self.args.minutes, kinds, required)
         self.calm()
-        result = self.judge(kinds, left_out)
+        result = self.judge(required, left_out)
         print(json.dumps(result) if self.args.json else report.text(result), flush=True)
         return 0 if result["ok"] else 1
 

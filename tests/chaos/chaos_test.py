@@ -143,6 +143,19 @@ class RigTest(unittest.TestCase):
         self.assertEqual(left_out["cut"], "no network namespaces")
         self.assertEqual(set(kinds) | set(left_out), set(FAULTS))
 
+    def test_a_required_fault_is_attempted_again_and_named_if_it_never_happens(self):
+        rig, attempts = self.rig(), []
+        rig.federation.loads = lambda everywhere: []
+        rig.scale = 0
+
+        def strike(kind):
+            attempts.append(kind)
+            if kind == "loss" and attempts.count(kind) == 2:
+                rig.events.append(Event(kind, "5 %", 0, 1))
+        rig.strike = strike
+        rig.run(0, ["cut", "loss"], required=["cut", "loss"])
+        self.assertEqual((attempts.count("loss"), rig.missing(["cut", "loss"])), (2, ["cut"]))
+
     def test_wide_area_delays(self):
         self.assertEqual(relay.round_trip("wan", 1, 2, 3), 0.020)
         self.assertEqual(relay.round_trip("overseas", 1, 3, 3), 0.220)

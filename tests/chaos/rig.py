@@ -166,14 +166,22 @@ class Rig:
         event.leader_changes = self.watch.leaders(event.begun - 1000, now)
         event.terms = max(0, self.watch.term(now) - term)
 
-    def run(self, seconds: float, kinds: list[str]) -> None:
-        """Each kind once in random order, again and again, until the time is over."""
+    def missing(self, kinds: list[str]) -> list[str]:
+        return [kind for kind in kinds if all(event.kind != kind for event in self.events)]
+
+    def run(self, seconds: float, kinds: list[str], required: list[str]) -> None:
+        """Each kind once in random order, again and again, until the time is over. A required kind that
+        has not happened by then gets up to three more attempts."""
         self.progress = Progress(self.federation.loads(everywhere=True))
         end = time.monotonic() + seconds
         while time.monotonic() < end:
             for kind in self.chance.sample(kinds, len(kinds)):
                 if time.monotonic() >= end:
                     break
+                self.strike(kind)
+                self.hold(1, 3)
+        for _ in range(3):
+            for kind in self.missing(required):
                 self.strike(kind)
                 self.hold(1, 3)
 

@@ -4,7 +4,6 @@ ended early leaves nothing behind."""
 import glob
 import json
 import os
-import random
 import signal
 import subprocess
 import sys
@@ -39,8 +38,8 @@ class Chaos(unittest.TestCase):
         self.assertEqual(left, "")
 
     def test_nothing_is_lost_or_given_to_two_under_faults(self):
-        seed = str(random.SystemRandom().randrange(1, 1 << 31))
-        run = self.start("--minutes", "0.9", "--seed", seed, "--rate", "10", "--only", ",".join(KINDS),
+        seed = os.environ.get("VIGIE_RUN_SEED", "1")
+        run = self.start("--minutes", "0.5", "--seed", seed, "--rate", "10", "--only", ",".join(KINDS),
                          "--json")
         said, told = run.communicate(timeout=420)
         print(told, file=sys.stderr)
@@ -50,9 +49,13 @@ class Chaos(unittest.TestCase):
         self.assertEqual((result["verify"]["lost"], result["verify"]["double_assignments"]), (0, 0))
         self.assertTrue(result["verify"]["digests_equal"])
         self.assertGreater(result["completed"], 0)
-        self.assertGreater(sum(row["count"] for row in result["faults"].values()), 0)
-        print("place", result["place"], "left out", result["left_out"], file=sys.stderr)
         self.assert_nothing_left(run)
+        impossible = {kind: why for kind, why in result["left_out"].items() if kind in KINDS}
+        happened = {kind for kind, row in result["faults"].items() if row["count"]}
+        self.assertEqual(happened, set(KINDS) - set(impossible))
+        for kind, why in impossible.items():
+            with self.subTest(kind):
+                self.skipTest(f"the fault {kind} was not injected: {why}")
 
     def test_a_run_that_is_ended_early_leaves_nothing(self):
         run = self.start("--minutes", "5")
