@@ -22,6 +22,7 @@ struct Node {
   explicit Node(SiteId s) : site(s) {}
   SiteId site;
   KeyPair keys = make_key_pair();
+  Heartbeat heartbeat = settings_of(keys).peer_heartbeat;
   Recorder recorder;
   std::unique_ptr<Link> link;
 };
@@ -37,6 +38,7 @@ void start(Node& node, const std::shared_ptr<const AllowList>& allow,
   auto settings = settings_of(node.keys);
   settings.allow = allow;
   settings.peer_endpoint = endpoint;
+  settings.peer_heartbeat = node.heartbeat;
   node.link = must_start(settings, node.recorder);
   ASSERT_NE(node.link, nullptr);
 }
@@ -379,6 +381,7 @@ class NodeProcess {
     Recorder recorder;
     auto settings = settings_of(node.keys);
     settings.allow = allow;
+    settings.peer_heartbeat = node.heartbeat;
     auto link = Link::start(settings, recorder);
     const auto endpoint = link ? (*link)->peer_endpoint() : std::string{};
     (void)!::write(out, endpoint.data(), endpoint.size());
@@ -389,36 +392,23 @@ class NodeProcess {
   std::string endpoint_;
 };
 
-using Clock = std::chrono::steady_clock;
-
-double milliseconds_since(Clock::time_point from) {
-  return std::chrono::duration<double, std::milli>(Clock::now() - from).count();
-}
-
 TEST(Peers, KilledProcessIsLostAtOnceAndAFrozenOneByItsHeartbeat) {
-  Node a(lyon), b(bordeaux), c(marseille);
-  const auto allow = allow_peers({&a, &b, &c});
+  Node a(lyon), b(bordeaux), c(marseille), d(SiteId{4});
+  a.heartbeat = b.heartbeat = {500_ms, 3600_s};  // only the closed connection can report b's death
+  const auto allow = allow_peers({&a, &b, &c, &d});
   NodeProcess killed(b, allow);  // before any thread of this test exists
   NodeProcess frozen(c, allow);
-  ASSERT_FALSE(killed.endpoint().empty());
-  ASSERT_FALSE(frozen.endpoint().empty());
-  start(a, allow);
-  a.link->set_peers({{bordeaux, killed.endpoint(), b.keys.public_key},
-                     {marseille, frozen.endpoint(), c.keys.public_key}});
-  ASSERT_TRUE(a.recorder.until([&] { return a.recorder.up.size() == 2; }));
-
-  auto begin = Clock::now();
-  killed.kill(SIGKILL);
-  ASSERT_TRUE(a.recorder.until([&] { return a.recorder.lost.size() == 1; }));
-  EXPECT_EQ(a.recorder.lost[0], bordeaux);
-  RecordProperty("killed_ms", std::to_string(milliseconds_since(begin)));
-  EXPECT_LT(milliseconds_since(begin), 1500);  // a few ms in calm; the heartbeat takes 3000
-
-  begin = Clock::now();
-  frozen.kill(SIGSTOP);
-  ASSERT_TRUE(a.recorder.until([&] { return a.recorder.lost.size() == 2; }));
-  EXPECT_EQ(a.recorder.lost[1], marseille);
-  RecordProperty("frozen_ms", std::to_string(milliseconds_since(begin)));
+  for (const auto& [watcher, node, process, signal] :
+       {std::tuple{&a, &b, &killed, SIGKILL}, {&d, &c, &frozen, SIGSTOP}}) {
+    Recorder& recorder = watcher->recorder;
+    ASSERT_FALSE(process->endpoint().empty());
+    start(*watcher, allow);
+    watcher->link->set_peers({{node->site, process->endpoint(), node->keys.public_key}});
+    ASSERT_TRUE(recorder.until([&] { return recorder.up.size() == 1; }));
+    process->kill(signal);
+    ASSERT_TRUE(recorder.until([&] { return recorder.lost.size() == 1; }));
+    EXPECT_EQ(recorder.lost[0], node->site);
+  }
 }
 
 }  // namespace

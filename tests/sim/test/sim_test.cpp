@@ -1,6 +1,7 @@
 // The simulator in a test: fixed seeds of each profile, a few fresh ones, and the simulator itself.
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <random>
 #include <set>
 
@@ -21,10 +22,9 @@ Options options_of(std::string_view profile, std::uint64_t seed) {
   return o;
 }
 
-/// Of all runs of this program.
-Floors& floors() {
-  static Floors all;
-  return all;
+std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
+  const char* text = std::getenv(variable);
+  return text ? std::strtoull(text, nullptr, 10) : otherwise;
 }
 
 Outcome expect_no_violation(const Options& options) {
@@ -36,11 +36,11 @@ Outcome expect_no_violation(const Options& options) {
   return outcome;
 }
 
-void expect_clean(const Options& options) {
-  const Outcome outcome = expect_no_violation(options);
-  floors().add(outcome);
+Outcome expect_clean(const Options& options) {
+  Outcome outcome = expect_no_violation(options);
   EXPECT_GT(outcome.fault_count(), 0u) << replay_command(options);
   EXPECT_GT(outcome.exams.reports, 0u) << replay_command(options);
+  return outcome;
 }
 
 TEST(Simulation, KnownSeedsOfEachProfileAreClean) {
@@ -74,7 +74,6 @@ TEST(Simulation, ACutOffCentreWorksAloneAndReturns) {
     Options options = options_of("wan", seed);
     options.faults_for = 2 * minute;
     const Outcome outcome = expect_no_violation(options);
-    floors().add(outcome);
     for (const LocalCase what :
          {opening, LocalCase::order_arrived, LocalCase::report_arrived, LocalCase::returned}) {
       EXPECT_GT(outcome.local_count(what), 0u)
@@ -142,28 +141,35 @@ TEST(Simulation, WhatAnAmendedOrderMakesUrgentIsSetAsideNoMore) {
   expect_clean(options);
 }
 
-// A seed that fails here is a finding: the printed command replays it.
+// ops/test derives VIGIE_RUN_SEED from the commit. A seed that fails here is a finding: the printed
+// command replays it.
 TEST(Simulation, FreshSeedsAreClean) {
-  std::random_device device;
-  for (const std::string_view profile : profile_names()) {
-    for (int i = 0; i < 4; ++i) {
-      const Options options = options_of(profile, device());
+  std::mt19937 seeds(static_cast<std::uint32_t>(number_from("VIGIE_RUN_SEED", 1)));
+  for (std::uint64_t round = 0; round < number_from("VIGIE_FRESH_SEEDS", 4); ++round) {
+    for (const std::string_view profile : profile_names()) {
+      const Options options = options_of(profile, seeds());
       std::printf("fresh: %s\n", replay_command(options).c_str());
       expect_clean(options);
     }
   }
 }
 
-// Of the runs of this program, and of a few longer ones: known seeds, so that chance makes no test
-// red.
+// The seeds are fixed, so that the result does not depend on chance.
 TEST(Simulation, EveryFaultTransitionAndOrderWasExercised) {
+  Floors floors;
+  for (const std::string_view profile : profile_names()) {
+    for (std::uint64_t seed = 1; seed <= 3; ++seed) {
+      floors.add(expect_clean(options_of(profile, seed)));
+    }
+  }
+  floors.add(expect_clean(options_of("storage", 6)));  // has the rare fault crash_all
   for (std::uint64_t seed = 11; seed <= 15; ++seed) {
     Options options = options_of(profile_names()[seed % profile_names().size()], seed);
     options.faults_for = 30 * minute;
-    expect_clean(options);
+    floors.add(expect_clean(options));
   }
-  std::printf("%s", floors().table().c_str());
-  for (const std::string& what : floors().missing()) ADD_FAILURE() << "never: " << what;
+  std::printf("%s", floors.table().c_str());
+  for (const std::string& what : floors.missing()) ADD_FAILURE() << "never: " << what;
 }
 
 TEST(Simulation, TheSameSeedIsTheSameRun) {
