@@ -1,11 +1,13 @@
 #!/usr/bin/python3
 """ops/check lint: one fault of each kind, planted in a tree of its own, is refused where it stands, and
-only in files that are newer than the commit it is told."""
+only in the newer files that a change touches."""
 import os
+import re
 import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 
 sys.dont_write_bytecode = True
@@ -48,18 +50,20 @@ class Lint(unittest.TestCase):
             copy(whole, place)
         cls.write("ops/old.py", UNUSED + UNTYPED)
         cls.git("init", "-q")
-        cls.commit()
+        cls.commit(hours_ago=100)
+        cls.git("tag", "origin-of-checks")
 
     @classmethod
-    def git(cls, *words: str) -> None:
+    def git(cls, *words: str, hours_ago: int = 0) -> None:
         who = ("-c", "user.name=test", "-c", "user.email=test@localhost", "-c",
                "commit.gpgsign=false", "-c", "core.hooksPath=/dev/null")
-        subprocess.run(["git", *who, *words], cwd=cls.tree, check=True)
+        when = {"GIT_COMMITTER_DATE": f"@{int(time.time()) - 3600 * hours_ago} +0000"}
+        subprocess.run(["git", *who, *words], cwd=cls.tree, check=True, env=os.environ | when)
 
     @classmethod
-    def commit(cls) -> None:
+    def commit(cls, hours_ago: int = 0) -> None:
         cls.git("add", "-A")
-        cls.git("commit", "-qm", "as it is")
+        cls.git("commit", "-qm", "as it is", hours_ago=hours_ago)
 
     @classmethod
     def write(cls, path: str, text: str) -> None:
@@ -69,9 +73,14 @@ class Lint(unittest.TestCase):
 
     def lint(self, *words: str) -> tuple[int, str]:
         environment = {k: v for k, v in os.environ.items() if k != "VIGIE_BUILD"}
+        environment["VIGIE_LINT_ORIGIN"] = "origin-of-checks"
         done = subprocess.run(["ops/check.d/lint", *words], cwd=self.tree, env=environment, text=True,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
         return done.returncode, done.stdout
+
+    def tearDown(self) -> None:
+        self.git("reset", "-q", "--hard", "origin-of-checks")
+        self.git("clean", "-qfd")
 
     def assert_refused(self, path: str, text: str, why: str, *options: str) -> None:
         self.write(path, text)
@@ -92,13 +101,11 @@ class Lint(unittest.TestCase):
         self.assert_refused("messages/types/new.cpp", FOLLOWED, "core.NullDereference", "--paths")
         self.write("messages/types/new.cpp", '#include "messages/types/new.hpp"\n')
         self.assert_refused("messages/types/new.hpp", MOVED, "bugprone-use-after-move")
-        os.remove(os.path.join(self.tree, "messages/types/new.cpp"))
 
     def test_names_of_two_modules_may_clash_and_hide_no_fault(self) -> None:
         clashing = ("messages/calendar/new.cpp", "actors/core/routing/new.cpp")
         for path in clashing:
             self.write(path, "static int one() { return 1; }\n")
-            self.addCleanup(os.remove, os.path.join(self.tree, path))
         code, said = self.lint("--since", "HEAD")
         self.assertEqual((code, "checked again alone" in said), (0, True), said)
         self.assert_refused("messages/types/new.cpp", "double third(int n) { return 1.0 * (n / 3); }\n",
@@ -107,9 +114,30 @@ class Lint(unittest.TestCase):
     def test_older_files_and_tests_without_types_are_left_alone(self) -> None:
         self.git("mv", "ops/old.py", "ops/moved.py")
         self.write("tests/ops/new.py", UNTYPED)
-        self.assertEqual(self.lint("--since", "HEAD"),
-                         (0, "lint: 0 C++, 1 Python, 0 shell files, 0 of pages\n"))
+        code, said = self.lint("--since", "HEAD")
+        self.assertEqual((code, said.splitlines()[1:]),
+                         (0, ["lint: 0 C++, 1 Python, 0 shell files, 0 of pages"]))
         self.assertEqual(self.lint("ops/moved.py")[0], 1)
+
+    def refused_files(self, *words: str) -> set[str]:
+        return set(re.findall(r"(?m)^tests/(\w+)\.py:\d+:\d+: F401", self.lint(*words)[1]))
+
+    def test_only_the_change_is_checked(self) -> None:
+        for name, hours_ago in (("landed", 50), ("first", 3), ("second", 0)):
+            self.write(f"tests/{name}.py", UNUSED)
+            self.commit(hours_ago)
+        self.assertEqual(self.refused_files(), {"first", "second"})
+        self.assertEqual(self.refused_files("--all"), {"landed", "first", "second"})
+        self.git("branch", "-q", "upstream", "HEAD~1")
+        self.git("branch", "-q", "--set-upstream-to", "upstream")
+        self.addCleanup(self.git, "branch", "--unset-upstream")
+        self.assertEqual(self.refused_files(), {"second"})
+        self.git("branch", "-qf", "upstream", "HEAD")
+        self.assertEqual(self.refused_files(), {"first", "second"}, "as in a fresh clone")
+        self.write("tests/landed.py", UNUSED + "# modified\n")
+        self.write("ops/old.py", UNUSED)
+        self.assertEqual(self.refused_files(), {"landed"})
+        self.assertIn("0 C++, 1 Python", self.lint()[1])
 
     def test_a_commit_that_is_not_here_is_named(self) -> None:
         code, said = self.lint("--since", "5" * 40)
