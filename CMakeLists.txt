@@ -47,7 +47,6 @@ pkg_check_modules(pdf REQUIRED IMPORTED_TARGET pangocairo fontconfig freetype2 l
 pkg_check_modules(spreadsheets REQUIRED IMPORTED_TARGET libzip xlsxwriter)
 find_library(CSV_LIBRARY csv REQUIRED)
 pkg_check_modules(ical REQUIRED IMPORTED_TARGET libical)
-enable_testing()
 
 # Messages: value types, the wire format, calendars and HL7. None of them does I/O.
 vigie_module(messages/types FOLDERS node)
@@ -195,189 +194,20 @@ vigie_module(nodes/pacs/qido DEPS actors/core/imaging config/settings/pacs
 vigie_program(vigie-pacs nodes/pacs DEPS nodes/pacs/qido nodes/client nodes/hospital messages/codec ops/telemetry
               ops/exporter EXTERNAL nlohmann_json::nlohmann_json PkgConfig::systemd)
 
-# Tests.
-vigie_test(messages/types DEPS messages/types)
-vigie_test(messages/codec DEPS messages/codec messages/schema)
-vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/replica)
-vigie_test(actors/core/presentation DEPS actors/core/presentation actors/core/views messages/hl7)
-vigie_test(actors/core/transport DEPS actors/core/transport)
-vigie_test(messages/calendar DEPS messages/calendar)
-vigie_test(actors/core/routing DEPS actors/core/routing)
-vigie_test(actors/core/room DEPS actors/core/room)
-vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
-vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
-           actors/core/search messages/hl7)
-vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" DEPS messages/hl7)
-vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
-vigie_test(actors/core/delivery DEPS actors/core/delivery)
-vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
-           DEPS actors/host actors/core/room actors/core/replica messages/codec messages/hl7
-           storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
-vigie_test(actors/loop DEPS actors/loop)
-vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
-vigie_test(contract TIMEOUT 300 DEPS storage/memory storage/rocks storage/search messages/hl7
-           EXTERNAL RocksDB::rocksdb-shared)
-vigie_test(contract/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks
-           EXTERNAL RocksDB::rocksdb-shared)
-vigie_test(config/settings DEPS config/settings)
-vigie_test(config/zones DEPS config/zones)
-vigie_test(ops/telemetry DEPS ops/telemetry)
-vigie_test(ops/exporter DEPS ops/exporter EXTERNAL PkgConfig::httplib)
-vigie_test(nodes/audit DEPS nodes/audit messages/hl7)
-vigie_test(nodes/link DEPS nodes/link EXTERNAL cppzmq libzmq)
-vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
-# HL7 orders applied to a waiting room, without sockets.
-vigie_test(orders TIMEOUT 600 WORDS_OF actors/core/room DEPS nodes/hospital messages/hl7 actors/core/room
-           actors/core/views)
-vigie_test(nodes/client DEPS nodes/client nodes/link messages/codec)
-vigie_module(tests/ports)
-vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings
-           actors/host ops/telemetry tests/ports)
-vigie_test(nodes/vigie WORDS_OF actors/core/room DEPS nodes/vigie/query nodes/vigie/journal storage/memory)
-if(TARGET nodes_vigie_test)
-  add_dependencies(nodes_vigie_test vigie vigie-data)  # the tests run both programs
-endif()
-vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
-vigie_test(nodes/tables DEPS nodes/tables config/settings EXTERNAL PkgConfig::spreadsheets)
-vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
-vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
-              storage/search messages/hl7
-              EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
-
-# The independent checker (ops/verify) shares only the message types and the codec with the product. Its dump
-# program alone reads journals.
-vigie_module(tests/verify/linear DEPS messages/types)
-vigie_module(tests/verify DEPS messages/types tests/verify/linear PRIVATE_DEPS messages/codec
-             EXTERNAL nlohmann_json::nlohmann_json PkgConfig::sodium)
-vigie_program(vigie-verify tests/verify/program DEPS tests/verify)
-vigie_program(vigie-journal-dump tests/verify/dump DEPS storage/rocks messages/codec actors/core/room tests/verify
-              EXTERNAL nlohmann_json::nlohmann_json)
-vigie_program(vigie-forge tests/verify/forge DEPS storage/rocks)
-add_custom_target(verify DEPENDS vigie-verify vigie-journal-dump)
-vigie_test(verify/linear_test DEPS tests/verify/linear)
-vigie_test(verify/test DEPS tests/verify messages/codec EXTERNAL nlohmann_json::nlohmann_json
-           PkgConfig::sodium)
-
-# The deterministic simulator of the production code (tests/sim/README.md).
-vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actors/core/replica actors/host
-             actors/supervisor storage/memory nodes/client nodes/site ops/telemetry
-             tests/verify/linear PRIVATE_DEPS nodes/link EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
-# The waiting room under the load of a night, without faults.
-vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/capacity)
-vigie_test(sim/night_test DEPS tests/sim/night actors/core/search)
-vigie_program(vigie-history tests/sim/night/program DEPS tests/sim/night storage/rocks messages/codec messages/calendar)
-vigie_program(vigie-sim tests/sim/program DEPS tests/sim tests/sim/night EXTERNAL CLI11::CLI11)
-if(NOT VIGIE_SANITIZE)
-  target_link_libraries(vigie-sim PRIVATE PkgConfig::tcmalloc)
-endif()
-vigie_test(sim/test LABEL sim TIMEOUT 300 DEPS tests/sim)
-# The readable scenarios, on the same centres (tests/scenarios/README.md).
-vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI11::CLI11)
-file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
-add_test(NAME scenarios COMMAND vigie-scenarios ${scenarios})
-_vigie_run_test(scenarios scenario 120)
-vigie_program(vigie-hl7 tests/hl7 DEPS messages/hl7 EXTERNAL nlohmann_json::nlohmann_json)
-
-# Fuzz targets for every decoder and for apply() (tests/fuzz).
-include(VigieFuzz)
-vigie_fuzz(client DEPS messages/codec)
-vigie_fuzz(peer DEPS messages/codec)
-vigie_fuzz(hl7 DEPS messages/hl7)
-vigie_fuzz(journal DEPS storage/journal)
-vigie_fuzz(settings DEPS config/settings nodes/link)
-vigie_fuzz(snapshot DEPS messages/codec actors/core/room)
-vigie_fuzz(apply DEPS messages/codec actors/core/room)
-vigie_fuzz(workflow DEPS messages/codec actors/core/room)
-vigie_fuzz(replica DEPS actors/core/replica)
-vigie_fuzz_seeds(DEPS messages/codec messages/hl7 actors/core/room storage/journal config/settings)
-
-# Tests of the scripts in ops/, and tests with real processes.
-vigie_script_test(nodes/board/pages tests/nodes/board/pages/run LABEL unit TIMEOUT 120)
-vigie_script_test(ops/layers tests/ops/layers_test LABEL e2e TIMEOUT 300)
-vigie_script_test(ops/lint tests/ops/lint_test.py LABEL e2e TIMEOUT 120)
-vigie_script_test(ops/metrics_set tests/ops/telemetry/metrics_set_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(ops/json_keys tests/ops/json_keys_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(ops/rules tests/ops/rules_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(model/local_room tests/model/local_room_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(planted/lines tests/planted/plant_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(ops/pages tests/ops/pages_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(ops/alerts tests/ops/alerts_test.py LABEL unit TIMEOUT 180)
-vigie_script_test(ops/story tests/ops/story/story_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(ops/readme tests/ops/readme_test LABEL e2e TIMEOUT 900 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/verify tests/e2e/verify_test LABEL e2e TIMEOUT 900
-                  ARGS "${CMAKE_BINARY_DIR}" "${CMAKE_BINARY_DIR}/tests/evening")
-set_tests_properties(ops/readme PROPERTIES FIXTURES_SETUP evening)
-set_tests_properties(e2e/verify PROPERTIES FIXTURES_REQUIRED evening)
-vigie_script_test(e2e/submit tests/e2e/submit_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/feed tests/e2e/feed_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/settings tests/e2e/settings_test.py LABEL e2e TIMEOUT 60 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/start tests/e2e/start_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/tls tests/e2e/tls_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/notify tests/e2e/notify_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/search tests/e2e/search_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/look tests/e2e/look_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/access tests/e2e/access_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/privacy_defaults tests/e2e/privacy_defaults_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/in_service tests/e2e/in_service_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/alone tests/e2e/alone_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/steering tests/e2e/steering_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/duty tests/e2e/duty_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/desks tests/e2e/desks_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/typing tests/e2e/typing_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/tables tests/e2e/tables_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/roster tests/e2e/roster_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/bench tests/e2e/bench_test.py LABEL e2e TIMEOUT 240 ALONE ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/audit tests/e2e/audit_test.py LABEL e2e TIMEOUT 240 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/journal tests/e2e/journal_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/backup tests/e2e/backup_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/export tests/e2e/export_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/erasure tests/e2e/erasure_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/released tests/e2e/released_test.py LABEL e2e TIMEOUT 60 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/measures tests/e2e/measures_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/members tests/e2e/members_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/directory tests/e2e/directory_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/keys tests/e2e/keys_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/key_roles tests/e2e/key_roles_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/rejoin tests/e2e/rejoin_test.py LABEL e2e TIMEOUT 180 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/bad_input tests/e2e/bad_input_test.py LABEL e2e TIMEOUT 180
-                  ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/board tests/e2e/board_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/login tests/e2e/login_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/oidc tests/e2e/oidc_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/token tests/e2e/token_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/board_proxy tests/e2e/board_proxy_test.py LABEL e2e TIMEOUT 120 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/board_people tests/e2e/board_people_test.py LABEL e2e TIMEOUT 240
-                  ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/board_load tests/e2e/board_load_test.py LABEL e2e TIMEOUT 120 ALONE
-                  ARGS "${CMAKE_BINARY_DIR}")
-foreach(name hl7_orders hl7_results hl7_documents hl7_engines board_admin board_alone board_api board_messages board_overview board_reader board_screens
-             board_walk board_markers)
-  vigie_script_test(e2e/${name} tests/e2e/${name}_test.py LABEL e2e TIMEOUT 600 ARGS "${CMAKE_BINARY_DIR}")
-endforeach()
-vigie_script_test(e2e/capacity tests/e2e/capacity_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/pacs tests/e2e/pacs_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/pacs_qido tests/e2e/pacs_qido_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(ops/proofs tests/ops/proofs_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(e2e/attack tests/e2e/attack_test.py LABEL e2e TIMEOUT 180 ALONE ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(e2e/chaos tests/e2e/chaos_test.py LABEL e2e TIMEOUT 600 ALONE ARGS "${CMAKE_BINARY_DIR}")
-vigie_script_test(chaos tests/chaos/chaos_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(system/wide_area tests/system/wide_area_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(ops/speed tests/bench/speed_test.py LABEL unit TIMEOUT 60)
-vigie_tests_that_wait(contract contract/faults e2e/alone e2e/audit e2e/backup e2e/board e2e/board_people e2e/desks
-                      e2e/directory e2e/erasure e2e/feed e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify
-                      e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
-                      nodes/site ops/readme)
-# CI has no time for these; `ops/check samples` and a plain ops/test run them.
-set_property(TEST e2e/bench e2e/board_load e2e/verify ops/layers ops/lint ops/speed APPEND PROPERTY LABELS long)
-
+include(tests/suite.cmake)
 include(VigieInstall)
 
-# The path of every command and the simulator are compiled with -O2.
-set(hot messages_types messages_codec messages_hl7 actors_core_routing actors_core_room actors_core_kpi
-        actors_core_search actors_core_replica actors_core_subscription actors_core_transport actors_reader
-        actors_regulator actors_queue actors_supervisor actors_loop actors_host nodes_audit nodes_link nodes_client
-        nodes_site storage_journal storage_memory storage_wal storage_rocks storage_search tests_verify_linear tests_sim
-        nodes_capacity tests_sim_night)
+# Without optimisation these compile in several units, so that a change to one rule or route recompiles only a part.
+set_target_properties(vigie_actors_core_room PROPERTIES UNITY_BUILD_BATCH_SIZE 22)
+set_target_properties(vigie-board PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
+
+# `tested`: where the simulator and the randomised tests spend their time. `hot`: the rest of a command's path.
+set(tested messages_types messages_codec messages_hl7 actors_core_routing actors_core_room actors_core_replica
+           actors_core_transport actors_host storage_journal storage_memory storage_wal nodes_capacity tests_sim)
+set(hot actors_core_kpi actors_core_search actors_core_subscription actors_reader actors_regulator actors_queue
+        actors_supervisor actors_loop nodes_audit nodes_link nodes_client nodes_site storage_rocks
+        storage_search tests_verify_linear tests_sim_night)
+list(TRANSFORM tested PREPEND vigie_)
 list(TRANSFORM hot PREPEND vigie_)
-vigie_compile(HOT ${hot} vigie-bench COMMAND_LINE "^(vigie|vigie-data|vigie_nodes_vigie_.*|vigie-scenarios|vigie-sim)$"
-              UNOPTIMISED vigie-pdf vigie-hl7 vigie-forge vigie-history vigie-journal-dump vigie-fuzz-seeds vigie-example)
+vigie_compile(TESTED ${tested} HOT ${hot} vigie-bench UNOPTIMISED
+              "^vigie(_nodes_vigie_.*|-(data|scenarios|sim|pdf|hl7|forge|history|journal-dump|fuzz-seeds|example))?$")

@@ -1,9 +1,9 @@
 # Chooses each target's optimisation and precompiled header. Together they halve the time of a clean build.
 #
-# With VIGIE_OPTIMISE, the node and the board are optimised. The command line and the tests never are, because
+# Optimised code takes four times as long to compile. The command line and the tests are never optimised, because
 # they take far longer to compile than to run. Precompiled headers need Clang and a unity build.
-option(VIGIE_OPTIMISE "Optimise the node, the board and the simulator" OFF)
-option(VIGIE_LINE_TABLES "Give optimised code line tables, which adds a tenth to its compile time" ON)
+option(VIGIE_OPTIMISE "Optimise the node, the board and the simulator, as the packages ship them" OFF)
+option(VIGIE_OPTIMISE_TESTED "Optimise only the modules in which the tests spend their time" OFF)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_UNITY_BUILD AND NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
   set(_vigie_precompiles TRUE)
@@ -28,11 +28,6 @@ function(_vigie_precompiled kind)
     return()
   endif()
   target_compile_options(${target} PRIVATE -fpch-codegen)
-  if(kind STREQUAL plain)
-    # The command line's header begins with this one, so its library has all of this code.
-    add_library(${target}_code ALIAS vigie_precompiled_command_line_code)
-    return()
-  endif()
   set(header "${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx.pch")
   set(object "${CMAKE_BINARY_DIR}/generated/${target}.o")
   add_custom_command(OUTPUT "${object}" DEPENDS ${target} "${header}" VERBATIM
@@ -66,37 +61,36 @@ function(_vigie_link_first program)
   endforeach()
 endfunction()
 
-# vigie_compile(HOT target... COMMAND_LINE regex UNOPTIMISED target...): call it after all targets are declared.
-# HOT targets get -O2. Tests, UNOPTIMISED and COMMAND_LINE targets get -O0, and the rest -O1.
-# An unoptimised vigied uses the command line's precompiled header, which has CLI11.
+# vigie_compile(TESTED target... HOT target... UNOPTIMISED regex): call it after all targets are declared.
+# With VIGIE_OPTIMISE, TESTED and HOT targets get -O2, tests and UNOPTIMISED targets -O0, and the rest -O1.
+# With VIGIE_OPTIMISE_TESTED, TESTED targets get -O2 and the rest -O0.
 function(vigie_compile)
-  cmake_parse_arguments(C "" "COMMAND_LINE" "HOT;UNOPTIMISED" ${ARGN})
+  cmake_parse_arguments(C "" "UNOPTIMISED" "TESTED;HOT" ${ARGN})
   get_property(targets GLOBAL PROPERTY VIGIE_COMPILED)
   if(_vigie_precompiles)
     _vigie_precompiled(optimised)
-    _vigie_precompiled(command_line <CLI/CLI.hpp>)
-    _vigie_precompiled(plain)
+    _vigie_precompiled(plain <CLI/CLI.hpp>)
     _vigie_precompiled(tests <gtest/gtest.h> EXTERNAL GTest::gtest)
   endif()
   set(fastest_first "")
   set(unoptimised_programs "")
   foreach(target IN LISTS targets)
+    set(kind plain)
     if(target MATCHES "_test$" AND NOT target MATCHES "^fuzz_")
       set(kind tests)
-    elseif(target MATCHES "${C_COMMAND_LINE}" OR (target STREQUAL vigied AND NOT VIGIE_OPTIMISE))
-      set(kind command_line)
-    elseif(NOT VIGIE_OPTIMISE OR target IN_LIST C_UNOPTIMISED OR target MATCHES "_test$")
-      set(kind plain)
-    else()
+    elseif((VIGIE_OPTIMISE AND NOT target MATCHES "^fuzz_|${C_UNOPTIMISED}")
+           OR (VIGIE_OPTIMISE_TESTED AND target IN_LIST C_TESTED))
       set(kind optimised)
-      if(target IN_LIST C_HOT)
+      # Optimised code is not split for quick edits: inlining needs the whole module.
+      set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+      if(target IN_LIST C_TESTED OR target IN_LIST C_HOT)
         target_compile_options(${target} PRIVATE -O2)
         list(PREPEND fastest_first ${target})
       else()
         target_compile_options(${target} PRIVATE -O1)
         list(APPEND fastest_first ${target})
       endif()
-      if(VIGIE_LINE_TABLES)
+      if(VIGIE_OPTIMISE)
         target_compile_options(${target} PRIVATE -g1 -gz)
       endif()
     endif()
@@ -104,8 +98,8 @@ function(vigie_compile)
     if(type STREQUAL EXECUTABLE AND NOT kind STREQUAL optimised)
       list(APPEND unoptimised_programs ${target})
     endif()
-    # The header's code depends on messages/types, so that module cannot depend on the code.
-    if(_vigie_precompiles AND NOT target STREQUAL vigie_messages_types)
+    # An unoptimised header's code depends on messages/types, so that module cannot depend on the code.
+    if(_vigie_precompiles AND (kind STREQUAL optimised OR NOT target STREQUAL vigie_messages_types))
       target_precompile_headers(${target} REUSE_FROM vigie_precompiled_${kind})
       if(NOT kind STREQUAL optimised)
         target_link_libraries(${target} PRIVATE vigie_precompiled_${kind}_code)

@@ -29,8 +29,8 @@ function(vigie_fuzz name)
   endif()
   target_sources(${target} PRIVATE "${CMAKE_SOURCE_DIR}/tests/fuzz/replay.cpp")
   set_property(GLOBAL APPEND PROPERTY VIGIE_COMPILED ${target})
-  add_test(NAME fuzz/${name} COMMAND ${target} "${CMAKE_SOURCE_DIR}/tests/fuzz/corpus/${name}")
-  _vigie_run_test(fuzz/${name} unit 60)
+  _vigie_add_test(fuzz/${name} unit 60 NEEDS ${target}
+                  COMMAND ${target} "${CMAKE_SOURCE_DIR}/tests/fuzz/corpus/${name}")
 endfunction()
 
 # What wrote the corpus that they start from: vigie-fuzz-seeds FOLDER.

@@ -117,5 +117,3 @@ install(DIRECTORY ops/packaging/example/ DESTINATION "${CMAKE_INSTALL_DATAROOTDI
 # Here only so that it is looked at like the rest: ops/check package builds it as others do.
 vigie_program(vigie-example ops/packaging/example DEPS nodes/client)
 set_target_properties(vigie-example PROPERTIES EXCLUDE_FROM_ALL ON)
-vigie_script_test(ops/package tests/ops/package_test.py LABEL unit TIMEOUT 60)
-vigie_script_test(e2e/installed tests/e2e/installed_test.py LABEL e2e TIMEOUT 300 ARGS "${CMAKE_BINARY_DIR}")

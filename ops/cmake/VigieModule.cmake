@@ -1,5 +1,5 @@
 # The architecture, as functions: vigie_module declares one folder as one library, vigie_program one
-# folder as one executable, vigie_test one folder of tests as one test program.
+# folder as one executable.
 #
 # What makes it bite: a module sees only the folders of the modules it declares. Each folder is
 # exposed through its own staged include root (build/<preset>/stage/<module>/<folder> is a link to
@@ -92,74 +92,4 @@ function(vigie_program name folder)
   target_link_libraries(${name} PRIVATE vigie_flags ${deps} ${M_EXTERNAL})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
   set_property(GLOBAL APPEND PROPERTY VIGIE_COMPILED ${name})
-endfunction()
-
-# What may take longest begins first, so that short ones fill the other processors until it ends.
-# ctest is given five slots for two processors (ops/test). A test takes two, which leaves one for a test that waits.
-function(_vigie_run_test name label timeout)
-  math(EXPR limit "2 * ${timeout}")  # `timeout` is for an idle machine, and CI runs lint beside the tests
-  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${limit} COST ${timeout} PROCESSORS 2)
-endfunction()
-
-# vigie_tests_that_wait(NAME...): they compute for less than half of their time, so two share a processor.
-function(vigie_tests_that_wait)
-  set_tests_properties(${ARGN} PROPERTIES PROCESSORS 1)
-endfunction()
-
-# vigie_test(FOLDER [LABEL unit|scenario|sim|e2e] [SIM pattern] [TIMEOUT s] [DEPS ...] [EXTERNAL ...]
-#            [WORDS_OF FOLDER]):
-# the *_test.cpp of tests/FOLDER as one GoogleTest program, run by ctest as FOLDER. Tests that match
-# SIM (a --gtest_filter) take seconds: they run apart, as FOLDER/sim, with the label sim. WORDS_OF:
-# sees the headers of that folder of tests, too.
-function(vigie_test folder)
-  cmake_parse_arguments(T "" "LABEL;TIMEOUT;SIM;WORDS_OF" "DEPS;EXTERNAL" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/${folder}/*.cpp")
-  if(NOT sources)
-    return()
-  endif()
-  if(NOT T_LABEL)
-    set(T_LABEL unit)
-  endif()
-  if(NOT T_TIMEOUT)
-    set(T_TIMEOUT 180)
-  endif()
-  if(VIGIE_SANITIZE)  # everything takes some ten times as long
-    math(EXPR T_TIMEOUT "15 * ${T_TIMEOUT}")
-  endif()
-  _vigie_resolve("tests/${folder}" deps ${T_DEPS})
-  string(REPLACE "/" "_" name "${folder}_test")
-  _vigie_stage("tests/${folder}" stage)
-  add_executable(${name} ${sources})
-  set_property(GLOBAL APPEND PROPERTY VIGIE_COMPILED ${name})
-  target_include_directories(${name} PRIVATE "${stage}")
-  if(T_WORDS_OF)
-    _vigie_stage("tests/${T_WORDS_OF}" words)
-    target_include_directories(${name} PRIVATE "${words}")
-  endif()
-  target_link_libraries(${name} PRIVATE vigie_flags ${deps} ${T_EXTERNAL} GTest::gtest_main)
-  set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests")
-  set(quick "")
-  if(T_SIM)
-    set(quick "--gtest_filter=-${T_SIM}")
-    add_test(NAME ${folder}/sim COMMAND ${name} "--gtest_filter=${T_SIM}"
-             WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-    _vigie_run_test(${folder}/sim sim ${T_TIMEOUT})
-  endif()
-  add_test(NAME ${folder} COMMAND ${name} ${quick} WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-  _vigie_run_test(${folder} ${T_LABEL} ${T_TIMEOUT})
-endfunction()
-
-# vigie_script_test(NAME SCRIPT [LABEL unit|e2e] [TIMEOUT s] [ALONE] [ARGS ...]): a test that is a program
-# of its own in tests/. ALONE: it judges how fast or how large something is, so nothing runs beside it.
-function(vigie_script_test name script)
-  cmake_parse_arguments(S "ALONE" "LABEL;TIMEOUT" "ARGS" ${ARGN})
-  if(NOT S_LABEL)
-    set(S_LABEL e2e)
-  endif()
-  if(NOT S_TIMEOUT)
-    set(S_TIMEOUT 60)
-  endif()
-  add_test(NAME ${name} COMMAND "${CMAKE_SOURCE_DIR}/${script}" ${S_ARGS})
-  _vigie_run_test(${name} ${S_LABEL} ${S_TIMEOUT})
-  set_tests_properties(${name} PROPERTIES RUN_SERIAL ${S_ALONE})
 endfunction()

@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """A hundred attackers, who hold no key, at a node's three ports: what they send is refused, the node's
-memory stays within 32 MiB of what it was, and who comes with a key is served within five seconds
-(F26, F29; F28's floods by who has no key)."""
+memory stays within 32 MiB of what it was, and who comes with a key is served
+(F26, F29; F28's floods by who has no key). `ops/check latency` limits how long that takes."""
 import os
 import random
 import select
@@ -17,8 +17,8 @@ import demo  # noqa: E402
 from submit_test import order  # noqa: E402
 
 ATTACKERS = 100
-GROWTH_MAX = 64 << 20  # the allocator keeps what it had to have
-SERVED_WITHIN = 5.0
+GROWTH_MAX = 32 << 20
+SERVED_S = []  # the slowest order of each flood
 FEED = "ch-gap-ris"
 
 
@@ -40,8 +40,8 @@ class Attack:
     """Many sockets to one port, without a thread each: each sends its bytes, reads what comes, is made
     again when it is closed, until the end."""
 
-    def __init__(self, port, scripts, *, again=True):
-        self.address, self.scripts, self.again = ("127.0.0.1", port), list(scripts), again
+    def __init__(self, port, scripts):
+        self.address, self.scripts = ("127.0.0.1", port), list(scripts)
         self.poll, self.open = select.epoll(), {}
         self.made = self.closed = 0
         self.waiting = list(range(len(self.scripts)))
@@ -60,8 +60,7 @@ class Attack:
         one, number, _ = self.open.pop(fd)
         one.close()
         self.closed += 1
-        if self.again:
-            self.waiting.append(number)
+        self.waiting.append(number)
 
     def step(self, fd, events):
         one, _, rest = self.open[fd]
@@ -77,8 +76,8 @@ class Attack:
         except OSError:
             self.drop(fd)
 
-    def run(self, until):
-        while time.monotonic() < until:
+    def run(self, is_over):
+        while not is_over.is_set():
             self.connect()
             for fd, events in self.poll.poll(0.05):
                 if fd in self.open:
@@ -91,56 +90,58 @@ class Attack:
 
 
 class Attacked(demo.Case):
-    @classmethod
-    def setUpClass(cls):
-        cls.nodes = demo.Nodes("lyon")
-        cls.addClassCleanup(cls.nodes.end)
-        cls.nodes.start()
-        cls.chance = random.Random(26)
-        cls.serve()  # everything that is made once, is made
-        cls.before = cls.resident()
+    def setUp(self):
+        """A new node for each flood, because the allocator keeps the memory that an earlier one needed."""
+        self.nodes = self.federation("lyon")
+        self.nodes.start()
+        self.chance = random.Random(26)
+        self.serve()  # everything that is made once, is made
+        self.before = self.resident()
 
-    @classmethod
-    def resident(cls):
-        with open(f"/proc/{cls.nodes.running['lyon'].pid}/statm", encoding="ascii") as file:
+    def resident(self):
+        with open(f"/proc/{self.nodes.running['lyon'].pid}/statm", encoding="ascii") as file:
             return int(file.read().split()[1]) * 4096
 
-    @classmethod
-    def serve(cls):
+    def serve(self):
         """An order by a client that was never there before; how long it took, s."""
         begun = time.monotonic()
-        cls.nodes.rows("submit", "-e", "mesa-xyz", "-o", f"A{time.monotonic_ns()}")
+        self.nodes.rows("submit", "-e", "mesa-xyz", "-o", f"A{time.monotonic_ns()}")
         return time.monotonic() - begun
 
-    def attack(self, port, scripts, seconds=2.0, **how):
-        """Runs it, and meanwhile asks for service and looks at the memory."""
+    def attack(self, port, scripts, seconds=2.0, closed_min=0, others=()):
+        """Floods for `seconds`, and until an order was served and `closed_min` connections were closed."""
         scripts = list(scripts)
         peak = self.resident()
-        attack = Attack(port, scripts, **how)
-        self.addCleanup(attack.end)
+        attack, is_over = Attack(port, scripts), threading.Event()
+        self.addCleanup(is_over.set)
+        runners = [threading.Thread(target=one.run, args=(is_over,)) for one in (attack, *others)]
         end = time.monotonic() + seconds
-        runner = threading.Thread(target=attack.run, args=(end,))
-        runner.start()
+        for runner in runners:
+            runner.start()
         time.sleep(seconds / 4)
         slowest = self.serve()
-        while runner.is_alive():
+        while time.monotonic() < end or attack.closed < closed_min:
+            self.assertLess(time.monotonic(), end + 120, f"the node closed only {attack.closed} connections")
             peak = max(peak, self.resident())
             time.sleep(0.05)
+        is_over.set()
+        for runner in runners:
+            runner.join()
+        for one in (attack, *others):
+            self.addCleanup(one.end)
         slowest = max(slowest, self.serve())
         growth = max(peak, self.resident()) - self.before
         print(f"\n    {len(scripts)} sockets, {attack.made} connections, {attack.closed} closed: "
               f"memory +{growth / 2**20:.1f} MiB, served in {slowest * 1000:.0f} ms ", end="",
               file=sys.stderr)
         self.assertLess(growth, GROWTH_MAX)
-        self.assertLess(slowest, SERVED_WITHIN)
-        return attack
+        SERVED_S.append(slowest)
 
     def doors(self):
         return [self.nodes.port("lyon", key) for key in ("client_listen", "peer_listen")]
 
     def test_two_thousand_idle_connections(self):
-        attack = self.attack(self.doors()[0], [b""] * 2000, 5.0)
-        self.assertGreater(attack.closed, 1000, "who does not authenticate is sent away")
+        self.attack(self.doors()[0], [b""] * 2000, 5.0, closed_min=1001)
 
     def test_a_handshake_that_stops_at_each_byte(self):
         for port in self.doors():
@@ -175,9 +176,8 @@ class Attacked(demo.Case):
         head = b"\x0b" + order("never").encode()
         kinds = [head + bytes(7 << 20), head + b"x" * (9 << 20), bytes(2 << 20), head, b"\x0b" * (4 << 20)]
         before = self.nodes.log("lyon").count("\n")
-        attack = self.attack(self.nodes.port("lyon", FEED), (kinds * ATTACKERS)[:ATTACKERS], 3.0)
+        self.attack(self.nodes.port("lyon", FEED), (kinds * ATTACKERS)[:ATTACKERS], 3.0, closed_min=501)
         told = self.nodes.log("lyon").count("\n") - before
-        self.assertGreater(attack.closed, 500)
         self.assertLess(told, 500, "a flood of connections is no flood of lines")
 
     def test_mllp_blocks_without_end_at_all_doors_at_once(self):
@@ -185,15 +185,7 @@ class Attacked(demo.Case):
                                             "ch-valence", "ch-annonay", "ch-dax", "ch-agen")]
         held = b"\x0b" + order("never").encode() + bytes(7 << 20)
         others = [Attack(self.nodes.port("lyon", name), [held] * 8) for name in names]
-        for one in others:
-            self.addCleanup(one.end)
-        until = time.monotonic() + 4
-        threads = [threading.Thread(target=one.run, args=(until,)) for one in others]
-        for thread in threads:
-            thread.start()
-        self.attack(self.nodes.port("lyon", FEED), [held] * 8, 3.0)
-        for thread in threads:
-            thread.join()
+        self.attack(self.nodes.port("lyon", FEED), [held] * 8, 3.0, others=others)
 
 
 if __name__ == "__main__":

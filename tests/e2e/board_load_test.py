@@ -1,11 +1,10 @@
 #!/usr/bin/python3
-"""60 browsers on one board while exams come ten times as fast as in a busy hour: how late its screens are,
-and how much memory that takes."""
+"""60 browsers on one board while exams come ten times as fast as in a busy hour: the screens get them, in
+bounded memory. `ops/check latency` limits how late they are."""
 import os
 import selectors
 import sys
 import time
-import unittest
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
@@ -15,6 +14,7 @@ import demo  # noqa: E402
 BROWSERS = 60
 SECONDS = 12
 EVERY = 0.36  # 10,000 exams an hour
+DELAY_MS = {}  # the median and p99 of the last run
 
 
 class Load(board_test.Web):
@@ -45,8 +45,9 @@ class Load(board_test.Web):
         late, asked, next_at = [], 0, time.monotonic() + 1
         end = next_at + SECONDS
         sent = {}
-        while time.monotonic() < end:
-            if time.monotonic() >= next_at:
+        while time.monotonic() < end or len(late) <= BROWSERS * asked * 0.9:
+            self.assertLess(time.monotonic(), end + 60, f"{len(late)} updates for {asked} exams")
+            if next_at <= time.monotonic() < end:
                 asked, next_at = asked + 1, next_at + EVERY
                 exam = hospital.ask("requests", {**board_test.FORM, "id": str(asked)})["exam"]
                 sent[exam] = time.monotonic()  # it is committed, and some may have heard of it
@@ -60,18 +61,12 @@ class Load(board_test.Web):
                     if f'"exam":"{exam}"' in text and "RequestSubmitted" in text:
                         late.append((now - at) * 1000)
         late.sort()
-        self.assertGreater(len(late), BROWSERS * asked * 0.9)
         half, most = late[len(late) // 2], late[len(late) * 99 // 100]
         memory = self.resident_mb("lyon")
         print(f"\n{asked} exams, {len(late)} screens: {half:.0f} ms late, 99 of 100 at most {most:.0f} ms; "
               f"{memory:.0f} MB", file=sys.stderr)
-        self.assertLess(half, 50)
-        self.assertLess(most, 100)
+        DELAY_MS.update(median=half, p99=most)
         self.assertLess(memory, 160)
-
-
-def load_tests(_loader, _tests, _pattern):
-    return unittest.TestSuite([Load("test_screens_are_of_now")])
 
 
 if __name__ == "__main__":

@@ -99,6 +99,16 @@ class Case(unittest.TestCase):
         return desk
 
 
+def build():
+    """For a check that is started without a build folder: builds the programs as the packages ship them."""
+    global BIN, LEVEL
+    LEVEL, BIN = 9, os.environ.get("VIGIE_BIN")
+    if not BIN:
+        built = subprocess.run([os.path.join(OPS, "check.d", "built"), "release", "programs"],
+                               stdout=subprocess.PIPE, text=True, check=False)
+        BIN = os.path.abspath(built.stdout.strip()) + "/bin" if built.returncode == 0 else sys.exit(70)
+
+
 class Loader(unittest.TestLoader):
     """With VIGIE_SHUFFLE=SEED, the tests of each class run in an order drawn from that seed."""
 

@@ -4,6 +4,7 @@ import os
 import re
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 sys.dont_write_bytecode = True
@@ -11,6 +12,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
 SITES = ("lyon", "bordeaux", "marseille")
+REVOKED_S = []  # from each revocation to the disconnection, for ops/check latency
 
 
 class Keys(demo.Case):
@@ -89,7 +91,9 @@ class Keys(demo.Case):
             name = re.search(rf'id = {number}\nname = "(.*)"', shown).group(1)
             key = re.search(rf'id = (\d+)\nkey = ".*"\nperson = "{name}"', shown).group(1)
             nodes.vigie("key", "revoke", key)
+            begun = time.monotonic()
             lost = desk.hears("disconnected", site=site)
+            REVOKED_S.append(time.monotonic() - begun)
             self.assertIn("revoked", lost["why"])
             demo.wait_until("its end", lambda d=desk: d.process.poll() is not None)
             self.assertEqual(desk.process.returncode, 77)

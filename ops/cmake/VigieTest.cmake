@@ -1,0 +1,62 @@
+# Registers tests with ctest. ops/check.d/suite reads their labels, and builds their REQUIRED_FILES before it runs them.
+
+# _vigie_add_test(NAME LABEL TIMEOUT [NEEDS target...] COMMAND ...)
+# ctest gets seven slots for two processors. A test takes two, which leaves one for a test that waits. The tests with
+# the longest timeouts start first, so that short ones fill the slots at the end.
+function(_vigie_add_test name label timeout)
+  cmake_parse_arguments(A "" "" "NEEDS;COMMAND" ${ARGN})
+  list(TRANSFORM A_NEEDS REPLACE ".+" "$<TARGET_FILE:\\0>")
+  math(EXPR limit "2 * ${timeout}")  # `timeout` is for an idle machine, and CI runs lint beside the tests
+  add_test(NAME ${name} COMMAND ${A_COMMAND} WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
+  set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${limit} COST ${timeout} PROCESSORS 2
+                       REQUIRED_FILES "${A_NEEDS}")
+endfunction()
+
+# vigie_test(FOLDER [LABEL unit|sim] [SIM filter] [SLOW filter] [TIMEOUT s] [RUNS program...] [WORDS_OF FOLDER]
+#            [DEPS ...] [EXTERNAL ...]): the sources in tests/FOLDER as one GoogleTest program, and the test FOLDER.
+# Cases that match SIM run as FOLDER/sim, with the label sim. Cases that match SLOW take seconds without optimisation,
+# and run as FOLDER/slow. WORDS_OF names another folder of tests whose headers it includes.
+function(vigie_test folder)
+  cmake_parse_arguments(T "" "LABEL;TIMEOUT;SIM;SLOW;WORDS_OF" "RUNS;DEPS;EXTERNAL" ${ARGN})
+  file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/${folder}/*.cpp")
+  if(NOT T_LABEL)
+    set(T_LABEL unit)
+  endif()
+  if(NOT T_TIMEOUT)
+    set(T_TIMEOUT 120)
+  endif()
+  if(VIGIE_SANITIZE)  # everything takes some ten times as long
+    math(EXPR T_TIMEOUT "20 * ${T_TIMEOUT}")
+  endif()
+  _vigie_resolve("tests/${folder}" deps ${T_DEPS})
+  string(REPLACE "/" "_" name "${folder}_test")
+  add_executable(${name} ${sources})
+  set_property(GLOBAL APPEND PROPERTY VIGIE_COMPILED ${name})
+  foreach(included ${folder} ${T_WORDS_OF})
+    _vigie_stage("tests/${included}" stage)
+    target_include_directories(${name} PRIVATE "${stage}")
+  endforeach()
+  target_link_libraries(${name} PRIVATE vigie_flags ${deps} ${T_EXTERNAL} GTest::gtest_main)
+  set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests"
+                        UNITY_BUILD_BATCH_SIZE 16)
+  set(run ${T_TIMEOUT} NEEDS ${name} ${T_RUNS} COMMAND ${name})
+  if(T_SIM)
+    _vigie_add_test(${folder}/sim sim ${run} "--gtest_filter=${T_SIM}")
+  endif()
+  if(T_SLOW)
+    _vigie_add_test(${folder}/slow ${T_LABEL} ${run} "--gtest_filter=${T_SLOW}")
+  endif()
+  string(JOIN ":" apart ${T_SIM} ${T_SLOW})
+  _vigie_add_test(${folder} ${T_LABEL} ${run} "--gtest_filter=-${apart}")
+endfunction()
+
+# vigie_script_test(NAME SCRIPT LABEL TIMEOUT [RUNS program...]): a script in tests/. One that runs programs gets the
+# build folder as its argument.
+function(vigie_script_test name script label timeout)
+  cmake_parse_arguments(S "" "" "RUNS" ${ARGN})
+  set(command "${CMAKE_SOURCE_DIR}/tests/${script}")
+  if(S_RUNS)
+    list(APPEND command "${CMAKE_BINARY_DIR}")
+  endif()
+  _vigie_add_test(${name} ${label} ${timeout} NEEDS ${S_RUNS} COMMAND ${command})
+endfunction()

@@ -1,0 +1,145 @@
+# Every test, and the programs that only tests and checks use. The functions are in ops/cmake/VigieTest.cmake.
+enable_testing()
+include(VigieTest)
+
+vigie_test(messages/types DEPS messages/types)
+vigie_test(messages/codec DEPS messages/codec messages/schema)
+vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/replica)
+vigie_test(actors/core/presentation DEPS actors/core/presentation actors/core/views messages/hl7)
+vigie_test(actors/core/transport DEPS actors/core/transport)
+vigie_test(messages/calendar DEPS messages/calendar)
+vigie_test(actors/core/routing DEPS actors/core/routing)
+vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*" DEPS actors/core/room)
+vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
+vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
+           actors/core/search messages/hl7)
+vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" SLOW "Spelling.NoCharacter*" DEPS messages/hl7)
+vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
+vigie_test(actors/core/delivery DEPS actors/core/delivery)
+vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
+           DEPS actors/host actors/core/room actors/core/replica messages/codec messages/hl7
+           storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
+vigie_test(actors/loop DEPS actors/loop)
+vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
+vigie_test(contract TIMEOUT 300 DEPS storage/memory storage/rocks storage/search messages/hl7
+           EXTERNAL RocksDB::rocksdb-shared)
+vigie_test(contract/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks
+           EXTERNAL RocksDB::rocksdb-shared)
+vigie_test(config/settings DEPS config/settings)
+vigie_test(config/zones DEPS config/zones)
+vigie_test(ops/telemetry DEPS ops/telemetry)
+vigie_test(ops/exporter DEPS ops/exporter EXTERNAL PkgConfig::httplib)
+vigie_test(nodes/audit DEPS nodes/audit messages/hl7)
+vigie_test(nodes/link DEPS nodes/link EXTERNAL cppzmq libzmq)
+vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
+# HL7 orders applied to a waiting room, without sockets.
+vigie_test(orders TIMEOUT 600 SLOW "Confusion.*:Markers.*" WORDS_OF actors/core/room
+           DEPS nodes/hospital messages/hl7 actors/core/room actors/core/views)
+vigie_test(nodes/client DEPS nodes/client nodes/link messages/codec)
+vigie_module(tests/ports)
+vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings
+           actors/host ops/telemetry tests/ports)
+vigie_test(nodes/vigie RUNS vigie vigie-data WORDS_OF actors/core/room
+           DEPS nodes/vigie/query nodes/vigie/journal storage/memory)
+vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
+vigie_test(nodes/tables DEPS nodes/tables config/settings EXTERNAL PkgConfig::spreadsheets)
+vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
+vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
+              storage/search messages/hl7
+              EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
+
+# The independent checker (ops/verify) shares only the message types and the codec with the product. Its dump
+# program alone reads journals.
+vigie_module(tests/verify/linear DEPS messages/types)
+vigie_module(tests/verify DEPS messages/types tests/verify/linear PRIVATE_DEPS messages/codec
+             EXTERNAL nlohmann_json::nlohmann_json PkgConfig::sodium)
+vigie_program(vigie-verify tests/verify/program DEPS tests/verify)
+vigie_program(vigie-journal-dump tests/verify/dump DEPS storage/rocks messages/codec actors/core/room tests/verify
+              EXTERNAL nlohmann_json::nlohmann_json)
+vigie_program(vigie-forge tests/verify/forge DEPS storage/rocks)
+add_custom_target(verify DEPENDS vigie-verify vigie-journal-dump)
+vigie_test(verify/linear_test DEPS tests/verify/linear)
+vigie_test(verify/test DEPS tests/verify messages/codec EXTERNAL nlohmann_json::nlohmann_json
+           PkgConfig::sodium)
+
+# The deterministic simulator of the production code (tests/sim/README.md).
+vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actors/core/replica actors/host
+             actors/supervisor storage/memory nodes/client nodes/site ops/telemetry
+             tests/verify/linear PRIVATE_DEPS nodes/link EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
+# The waiting room under the load of a night, without faults.
+vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/capacity)
+vigie_test(sim/night_test SLOW "Capacity*" TIMEOUT 180 DEPS tests/sim/night actors/core/search)
+# GoogleTest runs these cases only on request. The one that is filtered out is a benchmark: ops/check capacity.
+_vigie_add_test(sim/capacity sim 1200 NEEDS sim_night_test_test COMMAND sim_night_test_test
+                --gtest_also_run_disabled_tests "--gtest_filter=*.DISABLED_*-*UnderThirtySeconds")
+vigie_program(vigie-history tests/sim/night/program DEPS tests/sim/night storage/rocks messages/codec messages/calendar)
+vigie_program(vigie-sim tests/sim/program DEPS tests/sim tests/sim/night EXTERNAL CLI11::CLI11)
+vigie_test(sim/test LABEL sim SLOW "*.EveryFaultTransition*" TIMEOUT 300 DEPS tests/sim)
+if(NOT VIGIE_SANITIZE)
+  target_link_libraries(vigie-sim PRIVATE PkgConfig::tcmalloc)
+  target_link_libraries(sim_test_test PRIVATE PkgConfig::tcmalloc)
+endif()
+# The readable scenarios, on the same centres (tests/scenarios/README.md).
+vigie_program(vigie-scenarios tests/scenarios/runner DEPS tests/sim EXTERNAL CLI11::CLI11)
+file(GLOB scenarios CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/scenarios/*.txt")
+_vigie_add_test(scenarios scenario 120 NEEDS vigie-scenarios COMMAND vigie-scenarios ${scenarios})
+vigie_program(vigie-hl7 tests/hl7 DEPS messages/hl7 EXTERNAL nlohmann_json::nlohmann_json)
+
+# Fuzz targets for every decoder and for apply() (tests/fuzz).
+include(VigieFuzz)
+vigie_fuzz(client DEPS messages/codec)
+vigie_fuzz(peer DEPS messages/codec)
+vigie_fuzz(hl7 DEPS messages/hl7)
+vigie_fuzz(journal DEPS storage/journal)
+vigie_fuzz(settings DEPS config/settings nodes/link)
+vigie_fuzz(snapshot DEPS messages/codec actors/core/room)
+vigie_fuzz(apply DEPS messages/codec actors/core/room)
+vigie_fuzz(workflow DEPS messages/codec actors/core/room)
+vigie_fuzz(replica DEPS actors/core/replica)
+vigie_fuzz_seeds(DEPS messages/codec messages/hl7 actors/core/room storage/journal config/settings)
+
+# Tests of the pages, the scripts and the manual.
+vigie_script_test(nodes/board/pages nodes/board/pages/run unit 120)
+vigie_script_test(model/local_room model/local_room_test.py unit 60)
+vigie_script_test(planted/lines planted/plant_test.py unit 60)
+vigie_script_test(chaos chaos/chaos_test.py unit 60)
+vigie_script_test(system/wide_area system/wide_area_test.py unit 60)
+vigie_script_test(ops/metrics_set ops/telemetry/metrics_set_test.py unit 60)
+vigie_script_test(ops/story ops/story/story_test.py unit 60)
+vigie_script_test(ops/speed bench/speed_test.py unit 60)
+vigie_script_test(ops/alerts ops/alerts_test.py unit 180)
+foreach(name json_keys package pages proofs rules suite)
+  vigie_script_test(ops/${name} ops/${name}_test.py unit 60)
+endforeach()
+vigie_script_test(ops/layers ops/layers_test e2e 300)
+vigie_script_test(ops/lint ops/lint_test.py e2e 180)
+
+# Tests with real processes. Every tests/e2e/NAME_test.py is the test e2e/NAME.
+set(programs vigied vigie vigie-data vigie-board vigie-pdf vigie-pacs vigie-verify vigie-journal-dump vigie-forge
+             vigie-history vigie-hl7 vigie-bench)
+add_custom_target(programs DEPENDS ${programs})
+set(longest attack board_people board_reader board_screens board_walk chaos)
+file(GLOB scripts CONFIGURE_DEPENDS RELATIVE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/tests/e2e/*_test.py")
+foreach(script IN LISTS scripts)
+  string(REGEX REPLACE "^e2e/(.*)_test.py$" "\\1" name "${script}")
+  set(timeout 240)
+  if(name IN_LIST longest)
+    set(timeout 600)
+  endif()
+  vigie_script_test(e2e/${name} ${script} e2e ${timeout} RUNS ${programs})
+endforeach()
+vigie_script_test(e2e/verify e2e/verify_test e2e 900 RUNS ${programs})
+vigie_script_test(ops/readme ops/readme_test e2e 900 RUNS ${programs} vigie-scenarios)
+# It lists the cases of every GoogleTest program.
+get_property(test_programs GLOBAL PROPERTY VIGIE_COMPILED)
+list(FILTER test_programs INCLUDE REGEX "_test$")
+vigie_script_test(ops/tiers ops/tiers_test.py e2e 60 RUNS ${test_programs})
+
+# These wait for more than half of their time, so two of them share a processor.
+set_tests_properties(contract contract/faults e2e/alone e2e/audit e2e/backup e2e/board e2e/board_people e2e/desks
+                     e2e/directory e2e/erasure e2e/feed e2e/hl7_results e2e/in_service e2e/keys e2e/login e2e/notify
+                     e2e/pacs e2e/pacs_qido e2e/privacy_defaults e2e/rejoin e2e/roster e2e/tls e2e/token e2e/typing
+                     nodes/site ops/readme PROPERTIES PROCESSORS 1)
+# Only `ops/check full` runs the tests with the label long. ops/test runs all the others.
+set_property(TEST e2e/attack e2e/bench e2e/board_load e2e/board_walk e2e/verify ops/layers ops/lint sim/capacity
+             sim/test/slow APPEND PROPERTY LABELS long)
