@@ -6,7 +6,7 @@
 function(_vigie_add_test name label timeout)
   cmake_parse_arguments(A "" "" "NEEDS;COMMAND" ${ARGN})
   list(TRANSFORM A_NEEDS REPLACE ".+" "$<TARGET_FILE:\\0>")
-  math(EXPR limit "2 * ${timeout}")  # `timeout` is for an idle machine, and CI runs lint beside the tests
+  math(EXPR limit "2 * ${timeout}")  # `timeout` is for an idle machine, and other tests run beside this one
   add_test(NAME ${name} COMMAND ${A_COMMAND} WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${limit} COST ${timeout} PROCESSORS 2
                        REQUIRED_FILES "${A_NEEDS}")
