@@ -27,7 +27,7 @@ class Rejoin(demo.Case):
 
     def wait_for_quarantine(self, site):
         row = demo.wait_until("quarantine", lambda: next(
-            (row for row in [self.row(site)] if row["mode"] == "QUARANTINED"), None))
+            (row for row in [self.row(site)] if row["mode"] == "QUARANTINED" and row["quarantine"]), None))
         self.assertIn(row["quarantine"], ("itself", "forgot", "duplicate"))  # who never heard the first life
 
     def test_a_folder_rolled_back_is_quarantined_and_rejoins(self):
