@@ -65,7 +65,7 @@ vigie_module(actors/core/room FOLDERS rules local DEPS messages/types actors/cor
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
 vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS messages/calendar
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(actors/core/presentation DEPS messages/types PRIVATE_DEPS messages/hl7
+vigie_module(messages/workflow DEPS messages/types PRIVATE_DEPS messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/search FOLDERS workload research
              DEPS messages/types actors/core/room actors/core/views actors/core/kpi
@@ -143,7 +143,7 @@ vigie_module(nodes/vigie/common DEPS messages/codec messages/hl7 config/settings
              PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::edit)
 vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room
-             actors/core/presentation PRIVATE_DEPS actors/core/views)
+             messages/workflow PRIVATE_DEPS actors/core/views)
 vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
 vigie_module(nodes/vigie/query DEPS nodes/vigie/text nodes/audit
              PRIVATE_DEPS messages/calendar storage/rocks nodes/mllp)
@@ -159,10 +159,10 @@ vigie_module(nodes/capacity FOLDERS replay DEPS messages/types
              EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
 vigie_module(nodes/tables FOLDERS cells columns DEPS messages/types messages/calendar nodes/sheets
-             PRIVATE_DEPS messages/codec actors/core/presentation config/settings config/zones
+             PRIVATE_DEPS messages/codec messages/workflow config/settings config/zones
              EXTERNAL PkgConfig::utf8proc PkgConfig::ical PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/service_report DEPS messages/types nodes/sheets
-             PRIVATE_DEPS messages/calendar config/zones actors/core/presentation
+             PRIVATE_DEPS messages/calendar config/zones messages/workflow
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
               DEPS nodes/capacity nodes/vigie/admin nodes/service_report actors/core/search
@@ -171,7 +171,7 @@ vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
 # The web board: a client of the nodes that serves browsers.
 vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL ZLIB::ZLIB)
 vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calendar messages/hl7 actors/core/views
-             actors/core/presentation nodes/board/http
+             messages/workflow nodes/board/http
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
 vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link PRIVATE_DEPS ops/telemetry
              EXTERNAL PkgConfig::oath ${ZXCVBN_LIBRARY})
@@ -187,9 +187,9 @@ vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
 vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")
 
 # The PACS gateway: another client of the nodes. Neither vigied nor vigie links any of it.
-vigie_module(actors/core/imaging DEPS messages/types PRIVATE_DEPS messages/hl7)
-vigie_module(config/settings/pacs DEPS config/settings actors/core/imaging EXTERNAL tomlplusplus::tomlplusplus)
-vigie_module(nodes/pacs/qido DEPS actors/core/imaging config/settings/pacs
+vigie_module(nodes/pacs/tracker DEPS messages/types PRIVATE_DEPS messages/hl7)
+vigie_module(config/settings/pacs DEPS config/settings nodes/pacs/tracker EXTERNAL tomlplusplus::tomlplusplus)
+vigie_module(nodes/pacs/qido DEPS nodes/pacs/tracker config/settings/pacs
              EXTERNAL PkgConfig::curl nlohmann_json::nlohmann_json)
 vigie_program(vigie-pacs nodes/pacs DEPS nodes/pacs/qido nodes/client nodes/hospital messages/codec ops/telemetry
               ops/exporter EXTERNAL nlohmann_json::nlohmann_json PkgConfig::systemd)

@@ -13,11 +13,11 @@
 #include <set>
 #include <string>
 
-#include "actors/core/imaging/tracker.hpp"
 #include "config/settings/pacs/pacs_file.hpp"
 #include "nodes/pacs/gateway_metrics.hpp"
 #include "nodes/pacs/qido/qido_client.hpp"
 #include "nodes/pacs/room_link.hpp"
+#include "nodes/pacs/tracker/tracker.hpp"
 #include "ops/telemetry/log_limit.hpp"
 
 namespace vigie::pacs {

@@ -9,11 +9,11 @@
 #include <set>
 #include <string>
 
-#include "actors/core/imaging/notes.hpp"
-#include "actors/core/imaging/worklist.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/client/client.hpp"
 #include "nodes/client/directory_parts.hpp"
+#include "nodes/pacs/tracker/notes.hpp"
+#include "nodes/pacs/tracker/worklist.hpp"
 #include "ops/telemetry/log_limit.hpp"
 
 namespace vigie::pacs {

@@ -6,7 +6,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "actors/core/presentation/labels.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::service_report {
 namespace {

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/imaging/policy.hpp"
 #include "config/settings/client_file.hpp"
 #include "config/settings/values.hpp"
 #include "messages/types/result.hpp"
+#include "nodes/pacs/tracker/policy.hpp"
 
 namespace vigie::settings {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/core/presentation/alerts.hpp"
+#include "messages/workflow/alerts.hpp"
 
 namespace vigie::board {
 namespace {

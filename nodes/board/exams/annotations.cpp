@@ -1,6 +1,6 @@
 #include "nodes/board/exams/annotations.hpp"
 
-#include "actors/core/presentation/protocols.hpp"
+#include "messages/workflow/protocols.hpp"
 
 namespace vigie::board {
 

@@ -1,10 +1,10 @@
-// Adds the results of actors/core/presentation (alerts, protocol suggestions) to the JSON that the
+// Adds the results of messages/workflow (alerts, protocol suggestions) to the JSON that the
 // board sends, so that the pages need no rules of their own.
 #pragma once
 
 #include <vector>
 
-#include "actors/core/presentation/alerts.hpp"
+#include "messages/workflow/alerts.hpp"
 #include "nodes/board/json/schema_json.hpp"
 
 namespace vigie::board {

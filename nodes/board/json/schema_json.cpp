@@ -11,13 +11,13 @@
 #include <iterator>
 #include <utility>
 
-#include "actors/core/presentation/labels.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "messages/codec/client_codec.hpp"
 #include "messages/schema/vigie.capnp.h"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
 #include "messages/types/wire.hpp"
+#include "messages/workflow/labels.hpp"
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/schema_handlers.hpp"
 #include "nodes/board/json/schema_parts.hpp"

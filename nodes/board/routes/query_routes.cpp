@@ -2,11 +2,11 @@
 #include <memory>
 #include <utility>
 
-#include "actors/core/presentation/labels.hpp"
-#include "actors/core/presentation/service.hpp"
 #include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/view.hpp"
 #include "messages/types/access.hpp"
+#include "messages/workflow/labels.hpp"
+#include "messages/workflow/service.hpp"
 #include "nodes/board/http/gzip.hpp"
 #include "nodes/board/json/directory_json.hpp"
 #include "nodes/board/json/patient_json.hpp"

@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "actors/core/imaging/search.hpp"
 #include "messages/types/result.hpp"
+#include "nodes/pacs/tracker/search.hpp"
 
 namespace vigie::pacs {
 

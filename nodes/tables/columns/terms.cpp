@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "actors/core/presentation/labels.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::tables {
 namespace {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <utility>
 
-#include "actors/core/presentation/protocols.hpp"
 #include "messages/types/assignment_events.hpp"
+#include "messages/workflow/protocols.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 

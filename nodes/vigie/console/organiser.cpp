@@ -3,8 +3,8 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
-#include "actors/core/presentation/service.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/workflow/service.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/console/desk.hpp"

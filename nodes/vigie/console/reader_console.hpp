@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/presentation/alerts.hpp"
+#include "messages/workflow/alerts.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/text/deferred_notices.hpp"

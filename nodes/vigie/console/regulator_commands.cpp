@@ -3,9 +3,9 @@
 #include <tuple>
 #include <utility>
 
-#include "actors/core/presentation/protocols.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/workflow/protocols.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/console/words.hpp"

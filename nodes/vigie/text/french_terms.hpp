@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "actors/core/presentation/alerts.hpp"
-#include "actors/core/presentation/labels.hpp"
 #include "messages/types/person.hpp"
+#include "messages/workflow/alerts.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::cli {
 

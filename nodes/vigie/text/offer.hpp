@@ -1,8 +1,8 @@
 // The text and JSON of an offered exam or a request, as the consoles print them.
 #pragma once
 
-#include "actors/core/presentation/alerts.hpp"
 #include "messages/types/event.hpp"
+#include "messages/workflow/alerts.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
-#include "actors/core/presentation/protocols.hpp"
 #include "messages/types/person_label.hpp"
+#include "messages/workflow/protocols.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 

@@ -1,4 +1,4 @@
-// The text of the alerts at the duty and regulation consoles. actors/core/presentation/alerts.hpp
+// The text of the alerts at the duty and regulation consoles. messages/workflow/alerts.hpp
 // decides which events alert, and how strongly.
 #pragma once
 

@@ -5,10 +5,10 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "actors/core/presentation/labels.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/result.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::cli {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "actors/core/presentation/labels.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -1,12 +1,12 @@
 // From a QIDO-RS reply to a count of images: parsing, paging and classification.
-#include "actors/core/imaging/search.hpp"
+#include "nodes/pacs/tracker/search.hpp"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
-#include "actors/core/imaging/image_count.hpp"
 #include "nodes/pacs/qido/dicom_json.hpp"
+#include "nodes/pacs/tracker/image_count.hpp"
 
 namespace vigie::imaging {
 namespace {

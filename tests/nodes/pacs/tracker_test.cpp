@@ -1,5 +1,5 @@
 // The Tracker against a PACS and a waiting room in memory, on virtual time.
-#include "actors/core/imaging/tracker.hpp"
+#include "nodes/pacs/tracker/tracker.hpp"
 
 #include <gtest/gtest.h>
 

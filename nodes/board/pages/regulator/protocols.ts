@@ -1,5 +1,5 @@
 // Arranges the directory's protocols by the board's advice for a request. The ranking itself is in
-// actors/core/presentation/protocols.cpp, which the console uses too.
+// messages/workflow/protocols.cpp, which the console uses too.
 
 import type {Protocol} from '../common/api_types';
 import type {ProtocolAdvice} from '../common/types';

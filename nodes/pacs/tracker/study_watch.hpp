@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/imaging/image_count.hpp"
-#include "actors/core/imaging/rows.hpp"
 #include "messages/types/study.hpp"
 #include "messages/types/time.hpp"
+#include "nodes/pacs/tracker/image_count.hpp"
+#include "nodes/pacs/tracker/rows.hpp"
 
 namespace vigie::imaging {
 

@@ -1,4 +1,4 @@
-#include "actors/core/imaging/tracker.hpp"
+#include "nodes/pacs/tracker/tracker.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "actors/core/imaging/policy.hpp"
+#include "nodes/pacs/tracker/policy.hpp"
 
 #include <algorithm>
 

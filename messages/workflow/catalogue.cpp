@@ -1,5 +1,5 @@
 // The catalogue's rows. French follows radiologists' usage; capitals mark what must not be missed.
-#include "actors/core/presentation/labels.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
 namespace {

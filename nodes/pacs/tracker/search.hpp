@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/imaging/rows.hpp"
 #include "messages/types/time.hpp"
+#include "nodes/pacs/tracker/rows.hpp"
 
 namespace vigie::imaging {
 

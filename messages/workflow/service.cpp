@@ -1,4 +1,4 @@
-#include "actors/core/presentation/service.hpp"
+#include "messages/workflow/service.hpp"
 
 #include <nlohmann/json.hpp>
 

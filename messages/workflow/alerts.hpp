@@ -7,9 +7,9 @@
 #include <string_view>
 #include <utility>
 
-#include "actors/core/presentation/labels.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/person.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
 

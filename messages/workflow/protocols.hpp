@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/presentation/labels.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/event.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
 

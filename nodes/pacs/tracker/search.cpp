@@ -1,4 +1,4 @@
-#include "actors/core/imaging/search.hpp"
+#include "nodes/pacs/tracker/search.hpp"
 
 #include <algorithm>
 #include <string_view>

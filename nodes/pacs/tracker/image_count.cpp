@@ -1,4 +1,4 @@
-#include "actors/core/imaging/image_count.hpp"
+#include "nodes/pacs/tracker/image_count.hpp"
 
 #include <algorithm>
 #include <string>

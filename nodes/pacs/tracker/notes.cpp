@@ -1,4 +1,4 @@
-#include "actors/core/imaging/notes.hpp"
+#include "nodes/pacs/tracker/notes.hpp"
 
 #include <algorithm>
 #include <functional>

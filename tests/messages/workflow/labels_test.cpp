@@ -1,4 +1,4 @@
-#include "actors/core/presentation/labels.hpp"
+#include "messages/workflow/labels.hpp"
 
 #include <gtest/gtest.h>
 

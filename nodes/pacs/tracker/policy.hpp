@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/imaging/rows.hpp"
 #include "messages/types/time.hpp"
+#include "nodes/pacs/tracker/rows.hpp"
 
 namespace vigie::imaging {
 

@@ -3,7 +3,7 @@
 // arriving must not wait behind them.
 #include <algorithm>
 
-#include "actors/core/imaging/tracker.hpp"
+#include "nodes/pacs/tracker/tracker.hpp"
 
 namespace vigie::imaging {
 namespace {

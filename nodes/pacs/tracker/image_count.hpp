@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "actors/core/imaging/rows.hpp"
+#include "nodes/pacs/tracker/rows.hpp"
 
 namespace vigie::imaging {
 

@@ -1,7 +1,7 @@
 // Whether centres are in service, as the screens read it from a node's status.
 #pragma once
 
-#include "actors/core/presentation/labels.hpp"
+#include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
 

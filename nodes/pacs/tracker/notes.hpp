@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/core/imaging/policy.hpp"
-#include "actors/core/imaging/rows.hpp"
-#include "actors/core/imaging/worklist.hpp"
 #include "messages/types/imaging_command.hpp"
+#include "nodes/pacs/tracker/policy.hpp"
+#include "nodes/pacs/tracker/rows.hpp"
+#include "nodes/pacs/tracker/worklist.hpp"
 
 namespace vigie::imaging {
 

@@ -1,4 +1,4 @@
-#include "actors/core/presentation/protocols.hpp"
+#include "messages/workflow/protocols.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

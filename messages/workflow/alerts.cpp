@@ -1,4 +1,4 @@
-#include "actors/core/presentation/alerts.hpp"
+#include "messages/workflow/alerts.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

@@ -1,4 +1,4 @@
-#include "actors/core/imaging/rows.hpp"
+#include "nodes/pacs/tracker/rows.hpp"
 
 namespace vigie::imaging {
 

@@ -14,12 +14,12 @@
 #include <utility>
 #include <vector>
 
-#include "actors/core/imaging/notes.hpp"
-#include "actors/core/imaging/policy.hpp"
-#include "actors/core/imaging/search.hpp"
-#include "actors/core/imaging/study_watch.hpp"
-#include "actors/core/imaging/worklist.hpp"
 #include "messages/types/result.hpp"
+#include "nodes/pacs/tracker/notes.hpp"
+#include "nodes/pacs/tracker/policy.hpp"
+#include "nodes/pacs/tracker/search.hpp"
+#include "nodes/pacs/tracker/study_watch.hpp"
+#include "nodes/pacs/tracker/worklist.hpp"
 
 namespace vigie::imaging {
 

@@ -1,4 +1,4 @@
-#include "actors/core/imaging/study_watch.hpp"
+#include "nodes/pacs/tracker/study_watch.hpp"
 
 #include <algorithm>
 #include <utility>
