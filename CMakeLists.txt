@@ -154,19 +154,19 @@ vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors
 vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/admin nodes/vigie/journal)
 
 # Spreadsheets, and the subcommands that `vigie` leaves to `vigie-data`. Neither vigied nor vigie links any of it.
-vigie_module(nodes/capacity FOLDERS replay DEPS messages/types
+vigie_module(nodes/office/capacity FOLDERS replay DEPS messages/types
              PRIVATE_DEPS actors/core/room actors/core/kpi actors/core/views messages/calendar config/zones
              EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(nodes/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
-vigie_module(nodes/tables FOLDERS cells columns DEPS messages/types messages/calendar nodes/sheets
+vigie_module(nodes/office/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
+vigie_module(nodes/office/tables FOLDERS cells columns DEPS messages/types messages/calendar nodes/office/sheets
              PRIVATE_DEPS messages/codec messages/workflow config/settings config/zones
              EXTERNAL PkgConfig::utf8proc PkgConfig::ical PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(nodes/service_report DEPS messages/types nodes/sheets
+vigie_module(nodes/office/service_report DEPS messages/types nodes/office/sheets
              PRIVATE_DEPS messages/calendar config/zones messages/workflow
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
-              DEPS nodes/capacity nodes/vigie/admin nodes/service_report actors/core/search
-                   nodes/vigie/common nodes/sheets nodes/tables nodes/audit ops/telemetry)
+              DEPS nodes/office/capacity nodes/vigie/admin nodes/office/service_report actors/core/search
+                   nodes/vigie/common nodes/office/sheets nodes/office/tables nodes/audit ops/telemetry)
 
 # The web board: a client of the nodes that serves browsers.
 vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenSSL::SSL ZLIB::ZLIB)
@@ -179,9 +179,9 @@ vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital nodes/pdf)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode
              OpenSSL::Crypto)
 vigie_program(vigie-board nodes/board FOLDERS admin connection login routes
-              DEPS nodes/capacity nodes/service_report
+              DEPS nodes/office/capacity nodes/office/service_report
                    nodes/board/oidc nodes/board/http nodes/board/exams config/settings config/zones nodes/client nodes/audit
-              nodes/tables ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
+              nodes/office/tables ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 add_dependencies(vigie-board vigie-pdf)
 vigie_api_description(nodes/board/api "${CMAKE_BINARY_DIR}/openapi.json")
 vigie_pages(vigie-board nodes/board/pages "${CMAKE_BINARY_DIR}/openapi.json")
@@ -203,7 +203,8 @@ set_target_properties(vigie-board PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 
 # `tested`: where the simulator and the randomised tests spend their time. `hot`: the rest of a command's path.
 set(tested messages_types messages_codec messages_hl7 actors_core_routing actors_core_room actors_core_replica
-           actors_core_transport actors_host storage_journal storage_memory storage_wal nodes_capacity tests_sim)
+           actors_core_transport actors_host storage_journal storage_memory storage_wal
+           nodes_office_capacity tests_sim)
 set(hot actors_core_kpi actors_core_search actors_core_subscription actors_reader actors_regulator actors_queue
         actors_supervisor actors_loop nodes_audit nodes_link nodes_client nodes_site storage_rocks
         storage_search tests_verify_linear tests_sim_night)

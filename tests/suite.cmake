@@ -42,7 +42,7 @@ vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec con
 vigie_test(nodes/vigie RUNS vigie vigie-data WORDS_OF actors/core/room
            DEPS nodes/vigie/query nodes/vigie/journal storage/memory)
 vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
-vigie_test(nodes/tables DEPS nodes/tables config/settings EXTERNAL PkgConfig::spreadsheets)
+vigie_test(nodes/office/tables DEPS nodes/office/tables config/settings EXTERNAL PkgConfig::spreadsheets)
 vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
               storage/search messages/hl7
@@ -67,7 +67,7 @@ vigie_module(tests/sim DEPS messages/types messages/codec actors/core/room actor
              actors/supervisor storage/memory nodes/client nodes/site ops/telemetry
              tests/verify/linear PRIVATE_DEPS nodes/link EXTERNAL PkgConfig::xxhash PUBLIC_EXTERNAL caf_core)
 # The waiting room under the load of a night, without faults.
-vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/capacity)
+vigie_module(tests/sim/night DEPS messages/types actors/core/room nodes/office/capacity)
 vigie_test(sim/night_test SLOW "Capacity*" TIMEOUT 180 DEPS tests/sim/night actors/core/search)
 # GoogleTest runs these cases only on request. The one that is filtered out is a benchmark: ops/check capacity.
 _vigie_add_test(sim/capacity sim 1200 NEEDS sim_night_test_test COMMAND sim_night_test_test

@@ -13,8 +13,8 @@
 
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
-#include "nodes/capacity/report.hpp"
-#include "nodes/tables/typed_values.hpp"
+#include "nodes/office/capacity/report.hpp"
+#include "nodes/office/tables/typed_values.hpp"
 
 namespace vigie::board {
 namespace {

@@ -1,7 +1,7 @@
 // GET service-report and service-report.xlsx. The node decides who may see a hospital's figures.
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
-#include "nodes/service_report/report.hpp"
+#include "nodes/office/service_report/report.hpp"
 
 namespace vigie::board {
 namespace {

@@ -11,9 +11,9 @@
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/command_reply.hpp"
 #include "nodes/board/routes/whole_directory.hpp"
-#include "nodes/tables/export.hpp"
-#include "nodes/tables/plan_json.hpp"
-#include "nodes/tables/typed_values.hpp"
+#include "nodes/office/tables/export.hpp"
+#include "nodes/office/tables/plan_json.hpp"
+#include "nodes/office/tables/typed_values.hpp"
 
 namespace vigie::board {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "nodes/capacity/replay/replay.hpp"
+#include "nodes/office/capacity/replay/replay.hpp"
 #include "tests/sim/night/federation.hpp"
 
 namespace vigie::night {

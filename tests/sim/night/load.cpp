@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "nodes/capacity/replay/random.hpp"
+#include "nodes/office/capacity/replay/random.hpp"
 
 namespace vigie::night {
 namespace {

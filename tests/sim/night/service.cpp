@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "actors/core/room/canonical.hpp"
-#include "nodes/capacity/replay/random.hpp"
+#include "nodes/office/capacity/replay/random.hpp"
 
 namespace vigie::night {
 namespace {

@@ -1,4 +1,4 @@
-// Weeks of a service whose true parameters are known, to validate nodes/capacity against.
+// Weeks of a service whose true parameters are known, to validate nodes/office/capacity against.
 //
 // It shares neither the arrival process nor the readers' behaviour with that module. Arrivals come
 // from load.hpp, with a nightly burst, and a level that changes from day to day. Readers accept by

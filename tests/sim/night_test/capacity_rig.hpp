@@ -1,12 +1,12 @@
-// What the tests of nodes/capacity share.
+// What the tests of nodes/office/capacity share.
 #pragma once
 
 #include <gtest/gtest.h>
 #include <cmath>
 #include <random>
 
-#include "nodes/capacity/forecast.hpp"
-#include "nodes/capacity/study.hpp"
+#include "nodes/office/capacity/forecast.hpp"
+#include "nodes/office/capacity/study.hpp"
 #include "tests/sim/night/federation.hpp"
 
 namespace vigie::night::rig {

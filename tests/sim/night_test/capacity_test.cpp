@@ -1,11 +1,11 @@
-// The parts of nodes/capacity, and the node's side of it (actors/core/search/workload).
+// The parts of nodes/office/capacity, and the node's side of it (actors/core/search/workload).
 #include <cmath>
 #include <nlohmann/json.hpp>
 #include <numeric>
 
 #include "actors/core/search/workload/collector.hpp"
 #include "actors/core/search/workload/history_run.hpp"
-#include "nodes/capacity/report.hpp"
+#include "nodes/office/capacity/report.hpp"
 #include "tests/sim/night_test/capacity_rig.hpp"
 
 namespace vigie::night {

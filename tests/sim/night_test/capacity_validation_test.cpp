@@ -1,4 +1,5 @@
-// Whether the predictions of nodes/capacity are right. `ops/check capacity` runs the disabled ones.
+// Whether the predictions of nodes/office/capacity are right. `ops/check capacity` runs the
+// disabled ones.
 #include <chrono>
 #include <iostream>
 

@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
-#include "nodes/capacity/report.hpp"
-#include "nodes/tables/typed_values.hpp"
+#include "nodes/office/capacity/report.hpp"
+#include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/capacity/capacity_tables.hpp"
@@ -26,7 +26,8 @@ capacity::Effort effort_of_command() {
   return {.threads = std::clamp(std::thread::hardware_concurrency(), 1U, 9U)};
 }
 
-/// The reply as text: nodes/capacity parses a month of exams much faster than this program would.
+/// The reply as text: nodes/office/capacity parses a month of exams much faster than this program
+/// would.
 Result<std::string> ask_workload(const Globals& globals, client::Client& client,
                                  const std::string& argument) {
   const int patience_s = 6 * globals.patience_s;

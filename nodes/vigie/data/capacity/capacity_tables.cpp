@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "messages/calendar/civil.hpp"
-#include "nodes/tables/cells/dates.hpp"
+#include "nodes/office/tables/cells/dates.hpp"
 
 namespace vigie::cli {
 namespace {

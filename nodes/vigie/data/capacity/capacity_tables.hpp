@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "nodes/sheets/table.hpp"
+#include "nodes/office/sheets/table.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

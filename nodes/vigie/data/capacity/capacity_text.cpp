@@ -9,8 +9,8 @@
 #include <sstream>
 
 #include "messages/calendar/civil.hpp"
-#include "nodes/capacity/forecast.hpp"
-#include "nodes/tables/cells/words.hpp"
+#include "nodes/office/capacity/forecast.hpp"
+#include "nodes/office/tables/cells/words.hpp"
 #include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {

@@ -9,7 +9,7 @@
 #include "messages/types/limits.hpp"
 #include "messages/types/utf8.hpp"
 #include "nodes/audit/masking.hpp"
-#include "nodes/tables/typed_values.hpp"
+#include "nodes/office/tables/typed_values.hpp"
 
 namespace vigie::cli {
 namespace {

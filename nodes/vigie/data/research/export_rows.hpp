@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "actors/core/search/research/study_key.hpp"
-#include "nodes/sheets/table.hpp"
+#include "nodes/office/sheets/table.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 
 namespace vigie::cli {

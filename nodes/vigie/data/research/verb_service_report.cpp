@@ -7,8 +7,8 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "nodes/service_report/report.hpp"
-#include "nodes/tables/typed_values.hpp"
+#include "nodes/office/service_report/report.hpp"
+#include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"

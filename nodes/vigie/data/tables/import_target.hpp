@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "nodes/tables/import.hpp"
+#include "nodes/office/tables/import.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

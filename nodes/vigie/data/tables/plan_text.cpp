@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "nodes/tables/cells/words.hpp"
+#include "nodes/office/tables/cells/words.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

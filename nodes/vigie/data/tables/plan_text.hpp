@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "nodes/tables/import.hpp"
+#include "nodes/office/tables/import.hpp"
 
 namespace vigie::cli {
 

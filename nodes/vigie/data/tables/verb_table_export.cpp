@@ -2,9 +2,9 @@
 #include <nlohmann/json.hpp>
 
 #include "config/settings/directory_file.hpp"
-#include "nodes/tables/columns/reader_index.hpp"
-#include "nodes/tables/export.hpp"
-#include "nodes/tables/typed_values.hpp"
+#include "nodes/office/tables/columns/reader_index.hpp"
+#include "nodes/office/tables/export.hpp"
+#include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"

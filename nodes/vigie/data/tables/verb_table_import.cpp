@@ -5,10 +5,10 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "nodes/sheets/reader.hpp"
-#include "nodes/tables/cells/words.hpp"
-#include "nodes/tables/plan_json.hpp"
-#include "nodes/tables/typed_values.hpp"
+#include "nodes/office/sheets/reader.hpp"
+#include "nodes/office/tables/cells/words.hpp"
+#include "nodes/office/tables/plan_json.hpp"
+#include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/data/tables/import_target.hpp"
 #include "nodes/vigie/data/tables/plan_text.hpp"

@@ -1,7 +1,7 @@
 // vigie directory import|export and vigie roster import|export (ops/docs/spreadsheets.md).
 #pragma once
 
-#include "nodes/tables/import.hpp"
+#include "nodes/office/tables/import.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {

@@ -1,0 +1,56 @@
+// One capacity study, from a question and the history to the answer that `vigie capacity` and the
+// board show. ops/docs/capacity.md describes the method and its limits.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "nodes/office/capacity/outlook.hpp"
+
+namespace vigie::capacity {
+
+/// A change to be tried. The default is none.
+struct Scenario {
+  int growth_percent = 0;  ///< applies last
+  int join_exams_per_day = 0;
+  std::string join_like;  ///< a hospital's name: another one with its load joins
+  std::string close;      ///< a centre's name
+  bool operator==(const Scenario&) const = default;
+};
+
+struct Question {
+  static constexpr int days_default_max = 31, days_max = 62;
+
+  int weeks = history_weeks_default;  ///< of history
+  std::string zone;                   ///< see LocalClock::make()
+  std::string from;                   ///< the first day, as 2027-01-04; empty: days_of_roster()
+  int days = 0;                       ///< 0: days_of_roster()
+  int tolerance_percent = 10;         ///< of each urgency's exams may be Score::delayed
+  Scenario scenario;
+  bool operator==(const Question&) const = default;
+};
+
+/// Needs no history, so a wrong question is refused before any is fetched.
+/// @errors bad_value: names the parameter and what is allowed.
+Result<void> check_question(const Directory& directory, const Question& question, UtcTime now);
+
+struct Plan {
+  ByHour<double> arrivals{};
+  int posts = 0;  ///< of the centres that are open
+  Needed needed;
+  Outlook outlook;
+};
+
+struct Study {
+  UtcTime now;
+  std::string zone;
+  Evidence evidence;
+  std::optional<Plan> plan;  ///< nothing unless Evidence::is_enough()
+};
+
+/// Takes seconds to minutes, so it must not run on a thread that serves requests.
+/// @errors As check_question() and replay(). too_large: the load is too large to be simulated.
+Result<Study> run_study(const Directory& directory, const History& history,
+                        const Question& question, const Effort& effort);
+
+}  // namespace vigie::capacity

@@ -1,0 +1,166 @@
+#include <csv.h>
+#include <iconv.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "messages/types/utf8.hpp"
+#include "nodes/office/sheets/formats.hpp"
+#include "nodes/office/sheets/table.hpp"
+
+namespace vigie::sheets {
+namespace {
+
+/// Nothing: `bytes` are not in that encoding.
+std::optional<std::string> as_utf8(std::string_view bytes, const char* encoding) {
+  const iconv_t converter = ::iconv_open("UTF-8", encoding);
+  if (reinterpret_cast<std::intptr_t>(converter) == -1) return std::nullopt;
+  std::string text(3 * bytes.size(), '\0');
+  char* from = const_cast<char*>(bytes.data());  // iconv() does not write there
+  char* to = text.data();
+  std::size_t from_left = bytes.size(), to_left = text.size();
+  ::iconv(converter, &from, &from_left, &to, &to_left);
+  ::iconv_close(converter);
+  if (from_left > 0) return std::nullopt;
+  text.resize(text.size() - to_left);
+  return text;
+}
+
+/// Almost any bytes are valid Windows-1252. These would give wrong names: "é", "è" and "ç" of
+/// Excel's MS-DOS and Macintosh formats, and those of UTF-8 in a file that mixes two encodings.
+bool has_other_accents(std::string_view bytes) {
+  return bytes.find_first_of("\x82\x87\x8e") != std::string_view::npos ||
+         bytes.find("\xc3\xa9") != std::string_view::npos ||
+         bytes.find("\xc3\xa8") != std::string_view::npos;
+}
+
+std::optional<std::string> decoded_text(std::string_view bytes) {
+  if (bytes.starts_with("\xff\xfe") || bytes.starts_with("\xfe\xff")) {
+    return as_utf8(bytes, "UTF-16");
+  }
+  const std::size_t size = bytes.size();
+  while (bytes.starts_with("\xef\xbb\xbf")) bytes.remove_prefix(3);
+  if (is_utf8(bytes)) return std::string(bytes);
+  if (bytes.size() < size || has_other_accents(bytes)) return std::nullopt;
+  return as_utf8(bytes, "WINDOWS-1252");
+}
+
+/// libcsv reports both characters of CR LF as the end of a row.
+void unify_line_ends(std::string& text) {
+  std::size_t kept = 0;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == '\r' && text[i + 1] == '\n') continue;
+    text[kept++] = text[i] == '\r' ? '\n' : text[i];
+  }
+  text.resize(kept);
+}
+
+class CsvParser {
+ public:
+  explicit CsvParser(char separator) {
+    csv_init(&parser_, CSV_REPALL_NL | CSV_STRICT | CSV_STRICT_FINI);
+    csv_set_delim(&parser_, static_cast<unsigned char>(separator));
+    csv_set_blk_size(&parser_, cell_bytes_max);
+    builder_.add_sheet({});
+  }
+  ~CsvParser() { csv_free(&parser_); }
+  CsvParser(const CsvParser&) = delete;
+  CsvParser& operator=(const CsvParser&) = delete;
+
+  /// Accepts quotation marks within a cell, as in ="0123". A cell may then have no line break,
+  /// because a stray mark would join several rows into it.
+  void tolerate_quotes() {
+    csv_set_opts(&parser_, CSV_REPALL_NL);
+    is_tolerant_ = true;
+  }
+
+  Workbook parse(std::string_view text) {
+    constexpr std::size_t step_bytes = 64 * 1024;
+    bool is_sound = true;
+    for (std::size_t at = 0; at < text.size() && is_sound && !builder_.has_failed();
+         at += step_bytes) {
+      const std::string_view step = text.substr(at, step_bytes);
+      is_sound =
+          csv_parse(&parser_, step.data(), step.size(), on_cell, on_row, this) == step.size();
+    }
+    if (!is_sound || csv_fini(&parser_, on_cell, on_row, this) != 0) {
+      builder_.fail({"a quotation mark is misplaced or never closed",
+                     "un guillemet est mal placé ou n'est jamais refermé"},
+                    row_, column_ + 1);
+    }
+    return builder_.finish();
+  }
+
+ private:
+  static void on_cell(void* bytes, std::size_t size, void* parser) {
+    auto& self = *static_cast<CsvParser*>(parser);
+    ++self.column_;
+    if (size == 0) return;
+    std::string_view text(static_cast<const char*>(bytes), size);
+    if (self.is_tolerant_ && text.find('\n') != std::string_view::npos) self.builder_.fail({});
+    // ="0123" is how some programs keep a leading zero.
+    if (size > 2 && text.starts_with("=\"") && text.ends_with('"')) text = text.substr(2, size - 3);
+    self.builder_.add(self.row_, self.column_,
+                      {size > cell_bytes_max ? std::string(text) : without_text_marks(text)});
+  }
+  static void on_row(int, void* parser) {
+    auto& self = *static_cast<CsvParser*>(parser);
+    ++self.row_;
+    self.column_ = 0;
+  }
+
+  csv_parser parser_{};
+  WorkbookBuilder builder_;
+  std::uint32_t row_ = 1, column_ = 0;
+  bool is_tolerant_ = false;
+};
+
+std::ptrdiff_t most_headings(std::string_view line, char separator, const IsHeading& is_heading) {
+  CsvParser parser(separator);
+  parser.tolerate_quotes();
+  const Workbook book = parser.parse(line);
+  if (book.problem || book.sheets.front().rows.empty()) return 0;
+  return std::ranges::count_if(book.sheets.front().rows.front().cells,
+                               [&](const Cell& cell) { return is_heading(cell.text); });
+}
+
+char separator_of(std::string_view text, const IsHeading& is_heading) {
+  constexpr int lines_max = 100;
+  char best = ';';
+  std::ptrdiff_t most = 0;
+  text = text.substr(0, 16 * cell_bytes_max);
+  for (int number = 0; number < lines_max && !text.empty(); ++number) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    for (const char separator : {';', ',', '\t', '|'}) {
+      const std::ptrdiff_t count = most_headings(line, separator, is_heading);
+      if (count <= most) continue;
+      most = count;
+      best = separator;
+    }
+  }
+  return best;
+}
+
+}  // namespace
+
+Workbook read_csv(std::string_view bytes, const IsHeading& is_heading) {
+  auto text = decoded_text(bytes);
+  if (!text || text->find('\0') != std::string::npos) {
+    return unreadable(
+        {"the file is neither a workbook nor text in UTF-8 or Windows-1252; save it as .xlsx or "
+         "as \"CSV UTF-8\"",
+         "le fichier n'est ni un classeur ni un texte en UTF-8 ou Windows-1252 ; enregistrez-le en "
+         ".xlsx ou en « CSV UTF-8 »"});
+  }
+  unify_line_ends(*text);
+  const char separator = separator_of(*text, is_heading);
+  Workbook strict = CsvParser(separator).parse(*text);
+  if (!strict.problem) return strict;
+  CsvParser parser(separator);
+  parser.tolerate_quotes();
+  Workbook tolerant = parser.parse(*text + '\n');
+  return tolerant.problem ? strict : tolerant;
+}
+
+}  // namespace vigie::sheets

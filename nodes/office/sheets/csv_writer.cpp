@@ -1,0 +1,114 @@
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <charconv>
+#include <cmath>
+
+#include "nodes/office/sheets/table.hpp"
+
+namespace vigie::sheets {
+namespace {
+
+/// Skips apostrophes, so that marking a text and removing the marks are inverse operations.
+bool begins_formula(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of('\''), text.size()));
+  constexpr std::array<std::string_view, 8> signs = {"=", "+", "-", "@", "＝", "＋", "－", "＠"};
+  return std::ranges::any_of(signs, [&](std::string_view sign) { return text.starts_with(sign); });
+}
+
+/// A spreadsheet of another locale splits the line at these, whatever the quotes say.
+bool may_begin_cell(std::string_view before) {
+  const std::size_t last = before.find_last_not_of(" \"");
+  return last != std::string_view::npos &&
+         std::string_view(",;\t\r\n").find(before[last]) != std::string_view::npos;
+}
+
+/// Such as "lun. 04/01/2027" or "Mars 1": a short word, and then a number.
+bool may_be_date(std::string_view text) {
+  const std::size_t space = text.find(' ');
+  return space <= 5 && space + 1 < text.size() && text[space + 1] >= '0' && text[space + 1] <= '9';
+}
+
+/// True for "18h00", and for a text that begins with a Latin, Greek or Cyrillic letter.
+bool is_read_as_text(std::string_view text) {
+  if (may_be_date(text)) return false;
+  const auto first = static_cast<unsigned char>(text.front());
+  const bool is_hour =
+      text.size() == 5 && text.find_first_not_of("0123456789") == 2 && text[2] == 'h';
+  return is_hour || (first < 0x80 ? std::isalpha(first) != 0 : first >= 0xc3 && first <= 0xd3);
+}
+
+bool needs_mark(std::string_view text, CsvStyle style) {
+  if (text.empty()) return false;
+  if (style != CsvStyle::plain) return !is_read_as_text(text);
+  return text.front() == '\'' ||
+         begins_formula(text.substr(std::min(text.find_first_not_of(" \t\r\n"), text.size())));
+}
+
+void append_text(std::string& out, std::string_view text, CsvStyle style) {
+  out += needs_mark(text, style) ? "\"'" : "\"";
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (begins_formula(text.substr(i)) && may_begin_cell(text.substr(0, i))) out += '\'';
+    if (text[i] == '"') out += '"';
+    out += text[i];
+  }
+  out += '"';
+}
+
+void append_real(std::string& out, double number, CsvStyle style) {
+  if (!std::isfinite(number)) return;
+  std::array<char, 32> buffer{};
+  std::string text(buffer.data(), std::to_chars(buffer.begin(), buffer.end(), number).ptr);
+  const std::size_t point = text.find('.');
+  if (style == CsvStyle::french && point != std::string::npos) {
+    text[point] = ',';
+    text = '"' + text + '"';  // LibreOffice splits at commas too
+  }
+  out += text;
+}
+
+void append_date(std::string& out, const Date& date, CsvStyle style) {
+  const auto two_digits = [](int number) { return std::to_string(100 + number).substr(1); };
+  const std::string year = std::to_string(date.year);
+  out += style == CsvStyle::french
+             ? two_digits(date.day) + '/' + two_digits(date.month) + '/' + year
+             : year + '-' + two_digits(date.month) + '-' + two_digits(date.day);
+}
+
+}  // namespace
+
+std::optional<Format> format_of(std::string_view file_name) {
+  std::string name(file_name);
+  for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  if (name.ends_with(".csv")) return Format::csv;
+  if (name.ends_with(".xlsx")) return Format::xlsx;
+  return std::nullopt;
+}
+
+std::string write_csv(const Table& table, CsvStyle style) {
+  std::string out = style == CsvStyle::plain ? "" : "\xef\xbb\xbf";
+  for (const auto& row : table.rows) {
+    for (const Value& value : row) {
+      if (&value != row.data()) out += style == CsvStyle::french ? ';' : ',';
+      if (const auto* text = std::get_if<std::string>(&value)) append_text(out, *text, style);
+      if (const auto* whole = std::get_if<std::int64_t>(&value)) out += std::to_string(*whole);
+      if (const auto* real = std::get_if<double>(&value)) append_real(out, *real, style);
+      if (const auto* date = std::get_if<Date>(&value)) append_date(out, *date, style);
+    }
+    out += "\r\n";
+  }
+  return out;
+}
+
+std::string without_text_marks(std::string_view cell) {
+  if (cell.starts_with('\'')) cell.remove_prefix(1);
+  std::string text;
+  for (std::size_t i = 0; i < cell.size(); ++i) {
+    const bool is_mark =
+        cell[i] == '\'' && may_begin_cell(cell.substr(0, i)) && begins_formula(cell.substr(i));
+    if (!is_mark) text += cell[i];
+  }
+  return text;
+}
+
+}  // namespace vigie::sheets

@@ -1,0 +1,32 @@
+// Text as people type it into cells: stray spaces, any case, with or without accents.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "nodes/office/sheets/problem.hpp"
+
+namespace vigie::tables {
+
+using sheets::Message;
+
+/// In Unicode's composed form, on one line, with single spaces and without invisible characters.
+std::string tidied(std::string_view text);
+/// For comparisons: "Hôpital  Saint-Éloi" gives "hopital saint eloi".
+std::string folded(std::string_view text);
+/// The parts between any of `separators`, trimmed; empty ones are left out.
+std::vector<std::string> split(std::string_view text, std::string_view separators);
+std::string joined(const std::vector<std::string>& parts, std::string_view separator);
+/// Whether `word` is among the words of `list`, which "|" separates.
+bool is_listed(std::string_view word, std::string_view list);
+
+/// Replaces each {} by the next of `values`, in both languages.
+Message message(std::string_view english, std::string_view french,
+                const std::vector<std::string>& values = {});
+/// "1 shift" or "2 shifts".
+std::string counted(std::size_t count, std::string_view one, std::string_view several);
+/// The beginning of a cell's text, for a message.
+std::string excerpt(std::string_view text);
+
+}  // namespace vigie::tables

@@ -1,0 +1,193 @@
+#include "nodes/office/tables/import.hpp"
+
+#include <algorithm>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "messages/codec/directory_codec.hpp"
+#include "messages/types/limits.hpp"
+#include "messages/types/node/key_change.hpp"
+#include "nodes/office/sheets/reader.hpp"
+#include "nodes/office/tables/merging.hpp"
+
+namespace vigie::tables {
+namespace {
+
+Message no_header(Subject subject) {
+  if (subject == Subject::roster) {
+    return {"no header with columns such as Date, Start, End, Name, RPPS and Centre",
+            "aucun en-tête avec des colonnes comme Date, Début, Fin, Nom, RPPS et Centre"};
+  }
+  return {"no header with columns such as Name, RPPS and Centre, or Hospital and FINESS",
+          "aucun en-tête avec des colonnes comme Nom, RPPS et Centre, ou Hôpital et FINESS"};
+}
+
+Message other_table(const FoundTable& table) {
+  if (table.kind == TableKind::shifts) {
+    return {"this table has shifts, which are imported into the roster",
+            "ce tableau contient des gardes, à importer dans le tableau de garde"};
+  }
+  return {
+      "this table has no columns Start and End: people and hospitals are imported into the "
+      "directory",
+      "ce tableau n'a pas de colonnes Début et Fin : personnes et hôpitaux s'importent dans "
+      "l'annuaire"};
+}
+
+/// A sheet that is not for this import is a warning, or a problem if the file has no other.
+void find_tables(const ImportFile& file, Subject subject, std::vector<FoundTable>& tables,
+                 Findings& findings) {
+  const std::string name = excerpt(tidied(file.name));
+  sheets::Workbook book = sheets::read_workbook(file.bytes, is_heading);
+  if (book.problem) return void(findings.problems.emplace_back(*book.problem).file = name);
+  std::vector<sheets::Problem> skipped;
+  bool has_any = false;
+  for (sheets::Sheet& sheet : book.sheets) {
+    if (sheet.rows.empty()) continue;
+    const std::string sheet_name = sheet.name = tidied(sheet.name);
+    auto table = find_table(name, std::move(sheet), subject == Subject::roster);
+    if (!table) {
+      skipped.push_back({no_header(subject), 0, 0, "", name, sheet_name});
+    } else if ((table->kind == TableKind::shifts) != (subject == Subject::roster)) {
+      skipped.push_back(table->problem_at(table->header.number, 0, other_table(*table)));
+    } else {
+      has_any = true;
+      if (check_layout(*table, findings)) tables.push_back(std::move(*table));
+    }
+  }
+  if (!has_any && skipped.empty()) skipped.push_back({no_header(subject), 0, 0, "", name});
+  for (sheets::Problem& problem : skipped) {
+    if (has_any) {
+      problem.cause.english.insert(0, "sheet ignored: ");
+      problem.cause.french.insert(0, "feuille ignorée : ");
+    }
+    (has_any ? findings.warnings : findings.problems).push_back(std::move(problem));
+  }
+}
+
+bool check_count(std::size_t count, std::size_t most, const Message& what, Findings& findings) {
+  if (count <= most) return true;
+  const std::vector<std::string> numbers = {std::to_string(count), std::to_string(most)};
+  findings.problems.push_back({message("{} " + what.english + ": the limit is {}",
+                                       "{} " + what.french + " : la limite est de {}", numbers)});
+  return false;
+}
+
+void merge_tables(const std::vector<FoundTable>& tables, const ImportOptions& options,
+                  ImportPlan& plan, Findings& findings) {
+  const auto hospitals = rows_of(tables, TableKind::hospitals, findings);
+  const auto people = rows_of(tables, TableKind::people, findings);
+  const auto shifts = rows_of(tables, TableKind::shifts, findings);
+  const bool fits =
+      check_count(hospitals.size(), limits::establishments_count, {"hospitals", "hôpitaux"},
+                  findings) &&
+      check_count(people.size(), limits::people_count, {"people", "personnes"}, findings) &&
+      check_count(shifts.size(), limits::roster_count, {"shifts", "gardes"}, findings);
+  if (!fits) return;
+  if (!hospitals.empty()) merge_hospitals(hospitals, options, plan);
+  if (!people.empty()) merge_people(people, options, plan);
+  if (!shifts.empty()) merge_shifts(shifts, options, plan, findings);
+}
+
+PublishRoster roster_change(const Directory& before, const Directory& after) {
+  const std::set<Shift> was(before.roster.begin(), before.roster.end());
+  const std::set<Shift> is(after.roster.begin(), after.roster.end());
+  PublishRoster change;
+  change.version = before.version;
+  for (std::size_t i = 0; i < before.roster.size(); ++i) {
+    if (!is.contains(before.roster[i])) change.removed.push_back(static_cast<std::uint16_t>(i));
+  }
+  for (const Shift& shift : after.roster) {
+    if (!was.contains(shift)) change.added.push_back(shift);
+  }
+  return change;
+}
+
+void check_sizes(const Directory& before, const Directory& after, Role role, Findings& findings) {
+  check_count(after.establishments.size(), limits::establishments_count,
+              {"hospitals after the import", "hôpitaux après l'import"}, findings);
+  check_count(after.entities.size(), limits::establishments_count,
+              {"legal entities after the import", "entités juridiques après l'import"}, findings);
+  check_count(after.people.size(), limits::people_count,
+              {"people after the import", "personnes après l'import"}, findings);
+  check_count(after.roster.size(), limits::roster_count,
+              {"shifts after the import", "gardes après l'import"}, findings);
+  if (role != Role::administrator) {
+    check_count(roster_change(before, after).added.size(), limits::published_shifts_count,
+                {"new shifts in one import without the role administrator",
+                 "nouvelles gardes en un import sans le rôle administrateur"},
+                findings);
+  }
+}
+
+/// What no single row is the cause of.
+void check_whole(const Directory& before, Directory& after, const ImportOptions& options,
+                 Findings& findings) {
+  const auto refuse = [&](Message cause) { findings.problems.push_back({std::move(cause)}); };
+  check_sizes(before, after, options.role, findings);
+  if (!findings.problems.empty()) return;
+  if (const auto sorted = after.normalise(); !sorted) {
+    return refuse(
+        {text_of(sorted.error(), Language::english), text_of(sorted.error(), Language::french)});
+  }
+  if (options.subject == Subject::directory) {
+    check_count(codec::encode_directory(after).size() / 1024, limits::directory_bytes / 1024,
+                {"KiB of directory", "Kio d'annuaire"}, findings);
+  }
+  if (has_administrator(before, options.now) && !has_administrator(after, options.now)) {
+    refuse({"no administrator would have a key that stays valid",
+            "plus aucun administrateur n'aurait de clé qui reste valide"});
+  }
+  if (options.level < Level{9} && (options.subject == Subject::roster || needs_level_9(after))) {
+    refuse({"this import needs level 9: upgrade every centre, then see `vigie level`",
+            "cet import demande le niveau 9 : mettez tous les centres à jour, puis voyez `vigie "
+            "level`"});
+  }
+}
+
+/// By place. Of several problems in one cell, the first explains the others.
+void order_problems(std::vector<sheets::Problem>& problems) {
+  const auto place = [](const sheets::Problem& p) {
+    return std::tie(p.file, p.sheet, p.row, p.column);
+  };
+  std::ranges::stable_sort(problems, {}, place);
+  const auto is_repeat = [&](const sheets::Problem& a, const sheets::Problem& b) {
+    return place(a) == place(b) && (a.column > 0 || a.cause == b.cause);
+  };
+  problems.erase(std::unique(problems.begin(), problems.end(), is_repeat), problems.end());
+}
+
+}  // namespace
+
+bool ImportPlan::has_effect() const {
+  return std::ranges::any_of(
+      changes, [](const Change& change) { return change.action != Change::Action::kept; });
+}
+
+ImportPlan plan_import(const Directory& directory, const std::vector<ImportFile>& files,
+                       const ImportOptions& options) {
+  ImportPlan plan;
+  plan.directory = directory;
+  Findings findings;
+  std::vector<FoundTable> tables;
+  if (check_count(files.size(), import_files_max, {"files", "fichiers"}, findings)) {
+    for (const ImportFile& file : files) find_tables(file, options.subject, tables, findings);
+  }
+  merge_tables(tables, options, plan, findings);
+  if (findings.problems.empty() && plan.has_effect()) {
+    ++plan.directory.version;
+    check_whole(directory, plan.directory, options, findings);
+  }
+  if (!findings.problems.empty()) plan = {};
+  order_problems(plan.problems = std::move(findings.problems));
+  order_problems(plan.warnings = std::move(findings.warnings));
+  return plan;
+}
+
+Command import_command(const Directory& before, const ImportPlan& plan, Role role) {
+  if (role == Role::administrator) return ApplyDirectory{plan.directory};
+  return roster_change(before, plan.directory);
+}
+
+}  // namespace vigie::tables

@@ -1,0 +1,69 @@
+// Whose shifts a roster import replaces, and on which days (ops/docs/spreadsheets.md).
+//
+// A file cannot show that its first or last shift was deleted. Unless the user or the file states
+// the period, it is therefore inferred: a file that repeats a month's published shifts, and omits
+// those of very few days, is a corrected version of that month. Any other file covers only the
+// days of its rows.
+#pragma once
+
+#include <compare>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <vector>
+
+#include "nodes/office/tables/cells/table_row.hpp"
+#include "nodes/office/tables/columns/centre_clocks.hpp"
+#include "nodes/office/tables/import.hpp"
+
+namespace vigie::tables {
+
+using ListedShifts = std::map<Shift, const TableRow*>;
+
+class ReplacedPeriods {
+ public:
+  enum class Cover : std::uint8_t {
+    none,
+    same_month,  ///< outside the periods, in a month for which the files have rows of its centre
+    same_days,   ///< at a centre without any row, on days that are replaced at another
+    inferred,    ///< replaced, although the rows of its centre do not reach its day
+    certain      ///< replaced
+  };
+
+  /// Refuses the rows that are outside a stated period.
+  /// @param published The roster before the import.
+  ReplacedPeriods(const ListedShifts& listed, const std::vector<Shift>& published,
+                  const ImportOptions& options, const CentreClocks& clocks);
+
+  Cover cover_of(const Shift& shift) const;
+  /// "Lyon, Mon 2027-03-01 – Wed 2027-03-31 (Europe/Paris)" for each.
+  std::vector<Message> texts(const Directory& directory) const;
+
+ private:
+  /// Of the starts of shifts; inclusive.
+  struct Span {
+    LocalTime first, last;
+    auto operator<=>(const Span&) const = default;
+    bool contains(LocalTime time) const { return first <= time && time <= last; }
+  };
+  using Spans = std::vector<Span>;
+  using Starts = std::map<SiteId, std::set<LocalTime>>;
+
+  static bool any_contains(const Spans& spans, LocalTime time);
+  static Spans spans_of(const std::set<LocalTime>& starts);
+  static void join(Spans& spans);
+
+  void state(const Shift& shift, const TableRow& row, DayRange days);
+  void widen(SiteId centre, const std::set<LocalTime>& published, const Spans& candidates,
+             std::size_t days_max);
+  void infer(const Starts& listed, const Starts& published, const std::set<LocalTime>& corrected);
+  LocalTime start_of(const Shift& shift) const { return clocks_.local(shift.site, shift.from); }
+
+  const CentreClocks& clocks_;
+  std::map<SiteId, Spans> certain_, replaced_;  ///< the second includes the first
+  Spans anywhere_;                              ///< all of replaced_
+  Starts months_;                               ///< the first days of months that are inferred
+};
+
+}  // namespace vigie::tables

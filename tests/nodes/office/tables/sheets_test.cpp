@@ -1,0 +1,193 @@
+// nodes/office/sheets: what is written is read back, and bad or oversized files are refused with a
+// cause.
+#include <gtest/gtest.h>
+#include <zip.h>
+
+#include <map>
+#include <random>
+
+#include "nodes/office/sheets/reader.hpp"
+#include "nodes/office/sheets/table.hpp"
+
+namespace vigie::sheets {
+namespace {
+
+using Grid = std::vector<std::vector<std::string>>;
+
+Workbook workbook_in(std::string_view bytes) {
+  return read_workbook(bytes, [](std::string_view text) { return text == "a" || text == "b"; });
+}
+
+Grid grid_in(std::string_view bytes) {
+  const Workbook book = workbook_in(bytes);
+  if (book.problem) return {{book.problem->cause.english}};
+  Grid grid;
+  for (const Row& row : book.sheets.at(0).rows) {
+    grid.emplace_back();
+    for (const Cell& cell : row.cells) grid.back().push_back(cell.text);
+  }
+  return grid;
+}
+
+bool is_refused_for(std::string_view bytes, const std::string& cause) {
+  const Workbook book = workbook_in(bytes);
+  return book.problem && book.problem->cause.english.find(cause) != std::string::npos;
+}
+
+std::string zipped(const std::map<std::string, std::string>& parts) {
+  zip_source_t* buffer = zip_source_buffer_create(nullptr, 0, 0, nullptr);
+  zip_source_keep(buffer);
+  zip_t* archive = zip_open_from_source(buffer, ZIP_TRUNCATE, nullptr);
+  for (const auto& [name, bytes] : parts) {
+    zip_file_add(archive, name.c_str(), zip_source_buffer(archive, bytes.data(), bytes.size(), 0),
+                 0);
+  }
+  zip_close(archive);
+  std::string bytes(1 << 20, '\0');
+  zip_source_open(buffer);
+  bytes.resize(static_cast<std::size_t>(zip_source_read(buffer, bytes.data(), bytes.size())));
+  zip_source_close(buffer);
+  zip_source_free(buffer);
+  return bytes;
+}
+
+std::string workbook_with(const std::string& worksheet, const std::string& properties = "") {
+  return zipped(
+      {{"xl/workbook.xml",
+        "<workbook>" + properties + R"(<sheets><sheet name="S" r:id="1"/></sheets></workbook>)"},
+       {"xl/_rels/workbook.xml.rels",
+        R"(<r><Relationship Id="1" Type="x/worksheet" Target="/xl/s.xml"/></r>)"},
+       {"xl/s.xml", "<worksheet>" + worksheet + "</worksheet>"}});
+}
+
+TEST(CsvWriter, MarksTextThatASpreadsheetWouldEvaluateOrConvert) {
+  const Table table{"t", {{"Léa", "0123", "=1+1", "a;@b", "18h00", std::int64_t{-7}, 1.5, {}}}};
+  EXPECT_EQ(write_csv(table, CsvStyle::french),
+            "\xef\xbb\xbf\"Léa\";\"'0123\";\"'=1+1\";\"a;'@b\";\"18h00\";-7;\"1,5\";\r\n");
+  EXPECT_TRUE(write_csv({"t", {{"lun. 04/01/2027"}}}, CsvStyle::french)
+                  .ends_with("'lun. 04/01/2027\"\r\n"));
+  EXPECT_EQ(write_csv(table, CsvStyle::plain),
+            "\"Léa\",\"0123\",\"'=1+1\",\"a;'@b\",\"18h00\",-7,1.5,\r\n");
+}
+
+TEST(Sheets, AnyTextIsReadBackAsItWasWritten) {
+  const std::vector<std::string> pieces = {"'", "\"", "=", "-", ";", ",",  " ", "\n",
+                                           "é", "0",  "x", "<", "&", "＝", "\t"};
+  std::mt19937 random(1);
+  Table table{"t", {{"a", "b"}}};
+  Grid expected = {{"a", "b"}};
+  for (int row = 0; row < 500; ++row) {
+    std::string text;
+    for (auto count = random() % 6; count > 0; --count) text += pieces[random() % pieces.size()];
+    text.insert(random() % 2 ? 0 : text.size(), "y");
+    table.rows.push_back({text, text});
+    expected.push_back({text, text});
+  }
+  EXPECT_EQ(grid_in(write_csv(table, CsvStyle::french)), expected);
+  EXPECT_EQ(grid_in(write_csv(table, CsvStyle::english)), expected);
+  EXPECT_EQ(grid_in(*write_xlsx({table})), expected);
+}
+
+TEST(CsvReader, FindsTheEncodingAndTheSeparator) {
+  const Grid expected = {{"a", "b"}, {"é, œ", "2"}};
+  EXPECT_EQ(grid_in("a;b\r\n\xe9, \x9c;2\r\n"), expected);
+  EXPECT_EQ(grid_in("\xef\xbb\xbf"
+                    "a,b\n\n,\n\"é, œ\",2"),
+            expected);
+  EXPECT_EQ(grid_in("a\tb\ré, œ\t=\"2\"\r"), expected);
+  EXPECT_EQ(grid_in(std::string("\xff\xfe"
+                                "a\0;\0b\0",
+                                8)),
+            (Grid{{"a", "b"}}));
+  EXPECT_EQ(workbook_in("title\r\n\r\na;b\r\n").sheets.at(0).rows.at(1).number, 3U);
+}
+
+TEST(CsvReader, RefusesWhatItWouldMisread) {
+  EXPECT_TRUE(
+      is_refused_for("a;b\nL\x8e"
+                     "a;1\n",
+                     "Windows-1252"));
+  EXPECT_TRUE(
+      is_refused_for("a;b\nLéa;L\xe9"
+                     "a\n",
+                     "Windows-1252"));
+  EXPECT_TRUE(is_refused_for("\xd0\xcf\x11\xe0", ".xls"));
+  const Workbook open_quote = workbook_in("a;b\n1;\"2\n3;4\n");
+  ASSERT_TRUE(open_quote.problem);
+  EXPECT_EQ(open_quote.problem->row, 2U);
+  EXPECT_EQ(open_quote.problem->column, 2U);
+}
+
+TEST(XlsxReader, ReadsInlineRichMergedAndComputedCells) {
+  const std::string bytes = workbook_with(
+      R"(<sheetData><row r="2"><c r="A2" t="inlineStr"><is><r><t>a</t></r><r><t> </t></r><r><t>b)"
+      R"(</t></r></is></c><c r="C2"><v>1.0001234567E10</v></c></row>)"
+      R"(<row><c r="B3" t="str"><f>A2</f><v>a b</v></c><c t="e"><v>#REF!</v></c></row></sheetData>)"
+      R"(<mergeCells><mergeCell ref="A2:A3"/></mergeCells>)",
+      R"(<workbookPr date1904="1"/>)");
+  EXPECT_EQ(grid_in(bytes), (Grid{{"a b", "", "10001234567"}, {"a b", "a b", "#REF!"}}));
+  const Sheet sheet = workbook_in(bytes).sheets.at(0);
+  EXPECT_TRUE(sheet.rows.at(1).cells.at(2).is_error);
+  EXPECT_EQ(sheet.serial_of_1970, 24107);
+}
+
+std::string styled_workbook(const std::string& styles, const std::string& cells) {
+  return zipped(
+      {{"xl/workbook.xml", R"(<workbook><sheets><sheet name="S" r:id="1"/></sheets></workbook>)"},
+       {"xl/_rels/workbook.xml.rels",
+        R"(<r><Relationship Id="1" Type="x/worksheet" Target="s.xml"/>)"
+        R"(<Relationship Id="2" Type="x/styles" Target="f.xml"/></r>)"},
+       {"xl/f.xml", "<s>" + styles + "</s>"},
+       {"xl/s.xml", "<w><sheetData><row>" + cells + "</row></sheetData></w>"}});
+}
+
+TEST(XlsxReader, OneDayInAnElapsedTimeFormatIsMidnight) {
+  const std::string bytes = styled_workbook(
+      R"(<numFmts><numFmt numFmtId="165" formatCode="[hh]:mm"/></numFmts>)"
+      R"(<cellXfs><xf numFmtId="0"/><xf numFmtId="46"/><xf numFmtId="165"/></cellXfs>)",
+      R"(<c><v>1</v></c><c s="1"><v>1</v></c><c s="2"><v>1</v></c>)");
+  EXPECT_EQ(grid_in(bytes), (Grid{{"1", "24:00", "24:00"}}));
+}
+
+TEST(XlsxReader, MarksStruckCellsAndRuns) {
+  const std::string bytes =
+      styled_workbook(R"(<fonts><font><strike val="false"/></font><font><strike/></font></fonts>)"
+                      R"(<cellXfs><xf fontId="0"/><xf fontId="1"/></cellXfs>)",
+                      R"(<c><v>1</v></c><c s="1"><v>2</v></c><c s="9"><v>3</v></c>)"
+                      R"(<c t="inlineStr"><is><r><rPr><strike/></rPr><t>a</t></r></is></c>)");
+  const Workbook book = workbook_in(bytes);
+  std::vector<bool> struck;
+  for (const Cell& cell : book.sheets.at(0).rows.at(0).cells) struck.push_back(cell.is_struck);
+  EXPECT_EQ(struck, (std::vector{false, true, false, true}));
+}
+
+TEST(Sheets, ADateIsWrittenAsADate) {
+  const Table table{"t", {{Date{2027, 1, 4}}}};
+  EXPECT_EQ(write_csv(table, CsvStyle::french),
+            "\xef\xbb\xbf"
+            "04/01/2027\r\n");
+  EXPECT_EQ(grid_in(*write_xlsx({table})), (Grid{{"46391"}}));
+}
+
+TEST(Sheets, AFileBeyondALimitIsRefused) {
+  EXPECT_TRUE(is_refused_for(std::string(file_bytes_max + 1, 'a'), "larger than 8 MiB"));
+  EXPECT_TRUE(is_refused_for(std::string(cell_bytes_max + 1, 'a'), "bytes in one cell"));
+  EXPECT_TRUE(is_refused_for(std::string(columns_max, ';') + "a", "more than 64 columns"));
+  std::string rows;
+  for (std::size_t i = 0; i <= rows_max; ++i) rows += "1\n";
+  EXPECT_TRUE(is_refused_for(rows, "more than 40000 rows"));
+  EXPECT_TRUE(is_refused_for(workbook_with(std::string(unpacked_bytes_max, ' ')), "when unpacked"));
+}
+
+TEST(XlsxReader, ADamagedWorkbookIsRefusedOrReadUnchanged) {
+  const std::string whole = *write_xlsx({{"t", {{"a", "b"}, {"c", "d"}}}});
+  for (std::size_t at = 4; at < whole.size(); at += 7) {
+    std::string damaged = whole;
+    damaged[at] = static_cast<char>(damaged[at] ^ 0x55);
+    if (!workbook_in(damaged).problem) EXPECT_EQ(grid_in(damaged), grid_in(whole)) << "byte " << at;
+    EXPECT_TRUE(is_refused_for(whole.substr(0, at), "damaged")) << "cut at " << at;
+  }
+}
+
+}  // namespace
+}  // namespace vigie::sheets
