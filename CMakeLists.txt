@@ -96,7 +96,7 @@ vigie_module(config/zones DEPS messages/types messages/calendar EXTERNAL date::d
 
 # CAF actors, which drive the cores. nodes/site connects the room (host) to the supervisor and its children.
 vigie_module(actors/loop DEPS messages/types PUBLIC_EXTERNAL caf_core)
-vigie_module(actors/host FOLDERS base cluster storage clients exports local
+vigie_module(actors/host FOLDERS base cluster storage clients queries alone actor
              DEPS messages/types messages/codec actors/core/room actors/core/views actors/core/kpi
              actors/core/search actors/core/replica actors/core/transport storage/journal ops/telemetry PRIVATE_DEPS actors/loop
              EXTERNAL PkgConfig::sodium Threads::Threads

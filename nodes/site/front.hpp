@@ -8,7 +8,7 @@
 #include <unordered_set>
 #include <vector>
 
-#include "actors/host/room_actor.hpp"
+#include "actors/host/actor/room_actor.hpp"
 #include "actors/loop/loop.hpp"
 #include "actors/supervisor/supervised_actors.hpp"
 #include "nodes/link/link.hpp"

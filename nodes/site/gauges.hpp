@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "actors/host/rooms.hpp"
+#include "actors/host/alone/rooms.hpp"
 #include "ops/telemetry/node_metrics.hpp"
 
 namespace vigie::site {

@@ -4,7 +4,7 @@
 
 #include <atomic>
 
-#include "actors/host/room_actor.hpp"
+#include "actors/host/actor/room_actor.hpp"
 #include "messages/types/node/local_room_port.hpp"
 
 namespace vigie::site {

@@ -8,7 +8,7 @@
 #include <memory>
 #include <thread>
 
-#include "actors/host/local/local_ports.hpp"
+#include "actors/host/alone/local_ports.hpp"
 #include "nodes/site/local_access.hpp"
 #include "nodes/site/site_ports.hpp"
 

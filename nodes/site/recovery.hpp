@@ -5,7 +5,7 @@
 
 #include "actors/core/replica/config.hpp"
 #include "actors/core/room/room.hpp"
-#include "actors/host/local/local_ports.hpp"
+#include "actors/host/alone/local_ports.hpp"
 #include "messages/types/result.hpp"
 #include "storage/journal/journal.hpp"
 

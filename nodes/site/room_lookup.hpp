@@ -7,7 +7,7 @@
 #include <memory>
 #include <vector>
 
-#include "actors/host/room_actor.hpp"
+#include "actors/host/actor/room_actor.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 
 namespace vigie::site {

@@ -8,8 +8,8 @@
 #include <random>
 #include <utility>
 
+#include "actors/host/actor/room_actor.hpp"
 #include "actors/host/disk.hpp"
-#include "actors/host/room_actor.hpp"
 #include "actors/supervisor/supervised_actors.hpp"
 #include "config/zones/zones.hpp"
 #include "messages/hl7/orders/match.hpp"

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "actors/host/room_actor.hpp"
+#include "actors/host/actor/room_actor.hpp"
 #include "actors/loop/loop.hpp"
 #include "messages/codec/client_codec.hpp"
 #include "nodes/site/neighbours.hpp"

@@ -199,7 +199,7 @@ class Bench {
         {"one_exam", {{"exam", exam.request.key.number}}}};
   }
 
-  /// As actors/host/clients/archive_queries.cpp does. @param reader 0: somebody who sees all.
+  /// As actors/host/queries/archive_queries.cpp does. @param reader 0: somebody who sees all.
   Result<std::size_t> run(const Json& criteria, PersonId reader) {
     Viewer viewer;
     viewer.person = reader;

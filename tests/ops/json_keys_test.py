@@ -11,7 +11,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = ROOT / 'ops/docs/json-keys.md'
 #: Which sections have the keys of a source. Other sources of nodes/vigie are of the consoles.
 SECTIONS = {
-    'actors/host/clients/directory_query.cpp': ('directory',),
+    'actors/host/queries/directory_query.cpp': ('directory',),
     'actors/host/lookups.cpp': ('directory', 'status'),
     'actors/host/node_status.cpp': ('status',),
     'actors/core/views/exam_view.cpp': ('exams', 'exam'),

@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "actors/host/room_actor.hpp"
+#include "actors/host/actor/room_actor.hpp"
 #include "actors/supervisor/supervised_actors.hpp"
 #include "tests/sim/disk.hpp"
 #include "tests/sim/ground.hpp"

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/host/room_actor.hpp"
+#include "actors/host/actor/room_actor.hpp"
 #include "actors/supervisor/supervised_actors.hpp"
 #include "nodes/site/recovery.hpp"
 #include "tests/sim/actor_system.hpp"

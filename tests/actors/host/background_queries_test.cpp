@@ -1,4 +1,4 @@
-#include "actors/host/clients/background_queries.hpp"
+#include "actors/host/queries/background_queries.hpp"
 
 #include <gtest/gtest.h>
 

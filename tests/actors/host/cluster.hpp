@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/host/rooms.hpp"
+#include "actors/host/alone/rooms.hpp"
 #include "actors/host/storage/disk_work.hpp"
 #include "storage/memory/memory_disk.hpp"
 #include "tests/actors/core/room/night.hpp"

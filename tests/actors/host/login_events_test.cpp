@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "actors/host/clients/login_events.hpp"
+#include "actors/host/queries/login_events.hpp"
 
 namespace vigie::actors::test {
 namespace {

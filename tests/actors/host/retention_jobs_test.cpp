@@ -5,7 +5,7 @@
 
 #include "actors/core/room/blank.hpp"
 #include "actors/host/base/archive_check.hpp"
-#include "actors/host/clients/patient_scan.hpp"
+#include "actors/host/queries/patient_scan.hpp"
 #include "actors/host/storage/archive_fetch.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "storage/memory/memory_disk.hpp"

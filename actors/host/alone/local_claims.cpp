@@ -1,0 +1,40 @@
+#include "actors/host/alone/local_claims.hpp"
+
+#include <algorithm>
+
+namespace vigie::actors {
+
+/// It does not wait for the centre to be in service, which takes a few round trips more.
+bool LocalClaims::work(Now now, const room::Room& local, bool has_leader) {
+  if (!has_leader) renew_at_ = {};
+  if (in_flight_ > 0 || !has_leader) return false;
+  const std::pair position{local.state().local_room(), local.applied()};
+  const bool has_changed = std::exchange(scanned_, position) != position;
+  const bool is_due = now.boot >= renew_at_;
+  if (!has_changed && !is_due) return false;
+  if (is_due) {
+    sent_.clear();
+    renew_at_ = now.boot + renew_after;
+  }
+  std::vector<room::LocalClaim> claims;
+  bool has_proposed = false;
+  for (room::LocalClaim& claim : room::claims_of(local.state())) {
+    if (!sent_.emplace(claim.exam, claim.reader).second) continue;
+    has_proposed = true;
+    claims.push_back(std::move(claim));
+    if (claims.size() == claims_per_entry) propose(now, std::exchange(claims, {}));
+  }
+  if (!claims.empty()) propose(now, claims);
+  return has_proposed;
+}
+
+void LocalClaims::propose(Now now, const std::vector<room::LocalClaim>& claims) {
+  ++in_flight_;
+  shared_(now, room::claim_command(claims),
+          [this, retry_at = now.boot + 1_s](const Answer& answer) {
+            --in_flight_;
+            if (answer.code != Errc::ok) renew_at_ = std::min(renew_at_, retry_at);
+          });
+}
+
+}  // namespace vigie::actors

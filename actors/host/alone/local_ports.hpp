@@ -1,0 +1,63 @@
+// What the local waiting room needs from outside the room actor: a journal of its own, with the
+// threads and actors that serve it. nodes/site, the simulator and the test rig implement it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "actors/core/room/room.hpp"
+#include "actors/host/alone/local_mode.hpp"
+#include "actors/host/base/ports.hpp"
+#include "messages/types/audit.hpp"
+#include "messages/types/node/local_room_port.hpp"
+
+namespace vigie::actors {
+
+/// Name of the value in the local room's journal that holds its LocalRecord.
+inline constexpr const char* local_record_value = "local";
+
+/// The local room's journal as it was found; all but the identity is empty in a new one.
+struct LocalJournal {
+  replica::Start start;
+  room::Room room;
+  InstanceId instance;
+  BootCount boot;
+  std::string record;      ///< local_record_value
+  std::string clock_mark;  ///< clock_value
+  std::string kept_mark;   ///< codec::kept_value
+  /// Of the local Host, with role actors and a delivery actor of its own. Valid until remove().
+  /// Its send_peers() is never called. Results of its disk go to Rooms::local().
+  Ports* ports = nullptr;
+  BlackBox* black_box = nullptr;       ///< valid until remove(); may be null
+  AuditRecorder* audit = &no_audit();  ///< a LocalAudit, valid until remove()
+};
+
+/// Called on the room actor's thread only.
+class LocalRoomPorts {
+ public:
+  virtual ~LocalRoomPorts() = default;
+  /// True if an earlier process left a journal.
+  virtual bool exists() const = 0;
+  /// Opens the journal, or creates it.
+  /// @errors Those of the storage; busy while remove() is under way. The caller tries again later.
+  virtual Result<LocalJournal> open() = 0;
+  /// Stops what open() started, and deletes the journal. It may finish later: a crash must leave
+  /// the journal either whole or absent. Nothing of this opening may reach Rooms::local() any more.
+  virtual void remove() = 0;
+  /// Acknowledged HL7 messages that wait to be replayed. They are older than what the local room
+  /// knows of their exams, so no exam is handed over before they are done.
+  virtual std::size_t stored_messages() const { return 0; }
+  /// What those messages will change, by exam.
+  virtual std::vector<StoredChange> stored_changes() const { return {}; }
+  /// A connection to the local room has closed: its role actors drop its subscriptions.
+  virtual void forget(Connection) {}
+  /// Called at each change, before clients are notified.
+  virtual void status_changed(const LocalStatus&) {}
+};
+
+struct LocalRoomSetup {
+  LocalTiming timing;
+  LocalRoomPorts* ports = nullptr;  ///< must outlive the room actor; null: it never works alone
+};
+
+}  // namespace vigie::actors

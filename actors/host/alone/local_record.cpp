@@ -1,0 +1,50 @@
+#include "actors/host/alone/local_record.hpp"
+#include <set>
+
+#include "storage/journal/bytes.hpp"
+
+namespace vigie::actors {
+namespace {
+
+constexpr std::uint8_t local_record_format = 2;  // 1 had no copy_time
+
+}  // namespace
+
+std::string LocalRecord::bytes() const {
+  using storage::put_little;
+  std::string out;
+  put_little(out, local_record_format);
+  put_little(out, room);
+  put_little(out, static_cast<std::uint8_t>(is_returning));
+  put_little(out, since.value);
+  put_little(out, confirmed_by.value);
+  put_little(out, shared_boot.value);
+  put_little(out, copy_index.value);
+  put_little(out, copy_time.value);
+  put_little(out, static_cast<std::uint8_t>(doubts.has_value()));
+  if (!doubts) return out;
+  for (const Bits128& hash : *doubts) storage::put_bits(out, hash);
+  return out;
+}
+
+std::optional<LocalRecord> LocalRecord::parse(std::string_view bytes) {
+  storage::ByteReader in(bytes);
+  const auto version = in.little<std::uint8_t>();
+  if (version == 0 || version > local_record_format) return std::nullopt;
+  LocalRecord record;
+  record.room = in.little<std::uint64_t>();
+  record.is_returning = in.little<std::uint8_t>() != 0;
+  record.since.value = in.little<std::int64_t>();
+  record.confirmed_by.value = in.little<std::uint32_t>();
+  record.shared_boot.value = in.little<std::uint32_t>();
+  record.copy_index.value = in.little<std::uint64_t>();
+  if (version >= 2) record.copy_time.value = in.little<std::int64_t>();
+  if (in.little<std::uint8_t>() != 0) {
+    std::set<Bits128>& hashes = record.doubts.emplace();
+    while (!in.at_end()) hashes.insert(in.bits());
+  }
+  if (!in.ok() || !in.at_end() || record.room == 0) return std::nullopt;
+  return record;
+}
+
+}  // namespace vigie::actors

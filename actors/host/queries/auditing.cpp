@@ -1,0 +1,285 @@
+#include "actors/host/queries/auditing.hpp"
+
+#include <sodium.h>
+
+#include <utility>
+#include <vector>
+
+#include "actors/core/room/context.hpp"
+#include "actors/core/room/levels.hpp"
+#include "actors/core/room/local_room.hpp"
+#include "actors/core/views/view.hpp"
+#include "actors/host/queries/login_events.hpp"
+#include "messages/types/batch.hpp"
+#include "messages/types/holds.hpp"
+
+namespace vigie::actors {
+namespace {
+
+template <class Type, class... Types>
+constexpr bool is_one_of = (std::is_same_v<Type, Types> || ...);
+
+/// What the trail needs to know of a command. The pointers refer to it.
+struct CommandFacts {
+  bool is_recorded = false;
+  ExamId exam;
+  const OrderKey* order = nullptr;  ///< names the exam if `exam` is 0
+  std::string_view reason;
+};
+
+/// Commands on exams are recognised by their members, so that a new one is recorded too. The result
+/// of a delivery is recorded where it happens, with or without a quorum.
+CommandFacts audit_facts(const Command& command) {
+  return std::visit(
+      []<class C>(const C& c) {
+        CommandFacts facts;
+        facts.is_recorded = is_one_of<C, Attach, Submit, FileReport, Forget, WitnessAudit,
+                                      NoteFinding, ApplyDirectory, ChangeKey, RotateKey, ChangeSite,
+                                      SetLevel, SetObjection, ImportExams>;
+        if constexpr (requires { c.exam.key; }) {
+          facts = {true, c.exam.id, &c.exam.key, {}};
+        } else if constexpr (requires { ExamId{c.exam}; }) {
+          facts = {!std::is_same_v<C, DeliveryResult>, c.exam, nullptr, {}};
+        } else if constexpr (std::is_same_v<C, Amend>) {
+          facts = {true, {}, &c.request.key, {}};
+        } else if constexpr (std::is_same_v<C, FileReport>) {
+          facts.exam = exam_of(c);
+        }
+        if constexpr (requires { std::string_view(c.reason); }) facts.reason = c.reason;
+        return facts;
+      },
+      command);
+}
+
+bool is_synthetic_order(const Command& command) {
+  const auto* submit = std::get_if<Submit>(&command);
+  return submit && submit->requests.size() == 1 && has(submit->requests[0].flags, ExamFlag::canary);
+}
+
+/// The exams of a command that can have several; otherwise none.
+std::vector<AuditedExam> listed_exams(const Command& command, const Answer& answer) {
+  std::vector<AuditedExam> exams;
+  if (const auto* submit = std::get_if<Submit>(&command)) {
+    for (const Request& request : submit->requests) {
+      const std::size_t i = exams.size();
+      const ExamId first = i == 0 ? answer.exam : ExamId{};
+      exams.push_back({i < answer.exams.size() ? answer.exams[i] : first, request.establishment,
+                       request.key.number});
+    }
+  } else if (const auto* forget = std::get_if<Forget>(&command)) {
+    for (const ExamId exam : forget->exams) exams.push_back({exam});
+    if (forget->hospital) exams.push_back({{}, forget->hospital});
+  } else if (const auto* import = std::get_if<ImportExams>(&command)) {
+    for (const std::string& record : import->records) {
+      const auto transfer = room::read_transfer(record);
+      if (!transfer || transfer->exams.empty()) continue;
+      exams.push_back({transfer->exams.front().id, transfer->exams.front().request.establishment});
+    }
+  }
+  return exams;
+}
+
+/// Each item ends with a space.
+std::string command_detail(const Command& command, const Answer& answer) {
+  std::string detail;
+  if (answer.duplicate) detail += "repeated=true ";
+  const auto* attach = std::get_if<Attach>(&command);
+  if (attach && attach->person && answer.code != Errc::ok) {
+    detail += "as=" + std::to_string(attach->person.value) + ' ';
+  }
+  if (const auto* change = std::get_if<ChangeKey>(&command)) {
+    detail +=
+        change->revoke ? "revoke=true " : "person=" + std::to_string(change->person.value) + ' ';
+  }
+  if (const auto* objection = std::get_if<SetObjection>(&command);
+      objection && !objection->objects) {
+    detail += "withdrawn=true ";
+  }
+  if (holds_any<ReadHere>(command) && answer.code == Errc::ok) {
+    detail += "local_exam=" + std::to_string(answer.exam.value) + ' ';
+  }
+  if (const auto* forget = std::get_if<Forget>(&command); forget && forget->through) {
+    detail += "keep_days=" + std::to_string(forget->keep_days) + ' ';
+  }
+  return detail;
+}
+
+}  // namespace
+
+Auditing::Auditing(Shell& shell, BackgroundQueries& background, Local local)
+    : Part(shell),
+      background_(background),
+      local_(std::move(local)),
+      recorded_(shell.audit.last_entry()) {}
+
+/// Such an entry cannot have a line yet, even if the log was restored to an earlier index.
+bool Auditing::is_of_this_process(const Proposal& proposal) const {
+  constexpr std::uint64_t numbers_of_a_process = std::uint64_t{1} << 40;
+  return proposal.door == settings_.self &&
+         proposal.correlation - shell_.first_number() < numbers_of_a_process;
+}
+
+std::optional<Auditing::Subject> Auditing::before(LogIndex index, const Proposal& proposal) const {
+  const bool is_own = proposal.door == settings_.self;
+  if (!is_own && !holds_any<WitnessAudit>(proposal.command)) return std::nullopt;
+  if (index <= recorded_ && !is_of_this_process(proposal)) return std::nullopt;
+  if (const auto* batch = std::get_if<Batch>(&proposal.command)) {
+    Subject all;
+    for (const BatchStep& step : batch->steps) all.steps.push_back(subject_of(command_of(step)));
+    return all;
+  }
+  if (!audit_facts(proposal.command).is_recorded) return std::nullopt;
+  if (!proposal.session && is_synthetic_order(proposal.command)) return std::nullopt;
+  return subject_of(proposal.command);
+}
+
+Auditing::Subject Auditing::subject_of(const Command& command) const {
+  const CommandFacts facts = audit_facts(command);
+  Subject subject{facts.exam, {}};
+  if (facts.reason.empty() && (facts.exam || !facts.order)) return subject;
+  const ExamRef ref{facts.exam, facts.order ? *facts.order : OrderKey{}};
+  if (const Exam* exam = room::find_exam(room_.state(), ref)) {
+    subject.exam = exam->id;
+    if (!facts.reason.empty()) subject.sealed = exam->request.sealed;
+  } else if (const auto* read_here = std::get_if<ReadHere>(&command)) {
+    const auto copy = room::read_transfer(read_here->record);  // its patient's name is masked too
+    if (copy && !copy->exams.empty()) subject.sealed = copy->exams.front().request.sealed;
+  }
+  return subject;
+}
+
+/// A proposal can name any session, so the session counts only if it belongs to the sender's key.
+Accessor Auditing::sender_of(const Proposal& proposal) const {
+  const room::Session* session = room_.state().sessions().find(proposal.session);
+  if (session && session->key == proposal.key) {
+    return {session->person, proposal.key, session->role, session->post};
+  }
+  if (const auto* stored = std::get_if<FileReport>(&proposal.command);
+      stored && !proposal.session) {
+    return {stored->author, proposal.key, Role::reader};
+  }
+  const Key* key = directory().key(proposal.key);
+  return {key ? key->person : PersonId{}, proposal.key, key && key->node ? Role::node : Role::none};
+}
+
+void Auditing::applied(const Proposal& proposal, const Answer& answer, Subject subject) {
+  const Command& command = proposal.command;
+  if (answer.code == Errc::retry_from) return;  // it was not looked at, and is sent again
+  if (holds_any<Batch>(command)) {
+    return record_batch(proposal, answer, std::move(subject.steps));
+  }
+  const auto* head = std::get_if<WitnessAudit>(&command);
+  if (head && answer.code != Errc::ok) return;
+  recorded_ = room_.applied();
+  if (head) return record_witness(*head);
+
+  const CommandFacts facts = audit_facts(command);
+  if (!facts.reason.empty() && subject.sealed.empty()) {  // the command may have reopened it
+    if (const Exam* exam = room_.state().exams().find(subject.exam))
+      subject.sealed = exam->request.sealed;
+  }
+  const AuditedExam single{
+      subject.exam, {}, facts.order ? std::string_view(facts.order->number) : "", subject.sealed};
+  const std::vector<AuditedExam> listed = listed_exams(command, answer);
+  std::string detail = command_detail(command, answer);
+  if (!is_of_this_process(proposal)) {
+    detail += "committed=" + views::iso_utc(room_.state().utc()) + ' ';
+  }
+  if (!detail.empty()) detail.pop_back();
+
+  Accessor who = sender_of(proposal);
+  const auto* attach = std::get_if<Attach>(&command);
+  if (attach) {  // it may have taken over a session with another id
+    const bool is_named = attach->person && answer.code == Errc::ok;
+    who = {is_named ? attach->person : who.person, who.key, attach->role, attach->post};
+  }
+  shell_.audit.record(who, {.kind = attach ? AuditKind::attach : AuditKind::command,
+                            .what = name_of(command),
+                            .exams = listed.empty() ? std::span(&single, 1) : std::span(listed),
+                            .outcome = answer.code,
+                            .reason = facts.reason,
+                            .detail = detail,
+                            .entry = recorded_});
+  // Replies to clients are preceded by a flush; a hospital's acknowledgement leaves at once.
+  if (!proposal.session) shell_.audit.flush();
+}
+
+/// One line for each command. Of a refused batch, only the command that ended it has one.
+void Auditing::record_batch(const Proposal& proposal, const Answer& answer,
+                            std::vector<Subject> subjects) {
+  const auto& steps = std::get<Batch>(proposal.command).steps;
+  Proposal one = proposal;
+  for (std::size_t i = 0; i < answer.steps.size(); ++i) {
+    if (answer.code != Errc::ok && i + 1 < answer.steps.size()) continue;
+    one.command = command_of(steps[i]);
+    if (!subjects[i].exam) subjects[i].exam = answer.steps[i].exam;  // an earlier step created it
+    applied(one, answer.steps[i], std::move(subjects[i]));
+  }
+}
+
+void Auditing::record_witness(const WitnessAudit& head) {
+  std::array<char, 2 * sizeof head.hash + 1> hash{};
+  sodium_bin2hex(hash.data(), hash.size(), head.hash.data(), head.hash.size());
+  const std::string detail = "site=" + std::to_string(head.site.value) +
+                             " trail=" + std::to_string(head.trail) +
+                             " sequence=" + std::to_string(head.sequence) + " hash=" + hash.data();
+  shell_.audit.record({}, {.kind = AuditKind::witness,
+                           .what = head.site == settings_.self ? "own" : "other",
+                           .detail = detail,
+                           .entry = recorded_});
+  shell_.audit.flush();
+}
+
+void Auditing::skipped(LogIndex from) {
+  const std::string detail =
+      "entries=" + std::to_string(from.value + 1) + '-' + std::to_string(room_.applied().value);
+  shell_.audit.record({}, {.kind = AuditKind::trail, .what = "snapshot", .detail = detail});
+}
+
+void Auditing::witness(Now now) {
+  if (is_proposing_ || !replica_.leader() || !room::levels::witnesses_audit(room_.level())) return;
+  const std::optional<AuditHead> head = shell_.audit.synced_head();
+  if (!head || head == witnessed_) return;
+  is_proposing_ = true;
+  local_(now, WitnessAudit{settings_.self, head->sequence, head->hash, head->trail},
+         [this, head](const Answer& answer) {
+           is_proposing_ = false;
+           if (answer.index) witnessed_ = head;  // the room would refuse it again
+         });
+}
+
+void Auditing::record_logins(Connection connection, const PublicKey& key, const Query& query) {
+  const AskedQuery asked{connection, key, query};
+  const auto board = shell_.good_key(key);
+  if (!board) return background_.refuse(asked, board.error().code);
+  const auto events = parse_login_events(query.argument, (*board)->id);
+  if (!events) {
+    return background_.refuse(asked, events.error().code,
+                              views::Json{{"error", events.error().what}}.dump());
+  }
+  for (const LoginEvent& event : *events) {
+    shell_.audit.record(event.who, {.kind = AuditKind::login,
+                                    .what = event.what,
+                                    .detail = event.detail,
+                                    .outcome_text = event.outcome});
+  }
+  background_.reply(asked, "{}");
+}
+
+void Auditing::answer(Connection connection, const PublicKey& key, const Query& query) {
+  AskedQuery asked{connection, key, query};
+  const auto good = shell_.good_key(key);
+  if (!good) return background_.refuse(asked, good.error().code);
+  const Accessor auditor{(*good)->person, (*good)->id, Role::auditor};
+  background_.run(std::move(asked), [&background = background_, &trail = shell_.audit, auditor,
+                                     request = query.argument](QuerySources&) {
+    return [&background, page = trail.answer(auditor, request)](Now, const AskedQuery& done) {
+      if (page) return background.reply(done, *page);
+      const views::Json why{{"error", page.error().what}};
+      background.refuse(done, page.error().code,
+                        why.dump(-1, ' ', false, views::Json::error_handler_t::replace));
+    };
+  });
+}
+
+}  // namespace vigie::actors

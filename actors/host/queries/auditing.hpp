@@ -1,0 +1,53 @@
+// The room actor's share of the audit trail (ops/docs/audit.md): it records the commands that
+// entered the log here and the boards' login events, has the trail's checkpoints witnessed, and
+// passes auditors' queries to the query thread. Reads are recorded where they are answered.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/host/queries/background_queries.hpp"
+
+namespace vigie::actors {
+
+class Auditing : Part {
+ public:
+  /// What must be looked up before a command is applied, since it may close its exam.
+  struct Subject {
+    ExamId exam;
+    std::string sealed;               ///< only if the command has a reason
+    std::vector<Subject> steps = {};  ///< of a Batch
+  };
+
+  Auditing(Shell& shell, BackgroundQueries& background, Local local);
+
+  /// Nothing: the entry gets no line in this node's trail.
+  std::optional<Subject> before(LogIndex index, const Proposal& proposal) const;
+  /// Call it before anything replies to the command's sender.
+  void applied(const Proposal& proposal, const Answer& answer, Subject subject);
+  /// Notes that the entries after `from` were replaced by a snapshot, and so have no lines.
+  void skipped(LogIndex from);
+  /// Once a second: proposes the trail's newest checkpoint, unless it is in the log already.
+  void witness(Now now);
+
+  /// The `record` query. The caller has checked that the key may send it.
+  void record_logins(Connection connection, const PublicKey& key, const Query& query);
+  /// The `audit` query, likewise.
+  void answer(Connection connection, const PublicKey& key, const Query& query);
+
+ private:
+  bool is_of_this_process(const Proposal& proposal) const;
+  Accessor sender_of(const Proposal& proposal) const;
+  Subject subject_of(const Command& command) const;
+  void record_batch(const Proposal& proposal, const Answer& answer, std::vector<Subject> subjects);
+  void record_witness(const WitnessAudit& head);
+
+  BackgroundQueries& background_;
+  Local local_;
+  LogIndex recorded_;  ///< the last entry that has a line
+  std::optional<AuditHead> witnessed_;
+  bool is_proposing_ = false;
+};
+
+}  // namespace vigie::actors

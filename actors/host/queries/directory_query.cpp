@@ -1,0 +1,61 @@
+#include "actors/host/queries/directory_query.hpp"
+
+#include <sodium.h>
+
+#include <string_view>
+
+#include "actors/core/room/canonical.hpp"
+#include "messages/codec/directory_codec.hpp"
+
+namespace vigie::actors {
+namespace {
+
+constexpr std::size_t directory_reply_bytes = 32 * 1024;  // fits one client frame as Base64
+
+std::string part_as_base64(std::string_view bytes) {
+  constexpr int variant = sodium_base64_VARIANT_ORIGINAL;
+  std::string text(sodium_base64_encoded_len(bytes.size(), variant), '\0');
+  sodium_bin2base64(text.data(), text.size(), reinterpret_cast<const unsigned char*>(bytes.data()),
+                    bytes.size(), variant);
+  text.pop_back();  // the terminating zero
+  return text;
+}
+
+Result<views::Json> key_reply(const Directory& directory, std::string_view hex) {
+  PublicKey bytes{};
+  std::size_t size = 0;
+  const int failed =
+      sodium_hex2bin(bytes.data(), bytes.size(), hex.data(), hex.size(), nullptr, &size, nullptr);
+  if (failed != 0 || size != bytes.size()) return Error{Errc::bad_value, {}};
+  const Key* key = directory.key_with(bytes);
+  if (!key) return Error{Errc::not_found, {}};
+  return views::Json{{"version", directory.version}, {"id", key->id.value}};
+}
+
+}  // namespace
+
+Result<views::Json> DirectoryQuery::reply(const Directory& directory, const std::string& argument) {
+  constexpr std::string_view key = "key=", unless = "unless=";
+  if (directory.version == 0) return Error{Errc::not_found, {}};
+  if (argument.starts_with(key)) return key_reply(directory, argument.substr(key.size()));
+  if (directory.version != version_) encode(directory);
+  views::Json json{{"version", version_}, {"bytes", bytes_.size()}, {"content", content_}};
+  const bool is_conditional = argument.starts_with(unless);
+  if (is_conditional && argument.substr(unless.size()) == content_) return json;
+  const auto offset = views::number_in(is_conditional ? std::string() : argument, 0);
+  if (!offset || *offset > bytes_.size()) return Error{Errc::bad_value, {}};
+  json["offset"] = *offset;
+  json["part"] = part_as_base64(std::string_view(bytes_).substr(*offset, directory_reply_bytes));
+  return json;
+}
+
+void DirectoryQuery::encode(const Directory& directory) {
+  version_ = directory.version;
+  bytes_ = codec::encode_directory(directory);
+  Directory rest = directory;
+  rest.version = 0;
+  rest.keys.clear();
+  content_ = to_hex(room::hash_of(room::canonical_bytes(rest)));
+}
+
+}  // namespace vigie::actors
