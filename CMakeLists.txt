@@ -21,6 +21,7 @@ find_package(CapnProto REQUIRED)
 find_package(RocksDB REQUIRED)
 find_package(cppzmq REQUIRED)
 find_package(prometheus-cpp REQUIRED)
+find_package(fmt REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(tomlplusplus REQUIRED)
@@ -54,6 +55,8 @@ include(VigieSchema)
 vigie_module(messages/codec DEPS messages/types PRIVATE_DEPS messages/schema
              EXTERNAL CapnProto::capnp PkgConfig::xxhash)
 vigie_module(messages/calendar DEPS messages/types PUBLIC_EXTERNAL date::date)
+vigie_module(messages/support DEPS messages/types PRIVATE_DEPS messages/calendar PUBLIC_EXTERNAL fmt::fmt)
+set(VIGIE_SUPPORT vigie_messages_support)
 vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
              DEPS messages/types PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::sodium PkgConfig::utf8proc PkgConfig::pugixml)
@@ -205,7 +208,8 @@ set_target_properties(vigie-board PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 set(tested messages_types messages_codec messages_hl7 actors_core_routing actors_core_room actors_core_replica
            actors_core_transport actors_host storage_journal storage_memory storage_wal
            nodes_office_capacity tests_sim)
-set(hot actors_core_kpi actors_core_search actors_core_subscription actors_reader actors_regulator actors_queue
+set(hot messages_support
+        actors_core_kpi actors_core_search actors_core_subscription actors_reader actors_regulator actors_queue
         actors_supervisor actors_loop nodes_audit nodes_link nodes_client nodes_site storage_rocks
         storage_search tests_verify_linear tests_sim_night)
 list(TRANSFORM tested PREPEND vigie_)

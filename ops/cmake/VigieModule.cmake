@@ -4,7 +4,8 @@
 # What makes it bite: a module sees only the folders of the modules it declares. Each folder is
 # exposed through its own staged include root (build/<preset>/stage/<module>/<folder> is a link to
 # the folder), so an include of an undeclared module does not compile. A dependency must have been
-# declared above, so the list in the top CMakeLists.txt is a topological order.
+# declared above, so the list in the top CMakeLists.txt is a topological order. Every target
+# declared after messages/support may use that module without declaring it.
 
 function(_vigie_target folder out)
   string(REPLACE "/" "_" name "${folder}")
@@ -68,7 +69,7 @@ function(vigie_module folder)
   target_include_directories(${target} ${scope} "${stage}")
   target_link_libraries(${target} ${scope} ${deps} ${M_PUBLIC_EXTERNAL})
   if(sources)
-    target_link_libraries(${target} PRIVATE vigie_flags ${private_deps} ${M_EXTERNAL})
+    target_link_libraries(${target} PRIVATE vigie_flags ${VIGIE_SUPPORT} ${private_deps} ${M_EXTERNAL})
     set_property(GLOBAL APPEND PROPERTY VIGIE_COMPILED ${target})
   elseif(private_deps OR M_EXTERNAL)
     target_link_libraries(${target} INTERFACE ${private_deps} ${M_EXTERNAL})
@@ -89,7 +90,7 @@ function(vigie_program name folder)
   _vigie_stage("${folder}" stage)
   add_executable(${name} ${sources})
   target_include_directories(${name} PRIVATE "${stage}")
-  target_link_libraries(${name} PRIVATE vigie_flags ${deps} ${M_EXTERNAL})
+  target_link_libraries(${name} PRIVATE vigie_flags ${VIGIE_SUPPORT} ${deps} ${M_EXTERNAL})
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
   set_property(GLOBAL APPEND PROPERTY VIGIE_COMPILED ${name})
 endfunction()
