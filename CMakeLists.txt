@@ -80,6 +80,7 @@ vigie_module(actors/core/delivery DEPS messages/types messages/calendar messages
              EXTERNAL PkgConfig::sodium)
 
 # Storage.
+vigie_module(storage/files DEPS messages/types)
 vigie_module(storage/journal DEPS messages/types EXTERNAL PkgConfig::sodium)
 vigie_module(storage/memory DEPS storage/journal)
 vigie_module(storage/wal DEPS storage/journal EXTERNAL RocksDB::rocksdb-shared)
@@ -125,15 +126,16 @@ vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf ops/telemetry EXTERNAL 
 # From HL7 messages to commands, and the MLLP sockets that carry them.
 vigie_module(nodes/hospital FOLDERS plan intake alone
              DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
-             actors/core/room PRIVATE_DEPS config/zones EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json)
+             actors/core/room PRIVATE_DEPS config/zones storage/files
+             EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
-             nodes/hospital nodes/pdf EXTERNAL OpenSSL::SSL Threads::Threads)
+             nodes/hospital nodes/pdf PRIVATE_DEPS storage/files EXTERNAL OpenSSL::SSL Threads::Threads)
 vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE_DEPS messages/codec
              EXTERNAL cppzmq libzmq nlohmann_json::nlohmann_json PkgConfig::sodium)
 
 vigie_module(nodes/site DEPS config/settings
              PRIVATE_DEPS messages/codec messages/hl7 actors/core/room actors/core/kpi
-                          actors/loop actors/host actors/supervisor nodes/hospital nodes/audit
+                          actors/loop actors/host actors/supervisor nodes/hospital nodes/audit storage/files
                           storage/rocks storage/search nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 if(NOT VIGIE_SANITIZE)
@@ -143,7 +145,7 @@ endif()
 
 # The command line.
 vigie_module(nodes/vigie/common DEPS messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
-             PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
+             storage/files PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::edit)
 vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room
              messages/workflow PRIVATE_DEPS actors/core/views)
@@ -176,7 +178,7 @@ vigie_module(nodes/board/http DEPS messages/types config/settings EXTERNAL OpenS
 vigie_module(nodes/board/json DEPS messages/codec messages/schema messages/calendar messages/hl7 actors/core/views
              messages/workflow nodes/board/http
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json CapnProto::capnp-json PkgConfig::sodium)
-vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link PRIVATE_DEPS ops/telemetry
+vigie_module(nodes/board/store DEPS nodes/board/json nodes/board/http nodes/link storage/files PRIVATE_DEPS ops/telemetry
              EXTERNAL PkgConfig::oath ${ZXCVBN_LIBRARY})
 vigie_module(nodes/board/exams DEPS nodes/board/store nodes/hospital nodes/pdf)
 vigie_module(nodes/board/oidc DEPS nodes/board/http nodes/board/store EXTERNAL PkgConfig::curl PkgConfig::qrencode

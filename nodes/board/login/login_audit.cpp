@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "nodes/board/json/timestamps.hpp"
-#include "nodes/board/store/files.hpp"
 #include "ops/telemetry/log.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::board {
 

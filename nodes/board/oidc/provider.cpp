@@ -10,8 +10,8 @@
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/oidc/https_client.hpp"
 #include "nodes/board/oidc/id_token.hpp"
-#include "nodes/board/store/files.hpp"
 #include "nodes/board/store/vault.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::board {
 namespace {

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "messages/types/limits.hpp"
-#include "nodes/board/store/files.hpp"
 #include "ops/telemetry/log.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::board {
 namespace fs = std::filesystem;

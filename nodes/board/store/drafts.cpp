@@ -7,8 +7,8 @@
 
 #include "messages/types/utf8.hpp"
 #include "nodes/board/json/request_parameters.hpp"
-#include "nodes/board/store/files.hpp"
 #include "nodes/board/store/vault.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::board {
 namespace fs = std::filesystem;

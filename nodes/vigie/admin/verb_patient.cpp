@@ -14,10 +14,10 @@
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/admin/erasure_status.hpp"
 #include "nodes/vigie/admin/patient_listing.hpp"
-#include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/study_text.hpp"
+#include "storage/files/atomic_file.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include <fstream>
 #include <iterator>
 
-#include "nodes/board/store/files.hpp"
 #include "nodes/board/store/logins.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::board {
 namespace {

@@ -8,8 +8,8 @@
 #include <random>
 #include <set>
 
-#include "nodes/board/store/files.hpp"
 #include "nodes/board/store/vault.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::board {
 namespace {

@@ -8,10 +8,10 @@
 
 #include "nodes/office/capacity/report.hpp"
 #include "nodes/office/tables/typed_values.hpp"
-#include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/capacity/capacity_tables.hpp"
 #include "nodes/vigie/data/capacity/capacity_text.hpp"
+#include "storage/files/atomic_file.hpp"
 
 namespace vigie::cli {
 namespace {

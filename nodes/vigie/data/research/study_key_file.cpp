@@ -4,7 +4,7 @@
 
 #include <fstream>
 
-#include "nodes/vigie/common/atomic_file.hpp"
+#include "storage/files/atomic_file.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -5,10 +5,10 @@
 #include <nlohmann/json.hpp>
 
 #include "nodes/vigie/admin/patient_listing.hpp"
-#include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/data/research/export_rows.hpp"
 #include "nodes/vigie/data/research/study_key_file.hpp"
 #include "nodes/vigie/data/research/verbs.hpp"
+#include "storage/files/atomic_file.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -9,11 +9,11 @@
 
 #include "nodes/office/service_report/report.hpp"
 #include "nodes/office/tables/typed_values.hpp"
-#include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/research/verbs.hpp"
 #include "nodes/vigie/data/tables/verb_tables.hpp"
+#include "storage/files/atomic_file.hpp"
 
 namespace vigie::cli {
 namespace {

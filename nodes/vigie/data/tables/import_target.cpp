@@ -7,8 +7,8 @@
 #include <fstream>
 
 #include "config/settings/directory_file.hpp"
-#include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "storage/files/atomic_file.hpp"
 
 namespace vigie::cli {
 namespace {

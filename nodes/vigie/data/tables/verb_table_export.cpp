@@ -5,10 +5,10 @@
 #include "nodes/office/tables/columns/reader_index.hpp"
 #include "nodes/office/tables/export.hpp"
 #include "nodes/office/tables/typed_values.hpp"
-#include "nodes/vigie/common/atomic_file.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/tables/verb_tables.hpp"
+#include "storage/files/atomic_file.hpp"
 
 namespace vigie::cli {
 namespace {

@@ -1,4 +1,4 @@
-#include "nodes/board/store/files.hpp"
+#include "storage/files/files.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-#include "nodes/vigie/common/atomic_file.hpp"
+#include "storage/files/atomic_file.hpp"
 
 #include <fcntl.h>
 #include <stdio.h>
