@@ -8,6 +8,8 @@ vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/re
 vigie_test(messages/workflow DEPS messages/workflow actors/core/views messages/hl7)
 vigie_test(actors/core/transport DEPS actors/core/transport)
 vigie_test(messages/calendar DEPS messages/calendar)
+vigie_test(messages/support DEPS messages/support)
+vigie_test(storage/files DEPS storage/files)
 vigie_test(actors/core/routing DEPS actors/core/routing)
 vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*" DEPS actors/core/room)
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)

@@ -1,10 +1,10 @@
 #include "nodes/mllp/feed_files.hpp"
 
 #include <fstream>
-#include <system_error>
 #include <utility>
 
 #include "ops/telemetry/log.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::door {
 namespace {
@@ -50,13 +50,10 @@ void FeedFiles::keep(const settings::ReportRoutes& routes) {
 /// Not synced: the listener must not wait for a slow disk, and both files are written again.
 void FeedFiles::replace(std::string_view name, const std::string& text) const {
   if (folder_.empty()) return;
-  const std::filesystem::path file = folder_ / name, fresh = file.string() + ".new";
-  std::ofstream out(fresh);
-  out << text;
-  out.close();
-  std::error_code error;
-  if (out) std::filesystem::rename(fresh, file, error);
-  if (!out || error) telemetry::log_warning("file_not_written", {{"file", file.string()}});
+  const std::filesystem::path file = folder_ / name;
+  if (!files::replace(file, text, {.permissions = std::nullopt, .is_synced = false})) {
+    telemetry::log_warning("file_not_written", {{"file", file.string()}});
+  }
 }
 
 }  // namespace vigie::door

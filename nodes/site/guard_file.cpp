@@ -1,8 +1,5 @@
 #include "nodes/site/guard_file.hpp"
 
-#include <fcntl.h>
-#include <unistd.h>
-
 #include <array>
 #include <cerrno>
 #include <cstring>
@@ -11,6 +8,7 @@
 
 #include "messages/types/node/failpoint.hpp"
 #include "ops/telemetry/log.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::site {
 namespace {
@@ -34,25 +32,10 @@ Error failed(const std::filesystem::path& file, const char* what) {
   return {Errc::io_error, file.string() + ": " + what + ": " + std::strerror(errno)};
 }
 
-class Descriptor {
- public:
-  explicit Descriptor(int fd) : fd_(fd) {}
-  ~Descriptor() {
-    if (fd_ >= 0) ::close(fd_);
-  }
-  Descriptor(const Descriptor&) = delete;
-  Descriptor& operator=(const Descriptor&) = delete;
-  explicit operator bool() const { return fd_ >= 0; }
-  int operator*() const { return fd_; }
-
- private:
-  const int fd_;
-};
-
-Result<void> sync_folder(const std::filesystem::path& folder) {
-  const Descriptor fd(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  if (!fd || ::fsync(*fd) != 0) return failed(folder, "sync");
-  return {};
+void guard_failpoint(files::Step step) {
+  constexpr std::array points{Failpoint::guard_opened, Failpoint::guard_written,
+                              Failpoint::guard_synced, Failpoint::guard_renamed};
+  failpoint(points.at(static_cast<std::size_t>(step)));
 }
 
 }  // namespace
@@ -116,24 +99,10 @@ Result<std::optional<GuardMark>> read_guard(const std::filesystem::path& file) {
 }
 
 Result<void> write_guard(const std::filesystem::path& file, const GuardMark& mark) {
-  const std::filesystem::path fresh = file.string() + ".new";
-  const std::string text = to_text(mark);
   failpoint(Failpoint::guard_before);
-  {
-    const Descriptor fd(::open(fresh.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
-    if (!fd) return failed(fresh, "open");
-    failpoint(Failpoint::guard_opened);
-    const ssize_t written = ::write(*fd, text.data(), text.size());
-    if (written != static_cast<ssize_t>(text.size())) return failed(fresh, "write");
-    failpoint(Failpoint::guard_written);
-    if (::fsync(*fd) != 0) return failed(fresh, "sync");
-    failpoint(Failpoint::guard_synced);
-  }
-  if (::rename(fresh.c_str(), file.c_str()) != 0) return failed(file, "rename");
-  failpoint(Failpoint::guard_renamed);
-  auto synced = sync_folder(file.has_parent_path() ? file.parent_path() : ".");
+  auto written = files::replace(file, to_text(mark), {.after = guard_failpoint});
   failpoint(Failpoint::guard_after);
-  return synced;
+  return written;
 }
 
 GuardKeeper::~GuardKeeper() {

@@ -1,20 +1,65 @@
-// Small files in the board's data folder. Each is readable by its owner only, is replaced
-// atomically, and is durable when the function returns. @errors io_error.
+// Files that a crash leaves either unchanged or complete. The bytes go to a temporary file in the
+// same folder, which is synced and then renamed. The folder is synced last, because the rename is
+// only durable after that. Every error names the path and the system's reason.
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
+#include <fstream>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "messages/types/result.hpp"
 
-namespace vigie::board {
+namespace vigie::files {
 
-/// Writes PATH.new first, which a crash may leave behind.
-Result<void> write_whole(const std::filesystem::path& path, const std::string& text);
-/// Nothing: the file cannot be opened.
-std::optional<std::string> read_whole(const std::filesystem::path& path);
-Result<void> remove_file(const std::filesystem::path& path);
-Result<void> make_folder(const std::filesystem::path& folder);
+enum class Step : std::uint8_t { opened, written, synced, renamed };
 
-}  // namespace vigie::board
+inline constexpr std::filesystem::perms owner_only{0600};
+
+struct Options {
+  /// Without a value, the umask decides.
+  std::optional<std::filesystem::perms> permissions = owner_only;
+  /// False: does not wait for the disk, so a power cut can lose the content.
+  bool is_synced = true;
+  /// True: the temporary file gets a unique name. Otherwise it is PATH.new, which the next write
+  /// reuses after a crash.
+  bool has_other_writers = false;
+  /// For failpoints.
+  void (*after)(Step) = nullptr;
+};
+
+/// Creates or replaces a file. @errors io_error.
+Result<void> replace(const std::filesystem::path& path, std::string_view bytes,
+                     const Options& options = {});
+/// Returns nothing if the file cannot be opened.
+std::optional<std::string> read(const std::filesystem::path& path);
+/// Durable on return. A missing file is no error. @errors io_error.
+Result<void> remove(const std::filesystem::path& path);
+/// Makes the creation, renaming or removal of `path` durable. @errors io_error.
+Result<void> sync_parent(const std::filesystem::path& path);
+/// Creates the folder and its parents; only the owner can open the folder. @errors io_error.
+Result<void> make_private_folder(const std::filesystem::path& folder);
+
+/// Streams into a file that must not exist yet. Only its owner can read it.
+class NewFile {
+ public:
+  NewFile() = default;
+  NewFile(const NewFile&) = delete;
+  NewFile& operator=(const NewFile&) = delete;
+  /// Discards the content unless commit() succeeded.
+  ~NewFile();
+
+  /// @errors locked: `path` exists. disk_full, io_error.
+  Result<void> begin(const std::filesystem::path& path);
+  std::ofstream& out() { return out_; }
+  /// Gives the file its name, durably. @errors as begin().
+  Result<void> commit();
+
+ private:
+  std::filesystem::path path_, temporary_;
+  std::ofstream out_;
+};
+
+}  // namespace vigie::files

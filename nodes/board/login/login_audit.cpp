@@ -13,7 +13,7 @@ LoginAudit::LoginAudit(const settings::BoardSettings& settings, Worker& disk,
     : file_(settings.data / "login-events.jsonl"),
       disk_(disk),
       connection_(connection),
-      events_(settings.site, read_whole(file_).value_or("")) {}
+      events_(settings.site, files::read(file_).value_or("")) {}
 
 LoginAudit::~LoginAudit() {
   is_writing_ = false;
@@ -58,7 +58,7 @@ void LoginAudit::write_file() {
   if (is_writing_ || !std::exchange(is_file_old_, false)) return;
   is_writing_ = true;
   disk_.ask<Result<void>>(
-      [file = file_, text = events_.text()] { return write_whole(file, text); },
+      [file = file_, text = events_.text()] { return files::replace(file, text); },
       [this](Result<void> written) {
         if (!written && !has_disk_failed_) {
           telemetry::log_error("login_events_not_written", {{"what", written.error().what}});

@@ -95,7 +95,7 @@ Result<OidcAttempt> begin_attempt(const OidcSettings& settings, const HttpsClien
 
 /// Read for each login, so that a new secret needs no restart.
 Result<std::string> client_secret(const OidcSettings& settings) {
-  std::string secret = read_whole(settings.client_secret_file).value_or("");
+  std::string secret = files::read(settings.client_secret_file).value_or("");
   secret.erase(secret.find_last_not_of(" \r\n") + 1);
   if (!secret.empty()) return secret;
   return provider_fault(settings.client_secret_file.string() + ": empty or unreadable");

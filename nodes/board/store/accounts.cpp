@@ -28,7 +28,7 @@ std::string account_file_text(const KnownAccount& known) {
 
 /// A file of the first release has only a name, the encrypted key and `confirmed`.
 std::optional<KnownAccount> read_account_file(const fs::path& path) try {
-  const Json json = Json::parse(read_whole(path).value_or(""));
+  const Json json = Json::parse(files::read(path).value_or(""));
   auto account = account_from(json);
   if (!account) return std::nullopt;
   KnownAccount known{std::move(*account)};
@@ -67,7 +67,7 @@ bool KnownAccount::is_owner_of(std::string_view name) const {
 
 Result<Accounts> Accounts::open(const fs::path& folder) {
   for (const char* part : {"", "people", "drafts"}) {
-    if (const auto made = make_folder(folder / part); !made) return made.error();
+    if (const auto made = files::make_private_folder(folder / part); !made) return made.error();
   }
   Accounts accounts(folder / "people");
   std::error_code error;
@@ -193,7 +193,7 @@ Result<void> Accounts::Writes::run() const {
   for (const auto& [path, text] : files) {
     std::error_code ignored;
     if (!text && !fs::exists(path, ignored)) continue;
-    const Result<void> done = text ? write_whole(path, *text) : remove_file(path);
+    const Result<void> done = text ? files::replace(path, *text) : files::remove(path);
     if (outcome && !done) outcome = done;
   }
   return outcome;

@@ -30,7 +30,7 @@ std::vector<fs::path> files_in(const fs::path& folder) {
 
 /// Files of the previous release have only `exam` and `content`.
 std::optional<Draft> read_draft(const fs::path& path, const link::KeyPair& author) {
-  const auto encrypted = read_whole(path);
+  const auto encrypted = files::read(path);
   const auto text = encrypted ? open_text(author.secret_key, *encrypted) : std::nullopt;
   const Json stored = text ? Json::parse(*text, nullptr, false) : Json();
   if (!stored.is_object()) return std::nullopt;
@@ -142,8 +142,8 @@ Result<Draft> Drafts::put(const link::KeyPair& author, const DraftKey& key, cons
   if (!has_room(path, bytes.size())) {
     return Error{Errc::too_large, "too many drafts: delete those that you no longer need"};
   }
-  if (const auto made = make_folder(path.parent_path()); !made) return made.error();
-  if (const auto written = write_whole(path, bytes); !written) return written.error();
+  if (const auto made = files::make_private_folder(path.parent_path()); !made) return made.error();
+  if (const auto written = files::replace(path, bytes); !written) return written.error();
   return draft;
 }
 
@@ -153,15 +153,15 @@ Result<void> Drafts::remove(const link::KeyPair& author, const DraftKey& key,
   if (stored.revision == 0) return {};
   if (expected && *expected != stored.revision)
     return Error{Errc::stale, "a newer draft is stored"};
-  return remove_file(path_of(author, key));
+  return files::remove(path_of(author, key));
 }
 
 Result<UtcTime> Drafts::expiry_start(UtcTime now) {
   const fs::path marker = folder_ / "expiry-start";
-  const std::size_t stored = number_in(read_whole(marker).value_or(""), 0);
+  const std::size_t stored = number_in(files::read(marker).value_or(""), 0);
   if (stored != 0) return UtcTime{static_cast<std::int64_t>(stored)};
-  if (const auto made = make_folder(folder_); !made) return made.error();
-  const auto written = write_whole(marker, std::to_string(now.value));
+  if (const auto made = files::make_private_folder(folder_); !made) return made.error();
+  const auto written = files::replace(marker, std::to_string(now.value));
   if (!written) return written.error();
   return now;
 }
@@ -174,7 +174,7 @@ Result<std::size_t> Drafts::expire(UtcTime now) {
   for (const fs::path& author : files_in(folder_)) {
     for (const fs::path& path : files_in(author)) {
       if (!has_expired(path, *start, now)) continue;
-      const auto removed = remove_file(path);
+      const auto removed = files::remove(path);
       if (removed) ++count;
       if (!removed && !failure) failure = removed.error();
     }

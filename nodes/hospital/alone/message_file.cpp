@@ -1,17 +1,13 @@
 #include "nodes/hospital/alone/message_file.hpp"
 
-#include <fcntl.h>
 #include <sodium.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <array>
-#include <cerrno>
-#include <cstdio>
-#include <fstream>
 #include <iterator>
 #include <sstream>
-#include <system_error>
+#include "messages/support/text.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -23,8 +19,7 @@ std::string checksum_of(std::string_view bytes) {
   std::array<unsigned char, crypto_generichash_BYTES_MIN> hash{};
   crypto_generichash(hash.data(), hash.size(), reinterpret_cast<const unsigned char*>(bytes.data()),
                      bytes.size(), nullptr, 0);
-  std::array<char, 2 * crypto_generichash_BYTES_MIN + 1> hex{};
-  return sodium_bin2hex(hex.data(), hex.size(), hash.data(), hash.size());
+  return support::to_hex(hash);
 }
 
 template <class Number>
@@ -65,54 +60,21 @@ std::string take_line(std::string& text) {
   return line;
 }
 
-Error file_error(const std::filesystem::path& path) {
-  return {Errc::io_error, path.string() + ": " + std::generic_category().message(errno)};
-}
-
-/// Writes `bytes`, which are empty for a folder, and syncs.
-Result<void> write_and_sync(const std::filesystem::path& path, int flags, std::string_view bytes) {
-  const int fd = ::open(path.c_str(), flags | O_CLOEXEC, S_IRUSR | S_IWUSR);
-  if (fd < 0) return file_error(path);
-  while (!bytes.empty()) {
-    const ssize_t written = ::write(fd, bytes.data(), bytes.size());
-    if (written < 0 && errno != EINTR) break;
-    if (written > 0) bytes.remove_prefix(static_cast<std::size_t>(written));
-  }
-  Result<void> result;
-  if (!bytes.empty() || ::fsync(fd) != 0) result = file_error(path);
-  ::close(fd);
-  return result;
-}
-
-Result<void> sync_parent(const std::filesystem::path& path) {
-  return write_and_sync(path.has_parent_path() ? path.parent_path() : ".", O_RDONLY | O_DIRECTORY,
-                        {});
-}
-
 }  // namespace
 
 Result<void> write_message_file(const std::filesystem::path& file, const StoredMessage& message) {
   for (const auto& folder : {file.parent_path().parent_path(), file.parent_path()}) {
     if (::mkdir(folder.c_str(), S_IRWXU) != 0) continue;  // it exists, or the write says why not
-    if (auto synced = sync_parent(folder); !synced) return synced;
+    if (auto synced = files::sync_parent(folder); !synced) return synced;
   }
   const std::string body = message.feed + '\n' + line_of_numbers(message.positions) +
                            line_of_numbers(message.subjects) + std::to_string(message.seen.value) +
                            '\n' + line_of_changes(message.changes) + message.content;
-  const std::string fresh = file.string() + ".new";
-  auto written =
-      write_and_sync(fresh, O_WRONLY | O_CREAT | O_TRUNC,
-                     std::string(message_format) + '\n' + checksum_of(body) + '\n' + body);
-  if (written && std::rename(fresh.c_str(), file.c_str()) != 0) written = file_error(file);
-  if (written) return sync_parent(file);
-  ::unlink(fresh.c_str());
-  return written;
+  return files::replace(file, std::string(message_format) + '\n' + checksum_of(body) + '\n' + body);
 }
 
 std::optional<StoredMessage> read_message_file(const std::filesystem::path& file) {
-  std::ostringstream bytes;
-  bytes << std::ifstream(file, std::ios::binary).rdbuf();
-  std::string text = std::move(bytes).str();
+  std::string text = files::read(file).value_or("");
   const std::string version = take_line(text);
   if (version != message_format && version != format_without_changes) return std::nullopt;
   if (const std::string checksum = take_line(text); checksum != checksum_of(text)) {
@@ -126,12 +88,6 @@ std::optional<StoredMessage> read_message_file(const std::filesystem::path& file
   if (version == message_format) message.changes = changes_in_line(take_line(text));
   message.content = std::move(text);
   return message;
-}
-
-Result<void> remove_message_file(const std::filesystem::path& file) {
-  if (::unlink(file.c_str()) == 0) return sync_parent(file);
-  if (errno == ENOENT || errno == ENOTDIR) return {};
-  return file_error(file);
 }
 
 }  // namespace vigie::hospital

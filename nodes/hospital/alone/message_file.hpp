@@ -15,7 +15,5 @@ namespace vigie::hospital {
 Result<void> write_message_file(const std::filesystem::path& file, const StoredMessage& message);
 /// Nothing if the file cannot be read or is damaged.
 std::optional<StoredMessage> read_message_file(const std::filesystem::path& file);
-/// Synced too: after a power loss, an old message must not be replayed over a newer one.
-Result<void> remove_message_file(const std::filesystem::path& file);
 
 }  // namespace vigie::hospital

@@ -10,6 +10,7 @@
 
 #include "nodes/hospital/alone/message_file.hpp"
 #include "ops/telemetry/log.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -105,7 +106,7 @@ void MessageStore::remove(std::uint64_t number) {
   }
   count_ = messages_.size();
   run_on_writer(
-      [this, number] { log_file_failure(remove_message_file(folder_ / std::to_string(number))); });
+      [this, number] { log_file_failure(files::remove(folder_ / std::to_string(number))); });
 }
 
 std::vector<StoredChange> MessageStore::changes() const {

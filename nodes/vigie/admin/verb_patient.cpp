@@ -17,7 +17,7 @@
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/study_text.hpp"
-#include "storage/files/atomic_file.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -144,7 +144,7 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
   catch_signals();
   auto live = connect_as_auditor(globals);
   if (!live) return complain(live.error());
-  AtomicFile file;
+  files::NewFile file;
   if (const auto begun = file.begin(flags.file); !begun) return complain(begun.error());
   std::set<std::string> written;
   std::vector<Json> identities, unmatched;
@@ -168,7 +168,7 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
   if (written.empty() && unmatched.empty())
     return complain({Errc::not_found, "no exam matches; no file was written"});
   if (are_several_people(identities)) return complain(several_people("exported"));
-  if (const auto kept = file.keep(); !kept) return complain(kept.error());
+  if (const auto kept = file.commit(); !kept) return complain(kept.error());
   tell(globals, {{"file", flags.file}, {"exams", written.size()}, {"as_of", as_of->value}},
        flags.file + ": " + counted_exams(written.size()) +
            ". The file holds patient data and is not encrypted.");

@@ -12,7 +12,7 @@
 #include "nodes/vigie/journal/encrypted_stream.hpp"
 #include "nodes/vigie/journal/journal_folder.hpp"
 #include "nodes/vigie/journal/local_work.hpp"
-#include "storage/files/atomic_file.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -67,20 +67,18 @@ void remove_old(const fs::path& folder, const std::string& site, std::size_t kee
 /// For the node, which shows when the last backup was made
 /// (vigie_storage_last_backup_timestamp_seconds).
 void leave_mark(const fs::path& data, UtcTime now) {
-  const std::string mark = data.string() + ".backup", fresh = mark + ".new";
-  std::ofstream(fresh) << now.value / 1000 << '\n';
-  std::error_code error;
-  fs::permissions(fresh, fs::perms(0644), error);
-  if (!error) fs::rename(fresh, mark, error);
-  if (!error) return;
-  std::cerr << "vigie: " << mark << ": " << error.message()
+  const auto written =
+      files::replace(data.string() + ".backup", std::to_string(now.value / 1000) + '\n',
+                     {.permissions = fs::perms(0644)});
+  if (written) return;
+  std::cerr << "vigie: " << written.error().what
             << ". The backup is valid, but the node's metrics will not show it\n";
 }
 
 Result<BackupHead> write_to(const fs::path& place, const PublicKey& to,
                             const storage::Journal& journal, UtcTime now,
                             const std::optional<link::KeyPair>& node_key) {
-  AtomicFile file;
+  files::NewFile file;
   if (auto begun = file.begin(place); !begun) return begun.error();
   StreamEncryptor sealer(file.out(), to);
   const auto encrypt = [&](std::string_view bytes) -> Result<void> {
@@ -92,7 +90,7 @@ Result<BackupHead> write_to(const fs::path& place, const PublicKey& to,
   auto head = write_backup(journal, now, encrypt, node_key);
   if (!head) return head;
   sealer.finish();
-  if (auto kept = file.keep(); !kept) return kept.error();
+  if (auto kept = file.commit(); !kept) return kept.error();
   return head;
 }
 

@@ -7,6 +7,7 @@
 #include <ctime>
 #include <fstream>
 #include <nlohmann/json.hpp>
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -38,18 +39,10 @@ bool write_rows(const std::filesystem::path& file, const nlohmann::json& rows) {
     return !failed;
   }
   std::filesystem::create_directories(file.parent_path(), failed);
-  std::string fresh = file.string() + ".XXXXXX";
-  const int made = ::mkstemp(fresh.data());  // open to its owner alone
-  if (made < 0) return false;
-  ::close(made);
-  std::ofstream out(fresh, std::ios::binary);
   // A text that is no UTF-8 is refused when it is sent; until then it is kept as well as can be.
-  out << rows.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  out.close();
-  if (out) std::filesystem::rename(fresh, file, failed);
-  const bool is_written = out && !failed;
-  if (!is_written) std::filesystem::remove(fresh, failed);
-  return is_written;
+  const std::string text = rows.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return static_cast<bool>(
+      files::replace(file, text, {.is_synced = false, .has_other_writers = true}));
 }
 
 /// The file's drafts by exam, after erasing the old ones. Each has its own time, `at`, because

@@ -121,8 +121,8 @@ TEST_F(PeopleOnDisk, AFileOfTheFirstReleaseIsChangedInPlaceAndDamageIsSkipped) {
                     {"confirmed", true},
                     {"public", link::to_z85(keys.public_key)},
                     {"secret", "0123456789abcdef"}};
-  ASSERT_TRUE(write_whole(folder / "people/old.json", old.dump()));
-  ASSERT_TRUE(write_whole(folder / "people/cut.json", old.dump().substr(0, 20)));
+  ASSERT_TRUE(files::replace(folder / "people/old.json", old.dump()));
+  ASSERT_TRUE(files::replace(folder / "people/cut.json", old.dump().substr(0, 20)));
   Accounts accounts = Accounts::open(folder).value();
   ASSERT_EQ(accounts.keys(), std::vector{keys.public_key});
   KnownAccount anne = *accounts.find(keys.public_key);

@@ -41,7 +41,7 @@ TEST_F(DraftStore, KeepsAuthorsSubjectsAndKindsApartAndEncrypted) {
   for (const auto& entry : fs::recursive_directory_iterator(folder)) {
     if (!entry.is_regular_file()) continue;
     EXPECT_EQ(entry.status().permissions(), fs::perms::owner_read | fs::perms::owner_write);
-    EXPECT_EQ(read_whole(entry.path())->find("MARTIN"), std::string::npos);
+    EXPECT_EQ(files::read(entry.path())->find("MARTIN"), std::string::npos);
   }
 }
 

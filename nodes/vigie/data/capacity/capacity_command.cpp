@@ -11,7 +11,7 @@
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/capacity/capacity_tables.hpp"
 #include "nodes/vigie/data/capacity/capacity_text.hpp"
-#include "storage/files/atomic_file.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -75,17 +75,18 @@ Result<Json> study_reply(const Directory& directory, const capacity::History& hi
   return reply;
 }
 
-Result<void> write_capacity_tables(AtomicFile& file, const CapacityFlags& flags, const Json& plan) {
+Result<void> write_capacity_tables(files::NewFile& file, const CapacityFlags& flags,
+                                   const Json& plan) {
   const std::vector<sheets::Table> tables = capacity_tables(plan);
   if (sheets::format_of(flags.out) == sheets::Format::csv) {
     file.out() << sheets::write_csv(*std::ranges::find(tables, flags.table, &sheets::Table::name),
                                     sheets::CsvStyle::french);
-    return file.keep();
+    return file.commit();
   }
   const auto workbook = sheets::write_xlsx(tables);
   if (!workbook) return workbook.error();
   file.out() << *workbook;
-  return file.keep();
+  return file.commit();
 }
 
 /// With the directory's own names, and the day as 2027-01-04.
@@ -115,7 +116,7 @@ Result<Json> capacity_reply(const Globals& globals, const CapacityFlags& flags) 
 }
 
 int run_capacity(const Globals& globals, const CapacityFlags& flags) {
-  AtomicFile file;
+  files::NewFile file;
   if (!flags.out.empty()) {
     if (!sheets::format_of(flags.out)) {
       return complain(bad_value("--out: the name must end in .csv or .xlsx"));

@@ -4,7 +4,7 @@
 
 #include <fstream>
 
-#include "storage/files/atomic_file.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -23,10 +23,10 @@ Result<search::StudyKey> create_study_key(const std::filesystem::path& file,
   randombytes_buf(secret.data(), secret.size());
   auto key = search::StudyKey::of(study, secret);
   if (!key) return key;
-  AtomicFile written;
+  files::NewFile written;
   if (const auto begun = written.begin(file); !begun) return begun.error();
   written.out() << "study " << key->study() << "\nsecret " << key->secret_text() << '\n';
-  if (const auto kept = written.keep(); !kept) return kept.error();
+  if (const auto kept = written.commit(); !kept) return kept.error();
   return key;
 }
 

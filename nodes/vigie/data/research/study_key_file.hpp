@@ -12,7 +12,7 @@
 namespace vigie::cli {
 
 /// Generates a secret and writes it with mode 0600.
-/// @errors bad_value: the study's name. As AtomicFile: an existing file is never replaced.
+/// @errors bad_value: the study's name. As files::NewFile: an existing file is never replaced.
 Result<search::StudyKey> create_study_key(const std::filesystem::path& file,
                                           const std::string& study);
 

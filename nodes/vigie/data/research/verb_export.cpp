@@ -8,7 +8,7 @@
 #include "nodes/vigie/data/research/export_rows.hpp"
 #include "nodes/vigie/data/research/study_key_file.hpp"
 #include "nodes/vigie/data/research/verbs.hpp"
-#include "storage/files/atomic_file.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -34,8 +34,8 @@ class ResearchFiles {
     if (!dictionary_name_.empty()) {
       data_.out() << sheets::write_csv(rows, sheets::CsvStyle::plain);
       dictionary_.out() << sheets::write_csv(dictionary, sheets::CsvStyle::plain);
-      if (auto kept = data_.keep(); !kept) return kept;
-      return dictionary_.keep();
+      if (auto kept = data_.commit(); !kept) return kept;
+      return dictionary_.commit();
     }
     std::vector<sheets::Table> tables;
     tables.push_back(std::move(rows));
@@ -43,14 +43,14 @@ class ResearchFiles {
     const auto workbook = sheets::write_xlsx(tables);
     if (!workbook) return workbook.error();
     data_.out() << *workbook;
-    return data_.keep();
+    return data_.commit();
   }
 
   /// Empty: the dictionary is a worksheet.
   const std::string& dictionary_name() const { return dictionary_name_; }
 
  private:
-  AtomicFile data_, dictionary_;
+  files::NewFile data_, dictionary_;
   std::string dictionary_name_;
 };
 

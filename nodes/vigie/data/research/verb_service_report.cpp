@@ -13,7 +13,7 @@
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/research/verbs.hpp"
 #include "nodes/vigie/data/tables/verb_tables.hpp"
-#include "storage/files/atomic_file.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -62,10 +62,10 @@ Result<void> write_service_report(const service_report::Report& report,
                                         ? sheets::write_xlsx({table})
                                         : Result<std::string>(sheets::write_csv(table, style));
   if (!bytes) return bytes.error();
-  AtomicFile file;
+  files::NewFile file;
   if (auto begun = file.begin(flags.file); !begun) return begun;
   file.out() << *bytes;
-  return file.keep();
+  return file.commit();
 }
 
 int run_service_report(const Globals& globals, const ServiceReportFlags& flags) {

@@ -8,7 +8,7 @@
 
 #include "config/settings/directory_file.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
-#include "storage/files/atomic_file.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -50,20 +50,14 @@ Result<void> publish_roster(const Globals& globals, const Live& live, Role role,
   return {};
 }
 
-Result<void> replace_file(const std::filesystem::path& file, const std::string& text) {
+Result<void> replace_with_backup(const std::filesystem::path& file, const std::string& text) {
   namespace fs = std::filesystem;
-  const fs::path draft = file.string() + ".new", backup = file.string() + ".bak";
-  AtomicFile next;
-  if (const auto begun = next.begin(draft); !begun) return begun.error();
-  next.out() << text;
-  if (const auto kept = next.keep(); !kept) return kept.error();
-  std::error_code failed, ignored;
-  fs::permissions(draft, fs::status(file, ignored).permissions(), failed);
-  if (!failed) fs::copy_file(file, backup, fs::copy_options::overwrite_existing, failed);
-  if (!failed) fs::rename(draft, file, failed);
-  if (!failed) return {};
-  fs::remove(draft, ignored);
-  return Error{Errc::io_error, file.string() + ": " + failed.message()};
+  std::error_code failed;
+  const fs::perms permissions = fs::status(file, failed).permissions();
+  if (!failed)
+    fs::copy_file(file, file.string() + ".bak", fs::copy_options::overwrite_existing, failed);
+  if (failed) return Error{Errc::io_error, file.string() + ": " + failed.message()};
+  return files::replace(file, text, {.permissions = permissions, .has_other_writers = true});
 }
 
 }  // namespace
@@ -125,8 +119,8 @@ Result<ImportTarget> file_target(const std::string& file) {
     next.version = before.version;  // a founding directory is version 1
     std::error_code failed;
     const auto path = std::filesystem::canonical(file, failed);  // a link stays a link
-    return replace_file(failed ? std::filesystem::path(file) : path,
-                        settings::write_directory(next));
+    return replace_with_backup(failed ? std::filesystem::path(file) : path,
+                               settings::write_directory(next));
   };
   return target;
 }

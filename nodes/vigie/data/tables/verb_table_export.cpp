@@ -8,7 +8,7 @@
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/data/tables/verb_tables.hpp"
-#include "storage/files/atomic_file.hpp"
+#include "storage/files/files.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -107,10 +107,10 @@ int export_table_file(const Globals& globals, const TableExportFlags& flags) {
   }
   const auto bytes = exported_bytes(globals, flags);
   if (!bytes) return complain(bytes.error());
-  AtomicFile file;
+  files::NewFile file;
   if (const auto begun = file.begin(flags.file); !begun) return complain(begun.error());
   file.out() << *bytes;
-  if (const auto kept = file.keep(); !kept) return complain(kept.error());
+  if (const auto kept = file.commit(); !kept) return complain(kept.error());
   tell(globals, {{"file", flags.file}, {"bytes", bytes->size()}}, "wrote " + flags.file);
   return Exit::ok;
 }
