@@ -55,7 +55,8 @@ include(VigieSchema)
 vigie_module(messages/codec DEPS messages/types PRIVATE_DEPS messages/schema
              EXTERNAL CapnProto::capnp PkgConfig::xxhash)
 vigie_module(messages/calendar DEPS messages/types PUBLIC_EXTERNAL date::date)
-vigie_module(messages/support DEPS messages/types PRIVATE_DEPS messages/calendar PUBLIC_EXTERNAL fmt::fmt)
+vigie_module(messages/support DEPS messages/types PRIVATE_DEPS messages/calendar
+             EXTERNAL PkgConfig::sodium PUBLIC_EXTERNAL fmt::fmt)
 set(VIGIE_SUPPORT vigie_messages_support)
 vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
              DEPS messages/types PRIVATE_DEPS messages/calendar

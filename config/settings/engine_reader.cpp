@@ -3,18 +3,13 @@
 #include <algorithm>
 #include <set>
 
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::settings {
 namespace {
 
 constexpr std::size_t finding_rules_max = 256, engine_texts_max = 64;
-
-/// Codes and values are compared without ASCII case.
-std::string in_lower_case(std::string text) {
-  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return text;
-}
 
 void read_engine_texts(TableReader& reader, const char* key, std::vector<std::string>& out) {
   reader.list<std::string>(key, out, 0, engine_texts_max, "a text of 1 to 128 bytes",
@@ -30,20 +25,20 @@ void read_finding_rule(TableReader& reader, const std::vector<std::string>& igno
                        FindingRule& rule, std::set<std::vector<std::string>>& seen) {
   reader.text(required("code"), rule.code, 1, limits::name_bytes);
   reader.text(required("finding"), rule.finding, 1, limits::name_bytes);
-  const std::string code = in_lower_case(rule.code);
+  const std::string code = support::lower_case(rule.code);
   for (const auto& [key, values] :
        {std::pair{"positive", &rule.positive}, std::pair{"doubt", &rule.doubt},
         std::pair{"negative", &rule.negative}}) {
     read_engine_texts(reader, key, *values);
     for (const std::string& value : *values) {
-      if (seen.insert({code, rule.finding, in_lower_case(value)}).second) continue;
+      if (seen.insert({code, rule.finding, support::lower_case(value)}).second) continue;
       reader.problem(key, in_quotes(value) + " again", "each value once for a code and finding");
     }
   }
   if (rule.positive.empty() && rule.doubt.empty()) {
     reader.problem("positive", "nothing", "at least one value in positive or doubt");
   }
-  if (std::ranges::count(ignored, code, in_lower_case) > 0) {
+  if (std::ranges::count(ignored, code, support::lower_case) > 0) {
     reader.problem("code", in_quotes(rule.code), "a code that is not in ignored_codes");
   }
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "config/settings/engine_reader.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::settings {
@@ -17,12 +18,6 @@ constexpr std::array<std::string_view, 5> charsets = {"UNICODE UTF-8", "8859/15"
                                                       "windows-1252"};
 constexpr std::array<std::string_view, 11> versions = {"2.1",   "2.2", "2.3", "2.3.1", "2.4", "2.5",
                                                        "2.5.1", "2.6", "2.7", "2.7.1", "2.8"};
-
-std::string_view trimmed(std::string_view text) {
-  while (text.starts_with(' ')) text.remove_prefix(1);
-  while (text.ends_with(' ')) text.remove_suffix(1);
-  return text;
-}
 
 template <std::size_t N>
 bool one_of(TableReader& reader, Key key, std::string& out,
@@ -225,8 +220,8 @@ std::optional<std::vector<SilenceRule>> parse_silence(std::string_view text) {
     const auto colon = part.find(':');
     if (colon == std::string_view::npos) return std::nullopt;
     const auto band =
-        std::find(band_names.begin(), band_names.end(), trimmed(part.substr(0, colon)));
-    const auto after = parse_duration(trimmed(part.substr(colon + 1)));
+        std::find(band_names.begin(), band_names.end(), support::trim(part.substr(0, colon), " "));
+    const auto after = parse_duration(support::trim(part.substr(colon + 1), " "));
     if (band == band_names.end() || !after || *after < 1_min || *after > 168_h) {
       return std::nullopt;
     }

@@ -6,18 +6,13 @@
 #include <sstream>
 
 #include "config/settings/directory_file.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::settings {
 namespace {
 
 bool lists_name(const std::vector<std::string>& names, std::string_view name) {
   return std::ranges::find(names, name) != names.end();
-}
-
-std::string names_joined(const std::vector<std::string>& names, std::string_view between) {
-  std::string out;
-  for (const std::string& name : names) out.append(out.empty() ? "" : between).append(name);
-  return out;
 }
 
 std::vector<std::string> names_in(const std::string& text, char between) {
@@ -33,7 +28,7 @@ RecipientFault not_a_recipient(const FeedSettings& feed, const ReportRoute& rout
   return {feed.name, route.establishment,
           "feed " + feed.name + " has `results` but is not a recipient of " + route.establishment +
               ": it is sent no report, and exams are DELIVERED without it. Write recipients = [\"" +
-              names_joined(wanted, "\", \"") + "\"] in that [[establishment]] of the directory " +
+              support::join(wanted, "\", \"") + "\"] in that [[establishment]] of the directory " +
               "and run `vigie directory apply`, or remove `results` from the feed"};
 }
 
@@ -80,8 +75,8 @@ ReportRoutes routes_of(const Directory& directory) {
 std::string write_routes(const ReportRoutes& routes) {
   std::string out;
   for (const auto& [establishment, doors, recipients] : routes) {
-    out += establishment + '\t' + names_joined(doors, ",") + '\t' + names_joined(recipients, ",") +
-           '\n';
+    out += establishment + '\t' + support::join(doors, ",") + '\t' +
+           support::join(recipients, ",") + '\n';
   }
   return out;
 }

@@ -8,6 +8,8 @@
 #include <chrono>
 #include <cstdio>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::settings {
 namespace {
 
@@ -168,11 +170,7 @@ std::optional<PublicKey> parse_z85(std::string_view text) {
 
 std::optional<PublicKey> parse_hex(std::string_view text) {
   PublicKey key{};
-  for (std::size_t i = 0; i < key.size(); ++i) {
-    const char* at = text.data() + 2 * i;
-    const auto [end, failed] = std::from_chars(at, at + 2, key[i], 16);
-    if (failed != std::errc{} || end != at + 2) return std::nullopt;
-  }
+  if (!support::from_hex(text, key)) return std::nullopt;
   return key;
 }
 
@@ -342,7 +340,6 @@ std::string with_check_digit(std::string digits) {
 }
 
 std::string in_quotes(std::string_view text) {
-  constexpr std::string_view hex = "0123456789abcdef";
   std::string out = "\"";
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
@@ -350,9 +347,7 @@ std::string in_quotes(std::string_view text) {
       out += '\\';
       out += c;
     } else if (byte < 0x20 || byte == 0x7f) {
-      out += "\\u00";
-      out += hex[byte >> 4];
-      out += hex[byte & 15];
+      out += "\\u00" + support::to_hex({&c, 1});
     } else {
       out += c;
     }

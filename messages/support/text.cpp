@@ -1,17 +1,15 @@
 #include "messages/support/text.hpp"
 
+#include <sodium.h>
+
 #include <algorithm>
-#include <charconv>
 
 namespace vigie::support {
 
+// libsodium converts in constant time, so secrets may pass through these functions.
 std::string to_hex(std::span<const unsigned char> bytes) {
-  constexpr std::string_view digits = "0123456789abcdef";
   std::string text(2 * bytes.size(), '0');
-  for (std::size_t i = 0; i < bytes.size(); ++i) {
-    text[2 * i] = digits[bytes[i] >> 4];
-    text[2 * i + 1] = digits[bytes[i] & 15];
-  }
+  sodium_bin2hex(text.data(), text.size() + 1, bytes.data(), bytes.size());
   return text;
 }
 
@@ -21,11 +19,8 @@ std::string to_hex(std::string_view bytes) {
 
 bool from_hex(std::string_view digits, std::span<unsigned char> bytes) {
   if (digits.size() != 2 * bytes.size()) return false;
-  for (std::size_t i = 0; i < bytes.size(); ++i) {
-    const char* pair = digits.data() + 2 * i;
-    if (std::from_chars(pair, pair + 2, bytes[i], 16).ptr != pair + 2) return false;
-  }
-  return true;
+  return bytes.empty() || sodium_hex2bin(bytes.data(), bytes.size(), digits.data(), digits.size(),
+                                         nullptr, nullptr, nullptr) == 0;
 }
 
 std::optional<std::string> from_hex(std::string_view digits) {

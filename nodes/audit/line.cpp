@@ -7,16 +7,17 @@
 #include <fstream>
 
 #include "messages/calendar/civil.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/utf8.hpp"
 
 namespace vigie::audit {
 namespace {
 
-constexpr std::string_view hex_digits = "0123456789abcdef";
 constexpr std::size_t timestamp_bytes = 24;
 constexpr std::size_t field_count = 16;
 constexpr std::size_t name_digits = 12;
 
+/// Unlike support::from_hex(), it refuses upper case: verification must notice any changed byte.
 int hex_value(char c) {
   if (c >= '0' && c <= '9') return c - '0';
   return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
@@ -28,15 +29,6 @@ int byte_at(std::string_view text, std::size_t at) {
   const int high = hex_value(text[at]);
   const int low = hex_value(text[at + 1]);
   return high < 0 || low < 0 ? -1 : high * 16 + low;
-}
-
-void append_hex(std::string& out, const Hash& hash) {
-  std::array<char, 2 * sizeof hash> digits{};
-  for (std::size_t i = 0; i < hash.size(); ++i) {
-    digits[2 * i] = hex_digits[hash[i] >> 4];
-    digits[2 * i + 1] = hex_digits[hash[i] & 15U];
-  }
-  out.append(digits.data(), digits.size());
 }
 
 Hash hash_after(const Hash& previous, std::string_view text) {
@@ -69,7 +61,7 @@ void append_escaped(std::string& out, std::string_view text) {
     if (is_plain(c) || (byte >= 0x80 && keeps_high_bytes)) {
       out += c;
     } else {
-      out.append({'%', hex_digits[byte >> 4], hex_digits[byte & 15U]});
+      out += '%' + support::to_hex({&c, 1});
     }
   }
 }
@@ -128,12 +120,6 @@ std::string_view name_of(AuditKind kind) {
   return names[static_cast<std::size_t>(kind)];
 }
 
-std::string hex_of(const Hash& hash) {
-  std::string text;
-  append_hex(text, hash);
-  return text;
-}
-
 std::optional<std::uint64_t> number_in(std::string_view digits) {
   std::uint64_t number = 0;
   const char* end = digits.data() + digits.size();
@@ -167,7 +153,7 @@ void append_line(std::string& out, AuditHead& head, std::string_view body) {
   append_number(out, ++head.sequence);
   out += body;
   head.hash = hash_after(head.hash, std::string_view(out).substr(start));
-  append_hex(out, head.hash);
+  out += support::to_hex(head.hash);
   out += '\n';
 }
 

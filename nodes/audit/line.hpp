@@ -28,7 +28,6 @@ inline constexpr std::size_t day_bytes = 10;
 /// "2026-11-23T17:00:07.123Z". Timestamps compare as texts.
 std::string timestamp(UtcTime at);
 std::string_view name_of(AuditKind kind);
-std::string hex_of(const Hash& hash);
 std::optional<std::uint64_t> number_in(std::string_view digits);
 
 /// Appends a body and a newline. Access::reason is written as it is, and Access::exams is ignored.

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::audit {
 namespace {
 
@@ -151,7 +153,8 @@ class PageReader {
     if (line.is_trail("file")) page_.trail = number("trail");
     if (line.is_trail("expired")) page_.expired_through = number("through");
     if (line.is_trail("checkpoint")) {
-      page_.own.push_back({{}, 0, line.sequence, hex_of(line.hash), std::string(line.time)});
+      page_.own.push_back(
+          {{}, 0, line.sequence, support::to_hex(line.hash), std::string(line.time)});
     }
     if (line.kind == name_of(AuditKind::witness) && line.what == "other") {
       page_.witnessed.push_back({SiteId{static_cast<SiteId::rep>(number("site"))}, number("trail"),

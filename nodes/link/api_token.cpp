@@ -4,6 +4,7 @@
 
 #include <array>
 
+#include "messages/support/text.hpp"
 #include "messages/types/assert.hpp"
 
 namespace vigie::link {
@@ -18,9 +19,7 @@ std::string make_api_token() {
   VIGIE_ASSERT(sodium_init() >= 0);
   std::array<unsigned char, api_token_bytes> bytes{};
   randombytes_buf(bytes.data(), bytes.size());
-  std::array<char, 2 * api_token_bytes + 1> digits{};
-  return std::string(api_token_prefix) +
-         sodium_bin2hex(digits.data(), digits.size(), bytes.data(), bytes.size());
+  return std::string(api_token_prefix) + support::to_hex(bytes);
 }
 
 std::optional<KeyPair> keys_of_api_token(std::string_view token) {

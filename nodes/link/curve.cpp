@@ -12,6 +12,8 @@
 #include <cstring>
 #include <optional>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::link {
 namespace {
 
@@ -85,13 +87,6 @@ Result<std::string> read_small_file(const std::string& path, Privacy privacy) {
   return text;
 }
 
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view blanks = " \t\r";
-  const auto first = text.find_first_not_of(blanks);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(blanks) - first + 1);
-}
-
 struct KeyLines {
   std::optional<PublicKey> public_key;
   std::optional<SecretKey> secret_key;
@@ -101,8 +96,8 @@ struct KeyLines {
 std::string take_line(std::string_view line, KeyLines& into) {
   const auto equals = line.find('=');
   if (equals == std::string_view::npos) return "expected name = \"key\"";
-  const auto name = trimmed(line.substr(0, equals));
-  const auto quoted = trimmed(line.substr(equals + 1));
+  const auto name = support::trim(line.substr(0, equals));
+  const auto quoted = support::trim(line.substr(equals + 1));
   if (quoted.size() < 2 || quoted.front() != '"' || quoted.back() != '"') {
     return "the key must be in double quotes";
   }
@@ -122,7 +117,7 @@ Result<KeyLines> read_key_lines(const std::string& path, Privacy privacy) {
   std::string_view rest = *text;
   for (int number = 1; !rest.empty(); ++number) {
     const auto end = rest.find('\n');
-    const auto line = trimmed(rest.substr(0, end));
+    const auto line = support::trim(rest.substr(0, end));
     rest = end == std::string_view::npos ? std::string_view{} : rest.substr(end + 1);
     if (line.empty() || line.front() == '#') continue;
     const auto wrong = take_line(line, lines);

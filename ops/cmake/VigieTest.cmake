@@ -36,7 +36,7 @@ function(vigie_test folder)
     _vigie_stage("tests/${included}" stage)
     target_include_directories(${name} PRIVATE "${stage}")
   endforeach()
-  target_link_libraries(${name} PRIVATE vigie_flags ${deps} ${T_EXTERNAL} GTest::gtest_main)
+  target_link_libraries(${name} PRIVATE vigie_flags ${VIGIE_SUPPORT} ${deps} ${T_EXTERNAL} GTest::gtest_main)
   set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/tests"
                         UNITY_BUILD_BATCH_SIZE 16)
   set(run ${T_TIMEOUT} NEEDS ${name} ${T_RUNS} COMMAND ${name})

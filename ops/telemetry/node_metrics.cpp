@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "messages/support/text.hpp"
 #include "ops/telemetry/version.hpp"
 
 namespace vigie::telemetry {
@@ -16,13 +17,6 @@ const Buckets short_times = {0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01
 const Buckets canary_times = {0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30};
 // From a second to three hours, with the four target times among them.
 const Buckets waiting_times = {1, 5, 15, 30, 60, 180, 300, 600, 1200, 2700, 7200, 10800};
-
-std::string lower(std::string_view text) {
-  std::string out(text);
-  std::transform(out.begin(), out.end(), out.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return out;
-}
 
 Labelled<Counter> counters(Metrics& metrics, const char* name, const char* help, const char* label,
                            Names values) {
@@ -89,7 +83,7 @@ Names role_names() {
 Names state_names() {
   Names names;
   for (int i = 0; i < exam_state_count; ++i) {
-    names.push_back(lower(name_of(static_cast<ExamState>(i))));
+    names.push_back(support::lower_case(name_of(static_cast<ExamState>(i))));
   }
   return names;
 }
@@ -98,7 +92,7 @@ Names decline_names() { return {"images", "skill", "conflict"}; }
 Names mode_names() {
   Names names;
   for (int i = 0; i <= static_cast<int>(node_mode_last); ++i) {
-    names.push_back(lower(name_of(static_cast<NodeMode>(i))));
+    names.push_back(support::lower_case(name_of(static_cast<NodeMode>(i))));
   }
   return names;
 }

@@ -1,14 +1,64 @@
 #include "actors/core/delivery/delivery_queue.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <limits>
 #include <set>
+#include <span>
+#include <string>
+#include <string_view>
 #include <utility>
 
-#include "actors/core/delivery/rejection.hpp"
+#include "messages/hl7/syntax/ack.hpp"
+#include "messages/hl7/terms/codes.hpp"
 
 namespace vigie::delivery {
 namespace {
+
+// Classifies a hospital's rejection of a message as permanent or worth retrying.
+
+enum class Rejection : std::uint8_t {
+  permanent,    ///< the message is at fault: the same bytes can never be taken
+  unexplained,  ///< AE, CE or CR without a known cause
+  deferred,     ///< AR without a known cause
+  temporary,    ///< the hospital's system is at fault: a locked record, an internal error
+};
+
+/// "Application record locked" and "Application internal error".
+constexpr std::string_view temporary_errors[] = {"206", "207"};
+/// Of syntax, unsupported messages, and unknown or duplicate keys.
+constexpr std::string_view permanent_errors[] = {"100", "101", "102", "103", "104", "200",
+                                                 "201", "202", "203", "204", "205"};
+
+/// Beginnings of words, as hl7::capitals() writes them.
+constexpr std::string_view temporary_words[] = {
+    "LOCK",      "DEADLOCK",   "VERROU",      "BLOQUE",     "BUSY",          "OCCUPE",
+    "IN USE",    "EN COURS",   "TIMEOUT",     "TIME OUT",   "TIMED OUT",     "TEMPORA",
+    "RETRY",     "TRY AGAIN",  "LATER",       "REESSAY",    "PLUS TARD",     "ULTERIEUREMENT",
+    "UNAVAILAB", "INDISPONIB", "MAINTENANCE", "INTERNAL E", "ERREUR INTERNE"};
+constexpr std::string_view permanent_words[] = {"INCONNU",   "UNKNOWN",    "INTROUVABLE",
+                                                "NOT FOUND", "INVALID",    "DUPLICATE",
+                                                "DOUBLON",   "UNSUPPORTED"};
+
+bool has_word_of(std::span<const std::string_view> beginnings, const std::string& words) {
+  return std::ranges::any_of(beginnings, [&](std::string_view beginning) {
+    return words.find(' ' + std::string(beginning)) != std::string::npos;
+  });
+}
+
+/// By the error code (HL7 table 0357), else by the words of the hospital's text.
+/// @param ack An answer with MSA-1 AE, AR, CE or CR.
+Rejection rejection_in(const hl7::AckReading& ack) {
+  const std::string words = ' ' + hl7::capitals(ack.text);
+  const auto is_its_error = [&](std::string_view error) { return error == ack.error; };
+  if (std::ranges::any_of(temporary_errors, is_its_error) || has_word_of(temporary_words, words)) {
+    return Rejection::temporary;
+  }
+  if (ack.meaning == hl7::AckClass::retry_later) return Rejection::deferred;
+  const bool is_at_fault =
+      std::ranges::any_of(permanent_errors, is_its_error) || has_word_of(permanent_words, words);
+  return is_at_fault ? Rejection::permanent : Rejection::unexplained;
+}
 
 constexpr const char* silence = "no answer in time";
 

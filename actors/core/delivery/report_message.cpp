@@ -15,6 +15,7 @@
 #include "messages/hl7/reports/report_history.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::delivery {
 namespace {
@@ -256,13 +257,7 @@ std::string message_id(std::string_view exam_number, ReportVersion version,
   std::array<unsigned char, crypto_generichash_BYTES_MIN> hash{};
   crypto_generichash(hash.data(), hash.size(), reinterpret_cast<const unsigned char*>(named.data()),
                      named.size(), nullptr, 0);
-  constexpr std::string_view signs = "0123456789ABCDEF";
-  std::string out;
-  for (std::size_t i = 0; i < 10; ++i) {
-    out.push_back(signs[hash[i] >> 4]);
-    out.push_back(signs[hash[i] & 15]);
-  }
-  return out;
+  return support::upper_case(support::to_hex(hash).substr(0, 20));
 }
 
 std::string document_series(const DeliveryJob& job) {

@@ -1,8 +1,10 @@
 #include "actors/core/delivery/report_printing.hpp"
 
 #include <algorithm>
+#include <string>
 
-#include "actors/core/delivery/printed_status.hpp"
+#include "actors/core/delivery/printed_report.hpp"
+#include "actors/core/delivery/provisional_report.hpp"
 #include "actors/core/delivery/report_message.hpp"
 #include "actors/core/delivery/report_versions.hpp"
 #include "messages/hl7/orders/changes.hpp"
@@ -13,21 +15,80 @@
 #include "messages/hl7/terms/codes.hpp"
 #include "messages/hl7/terms/side_words.hpp"
 #include "messages/hl7/text/spelling.hpp"
+#include "messages/support/text.hpp"
+#include "messages/types/exam.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::delivery {
 namespace {
 
+// The status of a report version, as its PDF shows it. Internal.
+
+struct PrintedStatus {
+  std::string label;      ///< on every page
+  std::string watermark;  ///< empty for a report that is final and current
+  PrintedTone tone = PrintedTone::plain;
+  std::string headline, explanation;  ///< of a notice on the first page; empty: none
+};
+
+std::string version_label(const Report& report) {
+  return report.version ? "VERSION " + std::to_string(report.version.value) : "PRÉLIMINAIRE";
+}
+
+/// The first withdrawal after `report`; nullptr: there is none.
+const Report* withdrawal_of(const Exam& exam, const Report& report) {
+  const auto found = std::ranges::find_if(exam.reports, [&](const Report& later) {
+    return later.kind == ReportKind::withdrawal && later.version > report.version;
+  });
+  return found == exam.reports.end() ? nullptr : &*found;
+}
+
+PrintedStatus status_as_signed(const Exam& exam, const Report& report) {
+  const std::string version = " · " + version_label(report);
+  if (report.kind == ReportKind::preliminary) {
+    return {"PRÉLIMINAIRE", "PRÉLIMINAIRE", PrintedTone::caution, "COMPTE RENDU PRÉLIMINAIRE",
+            "Le compte rendu définitif suivra et pourra en différer."};
+  }
+  if (report.kind == ReportKind::withdrawal) {
+    return {"RETIRÉ" + version, "RETIRÉ", PrintedTone::danger, "COMPTE RENDU RETIRÉ",
+            "Ne tenez compte d’aucune version précédente de ce compte rendu."};
+  }
+  if (is_provisional(exam)) {
+    return {"PRÉLIMINAIRE", "PRÉLIMINAIRE", PrintedTone::caution, std::string(provisional_headline),
+            std::string(provisional_explanation)};
+  }
+  if (report.kind == ReportKind::addendum) {
+    return {"ADDENDUM" + version,
+            {},
+            PrintedTone::caution,
+            "COMPTE RENDU COMPLÉTÉ PAR UN ADDENDUM",
+            "Cette version remplace les précédentes. L’addendum figure en premier."};
+  }
+  if (before(exam, report).empty()) return {"DÉFINITIF" + version, {}, PrintedTone::plain, {}, {}};
+  return {"RECTIFICATIF" + version,
+          {},
+          PrintedTone::caution,
+          "COMPTE RENDU RECTIFICATIF",
+          "Cette version annule et remplace les précédentes."};
+}
+
+/// The same, unless a later version replaces, completes or withdraws `report`.
+PrintedStatus status_now(const Exam& exam, const Report& report) {
+  const ReportVersion newest = newest_version(exam);
+  if (newest <= report.version) return status_as_signed(exam, report);
+  const std::string refer = "Consultez la version " + std::to_string(newest.value) + ".";
+  if (withdrawal_of(exam, report) != nullptr || report.kind == ReportKind::withdrawal) {
+    return {"RETIRÉ · " + version_label(report), "RETIRÉ", PrintedTone::danger,
+            "COMPTE RENDU RETIRÉ : NE PAS UTILISER", "Ce compte rendu a été retiré. " + refer};
+  }
+  return {"REMPLACÉ · " + version_label(report), "REMPLACÉ", PrintedTone::danger,
+          "VERSION REMPLACÉE : NE PAS UTILISER", "Un compte rendu plus récent existe. " + refer};
+}
+
+using support::join_filled;
+
 using Printed = PrintedPart;
 
-/// Without the empty parts.
-std::string joined_by(std::string_view between, const std::vector<std::string>& parts) {
-  std::string out;
-  for (const std::string& part : parts) {
-    if (!part.empty()) out.append(out.empty() ? "" : between).append(part);
-  }
-  return out;
-}
 std::string prefixed(const char* prefix, const std::string& text) {
   return text.empty() ? text : prefix + text;
 }
@@ -88,8 +149,9 @@ class Printer {
     add(Printed::metadata, hl7::timestamp(signed_at(report_)), "Compte rendu " + job_.exam_number);
     add(Printed::status, status.label, status.watermark, status.tone);
     add(Printed::page_footer, {},
-        joined_by("  ·  ", {"Examen " + job_.exam_number, prefixed("IPP ", sealed_.identity.ipp),
-                            status.label, "Confidentiel : secret médical"}));
+        join_filled({"Examen " + job_.exam_number, prefixed("IPP ", sealed_.identity.ipp),
+                     status.label, "Confidentiel : secret médical"},
+                    "  ·  "));
     letterhead();
     title();
     patient();
@@ -122,15 +184,16 @@ class Printer {
 
   void letterhead() {
     if (const Establishment* hospital = directory_.establishment(exam_.request.establishment)) {
-      const std::string contact = joined_by(
-          "  ·  ", {prefixed("Tél. ", hospital->phone), prefixed("FINESS ", hospital->finess)});
+      const std::string contact = join_filled(
+          {prefixed("Tél. ", hospital->phone), prefixed("FINESS ", hospital->finess)}, "  ·  ");
       add(Printed::hospital, display_name_of(*hospital),
-          joined_by("\n", {hospital->address, contact}));
+          join_filled({hospital->address, contact}, "\n"));
     }
     if (const Site* centre = directory_.site(report_.site)) {
       add(Printed::service, "Garde de téléradiologie",
-          joined_by("\n", {"Interprétation : " + display_name_of(*centre),
-                           prefixed("Tél. ", centre->phone)}));
+          join_filled(
+              {"Interprétation : " + display_name_of(*centre), prefixed("Tél. ", centre->phone)},
+              "\n"));
     }
   }
 
@@ -161,7 +224,7 @@ class Printer {
     const bool has_two_names = !who.usual_name.empty() && !who.birth_name.empty() &&
                                !hl7::same_text(who.usual_name, who.birth_name);
     std::string name =
-        joined_by(" ", {who.usual_name.empty() ? who.birth_name : who.usual_name, who.given});
+        join_filled({who.usual_name.empty() ? who.birth_name : who.usual_name, who.given}, " ");
     if (name.empty()) name = "Patient non identifié";
     const std::string birth = french_date(who.birth_date);
     add(Printed::patient_field, {}, name);
@@ -176,10 +239,10 @@ class Printer {
     const char* born = who.sex == "F" ? "Née le " : who.sex == "M" ? "Né le " : "Né(e) le ";
     const auto& accessions = exam_.request.accessions;
     add(Printed::page_header, name,
-        joined_by(
-            "  ·  ",
+        join_filled(
             {prefixed(born, birth), prefixed("IPP ", who.ipp), "Examen " + job_.exam_number,
-             accessions.empty() ? "" : "N° d’accession " + accessions.front(), side_label()}));
+             accessions.empty() ? "" : "N° d’accession " + accessions.front(), side_label()},
+            "  ·  "));
   }
 
   void exam() {
@@ -187,14 +250,14 @@ class Printer {
     field(Printed::exam_field, "Réalisé le",
           french_time(exam_time(exam_, utc_offset_of(job_), clock_)));
     field(Printed::exam_field, "Modalité", std::string(modality_words(exam_.request.modality)));
-    field(Printed::exam_field, "N° d’accession", joined_by(", ", exam_.request.accessions));
+    field(Printed::exam_field, "N° d’accession", join_filled(exam_.request.accessions, ", "));
     if (exam_.parent) {
       add(Printed::exam_field, "Examen d’origine", exam_number(directory_, exam_.parent));
     } else if (has_hospital_number(exam_.request.key)) {
       field(Printed::exam_field, "N° de demande", exam_.request.key.number);
     }
     field(Printed::exam_field, "Demandé par",
-          joined_by(" ", {sealed_.requester.given, sealed_.requester.family}));
+          join_filled({sealed_.requester.given, sealed_.requester.family}, " "));
   }
 
   void warnings() {
@@ -263,7 +326,7 @@ class Printer {
             : hl7::document_id(document_series(job_), static_cast<int>(report_.version.value));
     auto all = hl7::exam_details(sealed_, exam_.request.modality, exam_.dose, id);
     if (!exam_.request.studies.empty()) {
-      all.push_back({"Étude DICOM", joined_by("\n", exam_.request.studies)});
+      all.push_back({"Étude DICOM", join_filled(exam_.request.studies, "\n")});
     }
     if (!all.empty()) add(Printed::divider, "INFORMATIONS TECHNIQUES", {});
     for (const hl7::ExamDetail& detail : all) {

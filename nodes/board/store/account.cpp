@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::board {
 namespace {
@@ -55,15 +56,15 @@ Json account_json(const Account& account) {
   Json json = Json::object();
   json["name"] = account.name;
   json["public"] = link::to_z85(key.public_key);
-  json["salt"] = to_hex(key.salt);
-  json["nonce"] = to_hex(key.nonce);
-  json["secret"] = to_hex(key.secret);
+  json["salt"] = support::to_hex(key.salt);
+  json["nonce"] = support::to_hex(key.nonce);
+  json["secret"] = support::to_hex(key.secret);
   json["argon2id_operations"] = key.operations;
   json["argon2id_bytes"] = key.memory;
   json["created"] = account.created.value;
   json["password_edition"] = account.editions.password.number;
   json["password_at"] = account.editions.password.at.value;
-  json["totp"] = to_hex(account.totp);
+  json["totp"] = support::to_hex(account.totp);
   json["totp_edition"] = account.editions.totp.number;
   json["totp_at"] = account.editions.totp.at.value;
   json["used_step"] = account.used.step;
@@ -84,13 +85,13 @@ std::optional<Account> account_from(const Json& json) {
     return std::nullopt;
   }
   account.key = {*public_key,
-                 from_hex(account_text(json, "salt")),
-                 from_hex(account_text(json, "nonce")),
-                 from_hex(account_text(json, "secret")),
+                 support::from_hex(account_text(json, "salt")).value_or(""),
+                 support::from_hex(account_text(json, "nonce")).value_or(""),
+                 support::from_hex(account_text(json, "secret")).value_or(""),
                  static_cast<std::uint64_t>(operations),
                  static_cast<std::uint64_t>(bytes)};
   account.created = {account_number(json, "created")};
-  account.totp = from_hex(account_text(json, "totp"));
+  account.totp = support::from_hex(account_text(json, "totp")).value_or("");
   account.editions = {
       {account_number(json, "password_edition"), {account_number(json, "password_at")}},
       {account_number(json, "totp_edition"), {account_number(json, "totp_at")}}};

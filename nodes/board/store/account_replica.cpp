@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "messages/support/text.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 
 namespace vigie::board {
@@ -13,7 +14,7 @@ constexpr int quick_retries = 3;
 constexpr Millis slow_retry{30'000};
 
 PublicKey key_from_hex(const Json& text) {
-  const std::string bytes = from_hex(text.get<std::string>());
+  const std::string bytes = support::from_hex(text.get<std::string>()).value_or("");
   PublicKey key{};
   if (bytes.size() == key.size()) std::ranges::copy(bytes, key.begin());
   return key;
@@ -54,7 +55,8 @@ Result<bool> AccountReplica::take_reply(const std::string& text, UtcTime now) tr
     cursor_ = {row.at("revision").get<std::uint64_t>()};
     Copy& copy = copies_[key];
     if (cursor_ < copy.revision) continue;
-    copy = {cursor_, account_in_blob(key, from_hex(row.at("blob").get<std::string>()))};
+    copy = {cursor_, account_in_blob(
+                         key, support::from_hex(row.at("blob").get<std::string>()).value_or(""))};
     reconcile(key, now);
   }
   if (reply.at("more").get<bool>()) return true;

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::board {
 namespace {
@@ -29,18 +30,14 @@ constexpr const char* common_french =
 bool is_ascii(char c) { return static_cast<unsigned char>(c) < 0x80; }
 bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
 
-std::string lower_case(std::string text) {
-  for (char& c : text) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return text;
-}
-
 /// An accent adds next to nothing for an attacker, and libzxcvbn would count its two bytes.
 std::string without_accents(std::string_view text) {
   std::string out;
   for (std::size_t at = 0, size = 1; at < text.size(); at += size) {
     for (size = 1; at + size < text.size() && is_continuation(text[at + size]);) ++size;
     const std::string_view character = text.substr(at, size);
-    const std::string plain = is_ascii(text[at]) ? "" : lower_case(hl7::capitals(character));
+    const std::string plain =
+        is_ascii(text[at]) ? "" : support::lower_case(hl7::capitals(character));
     if (text[at] != '\0') out += plain.empty() ? std::string(character) : plain;
   }
   return out;
@@ -73,7 +70,7 @@ std::size_t match_length(std::string_view word, std::string_view text) {
 
 /// The French words in `password`. libzxcvbn searches its list linearly, so it gets only these.
 std::vector<std::string> french_words_in(const std::string& password) {
-  const std::string text = translated(lower_case(password), "4@310$57", "aaeiosst");
+  const std::string text = translated(support::lower_case(password), "4@310$57", "aaeiosst");
   bool occurs[256] = {};
   for (const char c : text) occurs[static_cast<unsigned char>(c)] = true;
   std::vector<std::string> found;
@@ -107,7 +104,7 @@ double password_bits(std::string_view password, const std::vector<std::string>& 
   const std::string text = without_accents(password).substr(0, estimated_bytes);
   std::vector<std::string> words;
   for (const std::string& phrase : context) {
-    std::string plain = lower_case(hl7::capitals(phrase));
+    std::string plain = support::lower_case(hl7::capitals(phrase));
     if (plain.empty()) continue;
     add_words(words, plain);
     words.push_back(plain);

@@ -4,6 +4,7 @@
 
 #include <cstdlib>
 
+#include "messages/support/text.hpp"
 #include "nodes/board/store/vault.hpp"
 
 namespace vigie::board {
@@ -16,14 +17,16 @@ std::string uri_component(std::string_view text) {
   for (const char c : text) {
     const bool is_plain = (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') ||
                           (c >= 'a' && c <= 'z') || c == '-' || c == '.';
-    out += is_plain ? std::string(1, c) : '%' + to_hex({&c, 1});
+    out += is_plain ? std::string(1, c) : '%' + support::to_hex({&c, 1});
   }
   return out;
 }
 
 }  // namespace
 
-std::string make_totp_secret() { return from_hex(draw_token(totp_secret_bytes)); }
+std::string make_totp_secret() {
+  return support::from_hex(draw_token(totp_secret_bytes)).value_or("");
+}
 
 std::string totp_secret_text(std::string_view secret) {
   char* text = nullptr;

@@ -8,6 +8,8 @@
 #include <tuple>
 #include <utility>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::board {
 namespace {
 
@@ -141,30 +143,15 @@ std::optional<std::string> open_text(const link::SecretKey& key, std::string_vie
 
 std::string browser_key(const link::SecretKey& key) {
   const SymmetricKey derived = derived_key(key, "vigie browser storage");
-  return to_hex({reinterpret_cast<const char*>(derived.data()), derived.size()});
+  return support::to_hex(derived);
 }
 
-std::string draw_token(std::size_t count) { return to_hex(random(count)); }
+std::string draw_token(std::size_t count) { return support::to_hex(random(count)); }
 
 std::string hash_name(std::string_view text) {
   std::string out(16, '\0');
   crypto_generichash(writable(out), out.size(), raw(text), text.size(), nullptr, 0);
-  return to_hex(out);
-}
-
-std::string to_hex(std::string_view bytes) {
-  std::string out(bytes.size() * 2 + 1, '\0');
-  sodium_bin2hex(out.data(), out.size(), raw(bytes), bytes.size());
-  out.pop_back();
-  return out;
-}
-
-std::string from_hex(std::string_view text) {
-  std::string out(text.size() / 2, '\0');
-  std::size_t size = 0;
-  const bool is_good = sodium_hex2bin(writable(out), out.size(), text.data(), text.size(), nullptr,
-                                      &size, nullptr) == 0;
-  return is_good && size * 2 == text.size() ? out : std::string();
+  return support::to_hex(out);
 }
 
 }  // namespace vigie::board

@@ -46,8 +46,5 @@ std::string browser_key(const link::SecretKey& key);
 std::string draw_token(std::size_t count = 32);
 /// Names a file by what it is of, so that the name tells nothing.
 std::string hash_name(std::string_view text);
-std::string to_hex(std::string_view bytes);
-/// Empty: it is not hexadecimal.
-std::string from_hex(std::string_view text);
 
 }  // namespace vigie::board

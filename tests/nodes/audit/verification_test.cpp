@@ -1,3 +1,4 @@
+#include "messages/support/text.hpp"
 #include "tests/nodes/audit/trail_rig.hpp"
 
 namespace vigie::audit::test {
@@ -15,7 +16,7 @@ void witness(Rig& first, const Rig& second) {
   const AuditHead head = first.trail->synced_head().value();
   const std::string detail = "site=1 trail=" + std::to_string(head.trail) +
                              " sequence=" + std::to_string(head.sequence) +
-                             " hash=" + hex_of(head.hash);
+                             " hash=" + support::to_hex(head.hash);
   second.trail->record({}, {.kind = AuditKind::witness, .what = "other", .detail = detail});
   second.trail->flush();
 }

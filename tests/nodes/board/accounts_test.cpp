@@ -6,6 +6,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "messages/support/text.hpp"
 #include "nodes/board/store/logins.hpp"
 #include "storage/files/files.hpp"
 
@@ -65,7 +66,7 @@ TEST_F(PeopleOnDisk, OnlyThePasswordOpensAKeyAndOnlyTheKeyItsSecondFactor) {
   for (const std::string& secret : {std::string(keys.secret_key.begin(), keys.secret_key.end()),
                                     std::string("the second factor")}) {
     EXPECT_EQ(bytes().find(secret), std::string::npos);
-    EXPECT_EQ(bytes().find(to_hex(secret)), std::string::npos);
+    EXPECT_EQ(bytes().find(support::to_hex(secret)), std::string::npos);
   }
 }
 
