@@ -69,11 +69,12 @@ vigie_module(actors/core/room FOLDERS rules local DEPS messages/types actors/cor
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
 vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS messages/calendar
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(messages/workflow DEPS messages/types PRIVATE_DEPS messages/hl7
+vigie_module(messages/workflow DEPS messages/types PRIVATE_DEPS messages/calendar messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/search FOLDERS workload research
              DEPS messages/types actors/core/room actors/core/views actors/core/kpi
-             PRIVATE_DEPS messages/calendar messages/hl7 EXTERNAL PkgConfig::utf8proc PkgConfig::sodium)
+             PRIVATE_DEPS messages/calendar messages/hl7 messages/workflow
+             EXTERNAL PkgConfig::utf8proc PkgConfig::sodium)
 vigie_module(actors/core/replica DEPS messages/types EXTERNAL PkgConfig::xxhash)
 vigie_module(actors/core/transport DEPS messages/types)
 vigie_module(actors/core/subscription DEPS messages/types)

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/search/birth_date.hpp"
 #include "actors/core/search/words.hpp"
 #include "messages/types/exam_number.hpp"
+#include "messages/workflow/birth_date.hpp"
 
 namespace vigie::search {
 namespace {
@@ -107,7 +107,9 @@ Clause name_clause(const Term& word) {
 
 Clause birth_date_clause(std::string_view typed) {
   Clause clause;
-  for (const std::string& day : birth_dates_in(typed)) clause.terms.push_back(birth_date_term(day));
+  for (const std::string& day : presentation::birth_dates_in(typed)) {
+    clause.terms.push_back(birth_date_term(day));
+  }
   return clause;
 }
 

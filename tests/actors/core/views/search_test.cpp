@@ -2,7 +2,6 @@
 #include <gtest/gtest.h>
 
 #include "actors/core/room/blank.hpp"
-#include "actors/core/search/birth_date.hpp"
 #include "actors/core/search/closed_exam.hpp"
 #include "actors/core/search/search_run.hpp"
 #include "actors/core/search/words.hpp"
@@ -176,19 +175,6 @@ TEST(SearchWords, IgnoreCaseAccentsAndPunctuation) {
                                  5)),
             (Texts{"a", "b", "c"}));
   EXPECT_EQ(words_of(" -^ "), Texts{});
-}
-
-TEST(BirthDates, AreReadInTheUsualSpellings) {
-  for (const char* typed : {"1959-04-03", "1959/4/3", "19590403", "03/04/1959", "3.4.1959",
-                            "03 04 1959", "03041959", "3 avril 1959", "3 Apr 1959"}) {
-    EXPECT_EQ(birth_dates_in(typed), Texts{"19590403"}) << typed;
-  }
-  EXPECT_EQ(birth_dates_in("1er août 1959"), Texts{"19590801"});
-  EXPECT_EQ(birth_dates_in("3/4/19"), (Texts{"19190403", "20190403"}));
-  EXPECT_EQ(birth_dates_in("290200"), Texts{"20000229"});
-  for (const char* typed : {"", "04/13/1959", "30/02/1959", "3 jui 1959", "3/4/959", "99999999"}) {
-    EXPECT_EQ(birth_dates_in(typed), Texts{}) << typed;
-  }
 }
 
 TEST(Ranking, KeepsWhatAFullSortPutsFirst) {
