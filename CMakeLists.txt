@@ -58,6 +58,8 @@ vigie_module(messages/calendar DEPS messages/types PUBLIC_EXTERNAL date::date)
 vigie_module(messages/support DEPS messages/types PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::sodium PUBLIC_EXTERNAL fmt::fmt)
 set(VIGIE_SUPPORT vigie_messages_support)
+vigie_module(messages/replies DEPS messages/types PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
+include(VigieReplies)
 vigie_module(messages/hl7 FOLDERS text syntax terms payload orders engines reports
              DEPS messages/types PRIVATE_DEPS messages/calendar
              EXTERNAL PkgConfig::sodium PkgConfig::utf8proc PkgConfig::pugixml)
@@ -67,9 +69,9 @@ vigie_module(actors/core/routing DEPS messages/types PUBLIC_EXTERNAL absl::btree
 vigie_module(actors/core/room FOLDERS rules local DEPS messages/types actors/core/routing
              EXTERNAL PkgConfig::xxhash PkgConfig::sodium)
 vigie_module(actors/core/kpi DEPS messages/types actors/core/room)
-vigie_module(actors/core/views DEPS messages/types actors/core/room PRIVATE_DEPS messages/calendar
+vigie_module(actors/core/views DEPS messages/replies actors/core/room PRIVATE_DEPS messages/calendar
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(messages/workflow DEPS messages/types PRIVATE_DEPS messages/calendar messages/hl7
+vigie_module(messages/workflow DEPS messages/replies PRIVATE_DEPS messages/calendar messages/hl7
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(actors/core/search FOLDERS workload research
              DEPS messages/types actors/core/room actors/core/views actors/core/kpi
@@ -120,14 +122,14 @@ vigie_module(actors/supervisor DEPS messages/types actors/delivery
 # Network adapters and programs.
 vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::sodium)
 # The audit trail's files: the node writes them, and the command line reads and verifies them.
-vigie_module(nodes/audit DEPS messages/types ops/telemetry PRIVATE_DEPS messages/calendar messages/hl7
+vigie_module(nodes/audit DEPS messages/replies ops/telemetry PRIVATE_DEPS messages/calendar messages/hl7
              actors/core/search EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json Threads::Threads)
 # Reports as PDF. Only the program links Pango, Cairo and qpdf; the module runs it.
 vigie_module(nodes/pdf DEPS messages/types actors/core/delivery)
 vigie_program(vigie-pdf nodes/pdf/program DEPS nodes/pdf ops/telemetry EXTERNAL PkgConfig::pdf PkgConfig::pugixml)
 # From HL7 messages to commands, and the MLLP sockets that carry them.
 vigie_module(nodes/hospital FOLDERS plan intake alone
-             DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
+             DEPS messages/replies config/settings ops/telemetry messages/hl7 actors/core/delivery
              actors/core/room PRIVATE_DEPS config/zones storage/files
              EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json)
 vigie_module(nodes/mllp DEPS messages/types config/settings ops/telemetry messages/hl7 actors/core/delivery
@@ -146,7 +148,7 @@ if(NOT VIGIE_SANITIZE)
 endif()
 
 # The command line.
-vigie_module(nodes/vigie/common DEPS messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
+vigie_module(nodes/vigie/common DEPS messages/replies messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
              storage/files PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::edit)
 vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room
@@ -161,14 +163,14 @@ vigie_module(nodes/vigie/journal DEPS nodes/vigie/common actors/core/room actors
 vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes/vigie/admin nodes/vigie/journal)
 
 # Spreadsheets, and the subcommands that `vigie` leaves to `vigie-data`. Neither vigied nor vigie links any of it.
-vigie_module(nodes/office/capacity FOLDERS replay DEPS messages/types
+vigie_module(nodes/office/capacity FOLDERS replay DEPS messages/replies
              PRIVATE_DEPS actors/core/room actors/core/kpi actors/core/views messages/calendar config/zones
              EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/office/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
-vigie_module(nodes/office/tables FOLDERS cells columns DEPS messages/types messages/calendar nodes/office/sheets
+vigie_module(nodes/office/tables FOLDERS cells columns DEPS messages/replies messages/calendar nodes/office/sheets
              PRIVATE_DEPS messages/codec messages/workflow config/settings config/zones
              EXTERNAL PkgConfig::utf8proc PkgConfig::ical PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
-vigie_module(nodes/office/service_report DEPS messages/types nodes/office/sheets
+vigie_module(nodes/office/service_report DEPS messages/replies nodes/office/sheets
              PRIVATE_DEPS messages/calendar config/zones messages/workflow
              PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_program(vigie-data nodes/vigie/data FOLDERS tables capacity research
@@ -199,7 +201,7 @@ vigie_module(config/settings/pacs DEPS config/settings nodes/pacs/tracker EXTERN
 vigie_module(nodes/pacs/qido DEPS nodes/pacs/tracker config/settings/pacs
              EXTERNAL PkgConfig::curl nlohmann_json::nlohmann_json)
 vigie_program(vigie-pacs nodes/pacs DEPS nodes/pacs/qido nodes/client nodes/hospital messages/codec ops/telemetry
-              ops/exporter EXTERNAL nlohmann_json::nlohmann_json PkgConfig::systemd)
+              ops/exporter messages/replies EXTERNAL PkgConfig::systemd)
 
 include(tests/suite.cmake)
 include(VigieInstall)

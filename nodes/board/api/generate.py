@@ -13,7 +13,10 @@ from typing import Any
 import yaml  # type: ignore[import]
 
 sys.dont_write_bytecode = True
+sys.path.append(str(Path(__file__).resolve().parents[3] / "messages/replies/generator"))
 from protocol_schemas import Json, Protocol  # noqa: E402
+from reply_headers import HeaderError, Replies  # noqa: E402
+from reply_schemas import ReplySchemas  # noqa: E402
 from typescript import declarations  # noqa: E402
 
 FOLDER = Path(__file__).resolve().parent
@@ -154,8 +157,17 @@ def read_fragments() -> tuple[Json, list[tuple[str, Json]]]:
     return document, additions
 
 
+def add_replies(schemas: Json, replies: Json, node: Any) -> None:
+    """Moves the schemas that `node` refers to, directly or not, from `replies` to `schemas`."""
+    for name in re.findall(r'"\$ref": "(\w+)"', json.dumps(node)):
+        if name in replies and name not in schemas:
+            schemas[name] = replies.pop(name)
+            add_replies(schemas, replies, schemas[name])
+
+
 def build() -> Json:
     document, additions = read_fragments()
+    add_replies(document["components"]["schemas"], ReplySchemas(Replies()).named(), [document, additions])
     for name, more in additions:
         document["components"]["schemas"][name] = extended(target(document["components"], name)[1], more)
     document["paths"] = {PREFIX + path.removeprefix(PREFIX): item for path, item in document["paths"].items()}
@@ -177,7 +189,7 @@ def main() -> None:
     arguments = parser.parse_args()
     try:
         document = build()
-    except FragmentError as error:
+    except (FragmentError, HeaderError) as error:
         sys.exit(f"nodes/board/api: {error}")
     if arguments.openapi:
         arguments.openapi.write_text(json.dumps(document, ensure_ascii=False, separators=(",", ":")), "utf-8")

@@ -1,0 +1,175 @@
+// The reply to QueryKind::exam: the full record of an open or closed exam.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/replies/exam_list.hpp"
+#include "messages/replies/reply.hpp"
+#include "messages/replies/studies.hpp"
+#include "messages/types/event.hpp"
+#include "messages/types/exam.hpp"
+
+namespace vigie::replies {
+
+/// @inline
+struct ReadMarkRow {
+  DirectoryName by;
+  UtcTime at;
+  Extras extras = {};
+};
+
+/// @name ExamMessage
+struct MessageRow {
+  MessageId message;  ///< Its id. @decimal
+  DirectoryName from;
+  Role role = Role::none;  ///< The sender's.
+  Role to = Role::none;    ///< The role that is alerted.
+  UtcTime at;
+  std::string text;
+  bool unread = false;  ///< Its addressee has not read it yet.
+  std::vector<ReadMarkRow> read;
+  Extras extras = {};
+};
+
+/// @name Opinion
+struct OpinionRow {
+  ExamNumber exam;
+  Purpose purpose = Purpose::none;
+  ExamState state = ExamState::none;
+  std::string question;
+  DirectoryName asked_by;
+  DirectoryName reader;
+  std::string text;  ///< Empty until it is signed.
+  UtcTime at;
+  Extras extras = {};
+};
+
+/// @name Note
+struct NoteRow {
+  UtcTime at;
+  EventKind event = EventKind::none;
+  DirectoryName by;
+  std::string text;
+  std::optional<std::string> said = {};  ///< The event's French label. @board
+  Extras extras = {};
+};
+
+enum class SentAs : std::uint8_t { unrecognised, preliminary, final_ };
+std::string_view name_of(SentAs value);
+
+/// @name Report @omits_withheld
+struct ReportRow {
+  ReportId report;                     ///< Its id. @decimal @tracked
+  ReportVersion version;               ///< 0 if it is not a version of the exam's report. @tracked
+  ReportKind kind = ReportKind::none;  ///< @tracked
+  DirectoryName author;                ///< @tracked
+  PersonId author_id;                  ///< The author's id in the directory. @tracked @optional
+  DirectoryName site;                  ///< @tracked
+  UtcTime at;                          ///< @tracked
+  LogIndex index;                      ///< @tracked
+  std::string critical;
+  bool settled = false;  ///< A late report was adopted or set aside. @tracked
+  std::string text;
+  /// If false, the text is stored as received, and invalid bytes are shown as U+FFFD.
+  /// @tracked @optional
+  bool is_utf8 = true;
+  /// Its author did not know of a change of side, procedure or modality. @sparse @tracked
+  bool misses_change = false;
+  /// How a local room sent it, if the hospital has nothing else of this text. @tracked
+  std::optional<SentAs> sent_as = {};
+  /// With `sent_as`: it is late, and another report is current. @tracked
+  std::optional<bool> replaced = {};
+  /// The label (group `report`) to show in place of `kind`, because of a cut.
+  /// @board @optional @schema {"example": "sent_preliminary"}
+  std::optional<std::string> standing = {};
+  Extras extras = {};
+};
+
+enum class DeliveryStatus : std::uint8_t { unrecognised, pending, acked, failed };
+std::string_view name_of(DeliveryStatus value);
+
+/// @name Delivery
+struct DeliveryRow {
+  std::string recipient;  ///< The feed's name. @tracked
+  ReportVersion version;  ///< 0 for the notice of a refusal or cancellation. @tracked
+  std::string owner;      ///< The delivering centre. @tracked
+  DeliveryStatus state = DeliveryStatus::unrecognised;  ///< @tracked
+  UtcTime since;                                        ///< @tracked
+  /// The hospital's answer; only its code if you may not see the patient. @tracked
+  std::string detail;
+  Extras extras = {};
+};
+
+/// @name TimelineItem
+struct TimelineRow {
+  LogIndex index;                        ///< @tracked
+  UtcTime at;                            ///< @tracked
+  EventKind event = EventKind::none;     ///< @tracked
+  DirectoryName by;                      ///< @tracked
+  DirectoryName site;                    ///< @tracked
+  std::optional<std::string> said = {};  ///< The event's French label. @board
+  Extras extras = {};
+};
+
+struct ProtocolAdvice {
+  std::vector<std::string> suggested;  ///< Up to seven codes, best first.
+  /// All codes that match the request's modality and region. Any other needs confirmation.
+  std::vector<std::string> fitting;
+};
+
+/// @name Exam @omits_withheld
+struct ExamDetail : ExamRow {
+  AgeClass age_class = AgeClass::unknown;
+  std::string sealed;                ///< @ref PatientPayload
+  std::vector<std::string> answers;  ///< The hospital's. The questions are in `notes`.
+  std::string protocol;
+  std::string instructions;          ///< The regulator's free text with the protocol.
+  std::string dose;                  ///< The radiation dose with its unit.
+  std::vector<MessageRow> messages;  ///< Oldest first.
+  std::string agreement;             ///< @tracked
+  std::string callback_phone;
+  std::string reason;                   ///< For a refusal, a cancellation or a question.
+  std::string given_to;                 ///< The day service that took the exam over.
+  std::uint32_t generation = 0;         ///< How many times the order number has been used. @tracked
+  std::string message_id;               ///< @tracked
+  std::uint32_t images = 0;             ///< @tracked
+  std::vector<std::string> studies;     ///< StudyInstanceUIDs.
+  std::vector<std::string> accessions;  ///< @tracked
+  std::vector<std::string> priors;      ///< StudyInstanceUIDs of prior exams.
+  std::vector<LinkedStudy> linked_studies;
+  std::vector<UnmatchedStudy> candidate_studies;  ///< To link or to dismiss.
+  std::vector<PriorStudy> prior_studies;          ///< Found in the PACS, newest first.
+  /// When HL7 said "done", if the PACS had to confirm. @tracked @optional
+  UtcTime acquisition_reported_at;
+  std::uint16_t protocol_version = 0;  ///< @tracked
+  /// The latest version that the technologist acknowledged. @tracked
+  std::uint16_t protocol_acked = 0;
+  std::string critical;              ///< The critical result.
+  DirectoryName reserved_for;        ///< @tracked
+  std::vector<ExamNumber> children;  ///< Its additional readings. @tracked
+  std::vector<OpinionRow> opinions;
+  std::vector<NoteRow> notes;
+  std::vector<FindingRow> findings;
+  /// `received_at` in federation time. It never changes. @decimal
+  Blank<FedTime> received_stamp;
+  UtcTime first_image_at;               ///< @tracked @optional
+  UtcTime signed_at;                    ///< @tracked
+  UtcTime delivered_at;                 ///< @tracked
+  std::vector<ReportRow> reports;       ///< @tracked
+  std::vector<DeliveryRow> deliveries;  ///< @tracked
+  std::vector<TimelineRow> timeline;    ///< @tracked
+  using ExamRow::withheld;
+  std::optional<bool> archived;  ///< The exam is closed, and was read from the archive.
+  std::optional<UtcTime> now;    ///< @board
+  using ExamRow::alert;
+  using ExamRow::unread;
+  std::optional<ProtocolAdvice> protocols;  ///< With `role=regulator`. @board @optional
+  using ExamRow::allows;
+  using ExamRow::stored_changes;
+};
+
+}  // namespace vigie::replies

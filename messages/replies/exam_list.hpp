@@ -1,0 +1,104 @@
+// The reply to QueryKind::exams.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/replies/reply.hpp"
+#include "messages/types/exam.hpp"
+#include "messages/types/person.hpp"
+
+namespace vigie::replies {
+
+/// Present if you may only track the exam. Its patient data and clinical texts are then empty or
+/// absent, so an empty `side` does not mean that the order has none. @name Withheld
+enum class Withheld : std::uint8_t { unrecognised, role, reason_required };
+std::string_view name_of(Withheld value);
+
+/// @name Task
+struct TaskRow {
+  TaskKind task = TaskKind::none;         ///< @tracked
+  Role owner = Role::none;                ///< @tracked
+  UtcTime due_at;                         ///< @tracked
+  bool overdue = false;                   ///< @tracked
+  std::optional<std::string> alert = {};  ///< @board @optional @ref Alert
+  std::optional<bool> may_close = {};     ///< With `role`. @board @optional
+  Extras extras = {};
+};
+
+/// @omits_withheld
+struct ExamRow {
+  ExamNumber exam;              ///< @tracked
+  ExamId id;                    ///< As in events and commands. @decimal @tracked
+  DirectoryName establishment;  ///< @tracked
+  std::string placer_order;     ///< The hospital's order number. @tracked
+  // Withheld, because it can hold a hash of the patient's identity.
+  std::string order_authority;            ///< The hospital system that assigned it.
+  std::string accession;                  ///< @tracked
+  Modality modality = Modality::unknown;  ///< @tracked
+  Region region = Region::unknown;
+  Side side = Side::none;
+  std::string procedure;                ///< `code^text^scheme`, as the hospital sent it.
+  Urgency urgency = Urgency::p2;        ///< @tracked
+  Urgency asked_urgency = Urgency::p2;  ///< @tracked
+  ExamState state = ExamState::none;    ///< @tracked
+  std::string origin_site;              ///< The centre that received the order. @tracked
+  std::string reading_site;             ///< The reader's centre. @tracked
+  DirectoryName reader;                 ///< @tracked
+  Epoch epoch;                          ///< @tracked
+  UtcTime received_at;                  ///< @tracked
+  UtcTime ready_at;                     ///< When its images were complete. @tracked
+  UtcTime deadline_at;                  ///< When its report is due. @tracked
+  Millis wait_ms;              ///< Time since `ready_at` while it waits for a reader. @tracked
+  ExamNumber parent;           ///< For an additional reading, the original exam. @tracked
+  Blank<Purpose> purpose;      ///< @tracked @ref Purpose
+  std::vector<TaskRow> tasks;  ///< @tracked
+  /// Such as `critical`; see `ExamCard.flags` in `messages/schema/vigie.capnp`. @tracked
+  std::vector<std::string> flags;
+  /// The number of unread messages by addressee. An addressee without any is left out.
+  /// @tracked @optional
+  Pairs<Role, std::uint32_t> unread_messages;
+  /// The newest report text misses a change of side, procedure or modality. @sparse @tracked
+  bool outdated_report = false;
+  /// With the flag `claimed_locally`: it is not offered before then. @tracked
+  std::optional<UtcTime> claimed_until;
+  /// The number that it had in a local room, if that was another. @tracked
+  std::optional<ExamNumber> local_exam;
+  /// In a local room, the shared exam of which it is a copy. @tracked
+  std::optional<ExamNumber> shared_exam;
+  std::optional<Withheld> withheld;
+  /// The commands that you may send for the exam, as far as this reply shows. @board
+  std::optional<std::vector<std::string>> allows;
+  /// With `role`, the number of unread messages to that role. @board @optional
+  std::optional<std::uint32_t> unread;
+  std::optional<std::string> alert;  ///< @board @optional @ref Alert
+  /// Added by `vigie` while the centre works alone: the exam's `changes` in `local`. @no_api
+  std::optional<std::vector<std::string>> stored_changes;
+  Extras extras;
+
+  /// True if it has any of these flags.
+  bool has(ExamFlag any) const;
+  bool has(TaskKind kind) const;
+  std::uint32_t unread_for(Role addressee) const;
+};
+
+/// The names of the flags that replies show.
+std::vector<std::string> flag_names(ExamFlag flags);
+
+struct ExamList {
+  LogIndex as_of;
+  bool complete = true;      ///< False if more than 1,000 exams match.
+  std::size_t matching = 0;  ///< The number of exams that match, listed or not. @optional
+  /// Their numbers by urgency, then by state. @optional
+  std::map<Urgency, std::map<ExamState, std::uint32_t>> counts;
+  std::vector<ExamRow> exams;
+  std::optional<UtcTime> now;        ///< @board
+  std::optional<std::size_t> total;  ///< The number of rows before paging. @board
+  Extras extras;
+};
+
+}  // namespace vigie::replies
