@@ -1,0 +1,39 @@
+// The reply to QueryKind::accounts, with which a board keeps its copy of the accounts current.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "messages/replies/reply.hpp"
+#include "messages/types/ids.hpp"
+
+namespace vigie::replies {
+
+struct AccountKey {
+  std::string public_;  ///< Hexadecimal.
+  KeyId id;
+  PersonId person;
+  std::string name;
+  bool revoked = false;
+  bool has_account = false;
+};
+
+struct AccountRecord {
+  std::string public_;  ///< Hexadecimal, like `blob`.
+  LogIndex revision;
+  std::string blob;
+};
+
+struct AccountChanges {
+  std::uint32_t directory = 0;  ///< Its version.
+  bool second_factor = false;
+  std::string keys_digest;
+  /// The people's keys. Absent while the request's `directory` or `keys_digest` is current.
+  std::optional<std::vector<AccountKey>> keys;
+  bool more = false;                    ///< Further changed records follow.
+  std::vector<AccountRecord> accounts;  ///< Changed after the request's `after`, oldest first.
+};
+
+}  // namespace vigie::replies
