@@ -215,7 +215,7 @@ class Bench {
     started->match_open_exams();
     started->match_closed_exams(index_);
     if (failure_) return *failure_;
-    return started->reply(view, viewer).json["exams"].size();
+    return started->reply(view, viewer).results.exams.size();
   }
 
   Result<std::size_t> look_up(const std::string& typed, const Viewer& viewer) {

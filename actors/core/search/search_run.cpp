@@ -10,48 +10,49 @@
 namespace vigie::search {
 namespace {
 
-views::Json patient_json(const Patient& patient) {
-  return {{"birth_name", patient.birth_name},
-          {"usual_name", patient.usual_name},
-          {"given", patient.given},
-          {"birth_date", patient.birth_date},
-          {"sex", patient.sex},
-          {"number", patient.numbers.empty() ? std::string() : patient.numbers.front()}};
+replies::SearchPatient patient_row(const Patient& patient) {
+  return {.birth_name = patient.birth_name,
+          .usual_name = patient.usual_name,
+          .given = patient.given,
+          .birth_date = patient.birth_date,
+          .sex = patient.sex,
+          .number = patient.numbers.empty() ? std::string() : patient.numbers.front()};
 }
 
-views::Json row_json(const views::View& view, const Entry& entry, Disclosure disclosure) {
+replies::SearchRow search_row(const views::View& view, const Entry& entry, Disclosure disclosure) {
   const Exam& exam = entry.exam;
   const Request& request = exam.request;
-  const bool is_clinical = disclosure == Disclosure::clinical;
   const Establishment* hospital = view.directory.establishment(request.establishment);
-  const auto turnaround = turnaround_of(exam);
   const FedTime judged_at = is_open(exam) ? view.now : exam.signed_at;
-  views::Json row = {
-      {"exam", exam_number(view.directory, exam.id)},
-      {"id", std::to_string(exam.id.value)},
-      {"archived", static_cast<bool>(entry.archived_at)},
-      {"state", name_of(exam.state)},
-      {"urgency", name_of(exam.urgency)},
-      {"establishment", view.establishment(request.establishment)},
-      {"establishment_name", hospital ? display_name_of(*hospital) : std::string()},
-      {"placer_order", request.key.number},
-      {"accession", request.accessions.empty() ? std::string() : request.accessions.front()},
-      {"modality", name_of(request.modality)},
-      {"reader", view.person(exam.reader)},
-      {"received_at", view.when(exam.received_at)},
-      {"signed_at", view.when(exam.signed_at)},
-      {"turnaround_ms", turnaround ? views::Json(turnaround->value) : views::Json()},
-      {"late", exam.deadline && exam.deadline < judged_at},
-      {"purpose", exam.parent ? name_of(exam.purpose) : std::string_view()},
-      {"region", is_clinical ? name_of(request.region) : std::string_view()},
-      {"side", is_clinical ? name_of(request.side) : std::string_view()},
-      {"procedure", is_clinical ? request.procedure : std::string()},
-      {"patient", is_clinical ? patient_json(entry.patient) : views::Json()}};
+  replies::SearchRow row;
+  row.exam = exam_number(view.directory, exam.id);
+  row.id = exam.id;
+  row.archived = static_cast<bool>(entry.archived_at);
+  row.state = exam.state;
+  row.urgency = exam.urgency;
+  row.establishment = view.establishment(request.establishment);
+  row.establishment_name = hospital ? display_name_of(*hospital) : std::string();
+  row.placer_order = request.key.number;
+  row.accession = request.accessions.empty() ? std::string() : request.accessions.front();
+  row.modality = request.modality;
+  row.reader = view.person(exam.reader);
+  row.received_at = view.utc(exam.received_at);
+  row.signed_at = view.utc(exam.signed_at);
+  row.turnaround_ms = turnaround_of(exam);
+  row.late = exam.deadline && exam.deadline < judged_at;
+  if (exam.parent) row.purpose = exam.purpose;
+  row.region = request.region;
+  row.side = request.side;
+  row.procedure = request.procedure;
+  row.patient = patient_row(entry.patient);
   if (view.state.local_room()) {
-    row["local"] = has(exam.flags, ExamFlag::goes_preliminary) ? "preliminary" : "final";
+    const bool is_preliminary = has(exam.flags, ExamFlag::goes_preliminary);
+    row.local = is_preliminary ? replies::SentAs::preliminary : replies::SentAs::final_;
   }
-  if (!is_clinical)
-    row["withheld"] = disclosure == Disclosure::tracking ? "role" : "reason_required";
+  if (disclosure == Disclosure::clinical) return row;
+  replies::withhold(row, replies::WithheldKeys::emptied);
+  row.withheld = disclosure == Disclosure::tracking ? replies::Withheld::role
+                                                    : replies::Withheld::reason_required;
   return row;
 }
 
@@ -213,7 +214,7 @@ bool SearchRun::is_listed(const Entry& entry, Disclosure disclosure) const {
 
 SearchReply SearchRun::reply(const views::View& view, const Viewer& viewer) const {
   SearchReply reply{{}, {}, request_.patient_values()};
-  views::Json rows = views::Json::array();
+  replies::SearchResults& results = reply.results;
   for (const Entry& entry : page_) {
     const Exam& exam = entry.exam;
     const bool is_erased =
@@ -221,23 +222,21 @@ SearchReply SearchRun::reply(const views::View& view, const Viewer& viewer) cons
         view.state.forgotten().covers(entry.archived_at, exam.id, exam.request.establishment);
     const Disclosure disclosure = room::disclosure_of(viewer, exam, view.state, reason_);
     if (is_erased || !is_listed(entry, disclosure)) continue;
-    rows.push_back(row_json(view, entry, disclosure));
+    results.exams.push_back(search_row(view, entry, disclosure));
     if (disclosure != Disclosure::clinical) continue;
     reply.shown.push_back(audited(exam));
     const Patient& who = entry.patient;
     reply.patient_values += ' ' + who.birth_name + ' ' + who.usual_name + ' ' + who.given;
   }
-  reply.json = {{"as_of", view.as_of().value},
-                {"exams", nullptr},
-                {"more", last_before_more_.has_value()},
-                {"next", last_before_more_ ? request_.next_page(*last_before_more_) : ""},
-                {"sees_patients", sees_patients(viewer)},
-                {"restricted", viewer.has_caseload && !room::states_reason(reason_) && !priors_},
-                {"complete", !has_index_failed_ && progress_.is_complete()},
-                {"indexed_percent",
-                 progress_.is_complete() ? 100 : 100 * progress_.indexed / progress_.archived}};
-  if (request_.count) reply.json["total"] = total_;
-  reply.json["exams"] = std::move(rows);
+  results.as_of = view.as_of();
+  results.more = last_before_more_.has_value();
+  results.next = last_before_more_ ? request_.next_page(*last_before_more_) : "";
+  results.sees_patients = sees_patients(viewer);
+  results.restricted = viewer.has_caseload && !room::states_reason(reason_) && !priors_;
+  results.complete = !has_index_failed_ && progress_.is_complete();
+  results.indexed_percent =
+      progress_.is_complete() ? 100 : 100 * progress_.indexed / progress_.archived;
+  if (request_.count) results.total = total_;
   return reply;
 }
 

@@ -15,11 +15,12 @@
 #include "actors/core/search/index.hpp"
 #include "actors/core/search/request.hpp"
 #include "actors/core/views/view.hpp"
+#include "messages/replies/search.hpp"
 
 namespace vigie::search {
 
 struct SearchReply {
-  views::Json json;
+  replies::SearchResults results;
   std::vector<AuditedExam> shown;  ///< the rows with patient data; valid as long as the run
   std::string patient_values;      ///< of the criteria and of those rows
 };

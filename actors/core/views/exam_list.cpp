@@ -7,7 +7,7 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/listing.hpp"
 #include "actors/core/room/visibility.hpp"
-#include "actors/core/views/queries.hpp"
+#include "actors/core/views/exam_view.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 
@@ -117,17 +117,14 @@ Choice choice_of(const View& v, const std::string& filter, const Viewer& viewer)
 }
 
 /// By urgency, then by state; states without an exam are left out.
-Json counts_json(const ExamCounts& counts) {
-  Json by_urgency = Json::object();
+void add_counts(const ExamCounts& counts, replies::ExamList& reply) {
   for (std::size_t urgency = 0; urgency < urgency_count; ++urgency) {
-    Json by_state = Json::object();
+    auto& by_state = reply.counts[static_cast<Urgency>(urgency)];
     for (std::size_t state = 0; state < counts.size(); ++state) {
       const std::uint32_t count = counts[state][urgency];
-      if (count > 0) by_state[std::string(name_of(static_cast<ExamState>(state)))] = count;
+      if (count > 0) by_state[static_cast<ExamState>(state)] = count;
     }
-    by_urgency[std::string(name_of(static_cast<Urgency>(urgency)))] = std::move(by_state);
   }
-  return by_urgency;
 }
 
 }  // namespace
@@ -155,16 +152,16 @@ Result<ExamList> select_exams(const View& v, const std::string& filter, const Vi
 }
 
 Json exam_list_json(const View& v, const ExamList& list, const Viewer& viewer) {
-  Json rows = Json::array();
+  replies::ExamList reply;
+  reply.as_of = v.as_of();
+  reply.complete = list.rows.size() == list.matching;
+  reply.matching = list.matching;
+  add_counts(list.counts, reply);
+  reply.exams.reserve(list.rows.size());
   for (const ListedExam& row : list.rows) {
-    rows.push_back(exam_row(v, row.exam, viewer, row.disclosure));
+    reply.exams.push_back(exam_row(v, row.exam, viewer, row.disclosure));
   }
-  Json reply = {{"as_of", v.as_of().value},
-                {"complete", list.rows.size() == list.matching},
-                {"matching", list.matching},
-                {"counts", counts_json(list.counts)}};
-  reply["exams"] = std::move(rows);
-  return reply;
+  return to_json(reply);
 }
 
 }  // namespace vigie::views

@@ -123,7 +123,7 @@ void Found::add_delivery(const View& v, const Undelivered& one) {
   Json row = {{"exam", exam_number(v.directory, e.id)},
               {"establishment", v.establishment(e.request.establishment)},
               {"urgency", name_of(e.urgency)}};
-  row.update(delivery_row(v, e, *one.delivery));
+  row.update(to_json(delivery_row(v, e, *one.delivery)));
   row["since"] = v.when(one.since);
   row["reason"] = delivery_problem(v, *one.delivery);
   row["phone"] = phone_of(v, e);

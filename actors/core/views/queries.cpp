@@ -15,7 +15,6 @@
 #include "actors/core/views/roster_view.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "actors/core/views/why_view.hpp"
-#include "actors/core/views/withholding.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::views {
@@ -36,24 +35,6 @@ Result<Json> exams(const View& v, const std::string& filter, const Viewer& viewe
   return exam_list_json(v, *list, viewer);
 }
 
-Result<Json> one_exam(const View& v, const Query& query, const Viewer& viewer,
-                      Concerned& concerned) {
-  const Exam* exam = find_named(v, query.argument, viewer.only_hospital());
-  std::optional<Exam> stand_in;
-  if (!exam && query.kind == QueryKind::exam) {
-    const auto id = typed_exam_number(v.directory, query.argument);
-    if (id) stand_in = room::closed_exam_with_task(v.state, v.state.resolve(*id));
-  }
-  if (!exam && !stand_in) return Error{Errc::unknown_exam, {}};
-  const Exam& found = exam ? *exam : *stand_in;
-  const Disclosure disclosure = room::disclosure_of(viewer, found, v.state, query.reason);
-  // A stand-in does not say whose exam it was. The archive does, which clients ask next.
-  if (stand_in && disclosure < Disclosure::tracking) return Error{Errc::unknown_exam, {}};
-  concerned.exams.push_back(exam ? audited(*exam) : AuditedExam{found.id});
-  concerned.is_withheld = disclosure == Disclosure::tracking;
-  return exam_reply(v, found, query.kind, viewer, disclosure);
-}
-
 /// A hospital's answer to a report may name the patient.
 Result<Json> incidents_for(const View& v, const Viewer& viewer, Concerned& concerned) {
   if (viewer.only_hospital()) return Error{Errc::unauthorised, {}};
@@ -66,7 +47,7 @@ Result<Json> incidents_for(const View& v, const Viewer& viewer, Concerned& conce
     if (exam && room::disclosure_of(viewer, *exam, v.state) == Disclosure::clinical) {
       concerned.exams.push_back(audited(*exam));
     } else {
-      withhold_answer(row);
+      row["detail"] = delivery_code(detail);
     }
   }
   return reply;
@@ -78,37 +59,28 @@ bool has_preliminary(const Exam& e) {
 }
 
 /// What `author` has written and this node keeps, and whom to call meanwhile.
-Json kept_by(const View& v, PersonId author, const Viewer& viewer) {
-  Json rows = Json::array();
+replies::KeptReports kept_by(const View& v, PersonId author, const Viewer& viewer) {
+  replies::KeptReports reply;
+  reply.as_of = v.as_of();
   for (const FileReport& report : v.kept) {
     if (report.author != author) continue;
-    const Exam* exam = v.state.exams().find(exam_of(report));
-    const bool may_call =
-        exam && room::disclosure_of(viewer, *exam, v.state) == Disclosure::clinical;
+    replies::KeptReport& row = reply.kept.emplace_back();
+    row.exam = exam_number(v.directory, exam_of(report));
+    row.report = report_of(report);
     const bool is_preliminary = std::holds_alternative<Preliminary>(report.report);
-    rows.push_back({{"exam", exam_number(v.directory, exam_of(report))},
-                    {"report", std::to_string(report_of(report).value)},
-                    {"kind", is_preliminary ? "preliminary" : "signed"},
-                    {"revises", std::holds_alternative<ReviseReport>(report.report) && exam &&
-                                    exam->signed_at != FedTime{}},
-                    {"follows_preliminary", exam && has_preliminary(*exam)},
-                    {"written_at", v.when(report.written)},
-                    {"urgency", exam ? name_of(exam->urgency) : ""},
-                    {"establishment", exam ? v.establishment(exam->request.establishment) : ""},
-                    {"callback_phone", may_call ? exam->request.callback_phone : ""}});
+    row.kind = is_preliminary ? replies::KeptKind::preliminary : replies::KeptKind::signed_;
+    row.written_at = v.utc(report.written);
+    const Exam* exam = v.state.exams().find(exam_of(report));
+    if (!exam) continue;
+    row.revises = std::holds_alternative<ReviseReport>(report.report) && exam->signed_at;
+    row.follows_preliminary = has_preliminary(*exam);
+    row.urgency = exam->urgency;
+    row.establishment = v.establishment(exam->request.establishment);
+    if (room::disclosure_of(viewer, *exam, v.state) == Disclosure::clinical) {
+      row.callback_phone = exam->request.callback_phone;
+    }
   }
-  return {{"as_of", v.as_of().value}, {"kept", std::move(rows)}};
-}
-
-/// @param argument The author, whom only a concentrator may name; empty: the viewer.
-Result<Json> kept(const View& v, const std::string& argument, const Viewer& viewer) {
-  const auto author = number_in(argument, viewer.person.value);
-  if (author == viewer.person.value) return kept_by(v, viewer.person, viewer);
-  const Key* key = v.directory.key(viewer.key);
-  if (!author || !key || !key->concentrator) return Error{Errc::unauthorised, {}};
-  const auto named = vigie::viewer_of(v.directory, key->key, v.state.utc(v.now), PersonId{*author});
-  if (!named) return named.error();
-  return kept_by(v, PersonId{*author}, *named);
+  return reply;
 }
 
 /// The area that is asked for, or the only one that an agency may see.
@@ -155,17 +127,40 @@ Result<Json> exam_reply(const View& v, const Exam& exam, QueryKind kind, const V
                         Disclosure disclosure) {
   if (disclosure == Disclosure::hidden) return Error{Errc::unknown_exam, {}};
   if (disclosure == Disclosure::reason_required) return Error{Errc::reason_required, {}};
+  if (kind != QueryKind::why) return to_json(exam_detail(v, exam, viewer, disclosure));
   const bool is_clinical = disclosure == Disclosure::clinical;
-  Json reply = kind == QueryKind::why ? why(v, exam, is_clinical) : exam_detail(v, exam);
-  if (is_clinical) return reply;
-  kind == QueryKind::why ? mark_withheld(reply, viewer) : withhold(reply, viewer, v.directory);
-  return reply;
+  replies::Explanation reply = why(v, exam, is_clinical);
+  if (!is_clinical) reply.withheld = withheld_from(viewer);
+  return to_json(reply);
 }
 
-Json exam_row(const View& v, const Exam& exam, const Viewer& viewer, Disclosure disclosure) {
-  Json row = exam_row(v, exam);
-  if (disclosure != Disclosure::clinical) withhold(row, viewer, v.directory);
-  return row;
+Result<Json> one_exam(const View& v, const Query& query, const Viewer& viewer,
+                      Concerned& concerned) {
+  const Exam* exam = find_named(v, query.argument, viewer.only_hospital());
+  std::optional<Exam> stand_in;
+  if (!exam && query.kind == QueryKind::exam) {
+    const auto id = typed_exam_number(v.directory, query.argument);
+    if (id) stand_in = room::closed_exam_with_task(v.state, v.state.resolve(*id));
+  }
+  if (!exam && !stand_in) return Error{Errc::unknown_exam, {}};
+  const Exam& found = exam ? *exam : *stand_in;
+  const Disclosure disclosure = room::disclosure_of(viewer, found, v.state, query.reason);
+  // A stand-in does not say whose exam it was. The archive does, which clients ask next.
+  if (stand_in && disclosure < Disclosure::tracking) return Error{Errc::unknown_exam, {}};
+  concerned.exams.push_back(exam ? audited(*exam) : AuditedExam{found.id});
+  concerned.is_withheld = disclosure == Disclosure::tracking;
+  return exam_reply(v, found, query.kind, viewer, disclosure);
+}
+
+Result<replies::KeptReports> kept(const View& v, const std::string& argument,
+                                  const Viewer& viewer) {
+  const auto author = number_in(argument, viewer.person.value);
+  if (author == viewer.person.value) return kept_by(v, viewer.person, viewer);
+  const Key* key = v.directory.key(viewer.key);
+  if (!author || !key || !key->concentrator) return Error{Errc::unauthorised, {}};
+  const auto named = vigie::viewer_of(v.directory, key->key, v.state.utc(v.now), PersonId{*author});
+  if (!named) return named.error();
+  return kept_by(v, PersonId{*author}, *named);
 }
 
 Result<Viewer> viewer_of(const View& v, const Query& query, const PublicKey& key) {
@@ -211,8 +206,11 @@ Result<Json> look(const View& v, const Query& query, const PublicKey& by, Concer
       if (!area) return area.error();
       return figures(v, *area);
     }
-    case QueryKind::kept:
-      return kept(v, query.argument, *viewer);
+    case QueryKind::kept: {
+      const auto reports = kept(v, query.argument, *viewer);
+      if (!reports) return reports.error();
+      return to_json(*reports);
+    }
     case QueryKind::accounts:
       return accounts(v, query.argument);
     case QueryKind::studies:

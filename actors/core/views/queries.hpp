@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/core/views/view.hpp"
+#include "messages/replies/kept.hpp"
 #include "messages/types/access.hpp"
 #include "messages/types/wire.hpp"
 
@@ -34,9 +35,12 @@ const Exam* find_named(const View& view, const std::string& name, EstablishmentI
 /// @errors unknown_exam, reason_required: by `disclosure`.
 Result<Json> exam_reply(const View& view, const Exam& exam, QueryKind kind, const Viewer& viewer,
                         Disclosure disclosure);
-/// A row of a list. Of `view.state` it may read only the scalars: see exam_list.hpp.
-/// @param disclosure Not Disclosure::hidden.
-Json exam_row(const View& view, const Exam& exam, const Viewer& viewer, Disclosure disclosure);
+/// As exam_reply(), for the exam in the room that the query names.
+Result<Json> one_exam(const View& view, const Query& query, const Viewer& viewer,
+                      Concerned& concerned);
+/// @param argument The author's id, which only a concentrator may give; empty: the viewer.
+Result<replies::KeptReports> kept(const View& view, const std::string& argument,
+                                  const Viewer& viewer);
 
 /// `argument`, or `otherwise` when it is empty; nothing: it is no number.
 std::optional<std::uint32_t> number_in(const std::string& argument, std::uint32_t otherwise);

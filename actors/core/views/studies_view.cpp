@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/imaging.hpp"
-#include "actors/core/views/withholding.hpp"
+#include "actors/core/views/exam_view.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 
@@ -40,41 +40,45 @@ std::string exam_name(const View& v, ExamId exam) {
   return exam ? exam_number(v.directory, exam) : std::string();
 }
 
-Json study_counts(const Study& study) {
-  return {{"study", study.uid},
-          {"accession", study.accession},
-          {"images", study.images},
-          {"state", name_of(study.state)}};
+replies::StudyCounts study_counts(const Study& study) {
+  return {.study = study.uid,
+          .accession = study.accession,
+          .images = study.images,
+          .state = study.state};
 }
 
-Json study_row(const View& v, const Study& study) {
-  Json row = study_counts(study);
-  row["modality"] = name_of(study.modality);
-  row["date"] = study.date;
-  row["description"] = study.description;
-  row["images_at"] = v.when(study.images_at);
-  row["patients"] = Json::array();
+replies::StudyRow study_row(const View& v, const Study& study) {
+  replies::StudyRow row;
+  static_cast<replies::StudyCounts&>(row) = study_counts(study);
+  row.modality = study.modality;
+  row.date = study.date;
+  row.description = study.description;
+  row.images_at = v.utc(study.images_at);
   for (const std::string* sealed : {&study.sealed, &study.second}) {
-    if (!sealed->empty()) row["patients"].push_back({{"sealed", *sealed}});
+    if (!sealed->empty()) row.patients.push_back({.sealed = *sealed});
   }
   return row;
 }
 
-void add_status(const View& v, const Unmatched& record, Json& row) {
-  row["establishment"] = v.establishment(record.hospital);
-  row["status"] = name_of(record.status);
-  row["exam"] = exam_name(v, record.exam);
+replies::StudyStatus status_of(const Unmatched& record) {
+  using enum replies::StudyStatus;
+  constexpr replies::StudyStatus all[] = {unrequested, doubt, offered, dismissed, closed, result};
+  static_assert(std::size(all) == static_cast<std::size_t>(last_of(UnmatchedStatus{})) + 1);
+  return all[static_cast<std::size_t>(record.status)];
 }
 
-Json unmatched_row(const View& v, const Unmatched& record) {
-  Json row = study_row(v, record.study);
-  add_status(v, record, row);
-  row["key"] = to_hex(record.key);
-  row["since"] = v.when(record.since);
-  row["alerted"] = record.is_alerted;
-  row["dismissed_by"] = v.person(record.dismissed_by);
-  row["reason"] = record.reason;
-  if (record.status == UnmatchedStatus::result) row["result"] = finding_row(v, record.finding);
+replies::UnmatchedStudy unmatched_row(const View& v, const Unmatched& record) {
+  replies::UnmatchedStudy row;
+  static_cast<replies::StudyRow&>(row) = study_row(v, record.study);
+  row.establishment = v.establishment(record.hospital);
+  row.status = status_of(record);
+  row.exam = exam_name(v, record.exam);
+  row.key = to_hex(record.key);
+  row.since = v.utc(record.since);
+  row.alerted = record.is_alerted;
+  row.dismissed_by = v.person(record.dismissed_by);
+  row.reason = record.reason;
+  if (record.status == UnmatchedStatus::result) row.result = finding_row(v, record.finding);
   return row;
 }
 
@@ -82,22 +86,22 @@ AuditedExam audited_record(const Unmatched& record) {
   return {record.exam, record.hospital, record.study.accession, record.study.sealed};
 }
 
-Json followed_exam(const View& v, const Exam& exam) {
-  Json studies = Json::array();
+replies::GatewayExam followed_exam(const View& v, const Exam& exam) {
+  std::vector<replies::StudyCounts> studies;
   for (const Study& study : exam.imaging.studies) studies.push_back(study_counts(study));
-  return {{"exam", exam_name(v, exam.id)},
-          {"id", std::to_string(exam.id.value)},
-          {"establishment", v.establishment(exam.request.establishment)},
-          {"state", name_of(exam.state)},
-          {"urgency", name_of(exam.urgency)},
-          {"modality", name_of(exam.request.modality)},
-          {"reported", is_final(exam.state)},
-          {"waits", stage_of(exam) < ExamState::ready},
-          {"acquisition_reported", static_cast<bool>(exam.imaging.reported_at)},
-          {"accessions", exam.request.accessions},
-          {"study_uids", exam.request.studies},
-          {"studies", std::move(studies)},
-          {"priors", prior_uids(exam)}};
+  return {.exam = exam_name(v, exam.id),
+          .id = exam.id,
+          .establishment = v.establishment(exam.request.establishment),
+          .state = exam.state,
+          .urgency = exam.urgency,
+          .modality = exam.request.modality,
+          .reported = is_final(exam.state),
+          .waits = stage_of(exam) < ExamState::ready,
+          .acquisition_reported = static_cast<bool>(exam.imaging.reported_at),
+          .accessions = exam.request.accessions,
+          .study_uids = exam.request.studies,
+          .studies = std::move(studies),
+          .priors = prior_uids(exam)};
 }
 
 bool is_listed_for(const Viewer& viewer, const StudiesRequest& request, EstablishmentId hospital) {
@@ -106,26 +110,23 @@ bool is_listed_for(const Viewer& viewer, const StudiesRequest& request, Establis
 }
 
 /// Numbers and counts, without any patient.
-Json gateway_list(const View& v, const StudiesRequest& request, const Viewer& viewer) {
-  Json exams = Json::array(), studies = Json::array();
+replies::GatewayList gateway_list(const View& v, const StudiesRequest& request,
+                                  const Viewer& viewer) {
+  replies::GatewayList list{v.as_of(), v.state.scalars().level, {}, {}};
   for (const ExamId id : v.state.pacs_exams()) {
     const Exam& exam = *v.state.exams().find(id);
     if (is_listed_for(viewer, request, exam.request.establishment)) {
-      exams.push_back(followed_exam(v, exam));
+      list.exams.push_back(followed_exam(v, exam));
     }
   }
   for (const auto& [key, slot] : v.state.unmatched().slots()) {
     const Unmatched& record = slot.record;
     const bool is_study = record.status != UnmatchedStatus::result && !record.study.uid.empty();
     if (!is_study || !is_listed_for(viewer, request, record.hospital)) continue;
-    Json row = study_counts(record.study);
-    add_status(v, record, row);
-    studies.push_back(std::move(row));
+    list.studies.push_back({study_counts(record.study), v.establishment(record.hospital),
+                            status_of(record), exam_name(v, record.exam)});
   }
-  return {{"as_of", v.as_of().value},
-          {"level", v.state.scalars().level.value},
-          {"exams", std::move(exams)},
-          {"studies", std::move(studies)}};
+  return list;
 }
 
 /// What waits for a decision first, then the newest first.
@@ -146,49 +147,44 @@ std::vector<const Unmatched*> listed_records(const View& v, const StudiesRequest
   return records;
 }
 
-void withhold_unmatched(Json& row, const Viewer& viewer) {
-  for (const char* key : {"patients", "description", "reason"}) row[key].clear();
-  row.erase("result");
-  mark_withheld(row, viewer);
-}
-
-Json regulator_list(const View& v, const StudiesRequest& request, const Viewer& viewer,
-                    std::vector<AuditedExam>& shown) {
+replies::StudyList regulator_list(const View& v, const StudiesRequest& request,
+                                  const Viewer& viewer, std::vector<AuditedExam>& shown) {
   std::vector<const Unmatched*> records = listed_records(v, request, viewer);
-  const bool is_complete = records.size() <= limits::hand_over_count;
-  if (!is_complete) records.resize(limits::hand_over_count);
-  Json studies = Json::array(), results = Json::array();
+  replies::StudyList list;
+  list.as_of = v.as_of();
+  list.complete = records.size() <= limits::hand_over_count;
+  if (!list.complete) records.resize(limits::hand_over_count);
   for (const Unmatched* record : records) {
-    Json row = unmatched_row(v, *record);
+    replies::UnmatchedStudy row = unmatched_row(v, *record);
     if (viewer.of(record->hospital) == Disclosure::clinical) {
       shown.push_back(audited_record(*record));
     } else {
-      withhold_unmatched(row, viewer);
+      replies::withhold(row, replies::WithheldKeys::emptied);
+      row.withheld = withheld_from(viewer);
     }
-    (record->status == UnmatchedStatus::result ? results : studies).push_back(std::move(row));
+    const bool is_result = record->status == UnmatchedStatus::result;
+    (is_result ? list.results : list.studies).push_back(std::move(row));
   }
-  return {{"as_of", v.as_of().value},
-          {"complete", is_complete},
-          {"studies", std::move(studies)},
-          {"results", std::move(results)}};
+  return list;
 }
 
 }  // namespace
 
-Json finding_row(const View& v, const Finding& f) {
-  return {{"engine", f.engine},
-          {"version", f.version},
-          {"finding", f.code},
-          {"raised", f.raised},
-          {"at", v.when(f.at)},
-          {"verdict", name_of(verdict_of(f))},
-          {"subject", f.verdict == Verdict::none ? f.code : f.subject},
-          {"value", f.value}};
+replies::FindingRow finding_row(const View& v, const Finding& f) {
+  return {.engine = f.engine,
+          .version = f.version,
+          .finding = f.code,
+          .raised = f.raised,
+          .at = v.utc(f.at),
+          .verdict = verdict_of(f),
+          .subject = f.verdict == Verdict::none ? f.code : f.subject,
+          .value = f.value};
 }
 
-Json unmatched_of_patient(const View& v, EstablishmentId hospital, const std::string& number,
-                          std::vector<AuditedExam>& shown) {
-  Json rows = Json::array();
+std::vector<replies::UnmatchedStudy> unmatched_of_patient(const View& v, EstablishmentId hospital,
+                                                          const std::string& number,
+                                                          std::vector<AuditedExam>& shown) {
+  std::vector<replies::UnmatchedStudy> rows;
   for (const Bits128& key : v.state.unmatched_of(hospital)) {
     Unmatched record = *v.state.unmatched().find(key);
     Study& study = record.study;
@@ -202,35 +198,30 @@ Json unmatched_of_patient(const View& v, EstablishmentId hospital, const std::st
   return rows;
 }
 
-void add_imaging(const View& v, const Exam& exam, Json& detail) {
-  Json linked = Json::array(), candidates = Json::array(), priors = Json::array();
+void add_imaging(const View& v, const Exam& exam, replies::ExamDetail& detail) {
   for (const Study& study : exam.imaging.studies) {
-    linked.push_back(study_row(v, study));
-    linked.back()["linked_by"] = v.person(study.linked_by);
+    detail.linked_studies.push_back({study_row(v, study), v.person(study.linked_by)});
   }
   for (const Bits128& key : v.state.unmatched_of(exam.request.establishment)) {
     const Unmatched& record = *v.state.unmatched().find(key);
-    if (record.exam == exam.id) candidates.push_back(unmatched_row(v, record));
+    if (record.exam == exam.id) detail.candidate_studies.push_back(unmatched_row(v, record));
   }
   for (const Prior& prior : exam.imaging.priors) {
-    priors.push_back({{"study", prior.uid},
-                      {"modality", name_of(prior.modality)},
-                      {"date", prior.date},
-                      {"description", prior.description}});
+    detail.prior_studies.push_back({.study = prior.uid,
+                                    .modality = prior.modality,
+                                    .date = prior.date,
+                                    .description = prior.description});
   }
-  detail["linked_studies"] = std::move(linked);
-  detail["candidate_studies"] = std::move(candidates);
-  detail["prior_studies"] = std::move(priors);
-  detail["acquisition_reported_at"] = v.when(exam.imaging.reported_at);
+  detail.acquisition_reported_at = v.utc(exam.imaging.reported_at);
 }
 
 Result<Json> studies(const View& v, const std::string& argument, const Viewer& viewer,
                      std::vector<AuditedExam>& shown) {
   const auto request = parse_studies_request(v, argument);
   if (!request) return request.error();
-  if (!request->is_for_gateway) return regulator_list(v, *request, viewer, shown);
+  if (!request->is_for_gateway) return to_json(regulator_list(v, *request, viewer, shown));
   if (!viewer.roles.contains(Role::gateway)) return Error{Errc::unauthorised, {}};
-  return gateway_list(v, *request, viewer);
+  return to_json(gateway_list(v, *request, viewer));
 }
 
 }  // namespace vigie::views

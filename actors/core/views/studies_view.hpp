@@ -1,21 +1,23 @@
-// The JSON of studies and AI results, and the reply to QueryKind::studies.
+// Studies and AI results in replies, and the reply to QueryKind::studies.
 #pragma once
 
 #include <string>
 #include <vector>
 
 #include "actors/core/views/view.hpp"
+#include "messages/replies/exam.hpp"
 #include "messages/types/access.hpp"
 
 namespace vigie::views {
 
-Json finding_row(const View& v, const Finding& finding);
+replies::FindingRow finding_row(const View& v, const Finding& finding);
 /// Adds the linked studies, those that wait for a decision, and the priors to an exam's record.
-void add_imaging(const View& v, const Exam& exam, Json& detail);
+void add_imaging(const View& v, const Exam& exam, replies::ExamDetail& detail);
 /// For `vigie patient`: the unmatched studies and AI results with that patient number, or with an
 /// empty `number` all of the hospital's. @param shown As below.
-Json unmatched_of_patient(const View& v, EstablishmentId hospital, const std::string& number,
-                          std::vector<AuditedExam>& shown);
+std::vector<replies::UnmatchedStudy> unmatched_of_patient(const View& v, EstablishmentId hospital,
+                                                          const std::string& number,
+                                                          std::vector<AuditedExam>& shown);
 
 /// @param argument Empty, or {"gateway": BOOL, "establishment": NAME}.
 /// @param shown Gets an item for each patient whose identity the reply shows.

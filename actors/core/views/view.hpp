@@ -26,6 +26,7 @@ struct View {
   std::vector<FileReport> kept = {};  ///< what its readers wrote while nobody led
 
   LogIndex as_of() const { return state.scalars().index; }
+  UtcTime utc(FedTime at) const { return at ? state.utc(at) : UtcTime{}; }
   std::string when(FedTime at) const { return at ? iso_utc(state.utc(at)) : std::string{}; }
   std::string site(SiteId id) const {
     const Site* found = directory.site(id);

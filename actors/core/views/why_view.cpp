@@ -7,6 +7,8 @@
 
 #include "actors/core/room/local_room.hpp"
 #include "actors/core/routing/readers.hpp"
+#include "messages/support/text.hpp"
+#include "messages/support/timestamps.hpp"
 #include "messages/types/assignment_events.hpp"
 #include "messages/types/exam_number.hpp"
 
@@ -75,49 +77,49 @@ KeptFrom kept_from(const View& v, const Decision& d) {
   return found;
 }
 
-Json names_of(const KeptFrom& kept) {
-  Json row = Json::object();
-  for (const auto& [filter, names] : kept) row[std::string(name_of(filter))] = names;
-  return row;
+replies::ReadersByFilter names_of(const KeptFrom& kept) {
+  replies::ReadersByFilter readers;
+  for (const auto& [filter, names] : kept) readers.emplace_back(name_of(filter), names);
+  return readers;
 }
 
 std::string listed(const KeptFrom& kept) {
   std::string text;
   for (const auto& [filter, names] : kept) {
     text += (text.empty() ? "" : "; ") + std::string(name_of(filter)) + ": ";
-    for (const std::string& name : names) text += (&name == &names.front() ? "" : ", ") + name;
+    text += support::join(names, ", ");
   }
   return text;
 }
 
-Json decision_row(const View& v, const Decision& d) {
-  Json removed = Json::object();
+replies::RoutingDecision decision_row(const View& v, const Decision& d) {
+  replies::Pairs<std::string, std::uint32_t> removed;
   for (std::size_t f = 1; f < d.removed.size(); ++f) {
-    if (d.removed[f] > 0) removed[std::string(name_of(static_cast<Filter>(f)))] = d.removed[f];
+    if (d.removed[f] > 0) removed.emplace_back(name_of(static_cast<Filter>(f)), d.removed[f]);
   }
-  Json candidates = Json::array();
+  std::vector<replies::RoutingCandidate> candidates;
   for (const Candidate& c : d.candidates) {
-    candidates.push_back({{"reader", v.person(c.reader)},
-                          {"site", v.site(c.site)},
-                          {"total", c.total()},
-                          {"idle", c.idle},
-                          {"skill", c.skill},
-                          {"territory", c.territory},
-                          {"continuity", c.continuity},
-                          {"fairness", c.fairness},
-                          {"fatigue", c.fatigue},
-                          {"balance", c.balance}});
+    candidates.push_back({.reader = v.person(c.reader),
+                          .site = v.site(c.site),
+                          .total = c.total(),
+                          .idle = c.idle,
+                          .skill = c.skill,
+                          .territory = c.territory,
+                          .continuity = c.continuity,
+                          .fairness = c.fairness,
+                          .fatigue = c.fatigue,
+                          .balance = c.balance});
   }
-  return {{"index", d.index.value},
-          {"reader", v.person(d.reader)},
-          {"directory_version", d.directory_version},
-          {"relax_step", d.relax_step},
-          {"trigger", d.by_reader ? "a reader became free" : "the exam became ready"},
-          {"by_reader", d.by_reader},
-          {"waiting", d.waiting},
-          {"removed", std::move(removed)},
-          {"readers", names_of(kept_from(v, d))},
-          {"candidates", std::move(candidates)}};
+  return {.index = d.index,
+          .reader = v.person(d.reader),
+          .directory_version = d.directory_version,
+          .relax_step = d.relax_step,
+          .trigger = d.by_reader ? "a reader became free" : "the exam became ready",
+          .by_reader = d.by_reader,
+          .waiting = d.waiting,
+          .removed = std::move(removed),
+          .readers = names_of(kept_from(v, d)),
+          .candidates = std::move(candidates)};
 }
 
 /// Who was removed, by what; of a filter that removed more than are named, how many more.
@@ -184,9 +186,9 @@ std::string before_reading(const View& v, const Exam& e, const std::string& said
   const std::string reason = said.empty() ? said : ": " + said;
   switch (e.state) {
     case ExamState::requested:
-      return "has been waiting for a regulator since " + v.when(e.state_since);
+      return "has been waiting for a regulator since " + support::iso_utc(v.utc(e.state_since));
     case ExamState::in_regulation:
-      return "has been with a regulator since " + v.when(e.state_since);
+      return "has been with a regulator since " + support::iso_utc(v.utc(e.state_since));
     case ExamState::needs_info:
       return "is waiting for the hospital's answer" + reason;
     case ExamState::protocolled:
@@ -206,43 +208,44 @@ std::string before_reading(const View& v, const Exam& e, const std::string& said
 
 }  // namespace
 
-Json why(const View& v, const Exam& e, bool clinical) {
-  Json row = {{"exam", exam_number(v.directory, e.id)},
-              {"state", name_of(e.state)},
-              {"urgency", name_of(e.urgency)},
-              {"origin_site", v.site(e.origin_site)},
-              {"reading_site", v.site(e.reading_site)},
-              {"reader", v.person(e.reader)},
-              {"agreement", e.agreement},
-              {"directory_version", v.directory.version}};
-  Json decisions = Json::array();
-  for (const Decision& d : e.decisions) decisions.push_back(decision_row(v, d));
+replies::Explanation why(const View& v, const Exam& e, bool clinical) {
+  replies::Explanation row;
+  row.exam = exam_number(v.directory, e.id);
+  row.state = e.state;
+  row.urgency = e.urgency;
+  row.origin_site = v.site(e.origin_site);
+  row.reading_site = v.site(e.reading_site);
+  row.reader = v.person(e.reader);
+  row.agreement = e.agreement;
+  row.directory_version = v.directory.version;
+  for (const Decision& d : e.decisions) row.decisions.push_back(decision_row(v, d));
   std::string text = exam_number(v.directory, e.id) + ' ';
   if (e.state == ExamState::ready) {
     const KeptFrom kept = kept_from(v, e);
     const bool is_claimed = room::is_claimed_locally(e);
-    row["waits"] = {{"since", v.when(e.ready_at)},
-                    {"relax_step", e.relax_step},
-                    {"reserved_for", is_claimed ? "salle locale" : v.person(e.reserved_for)},
-                    {"readers", names_of(kept)}};
-    text += "has been waiting since " + v.when(e.ready_at) + ", relax step " +
+    row.waits =
+        replies::RoutingWait{.since = v.utc(e.ready_at),
+                             .relax_step = e.relax_step,
+                             .reserved_for = is_claimed ? "salle locale" : v.person(e.reserved_for),
+                             .readers = names_of(kept)};
+    text += "has been waiting since " + support::iso_utc(v.utc(e.ready_at)) + ", relax step " +
             std::to_string(e.relax_step);
     if (is_claimed) {
-      text += ", claimed by a local room until " + v.when(e.reserved_until);
+      text += ", claimed by a local room until " + support::iso_utc(v.utc(e.reserved_until));
     } else if (e.reserved_for) {
       text += ", reserved for " + v.person(e.reserved_for);
     }
     text += ". " + (kept.empty() ? "no reader has a session open" : listed(kept));
   } else if (is_unread(e)) {
     const std::string reason = clinical ? reason_of(e, v.directory) : std::string();
-    row["since"] = v.when(e.state_since);
-    row["reason"] = reason;
+    row.since = v.utc(e.state_since);
+    row.reason = reason;
     text += before_reading(v, e, reason);
   } else {
     text = because(v, e, e.decisions.back());
     if (const Note* directed = direction_of(e)) {
       const std::string reason = clinical ? directed->text : std::string();
-      row["directed"] = {{"by", v.person(directed->by)}, {"reason", reason}};
+      row.directed = replies::RoutingDirection{.by = v.person(directed->by), .reason = reason};
       text += "; directed by " + v.person(directed->by) + (clinical ? ": " + reason : "");
     }
   }
@@ -251,8 +254,7 @@ Json why(const View& v, const Exam& e, bool clinical) {
   } else if (has(e.flags, ExamFlag::local) && !e.local.room) {
     text += ". It was in a centre's local room";
   }
-  row["text"] = std::move(text);
-  row["decisions"] = std::move(decisions);
+  row.text = std::move(text);
   return row;
 }
 

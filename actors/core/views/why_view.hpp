@@ -2,11 +2,12 @@
 #pragma once
 
 #include "actors/core/views/view.hpp"
+#include "messages/replies/why.hpp"
 
 namespace vigie::views {
 
 /// Of the room's state alone: the same text when the night is replayed.
 /// @param clinical With what a clinician said: of a question, a refusal, a cancel.
-Json why(const View& v, const Exam& e, bool clinical);
+replies::Explanation why(const View& v, const Exam& e, bool clinical);
 
 }  // namespace vigie::views

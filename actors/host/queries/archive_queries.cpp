@@ -87,7 +87,7 @@ void ArchiveQueries::reply_to_search(Now now, const AskedQuery& asked,
                                              .reason = asked.query.reason,
                                              .terms = reply.patient_values,
                                              .detail = run.request().criteria()});
-  background_.reply(asked, reply_text(reply.json));
+  background_.reply(asked, json_text(reply.results));
 }
 
 void ArchiveQueries::look_up(Now now, AskedQuery asked, const Viewer& viewer, Lookup lookup) {

@@ -38,7 +38,8 @@ class PatientQueries::Reply {
     const Exam& exam = exams_.emplace_back(std::move(found));
     shown.push_back(audited(exam));
     const search::Patient who = search::entry_of(search::summary_of(exam), {}).patient;
-    views::Json row = is_export_ ? views::exam_detail(view_, exam) : views::exam_row(view_, exam);
+    views::Json row = is_export_ ? to_json(views::exam_detail(view_, exam))
+                                 : to_json(views::exam_row(view_, exam));
     row.erase("candidate_studies");  // they may be other patients'
     row["patient"] = {{"birth_name", who.birth_name},
                       {"usual_name", who.usual_name},
@@ -112,8 +113,8 @@ void PatientQueries::list_open(Now now, const AskedQuery& asked, const PatientRe
   Reply reply({room_.state(), directory(), shell_.now(now)}, request.is_export);
   reply.next = PatientCursor{LogIndex{1}, {}};
   if (!request.from.exam && request.exams.empty()) {
-    reply.unmatched =
-        views::unmatched_of_patient(reply.view(), request.hospital, request.number, reply.shown);
+    reply.unmatched = to_json(
+        views::unmatched_of_patient(reply.view(), request.hospital, request.number, reply.shown));
   }
   std::size_t examined = 0;
   for (const auto& [id, slot] : room_.state().exams().slots()) {

@@ -143,12 +143,6 @@ components:
         How strongly something alerts your role: `notice` is silent, `chime` is one sound, `ring` repeats until the user
         reacts, and `alarm` does so with the P0 sound.
       enum: [notice, chime, ring, alarm]
-    Withheld:
-      type: string
-      description: >-
-        Present if you may only track the exam. Its patient data and clinical texts are then empty or absent, so an empty
-        `side` does not mean that the order has none.
-      enum: [role, reason_required]
     CountsByUrgency:
       type: object
       x-optional: []

@@ -29,19 +29,3 @@ paths:
         - $ref: role
       x-errors: [409]
       x-reply: {$ref: ExamList}
-components:
-  schemas:
-    ExamList:
-      type: object
-      x-optional: [matching, counts]
-      properties:
-        as_of: {$ref: LogIndex}
-        now: {$ref: Timestamp}
-        complete: {type: boolean, description: "False if more than 1,000 exams match."}
-        total: {type: integer, description: The number of rows before paging.}
-        matching: {type: integer, description: "The number of exams that match, listed or not."}
-        counts:
-          type: object
-          description: Their numbers by urgency, then by state.
-          additionalProperties: {type: object, additionalProperties: {type: integer}}
-        exams: {type: array, items: {$ref: ExamRow}}

@@ -24,6 +24,7 @@ PREFIX = "/api/v1"
 ERRORS = {202: "Kept", 400: "BadRequest", 401: "NotLoggedIn", 403: "Forbidden", 404: "NotFound",
           409: "Conflict", 423: "Locked", 500: "Failure", 503: "Unavailable"}
 COMMON_ERRORS = [400, 401, 403, 423, 500, 503]
+BASE_SCHEMAS = ["Study"]  # clients use them, although only other schemas extend them
 
 
 class FragmentError(Exception):
@@ -167,7 +168,8 @@ def add_replies(schemas: Json, replies: Json, node: Any) -> None:
 
 def build() -> Json:
     document, additions = read_fragments()
-    add_replies(document["components"]["schemas"], ReplySchemas(Replies()).named(), [document, additions])
+    add_replies(document["components"]["schemas"], ReplySchemas(Replies()).named(),
+                [document, additions, [{"$ref": name} for name in BASE_SCHEMAS]])
     for name, more in additions:
         document["components"]["schemas"][name] = extended(target(document["components"], name)[1], more)
     document["paths"] = {PREFIX + path.removeprefix(PREFIX): item for path, item in document["paths"].items()}

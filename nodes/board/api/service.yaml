@@ -162,23 +162,3 @@ components:
               draining: {type: boolean}
               closed_posts: {type: integer}
               degraded: {type: boolean}
-    KeptReport:
-      type: object
-      x-optional: []
-      properties:
-        exam: {$ref: ExamNumber}
-        report: {type: string}
-        kind: {type: string, enum: [preliminary, signed]}
-        revises: {type: boolean, description: The hospital has an earlier version.}
-        follows_preliminary: {type: boolean}
-        written_at: {$ref: Timestamp}
-        urgency: {type: string}
-        establishment: {$ref: DirectoryName}
-        callback_phone: {type: string}
-    KeptReports:
-      type: object
-      x-optional: []
-      properties:
-        as_of: {$ref: LogIndex}
-        now: {$ref: Timestamp}
-        kept: {type: array, items: {$ref: KeptReport}}

@@ -11,9 +11,10 @@
 #include <iterator>
 #include <utility>
 
-#include "actors/core/views/exam_view.hpp"
 #include "messages/codec/client_codec.hpp"
+#include "messages/replies/exam_list.hpp"
 #include "messages/schema/vigie.capnp.h"
+#include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
 #include "messages/types/wire.hpp"
@@ -115,7 +116,8 @@ void tidy(Json& json) {
       continue;
     }
     tidy(*at);
-    if (at.key() == "flags") *at = views::flags_of(static_cast<ExamFlag>(at->get<std::uint32_t>()));
+    if (at.key() == "flags")
+      *at = replies::flag_names(static_cast<ExamFlag>(at->get<std::uint32_t>()));
     const bool is_number = at.key() == "session" || at.key() == "origin" || at.key() == "index";
     const bool says_nothing = at->is_null() || *at == "" || (is_number && *at == "0") ||
                               (at.key() == "epoch" && at->empty());
@@ -220,13 +222,13 @@ struct SchemaJson::Codec {
       }};
   NamedList exams{exam};
   ExamWords exam_ref{exam};
-  Named<std::int64_t> moment{
-      [](std::int64_t at) { return at ? views::iso_utc(UtcTime{at}) : std::string(); },
-      [](const std::string& typed) -> std::int64_t {
-        const auto at = moment_in(typed);
-        want(at.has_value(), "not a timestamp such as 2026-11-23T18:00:00Z", typed);
-        return at->value;
-      }};
+  Named<std::int64_t> moment{[](std::int64_t at) { return support::iso_utc(UtcTime{at}); },
+                             [](const std::string& typed) -> std::int64_t {
+                               const auto at = moment_in(typed);
+                               want(at.has_value(), "not a timestamp such as 2026-11-23T18:00:00Z",
+                                    typed);
+                               return at->value;
+                             }};
   Named<std::uint32_t> person{
       [this](std::uint32_t id) {
         const Person* one = known->person(PersonId{id});

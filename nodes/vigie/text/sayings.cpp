@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "actors/core/views/exam_view.hpp"
+#include "messages/replies/exam_list.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
@@ -96,8 +96,7 @@ std::string typed_next(const Event& event, Role hearer, const std::string& exam)
 
 std::string warnings_text(ExamFlag flags) {
   std::string text;
-  for (const auto& flag : views::flags_of(flags)) {
-    const auto name = flag.get<std::string>();
+  for (const std::string& name : replies::flag_names(flags)) {
     if (presentation::emphasis_of(Group::flag, name) == presentation::Emphasis::none) continue;
     text += ", " + in_french(Group::flag, name);
   }

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "actors/core/views/exam_view.hpp"
+#include "messages/replies/exam_list.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/person.hpp"
 
@@ -42,8 +42,8 @@ TEST(Labels, EveryEnumeratorHasOne) {
   expect_labelled<Skill>(Group::skill);
   expect_labelled<Filter>(Group::filter);
   expect_labelled<EventKind>(Group::event);
-  for (const Json& flag : views::flags_of(static_cast<ExamFlag>(~0u))) {
-    EXPECT_TRUE(has_label(Group::flag, flag.get<std::string>())) << flag;
+  for (const std::string& flag : replies::flag_names(static_cast<ExamFlag>(~0u))) {
+    EXPECT_TRUE(has_label(Group::flag, flag)) << flag;
   }
 }
 

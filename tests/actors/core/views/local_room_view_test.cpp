@@ -18,17 +18,19 @@ TEST_F(LocalRoomViews, AJoinedExamIsFoundByItsLocalNumber) {
   const ExamId exam = shared.ready("A1");
   open();
   const ExamId there = copy(exam);
-  EXPECT_EQ(exam_row(view_of(local()), local().exam(there))["shared_exam"], number(exam));
+  EXPECT_EQ(to_json(exam_row(view_of(local()), local().exam(there)))["shared_exam"], number(exam));
   hand_over(there);
   const Exam* found = find_named(view_of(shared), number(there), {});
   ASSERT_NE(found, nullptr);
   EXPECT_EQ(found->id, exam);
-  EXPECT_EQ(exam_row(view_of(shared), *found)["local_exam"], number(there));
+  EXPECT_EQ(to_json(exam_row(view_of(shared), *found))["local_exam"], number(there));
 }
 
 TEST_F(LocalRoomViews, ARowWarnsFromAChangeOfTheOrderUntilAVersionThatKnowsIt) {
   Exam exam = shared.exam(hand_over(order_and_read(open().request("A1"), 1)));
-  const auto warns = [&] { return exam_row(view_of(shared), exam).contains("outdated_report"); };
+  const auto warns = [&] {
+    return to_json(exam_row(view_of(shared), exam)).contains("outdated_report");
+  };
   LogIndex index = exam.timeline.back().index;
   const auto add_event = [&](EventKind kind) {
     TimelineItem& item = exam.timeline.emplace_back();
@@ -59,12 +61,13 @@ TEST_F(LocalRoomViews, AReportIsPreliminaryUntilItsFinalArrivesAndForGoodIfItIsL
   open();
   const ExamId first = read(copy(twice), 1), second = read(copy(once), 2);
   const auto report = [](const room::test::Night& night, ExamId exam) {
-    return exam_detail(view_of(night), night.exam(exam))["reports"].back();
+    return to_json(exam_detail(view_of(night), night.exam(exam)))["reports"].back();
   };
   EXPECT_EQ(report(local(), first)["sent_as"], "preliminary");
   EXPECT_FALSE(report(local(), order_and_read(local().request("A3"), 3)).contains("sent_as"));
   shared.node(room::test::marseille, room::claim_command(room::claims_of(local().room.state())));
-  EXPECT_EQ(exam_row(view_of(shared), shared.exam(once))["flags"].back(), "claimed_locally");
+  EXPECT_EQ(to_json(exam_row(view_of(shared), shared.exam(once)))["flags"].back(),
+            "claimed_locally");
 
   lea.sign(twice, 4);
   hand_over(first);

@@ -127,7 +127,8 @@ class Search : public ::testing::Test {
   }
   Json reply(PersonId who, const Json& criteria, const std::string& reason = {}) {
     const auto run = matched(who, criteria, reason);
-    return run ? run->reply(view(), viewer(who)).json : Json(errc_name(run.error().code));
+    return run ? to_json(run->reply(view(), viewer(who)).results)
+               : Json(errc_name(run.error().code));
   }
   static Texts orders_in(const Json& json) {
     Texts orders;
@@ -284,7 +285,7 @@ TEST_F(Search, AnExamThatClosesDuringASearchIsListedOnce) {
   run->copy_open_exams(night.room.state(), 10);
   run->match_open_exams();
   run->match_closed_exams(index);
-  const Json json = run->reply(view(), viewer(p_head)).json;
+  const Json json = to_json(run->reply(view(), viewer(p_head)).results);
   EXPECT_EQ(orders_in(json), Texts{"1"});
   EXPECT_EQ(json["total"], 1);
 }
@@ -383,11 +384,11 @@ TEST_F(Search, ARowIsDroppedIfItIsErasedOrAccessEndsBeforeTheReply) {
   close(order("1", "Roux", 1));
   order("2", "Roux", 1);
   const auto run = matched(p_head, {{"name", "roux"}});
-  EXPECT_EQ(orders_in(run->reply(view(), viewer(p_support)).json), Texts{});
+  EXPECT_EQ(orders_in(to_json(run->reply(view(), viewer(p_support)).results)), Texts{});
   const auto quick = matched(p_head, {{"text", "roux"}});
-  EXPECT_EQ(orders_in(quick->reply(view(), viewer(p_support)).json), Texts{});
+  EXPECT_EQ(orders_in(to_json(quick->reply(view(), viewer(p_support)).results)), Texts{});
   forget_all_closed();
-  EXPECT_EQ(orders_in(run->reply(view(), viewer(p_head)).json), Texts{"2"});
+  EXPECT_EQ(orders_in(to_json(run->reply(view(), viewer(p_head)).results)), Texts{"2"});
 }
 
 TEST_F(Search, AnIncompleteIndexIsReported) {
