@@ -99,43 +99,6 @@ components:
         own_key: {type: integer, description: The id of the key of this login.}
         candidates: {type: array, items: {$ref: KeyCandidate}}
         keys: {type: array, items: {$ref: KeyRow}}
-    FeedRow:
-      type: object
-      description: The counts and times cover the exams that are still in the waiting room.
-      x-optional: []
-      properties:
-        feed: {type: string}
-        establishment: {$ref: DirectoryName}
-        phone: {type: string}
-        state:
-          type: string
-          description: >-
-            `failed`: the hospital refused a message. `no_centre`: none of its centres is in service. `late`: a message has
-            waited longer than the rule `undelivered`. `idle`: there was nothing to send.
-          enum: [failed, no_centre, late, sending, delivered, idle]
-        centres:
-          type: array
-          description: "The centres that deliver to it, home centre first."
-          items:
-            type: object
-            x-optional: []
-            properties: {site: {type: string}, in_service: {type: boolean}}
-        acked: {type: integer}
-        pending: {type: integer}
-        failed: {type: integer}
-        pending_since: {$ref: Timestamp}
-        last_delivered_at: {$ref: Timestamp}
-        last_order_at: {$ref: Timestamp, description: "The hospital's last request, by HL7 or at a board."}
-    FeedList:
-      type: object
-      x-optional: [feeds]
-      properties:
-        now: {$ref: Timestamp}
-        feeds:
-          type: array
-          items: {$ref: FeedRow}
-          description: "At most 1,000, those in trouble first. Absent if a node of an earlier release answers."
-        deliveries: {type: array, items: {$ref: DeliveryIncident}, description: As in `incidents`.}
     AuditKind:
       type: string
       enum: [read, command, attach, delivery, login, audit, witness, trail]

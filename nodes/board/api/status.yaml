@@ -110,28 +110,3 @@ components:
         local_room: {$ref: LocalRoom}
         duty: {$ref: Duty}
         sites: {type: array, items: {$ref: CentreStatus}}
-    MaskedCount:
-      description: A count, or `<5` for 1 to 4.
-      oneOf: [{type: integer}, {type: string}]
-    Figures:
-      type: object
-      x-optional: []
-      properties:
-        as_of: {$ref: LogIndex}
-        now: {$ref: Timestamp}
-        area: {type: string}
-        establishments: {type: integer}
-        classes:
-          type: object
-          description: By urgency.
-          additionalProperties:
-            type: object
-            x-optional: []
-            properties:
-              requests: {$ref: MaskedCount}
-              open: {$ref: MaskedCount}
-              reported: {$ref: MaskedCount}
-              refused: {$ref: MaskedCount}
-              cancelled: {$ref: MaskedCount}
-              read_in_area: {$ref: MaskedCount}
-              mean_minutes: {type: integer, nullable: true, description: From ready to report; null if there are too few.}

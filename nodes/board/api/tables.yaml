@@ -83,37 +83,3 @@ components:
       properties:
         name: {type: string, description: For messages. The content decides between CSV and XLSX.}
         content: {type: string, format: byte}
-    ImportProblem:
-      type: object
-      x-optional: []
-      properties:
-        file: {type: string}
-        sheet: {type: string, description: Empty for a CSV file.}
-        row: {type: integer, description: "From 1, as the spreadsheet numbers it; 0: no single row."}
-        column: {type: string, description: "Its letters; empty: no single column."}
-        heading: {type: string}
-        text: {type: string}
-    ImportChange:
-      type: object
-      x-optional: []
-      properties:
-        action:
-          type: string
-          description: "`kept`: a change made with `set_shift`, which the files would have undone."
-          enum: [added, changed, removed, kept]
-        table: {type: string, enum: [people, hospitals, shifts]}
-        subject: {type: string, description: The name of the hospital or person; a namesake's has the RPPS number.}
-        detail: {type: string}
-    ImportPreview:
-      type: object
-      x-optional: []
-      properties:
-        version: {type: integer, description: Of the directory that the files were compared with.}
-        problem_count: {type: integer}
-        problems: {type: array, items: {$ref: ImportProblem}, description: "The first 5,000. Any of them stops the import."}
-        warning_count: {type: integer}
-        warnings: {type: array, items: {$ref: ImportProblem}, description: "The first 5,000."}
-        periods: {type: array, items: {type: string}, description: The centres and days whose shifts the files replace.}
-        changes: {type: array, items: {$ref: ImportChange}}
-        unchanged: {type: integer, description: Rows that change nothing.}
-        has_effect: {type: boolean, description: There is something to apply.}
