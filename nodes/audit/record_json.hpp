@@ -1,16 +1,20 @@
 // A line of a trail as an auditor reads it, on the command line and at the board.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
 #include <string>
 
+#include "messages/replies/audit.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/audit/line.hpp"
 
 namespace vigie::audit {
 
 /// Names are those of `directory`, which may be newer than the line.
-nlohmann::ordered_json record_json(const Directory& directory, const std::string& centre,
-                                   const Line& line);
+replies::AuditRecord record_of(const Directory& directory, const std::string& centre,
+                               const Line& line);
+inline replies::Json record_json(const Directory& directory, const std::string& centre,
+                                 const Line& line) {
+  return replies::to_json(record_of(directory, centre, line));
+}
 
 }  // namespace vigie::audit
