@@ -1,28 +1,26 @@
 #!/usr/bin/python3
 """Every key that --json prints is on its page, and none is there that nobody prints.
 
-Reads what writes them: `{"key", value}` and `row["key"] = value` in the sources, and the page's sections.
+The tables of the queries are generated from messages/replies. For the other sections, this compares the
+page with `{"key", value}` and `row["key"] = value` in the sources.
 """
 import pathlib
 import re
+import sys
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PAGE = ROOT / 'ops/docs/json-keys.md'
+sys.dont_write_bytecode = True
+sys.path.append(str(ROOT / 'messages/replies/generator'))
+from reply_headers import Replies  # noqa: E402
+from reply_tables import PAGE, TABLE, with_current_tables  # noqa: E402
+
+#: The replies whose keys are in a section without a generated table.
+REPLIES = {'DirectoryPart': 'directory', 'StudyList': 'studies'}
+REPLIES |= dict.fromkeys(('ErasedExam', 'PatientExams', 'PatientIdentity', 'PatientLateReport'),
+                         'Other subcommands')
 #: Which sections have the keys of a source. Other sources of nodes/vigie are of the consoles.
 SECTIONS = {
-    'actors/host/queries/directory_query.cpp': ('directory',),
-    'actors/host/lookups.cpp': ('directory', 'status'),
-    'actors/host/node_status.cpp': ('status',),
-    'actors/core/views/exam_view.cpp': ('exams', 'exam'),
-    'actors/core/views/area_statistics.cpp': ('figures',),
-    'actors/core/views/hospitals_view.cpp': ('status',),
-    'actors/core/views/incidents.cpp': ('incidents',),
-    'actors/core/views/queries.cpp': ('exams', 'kept', 'incidents'),
-    'actors/core/views/roster_view.cpp': ('roster', 'readers'),
-    'actors/core/views/studies_view.cpp': ('studies',),
-    'actors/core/views/why_view.cpp': ('why',),
-    'actors/core/views/withholding.cpp': ('exams', 'exam'),
     'nodes/vigie/common/live_directory.cpp': ('directory',),
     'nodes/vigie/admin/verb_directory.cpp': ('directory',),
     'nodes/vigie/text/study_text.cpp': ('exam',),
@@ -36,7 +34,7 @@ SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for
     'journal': ('backup', 'journal', 'recover', 'replay', 'restore', 'stored_reports', 'verify'),
     'query': ('doctor', 'local', 'search', 'watch')}.items() for verb in verbs}
 SECTIONS |= {f'{name}.cpp': ('Other subcommands',) for name in (
-    'actors/host/clients/patient_queries', 'nodes/vigie/admin/erasure_status',
+    'nodes/vigie/admin/erasure_status',
     'nodes/vigie/admin/patient_listing', 'nodes/vigie/admin/verb_patient',
     'nodes/vigie/data/research/verb_export', 'nodes/vigie/data/research/verb_service_report',
     'nodes/vigie/data/research/export_rows')}
@@ -71,6 +69,17 @@ class JsonKeys(unittest.TestCase):
     page = sections()
     sources = sources()
 
+    def test_the_generated_tables_are_current(self) -> None:
+        text = PAGE.read_text(encoding='utf-8')
+        self.assertEqual(text.splitlines(), with_current_tables(text).splitlines(),
+                         'run messages/replies/generator/reply_tables.py')
+
+    def test_the_other_replies_are_on_the_page(self) -> None:
+        structs = Replies().structs
+        for name, section in REPLIES.items():
+            keys = {member.key for member in structs[name].members if 'board' not in member.marks}
+            self.assertEqual(keys - self.page[section] - {'as_of'}, set(), name)
+
     def test_each_that_is_printed_is_on_the_page(self) -> None:
         seen = 0
         for source, text in self.sources.items():
@@ -84,7 +93,7 @@ class JsonKeys(unittest.TestCase):
 
     def test_each_on_the_page_is_printed(self) -> None:
         written = set(re.findall(r'"(\w+)"', '\n'.join(self.sources.values()))) | {'audit'}  # a query
-        for row in re.findall(r'(?m)^\| (`[^|]*) \|', PAGE.read_text(encoding='utf-8')):
+        for row in re.findall(r'(?m)^\| (`[^|]*) \|', TABLE.sub('', PAGE.read_text(encoding='utf-8'))):
             self.assertEqual(set(re.findall(r'`([a-z][a-z0-9_]*)`', row)) - written, set())
 
 

@@ -22,7 +22,7 @@ DECLARATION = re.compile(r"""(?P<comment>(?:^///.*\n)*)^(?:
     | enum\ class\ (?P<enum>\w+)\ :\ std::uint8_t\ \{(?P<enumerators>(?s:.*?))\};
     | (?<!>\n)using\ (?!Json\ )(?P<alias>\w+)\ =\s(?P<type>[^;]+);(?P<after>(?:\s*///<.*)*)
     | (?P<other>struct\ .*))""", re.MULTILINE | re.VERBOSE)
-MEMBER = re.compile(r"(?P<type>[\w:]+(?:<.*>)?) (?P<name>\w+)(?P<initialiser> = [^,]+|\{\})?;")
+MEMBER = re.compile(r"(?P<type>[\w:]+(?:<[^;]*>)?) (?P<name>\w+)(?P<initialiser> = [^,;]+|\{\})?;")
 
 
 class HeaderError(Exception):
@@ -69,10 +69,7 @@ class Struct(Declaration):
     bases: list[str]
     members: list[Member] = field(default_factory=list)  # with the inherited ones
     has_extras: bool = False
-
-    @property
-    def is_tracked(self) -> bool:
-        return any("tracked" in member.marks for member in self.members)
+    is_tracked: bool = False  # it declares a tracked member itself
 
 
 def parse_comment(comment: str) -> tuple[str, dict[str, str]]:
@@ -175,6 +172,7 @@ class Replies:
             elif found := MEMBER.fullmatch(code):
                 struct.members.append(Member(found["name"], *parse_comment(comment),
                                              parse_type(found["type"]), bool(found["initialiser"])))
+                struct.is_tracked |= "tracked" in struct.members[-1].marks
             elif not re.match(r"[^={]*(operator\W+)?\(", code):
                 raise HeaderError(f"expected one member: {code}")
         for member in struct.members:

@@ -11,7 +11,8 @@ from reply_headers import Enum, HeaderError, Member, Replies, Struct  # noqa: E4
 
 def call(replies: Replies, member: Member) -> str:
     """The member's call of an ObjectWriter or ObjectReader."""
-    by_type = {"std::optional": "optional", "Blank": "blank"}.get(replies.resolved(member.type).name, "always")
+    outer = replies.resolved(member.type).name
+    by_type = {"std::optional": "optional", "Blank": "blank"}.get(outer, "always")
     function = next((mark for mark in ("decimal", "sparse") if mark in member.marks), by_type)
     return f'{function}("{member.key}", reply.{member.name});'
 
