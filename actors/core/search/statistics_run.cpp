@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "actors/core/views/area_statistics.hpp"
+#include "messages/support/timestamps.hpp"
 
 namespace vigie::search {
 namespace {
@@ -14,91 +15,85 @@ struct StatisticsRows {
   bool masks = false;
 
   bool is_masked(std::uint32_t count) const { return masks && views::is_small_count(count); }
-  views::Json count(std::uint32_t value) const {
-    return is_masked(value) ? views::Json() : views::Json(value);
+  std::optional<std::uint32_t> count(std::uint32_t value) const {
+    return is_masked(value) ? std::nullopt : std::optional(value);
   }
 
-  views::Json turnaround(const kpi::Turnaround& row) const {
-    const bool is_timed = row.reported > 0 && !is_masked(row.reported);
-    const auto timed = [&](std::uint64_t value) {
-      return is_timed ? views::Json(value) : views::Json();
-    };
+  replies::Turnaround turnaround(const kpi::Turnaround& counts) const {
+    replies::Turnaround row{.requests = count(counts.requests),
+                            .open = count(counts.open),
+                            .overdue = count(counts.overdue),
+                            .refused = count(counts.refused),
+                            .cancelled = count(counts.cancelled),
+                            .reported = count(counts.reported),
+                            .late = count(counts.late)};
+    if (counts.reported == 0 || is_masked(counts.reported)) return row;
+    row.median_seconds = counts.median_seconds;
+    row.p90_seconds = counts.p90_seconds;
     // Rounded down, so that 100 means every exam.
-    const std::uint64_t within =
-        std::uint64_t{100} * (row.reported - row.late) / std::max(row.reported, 1U);
-    return {{"requests", count(row.requests)},
-            {"open", count(row.open)},
-            {"overdue", count(row.overdue)},
-            {"refused", count(row.refused)},
-            {"cancelled", count(row.cancelled)},
-            {"reported", count(row.reported)},
-            {"late", count(row.late)},
-            {"median_seconds", timed(row.median_seconds)},
-            {"p90_seconds", timed(row.p90_seconds)},
-            {"within_target_percent", timed(within)}};
+    row.within_target_percent = static_cast<std::uint32_t>(
+        std::uint64_t{100} * (counts.reported - counts.late) / counts.reported);
+    return row;
   }
 
+  std::optional<std::uint32_t> total(const kpi::UrgencyCounts& counts) const {
+    return count(std::accumulate(counts.begin(), counts.end(), 0U));
+  }
   /// Where small counts are masked there is no breakdown: with the total, it would reveal them.
-  views::Json volume(const char* key, views::Json name, const kpi::UrgencyCounts& counts) const {
-    views::Json row = views::Json::object();
-    row[key] = std::move(name);
-    row["requests"] = count(std::accumulate(counts.begin(), counts.end(), 0U));
-    if (!masks) row["by_urgency"] = counts;
-    return row;
+  std::optional<kpi::UrgencyCounts> breakdown(const kpi::UrgencyCounts& counts) const {
+    return masks ? std::nullopt : std::optional(counts);
   }
 };
 
-views::Json scope_json(const Directory& directory, const StatisticsScope& scope) {
+replies::CountedScope counted_scope(const Directory& directory, const StatisticsScope& scope) {
   if (const Establishment* hospital = directory.establishment(scope.hospital)) {
-    return {{"kind", "hospital"}, {"name", hospital->name}, {"label", display_name_of(*hospital)}};
+    return {"hospital", hospital->name, display_name_of(*hospital)};
   }
   const Area* area = directory.area(scope.area);
   const std::string& name = area ? area->name : directory.federation;
-  return {{"kind", area ? "area" : "federation"}, {"name", name}, {"label", name}};
+  return {area ? "area" : "federation", name, name};
 }
 
-views::Json centre_labels(const Directory& directory) {
-  views::Json rows = views::Json::array();
-  for (const Site& site : directory.sites) {
-    rows.push_back({{"site", site.name}, {"label", display_name_of(site)}});
-  }
-  return rows;
-}
-
-views::Json urgency_rows(const Rules& rules, const kpi::Statistics& result, StatisticsRows write) {
-  views::Json rows = views::Json::array();
+void add_counted_rows(replies::Statistics& reply, const views::View& view,
+                      const kpi::Statistics& result, std::int64_t day, StatisticsRows write) {
+  reply.all = write.turnaround(result.all);
   for (std::size_t i = 0; i < result.by_urgency.size(); ++i) {
     const auto urgency = static_cast<Urgency>(i);
-    views::Json row = {{"urgency", name_of(urgency)},
-                       {"target_seconds", kpi::default_target(rules, urgency).value / 1000}};
-    row.update(write.turnaround(result.by_urgency[i]));
-    rows.push_back(std::move(row));
+    const Millis target = kpi::default_target(view.directory.rules, urgency);
+    reply.urgencies.push_back(
+        {{urgency, target.value / 1000}, write.turnaround(result.by_urgency[i])});
   }
-  return rows;
+  for (const kpi::UrgencyCounts& counts : result.by_hour) {
+    reply.hours.push_back({reply.hours.size(), write.total(counts), write.breakdown(counts)});
+  }
+  for (const kpi::UrgencyCounts& counts : result.by_day) {
+    reply.days.push_back({support::iso_day(day++), write.total(counts), write.breakdown(counts)});
+  }
+  for (const auto& [flow, exams] : result.flows) {
+    reply.flows.push_back({view.site(flow.origin), view.site(flow.reading), write.count(exams)});
+  }
 }
 
-views::Json service_json(const kpi::ServiceCounts& counts, const Rules& rules,
-                         std::uint32_t erased) {
-  views::Json modalities = views::Json::array(), incidents = views::Json::object();
+replies::ServiceFigures service_figures(const kpi::ServiceCounts& counts, const Rules& rules,
+                                        std::uint32_t erased) {
+  replies::ServiceFigures figures;
+  figures.erased = erased;
   for (const auto& [modality, requests] : counts.requests) {
-    modalities.push_back({{"modality", name_of(modality)}, {"requests", requests}});
+    figures.modalities.push_back({modality, requests});
   }
+  figures.critical = {.exams = counts.critical,
+                      .target_seconds = rules.critical_ack.value / 1000,
+                      .acknowledged_in_time = counts.acknowledged_in_time,
+                      .acknowledged_late = counts.acknowledged_late,
+                      .closed = counts.closed,
+                      .pending = counts.pending};
+  figures.with_incident = counts.with_incident;
+  figures.delivery_target_seconds = rules.undelivered.value / 1000;
   for (std::size_t i = 0; i < kpi::incident_count; ++i) {
-    incidents[std::string(kpi::name_of(static_cast<kpi::Incident>(i)))] = counts.incidents[i];
+    figures.incidents.emplace_back(name_of(static_cast<kpi::Incident>(i)), counts.incidents[i]);
   }
-  incidents["delivery_delayed"] = counts.delivery_delayed;
-  return {{"erased", erased},
-          {"modalities", std::move(modalities)},
-          {"critical",
-           {{"exams", counts.critical},
-            {"target_seconds", rules.critical_ack.value / 1000},
-            {"acknowledged_in_time", counts.acknowledged_in_time},
-            {"acknowledged_late", counts.acknowledged_late},
-            {"closed", counts.closed},
-            {"pending", counts.pending}}},
-          {"with_incident", counts.with_incident},
-          {"delivery_target_seconds", rules.undelivered.value / 1000},
-          {"incidents", std::move(incidents)}};
+  figures.incidents.emplace_back("delivery_delayed", counts.delivery_delayed);
+  return figures;
 }
 
 }  // namespace
@@ -166,38 +161,22 @@ void StatisticsRun::count(Index& index, std::size_t closed_max) {
   result_ = counter_.result();
 }
 
-views::Json StatisticsRun::reply(const views::View& view) const {
+replies::Statistics StatisticsRun::reply(const views::View& view) const {
   VIGIE_ASSERT(result_);
-  const StatisticsRows write{scope_.masks_small_counts};
-  views::Json hours = views::Json::array(), days = hours, flows = hours;
-  for (std::size_t hour = 0; hour < result_->by_hour.size(); ++hour) {
-    hours.push_back(write.volume("hour", hour, result_->by_hour[hour]));
+  replies::Statistics reply;
+  reply.as_of = view.as_of();
+  reply.from = request_.from;
+  reply.to = request_.to;
+  reply.scope = counted_scope(view.directory, scope_);
+  reply.complete = is_complete_;
+  reply.masked_below = scope_.masks_small_counts ? views::figures_least : 0;
+  reply.retention_days = view.directory.rules.keep_closed;
+  add_counted_rows(reply, view, *result_, request_.period.first_day, {scope_.masks_small_counts});
+  for (const Site& site : view.directory.sites) {
+    reply.centres.push_back({site.name, display_name_of(site)});
   }
-  UtcTime midnight = UtcTime{} + 24_h * request_.period.first_day;
-  for (const kpi::UrgencyCounts& counts : result_->by_day) {
-    days.push_back(write.volume("date", views::iso_utc(midnight + 12_h).substr(0, 10), counts));
-    midnight = midnight + 24_h;
-  }
-  for (const auto& [flow, exams] : result_->flows) {
-    flows.push_back({{"origin", view.site(flow.origin)},
-                     {"reading", view.site(flow.reading)},
-                     {"exams", write.count(exams)}});
-  }
-  views::Json json = {{"as_of", view.as_of().value},
-                      {"from", request_.from},
-                      {"to", request_.to},
-                      {"scope", scope_json(view.directory, scope_)},
-                      {"complete", is_complete_},
-                      {"masked_below", write.masks ? views::figures_least : 0},
-                      {"retention_days", view.directory.rules.keep_closed},
-                      {"all", write.turnaround(result_->all)},
-                      {"urgencies", urgency_rows(view.directory.rules, *result_, write)},
-                      {"hours", std::move(hours)},
-                      {"days", std::move(days)},
-                      {"centres", centre_labels(view.directory)},
-                      {"flows", std::move(flows)}};
-  if (request_.wants_service) json["service"] = service_json(service_, rules_, erased_);
-  return json;
+  if (request_.wants_service) reply.service = service_figures(service_, rules_, erased_);
+  return reply;
 }
 
 }  // namespace vigie::search

@@ -11,6 +11,7 @@
 #include "actors/core/search/index.hpp"
 #include "actors/core/search/statistics_request.hpp"
 #include "actors/core/views/view.hpp"
+#include "messages/replies/statistics.hpp"
 
 namespace vigie::search {
 
@@ -26,7 +27,7 @@ class StatisticsRun {
   bool is_done() const { return result_.has_value(); }
 
   /// Room's thread, once is_done().
-  views::Json reply(const views::View& view) const;
+  replies::Statistics reply(const views::View& view) const;
   const StatisticsRequest& request() const { return request_; }
   const StatisticsScope& scope() const { return scope_; }
 

@@ -1,26 +1,12 @@
 #include "actors/core/views/accounts_view.hpp"
 
 #include <algorithm>
-#include <string_view>
-#include <utility>
 #include <vector>
+
+#include "messages/support/text.hpp"
 
 namespace vigie::views {
 namespace {
-
-std::string account_hex(std::string_view bytes) {
-  std::string out;
-  for (const char c : bytes) {
-    const auto byte = static_cast<unsigned char>(c);
-    out += "0123456789abcdef"[byte >> 4];
-    out += "0123456789abcdef"[byte & 15];
-  }
-  return out;
-}
-
-std::string account_hex(const PublicKey& key) {
-  return account_hex(std::string(key.begin(), key.end()));
-}
 
 /// FNV-1a. Most new directory versions change the roster only, and leave this as it was.
 std::string people_keys_digest(const View& view) {
@@ -36,42 +22,37 @@ std::string people_keys_digest(const View& view) {
   return std::to_string(hash);
 }
 
-Json people_keys(const View& view) {
-  Json rows = Json::array();
+std::vector<replies::AccountKey> people_keys(const View& view) {
+  std::vector<replies::AccountKey> rows;
   for (const Key& key : view.directory.keys) {
     if (!key.person) continue;
-    Json& row = rows.emplace_back(Json::object());
-    row["public"] = account_hex(key.key);
-    row["id"] = key.id.value;
-    row["person"] = key.person.value;
-    row["name"] = view.person(key.person);
-    row["revoked"] = key.revoked;
-    row["has_account"] = view.state.accounts().find(key.key) != nullptr;
+    rows.push_back({.public_ = support::to_hex(key.key),
+                    .id = key.id,
+                    .person = key.person,
+                    .name = view.person(key.person),
+                    .revoked = key.revoked,
+                    .has_account = view.state.accounts().find(key.key) != nullptr});
   }
   return rows;
 }
 
-void add_changed_accounts(Json& reply, const View& view, LogIndex after) {
+void add_changed_accounts(replies::AccountChanges& reply, const View& view, LogIndex after) {
   std::vector<const room::StoredAccount*> changed;
   for (const auto& [key, slot] : view.state.accounts().slots()) {
     if (slot.record.revision > after) changed.push_back(&slot.record);
   }
   std::ranges::sort(changed, {}, &room::StoredAccount::revision);
-  reply["more"] = changed.size() > accounts_per_reply;
+  reply.more = changed.size() > accounts_per_reply;
   changed.resize(std::min(changed.size(), accounts_per_reply));
-  Json rows = Json::array();
   for (const room::StoredAccount* account : changed) {
-    Json& row = rows.emplace_back(Json::object());
-    row["public"] = account_hex(account->key);
-    row["revision"] = account->revision.value;
-    row["blob"] = account_hex(account->blob);
+    reply.accounts.push_back(
+        {support::to_hex(account->key), account->revision, support::to_hex(account->blob)});
   }
-  reply["accounts"] = std::move(rows);
 }
 
 }  // namespace
 
-Result<Json> accounts(const View& view, const std::string& argument) {
+Result<replies::AccountChanges> accounts(const View& view, const std::string& argument) {
   const Json asked = Json::parse(argument.empty() ? "{}" : argument, nullptr, false);
   const auto is_number = [&](const char* key) {
     return !asked.contains(key) || asked[key].is_number_unsigned();
@@ -84,11 +65,11 @@ Result<Json> accounts(const View& view, const std::string& argument) {
   const bool is_current =
       !known.empty() && asked.value("directory", std::uint64_t{0}) == view.directory.version;
   const std::string digest = is_current ? known : people_keys_digest(view);
-  Json reply = Json::object();
-  reply["directory"] = view.directory.version;
-  reply["second_factor"] = view.directory.rules.second_factor;
-  reply["keys_digest"] = digest;
-  if (digest != known) reply["keys"] = people_keys(view);
+  replies::AccountChanges reply;
+  reply.directory = view.directory.version;
+  reply.second_factor = view.directory.rules.second_factor;
+  reply.keys_digest = digest;
+  if (digest != known) reply.keys = people_keys(view);
   add_changed_accounts(reply, view, {asked.value("after", std::uint64_t{0})});
   return reply;
 }

@@ -23,27 +23,38 @@ struct Counts {
   }
 };
 
-/// Who knows one patient of a small number could learn of him.
-Json told(std::uint32_t count) {
+replies::MaskedCount masked(std::uint32_t count) {
   if (is_small_count(count)) return "<" + std::to_string(figures_least);
   return count;
 }
 
-Json counts_row(const Counts& f) {
+replies::AreaCounts counts_row(const Counts& f) {
   const bool enough = f.reported >= figures_least;
-  return {{"requests", told(f.requests)},
-          {"open", told(f.open)},
-          {"reported", told(f.reported)},
-          {"refused", told(f.refused)},
-          {"cancelled", told(f.cancelled)},
-          {"read_in_area", told(f.read_in_area)},
-          {"mean_minutes", enough ? Json(f.minutes / f.reported) : Json(nullptr)}};
+  return {.requests = masked(f.requests),
+          .open = masked(f.open),
+          .reported = masked(f.reported),
+          .refused = masked(f.refused),
+          .cancelled = masked(f.cancelled),
+          .read_in_area = masked(f.read_in_area),
+          .mean_minutes = enough ? std::optional(f.minutes / f.reported) : std::nullopt};
+}
+
+Result<AreaId> area_of(const Directory& directory, const Viewer& viewer, const std::string& name) {
+  if (!viewer.may_ask(QueryKind::exams)) return directory.person(viewer.person)->area;
+  if (name.empty()) return AreaId{};
+  for (const Area& area : directory.areas) {
+    if (area.name == name || std::to_string(area.id.value) == name) return area.id;
+  }
+  return Error{Errc::not_found, {}};
 }
 
 }  // namespace
 
-Json figures(const View& v, AreaId area) {
+Result<replies::AreaFigures> figures(const View& v, const Viewer& viewer, const std::string& name) {
   const Directory& d = v.directory;
+  const auto found = area_of(d, viewer, name);
+  if (!found) return found.error();
+  const AreaId area = *found;
   const auto is_there = [&](AreaId smallest) { return !area || d.path_of(smallest).has(area); };
   std::array<Counts, urgency_count> all;
   for (const auto& [id, slot] : v.state.exams().slots()) {
@@ -53,17 +64,14 @@ Json figures(const View& v, AreaId area) {
     const Site* by = d.site(e.reading_site);
     all[static_cast<std::size_t>(e.urgency)].add(e, by && is_there(by->area));
   }
-  Json classes;
+  replies::AreaFigures reply;
+  reply.as_of = v.as_of();
+  if (const Area* named = d.area(area)) reply.area = named->name;
+  reply.establishments = std::ranges::count_if(d.establishments, is_there, &Establishment::area);
   for (std::size_t u = 0; u < all.size(); ++u) {
-    classes[std::string(name_of(static_cast<Urgency>(u)))] = counts_row(all[u]);
+    reply.classes[static_cast<Urgency>(u)] = counts_row(all[u]);
   }
-  const Area* named = d.area(area);
-  const auto hospitals = std::count_if(d.establishments.begin(), d.establishments.end(),
-                                       [&](const Establishment& e) { return is_there(e.area); });
-  return {{"as_of", v.as_of().value},
-          {"area", named ? named->name : std::string()},
-          {"establishments", hospitals},
-          {"classes", std::move(classes)}};
+  return reply;
 }
 
 }  // namespace vigie::views

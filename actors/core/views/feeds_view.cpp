@@ -9,6 +9,8 @@
 namespace vigie::views {
 namespace {
 
+using replies::FeedState;
+
 struct FeedTraffic {
   std::uint32_t acked = 0, pending = 0, failed = 0;
   FedTime pending_since, last_delivered;
@@ -45,51 +47,52 @@ std::map<EstablishmentId, HospitalTraffic> hospital_traffic(const View& v) {
   return all;
 }
 
-Json feed_row(const View& v, const Establishment& hospital, const std::string& name,
-              const FeedTraffic& feed, FedTime last_order) {
-  Json centres = Json::array();
+replies::FeedRow feed_row(const View& v, const Establishment& hospital, const std::string& name,
+                          const FeedTraffic& feed, FedTime last_order) {
+  std::vector<replies::FeedCentre> centres;
   bool has_centre = false;
   for (const SiteId site : hospital.doors) {
     const bool in_service = std::ranges::find(v.silent, site) == v.silent.end();
     has_centre = has_centre || in_service;
-    centres.push_back({{"site", v.site(site)}, {"in_service", in_service}});
+    centres.push_back({v.site(site), in_service});
   }
   const bool is_late =
       feed.pending > 0 && feed.pending_since + v.directory.rules.undelivered < v.now;
-  const char* state = feed.failed > 0                          ? "failed"
-                      : !has_centre && !hospital.doors.empty() ? "no_centre"
-                      : is_late                                ? "late"
-                      : feed.pending > 0                       ? "sending"
-                      : feed.acked > 0                         ? "delivered"
-                                                               : "idle";
-  return {{"feed", name},
-          {"establishment", hospital.name},
-          {"phone", hospital.phone},
-          {"state", state},
-          {"centres", std::move(centres)},
-          {"acked", feed.acked},
-          {"pending", feed.pending},
-          {"failed", feed.failed},
-          {"pending_since", v.when(feed.pending_since)},
-          {"last_delivered_at", v.when(feed.last_delivered)},
-          {"last_order_at", v.when(last_order)}};
+  const FeedState state = feed.failed > 0                          ? FeedState::failed
+                          : !has_centre && !hospital.doors.empty() ? FeedState::no_centre
+                          : is_late                                ? FeedState::late
+                          : feed.pending > 0                       ? FeedState::sending
+                          : feed.acked > 0                         ? FeedState::delivered
+                                                                   : FeedState::idle;
+  return {.feed = name,
+          .establishment = hospital.name,
+          .phone = hospital.phone,
+          .state = state,
+          .centres = std::move(centres),
+          .acked = feed.acked,
+          .pending = feed.pending,
+          .failed = feed.failed,
+          .pending_since = v.utc(feed.pending_since),
+          .last_delivered_at = v.utc(feed.last_delivered),
+          .last_order_at = v.utc(last_order)};
 }
 
 }  // namespace
 
-Json feed_rows(const View& v) {
+std::vector<replies::FeedRow> feed_rows(const View& v) {
   auto traffic = hospital_traffic(v);
-  Json rows = Json::array(), others = Json::array();
+  std::vector<replies::FeedRow> rows, others;
   for (const Establishment& hospital : v.directory.establishments) {
     HospitalTraffic& own = traffic[hospital.id];
     own.feeds.resize(hospital.recipients.size());
     for (std::size_t i = 0; i < own.feeds.size(); ++i) {
-      Json row = feed_row(v, hospital, hospital.recipients[i], own.feeds[i], own.last_order);
-      Json& group = row["state"] == "delivered" || row["state"] == "idle" ? others : rows;
+      auto row = feed_row(v, hospital, hospital.recipients[i], own.feeds[i], own.last_order);
+      auto& group =
+          row.state == FeedState::delivered || row.state == FeedState::idle ? others : rows;
       if (group.size() < limits::hand_over_count) group.push_back(std::move(row));
     }
   }
-  for (Json& row : others) {
+  for (auto& row : others) {
     if (rows.size() < limits::hand_over_count) rows.push_back(std::move(row));
   }
   return rows;

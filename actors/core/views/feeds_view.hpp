@@ -3,8 +3,10 @@
 #pragma once
 
 #include <string_view>
+#include <vector>
 
 #include "actors/core/views/view.hpp"
+#include "messages/replies/incidents.hpp"
 
 namespace vigie::views {
 
@@ -13,6 +15,6 @@ inline constexpr std::string_view feeds_argument = "feeds";
 
 /// One row for each hospital and recipient, those in trouble first; at most
 /// limits::hand_over_count. The counts cover the exams that are still in the waiting room.
-Json feed_rows(const View& v);
+std::vector<replies::FeedRow> feed_rows(const View& v);
 
 }  // namespace vigie::views

@@ -10,7 +10,6 @@
 #include "actors/core/views/area_statistics.hpp"
 #include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/exam_view.hpp"
-#include "actors/core/views/feeds_view.hpp"
 #include "actors/core/views/incidents.hpp"
 #include "actors/core/views/roster_view.hpp"
 #include "actors/core/views/studies_view.hpp"
@@ -33,24 +32,6 @@ Result<Json> exams(const View& v, const std::string& filter, const Viewer& viewe
     if (row.shows_patient()) concerned.exams.push_back(audited(*v.state.exams().find(row.exam.id)));
   }
   return exam_list_json(v, *list, viewer);
-}
-
-/// A hospital's answer to a report may name the patient.
-Result<Json> incidents_for(const View& v, const Viewer& viewer, Concerned& concerned) {
-  if (viewer.only_hospital()) return Error{Errc::unauthorised, {}};
-  Json reply = incidents(v);
-  for (Json& row : reply["deliveries"]) {
-    const std::string detail = row.value("detail", "");
-    if (delivery_code(detail) == detail) continue;
-    const auto id = parse_exam_number(v.directory, row.value("exam", ""));
-    const Exam* exam = id ? v.state.exams().find(*id) : nullptr;
-    if (exam && room::disclosure_of(viewer, *exam, v.state) == Disclosure::clinical) {
-      concerned.exams.push_back(audited(*exam));
-    } else {
-      row["detail"] = delivery_code(detail);
-    }
-  }
-  return reply;
 }
 
 bool has_preliminary(const Exam& e) {
@@ -81,16 +62,6 @@ replies::KeptReports kept_by(const View& v, PersonId author, const Viewer& viewe
     }
   }
   return reply;
-}
-
-/// The area that is asked for, or the only one that an agency may see.
-Result<AreaId> area_of(const Directory& directory, const Viewer& viewer, const std::string& name) {
-  if (!viewer.may_ask(QueryKind::exams)) return directory.person(viewer.person)->area;
-  if (name.empty()) return AreaId{};
-  for (const Area& area : directory.areas) {
-    if (area.name == name || std::to_string(area.id.value) == name) return area.id;
-  }
-  return Error{Errc::not_found, {}};
 }
 
 }  // namespace
@@ -173,6 +144,10 @@ Result<Viewer> viewer_of(const View& v, const Query& query, const PublicKey& key
 
 Result<Json> look(const View& v, const Query& query, const PublicKey& by, Concerned* concerned) {
   const auto no = [](Errc code) { return Error{code, {}}; };
+  const auto as_json = [](const auto& reply) -> Result<Json> {
+    if (!reply) return reply.error();
+    return to_json(*reply);
+  };
   const auto viewer = viewer_of(v, query, by);
   if (!viewer) return viewer.error();
   if (query.refused != Errc::ok) return no(query.refused);
@@ -186,7 +161,7 @@ Result<Json> look(const View& v, const Query& query, const PublicKey& by, Concer
     case QueryKind::readers: {
       const auto person = number_in(query.argument, 0);
       if (!person) return no(Errc::bad_value);
-      return readers(v, PersonId{*person}, viewer->only_hospital());
+      return to_json(readers(v, PersonId{*person}, viewer->only_hospital()));
     }
     case QueryKind::exam:
     case QueryKind::why:
@@ -194,25 +169,16 @@ Result<Json> look(const View& v, const Query& query, const PublicKey& by, Concer
     case QueryKind::roster: {
       const auto days = number_in(query.argument, 1);
       if (!days || *days > roster_days_max) return no(Errc::bad_value);
-      return roster(v, 24_h * *days);
+      return to_json(roster(v, 24_h * *days));
     }
-    case QueryKind::incidents: {
-      auto reply = incidents_for(v, *viewer, *concerned);
-      if (reply && query.argument == feeds_argument) (*reply)["feeds"] = feed_rows(v);
-      return reply;
-    }
-    case QueryKind::aggregates: {
-      const auto area = area_of(v.directory, *viewer, query.argument);
-      if (!area) return area.error();
-      return figures(v, *area);
-    }
-    case QueryKind::kept: {
-      const auto reports = kept(v, query.argument, *viewer);
-      if (!reports) return reports.error();
-      return to_json(*reports);
-    }
+    case QueryKind::incidents:
+      return as_json(incidents(v, *viewer, query.argument, concerned->exams));
+    case QueryKind::aggregates:
+      return as_json(figures(v, *viewer, query.argument));
+    case QueryKind::kept:
+      return as_json(kept(v, query.argument, *viewer));
     case QueryKind::accounts:
-      return accounts(v, query.argument);
+      return as_json(accounts(v, query.argument));
     case QueryKind::studies:
       return studies(v, query.argument, *viewer, concerned->exams);
     default:

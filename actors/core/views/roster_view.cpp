@@ -12,17 +12,21 @@ bool is_there(const View& v, PersonId reader) {
   return session && session->live;
 }
 
-const char* presence(const View& v, const Shift& shift) {
-  if (shift.from > v.state.utc()) return "to come";
-  return is_there(v, shift.person) ? "present" : "absent";
+replies::Attendance attendance(const View& v, const Shift& shift) {
+  if (shift.from > v.state.utc()) return replies::Attendance::to_come;
+  return is_there(v, shift.person) ? replies::Attendance::present : replies::Attendance::absent;
 }
 
-Json shift_row(const View& v, const Shift& shift) {
-  return {{"reader", v.person(shift.person)}, {"reader_id", shift.person.value},
-          {"site", v.site(shift.site)},       {"site_id", shift.site.value},
-          {"from", iso_utc(shift.from)},      {"until", iso_utc(shift.until)},
-          {"from_ms", shift.from.value},      {"until_ms", shift.until.value},
-          {"state", presence(v, shift)}};
+replies::ShiftRow shift_row(const View& v, const Shift& shift) {
+  return {.reader = v.person(shift.person),
+          .reader_id = shift.person,
+          .site = v.site(shift.site),
+          .site_id = shift.site,
+          .from = shift.from,
+          .until = shift.until,
+          .from_ms = shift.from.value,
+          .until_ms = shift.until.value,
+          .state = attendance(v, shift)};
 }
 
 /// Does it hold anywhere now, by date and by hour?
@@ -55,52 +59,50 @@ std::size_t on_roster_of(const View& v, const ProviderGroup& group) {
 }
 
 /// Agreements in force whose readers are fewer than they ask for (domain O2).
-Json understaffed(const View& v) {
-  Json rows = Json::array();
+std::vector<replies::UnderstaffedAgreement> understaffed(const View& v) {
+  std::vector<replies::UnderstaffedAgreement> rows;
   for (const Agreement& a : v.directory.agreements) {
     const ProviderGroup* group = v.directory.group(a.group);
     if (a.readers_min == 0 || !group || !holds(v.directory, a, v.state.utc())) continue;
     const std::size_t there = on_roster_of(v, *group);
     if (there >= a.readers_min) continue;
-    rows.push_back({{"agreement", a.name}, {"readers_min", a.readers_min}, {"readers", there}});
+    rows.push_back({a.name, a.readers_min, there});
   }
   return rows;
 }
 
 }  // namespace
 
-Json roster(const View& v, Millis ahead) {
-  Json rows = Json::array();
+replies::ShiftList roster(const View& v, Millis ahead) {
   const UtcTime now = v.state.utc();
+  replies::ShiftList reply{v.as_of(), now, on_roster(v.directory.roster, {}, now).anybody,
+                           understaffed(v)};
   for (const Shift& shift : v.directory.roster) {
-    if (shift.until > now && shift.from < now + ahead) rows.push_back(shift_row(v, shift));
+    if (shift.until > now && shift.from < now + ahead) reply.shifts.push_back(shift_row(v, shift));
   }
-  return {{"as_of", v.as_of().value},
-          {"now", iso_utc(now)},
-          {"binds", on_roster(v.directory.roster, {}, now).anybody},
-          {"understaffed", understaffed(v)},
-          {"shifts", std::move(rows)}};
+  return reply;
 }
 
-Json readers(const View& v, PersonId person, EstablishmentId hospital) {
+replies::ReaderList readers(const View& v, PersonId person, EstablishmentId hospital) {
   static constexpr const char* modes[] = {"off", "free", "away", "rest"};
-  Json rows = Json::array();
+  replies::ReaderList reply{v.as_of()};
   for (const auto& [id, slot] : v.state.sessions().slots()) {
     const room::Session& s = slot.record;
     const bool is_meant = person ? s.person == person : s.role == Role::reader;
     if (!s.live || !is_meant) continue;
     const Exam* exam = s.exam ? v.state.exams().find(s.exam) : nullptr;
     const bool is_seen = exam && (!hospital || exam->request.establishment == hospital);
-    rows.push_back({{"reader", v.person(s.person)},
-                    {"role", name_of(s.role)},
-                    {"site", v.site(s.site)},
-                    {"door", v.site(s.door)},
-                    {"state", exam ? std::string(name_of(exam->state))
-                                   : std::string(modes[static_cast<std::size_t>(s.mode) & 3])},
-                    {"exam", is_seen ? exam_number(v.directory, s.exam) : std::string{}},
-                    {"units", s.units}});
+    const std::string_view state =
+        exam ? name_of(exam->state) : modes[static_cast<std::size_t>(s.mode) & 3];
+    reply.readers.push_back({.reader = v.person(s.person),
+                             .role = s.role,
+                             .site = v.site(s.site),
+                             .door = v.site(s.door),
+                             .state = std::string(state),
+                             .exam = is_seen ? exam_number(v.directory, s.exam) : "",
+                             .units = s.units});
   }
-  return {{"as_of", v.as_of().value}, {"readers", std::move(rows)}};
+  return reply;
 }
 
 }  // namespace vigie::views

@@ -52,7 +52,7 @@ void StatisticsQueries::reply(Now now, const AskedQuery& asked, const search::St
   if (*scope != run.scope()) {
     return background_.refuse(asked, Errc::busy, "your access changed meanwhile; ask again");
   }
-  const views::Json json = run.reply({room_.state(), directory(), shell_.now(now)});
+  const views::Json json = to_json(run.reply({room_.state(), directory(), shell_.now(now)}));
   background_.reply(asked, json.dump(-1, ' ', false, views::Json::error_handler_t::replace));
 }
 

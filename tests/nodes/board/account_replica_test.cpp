@@ -28,7 +28,7 @@ struct ReplicatedAccounts : ::testing::Test {
     return Errc::ok;
   }
   Json view(const std::string& argument) const {
-    return views::accounts({state, directory, {}}, argument).value();
+    return to_json(views::accounts({state, directory, {}}, argument).value());
   }
   void read(OneBoard& board) {
     while (board.replica.take_reply(view(board.replica.query()).dump(), now).value()) {

@@ -5,6 +5,7 @@
 
 #include "actors/core/kpi/timeline.hpp"
 #include "messages/calendar/civil.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::search {
 namespace research_table {
@@ -66,10 +67,7 @@ Codes with_unlisted(const std::set<std::string, std::less<>>& known) {
 }
 
 std::string joined(const std::set<std::string>& codes) {
-  std::string text;
-  for (const std::string& code : codes)
-    text.append(text.empty() ? "" : code_separator).append(code);
-  return text;
+  return support::join_filled({codes.begin(), codes.end()}, code_separator);
 }
 
 std::string positive_findings(Source row) {

@@ -1,7 +1,6 @@
 #include "actors/core/search/research/research_page.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "actors/core/room/blank.hpp"
@@ -10,6 +9,7 @@
 #include "actors/core/search/entry.hpp"
 #include "actors/core/search/research/objection.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/replies/statistics.hpp"
 
 namespace vigie::search {
 namespace {
@@ -96,34 +96,28 @@ Result<bool> ResearchPage::add_record(LogIndex index, ExamId id, std::string_vie
 }
 
 ResearchReply ResearchPage::reply(const room::State& state) const {
-  using Json = nlohmann::ordered_json;
   const auto has_objected = [&](const PatientKey& key) {
     return state.has_objected(room::stored_patient_key(state, key));
   };
   ResearchReply reply;
-  Json rows = Json::array(), names = Json::array();
-  std::size_t erased = erased_, objected = 0;
+  replies::ResearchRows page;
+  page.as_of = state.scalars().index;
+  page.erased = erased_;
   for (const Candidate& one : candidates_) {
     // A reopened exam is the room's: its archive record is outdated.
     if (one.archived_at && state.exams().find(one.exam)) continue;
     if (one.archived_at && state.forgotten().covers(one.archived_at, one.exam, one.hospital)) {
-      ++erased;
+      ++page.erased;
     } else if (std::ranges::any_of(one.objection_keys, has_objected)) {
-      ++objected;
+      ++page.objected;
     } else {
-      rows.push_back(one.cells);
+      page.rows.push_back(one.cells);
       reply.shown.push_back({one.exam, one.hospital, one.order});
     }
   }
-  for (const ResearchColumn& column : research_columns()) names.push_back(column.name);
-  Json json = {{"as_of", state.scalars().index.value},
-               {"next", nullptr},
-               {"erased", erased},
-               {"objected", objected}};
-  if (next_) json["next"] = {next_->index.value, next_->exam.value};
-  json["columns"] = std::move(names);
-  json["rows"] = std::move(rows);
-  reply.json = json.dump(-1, ' ', false, Json::error_handler_t::replace);
+  for (const ResearchColumn& column : research_columns()) page.columns.emplace_back(column.name);
+  if (next_) page.next = {next_->index.value, next_->exam.value};
+  reply.json = replies::json_text(page);
   return reply;
 }
 

@@ -1,23 +1,17 @@
 #include "actors/core/search/research/study_key.hpp"
 
 #include <sodium/crypto_generichash.h>
-#include <sodium/utils.h>
 
 #include <algorithm>
 #include <bitset>
 #include <span>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::search {
 namespace {
 
 constexpr std::size_t study_name_bytes_max = 40, pseudonym_bytes = 12, fingerprint_digits = 12;
-
-std::string hexadecimal(std::span<const unsigned char> bytes) {
-  std::string text(2 * bytes.size() + 1, '\0');
-  sodium_bin2hex(text.data(), text.size(), bytes.data(), bytes.size());
-  text.pop_back();
-  return text;
-}
 
 bool is_study_name(std::string_view name) {
   return !name.empty() && name.size() <= study_name_bytes_max && name[0] >= 'a' &&
@@ -43,9 +37,7 @@ bool has_pattern(const StudyKey::Secret& secret) {
 
 Result<StudyKey> StudyKey::of(std::string_view study, std::string_view secret) {
   Secret bytes{};
-  if (secret.size() != 2 * bytes.size() ||
-      sodium_hex2bin(bytes.data(), bytes.size(), secret.data(), secret.size(), nullptr, nullptr,
-                     nullptr) != 0) {
+  if (!support::from_hex(secret, bytes)) {
     return bad_value("the secret must be 64 hexadecimal digits");
   }
   return of(study, bytes);
@@ -63,7 +55,7 @@ Result<StudyKey> StudyKey::of(std::string_view study, const Secret& secret) {
   return key;
 }
 
-std::string StudyKey::secret_text() const { return hexadecimal(secret_); }
+std::string StudyKey::secret_text() const { return support::to_hex(secret_); }
 
 std::string StudyKey::fingerprint() const {
   return pseudonym('K', "").substr(2, fingerprint_digits);
@@ -74,7 +66,7 @@ std::string StudyKey::pseudonym(char kind, std::string_view identity) const {
   std::array<unsigned char, crypto_generichash_BYTES> hash{};
   crypto_generichash(hash.data(), hash.size(), reinterpret_cast<const unsigned char*>(input.data()),
                      input.size(), secret_.data(), secret_.size());
-  return std::string{kind, '-'} + hexadecimal(std::span(hash).first(pseudonym_bytes));
+  return std::string{kind, '-'} + support::to_hex(std::span(hash).first(pseudonym_bytes));
 }
 
 }  // namespace vigie::search

@@ -82,11 +82,11 @@ TEST_F(LocalRoomViews, AReportIsPreliminaryUntilItsFinalArrivesAndForGoodIfItIsL
 
 TEST_F(LocalRoomViews, AMovedExamIsAnIncidentUntilItIsRemoved) {
   const ExamId exam = open().ready("A1");
-  EXPECT_TRUE(incidents(view_of(local()))["moved"].empty());
+  EXPECT_TRUE(to_json(incidents(view_of(local())))["moved"].empty());
   move(exam);
-  EXPECT_EQ(incidents(view_of(local()))["moved"].at(0)["exam"], number(exam));
+  EXPECT_EQ(to_json(incidents(view_of(local())))["moved"].at(0)["exam"], number(exam));
   hand_over(exam);
-  EXPECT_TRUE(incidents(view_of(local()))["moved"].empty());
+  EXPECT_TRUE(to_json(incidents(view_of(local())))["moved"].empty());
 }
 
 }  // namespace

@@ -93,7 +93,7 @@ class StatisticsQuery : public ::testing::Test {
       run.copy_open_exams(view.state, 1);
       run.count(index, 1);
     }
-    return run.reply(view);
+    return to_json(run.reply(view));
   }
   std::string dumped(PersonId who, const char* pointer, const std::string& members = two_days) {
     return ask(who, members).value().at(Json::json_pointer(pointer)).dump();

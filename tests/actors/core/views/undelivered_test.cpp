@@ -35,12 +35,12 @@ TEST_F(UndeliveredReports, AnUrgentOneIsAnIncidentAsSoonAsItIsMeasured) {
   const ExamId stroke = signed_exam("A2", Urgency::p0);
   night.pass(urgent_report_wait_max - 1_s);
   EXPECT_TRUE(waits(view()).empty());
-  EXPECT_TRUE(incidents(view())["deliveries"].empty());
+  EXPECT_TRUE(to_json(incidents(view()))["deliveries"].empty());
   night.pass(2_s);
   ASSERT_EQ(waits(view()).size(), 1u);
   EXPECT_EQ(waits(view())[0].establishment, room::test::timone);
   EXPECT_EQ(waits(view())[0].urgency, Urgency::p0);
-  const Json rows = incidents(view())["deliveries"];
+  const Json rows = to_json(incidents(view()))["deliveries"];
   ASSERT_EQ(rows.size(), 1u);
   EXPECT_EQ(rows[0]["reason"], "no_acknowledgement");
   EXPECT_EQ(rows[0]["phone"], "04 91 00 00 00");
@@ -55,7 +55,7 @@ TEST_F(UndeliveredReports, AreListedMostUrgentFirst) {
   night.pass(6_min);
   View cut = view();
   cut.silent = {room::test::marseille};
-  const Json rows = incidents(cut)["deliveries"];
+  const Json rows = to_json(incidents(cut))["deliveries"];
   std::string order;
   for (const Json& row : rows) order += row.value("urgency", "");
   ASSERT_EQ(order, "p0p1p3");
@@ -69,7 +69,7 @@ TEST_F(UndeliveredReports, ARejectedOneKeepsWaitingAmongDeliveredOnes) {
   night.pass(1_min);
   EXPECT_EQ(undelivered_exams(night.room.state()), std::set<ExamId>{rejected});
   EXPECT_EQ(waits(view()).size(), 1u);
-  EXPECT_EQ(incidents(view())["deliveries"][0]["reason"], "failed");
+  EXPECT_EQ(to_json(incidents(view()))["deliveries"][0]["reason"], "failed");
 }
 
 TEST_F(UndeliveredReports, OneThatIsStoredAtACutOffCentreCountsToo) {
@@ -79,7 +79,7 @@ TEST_F(UndeliveredReports, OneThatIsStoredAtACutOffCentreCountsToo) {
   cut.kept = {{room::test::p_anne, night.at, sign}};
   cut.now = night.at + 1_min;
   EXPECT_EQ(waits(cut), (std::vector<UrgentWait>{{room::test::timone, Urgency::p0, true, 1_min}}));
-  EXPECT_EQ(incidents(cut)["kept"][0]["phone"], "04 91 00 00 00");
+  EXPECT_EQ(to_json(incidents(cut))["kept"][0]["phone"], "04 91 00 00 00");
 }
 
 }  // namespace
