@@ -89,7 +89,7 @@ vigie_module(storage/journal DEPS messages/types EXTERNAL PkgConfig::sodium)
 vigie_module(storage/memory DEPS storage/journal)
 vigie_module(storage/wal DEPS storage/journal EXTERNAL RocksDB::rocksdb-shared)
 vigie_module(storage/rocks DEPS storage/journal storage/wal EXTERNAL RocksDB::rocksdb-shared)
-vigie_module(storage/search DEPS storage/journal actors/core/search PRIVATE_DEPS storage/wal
+vigie_module(storage/search DEPS messages/types PRIVATE_DEPS storage/wal
              EXTERNAL RocksDB::rocksdb-shared Threads::Threads)
 
 # Logs and metrics.
@@ -121,6 +121,7 @@ vigie_module(actors/supervisor DEPS messages/types actors/delivery
 
 # Network adapters and programs.
 vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::sodium)
+vigie_module(nodes/search DEPS actors/core/search storage/journal storage/search PRIVATE_DEPS storage/wal)
 # The audit trail's files: the node writes them, and the command line reads and verifies them.
 vigie_module(nodes/audit DEPS messages/replies ops/telemetry PRIVATE_DEPS messages/calendar messages/hl7
              actors/core/search EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json Threads::Threads)
@@ -140,7 +141,7 @@ vigie_module(nodes/client DEPS messages/types config/settings nodes/link PRIVATE
 vigie_module(nodes/site DEPS config/settings
              PRIVATE_DEPS messages/codec messages/hl7 actors/core/room actors/core/kpi
                           actors/loop actors/host actors/supervisor nodes/hospital nodes/audit storage/files
-                          storage/rocks storage/search nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
+                          storage/rocks nodes/search nodes/link nodes/mllp ops/telemetry ops/exporter config/zones)
 vigie_program(vigied nodes/vigied DEPS nodes/site ops/telemetry EXTERNAL CLI11::CLI11 PkgConfig::systemd)
 if(NOT VIGIE_SANITIZE)
   target_link_libraries(vigied PRIVATE PkgConfig::tcmalloc)  # a tenth less processor time under load
@@ -217,7 +218,7 @@ set(tested messages_types messages_codec messages_hl7 actors_core_routing actors
 set(hot messages_support
         actors_core_kpi actors_core_search actors_core_subscription actors_reader actors_regulator actors_queue
         actors_supervisor actors_loop nodes_audit nodes_link nodes_client nodes_site storage_rocks
-        storage_search tests_verify_linear tests_sim_night)
+        storage_search nodes_search tests_verify_linear tests_sim_night)
 list(TRANSFORM tested PREPEND vigie_)
 list(TRANSFORM hot PREPEND vigie_)
 vigie_compile(TESTED ${tested} HOT ${hot} vigie-bench UNOPTIMISED

@@ -23,7 +23,7 @@ vigie_test(actors/host SIM "*CrashMatrix*" TIMEOUT 300 WORDS_OF actors/core/room
            storage/memory nodes/site ops/telemetry EXTERNAL nlohmann_json::nlohmann_json)
 vigie_test(actors/loop DEPS actors/loop)
 vigie_test(actors/supervisor DEPS actors/supervisor nodes/client ops/telemetry)
-vigie_test(contract TIMEOUT 300 DEPS storage/memory storage/rocks storage/search messages/hl7
+vigie_test(contract TIMEOUT 300 DEPS storage/memory storage/rocks nodes/search messages/hl7
            EXTERNAL RocksDB::rocksdb-shared)
 vigie_test(contract/faults LABEL sim TIMEOUT 300 DEPS storage/memory storage/rocks
            EXTERNAL RocksDB::rocksdb-shared)
@@ -47,7 +47,7 @@ vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
 vigie_test(nodes/office/tables DEPS nodes/office/tables config/settings EXTERNAL PkgConfig::spreadsheets)
 vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports
-              storage/search messages/hl7
+              nodes/search messages/hl7
               EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json)
 
 # The independent checker (ops/verify) shares only the message types and the codec with the product. Its dump

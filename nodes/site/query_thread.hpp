@@ -13,7 +13,7 @@
 #include <thread>
 
 #include "actors/host/base/query_job.hpp"
-#include "storage/search/search_index.hpp"
+#include "nodes/search/search_index.hpp"
 
 namespace vigie::site {
 

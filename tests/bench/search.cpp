@@ -11,8 +11,8 @@
 #include "actors/core/search/search_run.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/exam_number.hpp"
+#include "nodes/search/search_index.hpp"
 #include "storage/rocks/rocks_journal.hpp"
-#include "storage/search/search_index.hpp"
 
 namespace vigie::bench {
 namespace search_bench {

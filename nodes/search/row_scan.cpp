@@ -1,4 +1,4 @@
-#include "storage/search/row_scan.hpp"
+#include "nodes/search/row_scan.hpp"
 
 #include <rocksdb/db.h>
 
@@ -8,7 +8,7 @@
 #include <memory>
 #include <vector>
 
-#include "storage/search/index_keys.hpp"
+#include "nodes/search/index_keys.hpp"
 #include "storage/wal/rocks_status.hpp"
 
 namespace vigie::storage {

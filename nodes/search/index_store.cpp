@@ -1,4 +1,4 @@
-#include "storage/search/index_store.hpp"
+#include "nodes/search/index_store.hpp"
 
 #include <rocksdb/cache.h>
 #include <rocksdb/db.h>
@@ -9,8 +9,8 @@
 
 #include "actors/core/kpi/timeline.hpp"
 #include "actors/core/room/canonical.hpp"
-#include "storage/search/index_keys.hpp"
-#include "storage/search/row_scan.hpp"
+#include "nodes/search/index_keys.hpp"
+#include "nodes/search/row_scan.hpp"
 #include "storage/wal/rocks_status.hpp"
 
 namespace vigie::storage {

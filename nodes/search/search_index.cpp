@@ -1,4 +1,4 @@
-#include "storage/search/search_index.hpp"
+#include "nodes/search/search_index.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -10,8 +10,8 @@
 
 #include "actors/core/room/forgotten.hpp"
 #include "actors/core/search/index.hpp"
+#include "nodes/search/index_store.hpp"
 #include "storage/journal/journal.hpp"
-#include "storage/search/index_store.hpp"
 
 namespace vigie::storage {
 
