@@ -121,7 +121,7 @@ vigie_module(actors/supervisor DEPS messages/types actors/delivery
 
 # Network adapters and programs.
 vigie_module(nodes/link DEPS messages/types EXTERNAL cppzmq libzmq PkgConfig::sodium)
-vigie_module(nodes/search DEPS actors/core/search storage/journal storage/search PRIVATE_DEPS storage/wal)
+vigie_module(nodes/search DEPS actors/core/search storage/journal storage/search)
 # The audit trail's files: the node writes them, and the command line reads and verifies them.
 vigie_module(nodes/audit DEPS messages/replies ops/telemetry PRIVATE_DEPS messages/calendar messages/hl7
              actors/core/search EXTERNAL PkgConfig::sodium nlohmann_json::nlohmann_json Threads::Threads)

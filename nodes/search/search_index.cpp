@@ -8,14 +8,15 @@
 #include "actors/core/room/blank.hpp"
 #include "actors/core/room/canonical.hpp"
 
-namespace vigie::storage {
+namespace vigie::search {
 namespace {
 
 constexpr std::size_t records_per_step = 256, entries_per_step = 1024;
 
 }  // namespace
 
-SearchIndex::SearchIndex(std::filesystem::path folder, const Journal& archive, Report report)
+SearchIndex::SearchIndex(std::filesystem::path folder, const storage::Journal& archive,
+                         Report report)
     : folder_(std::move(folder)), archive_(archive), report_(std::move(report)) {
   mark_ = empty_mark();
 }
@@ -29,7 +30,7 @@ IndexMark SearchIndex::empty_mark() const {
 
 void SearchIndex::aim_at(IndexTarget target) { target_ = std::move(target); }
 
-search::Progress SearchIndex::progress() const {
+Progress SearchIndex::progress() const {
   if (!target_.forgotten) return {0, 1};
   return {std::min(mark_.records, target_.records), target_.records};
 }
@@ -61,8 +62,9 @@ Result<SearchIndex::Pace> SearchIndex::try_step() {
 /// An index that belongs to something else is replaced at once.
 Result<void> SearchIndex::open() {
   for (int attempt = 0; !store_; ++attempt) {
-    auto opened = IndexStore::open(folder_);
-    auto found = opened ? (*opened)->mark() : opened.error();
+    auto opened = storage::SearchDatabase::open(folder_);
+    if (opened) store_ = std::make_unique<IndexStore>(std::move(*opened));
+    auto found = opened ? store_->mark() : opened.error();
     const IndexMark ours = empty_mark();
     if (found && *found) {
       const IndexMark& mark = **found;
@@ -70,7 +72,6 @@ Result<void> SearchIndex::open() {
                            mark.generation == ours.generation;
       if (!is_ours) found = Error{Errc::foreign_folder, "it is of another format or journal"};
     }
-    if (opened) store_ = std::move(*opened);
     if (!found && attempt > 0) return found.error();
     if (!found) {
       discard(found.error());
@@ -101,14 +102,14 @@ Result<SearchIndex::Pace> SearchIndex::follow_archive() {
   // Records beyond the room's count may have been fetched from a peer before earlier ones are
   // stored.
   const auto wanted = std::min<std::uint64_t>(records_per_step, target_.records - mark_.records);
-  std::vector<ArchiveRecord> records;
+  std::vector<storage::ArchiveRecord> records;
   const auto read = archive_.scan_archive_from(mark_.index, mark_.exam, [&](const auto& record) {
     records.push_back(record);
     return records.size() < wanted;
   });
   if (records.empty() && !read) return stall(read.error());  // until the scrub has repaired it
   if (records.empty()) return stall({Errc::not_found, "the archive lacks records of the room"});
-  for (const ArchiveRecord& record : records) {
+  for (const storage::ArchiveRecord& record : records) {
     if (auto added = add(record); !added) return added.error();
   }
   mark_.index = records.back().index;
@@ -119,7 +120,7 @@ Result<SearchIndex::Pace> SearchIndex::follow_archive() {
   return mark_.records < target_.records ? Pace::busy : Pace::idle;
 }
 
-Result<void> SearchIndex::add(const ArchiveRecord& record) {
+Result<void> SearchIndex::add(const storage::ArchiveRecord& record) {
   if (room::is_blank(record.bytes)) {
     const auto trace = room::trace_of(record.bytes);
     if (!trace) return {};
@@ -129,14 +130,14 @@ Result<void> SearchIndex::add(const ArchiveRecord& record) {
   }
   Exam exam;
   if (!room::from_canonical(record.bytes, exam) || has(exam.flags, ExamFlag::canary)) return {};
-  const search::Entry entry = search::entry_of(search::summary_of(exam), record.index);
+  const Entry entry = entry_of(summary_of(exam), record.index);
   store_->put_order(exam.request.key.number, entry.position(), exam.request.establishment);
   if (!is_covered(entry)) return store_->put(entry, kpi::outcome_of(exam));
   store_->put_erased(entry.position(), exam.request.establishment);
   return {};
 }
 
-bool SearchIndex::is_covered(const search::Entry& entry) const {
+bool SearchIndex::is_covered(const Entry& entry) const {
   return target_.forgotten->covers(entry.archived_at, entry.exam.id,
                                    entry.exam.request.establishment);
 }
@@ -147,13 +148,13 @@ Result<SearchIndex::Pace> SearchIndex::erase() {
     erasure_ = {target_.forgotten->changed, ExamId{std::numeric_limits<std::uint64_t>::max()}};
   }
   if (erasure_->next) return remove_covered();
-  const auto compacted = store_->finish_compaction();
+  const auto compacted = store_->database().finish_compaction();
   if (!compacted) return Pace::polling;
   if (!*compacted) return compacted->error();
   IndexMark done = mark_;
   done.erased = std::exchange(erasure_, std::nullopt)->changed;
   if (auto committed = store_->commit(done); !committed) return committed.error();
-  if (auto flushed = store_->flush(); !flushed) return flushed.error();
+  if (auto flushed = store_->database().flush(); !flushed) return flushed.error();
   mark_ = done;
   return Pace::busy;  // more may have been erased meanwhile
 }
@@ -162,7 +163,7 @@ Result<SearchIndex::Pace> SearchIndex::remove_covered() {
   std::size_t seen = 0;
   const ExamId first = *std::exchange(erasure_->next, std::nullopt);
   Result<void> removed;
-  const auto scanned = store_->scan_entries(first, [&](const search::Entry& entry) {
+  const auto scanned = store_->scan_entries(first, [&](const Entry& entry) {
     if (++seen > entries_per_step) {
       erasure_->next = entry.exam.id;
     } else if (is_covered(entry)) {
@@ -174,7 +175,7 @@ Result<SearchIndex::Pace> SearchIndex::remove_covered() {
   if (!scanned) return scanned.error();
   if (!removed) return removed.error();
   if (auto committed = store_->commit(mark_); !committed) return committed.error();
-  if (!erasure_->next) store_->begin_compaction();
+  if (!erasure_->next) store_->database().begin_compaction();
   return Pace::busy;
 }
 
@@ -183,22 +184,22 @@ Result<void> SearchIndex::checked(Result<void> outcome) {
   return outcome;
 }
 
-Result<void> SearchIndex::scan(const search::Selection& selection,
-                               const std::function<bool(const search::Row&)>& visit) {
+Result<void> SearchIndex::scan(const Selection& selection,
+                               const std::function<bool(const Row&)>& visit) {
   if (!store_) return {};
-  return checked(store_->scan(selection, [&](const search::Row& row) {
+  return checked(store_->scan(selection, [&](const Row& row) {
     return target_.forgotten->covers(row.archived_at, row.exam, row.hospital) || visit(row);
   }));
 }
 
-Result<search::Entry> SearchIndex::entry(ExamId exam) {
+Result<Entry> SearchIndex::entry(ExamId exam) {
   if (!store_) return Error{Errc::corrupt, "the index was discarded"};
   auto found = store_->entry(exam);
   if (found && *found) return std::move(**found);
   return checked(found ? Error{Errc::corrupt, "a row has no entry"} : found.error()).error();
 }
 
-Result<void> SearchIndex::scan_outcomes(FedTime from, search::Position below,
+Result<void> SearchIndex::scan_outcomes(FedTime from, Position below,
                                         const std::function<bool(const kpi::Outcome&)>& visit) {
   if (!store_) return {};
   return checked(store_->scan_outcomes(from, below, [&](const kpi::Outcome& one, LogIndex at) {
@@ -207,7 +208,7 @@ Result<void> SearchIndex::scan_outcomes(FedTime from, search::Position below,
 }
 
 Result<void> SearchIndex::scan_erased(EstablishmentId hospital, FedTime from, FedTime until,
-                                      const std::function<void(const search::Position&)>& visit) {
+                                      const std::function<void(const Position&)>& visit) {
   if (!store_) return {};
   if (auto removed = checked(store_->scan_erased(hospital, from, until, visit)); !removed) {
     return removed;
@@ -228,4 +229,4 @@ Result<void> SearchIndex::find_order(std::string_view number,
   return store_ ? checked(store_->find_order(number, visit)) : Result<void>{};
 }
 
-}  // namespace vigie::storage
+}  // namespace vigie::search

@@ -13,7 +13,7 @@
 #include "nodes/search/index_store.hpp"
 #include "storage/journal/journal.hpp"
 
-namespace vigie::storage {
+namespace vigie::search {
 
 /// The index's folder within a data directory.
 inline constexpr const char* search_folder = "search";
@@ -26,12 +26,12 @@ struct IndexTarget {
   bool operator==(const IndexTarget&) const = default;
 };
 
-class SearchIndex final : public search::Index {
+class SearchIndex final : public Index {
  public:
   /// @param event "search_index_rebuilding" or "search_index_stalled".
   using Report = std::function<void(std::string_view event, const Error& cause)>;
 
-  SearchIndex(std::filesystem::path folder, const Journal& archive, Report report);
+  SearchIndex(std::filesystem::path folder, const storage::Journal& archive, Report report);
 
   /// Until the first call the index finds nothing, because it does not know what is erased.
   void aim_at(IndexTarget target);
@@ -48,16 +48,16 @@ class SearchIndex final : public search::Index {
   /// Forgotten::changed of the newest erasure that has left all files of the index.
   LogIndex erased() const { return mark_.erased; }
 
-  Result<void> scan(const search::Selection& selection,
-                    const std::function<bool(const search::Row&)>& visit) override;
-  Result<search::Entry> entry(ExamId exam) override;
-  Result<void> scan_outcomes(FedTime from, search::Position below,
+  Result<void> scan(const Selection& selection,
+                    const std::function<bool(const Row&)>& visit) override;
+  Result<Entry> entry(ExamId exam) override;
+  Result<void> scan_outcomes(FedTime from, Position below,
                              const std::function<bool(const kpi::Outcome&)>& visit) override;
   Result<void> find_order(std::string_view number,
                           const std::function<bool(ExamId, EstablishmentId)>& visit) override;
   Result<void> scan_erased(EstablishmentId hospital, FedTime from, FedTime until,
-                           const std::function<void(const search::Position&)>& visit) override;
-  search::Progress progress() const override;
+                           const std::function<void(const Position&)>& visit) override;
+  Progress progress() const override;
 
  private:
   /// An erasure removes the covered entries, then compacts the files.
@@ -69,10 +69,10 @@ class SearchIndex final : public search::Index {
   Result<Pace> try_step();
   Result<void> open();
   Result<Pace> follow_archive();
-  Result<void> add(const ArchiveRecord& record);
+  Result<void> add(const storage::ArchiveRecord& record);
   Result<Pace> erase();
   Result<Pace> remove_covered();
-  bool is_covered(const search::Entry& entry) const;
+  bool is_covered(const Entry& entry) const;
   IndexMark empty_mark() const;
   void discard(const Error& cause);
   /// Discards the index if a query of it has failed.
@@ -80,7 +80,7 @@ class SearchIndex final : public search::Index {
   Pace stall(const Error& cause);
 
   std::filesystem::path folder_;
-  const Journal& archive_;
+  const storage::Journal& archive_;
   Report report_;
   IndexTarget target_;
   std::unique_ptr<IndexStore> store_;  ///< null until there is something to index, and after damage
@@ -89,4 +89,4 @@ class SearchIndex final : public search::Index {
   bool is_stalled_ = false;  ///< and it was reported
 };
 
-}  // namespace vigie::storage
+}  // namespace vigie::search

@@ -21,13 +21,13 @@ void log_index_event(std::string_view event, const Error& cause) {
 QueryThread::QueryThread(const std::filesystem::path& data_dir, const storage::Journal& archive,
                          Complete complete)
     : archive_(archive),
-      index_(data_dir / storage::search_folder, archive, log_index_event),
+      index_(data_dir / search::search_folder, archive, log_index_event),
       complete_(std::move(complete)),
       thread_([this] { run(); }) {}
 
 QueryThread::~QueryThread() { stop(); }
 
-void QueryThread::aim_at(storage::IndexTarget target) {
+void QueryThread::aim_at(search::IndexTarget target) {
   const std::lock_guard lock(mutex_);
   target_ = std::move(target);
   wake_.notify_one();
@@ -78,7 +78,7 @@ void QueryThread::run() {
 }
 
 std::optional<QueryThread::Clock::time_point> QueryThread::step_index() {
-  using Pace = storage::SearchIndex::Pace;
+  using Pace = search::SearchIndex::Pace;
   if (Clock::now() < retry_at_) return retry_at_;
   const Pace pace = index_.step();
   erased_ = index_.erased().value;

@@ -30,7 +30,7 @@ class QueryThread {
   QueryThread& operator=(const QueryThread&) = delete;
 
   // Any thread. BackgroundQueries limits the number of jobs.
-  void aim_at(storage::IndexTarget target);
+  void aim_at(search::IndexTarget target);
   void post(actors::QueryJob job);
   /// As SearchIndex::erased().
   LogIndex erased() const { return LogIndex{erased_.load()}; }
@@ -45,14 +45,14 @@ class QueryThread {
   std::optional<Clock::time_point> step_index();
 
   const storage::Journal& archive_;
-  storage::SearchIndex index_;
+  search::SearchIndex index_;
   Complete complete_;
   Clock::time_point retry_at_;  ///< after a failure the index rests until then
   std::atomic<std::uint64_t> erased_{0};
 
   std::mutex mutex_;
   std::condition_variable wake_;
-  std::optional<storage::IndexTarget> target_;
+  std::optional<search::IndexTarget> target_;
   std::deque<actors::QueryJob> jobs_;
   bool is_stopping_ = false;
   std::thread thread_;

@@ -95,8 +95,8 @@ void SitePorts::run_query(actors::QueryJob job) {
 void SitePorts::update_index_target() {
   if (!host_ || host_->is_quarantined()) return;
   const room::Forgotten& forgotten = host_->room().state().forgotten();
-  storage::IndexTarget target{host_->room().archive_end().count, index_target_.forgotten,
-                              reserve_.intake_open()};
+  search::IndexTarget target{host_->room().archive_end().count, index_target_.forgotten,
+                             reserve_.intake_open()};
   if (!target.forgotten || target.forgotten->changed != forgotten.changed) {
     target.forgotten = std::make_shared<const room::Forgotten>(forgotten);
   }

@@ -81,7 +81,7 @@ class SitePorts final : public actors::Ports {
   door::MllpDoor* door_ = nullptr;
   actors::Disk* disk_ = nullptr;
   QueryThread* queries_ = nullptr;
-  storage::IndexTarget index_target_;  ///< as last sent to the query thread
+  search::IndexTarget index_target_;  ///< as last sent to the query thread
   GuardKeeper* keeper_ = nullptr;
   const actors::Host* host_ = nullptr;  ///< once the link is there; its thread only
   PublicKey own_key_{};

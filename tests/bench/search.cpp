@@ -122,7 +122,7 @@ class Bench {
 
   /// @return Seconds until the index is up to date with the archive and with `forgotten`.
   Result<double> update_index(const room::Forgotten& forgotten) {
-    using Pace = storage::SearchIndex::Pace;
+    using Pace = search::SearchIndex::Pace;
     const auto begun = Clock::now();
     index_.aim_at({count_, std::make_shared<room::Forgotten>(forgotten)});
     for (Pace pace = Pace::busy; pace != Pace::idle; pace = index_.step()) {
@@ -232,7 +232,7 @@ class Bench {
   storage::Journal& journal_;
   std::uint64_t count_;
   std::optional<Error> failure_;
-  storage::SearchIndex index_;
+  search::SearchIndex index_;
   Directory directory_;
   room::State state_;
 };
@@ -241,7 +241,7 @@ Result<Json> measure_in(const std::filesystem::path& folder, std::uint64_t count
   auto journal =
       storage::open_rocks(folder, storage::OpenMode::write, {"bench", "lyon", {1, 1}, {}});
   if (!journal) return journal.error();
-  Bench bench(folder / storage::search_folder, **journal, count);
+  Bench bench(folder / search::search_folder, **journal, count);
   if (auto filled = bench.fill_archive(); !filled) return filled.error();
   const auto rebuild = bench.update_index({});
   if (!rebuild) return rebuild.error();
@@ -250,7 +250,7 @@ Result<Json> measure_in(const std::filesystem::path& folder, std::uint64_t count
   double slowest = 0;
   for (const Json& kind : *row) slowest = std::max(slowest, kind["max_ms"].get<double>());
   std::uintmax_t bytes = 0;
-  for (const auto& file : std::filesystem::directory_iterator(folder / storage::search_folder)) {
+  for (const auto& file : std::filesystem::directory_iterator(folder / search::search_folder)) {
     std::error_code is_gone;
     const std::uintmax_t size = file.file_size(is_gone);
     if (!is_gone) bytes += size;

@@ -16,6 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 using Ids = std::vector<std::uint64_t>;
+using search::SearchIndex;
 using search::Selection;
 
 class SearchIndexTest : public ::testing::Test {

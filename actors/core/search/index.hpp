@@ -1,5 +1,5 @@
-// The contract of the index of closed exams. storage/search implements it with RocksDB, and derives
-// all of it from the archive. Query thread only.
+// The contract of the index of closed exams. nodes/search implements it, and derives all of it from
+// the archive. Query thread only.
 //
 // The index never shows an erased exam or a synthetic one. It shows an exam that was reopened as it
 // was when it last closed. After Errc::corrupt or Errc::io_error it rebuilds itself.
