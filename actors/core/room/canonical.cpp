@@ -7,6 +7,11 @@
 
 namespace vigie::room {
 
+static_assert(sizeof(ExamFlag) == 4,
+              "ExamFlag is full: see ops/docs/decisions/0015-how-stored-records-grow.md");
+static_assert(sizeof(Person::roles) == 2 && role_count == 16 && last_of(Role{}) == Role{15},
+              "Role is full: see ops/docs/decisions/0015-how-stored-records-grow.md");
+
 template <class F, Is<ReadMark> T>
 void fields(F&& f, T& x) {
   f(x.by, x.at);
@@ -33,6 +38,41 @@ void fields(F&& f, T& x) {
 }
 
 namespace {
+
+// A directory's tails list only the items that use the newer fields. Each take function copies a
+// tail into the directory, and fails unless the directory would be written with the same tail.
+
+DirectoryTail tail_of(const Directory& directory) {
+  DirectoryTail tail;
+  for (const Key& k : directory.keys) {
+    if (k.from || k.until) tail.keys.push_back({k.id, k.from, k.until});
+  }
+  for (const Establishment& e : directory.establishments) {
+    const bool has_any = !e.viewer.empty() || !e.wado_root.empty() || !e.ae_title.empty();
+    if (has_any) tail.images.push_back({e.id, e.viewer, e.wado_root, e.ae_title});
+  }
+  return tail;
+}
+
+bool take_tail(const DirectoryTail& tail, Directory& directory) {
+  auto key = directory.keys.begin();  // both are in one order
+  for (const KeyDates& dates : tail.keys) {
+    key = std::ranges::find(key, directory.keys.end(), dates.key, &Key::id);
+    if (key == directory.keys.end()) return false;
+    key->from = dates.from;
+    key->until = dates.until;
+  }
+  auto place = directory.establishments.begin();
+  for (const ImagePlaces& images : tail.images) {
+    place = std::ranges::find(place, directory.establishments.end(), images.establishment,
+                              &Establishment::id);
+    if (place == directory.establishments.end()) return false;
+    place->viewer = images.viewer;
+    place->wado_root = images.wado_root;
+    place->ae_title = images.ae_title;
+  }
+  return tail_of(directory) == tail;
+}
 
 struct KeyRole {
   KeyId key;
@@ -161,130 +201,59 @@ bool take_guard_tail(const GuardTail& tail, Directory& directory) {
     if (std::ranges::count(tail.automatic, site.id) > 0) site.works_alone = WorksAlone::automatic;
   }
   directory.swaps = tail.swaps;
-  return tail != GuardTail{} && guard_tail_of(directory) == tail;
+  return guard_tail_of(directory) == tail;
 }
 
-bool has_tail(const Exam& exam) {
-  const auto has_verdict = [](const Finding& f) { return f.verdict != Verdict::none; };
-  return !exam.instructions.empty() || !exam.dose.empty() || !exam.messages.empty() ||
-         exam.imaging != Imaging{} || std::ranges::any_of(exam.findings, has_verdict);
-}
+/// The members that level 9 added to an exam and to its findings. Their list is closed.
+template <Is<Exam> T>
+struct Level9Tail {
+  T& exam;
 
-template <class F, Is<Exam> T>
-void tail_fields(F& f, T& x) {
+  bool is_empty() const {
+    const auto has_verdict = [](const Finding& f) { return f.verdict != Verdict::none; };
+    return exam.instructions.empty() && exam.dose.empty() && exam.messages.empty() &&
+           exam.imaging == Imaging{} && std::ranges::none_of(exam.findings, has_verdict);
+  }
+};
+template <class F, class T>
+void fields(F&& f, Level9Tail<T> tail) {
+  T& x = tail.exam;
   f(x.instructions, x.dose, x.messages, x.imaging);
   for (auto& finding : x.findings) f(finding.verdict, finding.subject, finding.value);
 }
 
+template <class F, Is<Exam> T>
+void fields_and_tails(F& f, T& x) {
+  fields(f, x);
+  Level9Tail<T> level_9{x};
+  f.tails(level_9, x.local);  // append a new member here
+}
+
 }  // namespace
-
-DirectoryTail tail_of(const Directory& directory) {
-  DirectoryTail tail;
-  for (const Key& k : directory.keys) {
-    if (k.from || k.until) tail.keys.push_back({k.id, k.from, k.until});
-  }
-  for (const Establishment& e : directory.establishments) {
-    const bool has_any = !e.viewer.empty() || !e.wado_root.empty() || !e.ae_title.empty();
-    if (has_any) tail.images.push_back({e.id, e.viewer, e.wado_root, e.ae_title});
-  }
-  return tail;
-}
-
-bool take_tail(const DirectoryTail& tail, Directory& directory) {
-  auto key = directory.keys.begin();  // both are in one order
-  for (const KeyDates& dates : tail.keys) {
-    key = std::ranges::find(key, directory.keys.end(), dates.key, &Key::id);
-    if (key == directory.keys.end()) return false;
-    key->from = dates.from;
-    key->until = dates.until;
-  }
-  auto place = directory.establishments.begin();
-  for (const ImagePlaces& images : tail.images) {
-    place = std::ranges::find(place, directory.establishments.end(), images.establishment,
-                              &Establishment::id);
-    if (place == directory.establishments.end()) return false;
-    place->viewer = images.viewer;
-    place->wado_root = images.wado_root;
-    place->ae_title = images.ae_title;
-  }
-  return tail != DirectoryTail{} && tail_of(directory) == tail;
-}
 
 // Defined in the header, these four would make every unit instantiate the largest field lists.
 
-void Writer::put(const Directory& x) {
-  fields(*this, x);
-  put_tails(*this, x);
+void Writer::put(const Exam& x) { fields_and_tails(*this, x); }
+
+void Reader::get(Exam& x) {
+  x = {};
+  fields_and_tails(*this, x);
 }
 
-void Writer::put(const Exam& x) {
+void Writer::put(const Directory& x) {
   fields(*this, x);
-  put_tail(*this, x);
+  tails(tail_of(x), privacy_tail_of(x), places_tail_of(x), guard_tail_of(x));
 }
 
 void Reader::get(Directory& x) {
   fields(*this, x);
-  if (!ok_ || at_end()) return;
-  ok_ = get_tails(*this, x);
-}
-
-void Reader::get(Exam& x) {
-  fields(*this, x);
-  if (ok_) ok_ = get_tail(*this, x);
-}
-
-void put_tails(Writer& writer, const Directory& directory) {
-  const DirectoryTail tail = tail_of(directory);
-  const PrivacyTail privacy = privacy_tail_of(directory);
-  const PlacesTail places = places_tail_of(directory);
-  const GuardTail guard = guard_tail_of(directory);
-  const bool has_guard = guard != GuardTail{};
-  const bool has_places = has_guard || places != PlacesTail{};
-  const bool has_privacy = has_places || privacy != PrivacyTail{};
-  if (has_privacy || tail != DirectoryTail{}) writer.put(tail);
-  if (has_privacy) writer.put(privacy);
-  if (has_places) writer.put(places);
-  if (has_guard) writer.put(guard);
-}
-
-bool get_tails(Reader& reader, Directory& directory) {
-  DirectoryTail tail;
-  reader.get(tail);
-  if (!reader.ok()) return false;
-  if (reader.at_end()) return take_tail(tail, directory);
-  if (tail != DirectoryTail{} && !take_tail(tail, directory)) return false;
+  DirectoryTail level_6;
   PrivacyTail privacy;
-  reader.get(privacy);
-  if (!reader.ok() || !take_privacy_tail(privacy, directory)) return false;
-  if (reader.at_end()) return privacy != PrivacyTail{};
   PlacesTail places;
-  reader.get(places);
-  if (!reader.ok() || !take_places_tail(places, directory)) return false;
-  if (reader.at_end()) return places != PlacesTail{};
   GuardTail guard;
-  reader.get(guard);
-  return reader.ok() && take_guard_tail(guard, directory);
-}
-
-void put_tail(Writer& writer, const Exam& exam) {
-  const bool has_local = exam.local != LocalFacts{};
-  if (has_local || has_tail(exam)) tail_fields(writer, exam);
-  if (has_local) writer.put(exam.local);
-}
-
-bool get_tail(Reader& reader, Exam& exam) {
-  exam.local = {};
-  if (!reader.at_end()) {
-    tail_fields(reader, exam);
-    if (reader.at_end()) return reader.ok() && has_tail(exam);
-    reader.get(exam.local);
-    return reader.ok() && exam.local != LocalFacts{};
-  }
-  exam.instructions.clear();
-  exam.dose.clear();
-  exam.messages.clear();
-  exam.imaging = {};
-  return true;
+  tails(level_6, privacy, places, guard);
+  ok_ = ok_ && take_tail(level_6, x) && take_privacy_tail(privacy, x) &&
+        take_places_tail(places, x) && take_guard_tail(guard, x);
 }
 
 Bits128 hash_of(std::string_view bytes) {

@@ -2,7 +2,8 @@
 // digests and the archive are made of them; the wire and the log are not (messages/codec).
 //
 // Little-endian, fixed width; strings and vectors carry a 32-bit count. Each record names its
-// fields once, in fields(); writing, reading and hashing all walk that one list.
+// fields once, in fields(); writing, reading and hashing all walk that one list. A released list
+// never changes: a new field becomes a tail (ops/docs/decisions/0015-how-stored-records-grow.md).
 #pragma once
 
 #include <array>
@@ -233,19 +234,16 @@ template <class F, Is<DirectoryTail> T>
 void fields(F&& f, T& x) {
   f(x.keys, x.images);
 }
-DirectoryTail tail_of(const Directory& directory);
-/// @param directory Without any of it. @return false: `tail` is not what such a directory has.
-bool take_tail(const DirectoryTail& tail, Directory& directory);
 
-class Writer;
-class Reader;
-/// Writes the tail, and then the fields of level 9 if any is set; nothing if there is neither.
-void put_tails(Writer& writer, const Directory& directory);
-/// @return false: the bytes are not what put_tails() writes.
-bool get_tails(Reader& reader, Directory& directory);
-/// Likewise for an exam's members of level 9, so that an exam without them keeps its bytes.
-void put_tail(Writer& writer, const Exam& exam);
-bool get_tail(Reader& reader, Exam& exam);
+/// A tail is empty while it has its default value, unless its type says otherwise.
+template <class Tail>
+bool is_empty_tail(const Tail& tail) {
+  if constexpr (requires { tail.is_empty(); }) {
+    return tail.is_empty();
+  } else {
+    return tail == Tail{};
+  }
+}
 
 /// What a value takes that always takes as much; 0: another kind of value.
 template <class T>
@@ -279,6 +277,14 @@ class Writer {
     static_assert((FixedBytes<Ts>::count + ... + 0) <= fields_max);
     if (room_.size - at_ < 2 * fields_max) grow(2 * fields_max);
     (put_field(xs), ...);
+  }
+  /// Ends a record with the fields that later releases added, the oldest first. Empty tails at the
+  /// end are left out, so a record that does not use them keeps its bytes.
+  template <class Tail, class... Later>
+  void tails(const Tail& tail, const Later&... later) {
+    if ((is_empty_tail(tail) && ... && is_empty_tail(later))) return;
+    put(tail);
+    if constexpr (sizeof...(later) > 0) tails(later...);
   }
 
   template <class T>
@@ -403,6 +409,14 @@ class Reader {
   template <class... Ts>
   void operator()(Ts&... xs) {
     (get(xs), ...);
+  }
+  /// See Writer::tails(). Absent tails are left as they are.
+  template <class Tail, class... Later>
+  void tails(Tail& tail, Later&... later) {
+    if (!ok_ || at_end()) return;
+    get(tail);
+    if (at_end()) return require(!is_empty_tail(tail));
+    if constexpr (sizeof...(later) > 0) tails(later...);
   }
 
   template <class T>

@@ -42,7 +42,7 @@ std::vector<ExamId> State::exams_numbered(EstablishmentId hospital, const std::s
     const std::uint64_t hash = number_hash(hospital, *number);
     for (auto at = by_number_.lower_bound({hash, ExamId{}});
          at != by_number_.end() && at->first == hash; ++at) {
-      const Exam& exam = *exams_.find(at->second);
+      const Exam& exam = *tables_.exams.find(at->second);
       if (exam.request.establishment == hospital && has_number(exam, accession, uid)) {
         found.insert(exam.id);
       }
@@ -64,7 +64,7 @@ void State::index_pacs_exams() {
   if (hospitals == pacs_hospitals_) return;
   pacs_hospitals_ = std::move(hospitals);
   pacs_exams_.clear();
-  for (const auto& [id, slot] : exams_.slots()) {
+  for (const auto& [id, slot] : tables_.exams.slots()) {
     index_exam(slot.record);
     if (is_of_pacs(slot.record)) pacs_exams_.insert(id);
   }
@@ -77,23 +77,23 @@ void State::unlist(const Unmatched& record) {
 
 void State::put_unmatched(Unmatched record) {
   const Bits128 key = record.key;
-  const Unmatched* before = unmatched_.find(key);
+  const Unmatched* before = tables_.unmatched.find(key);
   if (before) unlist(*before);
   if (record.status != UnmatchedStatus::closed)
     unmatched_by_hospital_.emplace(record.hospital, key);
   if (const FedTime due = due_of(record)) unmatched_due_.emplace(due, key);
   if (before) {
-    unmatched_.edit(key) = std::move(record);
+    tables_.unmatched.edit(key) = std::move(record);
   } else {
-    unmatched_.insert(key, std::move(record));
+    tables_.unmatched.insert(key, std::move(record));
   }
 }
 
 void State::erase_unmatched(Bits128 key) {
-  const Unmatched* record = unmatched_.find(key);
+  const Unmatched* record = tables_.unmatched.find(key);
   if (!record) return;
   unlist(*record);
-  unmatched_.erase(key);
+  tables_.unmatched.erase(key);
 }
 
 std::vector<Bits128> State::unmatched_of(EstablishmentId hospital) const {

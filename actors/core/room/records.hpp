@@ -251,13 +251,7 @@ void fields(F&& f, T& x) {
   f(x.index, x.at, x.utc_offset, x.level, x.doors, x.unreachable, x.archive_hash, x.archived,
     x.submitted, x.reopened, x.members, x.duty, x.site_work, x.guard_counts, x.engine_counts,
     x.overflowing, x.roster_seen);
-  // Last, and only if it is not empty: other rooms keep the bytes that they always had.
-  if constexpr (std::is_const_v<T>) {
-    if (!x.local.is_empty()) f(x.local);
-  } else if (!f.at_end()) {
-    f(x.local);
-    f.require(!x.local.is_empty());
-  }
+  f.tails(x.local);
 }
 
 /// Digest's and index's name of an order key.

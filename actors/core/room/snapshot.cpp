@@ -26,6 +26,8 @@ namespace {
 constexpr std::uint32_t magic = 0x45494756;  // "VGIE"
 constexpr std::uint32_t format = 7, privacy_format = 8, unmatched_format = 9, imports_format = 10;
 constexpr int table_count = 8;
+static_assert(table_count == State::Tables::count,
+              "a new table needs a format that has its count, and a section in the loader");
 /// The sections of a SnapshotLoader after the head, the scalars and the directory.
 constexpr int first_table_section = 3, seal_section = first_table_section + table_count;
 
@@ -128,7 +130,7 @@ void Room::begin_snapshot() {
   writer.put(canonical_bytes(state_.scalars()));
   if (head.format_number != format) writer.put(privacy_bytes(privacy));
   writer.put(canonical_bytes(state_.directory()));
-  state_.begin_walk();
+  State::Tables::each(state_.tables_for_walk(), [](auto& table) { table.begin_walk(); });
 }
 
 bool Room::snapshot_begun() const { return photograph_ != nullptr; }
@@ -136,7 +138,7 @@ LogIndex Room::snapshot_index() const { return photograph_ ? photograph_->index 
 
 void Room::abandon_snapshot() {
   photograph_.reset();
-  state_.end_walk();
+  State::Tables::each(state_.tables_for_walk(), [](auto& table) { table.end_walk(); });
 }
 
 std::string Room::next_snapshot_piece(std::size_t bytes_max) {
@@ -144,18 +146,11 @@ std::string Room::next_snapshot_piece(std::size_t bytes_max) {
   Photograph& p = *photograph_;
   std::string piece = std::move(p.head);
   p.head.clear();
-  while (piece.size() < bytes_max && p.table < table_count) {
-    bool over = false;
-    if (p.table == 0) over = state_.exams_for_walk().walk(piece, bytes_max);
-    if (p.table == 1) over = state_.sessions_for_walk().walk(piece, bytes_max);
-    if (p.table == 2) over = state_.orders_for_walk().walk(piece, bytes_max);
-    if (p.table == 3) over = state_.parked_for_walk().walk(piece, bytes_max);
-    if (p.table == 4) over = state_.accounts_for_walk().walk(piece, bytes_max);
-    if (p.table == 5) over = state_.unmatched_for_walk().walk(piece, bytes_max);
-    if (p.table == 6) over = state_.imports_for_walk().walk(piece, bytes_max);
-    if (p.table == 7) over = state_.objections_for_walk().walk(piece, bytes_max);
-    if (over) ++p.table;
-  }
+  int number = 0;
+  State::Tables::each(state_.tables_for_walk(), [&](auto& table) {
+    const bool is_next = number++ == p.table && piece.size() < bytes_max;
+    if (is_next && table.walk(piece, bytes_max)) ++p.table;
+  });
   for_each_block(piece,
                  [&](std::string_view block) { return add_to_seal(p.seal, hash_of(block)), true; });
   if (p.table == table_count && piece.size() < bytes_max) {

@@ -56,7 +56,7 @@ bool is_late(const Exam& exam, const Directory& directory, FedTime now) {
 
 Exam& State::edit_exam(ExamId id) {
   if (savepoint_) savepoint_->save_exam(id);
-  Exam& exam = exams_.edit(id);
+  Exam& exam = tables_.exams.edit(id);
   const auto [at, is_first] = changed_.try_emplace(id);
   if (is_first) at->second = place_of(exam);
   return exam;
@@ -67,7 +67,7 @@ Exam& State::insert_exam(Exam exam) {
   if (savepoint_) savepoint_->save_exam(id);
   changed_.try_emplace(id);
   if (exam.request.patient_key) by_patient_.insert(exam.request.patient_key, id);
-  return exams_.insert(id, std::move(exam));
+  return tables_.exams.insert(id, std::move(exam));
 }
 
 void State::load_exam(Exam&& exam, std::string_view bytes, const Bits128& hash) {
@@ -76,7 +76,7 @@ void State::load_exam(Exam&& exam, std::string_view bytes, const Bits128& hash) 
   move_place(id, {}, place_of(exam));
   briefs_.put(brief_of(exam));
   const bool can_wait = waits_for_long(exam);
-  exams_.load(id, std::move(exam), bytes, hash, can_wait);
+  tables_.exams.load(id, std::move(exam), bytes, hash, can_wait);
 }
 
 bool State::waits_for_long(const Exam& exam) const {
@@ -85,39 +85,39 @@ bool State::waits_for_long(const Exam& exam) const {
 
 void State::erase_exam(ExamId id) {
   VIGIE_ASSERT(!savepoint_ && "no command of a batch removes an exam");
-  const Exam* exam = exams_.find(id);
+  const Exam* exam = tables_.exams.find(id);
   VIGIE_ASSERT(exam != nullptr);
   const auto changed = changed_.extract(id);
   move_place(id, changed ? changed.mapped() : place_of(*exam), {});
   if (exam->request.patient_key) by_patient_.erase(exam->request.patient_key, id);
   briefs_.erase(id);
-  exams_.erase(id);
+  tables_.exams.erase(id);
 }
 
 const ExamBriefs& State::briefs() const {
-  for (const ExamId id : exams_.edited()) {
-    if (const Exam* exam = exams_.find(id)) briefs_.put(brief_of(*exam));
+  for (const ExamId id : tables_.exams.edited()) {
+    if (const Exam* exam = tables_.exams.find(id)) briefs_.put(brief_of(*exam));
   }
   return briefs_;
 }
 
 Session& State::edit_session(SessionId id) {
   if (savepoint_) savepoint_->save_session(id);
-  return sessions_.edit(id);
+  return tables_.sessions.edit(id);
 }
 
 Session& State::insert_session(Session session) {
   const SessionId id = session.id;
   by_person_[{session.person, session.role}] = id;
-  return sessions_.insert(id, std::move(session));
+  return tables_.sessions.insert(id, std::move(session));
 }
 
 void State::erase_session(SessionId id) {
-  const Session* session = sessions_.find(id);
+  const Session* session = tables_.sessions.find(id);
   VIGIE_ASSERT(session != nullptr);
   const auto at = by_person_.find({session->person, session->role});
   if (at != by_person_.end() && at->second == id) by_person_.erase(at);
-  sessions_.erase(id);
+  tables_.sessions.erase(id);
   index_session(id);
 }
 
@@ -125,29 +125,29 @@ OrderRecord& State::insert_order(OrderRecord record) {
   const ExamId exam = record.exam;
   if (savepoint_) savepoint_->save_order(exam);
   by_order_.insert(record.key, exam);
-  return orders_.insert(exam, std::move(record));  // settle() lists it if it is closed
+  return tables_.orders.insert(exam, std::move(record));  // settle() lists it if it is closed
 }
 
 void State::load_order(OrderRecord record, std::string_view bytes, const Bits128& hash) {
   const ExamId exam = record.exam;
   by_order_.insert(record.key, exam);
   if (record.closed_at) closed_orders_.emplace(record.closed_at, exam);
-  orders_.load(exam, std::move(record), bytes, hash);
+  tables_.orders.load(exam, std::move(record), bytes, hash);
 }
 
 void State::erase_order(ExamId exam) {
   if (savepoint_) savepoint_->save_order(exam);
-  const OrderRecord* record = orders_.find(exam);
+  const OrderRecord* record = tables_.orders.find(exam);
   VIGIE_ASSERT(record != nullptr);
   if (record->closed_at) closed_orders_.erase({record->closed_at, exam});
   by_order_.erase(record->key, exam);
-  orders_.erase(exam);
+  tables_.orders.erase(exam);
 }
 
 const OrderRecord* State::order_of(const Bits128& key) const {
   const OrderRecord* found = nullptr;
   by_order_.each(key, [&](ExamId exam) {
-    const OrderRecord* record = orders_.find(exam);
+    const OrderRecord* record = tables_.orders.find(exam);
     if (record && record->key == key) found = record;
   });
   return found;
@@ -164,26 +164,26 @@ void State::prune_orders(FedTime now) {
 
 void State::insert_parked(ParkedReport report) {
   const ReportId id = report.id;
-  if (!parked_.find(id)) parked_.insert(id, std::move(report));
+  if (!tables_.parked.find(id)) tables_.parked.insert(id, std::move(report));
 }
 
 void State::insert_account(StoredAccount account) {
   const PublicKey key = account.key;
-  accounts_.insert(key, std::move(account));
+  tables_.accounts.insert(key, std::move(account));
 }
 
 void State::put_import(ImportRecord record) {
   const ExamId local = record.local;
-  if (imports_.find(local)) {
-    imports_.edit(local) = std::move(record);
+  if (tables_.imports.find(local)) {
+    tables_.imports.edit(local) = std::move(record);
   } else {
-    imports_.insert(local, std::move(record));
+    tables_.imports.insert(local, std::move(record));
   }
 }
 
 ExamId State::resolve(ExamId id) const {
-  const ImportRecord* record = is_local_exam(id) ? imports_.find(id) : nullptr;
-  return record && !exams_.find(id) && !orders_.find(id) ? record->exam : id;
+  const ImportRecord* record = is_local_exam(id) ? tables_.imports.find(id) : nullptr;
+  return record && !tables_.exams.find(id) && !tables_.orders.find(id) ? record->exam : id;
 }
 
 void State::set_forgotten(Forgotten forgotten) {
@@ -193,9 +193,9 @@ void State::set_forgotten(Forgotten forgotten) {
 
 OrderRecord& State::edit_order(ExamId exam) {
   if (savepoint_) savepoint_->save_order(exam);
-  const OrderRecord* record = orders_.find(exam);
+  const OrderRecord* record = tables_.orders.find(exam);
   if (record && record->closed_at) closed_orders_.erase({record->closed_at, exam});
-  return orders_.edit(exam);  // settle() lists it again if it is still closed
+  return tables_.orders.edit(exam);  // settle() lists it again if it is still closed
 }
 
 void State::set_directory(Directory directory) {
@@ -214,11 +214,11 @@ void State::set_directory(Directory directory) {
   free_.clear();
   load_.clear();
   indexed_readers_.clear();
-  for (const auto& [id, slot] : sessions_.slots()) index_session(id);
+  for (const auto& [id, slot] : tables_.sessions.slots()) index_session(id);
   index_pacs_exams();
   if (!other_times) return;
   due_.clear();  // deadlines moved
-  for (const auto& [id, slot] : exams_.slots()) {
+  for (const auto& [id, slot] : tables_.exams.slots()) {
     index_exam(slot.record);
     if (const FedTime due = next_due(slot.record, directory_)) due_.emplace(due, id);
   }
@@ -234,28 +234,21 @@ void State::set_patient(ExamId id, const PatientKey& patient) {
 
 void State::settle() {
   const std::vector<ExamId> left_before = std::exchange(to_evict_, {});
-  for (ExamId id : exams_.edited()) {
-    const Exam* exam = exams_.find(id);
+  for (ExamId id : tables_.exams.edited()) {
+    const Exam* exam = tables_.exams.find(id);
     if (!exam) continue;
     index_exam(*exam);
     briefs_.put(brief_of(*exam));
     if (waits_for_long(*exam)) to_evict_.push_back(id);
   }
   changed_.clear();
-  for (SessionId id : sessions_.edited()) index_session(id);
-  for (ExamId exam : orders_.edited()) {
-    const OrderRecord* record = orders_.find(exam);
+  for (SessionId id : tables_.sessions.edited()) index_session(id);
+  for (ExamId exam : tables_.orders.edited()) {
+    const OrderRecord* record = tables_.orders.find(exam);
     if (record && record->closed_at) closed_orders_.emplace(record->closed_at, exam);
   }
-  exams_.settle();
-  for (ExamId id : left_before) exams_.evict(id);
-  sessions_.settle();
-  orders_.settle();
-  parked_.settle();
-  accounts_.settle();
-  unmatched_.settle();
-  imports_.settle();
-  objections_.settle();
+  Tables::each(tables_, [](auto& table) { table.settle(); });
+  for (ExamId id : left_before) tables_.exams.evict(id);
 }
 
 State::Indexed State::place_of(const Exam& exam) const {
@@ -329,7 +322,7 @@ void State::index_exam(const Exam& exam) {
 }
 
 void State::index_session(SessionId id) {
-  const Session* session = sessions_.find(id);
+  const Session* session = tables_.sessions.find(id);
   std::optional<IndexedReader> now;
   if (session && session->live && session->role == Role::reader) {
     now = {indexed_view_of(*session), static_cast<bool>(session->exam)};
@@ -467,7 +460,7 @@ routing::ReaderView State::view_of(const Session& s) const { return current(inde
 std::vector<ExamId> State::exams_of(const PatientKey& patient) const {
   std::vector<ExamId> found;
   by_patient_.each(patient, [&](ExamId id) {
-    const Exam* exam = exams_.find(id);
+    const Exam* exam = tables_.exams.find(id);
     if (exam && exam->request.patient_key == patient) found.push_back(id);
   });
   std::sort(found.begin(), found.end());
@@ -476,7 +469,7 @@ std::vector<ExamId> State::exams_of(const PatientKey& patient) const {
 
 const Session* State::session_of(PersonId person, Role role) const {
   const auto at = by_person_.find({person, role});
-  return at == by_person_.end() ? nullptr : sessions_.find(at->second);
+  return at == by_person_.end() ? nullptr : tables_.sessions.find(at->second);
 }
 
 /// The state of level 9 adds 0 while it is empty, so digests below that level are unchanged.
@@ -487,45 +480,14 @@ Bits128 State::singles_digest() const {
 
 Bits128 State::digest() const {
   Bits128 sum = singles_digest();
-  for (const Bits128& part :
-       {exams_.digest(), sessions_.digest(), orders_.digest(), parked_.digest(), accounts_.digest(),
-        unmatched_.digest(), imports_.digest(), objections_.digest()}) {
-    sum = plus(sum, part);
-  }
+  Tables::each(tables_, [&](const auto& table) { sum = plus(sum, table.digest()); });
   return sum;
 }
 
 Bits128 State::recomputed_digest() const {
   Bits128 sum = singles_digest();
-  for (const Bits128& part :
-       {exams_.recomputed_digest(), sessions_.recomputed_digest(), orders_.recomputed_digest(),
-        parked_.recomputed_digest(), accounts_.recomputed_digest(), unmatched_.recomputed_digest(),
-        imports_.recomputed_digest(), objections_.recomputed_digest()}) {
-    sum = plus(sum, part);
-  }
+  Tables::each(tables_, [&](const auto& table) { sum = plus(sum, table.recomputed_digest()); });
   return sum;
-}
-
-void State::begin_walk() {
-  exams_.begin_walk();
-  sessions_.begin_walk();
-  orders_.begin_walk();
-  parked_.begin_walk();
-  accounts_.begin_walk();
-  unmatched_.begin_walk();
-  imports_.begin_walk();
-  objections_.begin_walk();
-}
-
-void State::end_walk() {
-  exams_.end_walk();
-  sessions_.end_walk();
-  orders_.end_walk();
-  parked_.end_walk();
-  accounts_.end_walk();
-  unmatched_.end_walk();
-  imports_.end_walk();
-  objections_.end_walk();
 }
 
 }  // namespace vigie::room

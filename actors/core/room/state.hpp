@@ -38,23 +38,49 @@ class State {
   /// An exam that joins a longer queue will wait for long, so only its block is kept.
   static constexpr std::size_t short_queue = 1024;
 
+  /// In the order in which a snapshot has them.
+  struct Tables {
+    Exams exams{decoded_exams_max};
+    Table<SessionId, Session> sessions;
+    Table<ExamId, OrderRecord> orders{decoded_orders_max};
+    Table<ReportId, ParkedReport> parked;
+    Table<PublicKey, StoredAccount> accounts;
+    Table<Bits128, Unmatched> unmatched;
+    Table<ExamId, ImportRecord> imports;
+    Table<PatientKey, Objection> objections;
+
+    static constexpr int count = 8;
+    /// Digests and snapshots go through this, and the binding does not compile if it lacks a table.
+    template <Is<Tables> T, class Visit>
+    static void each(T& tables, Visit visit) {
+      const auto visit_all = [&](auto&... all) {
+        static_assert(sizeof...(all) == count);
+        (visit(all), ...);
+      };
+      auto& [a, b, c, d, e, f, g, h] = tables;
+      visit_all(a, b, c, d, e, f, g, h);
+    }
+  };
+
   // Records.
-  const Exams& exams() const { return exams_; }
-  const Table<SessionId, Session>& sessions() const { return sessions_; }
+  const Exams& exams() const { return tables_.exams; }
+  const Table<SessionId, Session>& sessions() const { return tables_.sessions; }
   /// By the exam that each order means now.
-  const Table<ExamId, OrderRecord>& orders() const { return orders_; }
-  const Table<ReportId, ParkedReport>& parked() const { return parked_; }
+  const Table<ExamId, OrderRecord>& orders() const { return tables_.orders; }
+  const Table<ReportId, ParkedReport>& parked() const { return tables_.parked; }
   /// By the person's public key. Empty below level 9, like the next two.
-  const Table<PublicKey, StoredAccount>& accounts() const { return accounts_; }
+  const Table<PublicKey, StoredAccount>& accounts() const { return tables_.accounts; }
   const Forgotten& forgotten() const { return forgotten_; }
   /// See patient_keys.hpp. 0: patient keys are stored as they arrive.
   const Bits128& patient_secret() const { return patient_secret_; }
   /// Empty below level 9.
-  const Table<Bits128, Unmatched>& unmatched() const { return unmatched_; }
+  const Table<Bits128, Unmatched>& unmatched() const { return tables_.unmatched; }
   /// By local exam. Empty below level 9, like the objections.
-  const Table<ExamId, ImportRecord>& imports() const { return imports_; }
-  const Table<PatientKey, Objection>& objections() const { return objections_; }
-  bool has_objected(const PatientKey& stored) const { return objections_.find(stored) != nullptr; }
+  const Table<ExamId, ImportRecord>& imports() const { return tables_.imports; }
+  const Table<PatientKey, Objection>& objections() const { return tables_.objections; }
+  bool has_objected(const PatientKey& stored) const {
+    return tables_.objections.find(stored) != nullptr;
+  }
   /// The id of this local room; 0: this is the shared room.
   std::uint64_t local_room() const { return scalars_.local.room; }
   /// The exam that an id means here: for a local exam that was joined to a shared one, that exam.
@@ -87,19 +113,19 @@ class State {
   /// most limits::deadlines_per_entry at a time.
   void prune_orders(FedTime now);
   void insert_parked(ParkedReport report);
-  ParkedReport& edit_parked(ReportId report) { return parked_.edit(report); }
-  void erase_parked(ReportId report) { parked_.erase(report); }
+  ParkedReport& edit_parked(ReportId report) { return tables_.parked.edit(report); }
+  void erase_parked(ReportId report) { tables_.parked.erase(report); }
   void insert_account(StoredAccount account);
-  StoredAccount& edit_account(const PublicKey& key) { return accounts_.edit(key); }
-  void erase_account(const PublicKey& key) { accounts_.erase(key); }
+  StoredAccount& edit_account(const PublicKey& key) { return tables_.accounts.edit(key); }
+  void erase_account(const PublicKey& key) { tables_.accounts.erase(key); }
   /// Inserts or replaces the record. Both keep its indexes up to date at once.
   void put_unmatched(Unmatched record);
   void erase_unmatched(Bits128 key);
   /// Inserts or replaces the record.
   void put_import(ImportRecord record);
-  void erase_import(ExamId local) { imports_.erase(local); }
-  void insert_objection(const PatientKey& stored) { objections_.insert(stored, {stored}); }
-  void erase_objection(const PatientKey& stored) { objections_.erase(stored); }
+  void erase_import(ExamId local) { tables_.imports.erase(local); }
+  void insert_objection(const PatientKey& stored) { tables_.objections.insert(stored, {stored}); }
+  void erase_objection(const PatientKey& stored) { tables_.objections.erase(stored); }
   /// Cost: linear in its lists.
   void set_forgotten(Forgotten forgotten);
   void set_patient_secret(const Bits128& secret) { patient_secret_ = secret; }
@@ -182,17 +208,8 @@ class State {
   /// Groups whose agreements name an overflow, ascending.
   const std::vector<GroupId>& groups_with_overflow() const { return groups_with_overflow_; }
 
-  // Snapshots (snapshot.hpp): the photograph of the tables.
-  void begin_walk();
-  void end_walk();
-  Exams& exams_for_walk() { return exams_; }
-  Table<SessionId, Session>& sessions_for_walk() { return sessions_; }
-  Table<ExamId, OrderRecord>& orders_for_walk() { return orders_; }
-  Table<ReportId, ParkedReport>& parked_for_walk() { return parked_; }
-  Table<PublicKey, StoredAccount>& accounts_for_walk() { return accounts_; }
-  Table<Bits128, Unmatched>& unmatched_for_walk() { return unmatched_; }
-  Table<ExamId, ImportRecord>& imports_for_walk() { return imports_; }
-  Table<PatientKey, Objection>& objections_for_walk() { return objections_; }
+  /// For snapshots only: an edit through this bypasses the indexes.
+  Tables& tables_for_walk() { return tables_; }
 
   /// Sum of what every record alone says: equals digest() unless something is broken.
   Bits128 recomputed_digest() const;
@@ -242,14 +259,8 @@ class State {
   void index_pacs_exams();
   void unlist(const Unmatched& record);
 
-  Exams exams_{decoded_exams_max};
-  Table<SessionId, Session> sessions_;
-  Table<ExamId, OrderRecord> orders_{decoded_orders_max};
-  Table<ReportId, ParkedReport> parked_;
-  Table<PublicKey, StoredAccount> accounts_;
-  Table<Bits128, Unmatched> unmatched_;
-  Table<ExamId, ImportRecord> imports_;
-  Table<PatientKey, Objection> objections_;
+  // Replicated state. A new table goes into Tables, and a new single value into Scalars.
+  Tables tables_;
   Forgotten forgotten_;
   Bits128 forgotten_hash_;  ///< 0 while nothing is forgotten
   Bits128 patient_secret_;
