@@ -80,6 +80,14 @@ void read_hospital_policy(TableReader& reader, imaging::HospitalPolicy& policy) 
                 parse_scanner_time);
 }
 
+/// Whether one study could fit both. An empty list admits every value.
+bool overlap(const imaging::HospitalPolicy& one, const imaging::HospitalPolicy& other) {
+  const auto intersect = [](const auto& a, const auto& b) {
+    return a.empty() || b.empty() || std::ranges::find_first_of(a, b) != a.end();
+  };
+  return intersect(one.issuers, other.issuers) && intersect(one.institutions, other.institutions);
+}
+
 void read_hospital(TableReader& reader, imaging::Policy& policy, std::set<std::string>& names) {
   imaging::HospitalPolicy hospital;
   if (reader.name(required("name"), hospital.name) && !names.insert(hospital.name).second) {
@@ -87,7 +95,7 @@ void read_hospital(TableReader& reader, imaging::Policy& policy, std::set<std::s
   }
   read_hospital_policy(reader, hospital);
   const auto rival = std::ranges::find_if(
-      policy.hospitals, [&](const auto& other) { return imaging::overlap(hospital, other); });
+      policy.hospitals, [&](const auto& other) { return overlap(hospital, other); });
   if (rival != policy.hospitals.end()) {
     reader.problem("issuers", reader.shown("issuers"),
                    "issuers or institutions that no study of " + rival->name +

@@ -9,8 +9,8 @@
 
 #include "config/settings/client_file.hpp"
 #include "config/settings/values.hpp"
+#include "messages/types/node/pacs_policy.hpp"
 #include "messages/types/result.hpp"
-#include "nodes/pacs/tracker/policy.hpp"
 
 namespace vigie::settings {
 

@@ -46,7 +46,24 @@ bool is_in(const std::vector<std::string>& values, const std::string& value) {
   return std::ranges::count(values, value) > 0;
 }
 
+bool admits(const std::vector<std::string>& values, const std::string& value) {
+  return values.empty() || std::ranges::count(values, value) > 0;
+}
+
 }  // namespace
+
+std::optional<std::size_t> hospital_of(const Policy& policy, const StudyRow& row) {
+  std::optional<std::size_t> found;
+  for (std::size_t i = 0; i < policy.hospitals.size(); ++i) {
+    const HospitalPolicy& hospital = policy.hospitals[i];
+    if (!admits(hospital.issuers, row.issuer) || !admits(hospital.institutions, row.institution)) {
+      continue;
+    }
+    if (found) return std::nullopt;
+    found = i;
+  }
+  return found;
+}
 
 std::vector<StudyRow> rows_for(const Policy& policy, std::size_t hospital, const std::string& uid,
                                const std::vector<StudyRow>& found) {

@@ -2,15 +2,19 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "messages/types/imaging_command.hpp"
-#include "nodes/pacs/tracker/policy.hpp"
+#include "messages/types/node/pacs_policy.hpp"
 #include "nodes/pacs/tracker/rows.hpp"
 #include "nodes/pacs/tracker/worklist.hpp"
 
 namespace vigie::imaging {
+
+/// The position in Policy::hospitals; nothing if no hospital fits, or more than one.
+std::optional<std::size_t> hospital_of(const Policy& policy, const StudyRow& row);
 
 /// The sender fills in the command's `establishment` and `patient` from the directory.
 struct StudyNote {

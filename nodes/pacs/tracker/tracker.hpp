@@ -14,9 +14,9 @@
 #include <utility>
 #include <vector>
 
+#include "messages/types/node/pacs_policy.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/pacs/tracker/notes.hpp"
-#include "nodes/pacs/tracker/policy.hpp"
 #include "nodes/pacs/tracker/search.hpp"
 #include "nodes/pacs/tracker/study_watch.hpp"
 #include "nodes/pacs/tracker/worklist.hpp"

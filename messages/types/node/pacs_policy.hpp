@@ -1,14 +1,12 @@
 // What the gateway's settings say about one PACS and the hospitals that send to it.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "messages/types/time.hpp"
-#include "nodes/pacs/tracker/rows.hpp"
 
 namespace vigie::imaging {
 
@@ -31,11 +29,5 @@ struct Policy {
   std::optional<bool> has_accession_lists;
   std::vector<HospitalPolicy> hospitals;
 };
-
-/// The position in Policy::hospitals; nothing if no hospital fits, or more than one.
-std::optional<std::size_t> hospital_of(const Policy& policy, const StudyRow& row);
-
-/// Whether one study could fit both.
-bool overlap(const HospitalPolicy& one, const HospitalPolicy& other);
 
 }  // namespace vigie::imaging
