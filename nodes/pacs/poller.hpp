@@ -14,13 +14,27 @@
 #include <string>
 
 #include "config/settings/pacs/pacs_file.hpp"
-#include "nodes/pacs/gateway_metrics.hpp"
 #include "nodes/pacs/qido/qido_client.hpp"
 #include "nodes/pacs/room_link.hpp"
 #include "nodes/pacs/tracker/tracker.hpp"
 #include "ops/telemetry/log_limit.hpp"
+#include "ops/telemetry/metrics.hpp"
 
 namespace vigie::pacs {
+
+/// The metrics of vigie-pacs. Labels are names from its settings, never from a study.
+struct ServerMetrics {
+  ServerMetrics(telemetry::Metrics& metrics, const std::string& pacs);
+
+  telemetry::Counter &requests_ok, &requests_failed;
+  telemetry::Histogram& request_seconds;
+  telemetry::Counter &notes_ok, &notes_stale, &notes_refused;
+  telemetry::Gauge& failing_seconds;
+  telemetry::Gauge& worklist_age_seconds;
+  telemetry::Gauge& open_exams;
+  telemetry::Gauge& unknown_studies;
+  telemetry::Gauge& disabled_hospitals;
+};
 
 class Poller {
  public:

@@ -1,6 +1,7 @@
 #include "nodes/hospital/alone/both_rooms.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -25,6 +26,157 @@ const Exam* with_order_key(const std::vector<Exam>& exams, const OrderKey& key) 
       std::ranges::find_if(exams, [&](const Exam& exam) { return exam.request.key == key; });
   return at == exams.end() ? nullptr : &*at;
 }
+
+/// Another centre may be reading it, or has read it.
+bool is_readable(const Exam& exam) { return stage_of(exam) >= ExamState::ready && !is_ended(exam); }
+
+/// Nothing: the order only repeats what the exam has, or reports its progress.
+std::optional<StoredChange::Kind> change_of(const hl7::Order& order, const Exam& exam) {
+  using Kind = StoredChange::Kind;
+  if (order.action == hl7::Action::cancel) return Kind::cancel;
+  if (hl7::is_about_patient(order.action)) return Kind::patient;
+  const bool is_repeat = !order.message_id.empty() && order.message_id == exam.message_id;
+  const bool is_order = order.action == hl7::Action::amend || order.action == hl7::Action::submit;
+  if (is_repeat || (!is_order && !order.states_order)) return std::nullopt;
+  const Side side = order.request.side;
+  if (side != Side::none && side != exam.request.side) return Kind::side;
+  return is_order ? std::optional(Kind::order) : std::nullopt;
+}
+
+class RoomChooser {
+ public:
+  RoomChooser(const BothRooms& rooms, bool is_open, const MessageStore& store)
+      : rooms_(rooms), matches_(rooms.matches()), is_open_(is_open), store_(store) {}
+
+  RoomChoice choose() && {
+    std::vector<Rooms> all;
+    for (std::size_t i = 0; i < matches_.size(); ++i) all.push_back(rooms_of(i));
+    const auto is_shared = [](const Rooms& one) { return !one.is_local && !one.is_stored; };
+    choice_.is_for_shared_room = !is_open_ && std::ranges::all_of(all, is_shared);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (all[i].is_local) {
+        choice_.local.push_back(all[i].is_new ? rooms_.as_new_order(i) : rooms_.received(i));
+      }
+      if (all[i].is_stored || all[i].is_shared) store(i, all[i].is_local);
+    }
+    return std::move(choice_);
+  }
+
+ private:
+  struct Rooms {
+    bool is_local = false, is_stored = false, is_shared = false;
+    bool is_new = false;  ///< it creates a local exam
+  };
+
+  std::vector<Subject> subjects(std::size_t i) const {
+    return subjects_of(matches_.order(i), matches_.around().federation);
+  }
+
+  Rooms rooms_of(std::size_t i) {
+    const hl7::Action action = matches_.order(i).action;
+    if (action == hl7::Action::nothing) return {};
+    Rooms rooms = hl7::is_about_patient(action) ? rooms_of_patient(i) : rooms_of_order(i);
+    if (rooms.is_shared && store_.has_any(subjects(i))) rooms.is_stored = true;
+    return rooms;
+  }
+
+  Rooms rooms_of_patient(std::size_t i) const {
+    const auto exams = rooms_.exams_of(i);
+    const bool has_local =
+        std::ranges::any_of(exams, [this](const Exam* exam) { return rooms_.is_local(*exam); });
+    if (!is_open_ && !has_local) return {.is_shared = true};
+    // The local room would refuse an INS that it does not know, if it comes without a number.
+    const bool is_known_elsewhere =
+        !has_local && !exams.empty() && !matches_.order(i).request.patient_key;
+    // Most ADT messages concern no exam. They must not take the space of those that do.
+    return {.is_local = !is_known_elsewhere, .is_stored = !exams.empty() || !store_.is_half_full()};
+  }
+
+  Rooms rooms_of_order(std::size_t i) {
+    const auto exams = rooms_.exams_of(i);
+    const bool is_over =
+        exams.size() == 1 && !rooms_.is_local(*exams[0]) && hl7::is_over(exams[0]->state);
+    if (exams.empty() || is_over) {
+      if (!is_open_) return {.is_shared = true};
+      if (is_over ? orders_again(i) : creates_exam(i)) return {.is_local = true, .is_new = true};
+      if (follows_new_order(i)) return {.is_local = true};
+      return {.is_stored = true};
+    }
+    Rooms rooms;
+    for (const Exam* exam : exams) add_room_of(*exam, rooms);
+    return rooms;
+  }
+
+  void add_room_of(const Exam& exam, Rooms& rooms) {
+    if (rooms_.is_local(exam)) {
+      const Exam* shared = rooms_.in_shared_copy(exam);
+      rooms.is_local = true;
+      rooms.is_stored = rooms.is_stored || (shared && is_readable(*shared));
+    } else if (!is_open_) {
+      rooms.is_shared = true;
+    } else if (stage_of(exam) >= ExamState::ready) {
+      rooms.is_stored = true;
+    } else {
+      choice_.to_take_over.push_back(exam.id);
+      rooms.is_local = true;
+    }
+  }
+
+  bool creates_exam(std::size_t i) const {
+    const hl7::Order& order = matches_.order(i);
+    if (order.action == hl7::Action::submit) return true;
+    if (!order.can_be_request || order.action == hl7::Action::cancel) return false;
+    return order.action == hl7::Action::amend || order.action == hl7::Action::release ||
+           order.action == hl7::Action::acquisition_complete ||
+           matches_.around().unknown_status == settings::FeedUnknownStatus::request;
+  }
+
+  /// The order's shared exam was refused, cancelled or closed.
+  bool orders_again(std::size_t i) const {
+    const hl7::Order& order = matches_.order(i);
+    const Exam& exam = *matches_.exam(i);
+    switch (order.action) {
+      case hl7::Action::submit:
+        return order.message_id.empty() || order.message_id != exam.message_id;
+      case hl7::Action::amend:
+        return matches_.is_ordered_again(i);
+      case hl7::Action::acquisition_complete:
+        return order.can_be_request && is_cancelled_by_hospital(exam);
+      default:
+        return false;
+    }
+  }
+
+  /// Another order of the same message creates the exam.
+  bool follows_new_order(std::size_t i) const {
+    for (std::size_t other = 0; other < matches_.size(); ++other) {
+      const bool is_same = matches_.order(other).request.key == matches_.order(i).request.key;
+      if (is_same && !matches_.exam(other) && creates_exam(other)) return true;
+    }
+    return false;
+  }
+
+  void store(std::size_t i, bool is_local_too) {
+    choice_.stored.push_back(i);
+    for (const Subject subject : subjects(i)) choice_.subjects.push_back(subject);
+    const bool is_named = !is_local_too && !hl7::is_about_patient(matches_.order(i).action);
+    for (const Exam* exam : rooms_.exams_of(i)) {
+      if (is_named) choice_.stored_exams.push_back(exam->id);
+      const Exam* shared = rooms_.in_shared_copy(*exam);
+      if (shared == nullptr || shared->timeline.empty()) continue;
+      choice_.seen = std::max(choice_.seen, shared->timeline.back().index);
+      if (const auto kind = change_of(matches_.order(i), *shared)) {
+        choice_.changes.push_back({shared->id, *kind});
+      }
+    }
+  }
+
+  const BothRooms& rooms_;
+  const OrderMatches& matches_;
+  bool is_open_;
+  const MessageStore& store_;
+  RoomChoice choice_;
+};
 
 }  // namespace
 
@@ -130,6 +282,11 @@ hl7::Order BothRooms::as_new_order(std::size_t i) const {
     order.keyed_by_filler = false;  // the new key has the filler's mark already
   }
   return order;
+}
+
+RoomChoice choose_rooms(const BothRooms& rooms, bool is_local_room_open,
+                        const MessageStore& store) {
+  return RoomChooser(rooms, is_local_room_open, store).choose();
 }
 
 }  // namespace vigie::hospital

@@ -6,6 +6,7 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -51,6 +52,34 @@ class MessageReplay {
   std::uint64_t under_way_ = 0;  ///< the message's number; 0: none
   int tries_ = 0;                ///< of the oldest message
   std::atomic<std::uint64_t> failures_ = 0;
+};
+
+/// Gives each local copy of a shared exam the stored messages about it, which the shared copy
+/// lacks: one may change the side or the patient. The local room records which copies have them, so
+/// the work that a crash interrupts is done after the restart. On the listener's thread.
+class CopyUpdater {
+ public:
+  using Done = std::function<void(Errc)>;
+
+  CopyUpdater(OrderRun::Ports shared, LocalRoomPort& local, const MessageStore& store,
+              std::string federation, MessageReplay::Parse parse);
+
+  /// @param done Gets Errc::ok once no copy is outdated; else why one still is.
+  void update(Done done);
+
+ private:
+  void update_next();
+  void confirm(ExamId copy);
+  void finish(Errc code);
+  /// Runs the stored messages after `number` that concern `copy` against the local room.
+  void apply_stored(const Exam& copy, std::uint64_t number);
+
+  OrderRun::Ports shared_;
+  LocalRoomPort& local_;
+  const MessageStore& store_;
+  std::string federation_;
+  MessageReplay::Parse parse_;
+  std::vector<Done> waiting_;  ///< not empty while an update is under way
 };
 
 }  // namespace vigie::hospital

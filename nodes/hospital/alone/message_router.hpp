@@ -13,9 +13,8 @@
 #include <string>
 #include <vector>
 
-#include "nodes/hospital/alone/copy_updater.hpp"
+#include "nodes/hospital/alone/both_rooms.hpp"
 #include "nodes/hospital/alone/message_replay.hpp"
-#include "nodes/hospital/alone/room_choice.hpp"
 
 namespace vigie::hospital {
 

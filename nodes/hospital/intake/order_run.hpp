@@ -20,18 +20,62 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "messages/hl7/orders/order.hpp"
+#include "messages/hl7/reports/report.hpp"
+#include "messages/hl7/syntax/ack.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/node/exam_lookup.hpp"
 #include "messages/types/node/intake.hpp"
 #include "nodes/hospital/inbox.hpp"
-#include "nodes/hospital/intake/order_outcome.hpp"
+#include "nodes/hospital/plan/order_matches.hpp"
 #include "nodes/hospital/plan/order_plan.hpp"
-#include "nodes/hospital/plan/order_queries.hpp"
 
 namespace vigie::hospital {
+
+/// A message that the hospital gets in addition to the acknowledgement.
+struct Notice {
+  Exam exam;
+  hl7::ReportEvent event;
+};
+
+/// An Errc means that the message cannot be accepted now: the connection is reset without an
+/// answer.
+struct Verdict {
+  std::variant<hl7::Answer, Errc> answer;
+  std::vector<Notice> notices;
+};
+
+/// Adds up the room's answers to the commands of one HL7 message, and builds the acknowledgement
+/// and the notices that the hospital gets.
+class OrderOutcome {
+ public:
+  /// @param can_notify The feed takes notices of refusals and cancellations as messages.
+  explicit OrderOutcome(bool can_notify) : can_notify_(can_notify) {}
+
+  /// Starts on a new plan. What the steps of an earlier plan cancelled stays recorded.
+  void begin(std::vector<ExamId> unchanged);
+  /// @return false: the answer refuses the message.
+  bool add(const Step& step, const Answer& answer);
+
+  /// The exams that the acknowledgement names.
+  const std::vector<ExamId>& exams() const { return exams_; }
+  /// True if verdict() needs the records of exams(), because some may be refused or cancelled.
+  bool needs_records() const;
+  /// The message orders an ultrasound, which the room refuses by rule.
+  void expect_refusal() { may_be_refused_ = true; }
+  Verdict verdict(const std::vector<Exam>& records, const Directory& directory) const;
+
+ private:
+  void add_exams(const Answer& answer);
+
+  bool can_notify_;
+  bool may_be_refused_ = false;
+  hl7::Stored stored_ = hl7::Stored::nothing;
+  std::vector<ExamId> exams_, cancelled_, not_cancelled_;
+};
 
 class OrderRun : public std::enable_shared_from_this<OrderRun> {
  public:

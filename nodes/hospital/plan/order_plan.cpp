@@ -1,15 +1,31 @@
+// A plan is made from a copy of the room that may be outdated, and the room replaces an exam's
+// whole payload without reading it. Each command therefore names what it was planned from
+// (Submit::seen, Amend::seen). If that has changed, the room refuses the command and the caller
+// plans again, so a race cannot erase an allergy.
+//
+// New requests are planned first, because other orders of the message may refer to them. Hazards
+// are shared last, on top of the changes that the message makes to each exam.
 #include "nodes/hospital/plan/order_plan.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <string>
 #include <utility>
+#include <variant>
+#include <vector>
 
 #include "actors/core/room/levels.hpp"
+#include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/hospital/payload_edits.hpp"
+#include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/exam_progress.hpp"
+#include "nodes/hospital/plan/order_matches.hpp"
+#include "nodes/hospital/plan/order_notices.hpp"
+#include "nodes/hospital/plan/order_requests.hpp"
 #include "nodes/hospital/plan/patient_updates.hpp"
-#include "nodes/hospital/plan/planner.hpp"
 #include "nodes/hospital/plan/shared_context.hpp"
 #include "nodes/hospital/refusals.hpp"
 #include "nodes/hospital/revision.hpp"
@@ -23,12 +39,77 @@ bool is_newer_version(const hl7::Order& order, const Exam& exam, const Surroundi
          hl7::is_older(hl7::unsealed(exam.request.sealed).order_time, order.time, around.time);
 }
 
-}  // namespace
-
-std::variant<Plan, hl7::Refusal> plan(const std::vector<Looked>& orders,
-                                      const Surroundings& around) {
-  return Planner{orders, around}.run();
+/// The message names only some of the exam's accession numbers: the others are still wanted.
+bool names_a_part(const Request& said, const Request& known) {
+  const auto count = std::ranges::count_if(known.accessions, [&](const std::string& accession) {
+    return std::ranges::find(said.accessions, accession) != said.accessions.end();
+  });
+  return count > 0 && static_cast<std::size_t>(count) < known.accessions.size();
 }
+
+/// A regulator is already asked which of two patients' exams this cancellation means.
+bool awaits_regulator(const hl7::Match& found) {
+  if (!found.exam || !has(found.exam->flags, ExamFlag::announced) || !found.another) return false;
+  return std::ranges::any_of(
+      hl7::unsealed(found.exam->request.sealed).context, [](const hl7::ContextItem& item) {
+        return item.code == hl7::identity_note && item.text.starts_with(hl7::cancel_note);
+      });
+}
+
+/// The replaced order never arrived here. Its replacement is wanted all the same.
+bool replaces_unknown_order(const OrderMatches& orders, std::size_t i) {
+  const hl7::Order& order = orders.order(i);
+  const auto has_number = [&](const Exam& exam) {
+    return !hl7::is_over(exam.state) && hl7::has_number_of(exam.request.key, order.request.key);
+  };
+  return order.is_replaced && orders.around().is_sure &&
+         std::ranges::none_of(orders.looked(i).exams, has_number) &&
+         std::ranges::any_of(orders.all(),
+                             [](const Looked& one) { return one.order->is_replacement; });
+}
+
+/// One function for each kind of order. Orders are named by their position in the message.
+class Planner {
+ public:
+  Planner(const std::vector<Looked>& orders, const Surroundings& around);
+  std::variant<Plan, hl7::Refusal> run();
+
+ private:
+  /// Set if the whole message is refused.
+  using Refused = std::optional<hl7::Refusal>;
+
+  Refused plan_order(std::size_t i);
+  bool creates_request(std::size_t i) const;
+  void submit(std::size_t i, ExamFlag mark);
+  Refused amend(std::size_t i);
+  Refused update_patient(std::size_t i);
+  void share_context(std::size_t i);
+  void share_hazards(std::size_t i);
+  ExamRef exam_ref(std::size_t i) const;
+  /// Leaves the exam as it is. @return no refusal.
+  Refused leave(ExamId exam);
+
+  Refused cancel(std::size_t i);
+  void add_cancels(std::size_t i);
+  bool outlives_cancel(std::size_t i, const Exam& exam);
+
+  Refused hold(std::size_t i);
+  Refused status(std::size_t i);
+  Refused acquisition(std::size_t i);
+  void acquisition_started(std::size_t i);
+  void acquisition_complete(std::size_t i);
+  Refused announce(std::size_t i);
+  /// Merges what a notice adds to its exam, and shares its context with the order's other exams.
+  void merge_notice(std::size_t i, const std::string& sealed);
+  void merge_notice_into_own(std::size_t i, const std::string& sealed);
+  bool adds_to_exam(std::size_t i) const;
+
+  const Surroundings& around_;
+  OrderMatches orders_;
+  OrderRequests requests_;
+  ExamChanges changes_;
+  Refused final_refusal_;
+};
 
 Planner::Planner(const std::vector<Looked>& orders, const Surroundings& around)
     : around_(around),
@@ -191,6 +272,202 @@ void Planner::share_hazards(std::size_t i) {
     if (std::ranges::count(submitted, exam->request.key, &Request::key) > 0) continue;
     changes_.add_hazards(order, *exam, hazards);
   }
+}
+
+// Cancellations.
+
+Planner::Refused Planner::cancel(std::size_t i) {
+  const hl7::Order& order = orders_.order(i);
+  const Exam* exam = orders_.exam(i);
+  if (exam && (exam->state == ExamState::refused || awaits_regulator(orders_.match(i)))) {
+    return leave(exam->id);
+  }
+  const Exam* halved = exam_without_side(order, orders_.looked(i).exams);
+  if (halved && (!exam || exam == halved)) return leave(halved->id);
+  if (!exam && !requests_.submitted(i)) {
+    if (orders_.match(i).another) return announce(i);
+    if (replaces_unknown_order(orders_, i)) return {};
+    return refusal_of(Errc::unknown_key_order);
+  }
+  if (exam && !hl7::is_over(exam->state) && outlives_cancel(i, *exam)) return leave(exam->id);
+  if (exam && names_a_part(order.request, exam->request)) {
+    return hl7::Refusal{hl7::ErrorCode::table_value,
+                        {"OBR", 1, 18},
+                        "La demande a d'autres numéros d'examen : les annuler tous, ou aucun"};
+  }
+  add_cancels(i);
+  return {};
+}
+
+/// The cancellation is older than the order's last version, or ends only one of its two sides. The
+/// exam goes on, and shows it.
+bool Planner::outlives_cancel(std::size_t i, const Exam& exam) {
+  const hl7::Order& order = orders_.order(i);
+  const Side side = order.request.side;
+  if (orders_.is_overtaken(i, exam)) {
+    const auto note =
+        hl7::outdated_item("Annulation", order.reason.empty() ? "sans motif" : order.reason);
+    changes_.add_context(order, exam, noted(context_only(order.request.sealed), note));
+    return true;
+  }
+  const bool is_one_side = side == Side::left || side == Side::right;
+  if (!is_one_side || changes_.request_in(exam).side != Side::both) return false;
+  changes_.add_context(order, exam, one_side_left(order.request.sealed, side));
+  return true;
+}
+
+/// A cancellation that names no procedure ends every exam of its order number.
+void Planner::add_cancels(std::size_t i) {
+  const hl7::Order& order = orders_.order(i);
+  const hl7::Match& found = orders_.match(i);
+  const Exam* exam = found.exam;
+  // A regulator has yet to say whether the order's first exam is this patient's. It may end, too.
+  const bool is_identity_open = exam && !is_ended(*exam) && found.another &&
+                                !has(exam->flags, ExamFlag::announced) &&
+                                has(exam->flags, ExamFlag::other_patient);
+  const bool is_active = exam && !hl7::is_over(exam->state);
+  const bool goes_on = is_active && has_begun(*exam);
+  if (goes_on) {
+    const std::string said = context_only(order.request.sealed);
+    changes_.add_context(order, *exam,
+                         is_identity_open ? noted(said, requests_.two_patients_note(i)) : said);
+  } else if (is_active && order.time) {
+    changes_.move_time(order, *exam,
+                       with_order_time(changes_.request_in(*exam).sealed, order.time));
+  }
+  changes_.add(order, Cancel{exam_ref(i), order.reason});
+  for (const Exam* part : found.parts) {
+    changes_.add(order, Cancel{{part->id, part->request.key, {}}, order.reason});
+  }
+  if (!is_identity_open || goes_on) return;
+  if (auto question = requests_.announcement(i)) changes_.add(order, std::move(*question));
+}
+
+// Notices about an order's progress (on hold, scheduled, started, complete).
+
+/// A notice about an order that the room does not have.
+Planner::Refused Planner::announce(std::size_t i) {
+  if (orders_.match(i).another && hl7::names_nobody(orders_.order(i))) {
+    return hl7::Refusal{hl7::ErrorCode::required_field,
+                        {"PID", 1, 3},
+                        "Plusieurs patients ont ce numéro de demande : dire lequel"};
+  }
+  if (!around_.is_sure) return refusal_of(Errc::unknown_key_order);
+  if (auto listed = requests_.announcement(i)) {
+    changes_.add(orders_.order(i), std::move(*listed));
+    return {};
+  }
+  if (const ExamId sibling = orders_.sibling(i)) return leave(sibling);
+  return refusal_of(Errc::unknown_key_order);
+}
+
+Planner::Refused Planner::hold(std::size_t i) {
+  const Exam* exam = orders_.exam(i);
+  if (!exam) return requests_.submitted(i) ? std::nullopt : announce(i);
+  if (hl7::is_over(exam->state)) return leave(exam->id);
+  merge_notice(i, orders_.order(i).request.sealed);
+  return {};
+}
+
+/// A status brings the numbers that an exam gets once it is scheduled, which its report must name.
+Planner::Refused Planner::status(std::size_t i) {
+  const Exam* exam = orders_.exam(i);
+  if (!exam) return requests_.submitted(i) ? std::nullopt : announce(i);
+  if (adds_to_exam(i)) {
+    merge_notice_into_own(i, orders_.order(i).request.sealed);
+  } else {
+    changes_.leave(exam->id);
+  }
+  share_context(i);
+  return {};
+}
+
+Planner::Refused Planner::acquisition(std::size_t i) {
+  const hl7::Order& order = orders_.order(i);
+  const Exam* exam = orders_.exam(i);
+  const bool is_complete = order.action == hl7::Action::acquisition_complete;
+  if (exam && is_complete && is_cancelled_by_hospital(*exam) &&
+      room::levels::knows_announced(around_.level)) {
+    if (order.can_be_request) return announce(i);
+    changes_.add(order, requests_.performed_anyway(i, *exam));
+    return {};
+  }
+  if (exam && (has_left(*exam) || is_ended(*exam))) return leave(exam->id);
+  if (!exam && !requests_.submitted(i)) {
+    Refused refusal = announce(i);
+    const bool is_alone = orders_.size() == 1 || orders_.match(i).another;
+    if (!refusal || is_alone || !around_.is_sure) return refusal;
+    final_refusal_ = std::move(refusal);  // the message's other exams must not wait for this one
+    return {};
+  }
+  if (exam) changes_.follow_hold(order, *exam, false);
+  is_complete ? acquisition_complete(i) : acquisition_started(i);
+  return {};
+}
+
+void Planner::acquisition_started(std::size_t i) {
+  const hl7::Order& order = orders_.order(i);
+  const Exam* exam = orders_.exam(i);
+  if (exam && is_unregulated(*exam)) {
+    return merge_notice(
+        i, noted(order.request.sealed, {"begun", "examen commencé avant la régulation"}));
+  }
+  if (exam && adds_to_exam(i)) merge_notice_into_own(i, order.request.sealed);
+  if (exam) share_context(i);
+  changes_.add(order, AcquisitionStarted{exam_ref(i)});
+  for (const Exam* part : orders_.match(i).parts) {
+    changes_.add(order, AcquisitionStarted{{part->id, part->request.key, {}}});
+  }
+}
+
+void Planner::acquisition_complete(std::size_t i) {
+  const hl7::Order& order = orders_.order(i);
+  const Request& said = order.request;
+  if (const Exam* exam = orders_.exam(i)) {
+    const std::string sealed =
+        is_early(*exam) ? noted(said.sealed, {"begun", "examen réalisé avant la régulation"})
+                        : said.sealed;
+    if (hl7::are_two(exam->request, said) ||
+        tells_more(changes_.request_in(*exam).sealed, sealed)) {
+      merge_notice_into_own(i, sealed);
+    }
+  }
+  share_context(i);
+  changes_.add(order, AcquisitionComplete{exam_ref(i), said.accessions, said.studies, 0, false});
+  for (const Exam* part : orders_.match(i).parts) {
+    changes_.add(order, AcquisitionComplete{{part->id, part->request.key, {}}, {}, {}, 0, false});
+  }
+}
+
+bool Planner::adds_to_exam(std::size_t i) const {
+  const Exam& exam = *orders_.exam(i);
+  return !hl7::is_over(exam.state) &&
+         tells_more(changes_.request_in(exam).sealed, orders_.order(i).request.sealed);
+}
+
+void Planner::merge_notice(std::size_t i, const std::string& sealed) {
+  merge_notice_into_own(i, sealed);
+  share_context(i);
+}
+
+void Planner::merge_notice_into_own(std::size_t i, const std::string& sealed) {
+  const hl7::Order& order = orders_.order(i);
+  const Exam& exam = *orders_.exam(i);
+  if (hl7::is_over(exam.state)) return;  // another exam may have its number by now
+  const Request& known = changes_.request_in(exam);
+  Request request = requests_.request_of(i, {});
+  const bool is_other = !order.states_order && contradicts_order(order, known, request);
+  request.sealed = is_other ? without_procedure(sealed, known.side) : sealed;
+  // A further notice about an announced exam does not order it.
+  if (has(exam.flags, ExamFlag::announced)) request.flags = request.flags | ExamFlag::announced;
+  changes_.change(order, exam, changes_.merged(exam, order, std::move(request)));
+}
+
+}  // namespace
+
+std::variant<Plan, hl7::Refusal> plan(const std::vector<Looked>& orders,
+                                      const Surroundings& around) {
+  return Planner{orders, around}.run();
 }
 
 }  // namespace vigie::hospital

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "nodes/pacs/qido/dicom_json.hpp"
-#include "nodes/pacs/tracker/image_count.hpp"
+#include "nodes/pacs/tracker/study_watch.hpp"
 
 namespace vigie::imaging {
 namespace {
