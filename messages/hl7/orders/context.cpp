@@ -10,6 +10,7 @@
 #include "messages/hl7/payload/context_merge.hpp"
 #include "messages/hl7/terms/free_text.hpp"
 #include "messages/hl7/text/base64.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
@@ -92,19 +93,8 @@ std::vector<Attachment> attachments_of(const Group& group) {
       item.content = group.text(segment, 5, 5);
       const std::string bytes = from_base64(item.content).value_or(item.content);
       item.size_bytes = bytes.size();
-      item.sha256 = hexadecimal(sha256({bytes}));
+      item.sha256 = support::to_hex(sha256({bytes}));
     }
-  }
-  return out;
-}
-
-std::string hexadecimal(std::string_view bytes) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string out;
-  for (const char c : bytes) {
-    const auto byte = static_cast<unsigned char>(c);
-    out.push_back(digits[byte >> 4]);
-    out.push_back(digits[byte & 15]);
   }
   return out;
 }

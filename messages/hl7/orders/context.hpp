@@ -42,6 +42,5 @@ std::vector<Attachment> attachments_of(const Group& group);
 
 /// SHA-256 of the parts, joined by CR; 32 bytes.
 std::string sha256(const std::vector<std::string_view>& parts);
-std::string hexadecimal(std::string_view bytes);
 
 }  // namespace vigie::hl7

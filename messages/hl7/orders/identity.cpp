@@ -6,6 +6,7 @@
 
 #include "messages/hl7/orders/fields.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
@@ -177,11 +178,7 @@ Found number_of(const Group& group, std::string_view phone) {
     return {};
   }
   const std::string country = part(5).empty() || part(5).front() == '+' ? part(5) : "+" + part(5);
-  std::string out;
-  for (const std::string& piece : {country, part(6), part(7)}) {
-    out += (out.empty() || piece.empty() ? "" : " ") + piece;
-  }
-  return {std::move(out), "7"};
+  return {support::join_filled({country, part(6), part(7)}, " "), "7"};
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 
 namespace vigie::hl7 {
@@ -31,7 +32,7 @@ std::string code_of_procedure(std::string_view procedure) {
   if (!code.empty() && code.size() <= code_bytes_max) {
     return std::string(code);
   }
-  return hexadecimal(sha256({code.empty() ? procedure : code})).substr(0, hash_digits);
+  return support::to_hex(sha256({code.empty() ? procedure : code})).substr(0, hash_digits);
 }
 
 OrderKey key_of_part(const OrderKey& order, std::string_view procedure) {
@@ -212,10 +213,10 @@ OrderKey key_of_patient(const Order& order) {
     for (int shift = 56; shift >= 0; shift -= 8) {
       who += static_cast<char>((patient.high >> shift) & 0xff);
     }
-    who = hexadecimal(who);
+    who = support::to_hex(who);
   } else {
     const std::string name = capitals(name_and_birth(unsealed(order.request.sealed).identity));
-    who = hexadecimal(sha256({name})).substr(0, patient_digits);
+    who = support::to_hex(sha256({name})).substr(0, patient_digits);
   }
   const OrderKey& key = order.request.key;
   return {key.legal_entity, who + ' ' + shortened(key, who.size()), key.number};

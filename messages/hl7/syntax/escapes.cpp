@@ -1,6 +1,5 @@
 // HL7's escape sequences, in both directions. Declared in message.hpp.
 #include <algorithm>
-#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,22 +8,10 @@
 
 #include "messages/hl7/syntax/message.hpp"
 #include "messages/hl7/text/charset.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::hl7 {
 namespace {
-
-/// "C3A9" to its two bytes; empty when it is not hexadecimal.
-std::string bytes_of_hex(std::string_view digits) {
-  std::string bytes;
-  for (; digits.size() >= 2; digits.remove_prefix(2)) {
-    std::uint8_t byte = 0;
-    if (std::from_chars(digits.data(), digits.data() + 2, byte, 16).ptr != digits.data() + 2) {
-      return {};
-    }
-    bytes.push_back(static_cast<char>(byte));
-  }
-  return digits.empty() ? bytes : std::string{};
-}
 
 std::uint32_t utf16_unit(std::string_view bytes, std::size_t at) {
   return static_cast<unsigned char>(bytes[at]) * 256u + static_cast<unsigned char>(bytes[at + 1]);
@@ -41,7 +28,8 @@ std::vector<std::string> take_hex_escapes(std::string_view& raw, char escape) {
   std::vector<std::string> run;
   while (raw.size() > 2 && raw[0] == escape && raw[1] == 'X') {
     const std::size_t end = raw.find(escape, 1);
-    std::string bytes = end == std::string_view::npos ? "" : bytes_of_hex(raw.substr(2, end - 2));
+    std::string bytes =
+        end == std::string_view::npos ? "" : support::from_hex(raw.substr(2, end - 2)).value_or("");
     if (bytes.empty()) {
       break;
     }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::hl7 {
 namespace {
 
@@ -15,16 +17,6 @@ bool is_blank(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; 
 
 constexpr std::string_view line_ends = "\r\n";
 constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-
-std::string_view trim(std::string_view text) {
-  while (!text.empty() && is_blank(text.front())) {
-    text.remove_prefix(1);
-  }
-  while (!text.empty() && is_blank(text.back())) {
-    text.remove_suffix(1);
-  }
-  return text;
-}
 
 /// Can separate: a printable ASCII sign that no text is made of.
 bool is_separator(char c) { return c > ' ' && c < 0x7F && !is_digit(c) && !is_letter(c); }
@@ -251,7 +243,7 @@ std::string Message::text(const Segment* segment, int field, int component, int 
 
 std::string Message::plain(std::string_view raw) const {
   const std::string value = unescape(raw, separators_, charset_);
-  const std::string_view trimmed = trim(value);
+  const std::string_view trimmed = support::trim(value);
   return trimmed == "\"\"" ? std::string{} : std::string(trimmed);
 }
 
