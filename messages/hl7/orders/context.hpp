@@ -2,6 +2,7 @@
 // "attachments" rows of table 1.2. Internal.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -34,6 +35,9 @@ struct FieldOutcome {
 };
 /// For each populated field of the group and of the header, in the order of the message.
 std::vector<FieldOutcome> field_outcomes(const Group& group);
+
+/// A longer field is not echoed in the report: the payload has room for one copy, in the context.
+inline constexpr std::size_t echo_bytes_max = 1024;
 
 inline constexpr std::string_view viewer_code = "URL_PARTIELLE_VIEWER";
 

@@ -69,6 +69,8 @@ inline constexpr std::string_view record_label = "Dossier patient";
 
 /// "Motif (ORC-16) : ", by which a later message replaces this field alone.
 std::string label_prefix(std::string_view label, std::string_view place);
+/// A measurement with its unit. A creatinine without one is marked as such.
+std::string with_unit(std::string_view code, const std::string& value, const std::string& unit);
 /// Appends `detail` after a comma, unless it is empty or `text` has it already.
 void append_detail(std::string& text, std::string_view detail);
 /// Appends the values of a field that are not administrative, with codes in French.

@@ -150,23 +150,10 @@ Found best_number(const Group& group, const Segment* segment, int field) {
   return out;
 }
 
-/// A fax or an address, in XTN-2 or 3, or typed before the number.
-bool is_no_phone(const Group& group, std::string_view phone) {
-  for (const int component : {1, 2, 3}) {
-    const std::string words = capitals(group.message->part(phone, component));
-    for (const std::string_view other : {"FX", "FAX", "TELECOP", "INTERNET", "X 400"}) {
-      if (words.starts_with(other)) {
-        return true;
-      }
-    }
-  }
-  return false;
-}
-
 /// XTN as a person dials it: XTN-12 > XTN-1 > XTN-5 to 7. Empty for what nobody can ring.
 Found number_of(const Group& group, std::string_view phone) {
   const auto part = [&](int component) { return group.message->part(phone, component); };
-  if (is_no_phone(group, phone)) {
+  if (is_no_phone(part(1)) || is_no_phone(part(2)) || is_no_phone(part(3))) {
     return {};
   }
   for (const int component : {12, 1}) {
@@ -265,6 +252,12 @@ Clinician requester_of(const Group& group, std::string& source) {
     }
   }
   return {};
+}
+
+bool is_no_phone(std::string_view text) {
+  constexpr std::string_view kinds[] = {"FX", "FAX", "TELECOP", "INTERNET", "X 400"};
+  const std::string words = capitals(text);
+  return std::ranges::any_of(kinds, [&](auto kind) { return words.starts_with(kind); });
 }
 
 Found callback_phone(const Group& group) {

@@ -26,6 +26,8 @@ AgeClass age_class(int years);
 Clinician clinician_of(const Group& group, const Segment* segment, int field);
 /// ORC-12 > OBR-16 > PV1-7. @param source Where it was found.
 Clinician requester_of(const Group& group, std::string& source);
+/// A fax or an address, in XTN-2 or 3, or typed before the number.
+bool is_no_phone(std::string_view text);
 /// ORC-14 > OBR-17 > feed default; XTN-12 > XTN-1 > XTN-5 to 7 of the first that is no fax.
 Found callback_phone(const Group& group);
 /// One of them is HL7's null: the number that was there is wrong.

@@ -164,12 +164,13 @@ std::vector<Found> procedure_wordings(const Group& group) {
   return out;
 }
 
+void add_wording(const Found& wording, SideClaims& claims) {
+  const Side side = side_in_wording(wording.value);
+  if (side != Side::none) claims.push_back({side, SideOrigin::wording, wording});
+}
+
 void add_worded_sides(const Group& group, SideClaims& claims) {
-  for (const Found& wording : procedure_wordings(group)) {
-    const auto& [text, source] = wording;
-    const Side side = side_in_wording(text);
-    if (side != Side::none) claims.push_back({side, SideOrigin::wording, wording});
-  }
+  for (const Found& wording : procedure_wordings(group)) add_wording(wording, claims);
   std::string regions;
   Side side = Side::none;  // a left knee and a right hip are no contradiction
   for (const Segment* obx : group.observations("REGION_ANATOMIQUE")) {
@@ -182,9 +183,9 @@ void add_worded_sides(const Group& group, SideClaims& claims) {
 }
 
 /// Names a wording that may mean another side than `side`; empty: there is none.
-std::string unclear_wording(const Group& group, Side side) {
+std::string unclear_wording(const std::vector<Found>& wordings, Side side) {
   constexpr std::size_t quoted_bytes_max = 120;
-  for (const auto& [text, source] : procedure_wordings(group)) {
+  for (const auto& [text, source] : wordings) {
     if (united(side, worded_side(text).doubted) != side) {
       return "libellé ambigu « " + hl7::shortened(text, quoted_bytes_max) + " » (" + source + ")";
     }
@@ -225,6 +226,19 @@ std::string claims_in_french(const SideClaims& claims) {
   return out;
 }
 
+/// @param claims The strongest first.
+Laterality weigh_claims(const SideClaims& claims, const std::vector<Found>& wordings) {
+  Laterality out;
+  if (!claims.empty()) out = {claims.front().side, claims.front().origin, claims.front().found, {}};
+  for (const SideClaim& claim : claims) {
+    if (claim.side == claims.front().side) continue;
+    out.contradiction = claims_in_french(claims);
+    if (claim.origin == out.origin) out.side = Side::none;
+  }
+  if (out.contradiction.empty()) out.contradiction = unclear_wording(wordings, out.side);
+  return out;
+}
+
 }  // namespace
 
 bool is_side_name(std::string_view name) {
@@ -236,24 +250,19 @@ bool is_side_name(std::string_view name) {
 }
 
 Laterality laterality_of(const Group& group) {
-  const SideClaims claims = side_claims(group);
+  Laterality out = weigh_claims(side_claims(group), procedure_wordings(group));
   const bool is_withdrawn = is_null(group.obr, 15) || is_null(group.obr, 45) ||
                             is_null(group.obr, 46) || is_null(group.obr, 47);
-  if (claims.empty()) {
-    return {Side::none,
-            is_withdrawn ? SideOrigin::field : SideOrigin::none,
-            {},
-            unclear_wording(group, Side::none)};
-  }
-  const SideClaim& first = claims.front();
-  Laterality out{first.side, is_withdrawn ? SideOrigin::field : first.origin, first.found, {}};
-  for (const SideClaim& claim : claims) {
-    if (claim.side == first.side) continue;
-    out.contradiction = claims_in_french(claims);
-    if (claim.origin == first.origin) out.side = Side::none;
-  }
-  if (out.contradiction.empty()) out.contradiction = unclear_wording(group, out.side);
+  if (is_withdrawn) out.origin = SideOrigin::field;
   return out;
+}
+
+Laterality laterality_of(Side stated, const std::string& procedure) {
+  const Found wording{procedure, "OBR-4.2"};
+  SideClaims claims;
+  if (stated != Side::none) claims.push_back({stated, SideOrigin::field, {{}, "OBR-46"}});
+  add_wording(wording, claims);
+  return weigh_claims(claims, {wording});
 }
 
 void show_side(const Laterality& laterality, std::vector<ContextItem>& context) {

@@ -26,6 +26,8 @@ bool is_side_name(std::string_view name);
 /// A field (OBR-15, OBR-45 to 47, OBX) > the wording of the procedure or region > the feed's table.
 /// Fields that contradict each other give no side: nobody may guess it.
 Laterality laterality_of(const Group& group);
+/// The same rule for a form, whose side and procedure count as OBR-46 and OBR-4.
+Laterality laterality_of(Side stated, const std::string& procedure);
 
 /// Puts the `side` item, and the warning if there is one, among an order's context.
 void show_side(const Laterality& laterality, std::vector<ContextItem>& context);

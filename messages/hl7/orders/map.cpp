@@ -128,8 +128,6 @@ void seal_patient(const Group& group, Sealed& out) {
   out.identity = identity_of(group);
 }
 
-constexpr std::size_t echo_bytes_max = 1024;
-
 void seal_order(const Group& group, Sealed& out) {
   const auto field = [&](const Segment* segment, int n) {
     const bool is_empty = segment == nullptr || is_null(segment, n);

@@ -101,11 +101,7 @@ std::string observed_text(Coverage& coverage, std::string_view code, const Segme
   if (text.empty()) {
     return text;
   }
-  if (const std::string unit = observed_unit(group, obx); !unit.empty()) {
-    text += ' ' + unit;
-  } else if (code == "creatinine" && lacks_unit(text)) {
-    text += " (unité non précisée)";
-  }
+  text = with_unit(code, text, observed_unit(group, obx));
   if (is_withdrawn_observation(*group.message, obx)) {
     text += withdrawn_mark;
     coverage.record(code, "W D", obx, 11);
@@ -271,6 +267,11 @@ void add_regions(Coverage& coverage) {
 }
 
 }  // namespace
+
+std::string with_unit(std::string_view code, const std::string& value, const std::string& unit) {
+  if (!unit.empty()) return value + ' ' + unit;
+  return code == "creatinine" && lacks_unit(value) ? value + " (unité non précisée)" : value;
+}
 
 void add_observations(Coverage& coverage) {
   const Group& group = coverage.group();

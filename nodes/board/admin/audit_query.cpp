@@ -5,7 +5,7 @@
 
 #include "messages/types/exam_number.hpp"
 #include "nodes/audit/record_json.hpp"
-#include "nodes/board/exams/form_check.hpp"
+#include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 

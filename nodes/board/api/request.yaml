@@ -5,7 +5,7 @@ paths:
       tags: [Exams]
       summary: Requests an exam
       description: >-
-        The board turns the form into an HL7 order and reads that as it would a hospital's own. A form that repeats the
+        The patient and the side are read by the same rules as in a hospital's HL7 order. A form that repeats the
         `id` or `order` of an exam is merged into it: new values win, old ones are shown beside them, and a key that is
         left out erases nothing. A form that names a different person gets 409 `other_patient`. If the exam cannot be
         read for the merge, the answer is 503 `busy` and nothing changes.
@@ -30,7 +30,7 @@ components:
             birth_date:
               type: string
               description: >-
-                `1959-04-03`, `3/4/1959` or `19590403`; a year or an estimate in words is kept as typed. A date that does
+                `1959-04-03`, `3/4/1959`, `030459` or `19590403`; a year or an estimate in words is kept as typed. A date that does
                 not exist, is in the future or is over 130 years ago is refused.
             sex: {type: string, example: F}
             number: {type: string, description: The hospital's patient number (IPP).}

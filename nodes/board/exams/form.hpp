@@ -1,12 +1,17 @@
-// Converts the request form into a Submit. The form first becomes an HL7 order, which is mapped
-// like a hospital's own, so a patient is identified in the same way by either route.
+// Converts the request form into a Submit. What the board cannot use is refused, never ignored: a
+// misspelt urgency would otherwise turn a P0 into a P2.
 #pragma once
+
+#include <string>
 
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/board/json/schema_json.hpp"
 
 namespace vigie::board {
+
+/// bad_value with the text "FIELD: CAUSE", and the field as the only item of `reason.about`.
+Error field_error(const std::string& field, const std::string& cause);
 
 /// nodes/board/api/request.yaml lists the keys of `form`.
 /// @errors unknown_establishment; bad_value: see field_error().

@@ -7,7 +7,7 @@
 
 #include "messages/types/node/key_change.hpp"
 #include "nodes/board/admin/key_list.hpp"
-#include "nodes/board/exams/form_check.hpp"
+#include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/command_reply.hpp"

@@ -6,7 +6,7 @@
 #include <optional>
 #include <utility>
 
-#include "nodes/board/exams/form_check.hpp"
+#include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/command_reply.hpp"

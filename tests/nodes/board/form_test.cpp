@@ -109,13 +109,13 @@ TEST(RequestForm, ADayOfBirthIsReadAsPeopleWriteIt) {
     return sealed_json(submit->requests[0].sealed)["patient"].value("birth_date", "");
   };
   for (const char* typed : {"1952-04-03", "3/4/52", "03.04.1952", "3 4 1952", "19520403",
-                            "03041952", " 1952-04-03T00:00:00Z"}) {
+                            "03041952", "030452", " 1952-04-03T00:00:00Z"}) {
     EXPECT_EQ(read(typed), "19520403") << typed;
   }
   EXPECT_EQ(read("3/4/21"), "20210403");
   EXPECT_EQ(read("31/12/25"), "19251231");
   EXPECT_EQ(read("2025-12-23"), "20251223") << "born today";
-  EXPECT_EQ(read("1952"), "1952");
+  for (const char* year : {"1952", "1920", "1985"}) EXPECT_EQ(read(year), year);
   EXPECT_EQ(read("environ 80 ans"), "environ 80 ans");
   for (const char* typed :
        {"31/2/1952", "2099-01-01", "2025-12-26", "20990101", "1852-04-03", "2099", "1952-13-01",
