@@ -3,11 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/room/canonical.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/payload/sealed.hpp"
-#include "messages/types/node/sealed_marks.hpp"
-#include "nodes/hospital/payload_edits.hpp"
 
 namespace vigie::hospital {
 namespace {
@@ -56,42 +53,6 @@ Request revised(const Request& known, Request said, hl7::Lateness late) {
   if (auto bytes = hl7::seal(after)) said.sealed = std::move(bytes).value();
   return said;
 }
-
-Request merged_into_stored(const Exam& stored, Request said, const hl7::TimeReference& time) {
-  Request known = stored.request;
-  hl7::Order order;
-  order.action = hl7::Action::submit;
-  order.time = hl7::unsealed(said.sealed).order_time;
-  const hl7::Lateness late = lateness_of(order, known, time);
-  if (has(stored.flags, ExamFlag::announced)) known.sealed = without_sender(known.sealed);
-  if (said.callback_phone.empty()) said.callback_phone = known.callback_phone;
-  return revised(known, std::move(said), late);
-}
-
-Request with_codes_in_payload(Request request) {
-  auto payload = hl7::unseal(request.sealed);
-  if (!payload) return request;
-  hl7::OrderVersion& version = payload->version;
-  const hl7::OrderVersion before = version;
-  if (request.modality != Modality::unknown) version.modality = request.modality;
-  if (request.region != Region::unknown) version.region = request.region;
-  if (request.side != Side::none && request.side != version.side) {
-    version.side = request.side;
-    version.side_origin = hl7::SideOrigin::field;
-  }
-  if (version == before) return request;
-  if (auto bytes = hl7::seal(std::move(*payload))) request.sealed = std::move(bytes).value();
-  return request;
-}
-
-bool changes_request(const Exam& exam, const Request& known, const Request& merged) {
-  const bool urges =
-      has(merged.flags, ExamFlag::asked_stat) && !has(exam.flags, ExamFlag::asked_stat);
-  return urges || without_trailer(merged.sealed) != without_trailer(known.sealed) ||
-         tells_more(known, merged);
-}
-
-std::uint64_t seen_of(const Request& known) { return room::hash_of(known.sealed).low; }
 
 Request restated(const Exam& exam, Request known) {
   // What the room made of it is not the hospital's to say.

@@ -18,19 +18,6 @@ hl7::Lateness lateness_of(const hl7::Order& order, const Request& known,
 /// the hospital has changed them: after the protocol, each difference must be acknowledged.
 Request revised(const Request& known, Request said, hl7::Lateness late);
 
-/// revised() for a whole order that a client sends again under the number of `stored`.
-Request merged_into_stored(const Exam& stored, Request said, const hl7::TimeReference& time);
-
-/// Copies the request's side, modality and region into its payload, where revised() compares them.
-/// A form or a command line sets them without an HL7 field.
-Request with_codes_in_payload(Request request);
-
-/// True if `merged` adds to or changes `known`, the request of `exam`.
-bool changes_request(const Exam& exam, const Request& known, const Request& merged);
-
-/// The value of Amend::seen for a change that was merged into `known`.
-std::uint64_t seen_of(const Request& known);
-
 /// `known` as an amendment that changes nothing, for the caller to edit.
 Request restated(const Exam& exam, Request known);
 

@@ -1,13 +1,11 @@
 // A client sends an order under a number that is in use, through real queries and a real room.
 #include "actors/core/views/queries.hpp"
 #include "nodes/hospital/feed_map.hpp"
-#include "nodes/hospital/order_submission.hpp"
+#include "nodes/hospital/intake/client_orders.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {
 namespace {
-
-using hospital::OrderSubmission;
 
 const std::string iodine = "AL1|1||^iode\r", latex = "AL1|1||^latex\r";
 
@@ -29,22 +27,24 @@ struct OrderClient {
 
   std::vector<Answer> send_all(Submit submit) {
     Night& night = line.night;
-    OrderSubmission submission(std::move(submit),
-                               std::make_shared<Directory>(night.room.directory()), {});
-    while (!std::holds_alternative<OrderSubmission::Finished>(submission.next())) {
-      if (const auto* lookup = std::get_if<OrderSubmission::Lookup>(&submission.next())) {
-        const views::View view{night.room.state(), night.room.directory(), night.at};
-        const auto reply = views::look(view, {1, lookup->kind, lookup->argument, {}, false}, {});
-        const Errc code = failing_lookups-- > 0 ? Errc::timeout
-                          : reply               ? Errc::ok
-                                                : reply.error().code;
-        submission.on_reply(code, code == Errc::ok ? reply->dump() : "");
-      } else {
-        if (commands++ == race_at) race();
-        submission.on_answer(night.node(room::test::lyon, std::get<Command>(submission.next())));
-      }
-    }
-    return std::get<OrderSubmission::Finished>(submission.next()).answers;
+    hospital::ClientPorts ports;
+    ports.ask = [&](QueryKind kind, const std::string& argument, const auto& then) {
+      const views::View view{night.room.state(), night.room.directory(), night.at};
+      const auto json = views::look(view, {1, kind, argument, {}, false}, {});
+      QueryReply reply;
+      reply.code = failing_lookups-- > 0 ? Errc::timeout : json ? Errc::ok : json.error().code;
+      if (reply.code == Errc::ok) reply.json = json->dump();
+      then(reply);
+    };
+    ports.send = [&](const Command& command, const auto& then) {
+      if (commands++ == race_at) race();
+      then(night.node(room::test::lyon, command));
+    };
+    std::vector<Answer> answers;
+    hospital::send_orders(ports, std::move(submit),
+                          std::make_shared<Directory>(night.room.directory()), {},
+                          [&](const auto& all) { answers = all; });
+    return answers;
   }
   Answer send(const std::string& segments) { return send_all(submit_of(segments)).at(0); }
   Exam exam() const { return line.exams().at(0); }
@@ -54,7 +54,7 @@ struct OrderClient {
   std::function<void()> race;  ///< runs before the command numbered `race_at`
 };
 
-TEST(OrderSubmission, NoFailedLookupOrRaceErasesAnAllergy) {
+TEST(ClientOrders, NoFailedLookupOrRaceErasesAnAllergy) {
   for (const Level level : {Level{8}, level_max}) {
     for (int failing = 0; failing <= 5; ++failing) {
       for (int race_at = -1; race_at <= 2; ++race_at) {
@@ -80,14 +80,14 @@ TEST(OrderSubmission, NoFailedLookupOrRaceErasesAnAllergy) {
   }
 }
 
-TEST(OrderSubmission, ANewOrderIsNotHeldUpByAFailedLookup) {
+TEST(ClientOrders, ANewOrderIsNotHeldUpByAFailedLookup) {
   OrderClient client;
   client.failing_lookups = 100;
   EXPECT_EQ(client.send(lea + orc("NW", "A1")).code, Errc::ok);
   EXPECT_EQ(client.commands, 1);
 }
 
-TEST(OrderSubmission, AnOrderThatArrivesAfterTheLookupIsMergedWith) {
+TEST(ClientOrders, AnOrderThatArrivesAfterTheLookupIsMergedWith) {
   OrderClient client;
   client.race_at = 0;
   client.race = [&] { client.line.order(lea + iodine + orc("NW", "A1")); };
@@ -95,7 +95,7 @@ TEST(OrderSubmission, AnOrderThatArrivesAfterTheLookupIsMergedWith) {
   EXPECT_TRUE(shows(client.exam(), "allergy", "iode") && shows(client.exam(), "allergy", "latex"));
 }
 
-TEST(OrderSubmission, SentAgainItChangesNothing) {
+TEST(ClientOrders, SentAgainItChangesNothing) {
   OrderClient client;
   const Answer first = client.send(lea + orc("NW", "A1"));
   for (const bool has_changed : {false, true}) {
@@ -109,7 +109,7 @@ TEST(OrderSubmission, SentAgainItChangesNothing) {
   }
 }
 
-TEST(OrderSubmission, ASideCanBeChangedBackAlsoAfterAFailedLookup) {
+TEST(ClientOrders, ASideCanBeChangedBackAlsoAfterAFailedLookup) {
   OrderClient client;
   client.send(lea + limb("NW", "LT"));
   client.send(lea + limb("NW", "RT"));
@@ -119,7 +119,7 @@ TEST(OrderSubmission, ASideCanBeChangedBackAlsoAfterAFailedLookup) {
   EXPECT_EQ(client.exam().request.side, Side::left);
 }
 
-TEST(OrderSubmission, AModalitySetOutsideThePayloadIsChanged) {
+TEST(ClientOrders, AModalitySetOutsideThePayloadIsChanged) {
   OrderClient client;
   Submit submit = client.submit_of(lea + orc("NW", "A1"));
   for (const Modality modality : {Modality::mr, Modality::ct, Modality::mr}) {
@@ -129,7 +129,7 @@ TEST(OrderSubmission, AModalitySetOutsideThePayloadIsChanged) {
   }
 }
 
-TEST(OrderSubmission, AnotherHospitalsExamWithTheNumberDoesNotHideItsOwn) {
+TEST(ClientOrders, AnotherHospitalsExamWithTheNumberDoesNotHideItsOwn) {
   OrderClient client;
   Night& night = client.line.night;
   const ExamId other =
@@ -141,7 +141,7 @@ TEST(OrderSubmission, AnotherHospitalsExamWithTheNumberDoesNotHideItsOwn) {
   EXPECT_EQ(night.exam(other).request.sealed, "sealed A1");
 }
 
-TEST(OrderSubmission, AnotherPatientUnderTheNumberIsRefusedAndACancelledOrderStartsAfresh) {
+TEST(ClientOrders, AnotherPatientUnderTheNumberIsRefusedAndACancelledOrderStartsAfresh) {
   OrderClient client;
   const ExamId exam = client.send(pid("", "Léa") + iodine + orc("NW", "A1")).exam;
   const std::string other = pid("", "Noé", "ROUX") + orc("NW", "A1");
@@ -153,7 +153,7 @@ TEST(OrderSubmission, AnotherPatientUnderTheNumberIsRefusedAndACancelledOrderSta
   EXPECT_EQ(shown(client.line.night.exam(fresh.exam), "allergy"), "");
 }
 
-TEST(OrderSubmission, EachOrderOfAMessageGetsItsOwnAnswer) {
+TEST(ClientOrders, EachOrderOfAMessageGetsItsOwnAnswer) {
   OrderClient client;
   const ExamId known = client.send(lea + orc("NW", "A2")).exam;
   const auto answers = client.send_all(

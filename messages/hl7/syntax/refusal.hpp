@@ -47,7 +47,7 @@ struct Refusal {
   ErrorCode code = ErrorCode::segment_sequence;
   Place place;
   std::string text;           ///< French, never a patient's data
-  std::string received = {};  ///< what stood there, where it names a hospital; for the log
+  std::string received = {};  ///< the hospital's name or the order number at fault, if any
 };
 
 /// Nobody on this line is called so.

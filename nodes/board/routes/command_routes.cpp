@@ -1,5 +1,4 @@
 // The routes that change the waiting room: commands and the request form.
-#include <memory>
 #include <utility>
 #include <variant>
 
@@ -7,7 +6,7 @@
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/command_reply.hpp"
-#include "nodes/hospital/order_submission.hpp"
+#include "nodes/hospital/intake/client_orders.hpp"
 
 namespace vigie::board {
 namespace {
@@ -17,27 +16,13 @@ std::string report_text(const Json& fields) {
   return text != fields.end() && text->is_string() ? text->get<std::string>() : std::string();
 }
 
-/// Carries out the next step of `order`, and the following ones as their results arrive.
-void submit_order(const std::shared_ptr<hospital::OrderSubmission>& order,
-                  UserConnection& connection, Role role, const client::Done& done) {
-  using Submission = hospital::OrderSubmission;
-  const auto go_on = [order, &connection, role, done] {
-    submit_order(order, connection, role, done);
-  };
-  const Submission::Step step = order->next();
-  if (const auto* lookup = std::get_if<Submission::Lookup>(&step)) {
-    connection.ask(lookup->kind, lookup->argument, [order, go_on](const QueryReply& reply) {
-      order->on_reply(reply.code, reply.json);
-      go_on();
-    });
-  } else if (const auto* command = std::get_if<Command>(&step)) {
-    connection.send(role, *command, [order, go_on](const Answer& answer) {
-      order->on_answer(answer);
-      go_on();
-    });
-  } else {
-    done(std::get<Submission::Finished>(step).answers.front());
-  }
+hospital::ClientPorts order_ports(UserConnection& connection, Role role) {
+  return {[&connection](QueryKind kind, const std::string& argument, auto then) {
+            connection.ask(kind, argument, std::move(then));
+          },
+          [&connection, role](Command command, auto then) {
+            connection.send(role, std::move(command), std::move(then));
+          }};
 }
 
 Result<Role> role_for(const Call& call, std::string_view command) {
@@ -108,10 +93,10 @@ void request_exam(const Call& call) {
   if (!submit) return call.reply(field_refusal(call.request, submit.error()));
   const auto role = role_for(call, "submit");
   if (!role) return call.refuse(role.error());
-  const auto order = std::make_shared<hospital::OrderSubmission>(
-      std::move(*submit), call.board.names.directory(), utc_now());
   reply_when_answered(call, [&](const client::Done& done, const std::function<void()>&) {
-    submit_order(order, *call.user.connection, *role, done);
+    hospital::send_orders(order_ports(*call.user.connection, *role), std::move(*submit),
+                          call.board.names.directory(), utc_now(),
+                          [done](const auto& answers) { done(answers.front()); });
   });
 }
 

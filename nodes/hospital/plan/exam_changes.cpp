@@ -2,12 +2,14 @@
 
 #include <algorithm>
 
+#include "actors/core/room/canonical.hpp"
 #include "actors/core/room/levels.hpp"
 #include "messages/hl7/orders/changes.hpp"
 #include "messages/hl7/orders/match.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/text/charset.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/exam_progress.hpp"
 #include "nodes/hospital/plan/order_notices.hpp"
@@ -50,12 +52,16 @@ Request ExamChanges::merged(const Exam& exam, const hl7::Order& order, Request s
 bool ExamChanges::has_news(const Exam& exam, const Request& request) const {
   const bool orders_it = has(exam.flags, ExamFlag::announced) &&
                          !has(request.flags, ExamFlag::announced) && exam.message_id != message_id_;
-  return orders_it || changes_request(exam, request_in(exam), request);
+  const bool urges =
+      has(request.flags, ExamFlag::asked_stat) && !has(exam.flags, ExamFlag::asked_stat);
+  const Request& known = request_in(exam);
+  return orders_it || urges || without_trailer(request.sealed) != without_trailer(known.sealed) ||
+         tells_more(known, request);
 }
 
 void ExamChanges::amend(const hl7::Order& order, const Exam& exam, Request request,
                         bool is_identity, bool is_optional) {
-  const std::uint64_t seen = seen_of(request_in(exam));
+  const std::uint64_t seen = room::hash_of(request_in(exam).sealed).low;
   if (!request.sealed.empty()) changed_[exam.id] = request;
   add(order, Amend{std::move(request), order.message_id, is_identity, seen}, is_optional);
 }

@@ -30,8 +30,10 @@ class ExamChanges {
   /// True if `request` adds to that request, or orders an exam that was only announced.
   bool has_news(const Exam& exam, const Request& request) const;
 
-  /// Plans the Amend that gives the exam `request`, if that is news.
-  /// @param is_identity As Amend::identity.
+  /// Plans the Amend that gives the exam `request`. @param is_identity As Amend::identity.
+  void amend(const hl7::Order& order, const Exam& exam, Request request, bool is_identity = false,
+             bool is_optional = false);
+  /// Likewise, if that is news.
   void change(const hl7::Order& order, const Exam& exam, Request request, bool is_identity = false);
   /// Merges a payload from another order into an open exam.
   void add_context(const hl7::Order& order, const Exam& exam, const std::string& sealed);
@@ -45,8 +47,6 @@ class ExamChanges {
 
  private:
   Request with_payload(const Exam& exam, const hl7::Order& order, const std::string& sealed) const;
-  void amend(const hl7::Order& order, const Exam& exam, Request request, bool is_identity,
-             bool is_optional);
 
   const Surroundings& around_;
   std::string message_id_;

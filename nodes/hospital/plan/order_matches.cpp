@@ -96,7 +96,12 @@ std::vector<Looked> OrderQueries::by_order(const std::vector<std::vector<Exam>>&
 OrderMatches::OrderMatches(const std::vector<Looked>& orders, const Surroundings& around)
     : orders_(orders), around_(around) {
   for (const Looked& one : orders_) {
-    matches_.push_back(hl7::match(*one.order, one.exams, around_.time));
+    hl7::Match& found = matches_.emplace_back();
+    if (around_.source == OrderSource::feed) {
+      found = hl7::match(*one.order, one.exams, around_.time);
+    } else if (!one.exams.empty()) {
+      found.exam = &one.exams.front();
+    }
   }
   // Two procedures under one number do not become one exam: it stays with the one that it names.
   for (std::size_t i = 0; i < size(); ++i) {

@@ -17,8 +17,10 @@
 
 #include "actors/core/room/levels.hpp"
 #include "messages/hl7/orders/changes.hpp"
+#include "messages/hl7/orders/same_patient.hpp"
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/sealed_marks.hpp"
 #include "nodes/hospital/payload_edits.hpp"
 #include "nodes/hospital/plan/exam_changes.hpp"
 #include "nodes/hospital/plan/exam_progress.hpp"
@@ -68,6 +70,13 @@ bool replaces_unknown_order(const OrderMatches& orders, std::size_t i) {
                              [](const Looked& one) { return one.order->is_replacement; });
 }
 
+/// A client can state a side or a prior without changing the payload's content.
+bool changes_side_or_priors(const Request& known, const Request& merged) {
+  return merged.side != known.side || std::ranges::any_of(merged.priors, [&](const auto& prior) {
+           return std::ranges::count(known.priors, prior) == 0;
+         });
+}
+
 /// One function for each kind of order. Orders are named by their position in the message.
 class Planner {
  public:
@@ -81,6 +90,7 @@ class Planner {
   Refused plan_order(std::size_t i);
   bool creates_request(std::size_t i) const;
   void submit(std::size_t i, ExamFlag mark);
+  Refused submit_for_client(std::size_t i);
   Refused amend(std::size_t i);
   Refused update_patient(std::size_t i);
   void share_context(std::size_t i);
@@ -120,7 +130,11 @@ Planner::Planner(const std::vector<Looked>& orders, const Surroundings& around)
 std::variant<Plan, hl7::Refusal> Planner::run() {
   for (std::size_t i = 0; i < orders_.size(); ++i) {
     if (orders_.order(i).action != hl7::Action::submit) continue;
-    orders_.is_known_message(i) ? changes_.leave(orders_.exam(i)->id) : submit(i, {});
+    if (around_.source == OrderSource::feed) {
+      orders_.is_known_message(i) ? changes_.leave(orders_.exam(i)->id) : submit(i, {});
+    } else if (Refused refusal = submit_for_client(i)) {
+      return *std::move(refusal);
+    }
   }
   // Other orders of the message may refer to the requests that these create.
   for (const bool creates : {true, false}) {
@@ -199,6 +213,34 @@ void Planner::submit(std::size_t i, ExamFlag mark) {
     }
   }
   requests_.add_to_submit(i, std::move(request));
+}
+
+/// A client's order is merged at once, because a user may be changing it back to its first version,
+/// which the room would take for a duplicate.
+Planner::Refused Planner::submit_for_client(std::size_t i) {
+  const hl7::Order& order = orders_.order(i);
+  Request request = order.request;
+  if (const Exam* exam = orders_.exam(i)) {
+    const Request& known = exam->request;
+    if (hl7::are_two_people(hl7::unsealed(known.sealed).identity,
+                            hl7::unsealed(request.sealed).identity)) {
+      hl7::Refusal refusal = refusal_of(Errc::other_patient);
+      refusal.received = request.key.number;
+      return refusal;
+    }
+    Request merged = changes_.merged(*exam, order, request);
+    if (merged.callback_phone.empty()) merged.callback_phone = known.callback_phone;
+    if (changes_.has_news(*exam, merged) || changes_side_or_priors(known, merged)) {
+      changes_.amend(order, *exam, std::move(merged));
+      return {};
+    }
+    if (around_.is_news) return leave(exam->id);
+    // The node that replied may lag and the exam be cancelled by now, so the room decides.
+    if (without_trailer(request.sealed) != without_trailer(known.sealed))
+      request = std::move(merged);
+  }
+  requests_.add_to_submit(i, std::move(request));
+  return {};
 }
 
 Planner::Refused Planner::amend(std::size_t i) {

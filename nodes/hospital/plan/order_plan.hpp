@@ -1,7 +1,9 @@
-// Turns the orders of one HL7 message into commands, given the exams that the room has for them.
+// Turns the orders of one HL7 message, or of one client's request, into commands, given the exams
+// that the room has for them.
 //
 // An order never changes which patient an exam belongs to. If it names another patient than the
-// exam with its number, it becomes an exam of its own, and a regulator sees both.
+// exam with its number, a feed's order becomes an exam of its own, and a regulator sees both. A
+// client's order is refused, because its user can correct the number.
 #pragma once
 
 #include <optional>
@@ -41,6 +43,9 @@ struct Plan {
   std::optional<hl7::Refusal> final_refusal = {};
 };
 
+/// A client sends only new orders, and looks up only the open exam with each one's key.
+enum class OrderSource { feed, client };
+
 struct Surroundings {
   const Directory& directory;
   std::string_view federation;
@@ -51,6 +56,7 @@ struct Surroundings {
   bool is_news = false;
   settings::FeedUnknownStatus unknown_status = settings::FeedUnknownStatus::list;
   hl7::TimeReference time = {};
+  OrderSource source = OrderSource::feed;
 };
 
 /// Refuses the whole message if one of its orders can never be accepted. New requests come first,

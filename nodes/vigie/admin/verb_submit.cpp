@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "nodes/hospital/order_submission.hpp"
+#include "nodes/hospital/intake/client_orders.hpp"
 #include "nodes/vigie/admin/hl7_file.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -112,7 +112,7 @@ class Senders {
       file_of_[establishment.id] = file;
     }
     Open& one = open_.at(file_of_.at(establishment.id));
-    const auto answers = carry_out(one, {std::move(submit), directory_, utc_now()});
+    const auto answers = carry_out(one, std::move(submit));
     if (!answers) return answers.error();
     std::vector<Sent> sent;
     for (const Answer& answer : *answers)
@@ -125,21 +125,24 @@ class Senders {
     std::unique_ptr<client::Client> client;
     client::Session* session = nullptr;
   };
-  Result<std::vector<Answer>> carry_out(Open& by, hospital::OrderSubmission submission) const {
-    using Submission = hospital::OrderSubmission;
-    while (!std::holds_alternative<Submission::Finished>(submission.next())) {
-      if (const auto* lookup = std::get_if<Submission::Lookup>(&submission.next())) {
-        const auto reply = ask(globals_, *by.client, lookup->kind, lookup->argument);
-        reply ? submission.on_reply(Errc::ok, reply->dump())
-              : submission.on_reply(reply.error().code, {});
-        continue;
-      }
-      const auto answer =
-          cli::send(globals_, *by.client, *by.session, std::get<Command>(submission.next()));
-      if (!answer) return answer.error();
-      submission.on_answer(*answer);
-    }
-    return std::get<Submission::Finished>(submission.next()).answers;
+  Result<std::vector<Answer>> carry_out(Open& by, Submit submit) const {
+    Result<std::vector<Answer>> result = std::vector<Answer>();
+    hospital::ClientPorts ports;
+    ports.ask = [&](QueryKind kind, const std::string& argument, const auto& then) {
+      const auto json = ask(globals_, *by.client, kind, argument);
+      QueryReply reply;
+      reply.code = json ? Errc::ok : json.error().code;
+      if (json) reply.json = json->dump();
+      then(reply);
+    };
+    ports.send = [&](const Command& command, const auto& then) {
+      const auto answer = cli::send(globals_, *by.client, *by.session, command);
+      if (answer) return then(*answer);
+      result = answer.error();
+    };
+    hospital::send_orders(std::move(ports), std::move(submit), directory_, utc_now(),
+                          [&](const auto& answers) { result = answers; });
+    return result;
   }
   Result<void> open(Place place) {
     if (!flags_.door.empty()) {

@@ -5,6 +5,7 @@
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/hospital/feed_map.hpp"
+#include "nodes/hospital/intake/client_orders.hpp"
 #include "nodes/hospital/revision.hpp"
 
 namespace vigie::board {
@@ -50,6 +51,19 @@ std::string context_texts(const Json& sealed, std::string_view code) {
     if (item["code"] == code) all += item["text"].get<std::string>();
   }
   return all;
+}
+
+/// What the room gets for a new order.
+Request sent_request(const Json& filled) {
+  Request sent;
+  const hospital::ClientPorts ports{
+      [](QueryKind, const std::string&, const auto& then) { then(QueryReply()); },
+      [&](const Command& command, const auto&) {
+        sent = std::get<Submit>(command).requests.at(0);
+      }};
+  hospital::send_orders(ports, *request_in(filled, directory(), now),
+                        std::make_shared<Directory>(directory()), now, {});
+  return sent;
 }
 
 TEST(RequestForm, IsReadAsAHospitalsOrder) {
@@ -136,15 +150,11 @@ TEST(RequestForm, SentTwiceIsOneRequest) {
 TEST(RequestForm, SentAgainKeepsItsAllergyAndChangesItsSideAndModality) {
   Json again = form();
   again["side"] = "left";
-  Exam stored;
-  const auto request_of = [&] {
-    return hospital::with_codes_in_payload(request_in(again, directory(), now)->requests[0]);
-  };
-  stored.request = request_of();
+  const Request stored = sent_request(again);
   again.erase("allergy");
   again["side"] = "right";
   again["modality"] = "MR";
-  const Request merged = hospital::merged_into_stored(stored, request_of(), {});
+  const Request merged = hospital::revised(stored, sent_request(again), {});
   EXPECT_EQ(context_texts(sealed_json(merged.sealed), "allergy"), "iode");
   EXPECT_EQ(merged.side, Side::right);
   EXPECT_EQ(merged.modality, Modality::mr);
