@@ -1,45 +1,47 @@
 #include "nodes/pacs/room_link.hpp"
 
-#include <cstdlib>
-#include <nlohmann/json.hpp>
 #include <utility>
-#include <vector>
 
 #include "messages/codec/directory_codec.hpp"
+#include "messages/replies/directory.hpp"
+#include "messages/replies/studies.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::pacs {
 namespace {
 
-using Json = nlohmann::json;
-using Texts = std::vector<std::string>;
+using replies::StudyStatus;
 
-imaging::Record record_in(const Json& row) {
-  const std::string state = row.at("state"), status = row.value("status", "");
-  return {state == "gone"    ? StudyState::gone
-          : state == "quiet" ? StudyState::quiet
-                             : StudyState::growing,
-          row.at("images"), status == "closed" || status == "dismissed"};
+imaging::Record record_of(const replies::StudyCounts& row, bool is_finished) {
+  // To the tracker, `none` would mean that the room has no record.
+  return {row.state == StudyState::none ? StudyState::growing : row.state, row.images, is_finished};
 }
 
-void add_exam(const Json& row, imaging::Worklist& worklist) {
+void add_exam(const replies::GatewayExam& row, imaging::Worklist& worklist) {
   imaging::WantedExam& exam = worklist.exams.emplace_back();
-  exam.id = ExamId{std::strtoull(row.at("id").get<std::string>().c_str(), nullptr, 10)};
-  exam.is_open = !row.at("reported").get<bool>();
-  exam.is_hurried = row.at("urgency") == "p0" || row.at("acquisition_reported").get<bool>();
-  exam.accessions = row.at("accessions").get<Texts>();
-  exam.studies = row.at("study_uids").get<Texts>();
-  exam.priors = row.at("priors").get<Texts>();
-  for (const Json& study : row.at("studies")) {
-    exam.linked.push_back(study.at("study"));
-    worklist.records[exam.linked.back()] = record_in(study);
+  exam.id = row.id;
+  exam.is_open = !row.reported;
+  exam.is_hurried = row.urgency == Urgency::p0 || row.acquisition_reported;
+  exam.accessions = row.accessions;
+  exam.studies = row.study_uids;
+  exam.priors = row.priors;
+  for (const replies::StudyCounts& study : row.studies) {
+    exam.linked.push_back(study.study);
+    worklist.records[study.study] = record_of(study, false);
   }
 }
 
-/// Throws Json::exception if a key is missing.
-Worklists worklists_in(const Json& reply, const Directory& directory, PersonId gateway) {
-  Worklists lists{0, LogIndex{reply.at("as_of").get<std::uint64_t>()}, {}, {}};
+/// A reply without its lists must not pass for "no exam waits for images".
+std::optional<replies::GatewayList> parse_lists(const std::string& json) {
+  const auto reply = replies::Json::parse(json, nullptr, false);
+  if (!reply.contains("exams") || !reply.contains("studies")) return std::nullopt;
+  return replies::read<replies::GatewayList>(reply);
+}
+
+Worklists worklists_in(const replies::GatewayList& reply, const Directory& directory,
+                       PersonId gateway) {
+  Worklists lists{0, reply.as_of, {}, {}};
   const Person* person = directory.person(gateway);
   const EstablishmentId only = person ? person->establishment : EstablishmentId{};
   for (const Establishment& place : directory.establishments) {
@@ -47,15 +49,17 @@ Worklists worklists_in(const Json& reply, const Directory& directory, PersonId g
       lists.hospitals[place.name].is_enabled = true;
     }
   }
-  for (const Json& row : reply.at("studies")) {
-    const auto at = lists.hospitals.find(row.at("establishment").get<std::string>());
-    if (at != lists.hospitals.end()) at->second.records[row.at("study")] = record_in(row);
+  for (const replies::GatewayStudy& row : reply.studies) {
+    const auto at = lists.hospitals.find(row.establishment);
+    if (at == lists.hospitals.end()) continue;
+    at->second.records[row.study] =
+        record_of(row, row.status == StudyStatus::closed || row.status == StudyStatus::dismissed);
   }
-  for (const Json& row : reply.at("exams")) {
-    const auto at = lists.hospitals.find(row.at("establishment").get<std::string>());
+  for (const replies::GatewayExam& row : reply.exams) {
+    const auto at = lists.hospitals.find(row.establishment);
     if (at == lists.hospitals.end()) continue;
     add_exam(row, at->second);
-    if (row.value("waits", false)) lists.awaiting_images.insert(at->second.exams.back().id);
+    if (row.waits) lists.awaiting_images.insert(row.id);
   }
   return lists;
 }
@@ -145,15 +149,13 @@ void RoomLink::ask_for_worklists() {
 }
 
 void RoomLink::ask(client::RoomKind room, QueryKind kind, std::string argument,
-                   void (RoomLink::*take)(const std::string&)) {
+                   bool (RoomLink::*take)(const std::string&)) {
   is_asking_ = true;
   const Query query{0, kind, std::move(argument), {}};
   client_->send_query_to(room, query, [this, kind, take](const QueryReply& reply) {
     is_asking_ = false;
     std::string why = reply.code == Errc::ok ? "" : refusal_text(reply.code);
-    try {
-      if (why.empty()) (this->*take)(reply.json);
-    } catch (const Json::exception&) {
+    if (why.empty() && !(this->*take)(reply.json)) {
       why = "the node's reply is not understood: is it of a newer release?";
     }
     if (why.empty()) return;
@@ -164,12 +166,12 @@ void RoomLink::ask(client::RoomKind room, QueryKind kind, std::string argument,
   });
 }
 
-void RoomLink::take_directory_part(const std::string& json) {
-  const Json part = Json::parse(json);
-  const auto taken = parts_.take({part.value("version", 0u), part.value("bytes", std::size_t{0}),
-                                  part.value("offset", std::size_t{0}), part.value("part", ""),
-                                  part.value("content", "")});
-  if (taken && !parts_.is_whole() && !parts_.is_unchanged()) return;
+bool RoomLink::take_directory_part(const std::string& json) {
+  const auto part = replies::parse<replies::DirectoryPart>(json);
+  if (!part) return false;
+  const auto taken = parts_.take({part->version, part->bytes, part->offset.value_or(0),
+                                  part->part.value_or(""), part->content});
+  if (taken && !parts_.is_whole() && !parts_.is_unchanged()) return true;
   if (taken && parts_.is_whole()) {
     if (auto directory = codec::decode_directory(parts_.bytes())) {
       directory_ = std::move(*directory);
@@ -180,25 +182,32 @@ void RoomLink::take_directory_part(const std::string& json) {
   }
   parts_ = client::DirectoryParts(directory_content_);
   directory_due_ = client_->now() + interval_ * 10;
+  return true;
 }
 
-void RoomLink::take_studies(const std::string& json) {
-  const Json reply = Json::parse(json);
-  if (reply.at("level").get<unsigned>() < 9) {
-    return log_problem("worklist_refused", refusal_text(Errc::level_too_low));
+bool RoomLink::take_studies(const std::string& json) {
+  const auto reply = parse_lists(json);
+  if (!reply) return false;
+  if (reply->level < Level{9}) {
+    log_problem("worklist_refused", refusal_text(Errc::level_too_low));
+    return true;
   }
-  shared_ = worklists_in(reply, *directory_, client_->welcome().person);
+  shared_ = worklists_in(*reply, *directory_, client_->welcome().person);
   // A centre without a leader replies from its old state, and could commit no note.
   if (client_->news().has_leader) worklists_ = shared_;
+  return true;
 }
 
-void RoomLink::take_local_studies(const std::string& json) {
-  if (asked_room_ != active_room()) return;  // the room has closed, and the shared one has replied
-  worklists_ = worklists_in(Json::parse(json), *directory_, client_->welcome().person);
+bool RoomLink::take_local_studies(const std::string& json) {
+  if (asked_room_ != active_room()) return true;  // it has closed, and the shared room has replied
+  const auto reply = parse_lists(json);
+  if (!reply) return false;
+  worklists_ = worklists_in(*reply, *directory_, client_->welcome().person);
   worklists_->room = asked_room_;
-  if (!shared_) return;
+  if (!shared_) return true;
   add_as_finished(*shared_, *worklists_);
   add_awaiting_images(*shared_, *worklists_);
+  return true;
 }
 
 std::optional<Worklists> RoomLink::take_worklists() { return std::exchange(worklists_, {}); }

@@ -44,11 +44,12 @@ class RoomLink {
 
  private:
   void ask(client::RoomKind room, QueryKind kind, std::string argument,
-           void (RoomLink::*take)(const std::string&));
+           bool (RoomLink::*take)(const std::string&));
   void ask_for_worklists();
-  void take_directory_part(const std::string& json);
-  void take_studies(const std::string& json);
-  void take_local_studies(const std::string& json);
+  // These return false if the reply is not understood.
+  bool take_directory_part(const std::string& json);
+  bool take_studies(const std::string& json);
+  bool take_local_studies(const std::string& json);
   void log_problem(std::string_view event, const std::string& why);
 
   std::unique_ptr<client::Client> client_;
