@@ -147,6 +147,61 @@ TEST(RequestForm, SentTwiceIsOneRequest) {
   EXPECT_NE(request_in(other, directory(), now)->requests[0].key, first->requests[0].key);
 }
 
+// The payload is that of release 04089d81. Other bytes would make a retry a new order.
+TEST(RequestForm, KeepsItsBytesAcrossReleases) {
+  const Json filled = Json::parse(R"({
+    "establishment": "ch-gap", "order": " A|1", "modality": "CT", "side": "left",
+    "patient": {"name": "D'A & B^C", "given": "Éléonore ", "birth_date": "3/4/59", "sex": "F",
+                "number": "12~3"},
+    "requester": "Dr\tRoux", "phone": "Fax 04 92", "procedure": "Genou droit ^ face",
+    "question": "Chute\r\nTA 18^10 \\X41\\", "history": "HTA", "weight": "80", "allergy": "iode",
+    "pregnancy": "non", "implant": "stent", "precaution": "BMR", "creatinine": "88"})");
+  const Request request = request_in(filled, directory(), now)->requests.at(0);
+  EXPECT_EQ(request.key, (OrderKey{{3}, "ch-gap", "A|1"}));
+  EXPECT_EQ(request.flags, ExamFlag::identity_provisional);
+  EXPECT_EQ(request.asked, Urgency::p2);
+  EXPECT_EQ(request.sealed, R"(vigie-sealed 1
+msh3=VIGIE
+msh4=BOARD
+msh5=VIGIE
+msh6=GUARD
+msh11=P
+msh18=UNICODE UTF-8
+pid=PID|||12\\R\\3^^^^PI||D'A \\T\\ B\\S\\C^Éléonore ^^^^^L||19590403|F
+pv1=PV1||E
+orc2= A\\F\\1
+orc12=^Dr Roux
+obr2= A\\F\\1
+obr4=^Genou droit \\S\\ face^L
+procedure=^Genou droit ^ face^L
+id.birth_name=D'A & B^C
+id.given=Éléonore
+id.birth_date=19590403
+id.sex=F
+id.ipp=12~3
+by.family=Dr Roux
+ctx.implant=stent
+ctx.precaution=BMR
+ctx.allergy=iode
+ctx.creatinine=88 (unité non précisée)
+ctx.pregnancy=non
+ctx.precaution=Côté à vérifier : gauche selon OBR-46, droit selon le libellé OBR-4.2
+ctx.side=côté gauche
+ctx.question=Chute\nTA 18^10 \\X41\\
+ctx.history=HTA
+ctx.weight=80
+ctx.other=Autre numéro de rappel (ORC-14) : Fax 04 92
+ctx.other=Examen demandé (OBR-4) : Genou droit ^ face
+sent.exam=1|3|0|0
+)");
+}
+
+TEST(RequestForm, ABlankAnswerShowsNothing) {
+  Json blank = form();
+  for (const char* key : {"history", "pregnancy", "creatinine"}) blank[key] = " \n";
+  EXPECT_EQ(sent_request(blank).sealed, sent_request(form()).sealed);
+}
+
 TEST(RequestForm, SentAgainKeepsItsAllergyAndChangesItsSideAndModality) {
   Json again = form();
   again["side"] = "left";
