@@ -103,8 +103,9 @@ class CapacityStudies {
     const auto history = capacity::parse_history(reply);
     const auto study = history ? run_study(directory, *history, question, effort) : history.error();
     if (!study) return {study.error()};
-    return {dumped({{"state", "ready"}, {"study", study_json(directory, question, *study)}}),
-            study->plan && history->is_complete};
+    return {
+        dumped({{"state", "ready"}, {"study", to_json(study_reply(directory, question, *study))}}),
+        study->plan && history->is_complete};
   }
 
   /// Also refuses a new question if too many run.
@@ -190,7 +191,7 @@ class CapacityForecasts {
     const auto forecast =
         present ? forecast_of(directory, **model, *present, effort) : present.error();
     if (!forecast) return {forecast.error()};
-    return {dumped(forecast_json(*forecast)), *model};
+    return {json_text(forecast_reply(*forecast)), *model};
   }
 
   /// @param history Empty: use the stored model.

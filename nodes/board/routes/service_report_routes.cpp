@@ -9,42 +9,9 @@ namespace {
 using ServiceReportSender = void (*)(const Call&, const service_report::Month&,
                                      const service_report::Report&);
 
-Json service_report_cells(const std::vector<sheets::Value>& row) {
-  Json cells = Json::array();
-  for (const sheets::Value& value : row) {
-    Json& cell = cells.emplace_back();
-    if (const auto* text = std::get_if<std::string>(&value)) cell = *text;
-    if (const auto* count = std::get_if<std::int64_t>(&value)) cell = *count;
-    if (const auto* minutes = std::get_if<double>(&value)) cell = *minutes;
-  }
-  return cells;
-}
-
-Json service_report_section(const service_report::Section& section) {
-  Json rows = Json::array();
-  for (std::size_t i = 1; i < section.table.rows.size(); ++i) {
-    Json cells = service_report_cells(section.table.rows[i]);
-    const Json label = cells.front();
-    cells.erase(cells.begin());
-    rows.push_back({{"label", label}, {"values", std::move(cells)}});
-  }
-  return {{"name", section.name},
-          {"title", section.table.name},
-          {"note", section.note},
-          {"columns", service_report_cells(section.table.rows.front())},
-          {"rows", std::move(rows)}};
-}
-
 void send_service_report_json(const Call& call, const service_report::Month& month,
                               const service_report::Report& report) {
-  Json sections = Json::array();
-  for (const auto& section : report.sections) sections.push_back(service_report_section(section));
-  call.answer({{"hospital", month.hospital},
-               {"month", month.text()},
-               {"title", report.title},
-               {"period", report.period},
-               {"warnings", report.warnings},
-               {"sections", std::move(sections)}});
+  call.answer(to_json(reply_of(month, report)));
 }
 
 void send_service_report_workbook(const Call& call, const service_report::Month&,
@@ -68,7 +35,8 @@ void get_service_report(const Call& call, ServiceReportSender send) {
   if (!month) return call.refuse(month.error());
   call.ask({0, QueryKind::statistics, month->query, {}},
            [month = *month, language, send](const Call& resumed, Json& statistics) {
-             const auto report = service_report::report_of(month, statistics, language);
+             const auto report = service_report::report_of(
+                 month, replies::read<replies::Statistics>(statistics), language);
              report ? send(resumed, month, *report) : resumed.refuse(report.error());
            });
 }

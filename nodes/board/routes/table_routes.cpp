@@ -12,7 +12,7 @@
 #include "nodes/board/routes/command_reply.hpp"
 #include "nodes/board/routes/whole_directory.hpp"
 #include "nodes/office/tables/export.hpp"
-#include "nodes/office/tables/plan_json.hpp"
+#include "nodes/office/tables/import.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 
 namespace vigie::board {
@@ -139,7 +139,7 @@ void plan_import_on(TableService& service, const Call& call, const SharedDirecto
     return service.run<std::string>(
         call,
         [plan, directory, language = language_of(call.request)] {
-          return dumped(tables::plan_json(plan(), directory->version, language));
+          return json_text(tables::preview_of(plan(), directory->version, language));
         },
         [](const Call& resumed, std::string json) { resumed.answer_text(std::move(json)); });
   }

@@ -87,8 +87,8 @@ Result<void> simulate_hour(const Directory& directory, const Model& model, const
   return {};
 }
 
-Forecast::Outcome outcome_of(const std::vector<HourRun>& runs, HourResult HourRun::*variant,
-                             std::size_t omitted) {
+replies::CapacityOutcome outcome_of(const std::vector<HourRun>& runs, HourResult HourRun::*variant,
+                                    std::size_t omitted) {
   std::array<std::vector<double>, 3> values;
   for (const HourRun& run : runs) {
     values[0].push_back((run.*variant).waiting + static_cast<double>(omitted));

@@ -13,23 +13,13 @@ struct Forecast {
   static constexpr Millis call_in_time = 15_min;  ///< until the extra reader begins
   static constexpr std::size_t readings_min = 30;
 
-  /// Of the exams that wait now or arrive within the hour, at its end.
-  struct Outcome {
-    Range waiting;
-    Range delayed;  ///< see Score
-    Range longest_wait_minutes;
-  };
-  struct Outcomes {
-    Range arrivals;
-    Outcome as_staffed, with_extra_reader;
-  };
-
   UtcTime now;
   Evidence evidence;
   std::size_t readers = 0, waiting = 0;
-  /// Exams at the end of a long queue that were not replayed. They count only in Outcome::waiting.
+  /// Exams at the end of a long queue that were not replayed. They count only in `waiting`.
   std::size_t omitted = 0;
-  std::optional<Outcomes> outcomes;  ///< nothing with fewer than readings_min in the history
+  /// Nothing with fewer than readings_min in the history.
+  std::optional<replies::CapacityOutcomes> outcomes;
 };
 
 /// Readers leave at the end of their shift, and those whose shift begins within the hour arrive on

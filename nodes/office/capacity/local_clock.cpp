@@ -54,10 +54,4 @@ bool LocalClock::is_night(UtcTime at) const {
   return time_of_day >= night_begin_ || time_of_day < night_end_;
 }
 
-std::string iso_day(std::int64_t day) {
-  const calendar::CivilTime date = calendar::civil_time(UtcTime{} + 24_h * day);
-  return calendar::digits(date.year, 4) + '-' + calendar::digits(date.month, 2) + '-' +
-         calendar::digits(date.day, 2);
-}
-
 }  // namespace vigie::capacity

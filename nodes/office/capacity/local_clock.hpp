@@ -47,7 +47,4 @@ class LocalClock {
   Millis night_begin_, night_end_;
 };
 
-/// "2027-01-04".
-std::string iso_day(std::int64_t day);
-
 }  // namespace vigie::capacity

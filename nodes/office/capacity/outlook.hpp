@@ -11,7 +11,7 @@
 namespace vigie::capacity {
 
 struct Night {
-  enum class Verdict : std::uint8_t { sufficient, borderline, understaffed, no_roster };
+  using Verdict = replies::NightVerdict;
 
   std::int64_t day = 0;  ///< on whose evening it begins
   Verdict verdict = Verdict::sufficient;

@@ -9,6 +9,7 @@
 #include <span>
 #include <vector>
 
+#include "messages/replies/capacity.hpp"
 #include "nodes/office/capacity/replay/random.hpp"
 #include "nodes/office/capacity/replay/replay.hpp"
 
@@ -30,10 +31,7 @@ std::size_t runs_for(double exams_per_run, const Effort& effort);
 Result<void> for_each_run(std::size_t count, const Effort& effort,
                           const std::function<Result<void>(std::size_t, Random&)>& run);
 
-/// The mean of the runs, and the interval that holds 8 outcomes in 10.
-struct Range {
-  double low = 0, mean = 0, high = 0;
-};
+using Range = replies::CapacityRange;
 Range range_of(std::vector<double> values);
 
 /// What happened to a set of exams in one run.
@@ -60,12 +58,7 @@ struct Scores : std::array<Score, urgency_count> {
 };
 
 /// A set of exams over all runs.
-struct Service {
-  Range exams, unread;
-  Range wait_minutes, turnaround_minutes;  ///< the means of a run
-  Range on_time_percent, delayed_percent;
-  double reachable_percent = 0;
-};
+using Service = replies::CapacityService;
 Service service_of(std::span<const Score> runs);
 
 }  // namespace vigie::capacity

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "messages/calendar/civil.hpp"
+#include "messages/support/timestamps.hpp"
 
 namespace vigie::capacity {
 namespace {
@@ -86,8 +87,8 @@ Result<void> check_question(const Directory& directory, const Question& question
   const auto day = calendar::parse_iso_day(question.from);
   const std::int64_t today = clock->day(now);
   if (day && *day >= today - 7 && *day <= today + 300) return {};
-  return bad_value("from: must be a day from " + iso_day(today - 7) + " to " +
-                   iso_day(today + 300));
+  return bad_value("from: must be a day from " + support::iso_day(today - 7) + " to " +
+                   support::iso_day(today + 300));
 }
 
 Result<Study> run_study(const Directory& directory, const History& history,

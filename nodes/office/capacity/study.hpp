@@ -10,13 +10,7 @@
 namespace vigie::capacity {
 
 /// A change to be tried. The default is none.
-struct Scenario {
-  int growth_percent = 0;  ///< applies last
-  int join_exams_per_day = 0;
-  std::string join_like;  ///< a hospital's name: another one with its load joins
-  std::string close;      ///< a centre's name
-  bool operator==(const Scenario&) const = default;
-};
+using Scenario = replies::CapacityScenario;
 
 struct Question {
   static constexpr int days_default_max = 31, days_max = 62;

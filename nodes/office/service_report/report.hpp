@@ -2,10 +2,11 @@
 // the same document. ops/docs/data-exports.md defines the figures.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 
+#include "messages/replies/office.hpp"
+#include "messages/replies/statistics.hpp"
 #include "messages/types/reason.hpp"
 #include "nodes/office/service_report/month.hpp"
 #include "nodes/office/sheets/table.hpp"
@@ -27,8 +28,11 @@ struct Report {
 };
 
 /// @param statistics The node's reply to `month.query`. @errors malformed.
-Result<Report> report_of(const Month& month, const nlohmann::ordered_json& statistics,
+Result<Report> report_of(const Month& month, const replies::Statistics& statistics,
                          Language language);
+
+/// As the board's API returns it.
+replies::ServiceReport reply_of(const Month& month, const Report& report);
 
 /// The title, the warnings and then each section, on one sheet.
 sheets::Table as_one_table(const Report& report);

@@ -1,9 +1,12 @@
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <array>
 #include <cctype>
 #include <charconv>
 #include <cmath>
 
+#include "messages/support/text.hpp"
 #include "nodes/office/sheets/table.hpp"
 
 namespace vigie::sheets {
@@ -68,18 +71,14 @@ void append_real(std::string& out, double number, CsvStyle style) {
 }
 
 void append_date(std::string& out, const Date& date, CsvStyle style) {
-  const auto two_digits = [](int number) { return std::to_string(100 + number).substr(1); };
-  const std::string year = std::to_string(date.year);
-  out += style == CsvStyle::french
-             ? two_digits(date.day) + '/' + two_digits(date.month) + '/' + year
-             : year + '-' + two_digits(date.month) + '-' + two_digits(date.day);
+  out += style == CsvStyle::french ? fmt::format("{:02}/{:02}/{}", date.day, date.month, date.year)
+                                   : fmt::format("{}-{:02}-{:02}", date.year, date.month, date.day);
 }
 
 }  // namespace
 
 std::optional<Format> format_of(std::string_view file_name) {
-  std::string name(file_name);
-  for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const std::string name = support::lower_case(file_name);
   if (name.ends_with(".csv")) return Format::csv;
   if (name.ends_with(".xlsx")) return Format::xlsx;
   return std::nullopt;

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "config/settings/values.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/office/tables/cells/values.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
@@ -19,7 +20,7 @@ constexpr std::size_t code_bytes_max = 32, recipients_max = 8;
 std::string code_for(const std::string& name) {
   std::string code = folded(name);
   std::erase_if(code, [](char c) { return (c & 0x80) != 0; });
-  return joined(split(code.substr(0, code_bytes_max), " "), "-");
+  return support::join_filled(split(code.substr(0, code_bytes_max), " "), "-");
 }
 
 /// As a number, a French phone number has lost its leading zero.

@@ -1,6 +1,7 @@
 #include "nodes/office/tables/import.hpp"
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -158,6 +159,19 @@ void order_problems(std::vector<sheets::Problem>& problems) {
   problems.erase(std::unique(problems.begin(), problems.end(), is_repeat), problems.end());
 }
 
+std::vector<replies::ImportProblem> problem_rows(const std::vector<sheets::Problem>& problems,
+                                                 Language language) {
+  constexpr std::size_t rows_max = 5000;
+  std::vector<replies::ImportProblem> rows;
+  for (const sheets::Problem& problem : problems) {
+    if (rows.size() == rows_max) break;
+    rows.push_back({problem.file, problem.sheet, problem.row,
+                    sheets::column_letters(problem.column), problem.heading,
+                    problem.cause.in(language)});
+  }
+  return rows;
+}
+
 }  // namespace
 
 bool ImportPlan::has_effect() const {
@@ -188,6 +202,25 @@ ImportPlan plan_import(const Directory& directory, const std::vector<ImportFile>
 Command import_command(const Directory& before, const ImportPlan& plan, Role role) {
   if (role == Role::administrator) return ApplyDirectory{plan.directory};
   return roster_change(before, plan.directory);
+}
+
+replies::ImportPreview preview_of(const ImportPlan& plan, std::uint32_t version,
+                                  Language language) {
+  constexpr std::array actions = {"added", "changed", "removed", "kept"};
+  replies::ImportPreview preview{.version = version,
+                                 .problem_count = plan.problems.size(),
+                                 .problems = problem_rows(plan.problems, language),
+                                 .warning_count = plan.warnings.size(),
+                                 .warnings = problem_rows(plan.warnings, language),
+                                 .unchanged = plan.unchanged,
+                                 .has_effect = plan.has_effect()};
+  for (const sheets::Message& period : plan.periods) preview.periods.push_back(period.in(language));
+  for (const Change& change : plan.changes) {
+    preview.changes.push_back({actions.at(static_cast<std::size_t>(change.action)),
+                               std::string(name_of(change.table)), change.subject,
+                               change.detail.in(language)});
+  }
+  return preview;
 }
 
 }  // namespace vigie::tables

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/office.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "nodes/office/sheets/problem.hpp"
@@ -73,5 +74,9 @@ ImportPlan plan_import(const Directory& directory, const std::vector<ImportFile>
 /// The one command that applies a plan: ApplyDirectory for an administrator, else PublishRoster.
 /// The room refuses either if the directory is no longer `before`.
 Command import_command(const Directory& before, const ImportPlan& plan, Role role);
+
+/// The plan as `--json` prints it, and as the board's API returns it.
+/// @param version Of the directory that the plan was made from.
+replies::ImportPreview preview_of(const ImportPlan& plan, std::uint32_t version, Language language);
 
 }  // namespace vigie::tables

@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "messages/support/text.hpp"
 #include "nodes/office/tables/cells/table_row.hpp"
 #include "nodes/office/tables/columns/cell_texts.hpp"
 #include "nodes/office/tables/import.hpp"
@@ -53,7 +54,7 @@ Message differences(const Directory& directory, const Item* before, const Item& 
                       (before ? (was.empty() ? nothing : was) + " → " : "") +
                       (is.empty() ? nothing : is));
     }
-    return joined(parts, is_french ? " ; " : "; ");
+    return support::join_filled(parts, is_french ? " ; " : "; ");
   };
   return {in(Language::english), in(Language::french)};
 }

@@ -2,7 +2,8 @@
 
 #include <vector>
 
-#include "messages/calendar/civil.hpp"
+#include "messages/support/text.hpp"
+#include "messages/support/timestamps.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
 
 namespace vigie::tables {
@@ -12,11 +13,7 @@ std::string typed_text(const std::string& option, const std::string& typed) {
   return option + ": \"" + excerpt(tidied(typed)) + "\" ";
 }
 
-std::string iso_day_text(LocalTime day) {
-  const calendar::CivilTime date = calendar::civil_time({day.value});
-  return calendar::digits(date.year, 4) + '-' + calendar::digits(date.month, 2) + '-' +
-         calendar::digits(date.day, 2);
-}
+std::string iso_day_text(LocalTime day) { return support::iso_day(day.value / (24_h).value); }
 
 }  // namespace
 
@@ -29,7 +26,8 @@ Result<std::string> typed_centre(const Directory& directory, const std::string& 
   std::vector<std::string> names;
   names.reserve(directory.sites.size());
   for (const Site& site : directory.sites) names.push_back(site.name);
-  return bad_value(typed_text(option, typed) + "is not one of the centres: " + joined(names, ", "));
+  return bad_value(typed_text(option, typed) +
+                   "is not one of the centres: " + support::join_filled(names, ", "));
 }
 
 Result<std::string> typed_hospital(const Directory& directory, const std::string& option,
@@ -41,10 +39,11 @@ Result<std::string> typed_hospital(const Directory& directory, const std::string
     codes.push_back(directory.establishment({static_cast<EstablishmentId::rep>(id)})->name);
   }
   if (codes.size() == 1) return codes.front();
-  return bad_value(typed_text(option, typed) +
-                   (codes.empty()
-                        ? "is not the name, code or FINESS number of a hospital in the directory"
-                        : "names several hospitals; give one code: " + joined(codes, ", ")));
+  return bad_value(
+      typed_text(option, typed) +
+      (codes.empty()
+           ? "is not the name, code or FINESS number of a hospital in the directory"
+           : "names several hospitals; give one code: " + support::join_filled(codes, ", ")));
 }
 
 Result<std::string> typed_iso_day(const std::string& option, const std::string& typed) {

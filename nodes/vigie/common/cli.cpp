@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "config/settings/directory_file.hpp"
+#include "messages/replies/roster.hpp"
 #include "messages/types/access.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/person_label.hpp"
@@ -321,12 +322,11 @@ Result<client::Session*> attach(const Globals& globals, client::Client& client,
 Result<void> check_no_desk(const Globals& globals, client::Client& client, const Place& place,
                            Role role) {
   const std::string person = std::to_string(place.client.person.value);
-  const auto rows = ask(globals, client, QueryKind::readers, person);
+  const auto rows = ask<replies::ReaderList>(globals, client, QueryKind::readers, person);
   if (!rows) return {};  // a session will say what is wrong
-  for (const Json& row : rows->value("readers", Json::array())) {
-    if (row.value("role", "") != name_of(role)) continue;
-    return Error{Errc::busy, place.name + " has a console or screen open at " +
-                                 row.value("door", "") +
+  for (const replies::ReaderRow& row : rows->readers) {
+    if (row.role != role) continue;
+    return Error{Errc::busy, place.name + " has a console or screen open at " + row.door +
                                  ". Run the command there, or add --take to close it"};
   }
   return {};
@@ -383,12 +383,18 @@ void show_through(std::function<void(const std::string&)> screen) {
 }
 
 void tell(const Globals& globals, const Json& json, const std::string& text) {
-  const std::string line = globals.json ? json.dump(-1, ' ', false, Json::error_handler_t::replace)
-                                        : with_local_times(printable(text));
+  const std::string line =
+      globals.json ? replies::json_text(json) : with_local_times(printable(text));
   std::lock_guard lock(telling);
   if (shown_through) return shown_through(line);
   std::cout << line << '\n' << std::flush;
 }
+
+void print_json(const Json& json) {
+  std::cout << json.dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+}
+
+void print_line(const std::string& text) { std::cout << printable(text) << '\n'; }
 
 bool is_stopped() { return stopped; }
 
@@ -410,12 +416,14 @@ void write_table(std::ostream& out, const std::vector<std::vector<std::string>>&
   std::vector<std::size_t> widths;
   for (const auto& row : rows) {
     widths.resize(std::max(widths.size(), row.size()));
-    for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], shown(row[i]));
+    for (std::size_t i = 0; i < row.size(); ++i)
+      widths[i] = std::max(widths[i], shown(printable(row[i])));
   }
   for (const auto& row : rows) {
     std::string line;
     for (std::size_t i = 0; i < row.size(); ++i) {
-      line += row[i] + std::string(widths[i] - shown(row[i]) + 2, ' ');
+      const std::string cell = printable(row[i]);
+      line += cell + std::string(widths[i] - shown(cell) + 2, ' ');
     }
     out << line.substr(0, line.find_last_not_of(' ') + 1) << '\n';
   }

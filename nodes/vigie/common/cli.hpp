@@ -5,13 +5,13 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
-#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "config/settings/client_file.hpp"
+#include "messages/replies/reply.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/result.hpp"
 #include "nodes/client/client.hpp"
@@ -22,7 +22,7 @@ class App;
 
 namespace vigie::cli {
 
-using Json = nlohmann::ordered_json;
+using replies::Json;
 
 /// sysexits.h, by what the caller can do.
 enum Exit : int {
@@ -93,6 +93,18 @@ Result<Json> ask(const Globals& globals, client::Client& client, QueryKind kind,
                  const std::string& argument, bool linearizable = false);
 /// The same for a query with a reason.
 Result<Json> ask(const Globals& globals, client::Client& client, const Query& query);
+/// The same, for a struct of messages/replies. Its texts are not printable() yet.
+template <class Reply>
+Result<Reply> ask(const Globals& globals, client::Client& client, const Query& query) {
+  const auto json = ask(globals, client, query);
+  if (!json) return json.error();
+  return replies::read<Reply>(*json);
+}
+template <class Reply>
+Result<Reply> ask(const Globals& globals, client::Client& client, QueryKind kind,
+                  const std::string& argument = {}, bool linearizable = false) {
+  return ask<Reply>(globals, client, Query{0, kind, argument, {}, linearizable});
+}
 /// Opens a session and waits until it is attached. @errors the answer's code.
 Result<client::Session*> attach(const Globals& globals, client::Client& client,
                                 client::SessionWish wish, client::SessionHandler handler = {});
@@ -112,6 +124,10 @@ std::string on_one_line(std::string text);
 /// One line on standard output for each thing that happened; any thread. `json` when asked for,
 /// else `text`, printable() and with_local_times().
 void tell(const Globals& globals, const Json& json, const std::string& text);
+/// Prints the whole output of a query with `--json`, indented.
+void print_json(const Json& json);
+/// Prints printable() text and a line end.
+void print_line(const std::string& text);
 /// What is told goes to `screen` instead, on which somebody types; empty: to standard output again.
 void show_through(std::function<void(const std::string& text)> screen);
 
@@ -119,7 +135,7 @@ void show_through(std::function<void(const std::string& text)> screen);
 bool is_stopped();
 void catch_signals();
 
-/// A table: columns as wide as needed, the first row is the header.
+/// A table: columns as wide as needed, the first row is the header. Cells are made printable().
 void write_table(std::ostream& out, const std::vector<std::vector<std::string>>& rows);
 /// On standard output.
 void print_table(const std::vector<std::vector<std::string>>& rows);

@@ -1,5 +1,7 @@
 #include "nodes/vigie/common/hours.hpp"
 
+#include <fmt/core.h>
+
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
@@ -10,6 +12,7 @@
 #include "config/zones/zones.hpp"
 #include "messages/calendar/civil.hpp"
 #include "messages/calendar/local_time.hpp"
+#include "messages/support/timestamps.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -44,21 +47,6 @@ UtcTime moment(std::int64_t day, int minutes, const std::string& zone) {
 std::string time_of_day_text(UtcTime at, const std::string& zone) {
   const calendar::CivilTime time = calendar::civil_time(at, ahead_in(zone, at));
   return calendar::digits(time.hour, 2) + ':' + calendar::digits(time.minute, 2);
-}
-
-/// "2026-11-23T17:00:07.123Z"
-std::optional<UtcTime> parse_iso(const std::string& text) {
-  constexpr std::size_t size = 24;
-  if (text.size() != size || text[10] != 'T' || text[size - 1] != 'Z') return std::nullopt;
-  std::tm parts{};
-  int ms = 0;
-  const int found =
-      std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%2d.%3dZ", &parts.tm_year, &parts.tm_mon,
-                  &parts.tm_mday, &parts.tm_hour, &parts.tm_min, &parts.tm_sec, &ms);
-  if (found != 7) return std::nullopt;
-  parts.tm_year -= 1900;
-  parts.tm_mon -= 1;
-  return UtcTime{std::int64_t{timegm(&parts)} * 1000 + ms};
 }
 
 std::optional<std::int64_t> parse_day(const std::string& text) {
@@ -115,8 +103,7 @@ std::string zone_of_centre(const Directory& directory, SiteId centre) {
 
 std::string day_of(UtcTime at, const std::string& zone) {
   const calendar::CivilTime date = calendar::civil_time(at, ahead_in(zone, at));
-  return calendar::digits(date.year, 4) + '-' + calendar::digits(date.month, 2) + '-' +
-         calendar::digits(date.day, 2);
+  return fmt::format("{:04}-{:02}-{:02}", date.year, date.month, date.day);
 }
 
 std::string clock_text(UtcTime at, const std::string& zone) {
@@ -132,15 +119,19 @@ std::string moment_text(UtcTime at) { return shown(at, "%Y-%m-%d %H:%M:%S %Z"); 
 std::string zone_text(UtcTime at) { return shown(at, "%Z"); }
 
 std::string seconds_text(const std::string& iso) {
-  const auto at = parse_iso(iso);
-  return at ? shown(*at, "%H:%M:%S") : iso;
+  const auto at = support::parse_timestamp(iso);
+  return at ? seconds_text(*at) : iso;
 }
+
+std::string seconds_text(UtcTime at) { return at ? shown(at, "%H:%M:%S") : ""; }
 
 std::string with_local_times(std::string text) {
   constexpr std::size_t size = 24, before_t = 10;
   for (auto t = text.find('T'); t != std::string::npos; t = text.find('T', t + 1)) {
     if (t < before_t) continue;
-    const auto at = parse_iso(text.substr(t - before_t, size));
+    const std::string part = text.substr(t - before_t, size);
+    if (part.size() != size || part.back() != 'Z') continue;
+    const auto at = support::parse_timestamp(part);
     if (at) text.replace(t - before_t, size, moment_text(*at));
   }
   return text;

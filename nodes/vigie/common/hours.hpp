@@ -33,6 +33,8 @@ std::string moment_text(UtcTime at);
 std::string zone_text(UtcTime at);
 /// "18:00:07" of a moment as the federation writes it; what is none stays.
 std::string seconds_text(const std::string& iso);
+/// "18:00:07", on this machine's clocks; empty for an unset time.
+std::string seconds_text(UtcTime at);
 /// `text` with each moment as the federation writes it, "2026-11-23T17:00:07.123Z", as
 /// moment_text() shows it.
 std::string with_local_times(std::string text);

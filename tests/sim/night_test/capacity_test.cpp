@@ -1,10 +1,10 @@
 // The parts of nodes/office/capacity, and the node's side of it (actors/core/search/workload).
 #include <cmath>
-#include <nlohmann/json.hpp>
 #include <numeric>
 
 #include "actors/core/search/workload/collector.hpp"
 #include "actors/core/search/workload/history_run.hpp"
+#include "messages/support/timestamps.hpp"
 #include "nodes/office/capacity/report.hpp"
 #include "tests/sim/night_test/capacity_rig.hpp"
 
@@ -111,7 +111,7 @@ TEST(Capacity, HoursAndNightsAreLocalWhenTheClocksChange) {
   EXPECT_EQ(clock.hour_of_week(monday), 0U);
   EXPECT_EQ(clock.hour_of_week(monday + 24_h * 84), 1U);
   const std::int64_t saturday = clock.day(monday) + 82;
-  EXPECT_EQ(capacity::iso_day(saturday), "2027-03-27");
+  EXPECT_EQ(support::iso_day(saturday), "2027-03-27");
   EXPECT_EQ(clock.start_of_service_day(saturday + 1) - clock.start_of_night(saturday), 13_h);
   EXPECT_FALSE(capacity::LocalClock::make({}, "Europe/Nowhere", monday));
 }
@@ -209,8 +209,8 @@ TEST(Capacity, BeginsTonightEvenIfTheRosterBeginsLater) {
   EXPECT_EQ(nights[0].verdict, Night::Verdict::understaffed);
   EXPECT_EQ(nights[0].readers_max, 0);
   question.days = 1;
-  const auto json =
-      study_json(directory, question, *run_study(directory, history, question, least_effort));
+  const auto json = to_json(
+      study_reply(directory, question, *run_study(directory, history, question, least_effort)));
   EXPECT_EQ(json["plan"]["nights"][0]["verdict"], "no_roster");
   EXPECT_EQ(json["plan"]["roster_continues_to"], "2027-01-13");
   const auto& by_urgency = json["plan"]["hours"][20]["by_urgency"];
@@ -233,7 +233,7 @@ TEST(Capacity, FindsTheNightsThatLackReadersOrPrivileges) {
   add(3, 6, 14_h, Modality::mr);
   const std::vector<Night> nights = plan_of(directory, history).outlook.nights;
   ASSERT_EQ(nights.size(), 4U);
-  EXPECT_EQ(capacity::iso_day(nights[0].day), "2027-01-18");
+  EXPECT_EQ(support::iso_day(nights[0].day), "2027-01-18");
   EXPECT_EQ(nights[0].verdict, Night::Verdict::sufficient);
   for (std::size_t i = 1; i < 4; ++i)
     EXPECT_EQ(nights[i].verdict, Night::Verdict::understaffed) << i;

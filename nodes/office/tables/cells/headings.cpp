@@ -4,6 +4,7 @@
 #include <array>
 #include <map>
 
+#include "messages/support/text.hpp"
 #include "messages/types/set.hpp"
 #include "nodes/office/tables/cells/words.hpp"
 
@@ -74,7 +75,7 @@ std::string heading_key(std::string_view heading) {
   for (std::string& word : words) {
     if (word.size() > 3 && word.back() == 's') word.pop_back();
   }
-  return joined(words, "");
+  return support::join_filled(words, "");
 }
 
 const std::multimap<std::string, const Heading*>& headings_by_key() {

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "messages/support/text.hpp"
+
 namespace vigie::tables {
 namespace {
 
@@ -65,20 +67,11 @@ std::string folded(std::string_view text) {
 
 std::vector<std::string> split(std::string_view text, std::string_view separators) {
   std::vector<std::string> parts;
-  while (!text.empty()) {
-    const std::string_view part = text.substr(0, text.find_first_of(separators));
-    text.remove_prefix(std::min(part.size() + 1, text.size()));
-    const std::size_t first = part.find_first_not_of(' ');
-    if (first == std::string_view::npos) continue;
-    parts.emplace_back(part.substr(first, part.find_last_not_of(' ') + 1 - first));
+  for (const std::string& part : support::split(text, separators)) {
+    if (const auto trimmed = support::trim(part, " "); !trimmed.empty())
+      parts.emplace_back(trimmed);
   }
   return parts;
-}
-
-std::string joined(const std::vector<std::string>& parts, std::string_view separator) {
-  std::string text;
-  for (const std::string& part : parts) text.append(text.empty() ? "" : separator).append(part);
-  return text;
 }
 
 bool is_listed(std::string_view word, std::string_view list) {

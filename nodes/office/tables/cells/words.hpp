@@ -17,7 +17,6 @@ std::string tidied(std::string_view text);
 std::string folded(std::string_view text);
 /// The parts between any of `separators`, trimmed; empty ones are left out.
 std::vector<std::string> split(std::string_view text, std::string_view separators);
-std::string joined(const std::vector<std::string>& parts, std::string_view separator);
 /// Whether `word` is among the words of `list`, which "|" separates.
 bool is_listed(std::string_view word, std::string_view list);
 

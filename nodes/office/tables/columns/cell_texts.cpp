@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "messages/support/text.hpp"
 #include "nodes/office/tables/columns/name_index.hpp"
 #include "nodes/office/tables/columns/terms.hpp"
 
@@ -20,7 +21,7 @@ std::string centres_text(const Directory& directory, const std::vector<SiteId>& 
   std::vector<std::string> names;
   names.reserve(centres.size());
   for (const SiteId centre : centres) names.push_back(name_or_nothing(directory.site(centre)));
-  return joined(names, ", ");
+  return support::join_filled(names, ", ");
 }
 
 }  // namespace
@@ -82,7 +83,7 @@ std::string cell_text(const Directory& directory, const Establishment& hospital,
     case Column::authorised:
       return modalities_text(hospital.authorised, language);
     default:
-      return joined(hospital.recipients, ", ");
+      return support::join_filled(hospital.recipients, ", ");
   }
 }
 

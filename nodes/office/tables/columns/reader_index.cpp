@@ -1,5 +1,6 @@
 #include "nodes/office/tables/columns/reader_index.hpp"
 
+#include "messages/support/text.hpp"
 #include "nodes/office/tables/cells/values.hpp"
 #include "nodes/office/tables/columns/names.hpp"
 
@@ -10,14 +11,14 @@ ReaderIndex::ReaderIndex(const Directory& directory) {
     if (!person.roles.contains(Role::reader)) continue;
     exact_.emplace(person.rpps, &person);
     exact_.emplace(tidied(person.name), &person);
-    by_words_.emplace(joined(name_words(person.name), " "), &person);
+    by_words_.emplace(support::join_filled(name_words(person.name), " "), &person);
   }
 }
 
 std::vector<const Person*> ReaderIndex::matches(const std::string& name_or_rpps) const {
   auto range = exact_.equal_range(name_or_rpps);
   if (range.first == range.second) {
-    range = by_words_.equal_range(joined(name_words(name_or_rpps), " "));
+    range = by_words_.equal_range(support::join_filled(name_words(name_or_rpps), " "));
   }
   std::vector<const Person*> found;
   for (auto at = range.first; at != range.second; ++at) found.push_back(at->second);

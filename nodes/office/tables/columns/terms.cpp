@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "messages/support/text.hpp"
 #include "messages/workflow/labels.hpp"
 
 namespace vigie::tables {
@@ -55,7 +56,7 @@ class Vocabulary {
     for (const auto& [bit, label] : labels_) {
       if ((bits >> bit) & 1) words.push_back(label.in(language));
     }
-    return joined(words, ", ");
+    return support::join_filled(words, ", ");
   }
   /// Says that `word` is unknown, and which ones are not.
   Message unknown(const std::string& word) const {
@@ -123,7 +124,7 @@ std::string privilege_text(const Privilege& privilege, Language language) {
                     day_text({privilege.until.value}, language));
   }
   std::erase(parts, "");
-  return joined(parts, ", ");
+  return support::join_filled(parts, ", ");
 }
 
 void refuse_privilege(const TableRow& row, const Message& cause) {
@@ -222,7 +223,7 @@ std::string privileges_text(const std::vector<Privilege>& privileges, Language l
   texts.reserve(privileges.size());
   for (const Privilege& privilege : privileges)
     texts.push_back(privilege_text(privilege, language));
-  return joined(texts, " | ");
+  return support::join_filled(texts, " | ");
 }
 
 Set<Role> roles_in(const TableRow& row) {

@@ -3,7 +3,6 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <iostream>
-#include <nlohmann/json.hpp>
 #include <thread>
 
 #include "nodes/office/capacity/report.hpp"
@@ -48,35 +47,37 @@ Result<capacity::History> fetch_history(const Globals& globals, const Live& live
   return reply ? capacity::parse_history(*reply) : reply.error();
 }
 
-Result<Json> forecast_reply(const Globals& globals, const Live& live,
-                            const capacity::Question& question, capacity::History history) {
-  const auto reply = ask_workload(globals, *live.client, capacity::present_argument());
-  const auto present = reply ? capacity::parse_present(*reply) : reply.error();
-  if (!present) return present.error();
+int show_forecast(const Globals& globals, const Live& live, const capacity::Question& question,
+                  capacity::History history) {
+  const auto text = ask_workload(globals, *live.client, capacity::present_argument());
+  const auto present = text ? capacity::parse_present(*text) : text.error();
+  if (!present) return complain(present.error());
   auto clock = capacity::LocalClock::make(live.directory, question.zone, present->now);
-  if (!clock) return clock.error();
+  if (!clock) return complain(clock.error());
   const capacity::Model model(live.directory, std::move(history), std::move(*clock));
   const auto forecast = capacity::forecast_of(live.directory, model, *present, effort_of_command());
-  if (!forecast) return forecast.error();
-  return capacity::forecast_json(*forecast);
+  if (!forecast) return complain(forecast.error());
+  const replies::CapacityForecast reply = capacity::forecast_reply(*forecast);
+  globals.json ? print_json(to_json(reply)) : write_forecast(std::cout, reply);
+  return reply.next_hour ? Exit::ok : Exit::try_again;
 }
 
-/// With a scenario, `baseline` is the plan without it.
-Result<Json> study_reply(const Directory& directory, const capacity::History& history,
-                         capacity::Question question) {
+Result<replies::CapacityStudy> study_with_baseline(const Directory& directory,
+                                                   const capacity::History& history,
+                                                   capacity::Question question) {
   const auto study = capacity::run_study(directory, history, question, effort_of_command());
   if (!study) return study.error();
-  Json reply = capacity::study_json(directory, question, *study);
+  replies::CapacityStudy reply = capacity::study_reply(directory, question, *study);
   if (!study->plan || question.scenario == capacity::Scenario{}) return reply;
   question.scenario = {};
-  const auto baseline = study_reply(directory, history, question);
+  const auto baseline = study_with_baseline(directory, history, question);
   if (!baseline) return baseline.error();
-  reply["baseline"] = baseline->at("plan");
+  reply.baseline = baseline->plan;
   return reply;
 }
 
 Result<void> write_capacity_tables(files::NewFile& file, const CapacityFlags& flags,
-                                   const Json& plan) {
+                                   const replies::CapacityPlan& plan) {
   const std::vector<sheets::Table> tables = capacity_tables(plan);
   if (sheets::format_of(flags.out) == sheets::Format::csv) {
     file.out() << sheets::write_csv(*std::ranges::find(tables, flags.table, &sheets::Table::name),
@@ -104,17 +105,6 @@ Result<capacity::Question> typed_question(const Directory& directory, capacity::
   return question;
 }
 
-Result<Json> capacity_reply(const Globals& globals, const CapacityFlags& flags) {
-  const auto live = ask_for_directory(globals, false);
-  if (!live) return live.error();
-  const auto question = typed_question(live->directory, flags.question);
-  if (!question) return question.error();
-  auto history = fetch_history(globals, *live, flags.question.weeks);
-  if (!history) return history.error();
-  if (flags.next_hour) return forecast_reply(globals, *live, *question, std::move(*history));
-  return study_reply(live->directory, *history, *question);
-}
-
 int run_capacity(const Globals& globals, const CapacityFlags& flags) {
   files::NewFile file;
   if (!flags.out.empty()) {
@@ -123,19 +113,20 @@ int run_capacity(const Globals& globals, const CapacityFlags& flags) {
     }
     if (const auto begun = file.begin(flags.out); !begun) return complain(begun.error());
   }
-  const auto reply = capacity_reply(globals, flags);
+  const auto live = ask_for_directory(globals, false);
+  if (!live) return complain(live.error());
+  const auto question = typed_question(live->directory, flags.question);
+  if (!question) return complain(question.error());
+  auto history = fetch_history(globals, *live, flags.question.weeks);
+  if (!history) return complain(history.error());
+  if (flags.next_hour) return show_forecast(globals, *live, *question, std::move(*history));
+  const auto reply = study_with_baseline(live->directory, *history, *question);
   if (!reply) return complain(reply.error());
-  if (globals.json) {
-    std::cout << reply->dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
-  } else if (flags.next_hour) {
-    write_forecast(std::cout, *reply);
-  } else {
-    write_study(std::cout, *reply, flags.urgency);
-  }
-  if (!reply->contains(flags.next_hour ? "next_hour" : "plan")) return Exit::try_again;
+  globals.json ? print_json(to_json(*reply)) : write_study(std::cout, *reply, flags.urgency);
+  if (!reply->plan) return Exit::try_again;
   const int code = lacks_urgency(*reply, flags.urgency) ? Exit::try_again : Exit::ok;
   if (flags.out.empty()) return code;
-  const auto written = write_capacity_tables(file, flags, reply->at("plan"));
+  const auto written = write_capacity_tables(file, flags, *reply->plan);
   return written ? code : complain(written.error());
 }
 

@@ -1,9 +1,10 @@
 #include "nodes/vigie/data/capacity/capacity_tables.hpp"
 
+#include <fmt/core.h>
+
 #include <nlohmann/json.hpp>
 
 #include "messages/calendar/civil.hpp"
-#include "nodes/office/tables/cells/dates.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -30,38 +31,35 @@ struct FlatRow {
   }
 };
 
-sheets::Date night_date(const Json& night) {
-  const auto day = calendar::parse_iso_day(night.at("date").get<std::string>());
+sheets::Date night_date(const replies::CapacityNight& night) {
+  const auto day = calendar::parse_iso_day(night.date);
   const calendar::CivilTime date = calendar::civil_time(UtcTime{} + 24_h * day.value_or(0));
   return {date.year, date.month, date.day};
 }
 
-sheets::Table nights_table(const Json& nights) {
+sheets::Table nights_table(const std::vector<replies::CapacityNight>& nights) {
   sheets::Table table{
       "nights",
       {{"Night of", "Verdict", "Fewest readers", "Most readers", "Reader-hours short",
         "Most short at", "Exams", "Mean turnaround (min)", "Turnaround low", "Turnaround high",
         "Worst urgency", "Late for lack of a reader (%)", "Late low", "Late high"}}};
-  for (const Json& night : nights) {
-    const Json &service = night.at("service"), &hour = night.at("shortest_hour");
-    std::vector<sheets::Value>& row = table.rows.emplace_back();
-    row.emplace_back(night_date(night));
-    const auto add = [&](const Json& value) { row.push_back(capacity_cell(value)); };
-    for (const char* key : {"verdict", "readers_min", "readers_max", "missing_reader_hours"})
-      add(night.at(key));
-    add(hour.is_null() ? hour
-                       : Json(tables::time_text(calendar::LocalTime{} + 1_h * hour.get<int>())));
-    add(service.at("exams").at("mean"));
-    for (const char* key : {"mean", "low", "high"}) add(service.at("turnaround_minutes").at(key));
-    add(night.at("worst_urgency"));
-    for (const char* key : {"mean", "low", "high"}) add(night.at("worst_delayed_percent").at(key));
+  for (const replies::CapacityNight& night : nights) {
+    sheets::Value hour, urgency;
+    if (night.shortest_hour) hour = fmt::format("{:02}h00", *night.shortest_hour);
+    if (night.worst_urgency) urgency = std::string(name_of(*night.worst_urgency));
+    const auto &turnaround = night.service.turnaround_minutes, &late = night.worst_delayed_percent;
+    table.rows.push_back({night_date(night), std::string(name_of(night.verdict)),
+                          std::int64_t{night.readers_min}, std::int64_t{night.readers_max},
+                          night.missing_reader_hours, hour, night.service.exams.mean,
+                          turnaround.mean, turnaround.low, turnaround.high, urgency, late.mean,
+                          late.low, late.high});
   }
   return table;
 }
 
-sheets::Table flat_table(const Json& plan, const char* name) {
+sheets::Table flat_table(const char* name, const Json& objects) {
   sheets::Table table{name, {}};
-  for (const Json& object : plan.at(name)) {
+  for (const Json& object : objects) {
     FlatRow row;
     row.add({}, object);
     if (table.rows.empty()) table.rows.push_back(std::move(row.names));
@@ -72,9 +70,9 @@ sheets::Table flat_table(const Json& plan, const char* name) {
 
 }  // namespace
 
-std::vector<sheets::Table> capacity_tables(const Json& plan) {
-  return {flat_table(plan, "hours"), nights_table(plan.at("nights")),
-          flat_table(plan, "urgencies")};
+std::vector<sheets::Table> capacity_tables(const replies::CapacityPlan& plan) {
+  return {flat_table("hours", to_json(plan.hours)), nights_table(plan.nights),
+          flat_table("urgencies", to_json(plan.urgencies))};
 }
 
 }  // namespace vigie::cli

@@ -10,7 +10,6 @@ namespace vigie::cli {
 
 /// The tables `hours`, `nights` and `urgencies`. A column is named after its key in the JSON, such
 /// as `wait_minutes_low`.
-/// @param plan The member of capacity::study_json().
-std::vector<sheets::Table> capacity_tables(const Json& plan);
+std::vector<sheets::Table> capacity_tables(const replies::CapacityPlan& plan);
 
 }  // namespace vigie::cli

@@ -4,17 +4,16 @@
 #include <iosfwd>
 #include <string>
 
-#include "nodes/vigie/common/cli.hpp"
+#include "messages/replies/capacity.hpp"
 
 namespace vigie::cli {
 
-/// @param study From capacity::study_json(), with `baseline` if it has a scenario.
 /// @param urgency Show the readers needed for this urgency alone; empty: for all.
-void write_study(std::ostream& out, const Json& study, const std::string& urgency);
-/// @param forecast From capacity::forecast_json().
-void write_forecast(std::ostream& out, const Json& forecast);
+void write_study(std::ostream& out, const replies::CapacityStudy& study,
+                 const std::string& urgency);
+void write_forecast(std::ostream& out, const replies::CapacityForecast& forecast);
 
 /// Whether `urgency` is given, and the history of the study has no such exam.
-bool lacks_urgency(const Json& study, const std::string& urgency);
+bool lacks_urgency(const replies::CapacityStudy& study, const std::string& urgency);
 
 }  // namespace vigie::cli

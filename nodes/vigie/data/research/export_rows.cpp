@@ -6,6 +6,8 @@
 
 #include "actors/core/search/research/columns.hpp"
 #include "actors/core/search/words.hpp"
+#include "messages/replies/statistics.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 #include "messages/types/utf8.hpp"
 #include "nodes/audit/masking.hpp"
@@ -45,22 +47,17 @@ std::vector<std::string> export_column_names() {
   return names;
 }
 
-bool is_export_page(const Json& page) {
-  const std::vector<std::string> names = export_column_names();
-  const auto is_row = [&](const Json& row) {
-    return row.is_array() && row.size() == names.size() &&
-           std::all_of(row.begin(), row.end(), [](const Json& cell) { return cell.is_string(); });
-  };
-  if (!page.is_object() || !page.contains("rows") || !page.contains("next")) return false;
-  return page.value("columns", Json()) == Json(names) &&
-         std::all_of(page["rows"].begin(), page["rows"].end(), is_row);
+bool is_export_page(const replies::ResearchRows& page) {
+  const auto is_row = [&](const auto& row) { return row.size() == page.columns.size(); };
+  return !page.extras.lacks("rows") && !page.extras.lacks("next") &&
+         page.columns == export_column_names() && std::ranges::all_of(page.rows, is_row);
 }
 
-ExportRow typed_export_row(const Json& cells) {
+ExportRow typed_export_row(const std::vector<std::string>& cells) {
   const auto columns = search::research_columns();
   ExportRow row(columns.size());
   for (std::size_t i = 0; i < columns.size(); ++i) {
-    const auto& text = cells[i].get_ref<const std::string&>();
+    const std::string& text = cells[i];
     if (std::int64_t number = 0; columns[i].is_number() && search::read_number(text, number)) {
       row[i] = number;
     } else if (!text.empty()) {
@@ -70,12 +67,12 @@ ExportRow typed_export_row(const Json& cells) {
   return row;
 }
 
-Result<Json> ask_for_export_page(const Globals& globals, Live& live, const Json& argument,
-                                 const std::string& reason) {
+Result<replies::ResearchRows> ask_for_export_page(const Globals& globals, Live& live,
+                                                  const Json& argument, const std::string& reason) {
   Query query{0, QueryKind::research, argument.dump(), {}};
   query.reason = reason;
   query.linearizable = true;  // so that every objection and erasure so far counts
-  auto page = ask(globals, *live.client, query);
+  auto page = ask<replies::ResearchRows>(globals, *live.client, query);
   if (is_stopped()) return Error{Errc::stopping, "interrupted"};
   if (!page && page.error().code == Errc::unauthorised) {
     return Error{Errc::unauthorised,
@@ -111,17 +108,17 @@ Result<ExportedRows> fetch_export_rows(const Globals& globals, Live& live,
   do {
     const auto page = ask_for_export_page(globals, live, *argument, selection.reason);
     if (!page) return page.error();
-    for (const Json& cells : page->at("rows"))
-      by_exam[cells[0].get<std::string>()] = typed_export_row(cells);
+    for (const std::vector<std::string>& cells : page->rows)
+      by_exam[cells[0]] = typed_export_row(cells);
     if (by_exam.size() > export_rows_max) {
       return Error{Errc::limit_reached,
                    "more than " + std::to_string(export_rows_max) +
                        " exams match. Export shorter periods with --from and --until: the same key "
                        "gives the same pseudonyms"};
     }
-    exported.objected += page->value("objected", std::size_t{0});
-    exported.erased += page->value("erased", std::size_t{0});
-    (*argument)["page"] = page->at("next");
+    exported.objected += page->objected;
+    exported.erased += page->erased;
+    (*argument)["page"] = page->next;
   } while (!argument->at("page").is_null());
   const std::vector<std::string> names = export_column_names();
   exported.table = {"exams", {ExportRow(names.begin(), names.end())}};
@@ -134,10 +131,8 @@ sheets::Table data_dictionary(const Directory& directory) {
   sheets::Table table{"dictionary", {ExportRow{"column", "type", "meaning", "values"}}};
   for (const search::ResearchColumn& column : search::research_columns()) {
     std::string values;
-    for (const std::string& code :
-         column.allowed ? column.allowed(codes) : std::vector<std::string>{}) {
-      values.append(values.empty() ? "" : search::code_separator).append(code);
-    }
+    if (column.allowed)
+      values = support::join_filled(column.allowed(codes), search::code_separator);
     table.rows.push_back({std::string(column.name), std::string(search::name_of(column.type)),
                           std::string(column.meaning), std::move(values)});
   }

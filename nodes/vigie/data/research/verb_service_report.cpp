@@ -1,9 +1,9 @@
 // vigie service-report: one hospital's volume, turnaround, critical results and incidents of a
 // month.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <array>
-#include <charconv>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
@@ -28,10 +28,7 @@ std::string report_cell_text(const sheets::Value& cell, Language language) {
   if (const auto* count = std::get_if<std::int64_t>(&cell)) return std::to_string(*count);
   const auto* minutes = std::get_if<double>(&cell);
   if (!minutes) return "-";
-  std::array<char, 32> digits{};
-  std::string text(
-      digits.data(),
-      std::to_chars(digits.begin(), digits.end(), *minutes, std::chars_format::fixed, 1).ptr);
+  std::string text = fmt::format("{:.1f}", *minutes);
   if (language == Language::french) std::ranges::replace(text, '.', ',');
   return text;
 }
@@ -76,7 +73,8 @@ int run_service_report(const Globals& globals, const ServiceReportFlags& flags) 
   if (!hospital || !typed) return complain((hospital ? typed : hospital).error());
   const auto month = service_report::month_of(live->directory, *hospital, *typed, utc_now());
   if (!month) return complain(month.error());
-  auto statistics = ask(globals, *live->client, QueryKind::statistics, month->query);
+  const auto statistics =
+      ask<replies::Statistics>(globals, *live->client, QueryKind::statistics, month->query);
   if (!statistics) return complain(statistics.error());
   const auto report = service_report::report_of(*month, *statistics, flags.language);
   if (!report) return complain(report.error());
@@ -85,18 +83,19 @@ int run_service_report(const Globals& globals, const ServiceReportFlags& flags) 
       return complain(written.error());
   }
   if (globals.json) {
-    statistics->update(Json{{"month", month->text()},
-                            {"zone", month->zone},
-                            {"month_ended", month->has_ended},
-                            {"warnings", report->warnings}});
-    std::cout << statistics->dump(2, ' ', false, Json::error_handler_t::replace) << '\n';
+    Json json = to_json(*statistics);
+    json.update(Json{{"month", month->text()},
+                     {"zone", month->zone},
+                     {"month_ended", month->has_ended},
+                     {"warnings", report->warnings}});
+    print_json(json);
   } else if (flags.file.empty()) {
     print_service_report(*report, flags.language);
   } else {
     std::cout << on_one_line(flags.file + ": " + report->title) << '\n';
     for (const std::string& warning : report->warnings) std::cout << warning << '\n';
   }
-  return statistics->value("complete", false) ? Exit::ok : Exit::try_again;
+  return statistics->complete ? Exit::ok : Exit::try_again;
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "messages/support/text.hpp"
 #include "nodes/office/tables/cells/words.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
@@ -19,7 +20,7 @@ std::string problem_place(const sheets::Problem& problem, Language language) {
                     (problem.heading.empty() ? "" : " (" + problem.heading + ')'));
   }
   std::erase(parts, "");
-  return parts.empty() ? "" : tables::joined(parts, ", ") + ": ";
+  return parts.empty() ? "" : support::join_filled(parts, ", ") + ": ";
 }
 
 sheets::Message plan_summary(const tables::ImportPlan& plan) {

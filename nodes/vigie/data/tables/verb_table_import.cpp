@@ -7,7 +7,6 @@
 
 #include "nodes/office/sheets/reader.hpp"
 #include "nodes/office/tables/cells/words.hpp"
-#include "nodes/office/tables/plan_json.hpp"
 #include "nodes/office/tables/typed_values.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/data/tables/import_target.hpp"
@@ -120,7 +119,7 @@ int import_tables(const Globals& globals, const TableImportFlags& flags) {
   if (is_due) code = confirm_and_apply(globals, flags, *target, plan);
   const bool is_applied = is_due && code == Exit::ok;
   if (globals.json) {
-    Json row = tables::plan_json(plan, target->directory.version, flags.language);
+    Json row = to_json(tables::preview_of(plan, target->directory.version, flags.language));
     row["applied"] = is_applied;
     tell(globals, row, {});
   } else if (is_applied) {
