@@ -1,44 +1,43 @@
 #include "nodes/vigie/admin/erasure_status.hpp"
 
+#include <fmt/core.h>
+
+#include <algorithm>
 #include <chrono>
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "nodes/vigie/common/look.hpp"
+#include "messages/replies/status.hpp"
 
 namespace vigie::cli {
 namespace {
 
-/// A centre that is cut off does not know the latest erasure, so the query is linearizable.
-Result<Json> erasure_state(const Globals& globals, client::Client& client) {
-  const auto status = ask(globals, client, QueryKind::status, "", true);
-  if (!status) return status.error();
-  const auto wanted = status->value("erasure_index", std::uint64_t{0});
-  Json state = {{"erasure_index", wanted}, {"complete", true}, {"sites", Json::array()}};
-  for (const Json& site : status->value("sites", Json::array())) {
-    const auto completed = site.value("erased_index", std::uint64_t{0});
-    state["sites"].push_back({{"site", field(site, "site")},
-                              {"mode", field(site, "mode")},
-                              {"erased_index", completed},
-                              {"complete", completed >= wanted}});
-    if (completed < wanted) state["complete"] = false;
-  }
-  return state;
+bool is_erasure_complete(const replies::Status& status) {
+  return std::ranges::all_of(status.sites, [&](const replies::CentreStatus& site) {
+    return site.erased_index >= status.erasure_index;
+  });
 }
 
-std::string erasure_text(const Json& state) {
-  const std::string index = field(state, "erasure_index");
-  if (index == "0") return "Nothing has been erased.";
-  std::string text = "The latest erasure (index " + index + ") is " +
-                     (state.value("complete", false) ? "complete:" : "NOT complete yet:");
-  for (const Json& site : state.at("sites")) {
-    const std::string mode = field(site, "mode");
-    text += "\n  " + field(site, "site") + ": ";
-    text += site.value("complete", false) ? "complete"
-            : mode == "CONNECTED"         ? "in progress"
-                                          : "pending, the centre is " + mode;
+void print_erasure(const Globals& globals, const replies::Status& status) {
+  const bool is_complete = is_erasure_complete(status);
+  std::string text = fmt::format("The latest erasure (index {}) is {}:", status.erasure_index.value,
+                                 is_complete ? "complete" : "NOT complete yet");
+  Json sites = Json::array();
+  for (const replies::CentreStatus& site : status.sites) {
+    const bool is_done = site.erased_index >= status.erasure_index;
+    const std::string mode = site.extras.name("mode", site.mode);
+    sites.push_back({{"site", site.site},
+                     {"mode", mode},
+                     {"erased_index", site.erased_index.value},
+                     {"complete", is_done}});
+    text += "\n  " + site.site + ": ";
+    text += is_done                                       ? "complete"
+            : site.mode == replies::CentreMode::connected ? "in progress"
+                                                          : "pending, the centre is " + mode;
   }
-  return text;
+  tell(globals,
+       {{"erasure_index", status.erasure_index.value}, {"complete", is_complete}, {"sites", sites}},
+       status.erasure_index ? text : "Nothing has been erased.");
 }
 
 }  // namespace
@@ -46,11 +45,12 @@ std::string erasure_text(const Json& state) {
 int report_erasure(const Globals& globals, client::Client& client, int wait_s) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds{wait_s};
   while (true) {
-    const auto state = erasure_state(globals, client);
-    const bool is_complete = state && state->value("complete", false);
+    // A centre that is cut off does not know the latest erasure, so the query is linearizable.
+    const auto status = ask<replies::Status>(globals, client, QueryKind::status, {}, true);
+    const bool is_complete = status && is_erasure_complete(*status);
     if (is_complete || is_stopped() || std::chrono::steady_clock::now() >= deadline) {
-      if (!state) return complain(state.error());
-      tell(globals, *state, erasure_text(*state));
+      if (!status) return complain(status.error());
+      print_erasure(globals, *status);
       return is_complete ? Exit::ok : Exit::try_again;
     }
     client.poll_until(is_stopped, 250_ms);

@@ -1,11 +1,9 @@
 #include "nodes/vigie/admin/key_update.hpp"
 
-#include <sodium.h>
-
 #include <algorithm>
-#include <array>
-#include <nlohmann/json.hpp>
 
+#include "messages/replies/directory.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "nodes/vigie/common/hours.hpp"
 
@@ -22,18 +20,16 @@ Result<KeyOutcome> send_key_change(const Globals& globals, const Live& live,
   expected.index = answer->index;
   if (live.directory.key(expected.key)) return expected;
   // The key is new, and another administrator's new key may have taken the expected id.
-  std::array<char, 2 * sizeof(PublicKey) + 1> hex{};
-  sodium_bin2hex(hex.data(), hex.size(), change.key.data(), change.key.size());
-  const auto now =
-      ask(globals, *live.client, QueryKind::directory, std::string("key=") + hex.data());
+  const auto now = ask<replies::DirectoryPart>(globals, *live.client, QueryKind::directory,
+                                               "key=" + support::to_hex(change.key));
   if (!now) {
     return Error{now.error().code,
                  "the key is confirmed, but the node did not report its id: "
                  "`vigie directory show` lists it"};
   }
   Key& key = *std::ranges::find(expected.directory.keys, expected.key, &Key::id);
-  key.id = expected.key = KeyId{now->value("id", key.id.value)};
-  expected.directory.version = now->value("version", expected.directory.version);
+  key.id = expected.key = now->id.value_or(key.id);
+  expected.directory.version = now->version;
   return expected;
 }
 

@@ -43,7 +43,8 @@ Result<Json> patient_argument(const Live& live, const PatientSelection& selectio
   return argument;
 }
 
-Result<Json> ask_for_page(const Globals& globals, client::Client& client, Query query) {
+Result<replies::PatientExams> ask_for_page(const Globals& globals, client::Client& client,
+                                           Query query) {
   const auto got = std::make_shared<std::optional<QueryReply>>();
   client.send_query(std::move(query), [got](const QueryReply& reply) { *got = reply; });
   const auto has_ended = [&] { return got->has_value() || is_stopped(); };
@@ -57,20 +58,21 @@ Result<Json> ask_for_page(const Globals& globals, client::Client& client, Query 
     return Error{code,
                  "only an auditor may run `vigie patient`: pass an auditor's client file with -C"};
   }
-  if (code != Errc::ok) return Error{code, json.is_object() ? field(json, "error") : ""};
-  if (!json.is_object() || !json["exams"].is_array()) {
+  if (code != Errc::ok) return Error{code, json.is_object() ? text_of(json["error"]) : ""};
+  auto page = replies::read<replies::PatientExams>(json);
+  if (!json.is_object() || page.extras.lacks("exams")) {
     return Error{Errc::malformed, "the reply is not a list of exams"};
   }
-  return json;
+  return page;
 }
 
-hl7::Identity identity_in_row(const Json& exam) {
-  const Json who = exam.value("patient", Json::object());
+hl7::Identity identity_in_row(const replies::PatientExam& exam) {
+  const auto who = exam.patient.value_or(replies::PatientIdentity{});
   hl7::Identity identity;
-  identity.birth_name = field(who, "birth_name");
-  identity.usual_name = field(who, "usual_name");
-  identity.given = field(who, "given");
-  identity.birth_date = field(who, "birth_date");
+  identity.birth_name = who.birth_name;
+  identity.usual_name = who.usual_name;
+  identity.given = who.given;
+  identity.birth_date = who.birth_date;
   return identity;
 }
 
@@ -104,8 +106,8 @@ Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelecti
 
 Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
                                      const PatientSelection& selection, bool is_export,
-                                     const std::function<void(Json exam)>& visit,
-                                     std::vector<Json>& unmatched) {
+                                     const std::function<void(replies::PatientExam exam)>& visit,
+                                     std::vector<replies::UnmatchedStudy>& unmatched) {
   auto argument = patient_argument(live, selection, is_export);
   if (!argument) return argument.error();
   LogIndex begun_at;
@@ -117,15 +119,15 @@ Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
     query.linearizable = !begun_at;
     auto page = ask_for_page(globals, *live.client, std::move(query));
     if (!page) return page.error();
-    if (!begun_at) begun_at = {page->value("as_of", std::uint64_t{0})};
-    for (Json& exam : (*page)["exams"]) visit(std::move(exam));
-    for (Json& row : page->value("unmatched", Json::array())) unmatched.push_back(std::move(row));
-    if ((*page)["next"].is_null()) return begun_at;
-    (*argument)["from"] = (*page)["next"];
+    if (!begun_at) begun_at = page->as_of;
+    for (replies::PatientExam& exam : page->exams) visit(std::move(exam));
+    for (auto& row : page->unmatched) unmatched.push_back(std::move(row));
+    if (!page->next) return begun_at;
+    (*argument)["from"] = *page->next;
   }
 }
 
-std::string patient_text(const Json& exam, const std::string& born) {
+std::string patient_text(const replies::PatientExam& exam, const std::string& born) {
   const hl7::Identity who = identity_in_row(exam);
   std::string text = who.birth_name.empty() ? who.usual_name : who.birth_name;
   if (!who.given.empty()) text += " " + who.given;
@@ -133,9 +135,9 @@ std::string patient_text(const Json& exam, const std::string& born) {
   return on_one_line(text);
 }
 
-bool are_several_people(const std::vector<Json>& exams) {
+bool are_several_people(const std::vector<replies::PatientExam>& exams) {
   std::vector<hl7::Identity> seen;
-  for (const Json& exam : exams) {
+  for (const replies::PatientExam& exam : exams) {
     const hl7::Identity who = identity_in_row(exam);
     const auto is_another = [&](const hl7::Identity& one) { return hl7::are_two_people(one, who); };
     if (std::ranges::any_of(seen, is_another)) return true;

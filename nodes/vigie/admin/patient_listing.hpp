@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/patient.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 
 namespace vigie::cli {
@@ -28,12 +29,12 @@ Result<EstablishmentId> selected_hospital(const Live& live, const PatientSelecti
 /// @return the log index at which the listing began.
 Result<LogIndex> visit_patient_exams(const Globals& globals, Live& live,
                                      const PatientSelection& selection, bool is_export,
-                                     const std::function<void(Json exam)>& visit,
-                                     std::vector<Json>& unmatched);
+                                     const std::function<void(replies::PatientExam exam)>& visit,
+                                     std::vector<replies::UnmatchedStudy>& unmatched);
 
 /// "DUPONT Marie, born 19800131", of a row's patient; empty for an erased exam.
-std::string patient_text(const Json& exam, const std::string& born);
+std::string patient_text(const replies::PatientExam& exam, const std::string& born);
 /// True if two of the rows have identities that cannot be one person's.
-bool are_several_people(const std::vector<Json>& exams);
+bool are_several_people(const std::vector<replies::PatientExam>& exams);
 
 }  // namespace vigie::cli

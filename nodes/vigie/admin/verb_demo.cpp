@@ -10,11 +10,12 @@
 
 #include "config/settings/settings.hpp"
 #include "messages/hl7/syntax/ack.hpp"
+#include "messages/replies/exam.hpp"
+#include "messages/replies/status.hpp"
 #include "nodes/vigie/admin/demo_hospital.hpp"
 #include "nodes/vigie/admin/demo_processes.hpp"
 #include "nodes/vigie/admin/demonstration.hpp"
 #include "nodes/vigie/common/cli.hpp"
-#include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -76,8 +77,9 @@ class Demo {
 
   Result<std::string> run_client(const std::string& name, std::vector<std::string> words);
   /// Repeats a query until `is_wanted` accepts the reply.
-  Result<Json> query_until(const std::string& what, const std::vector<std::string>& words,
-                           const std::function<bool(const Json&)>& is_wanted);
+  template <class Reply>
+  Result<Reply> query_until(const std::string& what, const std::vector<std::string>& words,
+                            const std::function<bool(const Reply&)>& is_wanted);
   /// Runs an automatic console for one exam. @return Its line for the operation `op`.
   Result<Json> automatic(std::vector<std::string> words, const std::string& op);
   void print_step(const std::string& where, const std::string& text) const;
@@ -121,14 +123,15 @@ Result<void> Demo::start_nodes() {
     if (!started) return started;
   }
   std::string leader;
-  const auto status = query_until("the three centres", {"status"}, [&](const Json& reply) {
-    std::size_t in_service = 0;
-    for (const Json& row : reply.value("sites", Json::array())) {
-      if (row.value("in_service", false)) ++in_service;
-      if (field(row, "raft") == "leader") leader = field(row, "site");
-    }
-    return in_service == made_.site_files.size() && !leader.empty();
-  });
+  const auto status =
+      query_until<replies::Status>("the three centres", {"status"}, [&](const auto& reply) {
+        std::size_t in_service = 0;
+        for (const replies::CentreStatus& row : reply.sites) {
+          if (row.in_service) ++in_service;
+          if (row.raft == replies::RaftRole::leader) leader = row.site;
+        }
+        return in_service == made_.site_files.size() && !leader.empty();
+      });
   if (!status) return status.error();
   print_step(leader, "is elected leader of three nodes on this machine: lyon, bordeaux, marseille");
   return {};
@@ -155,16 +158,17 @@ Result<void> Demo::send_order() {
 Result<void> Demo::work() {
   const auto accepted = automatic({"regulate", "--person", demo_regulator}, "accepted");
   if (!accepted) return accepted.error();
-  const std::string exam = field(*accepted, "exam");
-  print_step("lyon", "a regulator accepts " + exam + ": protocol " + field(*accepted, "protocol") +
-                         ", urgency " + field(*accepted, "urgency"));
+  const std::string exam = accepted->value("exam", "");
+  print_step("lyon", "a regulator accepts " + exam + ": protocol " +
+                         accepted->value("protocol", "") + ", urgency " +
+                         accepted->value("urgency", ""));
   const auto imaged = automatic(
       {"acquire", "--person", demo_technologist, "--acquire-seconds", "0"}, "images_complete");
   if (!imaged) return imaged.error();
   print_step("hospital", "a technologist reports that the images are complete");
   const auto read = automatic({"read", "--person", demo_reader, "--read-seconds", "0"}, "signed");
   if (!read) return read.error();
-  print_step(field(*read, "site"), "a radiologist is offered " + exam + ", reads it and signs");
+  print_step(read->value("site", ""), "a radiologist is offered " + exam + ", reads it and signs");
   return {};
 }
 
@@ -180,19 +184,22 @@ Result<void> Demo::receive_report() {
 }
 
 Result<void> Demo::finish() {
-  const auto exam = query_until("the delivery", {"exam", demo_order_number}, [&](const Json& row) {
-    (void)hospital_.receive();  // in case the node repeats the report
-    return field(row, "state") == "DELIVERED";
-  });
+  const auto exam = query_until<replies::ExamDetail>(
+      "the delivery", {"exam", demo_order_number}, [&](const auto& row) {
+        (void)hospital_.receive();  // in case the node repeats the report
+        return row.state == ExamState::delivered;
+      });
   if (!exam) return exam.error();
   processes_.clean_up();
-  Json result = {{"order", demo_order}, {"report", report_}};
-  for (const char* key : {"exam", "state", "origin_site", "reading_site"}) {
-    result[key] = field(*exam, key);
-  }
+  const Json result = {{"order", demo_order},
+                       {"report", report_},
+                       {"exam", exam->exam},
+                       {"state", name_of(exam->state)},
+                       {"origin_site", exam->origin_site},
+                       {"reading_site", exam->reading_site}};
   tell(globals_, result,
-       field(*exam, "exam") + " is DELIVERED: ordered at " + field(*exam, "origin_site") +
-           ", read at " + field(*exam, "reading_site") +
+       exam->exam + " is DELIVERED: ordered at " + exam->origin_site + ", read at " +
+           exam->reading_site +
            ".\nThe nodes are stopped and their data is deleted. To keep a federation, run `vigie "
            "init DIR`.");
   return {};
@@ -203,16 +210,17 @@ Result<std::string> Demo::run_client(const std::string& name, std::vector<std::s
   return processes_.run(name, words);
 }
 
-Result<Json> Demo::query_until(const std::string& what, const std::vector<std::string>& words,
-                               const std::function<bool(const Json&)>& is_wanted) {
-  Json reply;
+template <class Reply>
+Result<Reply> Demo::query_until(const std::string& what, const std::vector<std::string>& words,
+                                const std::function<bool(const Reply&)>& is_wanted) {
+  std::optional<Reply> reply;
   const auto done = processes_.wait_for(what, [&] {
     const auto printed = run_client(words.front(), words);  // fails while the nodes start
-    reply = Json::parse(printed ? *printed : std::string(), nullptr, false);
-    return reply.is_object() && is_wanted(reply);
+    reply = replies::parse<Reply>(printed ? *printed : std::string());
+    return reply && is_wanted(*reply);
   });
   if (!done) return done.error();
-  return reply;
+  return *reply;
 }
 
 Result<Json> Demo::automatic(std::vector<std::string> words, const std::string& op) {
@@ -222,7 +230,7 @@ Result<Json> Demo::automatic(std::vector<std::string> words, const std::string& 
   if (!printed) return printed.error();
   for (const std::string_view line : hl7::split(*printed, '\n', printed->size() + 1)) {
     Json row = Json::parse(std::string(line), nullptr, false);
-    if (row.is_object() && field(row, "op") == op) return row;
+    if (row.is_object() && row.value("op", "") == op) return row;
   }
   return Error{Errc::busy, words.front() + " did not finish its exam:\n" + *printed};
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "messages/replies/status.hpp"
 #include "messages/types/wire.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 
@@ -33,12 +34,10 @@ int show_or_raise(const Globals& globals, int level) {
   const auto client = connect(globals, *place);
   if (!client) return complain(client.error());
   if (level > 0) return raise(globals, **client, *place, static_cast<std::uint16_t>(level));
-  const auto status = ask(globals, **client, QueryKind::status, {});
+  const auto status = ask<replies::Status>(globals, **client, QueryKind::status);
   if (!status) return complain(status.error());
   std::uint16_t now = 1;
-  for (const Json& site : status->value("sites", Json::array())) {
-    now = std::max(now, site.value("level", now));
-  }
+  for (const replies::CentreStatus& site : status->sites) now = std::max(now, site.level.value);
   return tell_level(globals, now);
 }
 

@@ -1,5 +1,7 @@
 #include "nodes/vigie/admin/verb_patient.hpp"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <map>
@@ -10,6 +12,8 @@
 
 #include "actors/core/search/research/objection.hpp"
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/replies/exam.hpp"
+#include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/admin/erasure_status.hpp"
@@ -22,6 +26,8 @@
 namespace vigie::cli {
 namespace {
 
+using replies::PatientExam;
+
 struct PatientFlags {
   PatientSelection selection;
   std::string file;
@@ -29,28 +35,23 @@ struct PatientFlags {
   int forget_wait_s = 120, status_wait_s = 0;
 };
 
-struct PatientExams {
-  LogIndex as_of;
-  std::vector<Json> rows;       ///< one for each exam
-  std::vector<Json> unmatched;  ///< studies and AI results without an exam
-};
-
+/// Joins the pages, with one row for each exam.
 /// @param wanted Rows for which it is false are not kept: a hospital can have very many.
-Result<PatientExams> list_patient_exams(const Globals& globals, Live& live,
-                                        const PatientSelection& selection,
-                                        const std::function<bool(const Json&)>& wanted) {
-  std::map<std::string, std::size_t> positions;
-  PatientExams found;
+Result<replies::PatientExams> list_patient_exams(
+    const Globals& globals, Live& live, const PatientSelection& selection,
+    const std::function<bool(const PatientExam&)>& wanted) {
+  std::map<ExamId, std::size_t> positions;
+  replies::PatientExams found;
   const auto as_of = visit_patient_exams(
       globals, live, selection, false,
-      [&](Json exam) {
-        const std::string id = field(exam, "id");
+      [&](PatientExam exam) {
+        const ExamId id = exam.id;
         const bool is_wanted = wanted(exam);
         if (const auto known = positions.find(id); known != positions.end()) {
-          found.rows[known->second] = std::move(exam);
+          found.exams[known->second] = std::move(exam);
         } else if (is_wanted) {
-          positions[id] = found.rows.size();
-          found.rows.push_back(std::move(exam));
+          positions[id] = found.exams.size();
+          found.exams.push_back(std::move(exam));
         }
       },
       found.unmatched);
@@ -59,13 +60,14 @@ Result<PatientExams> list_patient_exams(const Globals& globals, Live& live,
   return found;
 }
 
-std::string patient_table(const std::vector<Json>& exams) {
+std::string patient_table(const std::vector<PatientExam>& exams) {
   std::vector<std::vector<std::string>> rows = {
       {"EXAM", "ORDER", "RECEIVED", "STATUS", "MODALITY", "PATIENT"}};
-  for (const Json& exam : exams) {
-    rows.push_back({field(exam, "exam"), on_one_line(field(exam, "placer_order")),
-                    field(exam, "received_at").substr(0, 10), field(exam, "status"),
-                    field(exam, "modality"), patient_text(exam, "born")});
+  for (const PatientExam& exam : exams) {
+    rows.push_back({exam.exam, on_one_line(exam.placer_order),
+                    support::iso_utc(exam.received_at).substr(0, 10),
+                    exam.extras.name("status", exam.status),
+                    exam.extras.name("modality", exam.modality), patient_text(exam, "born")});
   }
   std::ostringstream out;
   write_table(out, rows);
@@ -76,12 +78,12 @@ std::string counted_exams(std::size_t count) {
   return std::to_string(count) + (count == 1 ? " exam" : " exams");
 }
 
-std::string unmatched_text(const std::vector<Json>& unmatched, Language language) {
+std::string unmatched_text(const std::vector<replies::UnmatchedStudy>& unmatched,
+                           Language language) {
   std::string text;
-  for (const Json& row : unmatched) {
-    const bool is_result = row.contains("result");
-    text += study_line(row, language) +
-            (is_result ? ", " + finding_text(row["result"], language) : "") + '\n';
+  for (const replies::UnmatchedStudy& row : unmatched) {
+    text += study_line(to_json(row), language) +
+            (row.result ? ", " + finding_text(to_json(*row.result), language) : "") + '\n';
   }
   return printable(text);
 }
@@ -90,22 +92,25 @@ int find_patient(const Globals& globals, const PatientFlags& flags) {
   auto live = connect_as_auditor(globals);
   if (!live) return complain(live.error());
   const auto found =
-      list_patient_exams(globals, *live, flags.selection, [](const Json&) { return true; });
+      list_patient_exams(globals, *live, flags.selection, [](const PatientExam&) { return true; });
   if (!found) return complain(found.error());
   tell(globals,
-       {{"as_of", found->as_of.value}, {"exams", found->rows}, {"unmatched", found->unmatched}},
+       {{"as_of", found->as_of.value},
+        {"exams", to_json(found->exams)},
+        {"unmatched", to_json(found->unmatched)}},
        unmatched_text(found->unmatched, Language::english) +
-           (found->rows.empty() ? "0 exams. NUMBER is the patient's number exactly as the hospital "
-                                  "sends it, not a name."
-                                : patient_table(found->rows) + counted_exams(found->rows.size())));
+           (found->exams.empty()
+                ? "0 exams. NUMBER is the patient's number exactly as the hospital "
+                  "sends it, not a name."
+                : patient_table(found->exams) + counted_exams(found->exams.size())));
   return Exit::ok;
 }
 
 // Export
 
 /// The segment is printed whole because it also holds the address and the phone numbers.
-std::string stored_identity_text(const Json& exam) {
-  const hl7::Sealed payload = hl7::unsealed(exam.value("sealed", ""));
+std::string stored_identity_text(const replies::ExamDetail& exam) {
+  const hl7::Sealed payload = hl7::unsealed(exam.sealed);
   std::string text;
   for (const auto& [label, value] : {std::pair{"numéro de patient", &payload.identity.ipp},
                                      {"INS", &payload.identity.ins},
@@ -115,16 +120,17 @@ std::string stored_identity_text(const Json& exam) {
   return text;
 }
 
-std::string exported_text(const Json& exam) {
-  if (field(exam, "status") == "erased") {
-    return field(exam, "exam") + " (" + field(exam, "placer_order") + ") : effacé\n";
+std::string exported_text(const PatientExam& exam, const replies::ExamDetail& record) {
+  if (exam.status == replies::RecordStatus::erased) {
+    return exam.exam + " (" + exam.placer_order + ") : effacé\n";
   }
   std::string text = patient_text(exam, "né(e) le") + " ; demande du " +
-                     field(exam, "received_at").substr(0, 10) + " (UTC)\n" +
-                     stored_identity_text(exam) + exam_text(exam, Language::french) + '\n';
-  for (const Json& late : exam.at("late_reports")) {
-    text += "compte rendu tardif de " + field(late, "author") + ", " + field(late, "at") + " :\n" +
-            field(late, "text") + '\n';
+                     support::iso_utc(exam.received_at).substr(0, 10) + " (UTC)\n" +
+                     stored_identity_text(record) + exam_text(to_json(record), Language::french) +
+                     '\n';
+  for (const replies::PatientLateReport& late : exam.late_reports) {
+    text += fmt::format("compte rendu tardif de {}, {} :\n{}\n", late.author,
+                        support::iso_utc(late.at), late.text.value_or(""));
   }
   return printable(text);
 }
@@ -146,24 +152,23 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
   if (!live) return complain(live.error());
   files::NewFile file;
   if (const auto begun = file.begin(flags.file); !begun) return complain(begun.error());
-  std::set<std::string> written;
-  std::vector<Json> identities, unmatched;
+  std::set<ExamId> written;
+  std::vector<PatientExam> identities;
+  std::vector<replies::UnmatchedStudy> unmatched;
   const auto as_of = visit_patient_exams(
       globals, *live, flags.selection, true,
-      [&](Json exam) {
-        written.insert(field(exam, "id"));
-        if (exam.contains("sealed")) exam["context"] = context_json(context_of(exam));
-        if (must_be_one_person(flags.selection))
-          identities.push_back({{"patient", exam["patient"]}});
-        file.out() << (flags.as_text ? exported_text(exam)
-                                     : exam.dump(-1, ' ', false, Json::error_handler_t::replace))
-                   << '\n';
+      [&](PatientExam exam) {
+        written.insert(exam.id);
+        const auto record = replies::read<replies::ExamDetail>(to_json(exam));
+        if (!record.extras.lacks("sealed"))
+          exam.context = context_json(context_of(to_json(record)));
+        if (must_be_one_person(flags.selection)) identities.emplace_back().patient = exam.patient;
+        file.out() << (flags.as_text ? exported_text(exam, record) : json_text(exam)) << '\n';
       },
       unmatched);
   if (!as_of) return complain(as_of.error());
-  for (const Json& row : unmatched) {
-    file.out() << (flags.as_text ? unmatched_text(std::vector<Json>(1, row), Language::french)
-                                 : row.dump(-1, ' ', false, Json::error_handler_t::replace) + '\n');
+  for (const replies::UnmatchedStudy& row : unmatched) {
+    file.out() << (flags.as_text ? unmatched_text({row}, Language::french) : json_text(row) + '\n');
   }
   if (written.empty() && unmatched.empty())
     return complain({Errc::not_found, "no exam matches; no file was written"});
@@ -177,24 +182,25 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
 
 // Forget
 
-bool is_open_row(const Json& exam) { return field(exam, "status") == "open"; }
-bool has_late_reports(const Json& exam) { return !exam.at("late_reports").empty(); }
-bool is_erasable(const Json& exam) {
-  return field(exam, "status") != "erased" || has_late_reports(exam);
+bool is_open_row(const PatientExam& exam) { return exam.status == replies::RecordStatus::open; }
+bool has_late_reports(const PatientExam& exam) { return !exam.late_reports.empty(); }
+bool is_erasable(const PatientExam& exam) {
+  return exam.status != replies::RecordStatus::erased || has_late_reports(exam);
 }
 
 /// The room checks the same; this names every obstacle before the auditor is asked to confirm.
-Result<void> check_erasable(const std::vector<Json>& exams) {
+Result<void> check_erasable(const std::vector<PatientExam>& exams) {
   std::string obstacles;
-  for (const Json& exam : exams) {
-    const std::string number = "\n  " + field(exam, "exam");
-    if (is_open_row(exam)) obstacles += number + " is still open (" + field(exam, "state") + ")";
-    for (const Json& late : exam.at("late_reports")) {
-      if (!late.value("settled", false)) obstacles += number + " has an unsettled late report";
+  for (const PatientExam& exam : exams) {
+    const std::string number = "\n  " + exam.exam;
+    if (is_open_row(exam))
+      obstacles += number + " is still open (" + exam.extras.name("state", exam.state) + ")";
+    for (const replies::PatientLateReport& late : exam.late_reports) {
+      if (!late.settled) obstacles += number + " has an unsettled late report";
     }
   }
   if (obstacles.empty()) return {};
-  return Error{Errc::wrong_state, "nothing was erased:" + obstacles +
+  return Error{Errc::wrong_state, "nothing was erased:" + printable(obstacles) +
                                       "\nOnly closed exams can be erased. A delivered exam closes "
                                       "after `close_after`; the duty head settles late reports."};
 }
@@ -203,33 +209,30 @@ Result<void> check_erasable(const std::vector<Json>& exams) {
 /// exams that have one are listed too.
 Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSelection& selection,
                             std::size_t& count) {
-  std::set<std::string> erasable;
-  auto found = list_patient_exams(globals, live, selection, [&](const Json& exam) {
+  std::set<ExamId> erasable;
+  auto found = list_patient_exams(globals, live, selection, [&](const PatientExam& exam) {
     if (!is_erasable(exam)) return false;
-    erasable.insert(field(exam, "id"));
+    erasable.insert(exam.id);
     return !selection.is_whole_hospital || is_open_row(exam) || has_late_reports(exam);
   });
   if (!found) return found.error();
   count = erasable.size();
   if (count == 0 && found->unmatched.empty())
     return Error{Errc::not_found, "no stored exam matches; nothing was erased"};
-  if (auto fine = check_erasable(found->rows); !fine) return fine.error();
-  if (must_be_one_person(selection) && are_several_people(found->rows)) {
+  if (auto fine = check_erasable(found->exams); !fine) return fine.error();
+  if (must_be_one_person(selection) && are_several_people(found->exams)) {
     return several_people("erased");
   }
-  if (found->rows.size() > limits::forget_exams_count) {
+  if (found->exams.size() > limits::forget_exams_count) {
     return Error{Errc::limit_reached, "more than 1024 exams match; erase some first, with --exam"};
   }
   Forget forget;
   forget.as_of = found->as_of;
   forget.reason = selection.reason;
-  for (const Json& exam : found->rows) {
-    const auto id = parse_exam_number(live.directory, field(exam, "id"));
-    if (!id) return id.error();
-    forget.exams.push_back(*id);
-  }
-  for (const Json& row : selection.is_whole_hospital ? std::vector<Json>{} : found->unmatched) {
-    const std::string key = field(row, "key");  // 32 hexadecimal digits
+  for (const PatientExam& exam : found->exams) forget.exams.push_back(exam.id);
+  for (const replies::UnmatchedStudy& row : found->unmatched) {
+    if (selection.is_whole_hospital) break;
+    const std::string& key = row.key;  // 32 hexadecimal digits
     forget.unmatched.push_back(
         {std::stoull(key.substr(0, 16), nullptr, 16), std::stoull(key.substr(16), nullptr, 16)});
   }
@@ -239,7 +242,7 @@ Result<Forget> plan_erasure(const Globals& globals, Live& live, const PatientSel
   }
   if (selection.is_whole_hospital) forget.hospital = selected_hospital(live, selection).value();
   std::cerr << (forget.hospital ? "Every exam of " + selection.hospital + ":\n"
-                                : printable(patient_table(found->rows)))
+                                : patient_table(found->exams))
             << counted_exams(count) << " will be erased at every centre. This cannot be undone.\n";
   return forget;
 }
@@ -307,12 +310,11 @@ int show_erasure(const Globals& globals, const PatientFlags& flags) {
 // Object
 
 /// The typed number, and the others that its exams carry.
-std::set<std::string> numbers_of_patient(const std::string& typed, const std::vector<Json>& exams) {
+std::set<std::string> numbers_of_patient(const std::string& typed,
+                                         const std::vector<PatientExam>& exams) {
   std::set<std::string> numbers = {typed};
-  for (const Json& exam : exams) {
-    if (!exam.contains("patient")) continue;
-    for (const Json& number : exam.at("patient").at("numbers"))
-      numbers.insert(number.get<std::string>());
+  for (const PatientExam& exam : exams) {
+    if (exam.patient) numbers.insert(exam.patient->numbers.begin(), exam.patient->numbers.end());
   }
   return numbers;
 }
@@ -340,16 +342,16 @@ int set_objection(const Globals& globals, const PatientFlags& flags) {
   auto live = connect_as_auditor(globals);
   if (!live) return complain(live.error());
   const auto found =
-      list_patient_exams(globals, *live, flags.selection, [](const Json&) { return true; });
+      list_patient_exams(globals, *live, flags.selection, [](const PatientExam&) { return true; });
   if (!found) return complain(found.error());
-  const std::set<std::string> all = numbers_of_patient(flags.selection.number, found->rows);
+  const std::set<std::string> all = numbers_of_patient(flags.selection.number, found->exams);
   const std::set<std::string> numbers =
       flags.withdraws ? std::set<std::string>{flags.selection.number} : all;
   if (const auto sent = send_objections(globals, *live, flags, numbers); !sent)
     return complain(sent.error());
-  std::string text = found->rows.empty()
+  std::string text = found->exams.empty()
                          ? "No stored exam has this patient number at this hospital: check it.\n"
-                         : patient_table(found->rows);
+                         : patient_table(found->exams);
   text += flags.withdraws ? "The objection is withdrawn for:"
                           : "Research exports now leave out the patient numbers:";
   for (const std::string& number : numbers) text += ' ' + on_one_line(number);
@@ -358,7 +360,7 @@ int set_objection(const Globals& globals, const PatientFlags& flags) {
     if (!numbers.contains(number)) text += " \"" + on_one_line(number) + '"';
   }
   tell(globals,
-       {{"objects", !flags.withdraws}, {"numbers", numbers}, {"exams", found->rows.size()}}, text);
+       {{"objects", !flags.withdraws}, {"numbers", numbers}, {"exams", found->exams.size()}}, text);
   return Exit::ok;
 }
 

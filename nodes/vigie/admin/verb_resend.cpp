@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
@@ -43,8 +44,7 @@ Result<Answer> send_resend(const Globals& globals, const ResendFlags& flags, con
   }
   const auto session = attach(globals, **client, wish);
   if (!session) return session.error();
-  std::string reason;
-  for (const std::string& word : flags.reason) reason += (reason.empty() ? "" : " ") + word;
+  const std::string reason = support::join_filled(flags.reason, " ");
   auto answer = send(globals, **client, **session,
                      ResendReport{exam, {flags.version}, reason.empty() ? "vigie resend" : reason});
   (void)send(globals, **client, **session, Detach{});

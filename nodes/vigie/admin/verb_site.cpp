@@ -4,9 +4,11 @@
 #include <chrono>
 #include <iostream>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <thread>
 
 #include "config/settings/values.hpp"
+#include "messages/replies/status.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 
 namespace vigie::cli {
@@ -59,27 +61,27 @@ Result<ChangeSite> order_of(SiteChange what, const SiteFlags& flags) {
   return order;
 }
 
-/// The site's row of `vigie status`; null if it has none.
-Json row_of(const Globals& globals, client::Client& client, const std::string& name) {
-  const auto status = ask(globals, client, QueryKind::status, {});
-  if (!status) return nullptr;
-  for (const Json& row : status->value("sites", Json::array())) {
-    if (row.value("site", "") == name) return row;
+/// The site's row of `vigie status`.
+std::optional<replies::CentreStatus> row_of(const Globals& globals, client::Client& client,
+                                            const std::string& name) {
+  const auto status = ask<replies::Status>(globals, client, QueryKind::status);
+  if (!status) return std::nullopt;
+  for (const replies::CentreStatus& row : status->sites) {
+    if (row.site == name) return row;
   }
-  return nullptr;
+  return std::nullopt;
 }
 
 /// Is the site what the order wants it to be?
-bool is_done(SiteChange what, const Json& row) {
-  if (row.is_null()) return what == SiteChange::remove;
-  const std::string member = row.value("member", "");
+bool is_done(SiteChange what, const std::optional<replies::CentreStatus>& row) {
+  if (!row) return what == SiteChange::remove;
   switch (what) {
     case SiteChange::remove:
-      return member == "none";
+      return row->member == replies::MemberKind::none;
     case SiteChange::promote:
-      return member == "voter";
+      return row->member == replies::MemberKind::voter;
     default:
-      return member == "learner" && row.value("wanted", "") == "learner";
+      return row->member == replies::MemberKind::learner && row->wanted == Membership::learner;
   }
 }
 
@@ -149,9 +151,9 @@ int change_site(const Globals& globals, SiteChange what, const SiteFlags& flags)
   const int waited = flags.wait_s > 0
                          ? wait_for(globals, **client, what, order->site.name, flags.wait_s)
                          : int{Exit::ok};
-  const Json row = row_of(globals, **client, order->site.name);
-  const std::string member = row.is_null() ? "none" : row.value("member", "none");
-  const int id = row.is_null() ? 0 : row.value("id", 0);
+  const auto row = row_of(globals, **client, order->site.name);
+  const std::string member = row ? row->extras.name("member", row->member) : "none";
+  const int id = row ? row->id.value : 0;
   std::string text = "site " + order->site.name +
                      (id > 0 ? " (id " + std::to_string(id) + ")" : "") + ": ordered at index " +
                      std::to_string(answer->index.value) + ", now " + member;

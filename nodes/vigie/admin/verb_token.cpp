@@ -10,6 +10,7 @@
 #include "nodes/vigie/admin/key_update.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
+#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/protocol_choice.hpp"
 
 namespace vigie::cli {
@@ -97,10 +98,9 @@ int list_tokens(const Globals& globals, const TokenFlags& flags) {
   for (const Key& key : live->directory.keys) {
     const bool is_over = key.revoked || key.has_ended(utc_now());
     if (!is_token_role(key.role) || (is_over && !flags.all)) continue;
-    const Json row = token_row(live->directory, key);
-    table.push_back({std::to_string(key.id.value), row.value("person", ""), row.value("role", ""),
-                     row.value("until", ""), row.value("state", "")});
-    rows.push_back(row);
+    rows.push_back(token_row(live->directory, key));
+    table.emplace_back();
+    for (const Json& cell : rows.back()) table.back().push_back(text_of(cell));
   }
   if (globals.json || rows.empty()) {
     tell(globals, {{"tokens", rows}}, "no tokens");

@@ -1,9 +1,9 @@
 #include "nodes/vigie/common/directory_updates.hpp"
 
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "messages/codec/directory_codec.hpp"
+#include "messages/replies/directory.hpp"
 
 namespace vigie::cli {
 
@@ -26,11 +26,10 @@ void DirectoryUpdates::ask(client::Client& client, Place& place) {
 }
 
 bool DirectoryUpdates::take(const QueryReply& reply, Place& place) {
-  const Json json = Json::parse(reply.json, nullptr, false);
-  if (reply.code != Errc::ok || !json.is_object()) return false;
-  const auto taken = parts_.take({json.value("version", 0U), json.value("bytes", std::size_t{0}),
-                                  json.value("offset", std::size_t{0}), json.value("part", ""),
-                                  json.value("content", "")});
+  const auto part = replies::parse<replies::DirectoryPart>(reply.json);
+  if (reply.code != Errc::ok || !part) return false;
+  const auto taken = parts_.take({part->version, part->bytes, part->offset.value_or(0),
+                                  part->part.value_or(""), part->content});
   if (!taken || parts_.is_unchanged()) return false;
   if (!parts_.is_whole()) return true;
   if (auto directory = codec::decode_directory(parts_.bytes())) {

@@ -1,50 +1,50 @@
 #include "nodes/vigie/common/exam_list.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cstddef>
-#include <nlohmann/json.hpp>
-#include <set>
 #include <utility>
+
+#include "messages/support/text.hpp"
 
 namespace vigie::cli {
 namespace {
 
-std::pair<bool, std::string> rank_of_row(const Json& row) {
-  static const std::set<std::string> finished = {"VALIDATED", "DELIVERED", "CLOSED", "REFUSED",
-                                                 "CANCELLED"};
-  const bool has_tasks = !row.value("tasks", Json::array()).empty();
-  return {finished.contains(row.value("state", "")) && !has_tasks, row.value("urgency", "")};
+std::pair<bool, Urgency> rank_of_row(const replies::ExamRow& row) {
+  const bool is_finished = row.state == ExamState::validated || row.state == ExamState::delivered ||
+                           row.state == ExamState::closed || is_ended_unread(row.state);
+  return {is_finished && row.tasks.empty(), row.urgency};
 }
 
 /// "p0 1, p1 0, p2 20000, p3 0"
-std::string totals_by_urgency(const Json& counts) {
-  std::string text;
-  for (const auto& [urgency, by_state] : counts.items()) {
+std::string totals_by_urgency(const replies::ExamList& list) {
+  std::vector<std::string> totals;
+  for (const auto& [urgency, by_state] : list.counts) {
     std::size_t total = 0;
-    for (const Json& count : by_state) total += count.get<std::size_t>();
-    text += (text.empty() ? "" : ", ") + urgency + ' ' + std::to_string(total);
+    for (const auto& [state, count] : by_state) total += count;
+    totals.push_back(fmt::format("{} {}", name_of(urgency), total));
   }
-  return text;
+  return support::join(totals, ", ");
 }
 
 }  // namespace
 
-Json most_urgent_first(const Json& reply) {
-  Json rows = reply.value("exams", Json::array());
-  std::stable_sort(rows.begin(), rows.end(),
-                   [](const Json& a, const Json& b) { return rank_of_row(a) < rank_of_row(b); });
+std::vector<replies::ExamRow> most_urgent_first(const replies::ExamList& list) {
+  std::vector<replies::ExamRow> rows = list.exams;
+  std::ranges::stable_sort(rows, {}, rank_of_row);
   return rows;
 }
 
-std::string cut_list_note(const Json& reply, Language language) {
-  if (reply.value("complete", true)) return {};
+std::string cut_list_note(const replies::ExamList& list, Language language) {
+  if (list.complete) return {};
   const bool is_french = language == Language::french;
-  std::string note = (is_french ? "LISTE INCOMPLÈTE : " : "LIST CUT: ") +
-                     std::to_string(reply.value("exams", Json::array()).size()) +
-                     (is_french ? " examens affichés" : " exams shown");
-  if (!reply.contains("matching")) return note;  // a node of an earlier release
-  return note + (is_french ? " sur " : " of ") + reply["matching"].dump() + " (" +
-         totals_by_urgency(reply["counts"]) + ')';
+  std::string note = is_french
+                         ? fmt::format("LISTE INCOMPLÈTE : {} examens affichés", list.exams.size())
+                         : fmt::format("LIST CUT: {} exams shown", list.exams.size());
+  if (list.extras.lacks("matching")) return note;  // a node of an earlier release
+  return fmt::format("{} {} {} ({})", note, is_french ? "sur" : "of", list.matching,
+                     totals_by_urgency(list));
 }
 
 }  // namespace vigie::cli

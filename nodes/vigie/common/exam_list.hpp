@@ -2,7 +2,9 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "messages/replies/exam_list.hpp"
 #include "messages/types/reason.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
@@ -10,10 +12,17 @@ namespace vigie::cli {
 
 /// The rows of a reply to QueryKind::exams. Exams that still need work come first, by urgency;
 /// equal ones keep the node's order.
-Json most_urgent_first(const Json& reply);
+std::vector<replies::ExamRow> most_urgent_first(const replies::ExamList& list);
 
 /// Says how many exams the list leaves out and counts all of them by urgency. Empty if the list is
 /// complete.
-std::string cut_list_note(const Json& reply, Language language);
+std::string cut_list_note(const replies::ExamList& list, Language language);
+
+inline Json most_urgent_first(const Json& list) {
+  return to_json(most_urgent_first(replies::read<replies::ExamList>(list)));
+}
+inline std::string cut_list_note(const Json& list, Language language) {
+  return cut_list_note(replies::read<replies::ExamList>(list), language);
+}
 
 }  // namespace vigie::cli

@@ -5,6 +5,7 @@
 
 #include "config/settings/directory_check.hpp"
 #include "messages/codec/directory_codec.hpp"
+#include "messages/replies/directory.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/client/directory_parts.hpp"
 #include "nodes/client/session.hpp"
@@ -41,18 +42,18 @@ Result<Directory> fetch_directory(const Globals& globals, client::Client& client
   client::DirectoryParts parts;
   while (!parts.is_whole()) {
     // The client's later queries are answered at or after the index of the first.
-    const auto reply = ask(globals, client, QueryKind::directory, parts.argument(),
-                           std::exchange(linearizable, false));
+    const auto reply =
+        ask<replies::DirectoryPart>(globals, client, QueryKind::directory, parts.argument(),
+                                    std::exchange(linearizable, false));
     const Errc code = reply ? Errc::ok : reply.error().code;
     if (code == Errc::not_found) {
       return Error{code, "this node has no directory yet: check `vigie status`"};
     }
     if (!reply && code != Errc::bad_value) return reply.error();
     // Refused is an offset beyond the end of a directory that is newer, and shorter.
-    const auto taken =
-        reply ? parts.take({reply->value("version", 0u), reply->value("bytes", std::size_t{0}),
-                            reply->value("offset", std::size_t{0}), reply->value("part", "")})
-              : parts.begin_anew();
+    const auto taken = reply ? parts.take({reply->version, reply->bytes, reply->offset.value_or(0),
+                                           reply->part.value_or("")})
+                             : parts.begin_anew();
     if (!taken) return taken.error();
   }
   return codec::decode_directory(parts.bytes());

@@ -2,6 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "messages/replies/exam.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/client/archive_lookup.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -13,8 +14,10 @@ namespace {
 Result<Json> ask_with_archive(const Globals& globals, client::Client& client, const Query& query) {
   auto open = ask(globals, client, query);
   if (open && query.kind == QueryKind::exam && client.local().room != 0) {
-    const auto local = ask(globals, client, QueryKind::local, "{}");
-    if (local) (*open)["stored_changes"] = stored_changes(*local, field(*open, "exam"));
+    const auto local = ask<replies::LocalRoom>(globals, client, QueryKind::local, "{}");
+    auto exam = replies::read<replies::ExamDetail>(*open);
+    if (local) exam.stored_changes = stored_changes(*local, exam.exam);
+    *open = to_json(exam);
   }
   const Errc code = open ? Errc::ok : open.error().code;
   if (!client::may_be_archived(code, open ? open->dump() : std::string())) return open;
@@ -34,12 +37,18 @@ Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind
   return ask(globals, **client, kind, argument);
 }
 
-Json stored_changes(const Json& reply, const std::string& exam) {
-  if (!reply.is_object()) return Json::array();
-  for (const Json& row : reply.value("stored", Json::array())) {
-    if (field(row, "exam") == exam) return row.value("changes", Json::array());
+std::vector<std::string> stored_changes(const replies::LocalRoom& local, const std::string& exam) {
+  std::vector<std::string> names;
+  if (!local.stored) return names;
+  for (const replies::ChangedExam& row : *local.stored) {
+    if (row.exam != exam) continue;
+    for (const replies::LocalChange change : row.changes) names.emplace_back(name_of(change));
   }
-  return Json::array();
+  return names;
+}
+
+Json stored_changes(const Json& reply, const std::string& exam) {
+  return stored_changes(replies::read<replies::LocalRoom>(reply), exam);
 }
 
 std::string exam_number_in(const Place& place, const std::string& typed) {

@@ -2,7 +2,9 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
+#include "messages/replies/local.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
@@ -16,7 +18,7 @@ Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind
 Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::string& typed,
                           const std::string& reason = {});
 /// What stored HL7 messages change in a shared exam, such as ["cancel"].
-/// @param reply To QueryKind::local; null if there was none.
+std::vector<std::string> stored_changes(const replies::LocalRoom& local, const std::string& exam);
 Json stored_changes(const Json& reply, const std::string& exam);
 /// The exam's number that `typed` stands for, as every node knows it.
 std::string exam_number_in(const Place& place, const std::string& typed);

@@ -1,7 +1,8 @@
 #include "nodes/vigie/journal/kpi_table.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
-#include <cstdio>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
@@ -20,11 +21,7 @@ std::string establishment_name(const Directory& d, EstablishmentId id) {
 }
 std::string agreement_name(const std::string& name) { return name.empty() ? "(none)" : name; }
 
-std::string decimal(double value) {
-  char text[32];
-  (void)std::snprintf(text, sizeof text, "%.1f", value);
-  return text;
-}
+std::string decimal(double value) { return fmt::format("{:.1f}", value); }
 double seconds(Millis span) { return static_cast<double>(span.value) / 1000; }
 std::string minutes(Millis span) { return decimal(seconds(span) / 60); }
 std::string hours(Millis span) { return decimal(seconds(span) / 3600); }

@@ -1,5 +1,7 @@
 // vigie journal dump DIR, and what its sisters verify and replay share: reading a node's data
 // folder, as it is at one moment. Nothing is changed.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
@@ -41,7 +43,7 @@ Json epoch_of(const Epoch& epoch) { return {{"origin", epoch.origin}, {"index", 
 
 Json order_of(const OrderKey& key) { return {key.legal_entity.value, key.authority, key.number}; }
 
-std::string hex(std::uint64_t value) { return to_hex(Bits128{0, value}).substr(16); }
+std::string hex(std::uint64_t value) { return fmt::format("{:016x}", value); }
 
 /// What of a command names things: the keys of a history's line, and no text.
 struct KeyFields {

@@ -12,6 +12,7 @@
 #include <sstream>
 
 #include "messages/codec/stored_reports_codec.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/journal/exam_number_skip.hpp"
@@ -30,9 +31,7 @@ struct RecoverFlags {
 };
 
 std::string joined(const std::vector<std::string>& names) {
-  std::string text;
-  for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
-  return text.empty() ? "none" : text;
+  return names.empty() ? "none" : support::join(names, ", ");
 }
 
 /// On standard error, like the question that follows it.

@@ -1,5 +1,7 @@
 #include "nodes/vigie/query/audit_output.hpp"
 
+#include <fmt/core.h>
+
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -8,10 +10,6 @@
 
 namespace vigie::cli {
 namespace {
-
-constexpr const char* audit_columns[] = {
-    "time", "centre", "sequence", "kind", "what",     "outcome", "person", "name",
-    "key",  "role",   "post",     "exam", "hospital", "order",   "reason", "detail"};
 
 /// A spreadsheet runs a cell that begins like a formula; an apostrophe makes it text.
 std::string audit_csv_cell(const std::string& text) {
@@ -45,15 +43,14 @@ Json fhir_reference(const std::string& system, const std::string& value) {
   return {{"identifier", {{"system", system}, {"value", value}}}};
 }
 
-Json fhir_agent(const std::string& urn, const Json& row, const audit::Line& line) {
+Json fhir_agent(const std::string& urn, const replies::AuditRecord& row, const audit::Line& line) {
   Json agent{{"requestor", static_cast<bool>(line.person)}};
-  if (!line.role.empty()) agent["role"] = Json::array({Json{{"text", row["role"]}}});
-  agent["who"] = line.person
-                     ? fhir_reference(urn + "person", field(row, "person"))
-                     : Json{{"display", line.kind == "login" ? Json("unknown") : row["centre"]}};
-  if (line.key) agent["altId"] = "key " + field(row, "key");
-  if (!field(row, "name").empty()) agent["name"] = row["name"];
-  if (!line.post.empty()) agent["location"] = Json{{"display", row["post"]}};
+  if (!line.role.empty()) agent["role"] = Json::array({Json{{"text", row.role}}});
+  agent["who"] = line.person ? fhir_reference(urn + "person", std::to_string(line.person.value))
+                             : Json{{"display", line.kind == "login" ? "unknown" : row.centre}};
+  if (line.key) agent["altId"] = fmt::format("key {}", line.key.value);
+  if (!row.name.empty()) agent["name"] = row.name;
+  if (!line.post.empty()) agent["location"] = Json{{"display", row.post}};
   if (const std::string_view address = line.detail_of("address"); !address.empty()) {
     agent["network"] = {{"address", audit::unescaped(address)}, {"type", "2"}};
   }
@@ -61,38 +58,35 @@ Json fhir_agent(const std::string& urn, const Json& row, const audit::Line& line
 }
 
 /// An AuditEvent of FHIR R4. FHIR allows no empty string, list or object.
-Json fhir_audit_event(const std::string& federation, const Json& row, const audit::Line& line) {
+Json fhir_audit_event(const std::string& federation, const replies::AuditRecord& row,
+                      const audit::Line& line) {
   const std::string urn = "urn:vigie:" + federation + ':';
   const FhirEvent event = fhir_event(line);
-  Json resource{{"resourceType", "AuditEvent"},
-                {"type",
-                 {{"system", "http://dicom.nema.org/resources/ontology/DCM"},
-                  {"code", event.code},
-                  {"display", event.display}}},
-                {"subtype", Json::array({Json{{"system", "urn:vigie:audit:" + field(row, "kind")},
-                                              {"code", row["what"]}}})},
-                {"action", event.action},
-                {"recorded", row["time"]},
-                {"outcome", line.outcome == "ok" || line.outcome == "queued" ? "0" : "4"},
-                {"outcomeDesc", row["outcome"]},
-                {"agent", Json::array({fhir_agent(urn, row, line)})},
-                {"source",
-                 {{"site", row["centre"]},
-                  {"observer", fhir_reference(urn + "centre", field(row, "centre"))}}}};
-  if (!line.reason.empty())
-    resource["purposeOfEvent"] = Json::array({Json{{"text", row["reason"]}}});
+  Json resource{
+      {"resourceType", "AuditEvent"},
+      {"type",
+       {{"system", "http://dicom.nema.org/resources/ontology/DCM"},
+        {"code", event.code},
+        {"display", event.display}}},
+      {"subtype",
+       Json::array({Json{{"system", "urn:vigie:audit:" + row.kind}, {"code", row.what}}})},
+      {"action", event.action},
+      {"recorded", row.time},
+      {"outcome", line.outcome == "ok" || line.outcome == "queued" ? "0" : "4"},
+      {"outcomeDesc", row.outcome},
+      {"agent", Json::array({fhir_agent(urn, row, line)})},
+      {"source", {{"site", row.centre}, {"observer", fhir_reference(urn + "centre", row.centre)}}}};
+  if (!line.reason.empty()) resource["purposeOfEvent"] = Json::array({Json{{"text", row.reason}}});
   Json entity = Json::object();
-  if (line.exam) entity["what"] = fhir_reference(urn + "exam", field(row, "exam"));
-  for (const char* name : {"sequence", "hospital", "order", "detail"}) {
-    const std::string value = field(row, name);
+  if (line.exam) entity["what"] = fhir_reference(urn + "exam", row.exam);
+  for (const auto& [name, value] : {std::pair{"sequence", std::to_string(row.sequence)},
+                                    {"hospital", printable(row.hospital)},
+                                    {"order", printable(row.order)},
+                                    {"detail", printable(row.detail)}}) {
     if (!value.empty()) entity["detail"].push_back(Json{{"type", name}, {"valueString", value}});
   }
   resource["entity"] = Json::array({entity});
   return resource;
-}
-
-std::string audit_dump(const Json& json) {
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 }  // namespace
@@ -104,40 +98,40 @@ AuditOutput::AuditOutput(std::ostream& out, AuditFormat format, std::string fede
   if (format_ == AuditFormat::fhir) out_ << R"({"resourceType":"Bundle","type":"collection")";
   if (format_ != AuditFormat::csv) return;
   const char* separator = "";
-  for (const char* column : audit_columns) out_ << std::exchange(separator, ",") << column;
+  const Json columns = to_json(replies::AuditRecord{});
+  for (const auto& column : columns.items()) out_ << std::exchange(separator, ",") << column.key();
   out_ << "\r\n";
 }
 
 void AuditOutput::add_element(const Json& element) {
   if (is_empty_ && format_ == AuditFormat::fhir) out_ << R"(,"entry":[)";
-  out_ << (std::exchange(is_empty_, false) ? "\n" : ",\n") << audit_dump(element);
+  out_ << (std::exchange(is_empty_, false) ? "\n" : ",\n") << replies::json_text(element);
 }
 
 void AuditOutput::add(const std::string& centre, const audit::Line& line) {
-  const Json row = audit::record_json(directory_, centre, line);
-  if (format_ == AuditFormat::json) return add_element(row);
+  const replies::AuditRecord row = audit::record_of(directory_, centre, line);
+  if (format_ == AuditFormat::json) return add_element(to_json(row));
   if (format_ == AuditFormat::fhir) {
     return add_element(Json{{"resource", fhir_audit_event(federation_, row, line)}});
   }
   if (format_ == AuditFormat::csv) {
     const char* separator = "";
-    for (const char* column : audit_columns) {
-      out_ << std::exchange(separator, ",") << audit_csv_cell(field(row, column));
+    for (const Json& cell : to_json(row)) {
+      out_ << std::exchange(separator, ",") << audit_csv_cell(text_of(cell));
     }
     out_ << "\r\n";
     return;
   }
-  std::vector<std::string>& cells = table_.emplace_back();
-  for (const char* column : {"time", "centre", "person", "name", "role", "kind", "what", "exam",
-                             "outcome", "reason", "detail"}) {
-    cells.push_back(on_one_line(field(row, column)));
-  }
+  table_.push_back({row.time, row.centre, row.person ? std::to_string(row.person->value) : "",
+                    row.name, row.role, row.kind, row.what, row.exam, row.outcome, row.reason,
+                    row.detail});
+  for (std::string& cell : table_.back()) cell = on_one_line(cell);
 }
 
 void AuditOutput::finish(const std::vector<std::string>& missing, bool has_more) {
   if (format_ == AuditFormat::json) {
-    out_ << R"(],"missing":)" << audit_dump(missing) << R"(,"more":)" << audit_dump(has_more)
-         << "}\n";
+    out_ << R"(],"missing":)" << replies::json_text(Json(missing)) << R"(,"more":)"
+         << replies::json_text(Json(has_more)) << "}\n";
   } else if (format_ == AuditFormat::fhir) {
     out_ << (is_empty_ ? "}\n" : "]}\n");
   } else if (format_ == AuditFormat::table && table_.empty()) {

@@ -1,115 +1,109 @@
 #include "nodes/vigie/query/incident_text.hpp"
 
-#include <nlohmann/json.hpp>
+#include <fmt/core.h>
 
-#include "nodes/vigie/common/look.hpp"
+#include "messages/support/text.hpp"
+#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/hours.hpp"
 
 namespace vigie::cli {
 namespace {
 
 /// "LYS-7K2Q p0 ch-gap"
-std::string exam_label(const Json& r) {
-  std::string label = field(r, "exam");
-  for (const char* key : {"urgency", "establishment"}) {
-    if (!field(r, key).empty()) label += ' ' + field(r, key);
-  }
-  return label;
+std::string exam_label(const auto& row) {
+  const std::string urgency(row.urgency ? name_of(*row.urgency) : "");
+  return support::join_filled({row.exam, urgency, row.establishment}, " ");
 }
 
-/// Version 0 is the notice of a refusal or cancellation. A stored report has no version yet.
-bool is_urgent_report(const Json& r) {
-  const std::string urgency = field(r, "urgency");
-  return (urgency == "p0" || urgency == "p1") && r.value("version", 1) != 0;
+bool is_urgent_report(const replies::StoredIncident& row) {
+  return row.urgency && *row.urgency <= Urgency::p1;
 }
 
-std::string phone_advice(const Json& r) {
-  const std::string phone = field(r, "phone");
-  if (!is_urgent_report(r)) return phone.empty() ? "" : "; phone " + phone;
+/// Version 0 is the notice of a refusal or cancellation.
+bool is_urgent_report(const replies::DeliveryIncident& row) {
+  return row.version && row.urgency && *row.urgency <= Urgency::p1;
+}
+
+std::string phone_advice(const auto& row) {
+  if (!is_urgent_report(row)) return row.phone.empty() ? "" : "; phone " + row.phone;
   return "; PHONE THE RESULT: " +
-         (phone.empty() ? "`vigie exam " + field(r, "exam") + "` shows the number" : phone);
+         (row.phone.empty() ? "`vigie exam " + row.exam + "` shows the number" : row.phone);
 }
 
 /// An older node sends no `reason`, so the state decides first.
-std::string delivery_reason(const Json& r) {
-  const std::string recipient = field(r, "recipient"), detail = on_one_line(field(r, "detail"));
-  if (field(r, "state") == "failed") {
-    return "delivery to " + recipient + " failed" + (detail.empty() ? "" : " (" + detail + ')') +
-           " and is not retried";
+std::string delivery_reason(const replies::DeliveryIncident& row) {
+  if (row.state == replies::DeliveryStatus::failed) {
+    return fmt::format("delivery to {} failed{} and is not retried", row.recipient,
+                       row.detail.empty() ? "" : " (" + on_one_line(row.detail) + ')');
   }
-  if (field(r, "reason") == "centre_out_of_service") {
-    return field(r, "owner") + ", which has to send it, is out of service";
+  if (row.reason == replies::DeliveryProblem::centre_out_of_service) {
+    return row.owner + ", which has to send it, is out of service";
   }
-  return recipient + " does not acknowledge it (" + field(r, "owner") + " keeps trying)";
+  return fmt::format("{} does not acknowledge it ({} keeps trying)", row.recipient, row.owner);
 }
 
-std::string delivery_line(const Json& r) {
-  const std::string what = r.value("version", 1) == 0 ? "notice of refusal or cancellation"
-                                                      : "report version " + field(r, "version");
-  return "undelivered " + exam_label(r) + ": " + what + ", waiting since " + clock(r, "since") +
-         "; " + delivery_reason(r) + phone_advice(r);
+std::string delivery_line(const replies::DeliveryIncident& row) {
+  const std::string what = row.version ? fmt::format("report version {}", row.version.value)
+                                       : "notice of refusal or cancellation";
+  return fmt::format("undelivered {}: {}, waiting since {}; {}{}", exam_label(row), what,
+                     seconds_text(row.since), delivery_reason(row), phone_advice(row));
 }
 
-std::string kept_line(const Json& r) {
-  const std::string site = field(r, "site");
-  return "undelivered " + exam_label(r) + ": report by " + field(r, "author") + ", waiting since " +
-         clock(r, "since") + "; stored at " + (site.empty() ? "this centre" : site) +
-         " until it is back in service" + phone_advice(r);
+std::string stored_line(const replies::StoredIncident& row) {
+  return fmt::format(
+      "undelivered {}: report by {}, waiting since {}; stored at {} until it is back in service{}",
+      exam_label(row), row.author, seconds_text(row.since), row.site.value_or("this centre"),
+      phone_advice(row));
 }
 
-std::string late_line(const Json& r) {
-  const bool is_unclaimed = field(r, "state") == "REQUESTED";
-  return "LATE " + exam_label(r) + ": " + field(r, "state") +
-         (is_unclaimed ? ", unclaimed since " : ", was due at ") + clock(r, "since");
+std::string late_line(const replies::WaitingExam& row) {
+  return fmt::format("LATE {}: {}, {} {}", exam_label(row), row.extras.name("state", row.state),
+                     row.state == ExamState::requested ? "unclaimed since" : "was due at",
+                     seconds_text(row.since));
 }
 
-std::string parked_line(const Json& r) {
-  return "late report for closed or unknown exam " + field(r, "exam") + ", by " +
-         field(r, "author") + " at " + clock(r, "at");
+std::string parked_line(const replies::ParkedIncident& row) {
+  return fmt::format("late report for closed or unknown exam {}, by {} at {}", row.exam, row.author,
+                     seconds_text(row.at));
 }
 
-std::string images_line(const Json& r) {
-  return "images missing " + exam_label(r) + ": " + field(r, "state") + " since " +
-         clock(r, "since");
+std::string images_line(const replies::WaitingExam& row) {
+  return fmt::format("images missing {}: {} since {}", exam_label(row),
+                     row.extras.name("state", row.state), seconds_text(row.since));
 }
 
-std::string task_line(const Json& r) {
-  const std::string phone = field(r, "phone");
-  return "task " + exam_label(r) + ": " + field(r, "task") + ", due at " + clock(r, "due_at") +
-         (r.value("overdue", false) ? ", OVERDUE" : "") + (phone.empty() ? "" : "; phone " + phone);
+std::string task_line(const replies::TaskIncident& row) {
+  return fmt::format("task {}: {}, due at {}{}{}", exam_label(row),
+                     row.extras.name("task", row.task), seconds_text(row.due_at),
+                     row.overdue ? ", OVERDUE" : "",
+                     row.phone.empty() ? "" : "; phone " + row.phone);
 }
 
 /// Empty if nothing is wrong.
-std::string centre_line(const Json& r) {
-  std::string faults;
-  const auto add = [&](const std::string& what) { faults += (faults.empty() ? "" : ", ") + what; };
-  if (!r.value("reachable", true)) add("out of service");
-  if (r.value("draining", false)) add("draining");
-  if (r.value("degraded", false)) add("in degraded mode");
-  if (r.value("closed_posts", 0) > 0) add("posts closed: " + field(r, "closed_posts"));
-  return faults.empty() ? faults : "centre " + field(r, "site") + ": " + faults;
+std::string centre_line(const replies::CentreIncident& row) {
+  std::vector<std::string> faults;
+  if (!row.reachable) faults.emplace_back("out of service");
+  if (row.draining) faults.emplace_back("draining");
+  if (row.degraded) faults.emplace_back("in degraded mode");
+  if (row.closed_posts > 0) faults.push_back(fmt::format("posts closed: {}", row.closed_posts));
+  return faults.empty() ? "" : fmt::format("centre {}: {}", row.site, support::join(faults, ", "));
 }
 
 }  // namespace
 
-std::vector<std::string> incident_lines(const Json& incidents) {
-  struct Kind {
-    const char* key;
-    std::string (*line_of)(const Json&);
-    bool lists_reports;
-  };
-  constexpr Kind kinds[] = {{"centres", centre_line, false},     {"late", late_line, false},
-                            {"deliveries", delivery_line, true}, {"kept", kept_line, true},
-                            {"parked", parked_line, false},      {"images", images_line, false},
-                            {"tasks", task_line, false}};
+std::vector<std::string> incident_lines(const replies::Incidents& incidents) {
   std::vector<std::string> p0, p1, rest;
-  for (const Kind& kind : kinds) {
-    for (const Json& row : incidents.value(kind.key, Json::array())) {
-      std::string line = kind.line_of(row);
-      if (line.empty()) continue;
-      const bool is_first = kind.lists_reports && is_urgent_report(row);
-      (!is_first ? rest : field(row, "urgency") == "p0" ? p0 : p1).push_back(std::move(line));
-    }
-  }
+  const auto group_of = [&](const auto& report) -> std::vector<std::string>& {
+    return !is_urgent_report(report) ? rest : report.urgency == Urgency::p0 ? p0 : p1;
+  };
+  for (const auto& row : incidents.centres) rest.push_back(centre_line(row));
+  std::erase(rest, "");
+  for (const auto& row : incidents.late) rest.push_back(late_line(row));
+  for (const auto& row : incidents.deliveries) group_of(row).push_back(delivery_line(row));
+  for (const auto& row : incidents.kept) group_of(row).push_back(stored_line(row));
+  for (const auto& row : incidents.parked) rest.push_back(parked_line(row));
+  for (const auto& row : incidents.images) rest.push_back(images_line(row));
+  for (const auto& row : incidents.tasks) rest.push_back(task_line(row));
   p0.insert(p0.end(), p1.begin(), p1.end());
   p0.insert(p0.end(), rest.begin(), rest.end());
   return p0;

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/status.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
@@ -17,19 +18,18 @@ struct StatusProblem {
   std::string page;  ///< "ops/docs/runbook-rejoin.md"
 };
 
-/// True if the centre that answered is in service. @param status The reply to QueryKind::status.
-bool is_in_service(const Json& status);
-/// Why the centre of a row is out of service, as `service_problem` names it; empty if it is in
-/// service.
-std::string service_problem(const Json& row);
+/// True if the centre that answered is in service.
+bool is_in_service(const replies::Status& status);
+/// As far as the centre that answered knows.
+bool is_in_service(const replies::CentreStatus& centre);
 
 /// What needs action now. Empty if all is well.
-std::vector<StatusProblem> troubles(const Json& status);
+std::vector<StatusProblem> troubles(const replies::Status& status);
 /// What is worth knowing but leaves the exit code at 0, such as a relayed link.
-std::vector<StatusProblem> warnings(const Json& status);
+std::vector<StatusProblem> warnings(const replies::Status& status);
 
 /// The exit code of `status --check`: 0 healthy, 75 degraded, 69 no service.
-int health_code(const Json& status);
+int health_code(const replies::Status& status);
 
 /// "700 ms", "35 s", "12 min", "5 h", "400 days": rounded down, and at least 2 of its unit.
 std::string duration_text(Millis span);

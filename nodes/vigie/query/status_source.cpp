@@ -4,7 +4,6 @@
 #include <iostream>
 #include <utility>
 
-#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 
 namespace vigie::cli {
@@ -17,9 +16,9 @@ struct ParallelQuery {
 };
 
 /// 2: in service. 1: an older release that has a leader. 0: out of service.
-int reliability(const Json& status) {
+int reliability(const replies::Status& status) {
   if (!is_in_service(status)) return 0;
-  return status.contains("in_service") ? 2 : 1;
+  return status.extras.lacks("in_service") ? 1 : 2;
 }
 
 Result<void> keep_only(Place& place, const std::string& centre) {
@@ -72,46 +71,49 @@ std::vector<CentreReply> ask_each(const Globals& globals, const Place& place,
   return replies;
 }
 
-void add_local_rooms(const Globals& globals, const Place& place, Json& status) {
-  if (!status.contains("local_room")) return;  // an older release
+void add_local_rooms(const Globals& globals, const Place& place, replies::Status& status) {
+  if (status.extras.lacks("local_room")) return;  // an older release
   std::vector<std::string> others;
-  for (const Json& row : status["sites"]) {
-    const bool is_other = field(row, "site") != field(status, "served_by");
-    if (is_other && service_problem(row).empty()) others.push_back(field(row, "site"));
+  for (const replies::CentreStatus& row : status.sites) {
+    const bool is_other = row.site != status.served_by;
+    if (is_other && is_in_service(row)) others.push_back(row.site);
   }
   Globals brief = globals;
   brief.patience_s = std::min<decltype(brief.patience_s)>(brief.patience_s, 2);
   for (const CentreReply& reply : ask_each(brief, place, others, QueryKind::status)) {
-    for (Json& row : status["sites"]) {
-      if (field(row, "site") != field(reply.json, "served_by")) continue;
-      row["local_room"] = reply.json.value("local_room", Json::object());
+    const auto other = replies::read<replies::Status>(reply.json);
+    for (replies::CentreStatus& row : status.sites) {
+      if (row.site == other.served_by && !other.extras.lacks("local_room")) {
+        row.local_room = other.local_room;
+      }
     }
   }
 }
 
-Result<CentreReply> ask_status(const Globals& globals, Place place, const std::string& centre) {
+Result<StatusSource> ask_status(const Globals& globals, Place place, const std::string& centre) {
   if (!centre.empty()) {
     if (const auto found = keep_only(place, centre); !found) return found.error();
   }
   auto client = connect(globals, place);
   if (!client) return client.error();
-  auto status = ask(globals, **client, QueryKind::status, {});
+  auto status = ask<replies::Status>(globals, **client, QueryKind::status);
   if (!status) return status.error();
-  CentreReply best{std::move(*client), std::move(*status)};
-  if (reliability(best.json) == 2) return best;
+  StatusSource best{std::move(*client), std::move(*status)};
+  if (reliability(best.status) == 2) return best;
 
   const std::string first = best.client->welcome().site_name;
-  const bool was_in_service = is_in_service(best.json);
+  const bool was_in_service = is_in_service(best.status);
   std::vector<std::string> others;
   for (const settings::Centre& c : place.client.centres) {
     if (c.site != first) others.push_back(c.site);
   }
   for (CentreReply& reply : ask_each(globals, place, others, QueryKind::status)) {
-    if (reliability(reply.json) > reliability(best.json)) best = std::move(reply);
+    const auto other = replies::read<replies::Status>(reply.json);
+    if (reliability(other) > reliability(best.status)) best = {std::move(reply.client), other};
   }
-  if (!was_in_service && is_in_service(best.json)) {
+  if (!was_in_service && is_in_service(best.status)) {
     std::cerr << "vigie: " << first << " is out of service; this answer is from "
-              << field(best.json, "served_by") << '\n';
+              << printable(best.status.served_by) << '\n';
   }
   return best;
 }

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/status.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
@@ -18,15 +19,20 @@ struct CentreReply {
   Json json;
 };
 
+struct StatusSource {
+  std::unique_ptr<client::Client> client;
+  replies::Status status;
+};
+
 /// Asks the first centre that answers for its status. If that centre is out of service, or too old
 /// to say, asks the others and returns the best reply.
 /// @param centre Ask only this centre; empty: any.
 /// @errors bad_value: `centre` is not in the client file. Otherwise as connect() and ask().
-Result<CentreReply> ask_status(const Globals& globals, Place place, const std::string& centre);
+Result<StatusSource> ask_status(const Globals& globals, Place place, const std::string& centre);
 
 /// A centre does not know whether the others have a local room. This asks each that is in service,
 /// and adds `local_room` to its row. A centre that does not answer within two seconds is left out.
-void add_local_rooms(const Globals& globals, const Place& place, Json& status);
+void add_local_rooms(const Globals& globals, const Place& place, replies::Status& status);
 
 /// Asks those of `centres` that are in the client file, in parallel, and tries each once.
 /// @return The replies that came; a centre that is down or refuses the query has none.

@@ -1,47 +1,44 @@
 #include "nodes/vigie/query/status_text.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <sstream>
 #include <vector>
 
+#include "messages/support/text.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 
 namespace vigie::cli {
 namespace {
 
 using TableRow = std::vector<std::string>;
-constexpr const char* urgency_keys[] = {"p0", "p1", "p2", "p3"};
 
-std::int64_t of_urgency(const Json& row, const char* key, const char* urgency) {
-  const auto at = row.find(key);
-  return at == row.end() ? 0 : at->value(urgency, std::int64_t{0});
-}
+std::int64_t cell_number(std::uint32_t count) { return count; }
+std::int64_t cell_number(Millis span) { return span.value / 1000; }
 
 /// "0/2/14/3"
-std::string by_urgency(const Json& row, const char* key, int divisor) {
-  std::string all;
-  for (const char* urgency : urgency_keys) {
-    all += (all.empty() ? "" : "/") + std::to_string(of_urgency(row, key, urgency) / divisor);
-  }
-  return all;
+template <class Value>
+std::string by_urgency(std::map<Urgency, Value> values) {
+  return fmt::format("{}/{}/{}/{}", cell_number(values[Urgency::p0]),
+                     cell_number(values[Urgency::p1]), cell_number(values[Urgency::p2]),
+                     cell_number(values[Urgency::p3]));
 }
 
 /// "3 (oldest 125 s)"
-std::string undelivered_cell(const Json& row) {
-  const std::int64_t oldest = row.value("oldest_undelivered_ms", std::int64_t{0}) / 1000;
-  const std::string count = field(row, "undelivered");
-  return oldest == 0 ? count : count + " (oldest " + std::to_string(oldest) + " s)";
+std::string undelivered_cell(const replies::CentreStatus& row) {
+  const std::int64_t oldest = cell_number(row.oldest_undelivered_ms);
+  if (oldest == 0) return std::to_string(row.undelivered);
+  return fmt::format("{} (oldest {} s)", row.undelivered, oldest);
 }
 
 /// A centre that is out of service cannot know that another one is in service.
-std::string service_cell(const Json& status, const Json& row) {
-  if (!service_problem(row).empty()) return "NO";
+std::string service_cell(const replies::Status& status, const replies::CentreStatus& row) {
+  if (!is_in_service(row)) return "NO";
   if (!is_in_service(status)) return "unknown";
-  return field(row, "via").empty() ? "yes" : "relayed";
+  return row.via.empty() ? "yes" : "relayed";
 }
 
 TableRow header_row(bool is_wide) {
@@ -53,26 +50,29 @@ TableRow header_row(bool is_wide) {
   return cells;
 }
 
-TableRow centre_row(const Json& status, const Json& r, bool is_wide) {
-  const std::string contact = duration_text(Millis{r.value("last_contact_ms", std::int64_t{0})});
-  TableRow cells = {field(r, "site"), service_cell(status, r), field(r, "mode"),
-                    field(r, "raft"), field(r, "member"),      field(r, "lag"),
-                    contact,          field(r, "readers")};
+TableRow centre_row(const replies::Status& status, const replies::CentreStatus& r, bool is_wide) {
+  TableRow cells = {r.site,
+                    service_cell(status, r),
+                    r.extras.name("mode", r.mode),
+                    r.extras.name("raft", r.raft),
+                    r.extras.name("member", r.member),
+                    std::to_string(r.lag),
+                    duration_text(r.last_contact_ms),
+                    std::to_string(r.readers)};
   if (!is_wide) return cells;
-  cells.insert(
-      cells.end(),
-      {field(r, "via"), field(r, "term"), field(r, "commit_index"), field(r, "applied_index"),
-       field(r, "digest").substr(0, 8), by_urgency(r, "waiting", 1),
-       by_urgency(r, "oldest_wait_ms", 1000), by_urgency(r, "oldest_request_ms", 1000),
-       field(r, "local_unreplicated"), undelivered_cell(r),
-       r.value("archive_complete", true) ? "complete" : "copying", field(r, "version")});
+  cells.insert(cells.end(),
+               {r.via, std::to_string(r.term.value), std::to_string(r.commit_index.value),
+                std::to_string(r.applied_index.value), r.digest.substr(0, 8), by_urgency(r.waiting),
+                by_urgency(r.oldest_wait_ms), by_urgency(r.oldest_request_ms),
+                std::to_string(r.local_unreplicated), undelivered_cell(r),
+                r.archive_complete ? "complete" : "copying", r.version});
   return cells;
 }
 
 /// Very long names of centres push the last columns out of the narrow table.
-std::string centre_table(const Json& status, bool is_wide) {
+std::string centre_table(const replies::Status& status, bool is_wide) {
   std::vector<TableRow> rows = {header_row(is_wide)};
-  for (const Json& r : status.value("sites", Json::array())) {
+  for (const replies::CentreStatus& r : status.sites) {
     rows.push_back(centre_row(status, r, is_wide));
   }
   while (true) {
@@ -86,45 +86,40 @@ std::string centre_table(const Json& status, bool is_wide) {
 }
 
 /// One line for each release; a single release needs no list of centres.
-std::vector<std::string> release_lines(const Json& status) {
-  std::map<std::string, std::string> centres;
-  for (const Json& row : status.value("sites", Json::array())) {
-    const std::string version = field(row, "version");
-    if (version.empty()) continue;  // not heard since the answering node started
-    std::string& names = centres[version];
-    names += (names.empty() ? "" : ", ") + field(row, "site");
+std::vector<std::string> release_lines(const replies::Status& status) {
+  std::map<std::string, std::vector<std::string>> centres;
+  for (const replies::CentreStatus& row : status.sites) {
+    if (row.version.empty()) continue;  // not heard since the answering node started
+    centres[row.version].push_back(row.site);
   }
   std::vector<std::string> lines;
   for (const auto& [version, names] : centres) {
-    lines.push_back("release " + version + (centres.size() == 1 ? "" : ": " + names));
+    lines.push_back("release " + version +
+                    (centres.size() == 1 ? "" : ": " + support::join(names, ", ")));
   }
   return lines;
 }
 
 /// Every row has the same figures: they are those of the whole federation.
-std::string waiting_line(const Json& row) {
-  std::string line;
-  for (const char* urgency : urgency_keys) {
-    const std::int64_t count = of_urgency(row, "waiting", urgency);
+std::string waiting_line(const replies::CentreStatus& row) {
+  std::map<Urgency, Millis> oldest = row.oldest_wait_ms;
+  std::vector<std::string> parts;
+  for (const auto& [urgency, count] : row.waiting) {
     if (count == 0) continue;
-    const Millis oldest{of_urgency(row, "oldest_wait_ms", urgency)};
-    line += (line.empty() ? "" : ", ") + std::to_string(count) + ' ' + urgency + " (oldest " +
-            duration_text(oldest) + ')';
+    parts.push_back(
+        fmt::format("{} {} (oldest {})", count, name_of(urgency), duration_text(oldest[urgency])));
   }
-  return "waiting for a reader: " + (line.empty() ? "none" : line);
+  return "waiting for a reader: " + (parts.empty() ? "none" : support::join(parts, ", "));
 }
 
-std::string duty_line(const Json& duty) {
-  const std::string head = field(duty, "head"), deputy = field(duty, "deputy");
-  if (head.empty()) return "nobody has the duty; a duty head takes it with `vigie duty`";
+std::string duty_line(const replies::DutyStatus& duty) {
+  if (duty.head.empty()) return "nobody has the duty; a duty head takes it with `vigie duty`";
   std::string line =
-      "duty " + field(duty, "number") + ": " + head + " since " + field(duty, "since");
-  if (!deputy.empty()) line += ", deputy " + deputy;
-  if (!field(duty, "offered_to").empty()) line += ", offered to " + field(duty, "offered_to");
-  if (!field(duty, "lost_since").empty()) {
-    line += ", unreachable since " + field(duty, "lost_since");
-  }
-  return with_local_times(std::move(line));
+      fmt::format("duty {}: {} since {}", duty.number, duty.head, moment_text(duty.since));
+  if (!duty.deputy.empty()) line += ", deputy " + duty.deputy;
+  if (!duty.offered_to.empty()) line += ", offered to " + duty.offered_to;
+  if (duty.lost_since) line += ", unreachable since " + moment_text(duty.lost_since);
+  return line;
 }
 
 /// Breaks at spaces, and indents the following lines.
@@ -142,19 +137,18 @@ std::string wrapped_line(std::string rest) {
 
 }  // namespace
 
-std::string status_text(const Json& status, bool is_wide) {
+std::string status_text(const replies::Status& status, bool is_wide) {
   std::vector<std::string> lines = release_lines(status);
-  lines.insert(lines.begin(), "answer from " + field(status, "served_by") + " at log index " +
-                                  field(status, "as_of"));
-  const Json sites = status.value("sites", Json::array());
-  if (!sites.empty()) lines.push_back(waiting_line(sites.front()));
-  lines.push_back(duty_line(status.value("duty", Json::object())));
+  lines.insert(lines.begin(),
+               fmt::format("answer from {} at log index {}", status.served_by, status.as_of.value));
+  if (!status.sites.empty()) lines.push_back(waiting_line(status.sites.front()));
+  lines.push_back(duty_line(status.duty));
   for (const StatusProblem& one : troubles(status)) lines.push_back("problem: " + one.what);
   for (const StatusProblem& one : warnings(status)) lines.push_back("warning: " + one.what);
 
   std::string text = centre_table(status, is_wide) + '\n';
   for (const std::string& line : lines) text += is_wide ? line + '\n' : wrapped_line(line);
-  return text;
+  return printable(text);
 }
 
 }  // namespace vigie::cli

@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "messages/calendar/civil.hpp"
+#include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/query/audit_output.hpp"
@@ -29,14 +29,8 @@ Result<UtcTime> audit_time(const std::string& typed, Millis day_offset) {
   if (typed.empty()) return UtcTime{};
   const bool is_day = typed.size() == audit::day_bytes;
   const std::string full = typed + (is_day ? "T00:00:00.000Z" : ":00.000Z");
-  const auto number = [&](std::size_t at, std::size_t size) {
-    const auto digits = std::string_view(full).substr(std::min(at, full.size()), size);
-    return static_cast<int>(audit::number_in(digits).value_or(0));
-  };
-  const auto day = calendar::day_number(number(0, 4), number(5, 2), number(8, 2));
-  const UtcTime at =
-      UtcTime{} + 24_h * day.value_or(0) + 1_h * number(11, 2) + 1_min * number(14, 2);
-  if (at.value <= 0 || number(0, 4) > 9000 || audit::timestamp(at) != full) {
+  const UtcTime at = support::parse_timestamp(full).value_or(UtcTime{});
+  if (at.value <= 0 || full.substr(0, 4) > "9000" || support::iso_utc(at) != full) {
     return bad_value('"' + typed +
                      "\" is not a day (2026-11-23) or a time (2026-11-23T17:00, UTC)");
   }
@@ -268,10 +262,7 @@ int verify_audit(const Globals& globals, const AuditOptions& options) {
     if (verdict.unread && code == Exit::ok) code = Exit::try_again;
     if (!verdict.problems.empty()) code = Exit::refused;
   }
-  if (globals.json) {
-    std::cout << Json{{"centres", rows}}.dump(2, ' ', false, Json::error_handler_t::replace)
-              << '\n';
-  }
+  if (globals.json) print_json({{"centres", rows}});
   return code;
 }
 

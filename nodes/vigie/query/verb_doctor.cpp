@@ -1,9 +1,9 @@
 // vigie doctor: checks a centre and its federation, and names the runbook for each problem.
+#include <fmt/core.h>
 #include <sys/timex.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
@@ -15,6 +15,7 @@
 #include "config/settings/settings.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/query/machine_checks.hpp"
 #include "nodes/vigie/query/privacy_checks.hpp"
@@ -29,11 +30,6 @@ constexpr const char* installed_site = "/etc/vigie/site.toml";
 constexpr const char* installed_manual = "/usr/share/doc/vigie";
 /// Of the data folder's disk; below, new requests are refused soon.
 constexpr std::uintmax_t free_percent_min = 15;
-
-UtcTime utc_of_machine() {
-  const auto since = std::chrono::system_clock::now().time_since_epoch();
-  return {std::chrono::duration_cast<std::chrono::milliseconds>(since).count()};
-}
 
 /// What was looked at: what is well, and what is not.
 struct Findings {
@@ -90,7 +86,7 @@ void look_at_backup(Findings& out, const settings::SiteSettings& site) {
   constexpr std::int64_t hours_max = 26;
   std::int64_t made = 0;
   std::ifstream(site.data_dir.string() + ".backup") >> made;
-  const std::int64_t hours = (utc_of_machine().value / 1000 - made) / 3600;
+  const std::int64_t hours = (utc_now().value / 1000 - made) / 3600;
   const std::string words = made == 0 ? "this centre has no backup yet"
                                       : "last backup " + std::to_string(hours) + " hours ago";
   out.judge(made != 0 && hours < hours_max, words, {words, "ops/docs/runbook-backup.md"});
@@ -145,7 +141,7 @@ std::optional<settings::SiteSettings> look_at_machine(Findings& out, const fs::p
   look_at_disk(out, *site);
   look_at_encryption(out, *site);
   look_at_local_room(out, *site);
-  const auto ending = settings::expiries(site->feeds, utc_of_machine());
+  const auto ending = settings::expiries(site->feeds, utc_now());
   for (const settings::Expiry& e : ending) {
     out.troubles.push_back({e.words, "ops/docs/runbook-alerts.md#vigiecertificateends"});
   }
@@ -195,14 +191,12 @@ int look_at_federation(Findings& out, const Globals& globals,
     if (site) look_at_pinned_key(out, *site, *place);
     return unavailable;
   }
-  const Json& status = source->json;
-  const std::string served_by = status.value("served_by", "");
+  const replies::Status& status = source->status;
   if (site) look_at_node_key(out, *site, *place, source->client->welcome());
-  const Json rows = status.value("sites", Json::array());
-  const auto is_out = [](const Json& row) { return !service_problem(row).empty(); };
-  if (is_in_service(status) && std::none_of(rows.begin(), rows.end(), is_out)) {
-    out.fine.push_back("centres: " + std::to_string(rows.size()) + " of " +
-                       std::to_string(rows.size()) + " in service, according to " + served_by);
+  const auto is_out = [](const replies::CentreStatus& row) { return !is_in_service(row); };
+  if (is_in_service(status) && std::ranges::none_of(status.sites, is_out)) {
+    out.fine.push_back(fmt::format("centres: {0} of {0} in service, according to {1}",
+                                   status.sites.size(), status.served_by));
   }
   const auto seen = troubles(status);
   out.troubles.insert(out.troubles.end(), seen.begin(), seen.end());
@@ -232,7 +226,7 @@ void look_at_privacy(Findings& out) {
   for (const fs::path& site_file : out.site_files) {
     const fs::path board = site_file.parent_path() / "board.toml";
     if (std::error_code error; !fs::exists(board, error)) continue;
-    const auto warning = board_key_warning(board, directory, utc_of_machine());
+    const auto warning = board_key_warning(board, directory, utc_now());
     if (warning) out.warnings.push_back(*warning);
   }
 }

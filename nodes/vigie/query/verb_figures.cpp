@@ -1,8 +1,9 @@
 // vigie figures: counts of an area, for its health agency; never an exam.
-#include <CLI/CLI.hpp>
-#include <iostream>
-#include <nlohmann/json.hpp>
+#include <fmt/core.h>
 
+#include <CLI/CLI.hpp>
+
+#include "messages/replies/statistics.hpp"
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 
@@ -38,18 +39,18 @@ int figures(const Globals& globals, const FiguresWish& options) {
     return no_such_area(directory, options.area);
   }
   if (!got) return complain(got.error());
-  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
+  if (globals.json) return print_json(*got), Exit::ok;
   std::vector<std::vector<std::string>> rows = {{"URG", "REQUESTS", "OPEN", "REPORTED", "REFUSED",
                                                  "CANCELLED", "READ IN AREA", "MEAN MINUTES"}};
-  const Json classes = got->value("classes", Json::object());
-  for (const auto& [urgency, r] : classes.items()) {
-    rows.push_back({urgency, field(r, "requests"), field(r, "open"), field(r, "reported"),
-                    field(r, "refused"), field(r, "cancelled"), field(r, "read_in_area"),
-                    field(r, "mean_minutes")});
+  const auto reply = replies::read<replies::AreaFigures>(*got);
+  for (const auto& [urgency, row] : reply.classes) {
+    rows.push_back({std::string(name_of(urgency)), text_of(row.requests), text_of(row.open),
+                    text_of(row.reported), text_of(row.refused), text_of(row.cancelled),
+                    text_of(row.read_in_area),
+                    row.mean_minutes ? std::to_string(*row.mean_minutes) : ""});
   }
-  const std::string area = field(*got, "area");
-  std::cout << (area.empty() ? "all areas" : area)
-            << ", establishments: " << field(*got, "establishments") << '\n';
+  print_line(fmt::format("{}, establishments: {}", reply.area.empty() ? "all areas" : reply.area,
+                         reply.establishments));
   print_table(rows);
   return Exit::ok;
 }

@@ -1,9 +1,6 @@
 // vigie incidents: what support has to look after; nothing clinical.
 #include <CLI/CLI.hpp>
-#include <iostream>
-#include <nlohmann/json.hpp>
 
-#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/query/incident_text.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 #include "nodes/vigie/query/status_source.hpp"
@@ -17,35 +14,37 @@ struct IncidentsOptions {
 
 /// Reports signed at a centre that is out of service are known only there, so those centres are
 /// asked too.
-void add_stored_reports(const Globals& globals, const Place& place, const Json& status,
-                        Json& incidents) {
+void add_stored_reports(const Globals& globals, const Place& place, const replies::Status& status,
+                        replies::Incidents& incidents) {
   std::vector<std::string> centres;
-  for (const Json& row : status.value("sites", Json::array())) {
-    const bool may_store = !is_in_service(status) || !service_problem(row).empty();
-    if (may_store && field(row, "site") != field(status, "served_by")) {
-      centres.push_back(field(row, "site"));
+  for (const replies::CentreStatus& row : status.sites) {
+    const bool may_store = !is_in_service(status) || !is_in_service(row);
+    if (may_store && row.site != status.served_by) {
+      centres.push_back(row.site);
     }
   }
   for (const CentreReply& reply : ask_each(globals, place, centres, QueryKind::incidents)) {
-    for (Json row : reply.json.value("kept", Json::array())) {
-      row["site"] = reply.client->welcome().site_name;
-      incidents["kept"].push_back(std::move(row));
+    auto other = replies::read<replies::Incidents>(reply.json);
+    for (replies::StoredIncident& row : other.kept) {
+      row.site = reply.client->welcome().site_name;
+      incidents.kept.push_back(std::move(row));
     }
   }
 }
 
-Result<Json> ask_for_incidents(const Globals& globals, const IncidentsOptions& options) {
+Result<replies::Incidents> ask_for_incidents(const Globals& globals,
+                                             const IncidentsOptions& options) {
   const auto place = options.who.empty() ? open_place(globals) : place_of(globals, options.who);
   if (!place) return place.error();
   const auto source = ask_status(globals, *place, options.centre);
   if (!source) return source.error();
-  auto got = ask(globals, *source->client, QueryKind::incidents, {});
+  auto got = ask<replies::Incidents>(globals, *source->client, QueryKind::incidents);
   if (!got) return got;
-  Json& incidents = *got;
-  incidents["served_by"] = field(source->json, "served_by");
-  incidents["in_service"] = is_in_service(source->json);
-  for (Json& row : incidents["kept"]) row["site"] = field(source->json, "served_by");
-  if (options.centre.empty()) add_stored_reports(globals, *place, source->json, incidents);
+  replies::Incidents& incidents = *got;
+  incidents.served_by = source->status.served_by;
+  incidents.in_service = is_in_service(source->status);
+  for (replies::StoredIncident& row : incidents.kept) row.site = source->status.served_by;
+  if (options.centre.empty()) add_stored_reports(globals, *place, source->status, incidents);
   return got;
 }
 
@@ -53,14 +52,14 @@ int incidents(const Globals& globals, const IncidentsOptions& options) {
   const auto got = ask_for_incidents(globals, options);
   if (!got && got.error().code == Errc::bad_value) return complain(got.error()), Exit::usage;
   if (!got) return complain(got.error());
-  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
+  if (globals.json) return print_json(to_json(*got)), Exit::ok;
   std::vector<std::string> lines = incident_lines(*got);
-  if (!got->value("complete", true)) lines.emplace_back("LIST CUT: at most 1,000 of each kind");
-  if (!got->value("in_service", true)) {
-    lines.push_back("NO SERVICE at " + field(*got, "served_by") + ": this list may be outdated");
+  if (!got->complete) lines.emplace_back("LIST CUT: at most 1,000 of each kind");
+  if (!*got->in_service) {
+    lines.push_back("NO SERVICE at " + *got->served_by + ": this list may be outdated");
   }
   if (lines.empty()) lines.emplace_back("no incident");
-  for (const std::string& line : lines) std::cout << line << '\n';
+  for (const std::string& line : lines) print_line(line);
   return Exit::ok;
 }
 

@@ -1,23 +1,19 @@
 #include "nodes/vigie/query/verb_local.hpp"
 
 #include <CLI/CLI.hpp>
-#include <iostream>
 #include <nlohmann/json.hpp>
 
+#include "messages/support/text.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {
 namespace {
 
-std::string who_confirms(const Json& reply) {
-  if (reply.value("may_confirm", false)) {
+std::string who_confirms(const replies::LocalRoom& reply) {
+  if (reply.may_confirm.value_or(false)) {
     return "check by phone that the other centres are out of reach, then run `vigie local confirm`";
   }
-  std::string names;
-  for (const Json& name : reply.value("confirmers", Json::array())) {
-    names += (names.empty() ? "" : ", ") + text_of(name);
-  }
+  const std::string names = reply.confirmers ? support::join(*reply.confirmers, ", ") : "";
   return "ask " + (names.empty() ? "its site lead, a duty head or one of its readers" : names);
 }
 
@@ -27,8 +23,8 @@ std::string obstacle_text(const std::string& code) {
   return code == "journal_unusable" ? "the journal of its local room cannot be opened" : code;
 }
 
-std::string closed_text(const std::string& site, const Json& reply) {
-  const std::string obstacle = field(reply, "unavailable"), cut = field(reply, "cut_off_since");
+std::string closed_text(const std::string& site, const std::string& obstacle,
+                        const std::string& cut) {
   const std::string state = site + (cut.empty() ? "" : " has been cut off since " + cut + ", and") +
                             " is not working alone";
   if (!obstacle.empty()) {
@@ -42,22 +38,23 @@ std::string closed_text(const std::string& site, const Json& reply) {
 
 }  // namespace
 
-std::string local_room_text(const std::string& site, const Json& reply) {
-  const std::string state = field(reply, "state"), since = " since " + clock(reply, "since");
-  const std::string exams = "\nexams in the local waiting room: " + field(reply, "exams");
-  if (state == name_of(LocalState::awaiting)) {
+std::string local_room_text(const std::string& site, const replies::LocalRoom& reply,
+                            const std::string& cut_off_since) {
+  const std::string since = " since " + seconds_text(reply.since);
+  const std::string exams = "\nexams in the local waiting room: " + std::to_string(reply.exams);
+  if (reply.state == LocalState::awaiting) {
     return site + " is cut off, and has awaited a confirmation to work alone" + since + ": " +
            who_confirms(reply);
   }
-  if (state == name_of(LocalState::returning)) {
+  if (reply.state == LocalState::returning) {
     return site + " has been returning to the federation" + since + exams;
   }
-  if (state == name_of(LocalState::open)) {
-    const std::string by = field(reply, "confirmed_by");
+  if (reply.state == LocalState::open) {
+    const std::string& by = reply.confirmed_by;
     return site + " has been working alone" + since + (by.empty() ? "" : ", confirmed by " + by) +
-           exams + "\nits copy of the shared room dates from " + clock(reply, "shared_as_of");
+           exams + "\nits copy of the shared room dates from " + seconds_text(reply.shared_as_of);
   }
-  return closed_text(site, reply);
+  return closed_text(site, reply.unavailable, cut_off_since);
 }
 
 namespace {
@@ -78,18 +75,21 @@ int run_local(const Globals& globals, const std::string& who, bool confirms) {
   const auto client = connect(globals, *place);
   if (!client) return complain(client.error());
   const std::string site = (*client)->welcome().site_name;
-  const auto reply =
-      ask(globals, **client, QueryKind::local, confirms ? R"({"confirm":true})" : "{}");
+  const auto reply = ask<replies::LocalRoom>(globals, **client, QueryKind::local,
+                                             confirms ? R"({"confirm":true})" : "{}");
   if (!reply) return complain(confirms ? confirmation_refusal(site, reply.error()) : reply.error());
-  Json row = *reply;
-  row["site"] = site;
   const CentreNews& news = (*client)->news();
-  row["cut_off_since"] = news.has_leader ? std::string() : clock_text(news.since);
-  const bool is_opening = confirms && field(row, "state") == name_of(LocalState::awaiting);
-  std::cout << (globals.json ? row.dump(2)
-                : is_opening ? site + " is opening its local waiting room"
-                             : local_room_text(site, row))
-            << '\n';
+  const std::string cut_off_since = news.has_leader ? "" : clock_text(news.since);
+  if (globals.json) {
+    Json row = to_json(*reply);
+    row["site"] = site;
+    row["cut_off_since"] = cut_off_since;
+    print_json(row);
+  } else if (confirms && reply->state == LocalState::awaiting) {
+    print_line(site + " is opening its local waiting room");
+  } else {
+    print_line(local_room_text(site, *reply, cut_off_since));
+  }
   return Exit::ok;
 }
 

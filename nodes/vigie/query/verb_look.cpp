@@ -1,9 +1,14 @@
 // vigie status, exams, exam, why: the node's replies, as tables for people or passed on as JSON.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <nlohmann/json.hpp>
 
 #include "actors/core/room/visibility.hpp"
+#include "messages/replies/exam.hpp"
+#include "messages/replies/why.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -24,15 +29,15 @@ struct StatusOptions {
 
 /// Prints the overdue exams and the requests that no regulator claimed in time. @return 75 if any.
 int check_exams(const Globals& globals, client::Client& client) {
-  const auto got = ask(globals, client, QueryKind::exams, "late");
+  const auto got = ask<replies::ExamList>(globals, client, QueryKind::exams, "late");
   if (!got) return complain(got.error()), unavailable;
   std::ostream& out = globals.json ? std::cerr : std::cout;  // the status is one JSON object
-  for (const Json& row : (*got)["exams"]) {
-    out << "! late: " << field(row, "exam") << ' ' << field(row, "urgency") << ' '
-        << field(row, "state") << ' ' << field(row, "establishment") << ", received "
-        << clock(row, "received_at") << '\n';
+  for (const replies::ExamRow& row : got->exams) {
+    out << printable(fmt::format(
+        "! late: {} {} {} {}, received {}\n", row.exam, row.extras.name("urgency", row.urgency),
+        row.extras.name("state", row.state), row.establishment, seconds_text(row.received_at)));
   }
-  return (*got)["exams"].empty() ? int{Exit::ok} : int{try_again};
+  return got->exams.empty() ? int{Exit::ok} : int{try_again};
 }
 
 int status(const Globals& globals, const StatusOptions& options) {
@@ -44,10 +49,11 @@ int status(const Globals& globals, const StatusOptions& options) {
     if (got.error().code == Errc::bad_value) return Exit::usage;
     return check ? unavailable : code;
   }
-  if (check && options.centre.empty()) add_local_rooms(globals, *place, got->json);
-  std::cout << (globals.json ? got->json.dump(2) + '\n' : status_text(got->json, options.wide));
+  if (check && options.centre.empty()) add_local_rooms(globals, *place, got->status);
+  std::cout << (globals.json ? to_json(got->status).dump(2) + '\n'
+                             : status_text(got->status, options.wide));
   if (!check) return Exit::ok;
-  const int code = health_code(got->json);
+  const int code = health_code(got->status);
   if (!options.check_exams || code == unavailable) return code;
   return std::max(code, check_exams(globals, *got->client));
 }
@@ -85,42 +91,45 @@ Error no_filter(const std::string& typed) {
                                states + ", a hospital's name, an exam number or an order number"};
 }
 
-Result<Json> ask_for_exams(const Globals& globals, const std::string& typed) {
+Result<replies::ExamList> ask_for_exams(const Globals& globals, const std::string& typed) {
   const auto place = open_place(globals);
   if (!place) return place.error();
   const auto client = connect(globals, *place);
   if (!client) return client.error();
   const std::string known = known_filter(*place, typed);
-  auto found = ask(globals, **client, QueryKind::exams, known.empty() ? typed : known);
+  auto found =
+      ask<replies::ExamList>(globals, **client, QueryKind::exams, known.empty() ? typed : known);
   if (!found && found.error().code == Errc::bad_value) return no_filter(typed);
-  const bool is_said = typed.empty() || !known.empty() || !found || !(*found)["exams"].empty();
+  const bool is_said = typed.empty() || !known.empty() || !found || !found->exams.empty();
   if (is_said) return found;
   if (!may_be_number(typed)) return no_filter(typed);
   const std::string number = exam_number_in(*place, typed);
-  return number == typed ? found : ask(globals, **client, QueryKind::exams, number);
+  return number == typed ? found
+                         : ask<replies::ExamList>(globals, **client, QueryKind::exams, number);
 }
 
 int exams(const Globals& globals, const std::string& filter) {
   const auto got = ask_for_exams(globals, filter);
   if (!got && got.error().code == Errc::bad_value) return complain(got.error()), Exit::usage;
   if (!got) return complain(got.error());
-  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
+  if (globals.json) return print_json(to_json(*got)), Exit::ok;
   std::vector<std::vector<std::string>> rows = {
       {"EXAM", "URG", "STATE", "MOD", "SIDE", "HOSPITAL", "ORDER", "SENT TO", "READ AT", "READER",
        "RECEIVED (" + zone_text(utc_now()) + ')', "READY", "DEADLINE", "FLAGS"}};
-  for (const Json& r : most_urgent_first(*got)) {
-    std::string flags;
-    for (const Json& flag : r["flags"]) flags += (flags.empty() ? "" : ",") + text_of(flag);
-    for (const Json& task : r["tasks"]) flags += (flags.empty() ? "!" : ",!") + field(task, "task");
-    rows.push_back({field(r, "exam"), field(r, "urgency"), field(r, "state"), field(r, "modality"),
-                    r.contains("withheld") ? "(hidden)" : field(r, "side"),
-                    field(r, "establishment"), field(r, "placer_order"), field(r, "origin_site"),
-                    field(r, "reading_site"), field(r, "reader"), clock(r, "received_at"),
-                    clock(r, "ready_at"), clock(r, "deadline_at"), flags});
+  for (const replies::ExamRow& r : most_urgent_first(*got)) {
+    std::vector<std::string> flags = r.flags;
+    for (const replies::TaskRow& task : r.tasks)
+      flags.push_back('!' + task.extras.name("task", task.task));
+    rows.push_back({r.exam, r.extras.name("urgency", r.urgency), r.extras.name("state", r.state),
+                    r.extras.name("modality", r.modality),
+                    r.withheld ? "(hidden)" : r.extras.name("side", r.side), r.establishment,
+                    r.placer_order, r.origin_site, r.reading_site, r.reader,
+                    seconds_text(r.received_at), seconds_text(r.ready_at),
+                    seconds_text(r.deadline_at), support::join(flags, ",")});
   }
   if (rows.size() > 1) {
     print_table(rows);
-    if (slug(filter) == "tasks") std::cout << '\n' << task_table(most_urgent_first(*got));
+    if (slug(filter) == "tasks") std::cout << '\n' << task_table(to_json(most_urgent_first(*got)));
     const std::string note = cut_list_note(*got, Language::english);
     if (!note.empty()) std::cout << note << "; name a filter to see the others\n";
   } else {
@@ -153,38 +162,42 @@ int complain_of_exam(Error error) {
 int exam(const Globals& globals, const std::string& id, const std::string& reason) {
   const auto got = look_at_exam(globals, QueryKind::exam, id, reason);
   if (!got) return complain_of_exam(got.error());
-  std::cout << (globals.json ? got->dump(2) : exam_text(*got, Language::english)) << '\n';
+  if (globals.json) return print_json(*got), Exit::ok;
+  print_line(exam_text(to_json(replies::read<replies::ExamDetail>(*got)), Language::english));
   return Exit::ok;
+}
+
+void print_decision(const replies::RoutingDecision& decision) {
+  print_line(fmt::format("\ndecision {}: {}; {} waiting; relax step {}; directory version {}",
+                         decision.index.value, decision.trigger, decision.waiting,
+                         decision.relax_step, decision.directory_version));
+  std::vector<std::vector<std::string>> rows = {{"READER", "SITE", "TOTAL", "idle", "skill",
+                                                 "territory", "continuity", "fairness", "fatigue",
+                                                 "balance"}};
+  for (const replies::RoutingCandidate& c : decision.candidates) {
+    rows.push_back({c.reader, c.site});
+    for (const int score :
+         {c.total, c.idle, c.skill, c.territory, c.continuity, c.fairness, c.fatigue, c.balance}) {
+      rows.back().push_back(std::to_string(score));
+    }
+  }
+  print_table(rows);
+  for (const auto& [filter, count] : decision.removed) {
+    std::string line = fmt::format("  not eligible, {}: {}", filter, count);
+    for (const auto& [by, names] : decision.readers) {
+      if (by == filter && !names.empty()) line += " (" + support::join(names, ", ") + ')';
+    }
+    print_line(line);
+  }
 }
 
 int why(const Globals& globals, const std::string& id, const std::string& reason) {
   const auto got = look_at_exam(globals, QueryKind::why, id, reason);
   if (!got) return complain_of_exam(got.error());
-  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
-  std::cout << with_local_times(field(*got, "text")) << '\n';
-  for (const Json& d : got->value("decisions", Json::array())) {
-    std::cout << "\ndecision " << field(d, "index") << ": " << field(d, "trigger") << "; "
-              << field(d, "waiting") << " waiting; relax step " << field(d, "relax_step")
-              << "; directory version " << field(d, "directory_version") << '\n';
-    std::vector<std::vector<std::string>> rows = {{"READER", "SITE", "TOTAL", "idle", "skill",
-                                                   "territory", "continuity", "fairness", "fatigue",
-                                                   "balance"}};
-    for (const Json& c : d["candidates"]) {
-      rows.push_back({field(c, "reader"), field(c, "site"), field(c, "total"), field(c, "idle"),
-                      field(c, "skill"), field(c, "territory"), field(c, "continuity"),
-                      field(c, "fairness"), field(c, "fatigue"), field(c, "balance")});
-    }
-    print_table(rows);
-    const Json named = d.value("readers", Json::object());
-    for (const auto& [filter, count] : d["removed"].items()) {
-      std::cout << "  not eligible, " << filter << ": " << text_of(count);
-      const Json names = named.value(filter, Json::array());
-      for (const Json& name : names) {
-        std::cout << (&name == &names.front() ? " (" : ", ") << text_of(name);
-      }
-      std::cout << (names.empty() ? "\n" : ")\n");
-    }
-  }
+  if (globals.json) return print_json(*got), Exit::ok;
+  const auto explanation = replies::read<replies::Explanation>(*got);
+  print_line(with_local_times(explanation.text));
+  for (const replies::RoutingDecision& decision : explanation.decisions) print_decision(decision);
   return Exit::ok;
 }
 

@@ -1,26 +1,26 @@
 // vigie roster: who is on guard when, as it stands, and who did not come.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
-#include <nlohmann/json.hpp>
 
 #include "config/settings/centre_zones.hpp"
+#include "messages/replies/roster.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
-#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/shifts.hpp"
 
 namespace vigie::cli {
 namespace {
 
-void print_shifts(const Directory& directory, const Json& shifts) {
+void print_shifts(const Directory& directory, const std::vector<replies::ShiftRow>& shifts) {
   auto zones = settings::centre_zones(directory);
   std::vector<std::vector<std::string>> rows = {
       {"READER", "SITE", "FROM", "UNTIL", "ZONE", "STATE"}};
-  for (const Json& r : shifts) {
-    const Shift shift = shift_in(r);
-    const std::string& zone = zones[shift.site];
-    rows.push_back({field(r, "reader"), field(r, "site"), clock_text(shift.from, zone),
-                    clock_text(shift.until, zone), zone, field(r, "state")});
+  for (const replies::ShiftRow& r : shifts) {
+    const std::string& zone = zones[r.site_id];
+    rows.push_back({r.reader, r.site, clock_text(r.from, zone), clock_text(r.until, zone), zone,
+                    r.extras.name("state", r.state)});
   }
   if (rows.size() > 1) print_table(rows);
 }
@@ -39,20 +39,20 @@ int roster(const Globals& globals, const std::string& who, unsigned days) {
   if (!place) return complain(place.error());
   const auto client = connect(globals, *place);
   if (!client) return complain(client.error());
-  const auto got = ask(globals, **client, QueryKind::roster, std::to_string(days));
+  const auto got =
+      ask<replies::ShiftList>(globals, **client, QueryKind::roster, std::to_string(days));
   if (!got) return complain(got.error());
-  if (globals.json) return std::cout << got->dump(2) << '\n', Exit::ok;
+  if (globals.json) return print_json(to_json(*got)), Exit::ok;
   const auto directory = fetch_directory(globals, **client, false);
   if (!directory) return complain(directory.error());
-  print_shifts(*directory, got->value("shifts", Json::array()));
-  for (const Json& r : got->value("understaffed", Json::array())) {
-    std::cout << "problem: " << field(r, "agreement") << " requires " << field(r, "readers_min")
-              << (r.value("readers_min", 0) == 1 ? " reader" : " readers") << "; the roster has "
-              << field(r, "readers") << '\n';
+  print_shifts(*directory, got->shifts);
+  for (const replies::UnderstaffedAgreement& row : got->understaffed) {
+    print_line(fmt::format("problem: {} requires {} {}; the roster has {}", row.agreement,
+                           row.readers_min, row.readers_min == 1 ? "reader" : "readers",
+                           row.readers));
   }
-  std::cout << (got->value("binds", false)
-                    ? "the roster applies now: only readers on it are offered exams"
-                    : nobody_on_shift_text(*directory))
+  std::cout << (got->binds ? "the roster applies now: only readers on it are offered exams"
+                           : nobody_on_shift_text(*directory))
             << '\n';
   return Exit::ok;
 }

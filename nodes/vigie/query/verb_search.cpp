@@ -1,13 +1,16 @@
 #include "nodes/vigie/query/verb_search.hpp"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <iostream>
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "messages/replies/search.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/common/look.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -29,8 +32,7 @@ Result<Hours> whole_day(const char* option, const std::string& day) {
 
 Result<Query> search_query(const SearchOptions& options) {
   Json criteria = {{"size", options.size}};
-  std::string text;
-  for (const std::string& word : options.words) text += (text.empty() ? "" : " ") + word;
+  const std::string text = support::join(options.words, " ");
   if (!text.empty()) criteria["text"] = text;
   for (const auto& [key, value] : options.texts) {
     if (!value.empty()) criteria[key] = value;
@@ -47,8 +49,7 @@ Result<Query> search_query(const SearchOptions& options) {
     if (!day) return day.error();
     criteria["until"] = day->until.value;
   }
-  Query query{
-      0, QueryKind::search, criteria.dump(-1, ' ', false, Json::error_handler_t::replace), {}};
+  Query query{0, QueryKind::search, replies::json_text(criteria), {}};
   query.reason = options.reason;
   if (query.reason.size() > limits::query_reason_bytes) {
     return bad_value("--reason: at most " + std::to_string(limits::query_reason_bytes) + " bytes");
@@ -57,75 +58,73 @@ Result<Query> search_query(const SearchOptions& options) {
 }
 
 /// "DUPONT (MARTIN) Éléonore".
-std::string patient_name(const Json& patient) {
-  const std::string usual = field(patient, "usual_name"), birth = field(patient, "birth_name");
+std::string patient_name(const replies::SearchPatient& patient) {
+  const std::string usual = patient.usual_name, birth = patient.birth_name;
   const std::string family = usual.empty() || usual == birth ? birth
                              : birth.empty()                 ? usual
                                                              : usual + " (" + birth + ')';
-  return on_one_line(family + ' ' + field(patient, "given"));
+  return on_one_line(family + ' ' + patient.given);
 }
 
-std::string turnaround_text(const Json& row) {
-  const Json ms = row.value("turnaround_ms", Json());
+std::string turnaround_text(const replies::SearchRow& row) {
   const std::string minutes =
-      ms.is_number_integer() ? std::to_string(ms.get<std::int64_t>() / 60'000) + " min" : "";
-  if (!row.value("late", false)) return minutes;
+      row.turnaround_ms ? fmt::format("{} min", row.turnaround_ms->value / 60'000) : "";
+  if (!row.late) return minutes;
   return minutes.empty() ? "late" : minutes + ", late";
 }
 
-std::vector<std::string> search_row(const Json& row) {
-  const Json patient = row.value("patient", Json());
-  std::string born = field(patient, "birth_date");
+std::vector<std::string> search_row(const replies::SearchRow& row) {
+  const auto patient = row.patient.value_or(replies::SearchPatient{});
+  std::string born = patient.birth_date;
   if (born.size() == 8) born = born.substr(0, 4) + '-' + born.substr(4, 2) + '-' + born.substr(6);
-  return {field(row, "exam"),
-          with_local_times(field(row, "received_at")).substr(0, 16),
-          patient.is_object() ? patient_name(patient) : "(withheld)",
+  return {row.exam,
+          clock_text(row.received_at),
+          row.patient ? patient_name(patient) : "(withheld)",
           on_one_line(born),
-          on_one_line(field(patient, "number")),
-          field(row, "modality"),
-          patient.is_object() ? field(row, "side") : "(withheld)",
-          field(row, "urgency"),
-          field(row, "state"),
-          field(row, "establishment"),
-          on_one_line(field(row, "accession")),
+          on_one_line(patient.number),
+          row.extras.name("modality", row.modality),
+          row.patient ? row.extras.name("side", row.side) : "(withheld)",
+          row.extras.name("urgency", row.urgency),
+          row.extras.name("state", row.state),
+          row.establishment,
+          on_one_line(row.accession),
           turnaround_text(row),
-          field(row, "reader")};
+          row.reader};
 }
 
-void print_search(const Json& reply) {
+void print_search(const replies::SearchResults& reply) {
   std::vector<std::vector<std::string>> rows = {
       {"EXAM", "RECEIVED (" + zone_text(utc_now()) + ')', "PATIENT", "BORN", "NUMBER", "MOD",
        "SIDE", "URG", "STATE", "HOSPITAL", "ACCESSION", "TURNAROUND", "READER"}};
-  for (const Json& row : reply.value("exams", Json::array())) rows.push_back(search_row(row));
+  for (const replies::SearchRow& row : reply.exams) rows.push_back(search_row(row));
   if (rows.size() > 1) {
     print_table(rows);
   } else {
     std::cout << "no exam found\n";
   }
-  if (reply.value("more", false)) {
-    const std::string total = field(reply, "total"), next = field(reply, "next");
-    std::cout << "there are more" << (total.empty() ? "" : " (" + total + " in all)") << ": "
-              << (next.empty() ? "narrow the search, or reverse its order"
-                               : "repeat with --page " + next)
-              << '\n';
+  if (reply.more) {
+    print_line(fmt::format("there are more{}: {}",
+                           reply.total ? fmt::format(" ({} in all)", *reply.total) : "",
+                           reply.next.empty() ? "narrow the search, or reverse its order"
+                                              : "repeat with --page " + reply.next));
   }
-  if (!reply.value("sees_patients", true)) {
+  if (!reply.sees_patients) {
     std::cout << "this key sees no patient data: only accession, order and exam numbers match\n";
   }
-  if (reply.value("restricted", false)) {
+  if (reply.restricted) {
     std::cout << "only your own patients are searched and named; for others, add --reason, which "
                  "is recorded\n";
   }
 }
 
-Result<Json> ask_search(const Globals& globals, const SearchOptions& options) {
+Result<replies::SearchResults> ask_search(const Globals& globals, const SearchOptions& options) {
   const auto query = search_query(options);
   if (!query) return query.error();
   const auto place = open_place(globals);
   if (!place) return place.error();
   const auto client = connect(globals, *place);
   if (!client) return client.error();
-  auto reply = ask(globals, **client, *query);
+  auto reply = ask<replies::SearchResults>(globals, **client, *query);
   if (reply || reply.error().code != Errc::unknown_command) return reply;
   return Error{Errc::unknown_command, "this centre's release has no search; upgrade it"};
 }
@@ -135,13 +134,13 @@ int search_exams(const Globals& globals, const SearchOptions& options) {
   if (!reply && reply.error().code == Errc::bad_value) return complain(reply.error()), Exit::usage;
   if (!reply) return complain(reply.error());
   if (globals.json) {
-    std::cout << reply->dump(2) << '\n';
+    print_json(to_json(*reply));
   } else {
     print_search(*reply);
   }
-  if (reply->value("complete", false)) return Exit::ok;
+  if (reply->complete) return Exit::ok;
   std::cerr << "vigie: closed exams may be missing: this centre is building its search index ("
-            << field(*reply, "indexed_percent") << " %)\n";
+            << reply->indexed_percent << " %)\n";
   return Exit::try_again;
 }
 

@@ -78,13 +78,12 @@ TEST(LocalNotices, TheSharedRoomIsCountedAndItsRowsShowStoredChanges) {
 }
 
 TEST(LocalNotices, ACentreThatIsNotAloneYetSaysWhy) {
-  Json reply = {{"state", "closed"}};
+  replies::LocalRoom reply;
   EXPECT_EQ(local_room_text("nice", reply), "nice is not working alone");
-  reply["cut_off_since"] = "03:10";
-  EXPECT_TRUE(mentions(local_room_text("nice", reply), "cut off since 03:10"));
-  EXPECT_TRUE(mentions(local_room_text("nice", reply), "work_alone_after"));
-  reply["unavailable"] = "level_too_low";
-  EXPECT_TRUE(mentions(local_room_text("nice", reply), "below level 9"));
+  EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "cut off since 03:10"));
+  EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "work_alone_after"));
+  reply.unavailable = "level_too_low";
+  EXPECT_TRUE(mentions(local_room_text("nice", reply, "03:10"), "below level 9"));
 }
 
 TEST(LocalNotices, TasksAreListedWithTheirOwnerAndDueTime) {

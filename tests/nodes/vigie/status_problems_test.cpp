@@ -12,13 +12,18 @@
 namespace vigie::cli {
 namespace {
 
-Json healthy(const std::vector<std::string>& centres = {"lyon", "nice", "pau"}) {
-  Json status = Json::parse(R"({"served_by": "lyon", "has_leader": true, "in_service": true})");
+using replies::CentreStatus, replies::ServiceProblem, replies::Status;
+
+Status healthy(const std::vector<std::string>& centres = {"lyon", "nice", "pau"}) {
+  Status status;
+  status.served_by = "lyon";
+  status.has_leader = status.in_service = true;
   for (const std::string& centre : centres) {
-    Json row = Json::parse(R"({"mode": "CONNECTED", "in_service": true, "service_problem": "",
-        "via": "", "clock_ahead_ms": 20, "raft": "follower", "member": "voter", "lag": 0})");
-    row["site"] = centre;
-    status["sites"].push_back(row);
+    CentreStatus& row = status.sites.emplace_back();
+    row.site = centre;
+    row.mode = replies::CentreMode::connected;
+    row.in_service = true;
+    row.clock_ahead_ms = 20_ms;
   }
   return status;
 }
@@ -31,8 +36,9 @@ std::string listed(const std::vector<StatusProblem>& problems) {
 
 /// With `value` for the second centre: "WHAT -> PAGE".
 std::string problem_with(const char* key, const Json& value) {
-  Json changed = healthy();
-  changed["sites"][1][key] = value;
+  Json json = to_json(healthy());
+  json["sites"][1][key] = value;
+  const auto changed = replies::read<Status>(json);
   EXPECT_EQ(health_code(changed), 75);
   return listed(troubles(changed));
 }
@@ -56,62 +62,66 @@ TEST(StatusProblems, EachNamesTheCentreAndItsPage) {
 }
 
 TEST(StatusProblems, ALeaderIsNotEnoughForService) {
-  Json wiped = healthy();
-  wiped["in_service"] = false;
-  wiped["sites"][0]["service_problem"] = "not_founded";
+  Status wiped = healthy();
+  wiped.in_service = false;
+  wiped.sites[0].service_problem = ServiceProblem::not_founded;
   EXPECT_EQ(health_code(wiped), 69);
   EXPECT_EQ(troubles(wiped).front().page, "ops/docs/runbook-alerts.md#vigienoleader");
   EXPECT_EQ(status_text(wiped, false).find(" yes "), std::string::npos);
 }
 
 TEST(StatusProblems, ALocalRoomIsAProblemUntilItIsHandedOver) {
-  Json status = healthy();
-  status["local_room"] = Json::parse(R"({"state": "returning", "exams": 3, "stored_messages": 1})");
+  Status status = healthy();
+  status.local_room.state = LocalState::returning;
+  status.local_room.exams = 3;
+  status.local_room.stored_messages = 1;
   EXPECT_EQ(listed(troubles(status)),
             "lyon: handing its local work to the shared room (local exams: 3, stored HL7 "
             "messages: 1) -> ops/docs/runbook-alerts.md#vigiereturnstuck");
-  status["local_room"]["state"] = "open";
-  status["in_service"] = false;
+  status.local_room.state = LocalState::open;
+  status.in_service = false;
   EXPECT_NE(listed(troubles(status)).find("lyon: WORKING ALONE"), std::string::npos);
   EXPECT_EQ(listed(troubles(status)).find("accepts no requests"), std::string::npos);
 }
 
 TEST(StatusProblems, AnotherCentreThatIsReturningFailsTheCheck) {
-  Json status = healthy();
-  status["sites"][1]["local_room"] = {{"state", "closed"}, {"stored_messages", 0}};
+  Status status = healthy();
+  status.sites[1].local_room.emplace();
   EXPECT_EQ(health_code(status), 0);
-  status["sites"][1]["local_room"]["state"] = "returning";
+  status.sites[1].local_room->state = LocalState::returning;
   EXPECT_EQ(health_code(status), 75);
   EXPECT_TRUE(listed(troubles(status)).starts_with("nice: handing its local work"));
 }
 
 TEST(StatusProblems, ARelayedCentreIsOnlyAWarning) {
-  Json status = healthy();
-  status["sites"][1]["via"] = "pau";
+  Status status = healthy();
+  status.sites[1].via = "pau";
   EXPECT_EQ(health_code(status), 0);
   EXPECT_NE(listed(warnings(status)).find("nice: relayed through pau"), std::string::npos);
 }
 
 TEST(StatusProblems, TheReplyOfAnOlderReleaseIsJudgedByLeaderAndModes) {
-  Json old = healthy();
-  old.erase("in_service");
-  for (Json& row : old["sites"]) {
+  Json json = to_json(healthy());
+  json.erase("in_service");
+  for (Json& row : json["sites"]) {
     for (const char* key : {"in_service", "service_problem", "via"}) row.erase(key);
   }
+  auto old = replies::read<Status>(json);
   EXPECT_EQ(health_code(old), 0);
   EXPECT_NE(listed(warnings(old)).find("older release"), std::string::npos);
-  old["sites"][1]["mode"] = "UNREACHABLE";
+  old.sites[1].mode = replies::CentreMode::unreachable;
   EXPECT_EQ(health_code(old), 75);
-  old["has_leader"] = false;
+  old.has_leader = false;
   EXPECT_EQ(health_code(old), 69);
 }
 
 TEST(StatusProblems, TheSameClockIsBlamedWhicheverCentreAnswers) {
   for (const std::int64_t error : {(24_h * 400).value, std::int64_t{-700}}) {
     for (std::size_t answering = 0; answering < 3; ++answering) {
-      Json status = healthy();
+      Status status = healthy();
       for (std::size_t i = 0; i < 3; ++i) {
-        status["sites"][i]["clock_ahead_ms"] = (i == 0 ? error : 0) - (answering == 0 ? error : 0);
+        status.sites[i].clock_ahead_ms =
+            Millis{(i == 0 ? error : 0) - (answering == 0 ? error : 0)};
       }
       ASSERT_EQ(troubles(status).size(), 1u);
       EXPECT_EQ(troubles(status)[0].what,
@@ -122,8 +132,8 @@ TEST(StatusProblems, TheSameClockIsBlamedWhicheverCentreAnswers) {
 }
 
 TEST(StatusProblems, OfTwoClocksNeitherIsBlamed) {
-  Json status = healthy({"lyon", "nice"});
-  status["sites"][1]["clock_ahead_ms"] = 5020;
+  Status status = healthy({"lyon", "nice"});
+  status.sites[1].clock_ahead_ms = Millis{5020};
   ASSERT_EQ(troubles(status).size(), 1u);
   EXPECT_EQ(troubles(status)[0].what, "the clocks of lyon and nice differ by 5 s; check both");
 }
@@ -132,14 +142,19 @@ TEST(StatusText, NineCentresInTroubleFitTheScreen) {
   for (const std::size_t name_length : {4u, 16u, 60u}) {
     std::vector<std::string> centres;
     for (char c = 'a'; c < 'j'; ++c) centres.emplace_back(name_length, c);
-    Json status = healthy(centres);
-    for (Json& row : status["sites"]) {
-      row.update(Json::parse(R"json({"mode": "QUARANTINED", "service_problem": "quarantined",
-          "quarantine": "the federation was recovered without this centre, and its data is older",
-          "raft": "pre_candidate", "member": "learner", "lag": 12345678, "readers": 100,
-          "last_contact_ms": 9999999999, "version": "0.1.0+abcdef0"})json"));
+    Status status = healthy(centres);
+    for (CentreStatus& row : status.sites) {
+      row.mode = replies::CentreMode::quarantined;
+      row.service_problem = ServiceProblem::quarantined;
+      row.quarantine = "the federation was recovered without this centre, and its data is older";
+      row.raft = replies::RaftRole::pre_candidate;
+      row.member = replies::MemberKind::learner;
+      row.lag = 12'345'678;
+      row.readers = 100;
+      row.last_contact_ms = Millis{9'999'999'999};
+      row.version = "0.1.0+abcdef0";
     }
-    status["sites"][0]["version"] = "0.1.0+1234567";
+    status.sites[0].version = "0.1.0+1234567";
     const std::string text = status_text(status, false);
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100u) << line;
@@ -150,7 +165,7 @@ TEST(StatusText, NineCentresInTroubleFitTheScreen) {
 }
 
 TEST(IncidentText, UrgentReportsComeFirstWithTheReasonAndThePhoneNumber) {
-  const auto lines = incident_lines(Json::parse(R"({
+  const auto lines = incident_lines(*replies::parse<replies::Incidents>(R"({
       "late": [{"exam": "L", "urgency": "p0", "state": "READY"}],
       "centres": [{"site": "pau", "reachable": false}],
       "deliveries": [
