@@ -1,15 +1,11 @@
 // `vigie`: the command line of a federation.
 #include <CLI/CLI.hpp>
 
-#include "nodes/vigie/admin/verb_patient.hpp"
-#include "nodes/vigie/admin/verb_token.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/completion.hpp"
 #include "nodes/vigie/common/program.hpp"
 #include "nodes/vigie/data_subcommands.hpp"
-#include "nodes/vigie/query/verb_audit.hpp"
 #include "nodes/vigie/query/verb_local.hpp"
-#include "nodes/vigie/query/verb_search.hpp"
 #include "nodes/vigie/terminal/draft_file.hpp"
 #include "ops/telemetry/version.hpp"
 

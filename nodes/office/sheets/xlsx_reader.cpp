@@ -1,20 +1,81 @@
 // The values of a workbook's cells (ECMA-376, part 1, section 18), by libzip and pugixml. pugixml
 // expands no entity that a document declares, and loads no other file.
+#include <zip.h>
+
 #include <algorithm>
 #include <array>
 #include <charconv>
 #include <cmath>
 #include <map>
+#include <memory>
+#include <optional>
 #include <pugixml.hpp>
 #include <set>
+#include <string>
+#include <string_view>
 #include <utility>
 
 #include "messages/types/utf8.hpp"
 #include "nodes/office/sheets/formats.hpp"
-#include "nodes/office/sheets/xlsx_archive.hpp"
+#include "nodes/office/sheets/reader.hpp"
 
 namespace vigie::sheets {
 namespace {
+
+// The zip archive of a workbook.
+
+class XlsxArchive {
+ public:
+  /// @param bytes Must outlive this object.
+  explicit XlsxArchive(std::string_view bytes);
+
+  /// The sizes in its directory, or the parts read so far, exceed unpacked_bytes_max.
+  bool is_too_large() const { return is_too_large_; }
+  /// Unpacks no more than the size in the directory. Nothing: the archive or the part is damaged,
+  /// missing or too large.
+  std::optional<std::string> part(const std::string& name);
+
+ private:
+  std::unique_ptr<zip, void (*)(zip*)> archive_;
+  std::size_t unpacked_bytes_ = 0;
+  bool is_too_large_ = false;
+};
+
+XlsxArchive::XlsxArchive(std::string_view bytes) : archive_(nullptr, zip_discard) {
+  zip_source_t* source = zip_source_buffer_create(bytes.data(), bytes.size(), 0, nullptr);
+  if (!source) return;
+  archive_.reset(zip_open_from_source(source, ZIP_RDONLY, nullptr));
+  if (!archive_) {
+    zip_source_free(source);
+    return;
+  }
+  std::size_t left = unpacked_bytes_max;
+  zip_stat_t entry;
+  for (zip_uint64_t i = 0; !is_too_large_ && zip_stat_index(archive_.get(), i, 0, &entry) == 0;
+       ++i) {
+    is_too_large_ = entry.size > left;
+    left -= entry.size;
+  }
+}
+
+std::optional<std::string> XlsxArchive::part(const std::string& name) {
+  zip_stat_t entry;
+  if (!archive_ || is_too_large_) return std::nullopt;
+  if (zip_stat(archive_.get(), name.c_str(), ZIP_FL_NOCASE, &entry) != 0) return std::nullopt;
+  unpacked_bytes_ += entry.size;  // many worksheets may name one part
+  is_too_large_ = unpacked_bytes_ > unpacked_bytes_max;
+  zip_file_t* file = is_too_large_ ? nullptr : zip_fopen_index(archive_.get(), entry.index, 0);
+  if (!file) return std::nullopt;
+  std::string bytes(entry.size, '\0');
+  char beyond = 0;
+  // The second read finds a false size, and makes the library verify the checksum.
+  const bool is_whole =
+      zip_fread(file, bytes.data(), bytes.size()) == static_cast<zip_int64_t>(bytes.size()) &&
+      zip_fread(file, &beyond, 1) == 0;
+  zip_fclose(file);
+  if (!is_whole) return std::nullopt;
+  return bytes;
+}
 
 /// Bounds the memory of one parsed part.
 constexpr std::ptrdiff_t tags_max = 3'000'000;

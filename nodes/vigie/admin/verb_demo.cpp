@@ -1,24 +1,131 @@
 // vigie demo: Vigie's main job with real nodes, from the installed programs alone. A hospital sends
 // an HL7 order to Marseille, a radiologist reads it in Bordeaux, and the hospital gets the report.
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <csignal>
+#include <cstdint>
 #include <iostream>
+#include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <random>
+#include <string>
+#include <vector>
 
 #include "config/settings/settings.hpp"
 #include "messages/hl7/syntax/ack.hpp"
+#include "messages/hl7/syntax/mllp.hpp"
 #include "messages/replies/exam.hpp"
 #include "messages/replies/status.hpp"
-#include "nodes/vigie/admin/demo_hospital.hpp"
+#include "messages/types/result.hpp"
+#include "nodes/mllp/stream.hpp"
 #include "nodes/vigie/admin/demo_processes.hpp"
 #include "nodes/vigie/admin/demonstration.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
 namespace {
+
+// The hospital's system in `vigie demo`: it sends one HL7 order over MLLP, and receives and
+// acknowledges reports. Loopback only, and no call blocks for long.
+
+class DemoHospital {
+ public:
+  DemoHospital() = default;
+  ~DemoHospital();
+  DemoHospital(const DemoHospital&) = delete;
+  DemoHospital& operator=(const DemoHospital&) = delete;
+
+  /// @return The free port on which it now listens for reports.
+  Result<std::uint16_t> listen();
+  /// Call it until it returns the acknowledgement. Like a real sender, it sends `message` again
+  /// whenever the connection fails.
+  std::optional<std::string> send(std::uint16_t port, const std::string& message);
+  /// @return A report that has arrived; it is acknowledged.
+  std::optional<std::string> receive();
+
+ private:
+  struct Connection {
+    std::unique_ptr<door::Stream> stream;  ///< null once it has closed
+    hl7::MllpReader reader;
+
+    std::optional<std::string> next_message();
+  };
+
+  int listener_ = -1;
+  Connection outgoing_;
+  std::vector<Connection> incoming_;
+};
+
+/// @return -1 if nothing listens there yet.
+int connect_to_loopback(std::uint16_t port) {
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_port = htons(port);
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (fd < 0) return -1;
+  if (::connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0) return fd;
+  ::close(fd);
+  return -1;
+}
+
+/// End::client also for accepted connections, so that they close without a reset.
+std::unique_ptr<door::Stream> plain_stream(int fd) {
+  ::fcntl(fd, F_SETFL, O_NONBLOCK);
+  return std::make_unique<door::Stream>(fd, door::End::client, nullptr);
+}
+
+DemoHospital::~DemoHospital() {
+  if (listener_ >= 0) ::close(listener_);
+}
+
+Result<std::uint16_t> DemoHospital::listen() {
+  const auto fd = door::listen_on({"127.0.0.1", 0});
+  if (!fd) return fd.error();
+  listener_ = *fd;
+  return door::port_of(listener_);
+}
+
+// Each side waits for the answer to one message before it sends the next.
+std::optional<std::string> DemoHospital::Connection::next_message() {
+  if (!stream) return std::nullopt;
+  std::string bytes;
+  std::vector<std::string> messages;
+  const bool is_open = stream->flush() && stream->read(bytes);
+  if (!reader.feed(bytes, messages) || !is_open) stream.reset();
+  return messages.empty() ? std::nullopt : std::optional(messages.front());
+}
+
+std::optional<std::string> DemoHospital::send(std::uint16_t port, const std::string& message) {
+  if (!outgoing_.stream) {
+    const int fd = connect_to_loopback(port);
+    if (fd < 0) return std::nullopt;
+    outgoing_.stream = plain_stream(fd);
+    outgoing_.reader = hl7::MllpReader();
+    if (!outgoing_.stream->write(hl7::frame(message))) outgoing_.stream.reset();
+  }
+  return outgoing_.next_message();
+}
+
+std::optional<std::string> DemoHospital::receive() {
+  const int fd = ::accept4(listener_, nullptr, nullptr, SOCK_CLOEXEC);
+  if (fd >= 0) incoming_.emplace_back().stream = plain_stream(fd);
+  for (Connection& connection : incoming_) {
+    auto message = connection.next_message();
+    if (!message || !connection.stream) continue;
+    const hl7::Header header = hl7::read_header(*message, std::nullopt);
+    for (const std::string& ack : hl7::build_ack(header, {}, hl7::Taken{}, "DEMO-ACK", {})) {
+      connection.stream->write(hl7::frame(ack));  // if this fails, the node sends the report again
+    }
+    return message;
+  }
+  return std::nullopt;
+}
 
 /// The hospital and the people are those of config/samples/federation-3.
 constexpr const char* demo_order =

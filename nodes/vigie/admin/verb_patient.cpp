@@ -1,5 +1,5 @@
-#include "nodes/vigie/admin/verb_patient.hpp"
-
+// vigie patient find|export|forget|status: the auditor's subcommands for a patient's rights and for
+// a hospital that leaves (ops/docs/runbook-erasure.md).
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
@@ -18,6 +18,7 @@
 #include "messages/types/limits.hpp"
 #include "nodes/vigie/admin/erasure_status.hpp"
 #include "nodes/vigie/admin/patient_listing.hpp"
+#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/study_text.hpp"

@@ -1,13 +1,14 @@
+// vigie token create|list|revoke: the credentials of programs that use the board's API.
+//
 // In the directory a token is a key that is limited to one role and has an end date. The nodes
 // enforce both, so the token is valid, and is revoked, at every centre at once.
-#include "nodes/vigie/admin/verb_token.hpp"
-
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include "config/settings/values.hpp"
 #include "nodes/link/api_token.hpp"
 #include "nodes/vigie/admin/key_update.hpp"
+#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
 #include "nodes/vigie/common/look.hpp"

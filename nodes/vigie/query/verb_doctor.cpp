@@ -1,30 +1,139 @@
 // vigie doctor: checks a centre and its federation, and names the runbook for each problem.
 #include <fmt/core.h>
+#include <sys/stat.h>
 #include <sys/timex.h>
+#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cerrno>
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <string>
+#include <vector>
 
+#include "config/settings/board_file.hpp"
 #include "config/settings/expiries.hpp"
 #include "config/settings/named_files.hpp"
 #include "config/settings/recipients.hpp"
 #include "config/settings/settings.hpp"
+#include "messages/types/directory.hpp"
+#include "messages/types/wire.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/live_directory.hpp"
-#include "nodes/vigie/query/machine_checks.hpp"
-#include "nodes/vigie/query/privacy_checks.hpp"
+#include "nodes/vigie/query/encrypted_device.hpp"
 #include "nodes/vigie/query/status_problems.hpp"
 #include "nodes/vigie/query/status_source.hpp"
 
 namespace vigie::cli {
 namespace fs = std::filesystem;
 namespace {
+
+// Checks of `vigie doctor` on a centre's own files. Each returns the fault as a sentence, or an
+// empty string if there is none. They change nothing.
+
+/// Why the node could not write to `folder`. The caller may be root, whom permissions do not stop,
+/// so they are read and not only tried.
+/// @param key_file The node's key. Only its owner can read it, so that is the node's user.
+std::string write_fault(const std::filesystem::path& folder,
+                        const std::filesystem::path& key_file) {
+  const int error = ::access(folder.c_str(), W_OK) == 0 ? 0 : errno;
+  if (error == EROFS) return folder.string() + " is on a read-only file system";
+  if (error == EPERM) return folder.string() + " is read-only: it is marked immutable";
+  struct stat data {};
+  struct stat key {};
+  if (::stat(folder.c_str(), &data) != 0 || ::stat(key_file.c_str(), &key) != 0) return {};
+  if (data.st_uid == key.st_uid) {
+    return (data.st_mode & S_IWUSR) != 0
+               ? ""
+               : folder.string() + " is read-only: its owner has no write permission";
+  }
+  if (key.st_uid == 0 || (data.st_mode & (S_IWGRP | S_IWOTH)) != 0) return {};
+  return folder.string() + " is read-only for the node: it belongs to another user than " +
+         key_file.string();
+}
+
+/// Why the other centres would refuse a node of `site` that has the key `own`.
+/// @param centres The valid node keys of each centre, as a node's Welcome lists them.
+std::string node_key_fault(const std::string& site, const PublicKey& own,
+                           const std::vector<CentreKeys>& centres) {
+  for (const auto& [name, keys] : centres) {
+    if (name != site || keys.empty() || std::ranges::find(keys, own) != keys.end()) continue;
+    return "this key of " + site +
+           " is revoked or was never confirmed, so the other centres refuse it. Install the key "
+           "file whose public key is " +
+           link::to_z85(keys.back());
+  }
+  return {};
+}
+
+// The warnings of `vigie doctor` about the protection of patient data. They never change its exit
+// code, because an upgraded federation starts with all of these protections off.
+
+/// Empty if the key is valid, and is for the role `board` alone.
+std::string board_key_fault(const PublicKey& bytes, const Directory& directory, UtcTime now) {
+  const Key* key = directory.key_with(bytes);
+  if (!key) return "is not in the directory";
+  if (!key->is_good(now)) return "is revoked or outside its dates";
+  const Person* person = directory.person(key->person);
+  const bool is_board = person && person->roles == Set<Role>::of(Role::board);
+  return is_board ? "" : "must belong to a person whose only role is board";
+}
+
+/// One for each of need_to_know, keep_closed and second_factor that is not set.
+std::vector<StatusProblem> privacy_rule_warnings(const Rules& rules) {
+  std::vector<StatusProblem> all;
+  if (!rules.need_to_know) {
+    all.push_back(
+        {"need_to_know is off: every reader, administrator and observer can see every "
+         "patient",
+         "ops/docs/runbook-upgrade.md#turn-on-need-to-know-access"});
+  }
+  if (rules.keep_closed == 0) {
+    all.push_back({"keep_closed is not set: closed exams are kept for ever",
+                   "ops/docs/runbook-upgrade.md#set-a-retention-period"});
+  }
+  if (!rules.second_factor) {
+    all.push_back({"second_factor is off: a password is enough to log in at a board",
+                   "ops/docs/runbook-upgrade.md#require-a-second-factor"});
+  }
+  return all;
+}
+
+std::optional<StatusProblem> encryption_warning(const std::filesystem::path& data_dir,
+                                                DeviceEncryption encryption) {
+  if (encryption == DeviceEncryption::encrypted) return std::nullopt;
+  const char* finding = encryption == DeviceEncryption::plain
+                            ? " is not on an encrypted device (dm-crypt)"
+                            : " may not be on an encrypted device: it has no block device to check";
+  return StatusProblem{data_dir.string() + finding + ", and it holds patient data unencrypted",
+                       "ops/docs/install.md#encrypt-the-data-device"};
+}
+
+/// Warns unless the board of that settings file has a key with which it can replicate accounts.
+/// @param directory nullptr: no centre has answered, and only the files are checked.
+std::optional<StatusProblem> board_key_warning(const std::filesystem::path& board_file,
+                                               const Directory* directory, UtcTime now) {
+  const auto warning = [](std::string what) {
+    return StatusProblem{std::move(what), "ops/docs/runbook-upgrade.md#give-each-board-a-key"};
+  };
+  const auto board = settings::load_board(board_file);
+  if (!board) return warning("cannot check the board's key: " + board.error().what);
+  if (board->key_file.empty()) {
+    return warning(board_file.string() +
+                   " has no key_file: accounts exist on this board only, and its logins are not in "
+                   "the audit trail");
+  }
+  const auto key = link::read_public_key_file(board->key_file.string());
+  if (!key) return warning("cannot check the board's key: " + key.error().what);
+  const std::string fault = directory ? board_key_fault(*key, *directory, now) : "";
+  if (fault.empty()) return std::nullopt;
+  return warning("the board's key " + board->key_file.string() + ' ' + fault);
+}
 
 constexpr const char* installed_site = "/etc/vigie/site.toml";
 constexpr const char* installed_manual = "/usr/share/doc/vigie";

@@ -1,5 +1,4 @@
-#include "nodes/vigie/query/verb_search.hpp"
-
+// vigie search: finds open and closed exams.
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
@@ -10,6 +9,7 @@
 #include "messages/replies/search.hpp"
 #include "messages/support/text.hpp"
 #include "messages/types/limits.hpp"
+#include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/common/hours.hpp"
 
 namespace vigie::cli {

@@ -1,18 +1,138 @@
 #include "nodes/office/capacity/replay/replay.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <functional>
 #include <map>
 #include <optional>
 #include <queue>
+#include <string>
 #include <utility>
 
 #include "actors/core/room/room.hpp"
+#include "messages/types/directory.hpp"
+#include "messages/types/limits.hpp"
 #include "messages/types/wire.hpp"
-#include "nodes/office/capacity/replay/replay_directory.hpp"
+#include "nodes/office/capacity/replay/staff.hpp"
 
 namespace vigie::capacity {
 namespace {
+
+// The directory of a replay: the federation's routing, with the replay's own people and keys.
+
+/// The key of the node at the added site.
+constexpr KeyId replay_node_key{1};
+/// The key of Staff::readers[position]. The position after the last is a regulator's.
+constexpr KeyId replay_key(std::size_t position) {
+  return {static_cast<std::uint32_t>(position + 2)};
+}
+
+/// An id that no site of `live` has. The replay adds that site to every provider group.
+SiteId added_site(const Directory& live) {
+  SiteId id{1};
+  while (std::ranges::find(live.sites, id, &Site::id) != live.sites.end()) ++id.value;
+  return id;
+}
+
+/// Every modality and region has a protocol, and a vital one for P0.
+std::string replay_protocol(Modality modality, Region region, Urgency urgency) {
+  return {static_cast<char>('a' + static_cast<int>(modality)),
+          static_cast<char>('a' + static_cast<int>(region)), urgency == Urgency::p0 ? '0' : '1'};
+}
+
+void add_sites(Directory& directory, const Directory& live) {
+  Site added;
+  added.id = added_site(live);
+  added.name = "replay";
+  added.code = "SIM";
+  directory.sites = live.sites;
+  directory.sites.push_back(added);
+  for (Site& site : directory.sites) {
+    site.posts = limits::sessions_count;
+    site.enrolled.clear();
+    site.node_key = {};
+  }
+  directory.groups = live.groups;
+  for (ProviderGroup& group : directory.groups) group.sites.push_back(added.id);
+  directory.keys.push_back({.id = replay_node_key, .person = {}, .node = added.id});
+}
+
+void add_hospitals(Directory& directory, const Directory& live) {
+  directory.establishments = live.establishments;
+  for (Establishment& hospital : directory.establishments) {
+    hospital.recipients.clear();
+    hospital.protocol_ack = hospital.images_from_pacs = false;
+  }
+  directory.agreements = live.agreements;
+  for (Agreement& agreement : directory.agreements) agreement.regulation = Regulation::none;
+}
+
+void add_people(Directory& directory, const Staff& staff) {
+  Staff all{staff.readers, {}, {}};
+  Person& regulator = add_generalist(all);
+  regulator.roles = Set<Role>::of(Role::regulator);
+  regulator.qualifications = {{Role::regulator}};
+  directory.people = std::move(all.readers);
+  for (std::size_t i = 0; i < directory.people.size(); ++i) {
+    Person& person = directory.people[i];
+    for (Privilege& privilege : person.privileges) {
+      if (privilege.status == PrivilegeStatus::supervised) {
+        privilege.status = PrivilegeStatus::autonomous;
+      }
+    }
+    directory.keys.push_back({.id = replay_key(i), .person = person.id, .node = {}});
+  }
+  directory.roster = staff.roster;
+}
+
+/// With the skill and expected time of the federation's first such protocol, if it has one.
+Protocol protocol_like(const Directory& live, Modality modality, Region region, Urgency urgency) {
+  Protocol protocol;
+  protocol.code = replay_protocol(modality, region, urgency);
+  protocol.modality = modality;
+  protocol.region = region;
+  protocol.vital = urgency == Urgency::p0;
+  const Protocol* model = nullptr;
+  for (const Protocol& other : live.protocols) {
+    if (other.modality != modality || other.region != region) continue;
+    if (other.vital && !protocol.vital) continue;
+    if (!model || (other.vital && !model->vital)) model = &other;
+  }
+  if (model) {
+    protocol.skill = model->skill;
+    protocol.expected_minutes = model->expected_minutes;
+  }
+  return protocol;
+}
+
+void add_protocols(Directory& directory, const Directory& live) {
+  for (int modality = 1; modality <= static_cast<int>(Modality::other); ++modality) {
+    for (int region = 0; region <= static_cast<int>(Region::whole_body); ++region) {
+      for (const Urgency urgency : {Urgency::p0, Urgency::p2}) {
+        directory.protocols.push_back(protocol_like(live, static_cast<Modality>(modality),
+                                                    static_cast<Region>(region), urgency));
+      }
+    }
+  }
+}
+
+/// Leaves out what a replay does not simulate: regulation, deliveries, the PACS, limits on posts,
+/// and supervision, whose second readings are among the measured arrivals.
+Directory replay_directory(const Directory& live, const Staff& staff) {
+  Directory directory;
+  directory.version = 1;
+  directory.federation = live.federation;
+  directory.calendars = live.calendars;
+  directory.entities = live.entities;
+  directory.areas = live.areas;
+  directory.rules = live.rules;
+  directory.rules.close_after = 0_ms;  // keeps the room small
+  add_sites(directory, live);
+  add_hospitals(directory, live);
+  add_people(directory, staff);
+  add_protocols(directory, live);
+  return directory;
+}
 
 /// At equal times, steps happen in this order.
 enum class Step : std::uint8_t { sign, end_shift, begin_shift, first_image, ready };
