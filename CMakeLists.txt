@@ -165,7 +165,7 @@ vigie_program(vigie nodes/vigie DEPS nodes/vigie/console nodes/vigie/query nodes
 
 # Spreadsheets, and the subcommands that `vigie` leaves to `vigie-data`. Neither vigied nor vigie links any of it.
 vigie_module(nodes/office/capacity FOLDERS replay DEPS messages/replies
-             PRIVATE_DEPS actors/core/room actors/core/kpi actors/core/views messages/calendar config/zones
+             PRIVATE_DEPS actors/core/room actors/core/kpi messages/calendar config/zones
              EXTERNAL Threads::Threads PUBLIC_EXTERNAL nlohmann_json::nlohmann_json)
 vigie_module(nodes/office/sheets DEPS messages/types EXTERNAL PkgConfig::spreadsheets PkgConfig::pugixml ${CSV_LIBRARY})
 vigie_module(nodes/office/tables FOLDERS cells columns DEPS messages/replies messages/calendar nodes/office/sheets
