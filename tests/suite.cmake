@@ -5,7 +5,7 @@ include(VigieTest)
 vigie_test(messages/types DEPS messages/types)
 vigie_test(messages/codec DEPS messages/codec messages/schema)
 vigie_test(actors/core/replica TIMEOUT 180 SIM "RandomSim.*" DEPS actors/core/replica)
-vigie_test(messages/workflow DEPS messages/workflow actors/core/views messages/hl7)
+vigie_test(messages/workflow WORDS_OF actors/core/room DEPS messages/workflow actors/core/views messages/hl7)
 vigie_test(actors/core/transport DEPS actors/core/transport)
 vigie_test(messages/calendar DEPS messages/calendar)
 vigie_test(messages/support DEPS messages/support)
@@ -43,7 +43,8 @@ vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec con
            actors/host ops/telemetry tests/ports)
 vigie_test(nodes/vigie RUNS vigie vigie-data WORDS_OF actors/core/room
            DEPS nodes/vigie/query nodes/vigie/journal storage/memory)
-vigie_test(nodes/board DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
+vigie_test(nodes/board SLOW "ActionNights.*" TIMEOUT 300 WORDS_OF actors/core/room
+           DEPS nodes/board/oidc nodes/board/exams nodes/board/http)
 vigie_test(nodes/office/tables DEPS nodes/office/tables config/settings EXTERNAL PkgConfig::spreadsheets)
 vigie_test(nodes/pacs DEPS nodes/pacs/qido messages/hl7)
 vigie_program(vigie-bench tests/bench DEPS nodes/client config/settings nodes/link storage/rocks tests/ports

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "messages/replies/action.hpp"
 #include "messages/replies/exam_list.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/replies/studies.hpp"
@@ -119,6 +121,9 @@ struct ProtocolAdvice {
   std::vector<std::string> suggested;  ///< Up to seven codes, best first.
   /// All codes that match the request's modality and region. Any other needs confirmation.
   std::vector<std::string> fitting;
+  /// By protocol: what the regulator must confirm. A protocol without a risk is left out. @sparse
+  std::map<std::string, std::vector<Risk>> risks;
+  std::vector<std::string> contrast;  ///< The protocols in `risks` that may use contrast. @sparse
 };
 
 /// @name Exam @omits_withheld
@@ -162,13 +167,22 @@ struct ExamDetail : ExamRow {
   std::vector<ReportRow> reports;       ///< @tracked
   std::vector<DeliveryRow> deliveries;  ///< @tracked
   std::vector<TimelineRow> timeline;    ///< @tracked
+  using ExamRow::facts;
   using ExamRow::withheld;
+  /// For the duty head: the readers that `direct` accepts now. @no_api
+  std::optional<std::vector<DirectoryName>> assignable_readers;
   std::optional<bool> archived;  ///< The exam is closed, and was read from the archive.
   std::optional<UtcTime> now;    ///< @board
   using ExamRow::alert;
   using ExamRow::unread;
   std::optional<ProtocolAdvice> protocols;  ///< With `role=regulator`. @board @optional
+  using ExamRow::actions;
   using ExamRow::allows;
+  /// The regulator's unanswered question. The exam may have moved on without it. @board @optional
+  std::optional<std::string> open_question;
+  std::optional<std::vector<Exchange>> exchanges;  ///< @board
+  std::optional<std::vector<Risk>> cautions;  ///< Safety items that are not a plain "no". @board
+  std::optional<bool> may_use_contrast;  ///< Its protocol may, by its modality and name. @board
   using ExamRow::stored_changes;
 };
 

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/replies/action.hpp"
 #include "messages/replies/reply.hpp"
 #include "messages/types/exam.hpp"
 #include "messages/types/person.hpp"
@@ -71,11 +72,17 @@ struct ExamRow {
   /// In a local room, the shared exam of which it is a copy. @tracked
   std::optional<ExamNumber> shared_exam;
   std::optional<Withheld> withheld;
+  /// What the room's rules depend on beyond the other keys, for the person who asks. The board
+  /// derives `actions` from it. @no_api
+  std::optional<std::vector<Fact>> facts;
   /// The commands that you may send for the exam, as far as this reply shows. @board
   std::optional<std::vector<std::string>> allows;
   /// With `role`, the number of unread messages to that role. @board @optional
   std::optional<std::uint32_t> unread;
   std::optional<std::string> alert;  ///< @board @optional @ref Alert
+  /// With `role`: what the room accepts from you now. Only the details have `ack_protocol`,
+  /// `acquisition_partial`, `adopt_late`, `keep_late` and `unlink_study`. @board @optional
+  std::optional<std::vector<Action>> actions;
   /// Added by `vigie` while the centre works alone: the exam's `changes` in `local`. @no_api
   std::optional<std::vector<std::string>> stored_changes;
   Extras extras;

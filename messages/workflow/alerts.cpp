@@ -1,7 +1,8 @@
 #include "messages/workflow/alerts.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
+
+#include "messages/workflow/risks.hpp"
 
 namespace vigie::presentation {
 namespace {
@@ -59,7 +60,7 @@ Alert duty_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
 }
 
 Alert regulation_task_alert(TaskKind task, Urgency urgency, bool is_overdue) {
-  if (!may_close(Role::regulator, name_of(owner_of(task)))) return Alert::none;
+  if (!may_close(Role::regulator, owner_of(task))) return Alert::none;
   switch (task) {
     case TaskKind::urgency_asked:
       return Alert::alarm;
@@ -239,63 +240,28 @@ Alert event_alert(const Event& event, Role role) {
 
 // Exams, as the queries return them.
 
-const Json& list_in(const Json& exam, const char* key) {
-  static const Json empty = Json::array();
-  const auto at = exam.find(key);
-  return at == exam.end() ? empty : *at;
-}
-
-std::size_t count_with(const Json& items, const char* key, std::string_view value) {
-  return static_cast<std::size_t>(std::count_if(
-      items.begin(), items.end(), [&](const Json& item) { return item.value(key, "") == value; }));
-}
-
-ExamState state_in(const Json& exam) {
-  const std::string name = exam.value("state", "");
-  for (int number = 1; number < exam_state_count; ++number) {
-    if (name_of(static_cast<ExamState>(number)) == name) return static_cast<ExamState>(number);
-  }
-  return ExamState::none;
-}
-
-Urgency urgency_in(const Json& exam) {
-  Urgency urgency = Urgency::p2;
-  urgency_of(exam.value("urgency", ""), urgency);
-  return urgency;
-}
-
-Alert overdue_exam_alert(const Json& exam) {
-  const ExamState state = state_in(exam);
+Alert overdue_exam_alert(const replies::ExamRow& exam) {
+  const ExamState state = exam.state;
   const bool is_attended = is_in_hand(state) || state == ExamState::in_regulation ||
                            state == ExamState::held || state == ExamState::suspended;
-  return urgency_in(exam) <= Urgency::p1 && !is_attended ? Alert::chime : Alert::notice;
+  return exam.urgency <= Urgency::p1 && !is_attended ? Alert::chime : Alert::notice;
 }
 
-std::string newest_version_kind(const Json& exam) {
-  std::string kind;
-  for (const Json& report : list_in(exam, "reports")) {
-    if (report.value("version", 0) > 0) kind = report.value("kind", "");
-  }
-  return kind;
+Alert requester_exam_alert(const replies::ExamRow& exam) {
+  if (exam.has(TaskKind::new_report) || exam.has(ExamFlag::critical)) return Alert::alarm;
+  const bool must_react =
+      exam.state == ExamState::needs_info || exam.outdated_report || is_ended_unread(exam.state);
+  return must_react ? Alert::ring : Alert::chime;
 }
 
-Alert requester_exam_alert(const Json& exam) {
-  const Json& flags = list_in(exam, "flags");
-  const std::string newest = newest_version_kind(exam);
-  const bool is_withdrawn =
-      newest == name_of(ReportKind::withdrawal) ||
-      count_with(list_in(exam, "tasks"), "task", name_of(TaskKind::new_report)) > 0;
-  if (is_withdrawn || std::find(flags.begin(), flags.end(), "critical") != flags.end()) {
-    return Alert::alarm;
+Alert requester_detail_alert(const replies::ExamDetail& exam) {
+  ReportKind newest = ReportKind::none;
+  for (const replies::ReportRow& report : exam.reports) {
+    if (report.version) newest = report.kind;
   }
-  const ExamState state = state_in(exam);
-  const std::size_t questions =
-      count_with(list_in(exam, "notes"), "event", name_of(EventKind::info_requested));
-  const bool owes_answer = state == ExamState::needs_info ||
-                           (!is_final(state) && questions > list_in(exam, "answers").size());
-  const bool has_wrong_text = newest == name_of(ReportKind::correction) || replaced_report(exam) ||
-                              has_outdated_report(exam);
-  return owes_answer || has_wrong_text || is_ended_unread(state) ? Alert::ring : Alert::chime;
+  if (newest == ReportKind::withdrawal) return Alert::alarm;
+  const bool has_wrong_text = newest == ReportKind::correction || replaced_report(exam);
+  return has_wrong_text || open_question(exam) ? Alert::ring : Alert::none;
 }
 
 }  // namespace
@@ -350,12 +316,17 @@ Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role) {
   }
 }
 
+Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role) {
+  if (task.task == TaskKind::none) return Alert::notice;
+  return task_alert(task.task, urgency, task.overdue, role);
+}
+
 Alert request_alert(const ExamCard& request) {
   const bool is_asked_vital = has(request.flags, ExamFlag::asked_stat | ExamFlag::urgency_lowered);
   return is_asked_vital ? Alert::alarm : alarm_if_p0(request.urgency, Alert::ring);
 }
 
-Alert exam_alert(const Json& exam, Role role) {
+Alert exam_alert(const replies::ExamRow& exam, Role role) {
   switch (audience_of(role)) {
     case Audience::duty:
       return overdue_exam_alert(exam);
@@ -364,38 +335,24 @@ Alert exam_alert(const Json& exam, Role role) {
     case Audience::requester:
       return requester_exam_alert(exam);
     case Audience::technologist:
-      return alarm_if_p0(urgency_in(exam), Alert::ring);
+      return alarm_if_p0(exam.urgency, Alert::ring);
     default:
       return Alert::none;
   }
 }
 
-int unread_count(const Json& exam, Role role) {
-  const auto counts = exam.find("unread_messages");
-  if (counts == exam.end() || !counts->is_object()) return 0;
-  return counts->value(std::string(name_of(addressee_of(role))), 0);
+Alert exam_alert(const replies::ExamDetail& exam, Role role) {
+  const Alert alert = exam_alert(static_cast<const replies::ExamRow&>(exam), role);
+  return role == Role::requester ? std::max(alert, requester_detail_alert(exam)) : alert;
 }
 
-void add_alerts(Json& exam, Role role) {
-  exam["unread"] = unread_count(exam, role);
-  if (const Alert alert = exam_alert(exam, role); alert != Alert::none) {
-    exam["alert"] = name_of(alert);
-  }
-  const auto tasks = exam.find("tasks");
-  if (tasks == exam.end()) return;
-  for (Json& task : *tasks) {
-    TaskKind kind = TaskKind::none;
-    const Alert alert = task_kind_of(task.value("task", ""), kind)
-                            ? task_alert(kind, urgency_in(exam), task.value("overdue", false), role)
-                            : Alert::notice;  // of a newer release
-    if (alert != Alert::none) task["alert"] = name_of(alert);
-    task["may_close"] = may_close(role, task.value("owner", ""));
-  }
+std::uint32_t unread_count(const replies::ExamRow& exam, Role role) {
+  return exam.unread_for(addressee_of(role));
 }
 
-bool may_close(Role role, std::string_view owner) {
-  return role == Role::duty_head || owner == name_of(role) ||
-         (role == Role::regulator && owner == name_of(Role::assistant));
+bool may_close(Role role, Role owner) {
+  return role == Role::duty_head || owner == role ||
+         (role == Role::regulator && owner == Role::assistant);
 }
 
 bool asks_vital(const Event& event) {

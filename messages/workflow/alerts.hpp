@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "messages/replies/exam.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/person.hpp"
 #include "messages/workflow/labels.hpp"
@@ -44,21 +45,20 @@ class EventAlerts {
 
 /// For an open task of an exam of that urgency.
 Alert task_alert(TaskKind task, Urgency urgency, bool is_overdue, Role role);
+/// A task of a newer release is a notice.
+Alert task_alert(const replies::TaskRow& task, Urgency urgency, Role role);
 /// For a request that waits for a regulator.
 Alert request_alert(const ExamCard& request);
 /// For an exam that needs the role's attention: an overdue one for the duty screens, one with news
 /// for its requester, one to perform for the technologist.
-/// @param exam A reply to QueryKind::exam, or a row of QueryKind::exams.
-Alert exam_alert(const Json& exam, Role role);
+Alert exam_alert(const replies::ExamRow& exam, Role role);
+/// The details also show a corrected report and a question that the exam has moved past.
+Alert exam_alert(const replies::ExamDetail& exam, Role role);
 /// How many of the exam's messages to that role are unread.
-int unread_count(const Json& exam, Role role);
-/// Adds `alert` and `unread` to the exam, and `alert` and `may_close` to each of its tasks.
-/// Alert::none is left out.
-void add_alerts(Json& exam, Role role);
+std::uint32_t unread_count(const replies::ExamRow& exam, Role role);
 
 /// A regulator may also close an assistant's tasks, and the duty head any.
-/// @param owner A role's name.
-bool may_close(Role role, std::string_view owner);
+bool may_close(Role role, Role owner);
 /// A hospital asked for P0, which only a regulator may grant. The exam is a P1 meanwhile.
 bool asks_vital(const Event& event);
 /// Some hospitals announce all their exams. Such an exam starts on hold and ends by itself.

@@ -1,4 +1,6 @@
 // The catalogue's rows. French follows radiologists' usage; capitals mark what must not be missed.
+#include <vector>
+
 #include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
@@ -348,6 +350,13 @@ constexpr Label label_rows[] = {
 
 }  // namespace
 
-std::span<const Label> catalogue() { return label_rows; }
+std::span<const Label> catalogue() {
+  static const std::vector<Label> all = [] {
+    std::vector<Label> rows(std::begin(label_rows), std::end(label_rows));
+    for (const Label& row : action_labels()) rows.push_back(row);
+    return rows;
+  }();
+  return all;
+}
 
 }  // namespace vigie::presentation

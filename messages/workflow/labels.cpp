@@ -4,15 +4,16 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
+#include "messages/replies/exam.hpp"
 #include "messages/types/event.hpp"
 
 namespace vigie::presentation {
 namespace {
 
 constexpr std::array<std::string_view, group_count> group_names = {
-    "state",   "progress", "urgency", "modality", "region",   "side",    "age",   "flag",
-    "context", "task",     "purpose", "report",   "delivery", "role",    "skill", "filter",
-    "mode",    "shift",    "service", "code",     "study",    "verdict", "event"};
+    "state",   "progress", "urgency", "modality", "region", "side",   "age",    "flag", "context",
+    "task",    "purpose",  "report",  "delivery", "role",   "skill",  "filter", "mode", "shift",
+    "service", "code",     "study",   "verdict",  "event",  "action", "effect", "field"};
 
 /// Events whose name is not already plain English.
 constexpr std::pair<EventKind, std::string_view> english_events[] = {
@@ -130,32 +131,28 @@ Emphasis emphasis_of(Group group, std::string_view name) {
   return known ? known->emphasis : Emphasis::none;
 }
 
-std::string report_standing(const Json& exam, const Json& report) {
-  const auto has_flag = [flags = exam.value("flags", Json::array())](const char* flag) {
-    return std::find(flags.begin(), flags.end(), flag) != flags.end();
-  };
-  const std::string kind = report.value("kind", ""), sent_as = report.value("sent_as", "");
-  if (kind == "late") {
+std::string report_standing(const replies::ExamRow& exam, const replies::ReportRow& report) {
+  const std::string kind = report.extras.name("kind", report.kind);
+  if (report.kind == ReportKind::late) {
     // A node also sends a stored report as preliminary, and the room does not learn of that.
-    if (sent_as.empty()) return has_flag("read_twice") ? "late_unsure" : kind;
-    return (report.value("replaced", false) ? "replaced_" : "late_") + sent_as;
+    if (!report.sent_as) return exam.has(ExamFlag::read_twice) ? "late_unsure" : kind;
+    return (report.replaced.value_or(false) ? "replaced_" : "late_") +
+           report.extras.name("sent_as", *report.sent_as);
   }
-  if (report.value("version", 0) == 0 || kind == "withdrawal") return kind;
-  if (has_flag("goes_preliminary")) return "sent_preliminary";
-  return kind == "final" && sent_as == "preliminary" ? "final_pending" : kind;
+  if (!report.version || report.kind == ReportKind::withdrawal) return kind;
+  if (exam.has(ExamFlag::goes_preliminary)) return "sent_preliminary";
+  const bool is_pending =
+      report.kind == ReportKind::final_ && report.sent_as == replies::SentAs::preliminary;
+  return is_pending ? "final_pending" : kind;
 }
 
-const Json* replaced_report(const Json& exam) {
-  const auto reports = exam.find("reports");
-  if (reports == exam.end()) return nullptr;
-  const Json* newest = nullptr;
-  for (const Json& report : *reports) {
-    if (report.value("replaced", false)) newest = &report;
+const replies::ReportRow* replaced_report(const replies::ExamDetail& exam) {
+  const replies::ReportRow* newest = nullptr;
+  for (const replies::ReportRow& report : exam.reports) {
+    if (report.replaced.value_or(false)) newest = &report;
   }
   return newest;
 }
-
-bool has_outdated_report(const Json& exam) { return exam.value("outdated_report", false); }
 
 Json labels_json() {
   Json all = Json::object();

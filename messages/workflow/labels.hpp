@@ -8,7 +8,14 @@
 #include <string>
 #include <string_view>
 
+#include "messages/types/event.hpp"
 #include "messages/types/reason.hpp"
+
+namespace vigie::replies {
+struct ExamDetail;
+struct ExamRow;
+struct ReportRow;
+}  // namespace vigie::replies
 
 namespace vigie::presentation {
 
@@ -39,8 +46,11 @@ enum class Group : std::uint8_t {
   study,    ///< the state of a study, or the status of one without an exam
   verdict,
   event,
+  action,  ///< this and the next two: see action_labels.cpp
+  effect,
+  field,
 };
-inline constexpr int group_count = 23;
+inline constexpr int group_count = 26;
 std::string_view name_of(Group group);
 
 enum class Emphasis : std::uint8_t {
@@ -57,6 +67,8 @@ struct Label {
 
 /// The catalogue, without the events (whose French is in messages/types/events.inc).
 std::span<const Label> catalogue();
+/// The part of the catalogue that words the actions.
+std::span<const Label> action_labels();
 
 /// A name without a label, such as one from a newer node, is returned unchanged.
 std::string label(Group group, std::string_view name, Language language = Language::french);
@@ -64,16 +76,24 @@ bool has_label(Group group, std::string_view name);
 Emphasis emphasis_of(Group group, std::string_view name);
 
 /// The name under which Group::report labels a text: its kind, unless a cut has made it something
-/// else for its hospital. @param exam A reply to QueryKind::exam. @param report One of its reports.
-std::string report_standing(const Json& exam, const Json& report);
+/// else for its hospital.
+std::string report_standing(const replies::ExamRow& exam, const replies::ReportRow& report);
 /// The newest text that the hospital received during a cut and that another report has replaced;
 /// nullptr: there is none.
-const Json* replaced_report(const Json& exam);
-/// True if the newest text that the hospital has was written without knowing a change of the order.
-bool has_outdated_report(const Json& exam);
+const replies::ReportRow* replaced_report(const replies::ExamDetail& exam);
 
 /// {GROUP: {NAME: {"fr": ..., "en": ..., "emphasis": ...}}}, events included. "emphasis" is left
 /// out where there is none.
 Json labels_json();
+
+// For callers that still hold JSON (json_overloads.cpp).
+enum class Alert : std::uint8_t;
+Alert exam_alert(const Json& exam, Role role);
+int unread_count(const Json& exam, Role role);
+bool may_close(Role role, std::string_view owner);
+std::string report_standing(const Json& exam, const Json& report);
+const Json* replaced_report(const Json& exam);
+bool has_outdated_report(const Json& exam);
+Json protocols_json(const Directory& directory, const ExamCard& request);
 
 }  // namespace vigie::presentation

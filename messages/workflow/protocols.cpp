@@ -1,11 +1,11 @@
 #include "messages/workflow/protocols.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <set>
 
 #include "messages/hl7/payload/sealed.hpp"
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/workflow/risks.hpp"
 
 namespace vigie::presentation {
 namespace {
@@ -133,26 +133,29 @@ const Protocol* best_protocol(const Directory& directory, const ExamCard& reques
   return nullptr;
 }
 
-Json protocols_json(const Directory& directory, const ExamCard& request) {
-  Json suggested = Json::array(), fitting = Json::array();
+replies::ProtocolAdvice protocol_advice(const Directory& directory, const ExamCard& request,
+                                        const std::vector<replies::Risk>& risks) {
+  replies::ProtocolAdvice advice;
   for (const Protocol* one : suggested_protocols(directory, request)) {
-    suggested.push_back(one->code);
+    advice.suggested.push_back(one->code);
   }
   for (const Protocol& one : directory.protocols) {
-    if (fits(one, request)) fitting.push_back(one.code);
+    if (fits(one, request)) advice.fitting.push_back(one.code);
+    std::vector<replies::Risk> relevant = risks_for(one, risks);
+    if (relevant.empty()) continue;
+    advice.risks[one.code] = std::move(relevant);
+    if (may_use_contrast(one)) advice.contrast.push_back(one.code);
   }
-  return {{"suggested", std::move(suggested)}, {"fitting", std::move(fitting)}};
+  return advice;
 }
 
-ExamCard request_of_exam(const Json& exam) {
+ExamCard request_of_exam(const replies::ExamDetail& exam) {
   ExamCard request;
-  request.modality = modality_of(exam.value("modality", ""));
-  request.region = region_of(exam.value("region", ""));
-  for (const AgeClass age : {AgeClass::adult, AgeClass::child, AgeClass::infant}) {
-    if (exam.value("age_class", "") == name_of(age)) request.age_class = age;
-  }
-  request.procedure = exam.value("procedure", "");
-  request.sealed = exam.value("sealed", "");
+  request.modality = exam.modality;
+  request.region = exam.region;
+  request.age_class = exam.age_class;
+  request.procedure = exam.procedure;
+  request.sealed = exam.sealed;
   return request;
 }
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/exam.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/event.hpp"
-#include "messages/workflow/labels.hpp"
 
 namespace vigie::presentation {
 
@@ -24,11 +24,11 @@ std::vector<const Protocol*> suggested_protocols(const Directory& directory,
 /// @return nullptr if there is neither.
 const Protocol* best_protocol(const Directory& directory, const ExamCard& request);
 
-/// {"suggested": [CODE...], "fitting": [CODE...]}
-Json protocols_json(const Directory& directory, const ExamCard& request);
+/// @param risks risks_of() the request.
+replies::ProtocolAdvice protocol_advice(const Directory& directory, const ExamCard& request,
+                                        const std::vector<replies::Risk>& risks);
 
 /// The fields that the functions above read.
-/// @param exam A reply to QueryKind::exam.
-ExamCard request_of_exam(const Json& exam);
+ExamCard request_of_exam(const replies::ExamDetail& exam);
 
 }  // namespace vigie::presentation

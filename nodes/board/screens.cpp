@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "actors/core/views/view.hpp"
+#include "messages/support/timestamps.hpp"
 #include "nodes/board/exams/locked_events.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
@@ -110,7 +110,7 @@ void Screens::hear(std::uint64_t number, std::string_view text) {
   login_service_.look(*login);
   Json answer = {{"op", "beat"},
                  {"mark", mark != beat.end() && mark->is_number() ? *mark : Json()},
-                 {"now", views::iso_utc(utc_now())},
+                 {"now", support::iso_utc(utc_now())},
                  {"locked", login->is_locked}};
   if (const auto left = user->connection->holds_for(screen.role)) answer["holds_ms"] = left->value;
   screen.web->send(answer.dump());

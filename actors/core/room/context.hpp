@@ -1,6 +1,7 @@
 // What a handler works with while one entry is applied, and the few steps that all handlers share.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -184,6 +185,10 @@ void apply_late_change(Context& ctx, Exam& exam, const Request& newer, bool is_s
 /// Gives the open child exams of `parent` its current order and patient.
 void update_children(Context& ctx, const Exam& parent);
 // steering.cpp
+/// What no duty head's word overrules: privileges, age, a centre out of reach.
+Filter why_not_directed(const State& state, const Exam& exam, const Session& session);
+/// The reader has a P2 or P3, and has set no other exam aside.
+bool may_set_aside(const State& state, const Session& reader);
 /// A hospital releases only its own hold, never that of a regulator or the duty head.
 bool is_held_by_hospital(const Exam& exam);
 void change_urgency(Context& ctx, Exam& exam, Urgency urgency);
@@ -214,7 +219,7 @@ void update_derived_tasks(Context& ctx);
 /// Is there a reading without which it may not be signed?
 bool has_open_mandatory(const State& state, const Exam& exam);
 /// R13: its author is not autonomous for it, and nobody has read it again.
-bool needs_supervision(const Context& ctx, const Exam& exam, PersonId author);
+bool needs_supervision(const State& state, const Exam& exam, PersonId author);
 void ask_supervision(Context& ctx, ExamId exam);
 /// F8: a colleague reads it too, where its protocol wants it. @param exam Being read since now.
 void invite_colleague(Context& ctx, ExamId exam);
@@ -260,6 +265,10 @@ void site_is_back(Context& ctx, SiteId site);
 /// Nobody is there any more: its offers return at once, what it owes hospitals goes to other doors.
 void leave_door(Context& ctx, SiteId door);
 // regulation.cpp
+/// The session and its pair's: who regulates at one post of a centre is one unit (R1).
+bool is_one_unit(const State& state, SessionId a, SessionId b);
+/// A question that its hospital has not answered, whatever the exam's state is by now.
+bool is_asked(const State& state, const Exam& exam);
 /// Names the exam's protocol, the next version, and what follows from it.
 void set_protocol(Context& ctx, Exam& exam, const Protocol& protocol);
 void release_claims(Context& ctx, SessionId session);
@@ -309,6 +318,8 @@ ReportVersion next_version(const Exam& exam);
 void add_version(Context& ctx, Exam& exam, Report report);
 /// Requires the hospital's acknowledgement if `report` has a critical result.
 void raise_critical(Context& ctx, Exam& exam, const Report& report);
+// resend.cpp
+std::optional<Answer> why_not_resent(const State& state, const Exam& exam, ReportVersion asked);
 // reopen.cpp
 /// Decodes the archive record of a closed exam, after checking it against the stored hash.
 Result<Exam> read_archived(const Context& ctx, ExamId id, const std::string& record);

@@ -7,6 +7,7 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/listing.hpp"
 #include "actors/core/room/visibility.hpp"
+#include "actors/core/views/exam_facts.hpp"
 #include "actors/core/views/exam_view.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/limits.hpp"
@@ -139,7 +140,8 @@ Result<ExamList> select_exams(const View& v, const std::string& filter, const Vi
   ExamList list{{}, listing.matching, listing.counts};
   list.rows.reserve(listing.exams.size());
   const auto add_row = [&](const Exam& exam) {
-    list.rows.push_back({exam, room::disclosure_of(viewer, exam, v.state)});
+    list.rows.push_back(
+        {exam, room::disclosure_of(viewer, exam, v.state), facts_of(v, exam, viewer.person)});
   };
   for (const ExamId id : listing.exams) add_row(*v.state.exams().find(id));
   if (filter != "tasks" || hospital) return list;
@@ -160,6 +162,7 @@ Json exam_list_json(const View& v, const ExamList& list, const Viewer& viewer) {
   reply.exams.reserve(list.rows.size());
   for (const ListedExam& row : list.rows) {
     reply.exams.push_back(exam_row(v, row.exam, viewer, row.disclosure));
+    reply.exams.back().facts = row.facts;
   }
   return to_json(reply);
 }

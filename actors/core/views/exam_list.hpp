@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "actors/core/views/view.hpp"
+#include "messages/replies/action.hpp"
 #include "messages/types/access.hpp"
 
 namespace vigie::views {
@@ -13,6 +14,7 @@ namespace vigie::views {
 struct ListedExam {
   Exam exam;
   Disclosure disclosure = Disclosure::hidden;
+  std::vector<replies::Fact> facts = {};
 
   /// False also for the stand-in of a closed exam, which has no patient.
   bool shows_patient() const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/core/room/local_room.hpp"
+#include "actors/core/views/exam_facts.hpp"
 #include "actors/core/views/studies_view.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/types/node/report_timeline.hpp"
@@ -273,11 +274,14 @@ replies::ExamRow exam_row(const View& v, const Exam& e, const Viewer& viewer,
 replies::ExamDetail exam_detail(const View& v, const Exam& e, const Viewer& viewer,
                                 Disclosure disclosure) {
   replies::ExamDetail exam = exam_detail(v, e);
-  if (disclosure == Disclosure::clinical) return exam;
-  withhold_from(viewer, v.directory, exam);
-  for (replies::DeliveryRow& delivery : exam.deliveries) {
-    delivery.detail = std::string(delivery_code(delivery.detail));
+  if (disclosure != Disclosure::clinical) {
+    withhold_from(viewer, v.directory, exam);
+    for (replies::DeliveryRow& delivery : exam.deliveries) {
+      delivery.detail = std::string(delivery_code(delivery.detail));
+    }
   }
+  exam.facts = facts_of(v, e, viewer.person);
+  exam.assignable_readers = assignable_readers(v, e, viewer.person);
   return exam;
 }
 

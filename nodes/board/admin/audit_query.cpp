@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "messages/support/timestamps.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/audit/record_json.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
-#include "nodes/board/json/timestamps.hpp"
 
 namespace vigie::board {
 namespace {
@@ -41,7 +41,7 @@ Result<void> read_text_criterion(const std::string& key, const std::string& text
     if (!positions) return field_error(key, "must be `next` of the previous reply");
     criteria.page = std::move(*positions);
   } else {
-    const auto at = moment_in(text);
+    const auto at = support::parse_timestamp(text);
     if (!at || at->value < 0)
       return field_error(key, "must be a timestamp such as 2026-11-23T00:00+01:00");
     (key == "from" ? filters.from : filters.until) = *at;
@@ -204,11 +204,11 @@ Json AuditQuery::take_reply(Language language) {
     }
     if (!oldest) break;
     const audit::Line line = *audit::parse_line(oldest->reader->lines.front().text);
-    Json record = audit::record_json(*directory_, oldest->name, line);
+    replies::AuditRecord record = audit::record_of(*directory_, oldest->name, line);
     const bool has_label = line.kind == "command" && language == Language::french;
-    record["what_text"] = has_label ? command_label(line.what) : "";
-    record["outcome_text"] = line.outcome == "ok" ? "" : outcome_label(line.outcome, language);
-    records.push_back(std::move(record));
+    record.what_text = has_label ? command_label(line.what) : "";
+    record.outcome_text = line.outcome == "ok" ? "" : outcome_label(line.outcome, language);
+    records.push_back(replies::to_json(record));
     oldest->reader->lines.pop_front();
   }
   std::vector<TrailPosition> next;

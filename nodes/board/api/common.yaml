@@ -70,7 +70,7 @@ components:
       in: query
       description: >-
         Which of your roles to act in. For a command the default is the first that may send it. For a query it limits
-        `allows` to that role, and adds its alerts.
+        `allows` to that role, and adds its actions and alerts.
       schema: {$ref: Role}
     reason:
       name: reason

@@ -130,5 +130,6 @@ x-additions:
     properties:
       flags: {type: array, items: {type: string, example: critical}}
       alert: {$ref: Alert, description: "For a regulator: `alarm` if the request is P0 or was asked as such."}
+      cautions: {type: array, items: {$ref: Risk}, description: As in an exam.}
       protocols: {$ref: ProtocolAdvice, description: For a regulator.}
       withheld: {$ref: Withheld}

@@ -13,8 +13,26 @@ paths:
       x-body: {$ref: ExamForm}
       x-reply: {$ref: CommandReply}
       x-errors: [409]
+  /birth-date:
+    post:
+      operationId: readBirthDate
+      tags: [Exams]
+      summary: Reads a typed birth date
+      description: As `POST /requests` reads `patient.birth_date`, so that a form can show the result first.
+      x-body:
+        type: object
+        required: [text]
+        properties:
+          text: {type: string, example: 3/4/59}
+      x-reply: {$ref: BirthDate}
 components:
   schemas:
+    BirthDate:
+      type: object
+      required: [birth_date]
+      properties:
+        birth_date: {type: string, description: "As an order stores it: YYYYMMDD, a year, or the words that were typed."}
+        years: {type: integer, description: The patient's age. Absent for words.}
     ExamForm:
       type: object
       required: [modality]

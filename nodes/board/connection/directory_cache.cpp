@@ -3,16 +3,16 @@
 #include <utility>
 
 #include "messages/codec/directory_codec.hpp"
+#include "messages/replies/directory.hpp"
 
 namespace vigie::board {
 
 Result<void> take_directory_part(client::DirectoryParts& parts, const QueryReply& reply) {
   if (reply.code != Errc::ok && reply.code != Errc::bad_value) return Error{reply.code, {}};
-  const Json part = Json::parse(reply.json, nullptr, false);
-  if (reply.code != Errc::ok || !part.is_object()) return parts.begin_anew();
-  return parts.take({part.value("version", 0u), part.value("bytes", std::size_t{0}),
-                     part.value("offset", std::size_t{0}), part.value("part", ""),
-                     part.value("content", "")});
+  const auto part = replies::parse<replies::DirectoryPart>(reply.json);
+  if (reply.code != Errc::ok || !part) return parts.begin_anew();
+  return parts.take({part->version, part->bytes, part->offset.value_or(0), part->part.value_or(""),
+                     part->content});
 }
 
 void DirectoryCache::fetch(UserConnection& connection, std::function<void()> then) {

@@ -1,8 +1,52 @@
 #include "nodes/board/exams/annotations.hpp"
 
+#include <optional>
+#include <utility>
+
+#include "messages/workflow/actions.hpp"
 #include "messages/workflow/protocols.hpp"
+#include "messages/workflow/risks.hpp"
 
 namespace vigie::board {
+namespace {
+
+std::optional<std::string> alert_name(presentation::Alert alert) {
+  if (alert == presentation::Alert::none) return std::nullopt;
+  return std::string(name_of(alert));
+}
+
+void annotate_row(const ExamAnnotator& asker, replies::ExamRow& row,
+                  const replies::ExamDetail* details) {
+  const Role role = asker.role;
+  const presentation::Situation situation{row, details, asker.directory, asker.user, role};
+  row.allows = presentation::allowed_commands(situation, asker.roles);
+  if (role != Role::none) {
+    row.actions = presentation::valid_actions(situation);
+    row.unread = presentation::unread_count(row, role);
+    row.alert = alert_name(details ? presentation::exam_alert(*details, role)
+                                   : presentation::exam_alert(row, role));
+    for (replies::TaskRow& task : row.tasks) {
+      task.alert = alert_name(presentation::task_alert(task, row.urgency, role));
+      task.may_close = presentation::may_close(role, task.owner);
+    }
+  }
+  row.facts.reset();
+}
+
+void add_labels(replies::ExamDetail& exam) {
+  for (replies::ReportRow& report : exam.reports) {
+    std::string standing = presentation::report_standing(exam, report);
+    if (standing != report.extras.name("kind", report.kind)) report.standing = std::move(standing);
+  }
+  const auto add_label = [](auto& item) {
+    item.said =
+        presentation::label(presentation::Group::event, item.extras.name("event", item.event));
+  };
+  for (replies::TimelineRow& item : exam.timeline) add_label(item);
+  for (replies::NoteRow& note : exam.notes) add_label(note);
+}
+
+}  // namespace
 
 void EventAnnotator::annotate(Json& rows, const std::vector<Event>& events, bool is_view,
                               const Directory& directory) {
@@ -12,21 +56,33 @@ void EventAnnotator::annotate(Json& rows, const std::vector<Event>& events, bool
     const Event& event = events[i];
     const Alert alert = is_view ? Alert::none : alerts_.take(event);
     if (alert != Alert::none) rows[i]["alert"] = name_of(alert);
+    if (!event.card) continue;
+    Json& card = rows[i]["card"];
+    card["cautions"] = replies::to_json(presentation::cautions_of(event.card->sealed));
     // A held request comes back with the card that it was last sent with.
     const bool is_regulated =
         event.state <= ExamState::needs_info || event.state == ExamState::held;
-    if (!regulates || !event.card || !is_regulated) continue;
-    Json& card = rows[i]["card"];
+    if (!regulates || !is_regulated) continue;
     card["alert"] = name_of(presentation::request_alert(*event.card));
-    card["protocols"] = presentation::protocols_json(directory, *event.card);
+    card["protocols"] = replies::to_json(
+        presentation::protocol_advice(directory, *event.card, presentation::risks_of(*event.card)));
   }
 }
 
-void annotate_exam(Json& exam, Role role, const Directory& directory) {
-  presentation::add_alerts(exam, role);
+void ExamAnnotator::annotate(replies::ExamRow& row) const { annotate_row(*this, row, nullptr); }
+
+void ExamAnnotator::annotate(replies::ExamDetail& exam) const {
+  annotate_row(*this, exam, &exam);
+  exam.assignable_readers.reset();
+  add_labels(exam);
+  exam.open_question = presentation::open_question(exam);
+  exam.exchanges = presentation::exchanges_of(exam);
+  exam.cautions = presentation::cautions_of(exam.sealed);
+  const Protocol* protocol = directory.protocol(exam.protocol);
+  exam.may_use_contrast = protocol && presentation::may_use_contrast(*protocol);
   if (role != Role::regulator) return;
-  Json protocols = presentation::protocols_json(directory, presentation::request_of_exam(exam));
-  exam["protocols"] = std::move(protocols);
+  exam.protocols = presentation::protocol_advice(directory, presentation::request_of_exam(exam),
+                                                 presentation::risks_of(exam));
 }
 
 }  // namespace vigie::board

@@ -1,9 +1,11 @@
-// Adds the results of messages/workflow (alerts, protocol suggestions) to the JSON that the
+// Adds the results of messages/workflow (actions, alerts, risks) to what the
 // board sends, so that the pages need no rules of their own.
 #pragma once
 
+#include <string>
 #include <vector>
 
+#include "messages/replies/exam.hpp"
 #include "messages/workflow/alerts.hpp"
 #include "nodes/board/json/schema_json.hpp"
 
@@ -14,8 +16,8 @@ class EventAnnotator {
  public:
   EventAnnotator(Role role, PersonId user) : role_(role), alerts_(role, user) {}
 
-  /// Adds `alert` to the events, except in a view. For regulators and assistants, also adds `alert`
-  /// and `protocols` to the card of each request in regulation.
+  /// Adds `alert` to the events, except in a view, and `cautions` to their cards. For regulators
+  /// and assistants, also adds `alert` and `protocols` to the card of each request in regulation.
   /// @param rows SchemaJson::events() of `events`.
   void annotate(Json& rows, const std::vector<Event>& events, bool is_view,
                 const Directory& directory);
@@ -25,8 +27,15 @@ class EventAnnotator {
   presentation::EventAlerts alerts_;
 };
 
-/// Adds the alerts of `role` and, for a regulator, `protocols`.
-/// @param exam A reply to QueryKind::exam, with its patient payload still encoded.
-void annotate_exam(Json& exam, Role role, const Directory& directory);
+/// For one request. Sets the members of an exam that are marked @board, except `now`.
+struct ExamAnnotator {
+  const Directory& directory;
+  std::string user;        ///< person_label()
+  Set<Role> roles;         ///< for `allows`
+  Role role = Role::none;  ///< for actions and alerts; none: they are left out
+
+  void annotate(replies::ExamRow& row) const;
+  void annotate(replies::ExamDetail& exam) const;
+};
 
 }  // namespace vigie::board

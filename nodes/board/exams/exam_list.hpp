@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "messages/replies/exam_list.hpp"
 #include "messages/types/result.hpp"
-#include "nodes/board/json/schema_json.hpp"
 
 namespace vigie::board {
 
@@ -15,10 +15,10 @@ struct ListOptions {
   std::string size;
 };
 
-/// Orders `reply["exams"]`, keeps the requested page, and adds `total`, the rows before paging.
+/// Orders the rows, keeps the requested page, and adds `total`, the rows before paging.
 /// The default order, which also breaks the ties of `sort`: exams that are open or have a task
 /// first, then by urgency, deadline and arrival. Rows without a value for `sort` come last.
-/// @errors bad_value: which option; `reply` must then be discarded.
-Result<void> arrange_exams(Json& reply, const ListOptions& options);
+/// @errors bad_value: which option.
+Result<void> arrange_exams(replies::ExamList& list, const ListOptions& options);
 
 }  // namespace vigie::board

@@ -7,21 +7,22 @@
 #include <string>
 #include <string_view>
 
-#include "nodes/board/json/schema_json.hpp"
+#include "messages/replies/exam.hpp"
 
 namespace vigie::board {
 
 class RecentExams {
  public:
   struct Entry {
-    std::string exam, side, sealed;
+    std::string exam;
+    Side side = Side::none;
+    std::string sealed;
   };
 
-  /// @param detail A node's reply to the `exam` query.
   /// @return Null if its patient payload is withheld. Valid until the next call.
-  const Entry* remember(const Json& detail) {
-    if (!detail.contains("sealed") || detail.contains("withheld")) return nullptr;
-    Entry entry{detail.value("exam", ""), detail.value("side", ""), detail.value("sealed", "")};
+  const Entry* remember(const replies::ExamDetail& detail) {
+    if (detail.withheld || detail.extras.lacks("sealed")) return nullptr;
+    Entry entry{detail.exam, detail.side, detail.sealed};
     std::erase_if(entries_, [&](const Entry& old) { return old.exam == entry.exam; });
     if (entries_.size() == count_max) entries_.pop_front();
     return &entries_.emplace_back(std::move(entry));

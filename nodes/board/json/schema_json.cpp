@@ -22,7 +22,6 @@
 #include "nodes/board/json/patient_json.hpp"
 #include "nodes/board/json/schema_handlers.hpp"
 #include "nodes/board/json/schema_parts.hpp"
-#include "nodes/board/json/timestamps.hpp"
 
 namespace vigie::board {
 namespace {
@@ -125,27 +124,7 @@ void tidy(Json& json) {
   }
 }
 
-std::string french_label(std::string_view event) {
-  return presentation::label(presentation::Group::event, event);
-}
-
 }  // namespace
-
-void add_french_labels(Json& detail) {
-  if (const auto reports = detail.find("reports"); reports != detail.end()) {
-    for (Json& report : *reports) {
-      std::string standing = presentation::report_standing(detail, report);
-      if (standing != report.value("kind", "")) report["standing"] = std::move(standing);
-    }
-  }
-  for (const char* list : {"timeline", "notes"}) {
-    const auto items = detail.find(list);
-    if (items == detail.end()) continue;
-    for (Json& item : *items) {
-      item["said"] = french_label(item.value("event", ""));
-    }
-  }
-}
 
 std::string with_underscores(std::string_view name) {
   std::string out;
@@ -224,7 +203,7 @@ struct SchemaJson::Codec {
   ExamWords exam_ref{exam};
   Named<std::int64_t> moment{[](std::int64_t at) { return support::iso_utc(UtcTime{at}); },
                              [](const std::string& typed) -> std::int64_t {
-                               const auto at = moment_in(typed);
+                               const auto at = support::parse_timestamp(typed);
                                want(at.has_value(), "not a timestamp such as 2026-11-23T18:00:00Z",
                                     typed);
                                return at->value;
@@ -324,7 +303,8 @@ Json SchemaJson::events(const std::vector<Event>& events) const {
     const kj::String text = codec_->json.encode(event);
     out.push_back(renamed(Json::parse(text.begin(), text.end()), with_underscores));
     tidy(out.back());
-    out.back()["said"] = french_label(name_of(events[out.size() - 1].kind));
+    out.back()["said"] =
+        presentation::label(presentation::Group::event, name_of(events[out.size() - 1].kind));
   }
   return out;
 }

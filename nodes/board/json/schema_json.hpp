@@ -23,9 +23,6 @@ using Json = nlohmann::ordered_json;
 /// "placer_order" of "placerOrder".
 std::string with_underscores(std::string_view name);
 
-/// Gives each item of an exam's `timeline` and `notes` the key `said`, as events have it.
-void add_french_labels(Json& detail);
-
 class SchemaJson {
  public:
   SchemaJson();

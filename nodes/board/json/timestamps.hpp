@@ -1,18 +1,15 @@
-// Timestamps as the API writes them: ISO-8601 in UTC, with milliseconds.
+// The board's wall clock.
 #pragma once
 
-#include <optional>
-#include <string>
-#include <string_view>
+#include <chrono>
 
 #include "messages/types/time.hpp"
 
 namespace vigie::board {
 
-/// CLOCK_REALTIME of this machine.
-UtcTime utc_now();
-/// Takes "2026-11-23T20:14:07.123Z", as views::iso_utc() gives it; seconds and what follows them
-/// may be left out, and another offset than Z. Empty: 0. Nothing: it is none.
-std::optional<UtcTime> moment_in(std::string_view text);
+inline UtcTime utc_now() {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  return {std::chrono::duration_cast<std::chrono::milliseconds>(now).count()};
+}
 
 }  // namespace vigie::board

@@ -1,4 +1,4 @@
-// The routes under drafts/. Reads go through the disk thread too, so that they see every write
+// The routes under drafts/, and phrases. Reads go through the disk thread too, so that they see every write
 // that was requested before them.
 #include <cstdint>
 #include <functional>
@@ -7,16 +7,66 @@
 #include <optional>
 #include <utility>
 
-#include "actors/core/views/view.hpp"
+#include "messages/support/timestamps.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
-#include "nodes/board/routes/phrase_routes.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/board/store/drafts.hpp"
+#include "nodes/board/store/phrases.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::board {
 namespace {
+
+// GET and PUT phrases: the person's own phrases and report templates.
+
+Json phrases_json(const Draft& stored) {
+  Json json = {
+      {"revision", stored.revision}, {"phrases", Json::array()}, {"templates", Json::array()}};
+  if (stored.content.is_object()) json.update(stored.content);
+  return json;
+}
+
+/// @param store Used on the disk thread only.
+void get_phrases(const std::shared_ptr<Drafts>& store, const Call& call) {
+  const auto get = [store, author = call.user.keys] {
+    return good(phrases_json(store->get(author, phrases_key)));
+  };
+  call.board.disk.ask<WebAnswer>(get, call.reply);
+}
+
+void put_phrases(const std::shared_ptr<Drafts>& store, const Call& call) {
+  const bool knows_roles = call.directory().version != 0;
+  if (knows_roles && !call.roles().contains(Role::reader)) {
+    return call.reply(refusal(call.request, 403, "unauthorised", "only readers have phrases",
+                              "seuls les radiologues ont des phrases types"));
+  }
+  constexpr std::size_t unreadable = std::numeric_limits<std::size_t>::max();
+  const std::uint64_t revision = number_in(call.request.value("revision"), unreadable);
+  if (revision == unreadable) {
+    return call.refuse(bad_value("revision: the number that GET phrases returned"));
+  }
+  if (const auto fault = fault_in_phrases(call.body)) {
+    return call.reply(
+        refusal(call.request, 400, "bad_value", fault->english.c_str(), fault->french.c_str()));
+  }
+  const Json content = {{"phrases", call.body.at("phrases")},
+                        {"templates", call.body.at("templates")}};
+  const auto put = [store, author = call.user.keys, content, revision, request = call.kept] {
+    const auto stored = store->put(author, phrases_key, content, revision, utc_now());
+    if (stored) return good(phrases_json(*stored));
+    if (stored.error().code != Errc::stale) return refusal(*request, stored.error());
+    return refusal(*request, 409, "stale", "your phrases were changed in another window",
+                   "vos phrases ont été modifiées dans une autre fenêtre");
+  };
+  call.board.disk.ask<WebAnswer>(put, call.reply);
+}
+
+void add_phrase_routes(Routes& routes, Services& board) {
+  const auto store = std::make_shared<Drafts>(board.settings.data / "phrases");
+  routes.add("GET", "phrases", [store](const Call& call) { get_phrases(store, call); });
+  routes.add("PUT", "phrases", [store](const Call& call) { put_phrases(store, call); });
+}
 
 /// The roles whose screens have a text field that is saved.
 constexpr auto drafting_roles =
@@ -49,7 +99,7 @@ Json draft_json(const Draft& draft) {
           {"kind", draft.key.kind},
           {"revision", draft.revision},
           {"content", draft.content},
-          {"kept_at", draft.kept_at.value != 0 ? Json(views::iso_utc(draft.kept_at)) : Json()}};
+          {"kept_at", draft.kept_at.value != 0 ? Json(support::iso_utc(draft.kept_at)) : Json()}};
 }
 
 /// A conflict carries the stored draft, so that the page can show both texts.
@@ -109,9 +159,10 @@ void DraftRoutes::put_draft(const Call& call) {
                     request = call.kept] {
     const auto stored = drafts_.put(author, draft.key, content, draft.revision, utc_now());
     if (!stored) return draft_refusal(*request, stored.error(), drafts_.get(author, draft.key));
-    return good({{"code", "ok"},
-                 {"revision", stored->revision},
-                 {"kept_at", views::iso_utc(stored->kept_at.value ? stored->kept_at : utc_now())}});
+    return good(
+        {{"code", "ok"},
+         {"revision", stored->revision},
+         {"kept_at", support::iso_utc(stored->kept_at.value ? stored->kept_at : utc_now())}});
   };
   board_.disk.ask<WebAnswer>(put, call.reply);
 }

@@ -1,6 +1,6 @@
-// GET exams and GET exams/NUMBER: the node's reply, with the user's allowed commands and alerts.
-#include "actors/core/views/view.hpp"
-#include "nodes/board/exams/allowed_actions.hpp"
+// GET exams and GET exams/NUMBER: the node's reply, with the user's actions and alerts.
+// POST birth-date: how the order form will read what was typed.
+#include "messages/workflow/birth_date.hpp"
 #include "nodes/board/exams/annotations.hpp"
 #include "nodes/board/exams/exam_list.hpp"
 #include "nodes/board/json/patient_json.hpp"
@@ -11,48 +11,58 @@ namespace vigie::board {
 namespace {
 
 /// The user's roles, narrowed by ?role=.
-struct ActingRoles {
-  Set<Role> all;
-  Role named = Role::none;  ///< none: the request names no role that the user holds
-};
-
-ActingRoles acting_roles(const Call& call) {
+ExamAnnotator annotator_for(const Call& call) {
+  ExamAnnotator annotator{call.directory(), call.user_name(), {}};
   const std::string wanted = call.request.value("role");
   Role role = Role::none;
-  if (wanted.empty() || !role_of(wanted, role)) return {call.roles()};
-  return call.board.logins.may_act_as(call.user, role) ? ActingRoles{Set<Role>::of(role), role}
-                                                       : ActingRoles{};
+  if (wanted.empty() || !role_of(wanted, role)) {
+    annotator.roles = call.roles();
+  } else if (call.board.logins.may_act_as(call.user, role)) {
+    annotator.roles.add(role);
+    annotator.role = role;
+  }
+  return annotator;
 }
 
 void answer_exam_list(const Call& call, Json& reply) {
   const WebRequest& request = call.request;
-  reply["now"] = views::iso_utc(utc_now());
+  auto list = replies::read<replies::ExamList>(reply);
+  list.now = utc_now();
   const auto arranged =
-      arrange_exams(reply, {request.value("sort"), request.value("page"), request.value("size")});
+      arrange_exams(list, {request.value("sort"), request.value("page"), request.value("size")});
   if (!arranged) return call.refuse(arranged.error());
-  const ActingRoles roles = acting_roles(call);
-  const std::string name = call.user_name();
-  for (Json& row : reply["exams"]) {
-    row["allows"] = allowed(row, roles.all, name);
-    if (roles.named != Role::none) presentation::add_alerts(row, roles.named);
-  }
+  const ExamAnnotator annotator = annotator_for(call);
+  for (replies::ExamRow& row : list.exams) annotator.annotate(row);
+  call.answer(replies::to_json(list));
+}
+
+void answer_exam(const Call& call, Json& reply) {
+  auto exam = replies::read<replies::ExamDetail>(reply);
+  exam.now = utc_now();
+  call.user.recent.remember(exam);
+  annotator_for(call).annotate(exam);
+  reply = replies::to_json(exam);
+  open_payloads(reply);
   call.answer(reply);
 }
 
-void answer_exam(const Call& call, Json& exam) {
-  const ActingRoles roles = acting_roles(call);
-  exam["now"] = views::iso_utc(utc_now());
-  call.user.recent.remember(exam);
-  add_french_labels(exam);
-  if (roles.named != Role::none) annotate_exam(exam, roles.named, call.directory());
-  exam["allows"] = allowed(exam, roles.all, call.user_name());
-  open_payloads(exam);
-  call.answer(exam);
+void answer_birth_date(const Call& call) {
+  const auto typed = call.body.find("text");
+  if (typed == call.body.end() || !typed->is_string()) {
+    return call.refuse(bad_value("text: the date as it was typed, as a string"));
+  }
+  const auto date = presentation::read_birth_date(typed->get<std::string>(), utc_now(),
+                                                  language_of(call.request));
+  if (!date) return call.refuse(date.error());
+  Json reply = {{"birth_date", date->text}};
+  if (date->years) reply["years"] = *date->years;
+  call.answer(reply);
 }
 
 }  // namespace
 
 void add_exam_routes(Routes& routes, Services&) {
+  routes.add("POST", "birth-date", answer_birth_date);
   routes.add("GET", "exams", [](const Call& call) {
     call.ask({0, QueryKind::exams, call.request.value("of"), {}}, answer_exam_list);
   });

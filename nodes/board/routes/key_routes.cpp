@@ -1,20 +1,116 @@
 // GET keys, POST keys/confirm and POST keys/revoke, for administrators. The waiting room checks
 // each change again.
+#include <algorithm>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include "messages/support/timestamps.hpp"
+#include "messages/types/directory.hpp"
+#include "messages/types/limits.hpp"
 #include "messages/types/node/key_change.hpp"
-#include "nodes/board/admin/key_list.hpp"
 #include "nodes/board/exams/form.hpp"
 #include "nodes/board/json/request_parameters.hpp"
 #include "nodes/board/json/timestamps.hpp"
 #include "nodes/board/routes/command_reply.hpp"
 #include "nodes/board/routes/whole_directory.hpp"
+#include "nodes/board/store/accounts.hpp"
+#include "nodes/link/curve.hpp"
 
 namespace vigie::board {
 namespace {
+
+// The administrator's list of people's keys, and of the enrolments that wait for confirmation.
+
+constexpr Millis expiry_notice = 24_h * 14;
+
+const char* key_state(const Key& key, UtcTime now) {
+  if (key.revoked) return "revoked";
+  if (key.has_ended(now)) return "expired";
+  if (!key.has_begun(now)) return "pending";
+  return key.has_ended(now + expiry_notice) ? "expiring" : "valid";
+}
+
+const char* key_kind(const Key& key, const Accounts& accounts) {
+  if (accounts.find(key.key)) return "account";
+  if (key.concentrator) return "concentrator";
+  return key.role == Role::none ? "file" : "token";
+}
+
+Json key_row(const Directory& directory, const Accounts& accounts, const Key& key, UtcTime now) {
+  const Person* person = directory.person(key.person);
+  return {{"id", key.id.value},
+          {"public", link::to_z85(key.key)},
+          {"person", person ? person->name : std::string()},
+          {"person_id", key.person.value},
+          {"kind", key_kind(key, accounts)},
+          {"role", key.role == Role::none ? std::string_view() : name_of(key.role)},
+          {"state", key_state(key, now)},
+          {"from", support::iso_utc(key.from)},
+          {"until", support::iso_utc(key.until)}};
+}
+
+/// Newest first. An account's state lags behind the directory, so the directory decides.
+std::vector<const KnownAccount*> waiting_accounts(const Directory& directory,
+                                                  const Accounts& accounts, UtcTime now) {
+  std::set<PublicKey> listed;
+  for (const Key& key : directory.keys) listed.insert(key.key);
+  std::vector<const KnownAccount*> waiting;
+  for (const PublicKey& key : accounts.keys()) {
+    const KnownAccount* known = accounts.find(key);
+    const bool waits = known->state == KeyState::candidate && !known->has_lapsed(now);
+    if (waits && !listed.contains(key)) waiting.push_back(known);
+  }
+  std::ranges::sort(waiting, [](const KnownAccount* a, const KnownAccount* b) {
+    return a->account.created > b->account.created;
+  });
+  return waiting;
+}
+
+Json candidate_rows(const Directory& directory, const Accounts& accounts, UtcTime now) {
+  struct Name {
+    std::size_t candidates = 0;
+    std::vector<PersonId> people;
+  };
+  const auto waiting = waiting_accounts(directory, accounts, now);
+  Json rows = Json::array();
+  if (waiting.empty()) return rows;
+  std::map<std::string, Name> names;
+  for (const KnownAccount* known : waiting) ++names[canonical_name(known->account.name)].candidates;
+  for (const Person& person : directory.people) {
+    const auto at = names.find(canonical_name(person.name));
+    if (at != names.end()) at->second.people.push_back(person.id);
+  }
+  for (const KnownAccount* known : waiting) {
+    const Account& account = known->account;
+    const Name& name = names.at(canonical_name(account.name));
+    rows.push_back(
+        {{"public", link::to_z85(account.id())},
+         {"name", account.name},
+         {"person_id", name.people.size() == 1 ? name.people[0].value : 0u},
+         {"same_name", name.candidates},
+         {"address", known->enrolled_from},
+         {"enrolled_at", support::iso_utc(account.created)},
+         {"lapses_at", support::iso_utc(account.created + 24_h * limits::account_candidate_days)}});
+  }
+  return rows;
+}
+
+/// `keys` and `candidates`, as nodes/board/api/administration.yaml describes them.
+/// @param directory With its keys. @param own The administrator's key.
+Json key_list(const Directory& directory, const Accounts& accounts, KeyId own, UtcTime now) {
+  Json keys = Json::array();
+  for (const Key& key : directory.keys) {
+    if (key.person) keys.push_back(key_row(directory, accounts, key, now));
+  }
+  return {{"now", support::iso_utc(now)},
+          {"own_key", own.value},
+          {"candidates", candidate_rows(directory, accounts, now)},
+          {"keys", std::move(keys)}};
+}
 
 constexpr Millis key_lifetime_default = 24_h * 365;
 constexpr std::size_t replaced_keys_max = 16;
@@ -46,7 +142,8 @@ ChangeKey revocation_of(const Key& key) {
 
 Result<UtcTime> key_expiry_in(const Json& body, UtcTime now) {
   const Json typed = body.value("until", Json(""));
-  const auto until = typed.is_string() ? moment_in(typed.get<std::string>()) : std::nullopt;
+  const auto until =
+      typed.is_string() ? support::parse_timestamp(typed.get<std::string>()) : std::nullopt;
   if (!until || (*until && *until < now + 1_min)) {
     return field_error("until", "must be a future timestamp such as 2027-12-31T12:00Z");
   }

@@ -3,7 +3,8 @@
 #include <utility>
 
 #include "actors/core/views/feeds_view.hpp"
-#include "actors/core/views/view.hpp"
+#include "messages/replies/incidents.hpp"
+#include "messages/support/timestamps.hpp"
 #include "messages/types/access.hpp"
 #include "messages/workflow/labels.hpp"
 #include "messages/workflow/service.hpp"
@@ -52,7 +53,7 @@ void get_me(const Call& call) {
              {"federation", call.board.settings.federation},
              {"lock_after_ms", call.board.settings.lock_after.value},
              {"draft_key", browser_key(call.user.keys.secret_key)},
-             {"now", views::iso_utc(utc_now())}};
+             {"now", support::iso_utc(utc_now())}};
   add_login_state(me, call);
   call.answer(me);
 }
@@ -82,7 +83,7 @@ void get_labels(const Call& call) {
 
 void get_status(const Call& call) {
   call.ask({0, QueryKind::status, {}, {}}, [](const Call& resumed, Json& status) {
-    status["now"] = views::iso_utc(utc_now());
+    status["now"] = support::iso_utc(utc_now());
     presentation::add_missing_service_keys(status);
     resumed.answer(status);
   });
@@ -90,12 +91,10 @@ void get_status(const Call& call) {
 
 void get_feeds(const Call& call) {
   const Query query{0, QueryKind::incidents, std::string(views::feeds_argument), {}};
-  call.ask(query, [](const Call& resumed, Json& incidents) {
-    Json reply = {{"now", views::iso_utc(utc_now())}};
-    for (const char* key : {"feeds", "deliveries"}) {
-      if (incidents.contains(key)) reply[key] = std::move(incidents[key]);
-    }
-    resumed.answer(reply);
+  call.ask(query, [](const Call& resumed, Json& reply) {
+    const auto incidents = replies::read<replies::Incidents>(reply);
+    resumed.answer(
+        replies::to_json(replies::FeedList{utc_now(), incidents.feeds, incidents.deliveries}));
   });
 }
 
@@ -103,7 +102,7 @@ void get_studies(const Call& call) {
   const std::string hospital = call.request.value("establishment");
   const std::string argument = hospital.empty() ? "" : dumped({{"establishment", hospital}});
   call.ask({0, QueryKind::studies, argument, {}}, [](const Call& resumed, Json& studies) {
-    studies["now"] = views::iso_utc(utc_now());
+    studies["now"] = support::iso_utc(utc_now());
     open_payloads(studies);
     resumed.answer(studies);
   });

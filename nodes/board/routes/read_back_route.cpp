@@ -11,7 +11,7 @@ bool is_passing(Errc code) { return code >= Errc::no_leader && code <= Errc::unr
 
 WebAnswer read_back_answer(const WebRequest& request, const RecentExams::Entry& exam,
                            const std::string& text) {
-  const auto read = hl7::read_back(exam.sealed, side_of(exam.side), text);
+  const auto read = hl7::read_back(exam.sealed, exam.side, text);
   if (!read) return refusal(request, read.error());
   Json warnings = Json::array();
   if (read->names_only_opposite_side) warnings.push_back("opposite_side");
@@ -40,7 +40,8 @@ void read_report_back(const Call& call) {
     if (!user) return reply(why);
     const bool is_found = found.code == Errc::ok;
     const RecentExams::Entry* known = nullptr;
-    if (is_found) known = user->recent.remember(Json::parse(found.json, nullptr, false));
+    const auto details = replies::parse<replies::ExamDetail>(found.json);
+    if (is_found && details) known = user->recent.remember(*details);
     if (is_passing(found.code)) known = user->recent.find(exam);
     if (known) return reply(read_back_answer(*request, *known, text));
     reply(refusal(*request, Error{is_found ? Errc::unauthorised : found.code, {}}));

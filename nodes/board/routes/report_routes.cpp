@@ -4,7 +4,9 @@
 #include <charconv>
 
 #include "actors/core/delivery/report_printing.hpp"
-#include "nodes/board/exams/report_source.hpp"
+#include "messages/replies/exam.hpp"
+#include "messages/types/exam_number.hpp"
+#include "messages/types/node/applied.hpp"
 #include "nodes/board/routes/route.hpp"
 #include "nodes/hospital/hospital_clocks.hpp"
 #include "nodes/pdf/renderer.hpp"
@@ -20,6 +22,73 @@ struct PdfService {
   hospital::Clocks clocks;
   Worker renderer;
 };
+
+/// By id. An earlier release gives only the name, which must then be one person's.
+PersonId signer_of(const replies::ReportRow& report, const Directory& directory) {
+  const std::vector<Person>& people = directory.people;
+  const bool is_named =
+      !report.author_id && std::ranges::count(people, report.author, &Person::name) == 1;
+  return is_named ? std::ranges::find(people, report.author, &Person::name)->id : report.author_id;
+}
+
+Report signed_text_of(const replies::ReportRow& row, const Directory& directory) {
+  Report report;
+  report.kind = row.kind;
+  report.version = row.version;
+  report.author = signer_of(row, directory);
+  if (const Site* site = directory.site_named(row.site)) report.site = site->id;
+  report.index = row.index;
+  report.at = {row.at.value};
+  report.text = row.text;
+  report.critical = row.critical;
+  return report;
+}
+
+/// The parts of the room's record that a printed report shows. Times are UTC.
+Exam printed_record(const replies::ExamDetail& exam, const Directory& directory) {
+  Exam record;
+  record.request.key.number = exam.placer_order;
+  record.request.modality = exam.modality;
+  record.request.side = exam.side;
+  record.request.procedure = exam.procedure;
+  record.request.accessions = exam.accessions;
+  record.request.studies = exam.studies;
+  record.request.sealed = exam.sealed;
+  record.received_at = exam.received_stamp.value_or(FedTime{});
+  record.first_image_at = {exam.first_image_at.value};
+  record.critical = exam.critical;
+  record.dose = exam.dose;
+  if (exam.has(ExamFlag::goes_preliminary)) record.flags = ExamFlag::goes_preliminary;
+  if (const auto parent = parse_exam_number(directory, exam.parent)) {
+    record.parent = *parent;
+    record.purpose = exam.purpose.value_or(Purpose::none);
+  }
+  for (const replies::TimelineRow& item : exam.timeline) {
+    if (item.event != EventKind::procedure_changed && item.event != EventKind::change_acked)
+      continue;
+    record.timeline.push_back({item.index, {}, {}, {}, static_cast<std::uint8_t>(item.event)});
+  }
+  for (const replies::ReportRow& row : exam.reports) {
+    record.reports.push_back(signed_text_of(row, directory));
+  }
+  return record;
+}
+
+/// The input from which a node prints a report, without its version. The feed is the hospital's
+/// first recipient, whose document id completes the viewer link.
+Result<DeliveryJob> report_source(const replies::ExamDetail& exam, const Directory& directory) {
+  if (exam.withheld == replies::Withheld::reason_required) return Error{Errc::reason_required, {}};
+  if (exam.withheld || exam.extras.lacks("sealed")) return Error{Errc::unauthorised, {}};
+  if (directory.version == 0) return Error{Errc::busy, {}};  // it has not been fetched yet
+  DeliveryJob job;
+  job.exam_number = exam.exam;
+  job.record = printed_record(exam, directory);
+  if (const Establishment* hospital = directory.establishment_named(exam.establishment)) {
+    job.record.request.establishment = hospital->id;
+    if (job.record.received_at && !hospital->recipients.empty()) job.feed = hospital->recipients[0];
+  }
+  return job;
+}
 
 /// nullopt: the newest.
 Result<std::optional<ReportVersion>> version_asked(const WebRequest& request) {
@@ -56,7 +125,7 @@ WebAnswer pdf_answer(const WebRequest& request, const DeliveryJob& job, Result<s
           {{"Content-Disposition", "inline; filename=\"" + name + "\""}}};
 }
 
-void render_report(PdfService& service, const Call& call, const Json& exam,
+void render_report(PdfService& service, const Call& call, const replies::ExamDetail& exam,
                    std::optional<ReportVersion> version) {
   auto job = report_source(exam, call.directory());
   if (!job) return call.refuse(job.error());
@@ -87,7 +156,7 @@ void add_report_routes(Routes& routes, Services& board) {
     Query query{0, QueryKind::exam, call.rest, {}};
     query.reason = call.request.value("reason");
     call.ask(query, [&service = *service, version = *version](const Call& current, Json& exam) {
-      render_report(service, current, exam, version);
+      render_report(service, current, replies::read<replies::ExamDetail>(exam), version);
     });
   });
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/core/views/view.hpp"
+#include "messages/support/timestamps.hpp"
 #include "messages/types/person_label.hpp"
 #include "nodes/board/http/gzip.hpp"
 #include "nodes/board/json/timestamps.hpp"
@@ -73,7 +73,7 @@ void Call::relay(QueryKind kind, const std::string& argument) const {
   Query query{0, kind, argument, {}};
   query.reason = request.value("reason");
   ask(query, [](const Call& call, Json& json) {
-    json["now"] = views::iso_utc(utc_now());
+    json["now"] = support::iso_utc(utc_now());
     call.answer(json);
   });
 }

@@ -1,5 +1,5 @@
 // POST search. The criteria are in the body, because proxies log URLs and browsers remember them.
-#include "nodes/board/json/timestamps.hpp"
+#include "messages/support/timestamps.hpp"
 #include "nodes/board/routes/route.hpp"
 
 namespace vigie::board {
@@ -9,7 +9,8 @@ namespace {
 Result<void> convert_timestamp(Json& criteria, const std::string& key) {
   const auto at = criteria.find(key);
   if (at == criteria.end()) return {};
-  const auto moment = at->is_string() ? moment_in(at->get<std::string>()) : std::nullopt;
+  const auto moment =
+      at->is_string() ? support::parse_timestamp(at->get<std::string>()) : std::nullopt;
   if (!moment) return bad_value(key + ": must be a timestamp such as 2026-11-23T00:00+01:00");
   if (*moment) {
     *at = moment->value;

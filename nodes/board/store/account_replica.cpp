@@ -13,11 +13,9 @@ namespace {
 constexpr int quick_retries = 3;
 constexpr Millis slow_retry{30'000};
 
-PublicKey key_from_hex(const Json& text) {
-  const std::string bytes = support::from_hex(text.get<std::string>()).value_or("");
+PublicKey key_from_hex(const std::string& digits) {
   PublicKey key{};
-  if (bytes.size() == key.size()) std::ranges::copy(bytes, key.begin());
-  return key;
+  return support::from_hex(digits, key) ? key : PublicKey{};
 }
 
 std::optional<Account> account_in_blob(const PublicKey& key, const std::string& blob) {
@@ -44,41 +42,40 @@ std::string AccountReplica::query() const {
   return argument.dump();
 }
 
-Result<bool> AccountReplica::take_reply(const std::string& text, UtcTime now) try {
-  const Json reply = Json::parse(text);
-  requires_second_factor_ = reply.at("second_factor").get<bool>();
-  if (reply.contains("keys")) take_keys(reply.at("keys"), now);
-  directory_version_ = reply.at("directory").get<std::uint32_t>();
-  keys_digest_ = reply.at("keys_digest").get<std::string>();
-  for (const Json& row : reply.at("accounts")) {
-    const PublicKey key = key_from_hex(row.at("public"));
-    cursor_ = {row.at("revision").get<std::uint64_t>()};
+Result<bool> AccountReplica::take_reply(const std::string& text, UtcTime now) {
+  const auto reply = replies::parse<replies::AccountChanges>(text);
+  // A reply without the key must not switch the second factor off.
+  if (!reply || !reply->second_factor) return Error{Errc::malformed, "the node's reply"};
+  requires_second_factor_ = *reply->second_factor;
+  if (reply->keys) take_keys(*reply->keys, now);
+  directory_version_ = reply->directory;
+  keys_digest_ = reply->keys_digest;
+  for (const replies::AccountRecord& row : reply->accounts) {
+    const PublicKey key = key_from_hex(row.public_);
+    cursor_ = row.revision;
     Copy& copy = copies_[key];
     if (cursor_ < copy.revision) continue;
-    copy = {cursor_, account_in_blob(
-                         key, support::from_hex(row.at("blob").get<std::string>()).value_or(""))};
+    copy = {cursor_, account_in_blob(key, support::from_hex(row.blob).value_or(""))};
     reconcile(key, now);
   }
-  if (reply.at("more").get<bool>()) return true;
+  if (reply->more) return true;
   if (!std::exchange(is_synced_, true)) {
     for (const PublicKey& key : accounts_.keys()) reconcile(key, now);
   }
   return false;
-} catch (const Json::exception& wrong) {
-  return Error{Errc::malformed, wrong.what()};
 }
 
-void AccountReplica::take_keys(const Json& rows, UtcTime now) {
+void AccountReplica::take_keys(const std::vector<replies::AccountKey>& rows, UtcTime now) {
   keys_.clear();
-  for (const Json& row : rows) {
-    const PublicKey key = key_from_hex(row.at("public"));
+  for (const replies::AccountKey& row : rows) {
+    const PublicKey key = key_from_hex(row.public_);
     DirectoryKey& listed = keys_[key];
-    row.at("id").get_to(listed.id.value);
-    row.at("person").get_to(listed.person.value);
-    row.at("name").get_to(listed.name);
-    row.at("revoked").get_to(listed.is_revoked);
+    listed.id = row.id;
+    listed.person = row.person;
+    listed.name = row.name;
+    listed.is_revoked = row.revoked;
     // The room may have dropped a candidate that is confirmed now.
-    if (!row.at("has_account").get<bool>()) copies_.erase(key);
+    if (!row.has_account) copies_.erase(key);
     reconcile(key, now);
   }
 }

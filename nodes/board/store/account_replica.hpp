@@ -11,6 +11,7 @@
 #include <set>
 #include <string>
 
+#include "messages/replies/accounts.hpp"
 #include "messages/types/command.hpp"
 #include "nodes/board/store/accounts.hpp"
 
@@ -56,7 +57,7 @@ class AccountReplica {
     int refusals = 0;
     UtcTime refused_at;
   };
-  void take_keys(const Json& rows, UtcTime now);
+  void take_keys(const std::vector<replies::AccountKey>& rows, UtcTime now);
   bool must_send(const PublicKey& key, UtcTime now) const;
 
   Accounts& accounts_;

@@ -3,7 +3,6 @@
 #include <gtest/gtest.h>
 
 #include <memory>
-#include <nlohmann/json.hpp>
 
 namespace vigie::presentation {
 namespace {
@@ -101,9 +100,7 @@ TEST(Alerts, EveryTaskReachesItsOwnerAndWhenOverdueTheDutyHead) {
       EXPECT_EQ(alert_of(event_about_exam(EventKind::task_closed, name), role),
                 std::min(open, Alert::notice))
           << name;
-      Json exam = {{"urgency", "p2"}, {"tasks", Json::array({Json{{"task", name}}})}};
-      add_alerts(exam, role);
-      EXPECT_EQ(exam["tasks"][0].value("alert", "none"), name_of(open))
+      EXPECT_EQ(task_alert(replies::TaskRow{task, owner_of(task), {}}, Urgency::p2, role), open)
           << "after a reload: " << name;
     }
   }
@@ -143,14 +140,20 @@ TEST(Alerts, AHospitalIsNotToldWhatIsInternal) {
 }
 
 TEST(Alerts, ACriticalOrWithdrawnReportIsAnAlarmAtTheHospital) {
-  Json exam = {{"state", "DELIVERED"},
-               {"reports", Json::array({Json{{"version", 1}, {"kind", "final"}}})}};
+  replies::ExamDetail exam;
+  exam.state = ExamState::delivered;
+  const auto add_version = [&](ReportKind kind) {
+    replies::ReportRow& report = exam.reports.emplace_back();
+    report.kind = kind;
+    report.version = {static_cast<ReportVersion::rep>(exam.reports.size())};
+  };
+  add_version(ReportKind::final_);
   EXPECT_EQ(exam_alert(exam, Role::requester), Alert::chime);
-  exam["reports"].push_back({{"version", 2}, {"kind", "withdrawal"}});
+  add_version(ReportKind::withdrawal);
   EXPECT_EQ(exam_alert(exam, Role::requester), Alert::alarm);
-  exam["reports"].push_back({{"version", 3}, {"kind", "correction"}});
+  add_version(ReportKind::correction);
   EXPECT_EQ(exam_alert(exam, Role::requester), Alert::ring);
-  exam["flags"] = Json::array({"critical"});
+  exam.flags = replies::flag_names(ExamFlag::critical);
   EXPECT_EQ(exam_alert(exam, Role::requester), Alert::alarm);
 }
 

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "messages/replies/exam.hpp"
 #include "messages/replies/exam_list.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/person.hpp"
@@ -81,7 +82,9 @@ TEST(Labels, ANameFromANewerNodeIsShownAsItIs) {
 
 TEST(Labels, AReportIsNamedAsItsHospitalReceivedIt) {
   const auto standing = [](const char* flag, const char* report) {
-    const std::string name = report_standing({{"flags", Json::array({flag})}}, Json::parse(report));
+    replies::ExamRow exam;
+    exam.flags = {flag};
+    const std::string name = report_standing(exam, *replies::parse<replies::ReportRow>(report));
     EXPECT_TRUE(has_label(Group::report, name)) << name;
     return name;
   };

@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include <nlohmann/json.hpp>
-
 #include "messages/hl7/payload/sealed.hpp"
 
 namespace vigie::presentation {
@@ -99,12 +97,13 @@ TEST_F(Protocols, EverySuggestionFitsAndTheFirstIsTheBest) {
         if (!suggested.empty()) {
           EXPECT_EQ(suggested.front()->code, best(card));
         }
-        const Json exam = {{"modality", name_of(card.modality)},
-                           {"region", name_of(card.region)},
-                           {"procedure", card.procedure},
-                           {"sealed", card.sealed}};
-        EXPECT_EQ(protocols_json(directory, request_of_exam(exam)),
-                  protocols_json(directory, card));
+        replies::ExamDetail exam;
+        exam.modality = card.modality;
+        exam.region = card.region;
+        exam.procedure = card.procedure;
+        exam.sealed = card.sealed;
+        EXPECT_EQ(to_json(protocol_advice(directory, request_of_exam(exam), {})),
+                  to_json(protocol_advice(directory, card, {})));
       }
     }
   }

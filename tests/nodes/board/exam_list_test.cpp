@@ -7,12 +7,15 @@
 namespace vigie::board {
 namespace {
 
+using replies::Json;
+
 Json list_row(const char* exam, const char* urgency, const char* state, const Json& deadline) {
   return {{"exam", exam},           {"urgency", urgency},      {"state", state},
           {"tasks", Json::array()}, {"deadline_at", deadline}, {"wait_ms", 0}};
 }
 
-Json node_reply() {
+/// As the oldest release sends it, without counts.
+replies::ExamList node_reply() {
   Json rows = {list_row("a", "p0", "DELIVERED", "2026-01-01T01:00:00Z"),
                list_row("b", "p2", "READY", "2026-01-01T02:00:00Z"),
                list_row("c", "p1", "REQUESTED", nullptr),
@@ -22,16 +25,16 @@ Json node_reply() {
   rows[5]["tasks"].push_back({{"task", "new_report"}});
   rows[1]["wait_ms"] = 900;
   rows[3]["wait_ms"] = 10'000;
-  return {{"as_of", 1}, {"complete", true}, {"exams", rows}};
+  return replies::read<replies::ExamList>({{"as_of", 1}, {"complete", true}, {"exams", rows}});
 }
 
 std::string listed(const ListOptions& options) {
-  Json reply = node_reply();
+  replies::ExamList reply = node_reply();
   const auto arranged = arrange_exams(reply, options);
   if (!arranged) return arranged.error().what.substr(0, arranged.error().what.find(':')) + '!';
-  EXPECT_EQ(reply["total"], 6);
+  EXPECT_EQ(reply.total, 6u);
   std::string exams;
-  for (const Json& row : reply["exams"]) exams += row["exam"].get<std::string>();
+  for (const replies::ExamRow& row : reply.exams) exams += row.exam;
   return exams;
 }
 
@@ -71,11 +74,12 @@ TEST(ExamList, ABadOptionIsNamed) {
 }
 
 TEST(ExamList, CountsAreOfAllRowsAlsoWhenTheNodeSendsNone) {
-  Json reply = node_reply();
+  replies::ExamList reply = node_reply();
   ASSERT_TRUE(arrange_exams(reply, {"", "", "1"}));
-  EXPECT_EQ(reply["matching"], 6);
-  EXPECT_EQ(reply["counts"]["p1"].size(), 3u);
-  EXPECT_EQ(reply["counts"]["p2"]["READY"], 1);
+  Json json = replies::to_json(reply);
+  EXPECT_EQ(json["matching"], 6);
+  EXPECT_EQ(json["counts"]["p1"].size(), 3u);
+  EXPECT_EQ(json["counts"]["p2"]["READY"], 1);
 }
 
 }  // namespace

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "messages/support/timestamps.hpp"
 #include "nodes/board/json/patient_json.hpp"
-#include "nodes/board/json/timestamps.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/client_orders.hpp"
 #include "nodes/hospital/revision.hpp"
@@ -230,12 +230,12 @@ TEST(RequestForm, WhatIsWrongIsNamed) {
 }
 
 TEST(Moments, AreReadInTheirUsualForms) {
-  EXPECT_EQ(moment_in("2026-11-23T18:00:00.500Z"), UtcTime{1'795'456'800'500});
-  EXPECT_EQ(moment_in("2026-11-23T19:00+01:00"), UtcTime{1'795'456'800'000});
-  EXPECT_EQ(moment_in(""), UtcTime{});
+  EXPECT_EQ(support::parse_timestamp("2026-11-23T18:00:00.500Z"), UtcTime{1'795'456'800'500});
+  EXPECT_EQ(support::parse_timestamp("2026-11-23T19:00+01:00"), UtcTime{1'795'456'800'000});
+  EXPECT_EQ(support::parse_timestamp(""), UtcTime{});
   for (const char* wrong :
        {"23/11/2026", "2026-13-01T00:00Z", "2026-11-23T18:00", "2026-11-23T25:00Z"}) {
-    EXPECT_FALSE(moment_in(wrong)) << wrong;
+    EXPECT_FALSE(support::parse_timestamp(wrong)) << wrong;
   }
 }
 

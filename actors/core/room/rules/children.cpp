@@ -104,18 +104,18 @@ bool has_open_mandatory(const State& state, const Exam& exam) {
   });
 }
 
-bool needs_supervision(const Context& ctx, const Exam& exam, PersonId author) {
-  const Person* person = ctx.directory().person(author);
+bool needs_supervision(const State& state, const Exam& exam, PersonId author) {
+  const Person* person = state.directory().person(author);
   if (exam.parent || !person || exam.children.size() >= limits::children_count) return false;
   const bool was_read = std::any_of(exam.children.begin(), exam.children.end(), [&](ExamId id) {
-    const Exam* child = ctx.state.exams().find(id);
+    const Exam* child = state.exams().find(id);
     return child && child->purpose == Purpose::supervision && is_final(child->state);
   });
   const Request& r = exam.request;
   const auto may_as = [&](PrivilegeStatus status) {
     return std::any_of(person->privileges.begin(), person->privileges.end(),
                        [&](const Privilege& p) {
-                         return p.status == status && p.holds(ctx.utc()) &&
+                         return p.status == status && p.holds(state.utc()) &&
                                 p.covers(r.modality, r.region, r.age_class);
                        });
   };

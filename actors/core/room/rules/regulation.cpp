@@ -10,15 +10,6 @@ bool is_regulating(const Session& s) {
   return s.live && (s.role == Role::regulator || s.role == Role::assistant);
 }
 
-/// The session and its pair's: who regulates at one post of a centre is one unit (R1).
-bool is_one_unit(const State& state, SessionId a, SessionId b) {
-  if (a == b) return true;
-  const Session* one = state.sessions().find(a);
-  const Session* other = state.sessions().find(b);
-  return one && other && is_regulating(*one) && is_regulating(*other) && one->site &&
-         !one->post.empty() && one->post == other->post && one->site == other->site;
-}
-
 /// The exam, if this session or its pair's has claimed it and it is in regulation.
 Result<ExamId> claimed_by_me(const Context& ctx, ExamId id) {
   const Exam* exam = ctx.state.exams().find(id);
@@ -48,21 +39,29 @@ void release_claim(Context& ctx, Exam& exam) {
   record(ctx, exam, EventKind::regulation_released).card = card_of(exam);
 }
 
-/// A question that its hospital has not answered, whatever the exam's state is by now.
-bool is_asked(const Context& ctx, const Exam& exam) {
-  if (exam.state == ExamState::needs_info) return true;
-  const bool may = is_open(exam) && exam.state >= ExamState::requested;
-  const auto questions = std::count_if(exam.notes.begin(), exam.notes.end(), [](const Note& n) {
-    return n.event == static_cast<std::uint8_t>(EventKind::info_requested);
-  });
-  return may && levels::takes_late_answers(ctx.level()) && questions > std::ssize(exam.answers);
-}
-
 bool are_too_long(const Context& ctx, const std::string& instructions) {
   return instructions.size() > limits::message_bytes && levels::keeps_added_texts(ctx.level());
 }
 
 }  // namespace
+
+bool is_asked(const State& state, const Exam& exam) {
+  if (exam.state == ExamState::needs_info) return true;
+  const bool may = is_open(exam) && exam.state >= ExamState::requested;
+  const auto questions = std::count_if(exam.notes.begin(), exam.notes.end(), [](const Note& n) {
+    return n.event == static_cast<std::uint8_t>(EventKind::info_requested);
+  });
+  return may && levels::takes_late_answers(state.scalars().level) &&
+         questions > std::ssize(exam.answers);
+}
+
+bool is_one_unit(const State& state, SessionId a, SessionId b) {
+  if (a == b) return true;
+  const Session* one = state.sessions().find(a);
+  const Session* other = state.sessions().find(b);
+  return one && other && is_regulating(*one) && is_regulating(*other) && one->site &&
+         !one->post.empty() && one->post == other->post && one->site == other->site;
+}
 
 Answer on_claim(Context& ctx, const Claim&) {
   const Exam* found = ctx.exam;
@@ -141,7 +140,7 @@ Answer on_ask_info(Context& ctx, const AskInfo& command) {
 Answer on_provide_info(Context& ctx, const ProvideInfo& command) {
   const Exam* found = find_exam(ctx.state, command.exam);
   if (!found) return refuse(Errc::unknown_exam);
-  if (!is_asked(ctx, *found)) return wrong_state(*found);
+  if (!is_asked(ctx.state, *found)) return wrong_state(*found);
   if (!may_speak_for(ctx, found->request.establishment)) return refuse(Errc::unauthorised);
   if (command.text.empty()) return refuse(Errc::bad_value, Why::answer_empty);
   if (command.text.size() > limits::answer_bytes) return refuse(Errc::too_large, Why::answer_size);

@@ -165,7 +165,7 @@ Answer keep_until_read(Context& ctx, Exam& exam, Report report) {
 /// an autonomous one (R13), whom this asks; who adopts it answers for it as its author does.
 bool waits_for_reading(Context& ctx, const Exam& exam, PersonId author) {
   if (has_open_mandatory(ctx.state, exam)) return true;
-  if (!needs_supervision(ctx, exam, ctx.role == Role::reader ? ctx.by : author)) return false;
+  if (!needs_supervision(ctx.state, exam, ctx.role == Role::reader ? ctx.by : author)) return false;
   if (is_in_hand(exam.state)) ask_supervision(ctx, exam.id);
   return true;
 }

@@ -52,27 +52,27 @@ void resend(Context& ctx, Exam& exam, const Establishment& hospital, ReportVersi
   }
 }
 
-std::optional<Answer> why_not_resent(const Context& ctx, const Exam& exam, ReportVersion asked) {
+}  // namespace
+
+std::optional<Answer> why_not_resent(const State& state, const Exam& exam, ReportVersion asked) {
   const std::vector<ReportVersion> versions = deliverable_versions(exam);
   if (versions.empty() || is_moved(exam)) return wrong_state(exam);
   if (asked && std::ranges::find(versions, asked) == versions.end()) {
     return refuse(Errc::bad_value, Why::no_such_version, {std::to_string(asked.value)});
   }
-  const Establishment* hospital = ctx.directory().establishment(exam.request.establishment);
+  const Establishment* hospital = state.directory().establishment(exam.request.establishment);
   if (!hospital || hospital->recipients.empty()) return refuse(Errc::not_found, Why::no_recipient);
   return std::nullopt;
 }
 
-}  // namespace
-
 Answer on_resend_report(Context& ctx, const ResendReport& command) {
   if (!is_reason(command.reason)) return refuse_reason();
   if (const Exam* open = ctx.state.exams().find(command.exam)) {
-    if (const auto refusal = why_not_resent(ctx, *open, command.version)) return *refusal;
+    if (const auto refusal = why_not_resent(ctx.state, *open, command.version)) return *refusal;
   } else {
     auto archived = read_archived(ctx, command.exam, command.record);
     if (!archived) return refuse(archived.error());
-    if (const auto refusal = why_not_resent(ctx, *archived, command.version)) return *refusal;
+    if (const auto refusal = why_not_resent(ctx.state, *archived, command.version)) return *refusal;
     reopen_exam(ctx, std::move(*archived), command.reason);
   }
   Exam& exam = ctx.state.edit_exam(command.exam);

@@ -37,16 +37,6 @@ void go_on(Context& ctx, Exam& exam) {
   if (regulated && exam.request.images_complete) make_ready(ctx, exam);
 }
 
-/// What no duty head's word overrules: privileges, age, a centre out of reach.
-Filter why_not(const Context& ctx, const Exam& exam, const Session& session) {
-  routing::ReaderView reader = ctx.state.view_of(session);
-  reader.free = true;
-  Exam his = exam;
-  his.reserved_for = session.person;
-  std::erase(his.excluded, session.person);
-  return routing::filter_for(ctx.directory(), his, reader);
-}
-
 /// The P0 does not wait for his word: whoever is free is offered it meanwhile.
 Answer direct_to_who_reads(Context& ctx, const Exam& found, const Session& reader,
                            const std::string& reason) {
@@ -109,6 +99,15 @@ std::vector<SessionId> end_cancelled(Context& ctx, Exam& exam, std::string reaso
 
 }  // namespace
 
+Filter why_not_directed(const State& state, const Exam& exam, const Session& session) {
+  routing::ReaderView reader = state.view_of(session);
+  reader.free = true;
+  Exam his = exam;
+  his.reserved_for = session.person;
+  std::erase(his.excluded, session.person);
+  return routing::filter_for(state.directory(), his, reader);
+}
+
 bool is_held_by_hospital(const Exam& exam) {
   const auto hold = std::find_if(exam.notes.rbegin(), exam.notes.rend(), [](const Note& n) {
     return n.event == static_cast<std::uint8_t>(EventKind::exam_held);
@@ -116,9 +115,13 @@ bool is_held_by_hospital(const Exam& exam) {
   return hold != exam.notes.rend() && !hold->by && !has(exam.flags, ExamFlag::announced);
 }
 
+bool may_set_aside(const State& state, const Session& reader) {
+  const Exam* current = state.exams().find(reader.exam);
+  return current && current->urgency > Urgency::p1 && !reader.suspended;
+}
+
 bool ask_to_set_aside(Context& ctx, const Exam& vital, const Session& reader) {
-  const Exam* his = ctx.state.exams().find(reader.exam);
-  if (!his || his->urgency <= Urgency::p1 || reader.suspended) return false;
+  if (!may_set_aside(ctx.state, reader)) return false;
   Event& event = mention(ctx, vital, EventKind::set_aside_asked);
   event.session = reader.id;
   event.card = card_of(vital);
@@ -271,7 +274,8 @@ Answer on_direct(Context& ctx, const Direct& command) {
   if (!ctx.directory().person(command.reader)) return refuse(Errc::unknown_person);
   const Session* session = ctx.state.session_of(command.reader, Role::reader);
   if (!session || !session->live) return refuse(Errc::not_eligible, Why::not_at_post);
-  if (const Filter filter = why_not(ctx, *found, *session); filter != Filter::eligible) {
+  if (const Filter filter = why_not_directed(ctx.state, *found, *session);
+      filter != Filter::eligible) {
     return refuse(Errc::not_eligible, Why::filter, {std::string(name_of(filter))});
   }
   const bool is_vital = found->urgency == Urgency::p0 && found->state >= ExamState::ready;

@@ -1,0 +1,21 @@
+// The inputs of the room's rules that a client cannot see in an exam's reply. With them,
+// messages/workflow offers exactly the actions that the room accepts.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "actors/core/views/view.hpp"
+#include "messages/replies/action.hpp"
+
+namespace vigie::views {
+
+/// Reads the sessions, so it must run on the room's thread.
+std::vector<replies::Fact> facts_of(const View& view, const Exam& exam, PersonId viewer);
+
+/// The readers to whom the exam can be assigned now; nothing unless `viewer` may assign it.
+std::optional<std::vector<std::string>> assignable_readers(const View& view, const Exam& exam,
+                                                           PersonId viewer);
+
+}  // namespace vigie::views

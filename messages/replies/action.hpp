@@ -1,0 +1,160 @@
+// What a user can do with an exam, and should know first. The node supplies the facts, and
+// messages/workflow derives the rest.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "messages/replies/reply.hpp"
+#include "messages/types/time.hpp"
+
+namespace vigie::replies {
+
+/// An input of the room's rules that an exam's other keys do not show. @name Fact
+enum class Fact : std::uint8_t {
+  unrecognised,
+  // The exam. The first three also hold while it is on hold.
+  regulated,
+  acquisition_begun,
+  images_complete,
+  question_open,
+  answers_full,
+  children_full,
+  reports_full,
+  messages_full,
+  withdrawn,
+  deliverable,
+  reopenable,
+  below_level_9,
+  // The person who asks.
+  off_duty,
+  unqualified,
+  other_hospital,
+  claimed_as_regulator,
+  claimed_as_assistant,
+  last_reader,
+  wrote_late,
+  wrote_preliminary,
+  wrote_version,
+  has_exam,
+  has_set_aside,
+  needs_other_reading
+};
+std::string_view name_of(Fact value);
+
+/// A command, or one use of a command that has several. @name ActionName
+enum class ActionName : std::uint8_t {
+  unrecognised,
+  accept,
+  accept_offer,
+  ack_change,
+  ack_critical,
+  ack_protocol,
+  acquisition_complete,
+  acquisition_partial,
+  acquisition_started,
+  adopt_late,
+  ask_cancel,
+  ask_info,
+  ask_read,
+  bypass,
+  cancel,
+  claim,
+  close_task,
+  decline_offer,
+  direct,
+  give,
+  grant_cancel,
+  hold,
+  images_progress,
+  join_exams,
+  keep,
+  keep_late,
+  link_order,
+  link_study,
+  other_patient,
+  pin,
+  post_message,
+  preliminary,
+  provide_info,
+  read_messages,
+  record_dose,
+  refuse,
+  refuse_cancel,
+  release,
+  release_claim,
+  reopen,
+  resend_report,
+  resume,
+  revise_protocol,
+  revise_report,
+  set_urgency,
+  sign,
+  suspend,
+  take_over,
+  tell_result,
+  unlink_study,
+  unpin,
+  want_images
+};
+std::string_view name_of(ActionName value);
+
+enum class FieldKind : std::uint8_t {
+  unrecognised,
+  text,
+  long_text,
+  number,
+  choice,
+  reader,
+  protocol
+};
+std::string_view name_of(FieldKind value);
+
+/// @inline
+struct FieldValue {
+  std::string key;
+  std::string value;
+};
+
+/// A value that the user supplies.
+struct ActionField {
+  std::string key;  ///< The command's field.
+  FieldKind kind = FieldKind::unrecognised;
+  std::size_t max_bytes = 0;  ///< @sparse
+  bool optional = false;      ///< @sparse
+  /// The values that are valid now. A list's rows do not name the readers. Any protocol of the
+  /// directory is valid.
+  std::optional<std::vector<std::string>> options = {};
+  std::optional<std::string> value = {};  ///< The text to start from.
+  std::optional<FieldValue> when = {};    ///< It applies only if that field has that value.
+};
+
+/// Send `command` with `exam`, `fixed` and the values of `fields`; add the `epoch` that you hold,
+/// and a new `report` or `message` id, if the command has one.
+struct Action {
+  ActionName name = ActionName::unrecognised;
+  std::string command;
+  /// @sparse @schema {"type": "object", "additionalProperties": true}
+  Json fixed = {};
+  std::vector<ActionField> fields = {};
+  bool dangerous = false;  ///< It cannot be undone. @sparse
+};
+
+/// A statement of the hospital to check before a scan or an injection.
+struct Risk {
+  std::string code;  ///< A label of the group `context`, such as `allergy` or `answer`.
+  std::string text;
+};
+
+/// A question to the hospital, and its answer.
+struct Exchange {
+  UtcTime at;
+  std::string question;  ///< Empty if it is no longer stored.
+  std::string answer;    ///< Empty if there is none yet.
+};
+
+}  // namespace vigie::replies
