@@ -35,7 +35,7 @@
 #include "actors/host/cluster/service.hpp"
 #include "actors/host/event_counts.hpp"
 #include "actors/host/queries/archive_queries.hpp"
-#include "actors/host/queries/auditing.hpp"
+#include "actors/host/clients/auditing.hpp"
 #include "actors/host/queries/background_queries.hpp"
 #include "actors/host/queries/directory_query.hpp"
 #include "actors/host/queries/exam_lists.hpp"

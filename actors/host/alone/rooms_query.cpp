@@ -10,7 +10,7 @@
 #include "actors/core/views/queries.hpp"
 #include "actors/host/alone/rooms.hpp"
 #include "actors/host/lookups.hpp"
-#include "actors/host/node_status.hpp"
+#include "actors/host/queries/node_status.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::actors {

@@ -1,4 +1,4 @@
-#include "actors/host/queries/login_events.hpp"
+#include "actors/host/queries/audit_queries.hpp"
 
 #include <algorithm>
 #include <optional>

@@ -1,11 +1,11 @@
-#include "actors/host/federation_status.hpp"
+#include "actors/host/queries/federation_status.hpp"
 
 #include <initializer_list>
 #include <map>
 
 #include "actors/core/kpi/activity.hpp"
 #include "actors/core/kpi/statistics.hpp"
-#include "actors/host/node_status.hpp"
+#include "actors/host/queries/node_status.hpp"
 
 namespace vigie::actors {
 namespace {

@@ -1,4 +1,4 @@
-#include "actors/host/node_status.hpp"
+#include "actors/host/queries/node_status.hpp"
 
 #include <algorithm>
 #include <string>

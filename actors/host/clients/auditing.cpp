@@ -1,4 +1,4 @@
-#include "actors/host/queries/auditing.hpp"
+#include "actors/host/clients/auditing.hpp"
 
 #include <sodium.h>
 
@@ -9,7 +9,7 @@
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/local_room.hpp"
 #include "actors/core/views/view.hpp"
-#include "actors/host/queries/login_events.hpp"
+#include "actors/host/queries/audit_queries.hpp"
 #include "messages/types/batch.hpp"
 #include "messages/types/holds.hpp"
 

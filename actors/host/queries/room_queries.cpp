@@ -5,8 +5,8 @@
 
 #include "actors/core/views/hospitals_view.hpp"
 #include "actors/core/views/queries.hpp"
-#include "actors/host/federation_status.hpp"
-#include "actors/host/node_status.hpp"
+#include "actors/host/queries/federation_status.hpp"
+#include "actors/host/queries/node_status.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::actors {

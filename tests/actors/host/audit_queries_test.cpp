@@ -1,6 +1,6 @@
 #include <gtest/gtest.h>
 
-#include "actors/host/queries/login_events.hpp"
+#include "actors/host/queries/audit_queries.hpp"
 
 namespace vigie::actors::test {
 namespace {
