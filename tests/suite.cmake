@@ -14,7 +14,7 @@ vigie_test(actors/core/routing DEPS actors/core/routing)
 vigie_test(actors/core/room SLOW "RandomNights.*:Rules.EachOfThem*:Cells.*" DEPS actors/core/room)
 vigie_test(actors/core/kpi WORDS_OF actors/core/room DEPS actors/core/kpi actors/core/room)
 vigie_test(actors/core/views WORDS_OF actors/core/room DEPS actors/core/views actors/core/room
-           actors/core/search messages/hl7)
+           actors/core/search actors/host messages/hl7)
 vigie_test(messages/hl7 SIM "Fuzz.FiftyThousand*" SLOW "Spelling.NoCharacter*" DEPS messages/hl7)
 vigie_test(actors/core/subscription DEPS actors/reader actors/regulator actors/queue)
 vigie_test(actors/core/delivery DEPS actors/core/delivery)
@@ -35,8 +35,8 @@ vigie_test(nodes/audit DEPS nodes/audit messages/hl7)
 vigie_test(nodes/link DEPS nodes/link EXTERNAL cppzmq libzmq)
 vigie_test(nodes/mllp DEPS nodes/mllp nodes/hospital actors/core/delivery EXTERNAL OpenSSL::SSL Threads::Threads)
 # HL7 orders applied to a waiting room, without sockets.
-vigie_test(orders TIMEOUT 600 SLOW "Confusion.*:Markers.*" WORDS_OF actors/core/room
-           DEPS nodes/hospital messages/hl7 actors/core/room actors/core/views)
+vigie_test(orders TIMEOUT 600 SLOW "Confusion.*:Markers.*" WORDS_OF actors/core/room actors/core/views
+           DEPS nodes/hospital messages/hl7 actors/core/room actors/core/views actors/host)
 vigie_test(nodes/client DEPS nodes/client nodes/link messages/codec)
 vigie_module(tests/ports)
 vigie_test(nodes/site DEPS nodes/site nodes/link nodes/client messages/codec config/settings

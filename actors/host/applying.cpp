@@ -54,7 +54,7 @@ void Host::apply(Now now, const std::vector<LogEntry>& entries) {
     if (shell_.leads) leadership_.raise_level(now);
     proposals_.resend(now, true);  // who waited for the first directory
     subscriptions_.end_blind();
-    presence_.turn_keys(mode());
+    presence_.turn_keys(service_.mode());
   }
   failpoint(Failpoint::apply_after);
   event_counts_.count(effects.events);
@@ -147,7 +147,7 @@ void Host::install(Now now, const SnapshotMeta& meta) {
   proposals_.resend(now, true);
   shell_.ports.directory_changed(std::make_shared<const Directory>(directory()));
   subscriptions_.end_blind();
-  presence_.turn_keys(mode());
+  presence_.turn_keys(service_.mode());
   shell_.learn_own_key();
   shell_.ports.publish(batches_.fresh());
   reads_.applied(now);

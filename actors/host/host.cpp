@@ -14,18 +14,16 @@ Host::Host(HostSettings settings, replica::Start start, room::Room room, std::ui
       event_counts_(metrics.room),
       halting_(shell_),
       peers_(shell_),
-      proposals_(shell_, halting_,
-                 [this](Pending& pending, const Answer& answer) { answered(pending, answer); }),
+      proposals_(
+          shell_, halting_,
+          [this](Pending& pending, const Answer& answer) { serving_.answered(pending, answer); }),
       service_(shell_, peers_, halting_, proposals_, local(), now),
       checkpoints_(shell_, halting_, proposals_),
       leases_(shell_, proposals_),
       presence_(shell_, local()),
       subscriptions_(shell_),
       reads_(shell_, peers_, proposals_,
-             [this](Now at, Wish wish) {
-               ClientInput in{wish.connection, wish.key, {}};
-               std::visit([&](auto& what) { handle(at, in, what); }, wish.what);
-             }),
+             [this](Now at, Wish wish) { serving_.resume(at, std::move(wish)); }),
       leadership_transfer_(shell_, peers_, halting_),
       orders_(shell_, peers_, leadership_transfer_),
       archives_(shell_, peers_),
@@ -58,26 +56,6 @@ Local Host::local() {
   };
 }
 
-void Host::on_local(Now now, Command command, std::function<void(const Answer&)> done) {
-  if (const Errc code = refused_now(now, command); code != Errc::ok) {
-    Answer refused;
-    refused.code = code;
-    return done(refused);
-  }
-  Proposal proposal;
-  proposal.key = shell_.own_key;
-  proposal.command = std::move(command);
-  Pending pending;
-  pending.done = std::move(done);
-  if (reopening_.brings_record(proposal, pending)) return;
-  proposals_.propose(now, std::move(proposal), std::move(pending));
-}
-
-void Host::on_barrier(Now now, Reads::Passed passed) {
-  if (const Errc code = refused_now(now, Tick{}); code != Errc::ok) return passed(code);
-  reads_.await_commit(now, std::move(passed));
-}
-
 void Host::on_disk_done(Now now, DiskDone done) {
   if (done.write_no != 0) {
     failpoint(Failpoint::write_confirmed);
@@ -89,36 +67,11 @@ void Host::on_disk_done(Now now, DiskDone done) {
     }
   }
   if (done.kept_no) store_and_forward_.written(done.kept_no);
-  std::visit([&](auto& what) { handle(now, what); }, done.then);
+  if (const auto* installed = std::get_if<SnapshotInstalled>(&done.then)) {
+    return install(now, installed->meta);
+  }
+  disk_results_.take(now, done);
 }
-
-void Host::handle(Now now, SnapshotInstalled& done) { install(now, done.meta); }
-
-void Host::handle(Now now, OwnSnapshotFinished& done) { snapshots_.finished(now, done.meta); }
-
-void Host::handle(Now now, FinishOwnSnapshot&) { snapshots_.unsettled(now); }
-
-void Host::handle(Now, SnapshotChunkRead& done) {
-  const auto& [wish, bytes] = done;
-  snapshots_.was_read_for(wish.to);
-  if (!bytes) return;
-  std::vector<replica::Message> one;
-  one.push_back({wish.to, wish.term, replica::SnapshotChunk{wish.meta, wish.number, *bytes}});
-  peers_.say(one);
-}
-
-void Host::handle(Now now, ArchivePromoted& done) { archives_.promoted(now, done.more); }
-
-void Host::handle(Now now, ArchiveRead& done) {
-  if (done.to) return archives_.give(done.to, std::move(done.chunk));
-  reopening_.read(now, done.chunk);
-}
-
-void Host::handle(Now, ArchiveCheck& done) { archives_.checked(done); }
-
-void Host::handle(Now now, ArchiveRepair& done) { scrubbing_.repaired(now, done); }
-
-void Host::handle(Now now, Scrubbed& done) { scrubbing_.scrubbed(now, std::move(done)); }
 
 /// Before anything is called late: whoever could not be heard is not to blame (design D8).
 void Host::notice_stall(Now now) {
@@ -155,7 +108,7 @@ bool Host::pump(Now now) {
   notice_stall(now);
   leadership_.work(now);
   presence_.tell_of_lost(now);
-  report_links(now);
+  peer_input_.report_links(now);
   reads_.ask_leader(now);
   proposals_.send(now);
   while (!is_quarantined() && shell_.replica.has_output()) {
@@ -171,10 +124,10 @@ bool Host::pump(Now now) {
     orders_.order(now);
   }
   const bool more = snapshots_.step(now);
-  if (service_.update(now)) peers_.tell_status(now, own_status());
+  if (service_.update(now)) peers_.tell_status(now, node_.own_status());
   presence_.watch_service(now, service_.is_cut_off(), service_.served_at());
   shell_.outbox.flush_peers(now.boot, shell_.ports);
-  report_links(now);
+  peer_input_.report_links(now);
   shell_.outbox.flush_clients(shell_.ports);
   shell_.ports.await_write(!after_write_.empty() || shell_.replica.awaits_own_disk());
   expected_deadline_ = next_deadline(now);
@@ -224,40 +177,8 @@ void Host::carry_out(Now now, replica::Output& output) {
 }
 
 Errc Host::why_idle() const {
-  if (is_halted()) return Errc::apply_halted;
+  if (halting_.is_halted()) return Errc::apply_halted;
   return service_.is_cut_off() ? Errc::no_leader : Errc::ok;
-}
-
-codec::SiteStatus Host::own_status() const {
-  const replica::Replica& replica = shell_.replica;
-  const SiteId self = shell_.settings.self;
-  codec::SiteStatus status;
-  status.applied = room().applied();
-  status.commit = replica.commit();
-  status.term = replica.term();
-  status.digest = room().digest();
-  status.leader = replica.is_leader();
-  status.unreplicated = static_cast<std::uint32_t>(proposals_.count());
-  status.version = shell_.settings.version;
-  status.intake_stopped = !shell_.ports.intake_open();
-  status.archive_complete = archives_.is_complete();
-  status.erased = erasure_.completed();
-  status.archive_checked = archives_.is_checked();
-  if (is_halted()) status.halted_at = halted_at();
-  status.disk_slow = leadership_transfer_.is_disk_slow();
-  service_.report(status);
-  status.kept = replica.position(std::min(replica.stable(), replica.commit()));
-  for (const auto& [id, slot] : room().state().sessions().slots()) {
-    const room::Session& s = slot.record;
-    if (!s.live || s.door != self) continue;
-    ++status.sessions;
-    if (s.role == Role::reader) ++status.readers;
-  }
-  const auto& owed = room().state().owed();
-  for (auto at = owed.lower_bound({self, ExamId{}}); at != owed.end() && at->first == self; ++at) {
-    ++status.undelivered;
-  }
-  return status;
 }
 
 /// Keys begin and end although nobody changes the directory, also when a clock is put back.
@@ -269,22 +190,7 @@ void Host::turn_keys(Now now) {
   if (!turn || turn > to) return;
   shell_.ports.keys_turned();
   subscriptions_.end_blind();
-  presence_.turn_keys(mode());
-}
-
-/// For who reads the log after an outage: who was missing.
-void Host::tell_of_majority(Now now) {
-  const bool is_lost = service_.is_cut_off() && (is_refused() || !replica().leader());
-  if (is_lost == is_loss_told_) return;
-  std::string missing;
-  for (const auto& [id, peer] : peers_.all()) {
-    if (!peers_.is_silent(now, peer)) continue;
-    missing += (missing.empty() ? "" : ", ") + shell_.centre_name(id);
-  }
-  if (is_lost && missing.empty()) return;  // an election, or this node was too busy to hear anybody
-  is_loss_told_ = is_lost;
-  if (!is_lost) return telemetry::log_warning("majority_found");
-  telemetry::log_warning("majority_lost", {{"missing", missing}});
+  presence_.turn_keys(service_.mode());
 }
 
 /// Once a second.
@@ -302,7 +208,7 @@ void Host::housekeep(Now now) {
   service_.update(now);  // the status goes out below in any case
   peers_.watch_leader(now);
   if (peers_.is_superseded(now)) halting_.leave(exit_begin_anew);
-  tell_of_majority(now);
+  service_.log_majority(now);
   if (!settings().local_room) canary_.work(now);
   auditing_.witness(now);
   archives_.watch(now);
@@ -320,7 +226,7 @@ void Host::housekeep(Now now) {
   erasure_.work(now);
   scrubbing_.work(now, !archives_.is_complete() || snapshots_.is_busy());
   shell_.ports.second_passed();
-  peers_.tell_status(now, own_status());
+  peers_.tell_status(now, node_.own_status());
 }
 
 void Host::show_local_room(const LocalRoomView& view) {

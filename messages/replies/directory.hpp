@@ -14,12 +14,12 @@ namespace vigie::replies {
 /// For the argument `key=HEX`, only `version` and `id`.
 struct DirectoryPart {
   std::uint32_t version = 0;
-  std::size_t bytes = 0;  ///< The size of the encoded directory. @sparse
-  std::string content;    ///< A hash of everything but the version and the keys. @sparse
-  std::optional<std::size_t> offset;
+  std::size_t bytes = 0;     ///< The size of the encoded directory. @sparse
+  std::string content = {};  ///< A hash of everything but the version and the keys. @sparse
+  std::optional<std::size_t> offset = {};
   /// The bytes from `offset` on, in Base64. Absent if `content` is that of `unless=CONTENT`.
-  std::optional<std::string> part;
-  std::optional<KeyId> id;  ///< Of the key.
+  std::optional<std::string> part = {};
+  std::optional<KeyId> id = {};  ///< Of the key.
 };
 
 }  // namespace vigie::replies

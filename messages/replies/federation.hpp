@@ -33,6 +33,7 @@ struct FederationCentre {
   /// The round trip of the idle link from `served_by`, measured on the nodes' own frames. Null for
   /// `served_by` itself, and for a centre that does not answer or is of a release that does not
   /// measure it.
+  /// @schema {"type": "integer", "nullable": true}
   Nullable<Millis> round_trip_ms;
   /// The centre that relays the frames of `served_by`; empty if they go directly.
   std::string via;
@@ -47,8 +48,10 @@ struct FederationWaiting {
   std::uint32_t awaiting_reader = 0;
   std::uint32_t being_read = 0;
   std::uint32_t on_hold = 0;
-  Millis oldest_wait_ms;  ///< The longest current wait for a reader; 0 if no exam waits.
-  Millis target_ms;       ///< The default target from first image to report.
+  /// The longest current wait for a reader; 0 if no exam waits. @schema {"type": "integer"}
+  Millis oldest_wait_ms;
+  /// The default target from first image to report. @schema {"type": "integer"}
+  Millis target_ms;
   Extras extras = {};
 };
 
@@ -65,6 +68,7 @@ enum class ReadingStep : std::uint8_t { unrecognised, started, signed_ };
 std::string_view name_of(ReadingStep value);
 
 struct FederationStep {
+  /// @schema {"type": "string", "format": "date-time"}
   UtcTime at;
   ReadingStep step = ReadingStep::unrecognised;
   std::string origin;
@@ -75,7 +79,8 @@ struct FederationStep {
 
 struct FederationState {
   LogIndex as_of;
-  UtcTime at;             ///< The federation's time.
+  /// The federation's time. @schema {"type": "string", "format": "date-time"}
+  UtcTime at;
   std::string served_by;  ///< The centre whose node replied.
   /// False if `served_by` is cut off. Its counts, and what it says of other centres, are then
   /// outdated.

@@ -125,8 +125,10 @@ struct HospitalAttempts {
   DirectoryName establishment;
   std::string feed;
   std::uint32_t attempts = 0;
-  Millis first_ms;  ///< The age of the first attempt.
-  Millis last_ms;   ///< The age of the last.
+  /// The age of the first attempt. @schema {"type": "integer"}
+  Millis first_ms;
+  /// The age of the last. @schema {"type": "integer"}
+  Millis last_ms;
   Extras extras = {};
 };
 
@@ -139,7 +141,8 @@ struct Status {
   LogIndex erasure_index;   ///< Of the latest erasure; 0 if there is none. @optional
   /// The membership change that waits for more running voters. Only the leader knows it.
   std::string members_wait;
-  int calendars_days = -1;  ///< Days that all calendars still cover; -1 if there are none.
+  /// Days that all calendars still cover; -1 if there are none. @schema {"type": "integer"}
+  std::int64_t calendars_days = -1;
   std::vector<EndingKey> keys_ending;  ///< People whose last key expires within 14 days.
   DutyStatus duty;
   std::vector<std::string> overflowing;  ///< Groups whose overflow is open.

@@ -17,7 +17,7 @@ void set_service(const actors::Host& host, telemetry::ServiceMetrics& service) {
   telemetry::GaugeSet::Values in_service, problems, relayed;
   for (const Site& site : directory.sites) {
     if (site.membership == Membership::removed) continue;
-    const actors::ServiceProblem problem = host.service_problem(site.id);
+    const actors::ServiceProblem problem = host.node().service.problem(site.id);
     in_service[{{"centre", site.name}}] = problem == actors::ServiceProblem::none ? 1 : 0;
     if (problem != actors::ServiceProblem::none) {
       problems[{{"centre", site.name}, {"reason", std::string(problem_name(problem))}}] = 1;
@@ -165,7 +165,7 @@ void set_room(const actors::Host& host, FedTime now, telemetry::RoomMetrics& roo
     room.oldest_request.at(static_cast<std::size_t>(u)).set(seconds(state.untouched()));
   }
   room.archive_complete.set(host.is_archive_complete() ? 1 : 0);
-  room.apply_halted.set(host.is_halted() ? 1 : 0);
+  room.apply_halted.set(host.node().halting.is_halted() ? 1 : 0);
   room.level.set(state.scalars().level.value);
   room.directory_version.set(state.directory().version);
   const auto horizon = state.directory().horizon();
@@ -211,7 +211,7 @@ double last_backup(const std::filesystem::path& data_dir) {
 
 void set_gauges(actors::Rooms& rooms, actors::Now now, telemetry::NodeMetrics& metrics) {
   const actors::Host& host = rooms.shared();
-  metrics.set_mode(host.mode());
+  metrics.set_mode(host.node().service.mode());
   metrics.unreplicated.set(host.unreplicated());
   set_service(host, metrics.service);
   set_raft(host, now, metrics.raft);

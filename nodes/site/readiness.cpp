@@ -44,7 +44,7 @@ std::string_view unready_reason(const Readiness& node) {
 Readiness readiness_of(const actors::Host& host, bool intake_open) {
   const SiteId leader = host.replica().leader();
   const Site* relay = leader ? host.directory().site(host.relay_to(leader)) : nullptr;
-  return {host.service_problem(), intake_open, host.is_refused(),
+  return {host.node().service.problem(), intake_open, host.node().service.is_refused(),
           relay ? relay->name : std::string{}, host.local_room().status.state};
 }
 

@@ -12,12 +12,12 @@ function(_vigie_add_test name label timeout)
                        REQUIRED_FILES "${A_NEEDS}")
 endfunction()
 
-# vigie_test(FOLDER [LABEL unit|sim] [SIM filter] [SLOW filter] [TIMEOUT s] [RUNS program...] [WORDS_OF FOLDER]
+# vigie_test(FOLDER [LABEL unit|sim] [SIM filter] [SLOW filter] [TIMEOUT s] [RUNS program...] [WORDS_OF FOLDER...]
 #            [DEPS ...] [EXTERNAL ...]): the sources in tests/FOLDER as one GoogleTest program, and the test FOLDER.
 # Cases that match SIM run as FOLDER/sim, with the label sim. Cases that match SLOW take seconds without optimisation,
-# and run as FOLDER/slow. WORDS_OF names another folder of tests whose headers it includes.
+# and run as FOLDER/slow. WORDS_OF names other folders of tests whose headers it includes.
 function(vigie_test folder)
-  cmake_parse_arguments(T "" "LABEL;TIMEOUT;SIM;SLOW;WORDS_OF" "RUNS;DEPS;EXTERNAL" ${ARGN})
+  cmake_parse_arguments(T "" "LABEL;TIMEOUT;SIM;SLOW" "WORDS_OF;RUNS;DEPS;EXTERNAL" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/tests/${folder}/*.cpp")
   if(NOT T_LABEL)
     set(T_LABEL unit)

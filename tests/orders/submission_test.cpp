@@ -1,7 +1,7 @@
 // A client sends an order under a number that is in use, through real queries and a real room.
-#include "actors/core/views/queries.hpp"
 #include "nodes/hospital/feed_map.hpp"
 #include "nodes/hospital/intake/client_orders.hpp"
+#include "tests/actors/core/views/look.hpp"
 #include "tests/orders/hospital_line.hpp"
 
 namespace vigie::orders {

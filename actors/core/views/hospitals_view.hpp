@@ -4,12 +4,13 @@
 #include <vector>
 
 #include "actors/core/views/view.hpp"
+#include "messages/replies/status.hpp"
 #include "messages/types/node/hospital_trying.hpp"
 
 namespace vigie::views {
 
 /// @param by The key that asks. A hospital's own staff see only that hospital's rows.
-Json hospitals_trying(const View& v, const std::vector<HospitalTrying>& hospitals,
-                      const PublicKey& by);
+std::vector<replies::HospitalAttempts> hospitals_trying(
+    const View& v, const std::vector<HospitalTrying>& hospitals, const PublicKey& by);
 
 }  // namespace vigie::views

@@ -6,13 +6,7 @@
 
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/visibility.hpp"
-#include "actors/core/views/accounts_view.hpp"
-#include "actors/core/views/area_statistics.hpp"
-#include "actors/core/views/exam_list.hpp"
 #include "actors/core/views/exam_view.hpp"
-#include "actors/core/views/incidents.hpp"
-#include "actors/core/views/roster_view.hpp"
-#include "actors/core/views/studies_view.hpp"
 #include "actors/core/views/why_view.hpp"
 #include "messages/types/exam_number.hpp"
 
@@ -21,17 +15,6 @@ namespace {
 
 bool is_within(const Exam& exam, EstablishmentId hospital) {
   return !hospital || exam.request.establishment == hospital;
-}
-
-Result<Json> exams(const View& v, const std::string& filter, const Viewer& viewer,
-                   Concerned& concerned) {
-  const auto list = select_exams(v, filter, viewer);
-  if (!list) return list.error();
-  for (const ListedExam& row : list->rows) {
-    // Of the room's record, because `concerned` outlives the copy.
-    if (row.shows_patient()) concerned.exams.push_back(audited(*v.state.exams().find(row.exam.id)));
-  }
-  return exam_list_json(v, *list, viewer);
 }
 
 bool has_preliminary(const Exam& e) {
@@ -140,50 +123,6 @@ Result<Viewer> viewer_of(const View& v, const Query& query, const PublicKey& key
       viewer ? v.state.session_of(viewer->person, viewer->role) : nullptr;
   if (session && session->live && session->key == viewer->key) viewer->post = session->post;
   return viewer;
-}
-
-Result<Json> look(const View& v, const Query& query, const PublicKey& by, Concerned* concerned) {
-  const auto no = [](Errc code) { return Error{code, {}}; };
-  const auto as_json = [](const auto& reply) -> Result<Json> {
-    if (!reply) return reply.error();
-    return to_json(*reply);
-  };
-  const auto viewer = viewer_of(v, query, by);
-  if (!viewer) return viewer.error();
-  if (query.refused != Errc::ok) return no(query.refused);
-  if (query.kind == QueryKind::none) return no(Errc::unknown_command);
-  if (!viewer->may_ask(query.kind)) return no(Errc::unauthorised);
-  Concerned unused;
-  if (!concerned) concerned = &unused;
-  switch (query.kind) {
-    case QueryKind::exams:
-      return exams(v, query.argument, *viewer, *concerned);
-    case QueryKind::readers: {
-      const auto person = number_in(query.argument, 0);
-      if (!person) return no(Errc::bad_value);
-      return to_json(readers(v, PersonId{*person}, viewer->only_hospital()));
-    }
-    case QueryKind::exam:
-    case QueryKind::why:
-      return one_exam(v, query, *viewer, *concerned);
-    case QueryKind::roster: {
-      const auto days = number_in(query.argument, 1);
-      if (!days || *days > roster_days_max) return no(Errc::bad_value);
-      return to_json(roster(v, 24_h * *days));
-    }
-    case QueryKind::incidents:
-      return as_json(incidents(v, *viewer, query.argument, concerned->exams));
-    case QueryKind::aggregates:
-      return as_json(figures(v, *viewer, query.argument));
-    case QueryKind::kept:
-      return as_json(kept(v, query.argument, *viewer));
-    case QueryKind::accounts:
-      return as_json(accounts(v, query.argument));
-    case QueryKind::studies:
-      return studies(v, query.argument, *viewer, concerned->exams);
-    default:
-      return Json();
-  }
 }
 
 }  // namespace vigie::views

@@ -1,4 +1,5 @@
-// Authorises a client's query about the room and builds the reply.
+// The viewer of a query, the exam that it names, and the replies about one exam or one author.
+// actors/host/queries checks the access and chooses the view.
 #pragma once
 
 #include <optional>
@@ -14,19 +15,13 @@ namespace vigie::views {
 
 /// What the audit trail records of a query. Valid until the room changes.
 struct Concerned {
-  /// The exam that the query names, even if it is refused; else those whose clinical data it shows.
+  /// The exam that the query names, even if it is refused.
   std::vector<AuditedExam> exams;
   bool is_withheld = false;  ///< the named exam is shown without patient data
 };
 
 /// Who asks, if their key is valid now. @errors as viewer_of().
 Result<Viewer> viewer_of(const View& view, const Query& query, const PublicKey& key);
-
-/// Cost: of a list, see exam_list.hpp.
-/// @return An empty value for a query that is allowed, and that the caller answers itself (status,
-/// directory, and the kinds that read a disk).
-Result<Json> look(const View& view, const Query& query, const PublicKey& asker,
-                  Concerned* concerned = nullptr);
 
 /// The exam in the room with that exam number or order number.
 /// @param hospital Of Viewer::only_hospital(): other hospitals' exams do not count.

@@ -70,9 +70,11 @@ void feed(Rooms& rooms, Now now, RoomInput& input) {
       for (ClientInput& in : x.inputs) rooms.on_client(now, std::move(in));
     }
     void operator()(ClientGone& x) const { rooms.on_client_gone(x.connection); }
-    void operator()(PeerInput& x) const { host.on_peer(now, x.from, std::move(x.frame)); }
+    void operator()(PeerInput& x) const {
+      host.peer_input().on_frame(now, x.from, std::move(x.frame));
+    }
     void operator()(PeerChange& x) const {
-      x.up ? host.on_peer_up(now, x.site) : host.on_peer_lost(now, x.site);
+      x.up ? host.peer_input().on_up(now, x.site) : host.peer_input().on_lost(now, x.site);
     }
     void operator()(LocalCommand& x) const {
       rooms.propose_shared(now, std::move(x.command), std::move(x.done));

@@ -92,7 +92,8 @@ std::string_view Rooms::obstacle() const {
   const Site* self = shared_.room().directory().site(shared_.settings().self);
   const bool is_member = self && self->membership != Membership::removed;
   if (journal_error_ != Errc::ok) return local_journal_unusable;
-  if (!is_member || shared_.mode() != NodeMode::connected) return local_out_of_federation;
+  if (!is_member || shared_.node().service.mode() != NodeMode::connected)
+    return local_out_of_federation;
   const bool can_import = shared_.room().level() >= room::levels::of_local_rooms;
   return can_import ? std::string_view{} : local_level_too_low;
 }

@@ -29,7 +29,7 @@ class Halting : Part {
   /// Ends the process on purpose: it does not count as an end of the entry that is being applied.
   void leave(int code);
   /// What would need something to be applied is refused; what is known is shown. Commands:
-  /// Host::refused_now(). @return true: it is
+  /// Serving::refused_now(). @return true: it is
   bool refuses(Connection connection, const ClientMessage& message) const;
 
  private:

@@ -1,5 +1,4 @@
-// What the room actor asks of the query thread. clients/background_queries.hpp is the way to use
-// it.
+// What the room actor asks of the query thread. Queries use it through queries/query_call.hpp.
 #pragma once
 
 #include <functional>

@@ -1,6 +1,6 @@
 #include "actors/host/clients/auditing.hpp"
 
-#include <sodium.h>
+#include <fmt/core.h>
 
 #include <utility>
 #include <vector>
@@ -8,8 +8,8 @@
 #include "actors/core/room/context.hpp"
 #include "actors/core/room/levels.hpp"
 #include "actors/core/room/local_room.hpp"
-#include "actors/core/views/view.hpp"
-#include "actors/host/queries/audit_queries.hpp"
+#include "messages/support/text.hpp"
+#include "messages/support/timestamps.hpp"
 #include "messages/types/batch.hpp"
 #include "messages/types/holds.hpp"
 
@@ -106,11 +106,8 @@ std::string command_detail(const Command& command, const Answer& answer) {
 
 }  // namespace
 
-Auditing::Auditing(Shell& shell, BackgroundQueries& background, Local local)
-    : Part(shell),
-      background_(background),
-      local_(std::move(local)),
-      recorded_(shell.audit.last_entry()) {}
+Auditing::Auditing(Shell& shell, Local local)
+    : Part(shell), local_(std::move(local)), recorded_(shell.audit.last_entry()) {}
 
 /// Such an entry cannot have a line yet, even if the log was restored to an earlier index.
 bool Auditing::is_of_this_process(const Proposal& proposal) const {
@@ -183,7 +180,7 @@ void Auditing::applied(const Proposal& proposal, const Answer& answer, Subject s
   const std::vector<AuditedExam> listed = listed_exams(command, answer);
   std::string detail = command_detail(command, answer);
   if (!is_of_this_process(proposal)) {
-    detail += "committed=" + views::iso_utc(room_.state().utc()) + ' ';
+    detail += "committed=" + support::iso_utc(room_.state().utc()) + ' ';
   }
   if (!detail.empty()) detail.pop_back();
 
@@ -218,11 +215,8 @@ void Auditing::record_batch(const Proposal& proposal, const Answer& answer,
 }
 
 void Auditing::record_witness(const WitnessAudit& head) {
-  std::array<char, 2 * sizeof head.hash + 1> hash{};
-  sodium_bin2hex(hash.data(), hash.size(), head.hash.data(), head.hash.size());
-  const std::string detail = "site=" + std::to_string(head.site.value) +
-                             " trail=" + std::to_string(head.trail) +
-                             " sequence=" + std::to_string(head.sequence) + " hash=" + hash.data();
+  const std::string detail = fmt::format("site={} trail={} sequence={} hash={}", head.site.value,
+                                         head.trail, head.sequence, support::to_hex(head.hash));
   shell_.audit.record({}, {.kind = AuditKind::witness,
                            .what = head.site == settings_.self ? "own" : "other",
                            .detail = detail,
@@ -246,40 +240,6 @@ void Auditing::witness(Now now) {
            is_proposing_ = false;
            if (answer.index) witnessed_ = head;  // the room would refuse it again
          });
-}
-
-void Auditing::record_logins(Connection connection, const PublicKey& key, const Query& query) {
-  const AskedQuery asked{connection, key, query};
-  const auto board = shell_.good_key(key);
-  if (!board) return background_.refuse(asked, board.error().code);
-  const auto events = parse_login_events(query.argument, (*board)->id);
-  if (!events) {
-    return background_.refuse(asked, events.error().code,
-                              views::Json{{"error", events.error().what}}.dump());
-  }
-  for (const LoginEvent& event : *events) {
-    shell_.audit.record(event.who, {.kind = AuditKind::login,
-                                    .what = event.what,
-                                    .detail = event.detail,
-                                    .outcome_text = event.outcome});
-  }
-  background_.reply(asked, "{}");
-}
-
-void Auditing::answer(Connection connection, const PublicKey& key, const Query& query) {
-  AskedQuery asked{connection, key, query};
-  const auto good = shell_.good_key(key);
-  if (!good) return background_.refuse(asked, good.error().code);
-  const Accessor auditor{(*good)->person, (*good)->id, Role::auditor};
-  background_.run(std::move(asked), [&background = background_, &trail = shell_.audit, auditor,
-                                     request = query.argument](QuerySources&) {
-    return [&background, page = trail.answer(auditor, request)](Now, const AskedQuery& done) {
-      if (page) return background.reply(done, *page);
-      const views::Json why{{"error", page.error().what}};
-      background.refuse(done, page.error().code,
-                        why.dump(-1, ' ', false, views::Json::error_handler_t::replace));
-    };
-  });
 }
 
 }  // namespace vigie::actors

@@ -1,13 +1,12 @@
 // The room actor's share of the audit trail (ops/docs/audit.md): it records the commands that
-// entered the log here and the boards' login events, has the trail's checkpoints witnessed, and
-// passes auditors' queries to the query thread. Reads are recorded where they are answered.
+// entered the log here, and has the trail's checkpoints witnessed. QueryRunner records the queries.
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "actors/host/queries/background_queries.hpp"
+#include "actors/host/base/shell.hpp"
 
 namespace vigie::actors {
 
@@ -20,7 +19,7 @@ class Auditing : Part {
     std::vector<Subject> steps = {};  ///< of a Batch
   };
 
-  Auditing(Shell& shell, BackgroundQueries& background, Local local);
+  Auditing(Shell& shell, Local local);
 
   /// Nothing: the entry gets no line in this node's trail.
   std::optional<Subject> before(LogIndex index, const Proposal& proposal) const;
@@ -31,11 +30,6 @@ class Auditing : Part {
   /// Once a second: proposes the trail's newest checkpoint, unless it is in the log already.
   void witness(Now now);
 
-  /// The `record` query. The caller has checked that the key may send it.
-  void record_logins(Connection connection, const PublicKey& key, const Query& query);
-  /// The `audit` query, likewise.
-  void answer(Connection connection, const PublicKey& key, const Query& query);
-
  private:
   bool is_of_this_process(const Proposal& proposal) const;
   Accessor sender_of(const Proposal& proposal) const;
@@ -43,7 +37,6 @@ class Auditing : Part {
   void record_batch(const Proposal& proposal, const Answer& answer, std::vector<Subject> subjects);
   void record_witness(const WitnessAudit& head);
 
-  BackgroundQueries& background_;
   Local local_;
   LogIndex recorded_;  ///< the last entry that has a line
   std::optional<AuditHead> witnessed_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "messages/support/text.hpp"
 #include "ops/telemetry/log.hpp"
 
 namespace vigie::actors {
@@ -210,6 +211,24 @@ void Service::report(codec::SiteStatus& status) const {
   status.service_problem = static_cast<std::uint8_t>(problem_);
   status.via = shell_.links.relay_to(replica_.leader());
   if (shell_.leads) status.services = findings_;
+}
+
+NodeMode Service::mode() const {
+  if (settings_.is_quarantined() || is_refused_) return NodeMode::quarantined;
+  return halting_.is_halted() ? NodeMode::halted : NodeMode::connected;
+}
+
+void Service::log_majority(Now now) {
+  const bool is_lost = is_cut_off_ && (is_refused_ || !replica_.leader());
+  if (is_lost == is_loss_logged_) return;
+  std::vector<std::string> missing;
+  for (const auto& [id, peer] : peers_.all()) {
+    if (peers_.is_silent(now, peer)) missing.push_back(shell_.centre_name(id));
+  }
+  if (is_lost && missing.empty()) return;  // an election, or this node was too busy to hear anybody
+  is_loss_logged_ = is_lost;
+  if (!is_lost) return telemetry::log_warning("majority_found");
+  telemetry::log_warning("majority_lost", {{"missing", support::join(missing, ", ")}});
 }
 
 }  // namespace vigie::actors

@@ -27,6 +27,7 @@ class Service : Part {
 
   ServiceProblem problem() const { return problem_; }
   ServiceProblem problem(SiteId site) const;
+  NodeMode mode() const;
   /// The centre that relays between `site` and the leader; 0: none.
   SiteId relay_of(SiteId site) const;
   /// The leader, or most of the peers that are heard, do not listen to this node.
@@ -46,6 +47,8 @@ class Service : Part {
   void housekeep(Now now);
   /// After each batch of inputs. @return true: a finding changed; send the status now.
   bool update(Now now);
+  /// Logs the loss of the majority, with the missing centres, and its return.
+  void log_majority(Now now);
 
  private:
   /// At time `at`, the leader had committed or appended up to `index`.
@@ -74,6 +77,7 @@ class Service : Part {
   ServiceProblem problem_ = ServiceProblem::no_leader;
   bool is_refused_ = false;
   bool is_cut_off_ = false;
+  bool is_loss_logged_ = false;
   BootTime served_at_;
 
   SiteId leader_;  ///< the last one known

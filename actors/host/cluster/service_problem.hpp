@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <string_view>
 
+#include "messages/replies/status.hpp"
+
 namespace vigie::actors {
 
 /// The numbers are stable: nodes exchange them (codec::SiteStatus).
@@ -17,11 +19,14 @@ enum class ServiceProblem : std::uint8_t {
   halted = 6,          ///< it no longer applies the log
 };
 
-/// The value of `service_problem` in the status JSON; empty for ServiceProblem::none.
-constexpr std::string_view problem_name(ServiceProblem problem) {
-  constexpr std::string_view names[] = {
-      "", "no_leader", "not_committing", "unreachable", "not_founded", "quarantined", "halted"};
-  return names[static_cast<std::size_t>(problem)];
+constexpr replies::ServiceProblem in_reply(ServiceProblem problem) {
+  using enum replies::ServiceProblem;
+  constexpr replies::ServiceProblem by_number[] = {
+      none, no_leader, not_committing, unreachable, not_founded, quarantined, halted};
+  return by_number[static_cast<std::size_t>(problem)];
 }
+
+/// Empty for ServiceProblem::none.
+inline std::string_view problem_name(ServiceProblem problem) { return name_of(in_reply(problem)); }
 
 }  // namespace vigie::actors

@@ -1,9 +1,12 @@
 #include "actors/host/queries/audit_queries.hpp"
 
 #include <algorithm>
-#include <optional>
+#include <utility>
 
 #include "actors/core/views/view.hpp"
+#include "actors/host/queries/node_view.hpp"
+#include "actors/host/queries/query_call.hpp"
+#include "messages/support/timestamps.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -58,7 +61,7 @@ Result<LoginEvent> parse_login_event(const views::Json& json, KeyId sender) {
   const auto add = [&](const char* name, const std::string& value) {
     if (!value.empty()) event.detail += std::string(" ") + name + '=' + value;
   };
-  add("at", views::iso_utc({static_cast<std::int64_t>(members.number("at", login_time_max))}));
+  add("at", support::iso_utc({static_cast<std::int64_t>(members.number("at", login_time_max))}));
   add("address", members.text("address"));
   add("board", members.text("board"));
   add("note", members.text("detail"));
@@ -81,6 +84,32 @@ Result<std::vector<LoginEvent>> parse_login_events(std::string_view text, KeyId 
     events.push_back(std::move(*event));
   }
   return events;
+}
+
+QueryOutcome answer_record(const QueryCall& call) {
+  const auto board = call.node->shell.good_key(call.key);
+  if (!board) return QueryAnswer{board.error().code};
+  const auto events = parse_login_events(call.query.argument, (*board)->id);
+  if (!events) return call.refuse(events.error());
+  for (const LoginEvent& event : *events) {
+    call.audit.record(event.who, {.kind = AuditKind::login,
+                                  .what = event.what,
+                                  .detail = event.detail,
+                                  .outcome_text = event.outcome});
+  }
+  return call.reply(replies::Json::object());
+}
+
+/// The trail itself records the auditor's query, with its filters.
+QueryOutcome answer_audit(const QueryCall& call) {
+  const auto key = call.node->shell.good_key(call.key);
+  if (!key) return QueryAnswer{key.error().code};
+  const Accessor auditor{(*key)->person, (*key)->id, Role::auditor};
+  return QueryWork{[&trail = call.audit, auditor, request = call.query.argument](QuerySources&) {
+    auto page = trail.answer(auditor, request);
+    if (!page) return QueryAnswer{page.error().code, error_json(page.error().what)};
+    return QueryAnswer{Errc::ok, std::move(*page)};
+  }};
 }
 
 }  // namespace vigie::actors

@@ -1,4 +1,4 @@
-// The argument of the `record` query, with which a board reports logins for the audit trail:
+// QueryKind::audit reads the audit trail. With QueryKind::record, a board adds its logins to it:
 //
 //   {"events": [{"at": UTC_MS, "event": "login", "outcome": "ok", "person": 104, "key": 17,
 //                "address": "192.0.2.7", "board": "lyon", "detail": "totp"}]}

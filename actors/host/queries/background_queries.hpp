@@ -2,9 +2,9 @@
 //
 //   room's thread: check the request -> query thread: Work -> room's thread: Finish
 //
-// Only Finish may decide what the client sees, record the access and reply. Steps run one at a time
-// in order of arrival, so a step should take at most about 100 ms: a long query calls run() again
-// from its Finish, and other queries are served in between.
+// Steps run one at a time in order of arrival, so a step should take at most about 100 ms: a long
+// query takes several, and other queries are served in between. This is QueryRunner's bounded
+// queue.
 #pragma once
 
 #include <functional>

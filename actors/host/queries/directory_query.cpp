@@ -5,7 +5,11 @@
 #include <string_view>
 
 #include "actors/core/room/canonical.hpp"
+#include "actors/core/views/queries.hpp"
+#include "actors/host/queries/node_view.hpp"
+#include "actors/host/queries/query_call.hpp"
 #include "messages/codec/directory_codec.hpp"
+#include "messages/support/text.hpp"
 
 namespace vigie::actors {
 namespace {
@@ -21,32 +25,30 @@ std::string part_as_base64(std::string_view bytes) {
   return text;
 }
 
-Result<views::Json> key_reply(const Directory& directory, std::string_view hex) {
+Result<replies::DirectoryPart> key_reply(const Directory& directory, std::string_view hex) {
   PublicKey bytes{};
-  std::size_t size = 0;
-  const int failed =
-      sodium_hex2bin(bytes.data(), bytes.size(), hex.data(), hex.size(), nullptr, &size, nullptr);
-  if (failed != 0 || size != bytes.size()) return Error{Errc::bad_value, {}};
+  if (!support::from_hex(hex, bytes)) return Error{Errc::bad_value, {}};
   const Key* key = directory.key_with(bytes);
   if (!key) return Error{Errc::not_found, {}};
-  return views::Json{{"version", directory.version}, {"id", key->id.value}};
+  return replies::DirectoryPart{.version = directory.version, .id = key->id};
 }
 
 }  // namespace
 
-Result<views::Json> DirectoryQuery::reply(const Directory& directory, const std::string& argument) {
+Result<replies::DirectoryPart> DirectoryQuery::reply(const Directory& directory,
+                                                     const std::string& argument) {
   constexpr std::string_view key = "key=", unless = "unless=";
   if (directory.version == 0) return Error{Errc::not_found, {}};
   if (argument.starts_with(key)) return key_reply(directory, argument.substr(key.size()));
   if (directory.version != version_) encode(directory);
-  views::Json json{{"version", version_}, {"bytes", bytes_.size()}, {"content", content_}};
+  replies::DirectoryPart result{.version = version_, .bytes = bytes_.size(), .content = content_};
   const bool is_conditional = argument.starts_with(unless);
-  if (is_conditional && argument.substr(unless.size()) == content_) return json;
+  if (is_conditional && argument.substr(unless.size()) == content_) return result;
   const auto offset = views::number_in(is_conditional ? std::string() : argument, 0);
   if (!offset || *offset > bytes_.size()) return Error{Errc::bad_value, {}};
-  json["offset"] = *offset;
-  json["part"] = part_as_base64(std::string_view(bytes_).substr(*offset, directory_reply_bytes));
-  return json;
+  result.offset = *offset;
+  result.part = part_as_base64(std::string_view(bytes_).substr(*offset, directory_reply_bytes));
+  return result;
 }
 
 void DirectoryQuery::encode(const Directory& directory) {
@@ -56,6 +58,19 @@ void DirectoryQuery::encode(const Directory& directory) {
   rest.version = 0;
   rest.keys.clear();
   content_ = to_hex(room::hash_of(room::canonical_bytes(rest)));
+}
+
+std::shared_ptr<const Directory> DirectoryQuery::shared_copy(const Directory& directory) {
+  if (!copy_ || copy_->version != directory.version) {
+    copy_ = std::make_shared<const Directory>(directory);
+  }
+  return copy_;
+}
+
+/// Only the replicated directory: the view has the founding one until there is any.
+QueryOutcome answer_directory(const QueryCall& call) {
+  const Directory& directory = call.node->shell.room.directory();
+  return call.reply(call.directory_query->reply(directory, call.query.argument));
 }
 
 }  // namespace vigie::actors

@@ -1,39 +1,44 @@
-#include "actors/host/queries/federation_status.hpp"
-
+// QueryKind::federation: the centres, the waiting room and the flows between centres, as this node
+// sees them. Its cost is linear in the sessions and in the pairs of centres, however many exams
+// wait.
+//
+// A board serves this reply to a locked screen, so it must hold nothing but counts, times and the
+// names of centres: no patient, exam number, hospital or person.
 #include <initializer_list>
 #include <map>
 
 #include "actors/core/kpi/activity.hpp"
 #include "actors/core/kpi/statistics.hpp"
-#include "actors/host/queries/node_status.hpp"
+#include "actors/host/queries/local_query.hpp"
+#include "actors/host/queries/query_call.hpp"
+#include "messages/replies/federation.hpp"
 
 namespace vigie::actors {
 namespace {
 
-/// Null for this centre, for a silent one, and for one of a release that measures nothing.
-views::Json round_trip_json(const Host& host, Now now, SiteId site) {
-  const PeerLinks& links = host.links();
-  const transport::Window& window = links.channel(site).window();
-  const BootTime acknowledged = links.acknowledged_at(site);
-  const bool is_recent = acknowledged && now.boot - acknowledged < host.settings().site_unreachable;
-  return is_recent && window.is_measured() ? views::Json(window.round_trip().value) : views::Json();
+std::optional<Millis> round_trip_to(const Shell& shell, Now now, SiteId site) {
+  const transport::Window& window = shell.links.channel(site).window();
+  const BootTime acknowledged = shell.links.acknowledged_at(site);
+  const bool is_recent = acknowledged && now.boot - acknowledged < shell.settings.site_unreachable;
+  return is_recent && window.is_measured() ? std::optional(window.round_trip()) : std::nullopt;
 }
 
-views::Json centre_json(const Host& host, Now now, const views::View& view, const Site& site,
-                        const kpi::ReaderCounts& readers) {
-  return {
-      {"site", site.name},
-      {"label", display_name_of(site)},
-      {"in_service", host.is_in_service(site.id)},
-      {"service_problem", problem_name(host.service_problem(site.id))},
-      {"is_leader", host.replica().leader() == site.id},
-      {"degraded", view.state.work_of(site.id).degraded},
-      {"round_trip_ms", round_trip_json(host, now, site.id)},
-      {"via", view.site(host.relay_to(site.id))},
-      {"readers", {{"busy", readers.busy}, {"free", readers.free}, {"paused", readers.paused}}}};
+replies::FederationCentre federation_centre(const QueryCall& call, const Site& site,
+                                            const kpi::ReaderCounts& readers) {
+  const Shell& shell = call.node->shell;
+  const ServiceProblem problem = call.node->service.problem(site.id);
+  return {.site = site.name,
+          .label = display_name_of(site),
+          .in_service = problem == ServiceProblem::none,
+          .service_problem = in_reply(problem),
+          .is_leader = shell.replica.leader() == site.id,
+          .degraded = call.view.state.work_of(site.id).degraded,
+          .round_trip_ms = round_trip_to(shell, call.now, site.id),
+          .via = call.view.site(shell.links.relay_to(site.id)),
+          .readers = {.busy = readers.busy, .free = readers.free, .paused = readers.paused}};
 }
 
-views::Json waiting_json(const views::View& view, Urgency urgency) {
+replies::FederationWaiting federation_waiting(const views::View& view, Urgency urgency) {
   using enum ExamState;
   const auto count = [&](std::initializer_list<ExamState> states) {
     std::uint32_t sum = 0;
@@ -43,68 +48,70 @@ views::Json waiting_json(const views::View& view, Urgency urgency) {
     }
     return sum;
   };
-  return {{"urgency", name_of(urgency)},
-          {"in_regulation", count({requested, in_regulation, needs_info})},
-          {"awaiting_images", count({protocolled, acquiring})},
-          {"awaiting_reader", count({ready, offered})},
-          {"being_read", count({reading, preliminary, suspended})},
-          {"on_hold", count({held})},
-          {"oldest_wait_ms", room::oldest(view.state.by_age(), urgency, view.now).value},
-          {"target_ms", kpi::default_target(view.directory.rules, urgency).value}};
+  return {.urgency = urgency,
+          .in_regulation = count({requested, in_regulation, needs_info}),
+          .awaiting_images = count({protocolled, acquiring}),
+          .awaiting_reader = count({ready, offered}),
+          .being_read = count({reading, preliminary, suspended}),
+          .on_hold = count({held}),
+          .oldest_wait_ms = room::oldest(view.state.by_age(), urgency, view.now),
+          .target_ms = kpi::default_target(view.directory.rules, urgency)};
 }
 
-views::Json flows_json(const views::View& view, std::map<kpi::Flow, kpi::CurrentReads> reads,
-                       std::map<kpi::Flow, std::uint32_t> signed_exams) {
+std::vector<replies::FederationFlow> federation_flows(
+    const views::View& view, std::map<kpi::Flow, kpi::CurrentReads> reads,
+    std::map<kpi::Flow, std::uint32_t> signed_exams) {
   for (const auto& [flow, count] : signed_exams) reads.try_emplace(flow);
-  views::Json rows = views::Json::array();
+  std::vector<replies::FederationFlow> rows;
   for (const auto& [flow, current] : reads) {
-    rows.push_back(
-        {{"origin", view.site(flow.origin)},
-         {"reading", view.site(flow.reading)},
-         {"being_read", current.count},
-         {"urgency", current.count > 0 ? views::Json(name_of(current.urgency)) : views::Json()},
-         {"signed", signed_exams[flow]}});
+    rows.push_back({.origin = view.site(flow.origin),
+                    .reading = view.site(flow.reading),
+                    .being_read = current.count,
+                    .urgency = current.count > 0 ? std::optional(current.urgency) : std::nullopt,
+                    .signed_ = signed_exams[flow]});
   }
   return rows;
 }
 
-views::Json latest_json(const views::View& view, const kpi::RecentReads& recent) {
-  views::Json rows = views::Json::array();
+std::vector<replies::FederationStep> latest_readings(const views::View& view,
+                                                     const kpi::RecentReads& recent) {
+  using enum replies::ReadingStep;
+  std::vector<replies::FederationStep> rows;
   for (const kpi::RecentReads::Step& step : recent.latest()) {
     if (view.now - step.at > 1_min * kpi::RecentReads::minutes_kept) break;
-    rows.push_back({{"at", view.when(step.at)},
-                    {"step", step.is_signed ? "signed" : "started"},
-                    {"origin", view.site(step.flow.origin)},
-                    {"reading", view.site(step.flow.reading)},
-                    {"urgency", name_of(step.urgency)}});
+    rows.push_back({.at = view.utc(step.at),
+                    .step = step.is_signed ? signed_ : started,
+                    .origin = view.site(step.flow.origin),
+                    .reading = view.site(step.flow.reading),
+                    .urgency = step.urgency});
   }
   return rows;
 }
 
 }  // namespace
 
-views::Json federation_status(const Host& host, Now now) {
-  const views::View view{host.room().state(), host.directory(), host.fed_now(now)};
+QueryOutcome answer_federation(const QueryCall& call) {
+  const NodeView& node = *call.node;
+  const views::View& view = call.view;
   kpi::Activity activity = kpi::activity_of(view.state);
-  const kpi::RecentReads& recent = host.measures().recent_reads();
-  views::Json centres = views::Json::array(), waiting = views::Json::array();
+  const kpi::RecentReads& recent = node.measures.recent_reads();
+  replies::FederationState reply;
+  reply.as_of = view.as_of();
+  reply.at = view.utc(view.now);
+  reply.served_by = node.shell.settings.site_name;
+  reply.in_service = node.service.problem() == ServiceProblem::none;
+  reply.local_room = local_room_status(node);
+  reply.recent_minutes = kpi::RecentReads::minutes_kept;
   for (const Site& site : view.directory.sites) {
-    if (site.id != host.settings().self && !host.peers().contains(site.id)) continue;
-    centres.push_back(centre_json(host, now, view, site, activity.readers[site.id]));
+    if (!node.is_member(site.id)) continue;
+    reply.centres.push_back(federation_centre(call, site, activity.readers[site.id]));
   }
   for (int urgency = 0; urgency < urgency_count; ++urgency) {
-    waiting.push_back(waiting_json(view, static_cast<Urgency>(urgency)));
+    reply.waiting.push_back(federation_waiting(view, static_cast<Urgency>(urgency)));
   }
-  return {{"as_of", view.as_of().value},
-          {"at", view.when(view.now)},
-          {"served_by", host.settings().site_name},
-          {"in_service", host.is_in_service()},
-          {"local_room", local_room_json(host)},
-          {"recent_minutes", kpi::RecentReads::minutes_kept},
-          {"centres", std::move(centres)},
-          {"waiting", std::move(waiting)},
-          {"flows", flows_json(view, std::move(activity.reads), recent.signed_exams(view.now))},
-          {"latest", latest_json(view, recent)}};
+  reply.flows = federation_flows(view, std::move(activity.reads), recent.signed_exams(view.now));
+  reply.latest = latest_readings(view, recent);
+  return call.reply(reply);
 }
 
 }  // namespace vigie::actors

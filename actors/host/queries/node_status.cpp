@@ -3,178 +3,174 @@
 #include <algorithm>
 #include <string>
 
+#include "actors/core/views/hospitals_view.hpp"
+#include "actors/host/queries/local_query.hpp"
+#include "actors/host/queries/query_call.hpp"
+
 namespace vigie::actors {
 namespace {
 
-using views::Json;
+using replies::CentreMode;
+using replies::CentreStatus;
+using replies::RaftRole;
 using views::View;
 
-Json urgencies(const auto& value_of) {
-  Json row;
-  for (int u = 0; u < urgency_count; ++u) {
-    row[std::string(name_of(static_cast<Urgency>(u)))] = value_of(static_cast<Urgency>(u));
+RaftRole raft_role_of(const replica::Replica& replica) {
+  using enum RaftRole;
+  constexpr RaftRole roles[] = {follower, pre_candidate, candidate, leader};
+  return roles[static_cast<std::size_t>(replica.role())];
+}
+
+CentreMode centre_mode_of(ServiceProblem problem) {
+  using enum CentreMode;
+  constexpr CentreMode modes[] = {connected, cut_off,     cut_off, unreachable,
+                                  starting,  quarantined, halted};
+  return modes[static_cast<std::size_t>(problem)];
+}
+
+/// What a centre reports about itself.
+CentreStatus reported_status(const codec::SiteStatus& status) {
+  CentreStatus row;
+  row.halted_at = status.halted_at;
+  row.disk_slow = status.disk_slow;
+  row.raft = status.leader ? RaftRole::leader : RaftRole::follower;
+  row.term = status.term;
+  row.commit_index = status.commit;
+  row.applied_index = status.applied;
+  row.digest = to_hex(status.digest);
+  row.readers = status.readers;
+  row.local_unreplicated = status.unreplicated;
+  row.undelivered = status.undelivered;
+  row.archive_complete = status.archive_complete;
+  row.erased_index = status.erased;
+  row.intake_stopped = status.intake_stopped;
+  row.version = status.version;
+  return row;
+}
+
+void add_room_figures(const View& view, SiteId site, CentreStatus& row) {
+  const room::State& state = view.state;
+  for (std::size_t at = 0; at < urgency_count; ++at) {
+    const auto urgency = static_cast<Urgency>(at);
+    row.waiting[urgency] = state.counts()[static_cast<std::size_t>(ExamState::ready)][at] +
+                           state.counts()[static_cast<std::size_t>(ExamState::offered)][at];
+    row.oldest_wait_ms[urgency] = room::oldest(state.by_age(), urgency, view.now);
+    row.oldest_request_ms[urgency] = room::oldest(state.untouched(), urgency, view.now);
   }
+  row.oldest_undelivered_ms = room::oldest_owed(state, site, view.now);
+  row.level = state.scalars().level;
+  const room::SiteWork work = state.work_of(site);
+  row.closed_posts = work.closed_posts;
+  row.degraded = work.degraded;
+}
+
+CentreStatus centre_status(const NodeView& node, const View& view, const Site& site,
+                           const codec::SiteStatus& reported) {
+  using enum replies::MemberKind;
+  const Member* member = replica::find_member(node.shell.replica.members(), site.id);
+  const ServiceProblem problem = node.service.problem(site.id);
+  CentreStatus row = reported_status(reported);
+  add_room_figures(view, site.id, row);
+  row.site = site.name;
+  row.id = site.id;
+  row.leader = view.site(node.shell.replica.leader());
+  row.voter = member && member->voter;
+  row.member = !member ? none : member->voter ? voter : learner;
+  row.wanted = site.membership;
+  row.mode = centre_mode_of(problem);
+  row.in_service = problem == ServiceProblem::none;
+  row.service_problem = in_reply(problem);
+  row.via = view.site(node.service.relay_of(site.id));
   return row;
 }
 
-const char* raft_name(const replica::Replica& r) {
-  static constexpr const char* names[] = {"follower", "pre_candidate", "candidate", "leader"};
-  return names[static_cast<std::size_t>(r.role())];
-}
-
-const char* mode_name(ServiceProblem problem) {
-  static constexpr const char* names[] = {"CONNECTED", "CUT_OFF",     "CUT_OFF", "UNREACHABLE",
-                                          "STARTING",  "QUARANTINED", "HALTED"};
-  return names[static_cast<std::size_t>(problem)];
-}
-
-Json status_row(const Host& host, const View& v, const codec::SiteStatus& s, SiteId site) {
-  const auto& state = v.state;
-  Json row = {{"site", v.site(site)}, {"halted_at", s.halted_at.value}, {"disk_slow", s.disk_slow}};
-  row["mode"] = mode_name(host.service_problem(site));
-  row["raft"] = s.leader ? "leader" : "follower";
-  row["voter"] = true;
-  row["leader"] = v.site(host.replica().leader());
-  row["term"] = s.term.value;
-  row["commit_index"] = s.commit.value;
-  row["applied_index"] = s.applied.value;
-  row["digest"] = to_hex(s.digest);
-  row["lag"] = 0;
-  row["last_contact_ms"] = 0;
-  row["clock_ahead_ms"] = 0;
-  row["readers"] = s.readers;
-  row["waiting"] = urgencies([&](Urgency u) {
-    const auto at = static_cast<std::size_t>(u);
-    return state.counts()[static_cast<std::size_t>(ExamState::ready)][at] +
-           state.counts()[static_cast<std::size_t>(ExamState::offered)][at];
-  });
-  row["oldest_wait_ms"] =
-      urgencies([&](Urgency u) { return room::oldest(state.by_age(), u, v.now).value; });
-  row["oldest_request_ms"] =
-      urgencies([&](Urgency u) { return room::oldest(state.untouched(), u, v.now).value; });
-  row["local_unreplicated"] = s.unreplicated;
-  row["undelivered"] = s.undelivered;
-  row["oldest_undelivered_ms"] = room::oldest_owed(state, site, v.now).value;
-  row["archive_complete"] = s.archive_complete;
-  row["erased_index"] = s.erased.value;
-  row["intake_stopped"] = s.intake_stopped;
-  row["version"] = s.version;
-  row["level"] = state.scalars().level.value;
+CentreStatus own_centre_status(const NodeView& node, const View& view, const Site& site) {
+  CentreStatus row = centre_status(node, view, site, node.own_status());
+  row.raft = raft_role_of(node.shell.replica);
+  if (node.halting.is_halted()) row.halted_hash = node.halting.hash();
+  const std::string& why = node.shell.settings.quarantine;
+  row.quarantine = why.empty() && node.service.is_refused() ? "refused by the other centres" : why;
   return row;
 }
 
-/// Days that all calendars still know; -1: there are none.
-std::int64_t days_left(const View& v) {
-  const auto horizon = v.directory.horizon();
-  return horizon ? std::max<std::int64_t>((*horizon - v.state.utc()).value, 0) / (24_h).value : -1;
+CentreStatus peer_centre_status(const NodeView& node, const View& view, const Site& site, Now now) {
+  const PeerView& peer = node.peers.all().at(site.id);
+  CentreStatus row = centre_status(node, view, site, peer.status.value_or(codec::SiteStatus{}));
+  if (now.boot) row.last_contact_ms = now.boot - peer.last_heard;
+  if (row.last_contact_ms > node.shell.settings.site_unreachable) {
+    row.mode = CentreMode::unreachable;
+    row.raft = RaftRole::unknown;  // its last known role may be outdated
+  }
+  row.quarantine = quarantine_of(peer);
+  if (!row.quarantine.empty()) row.mode = CentreMode::quarantined;
+  row.clock_ahead_ms = peer.clock_ahead;
+  const LogIndex commit = node.shell.replica.commit();
+  if (commit > row.applied_index) row.lag = commit.value - row.applied_index.value;
+  return row;
 }
 
-/// Whose last key ends within a fortnight: who sees it has time to confirm another.
-Json ending_keys(const View& v) {
-  const UtcTime now = v.state.utc();
-  Json rows = Json::array();
-  for (const Key* key : v.directory.ending_keys(now)) {
+std::int64_t calendar_days_left(const View& view) {
+  const auto horizon = view.directory.horizon();
+  if (!horizon) return -1;
+  return std::max(*horizon - view.state.utc(), 0_ms).value / (24_h).value;
+}
+
+/// Two weeks leave the administrator time to confirm another key.
+std::vector<replies::EndingKey> ending_keys(const View& view) {
+  const UtcTime now = view.state.utc();
+  std::vector<replies::EndingKey> rows;
+  for (const Key* key : view.directory.ending_keys(now)) {
     if (key->until > now + 24_h * 14) continue;
-    rows.push_back(
-        {{"id", key->id.value}, {"person", v.person(key->person)}, {"until_ms", key->until.value}});
+    rows.push_back({key->id, view.person(key->person), key->until.value});
   }
   return rows;
 }
 
-Json duty_of(const View& v) {
-  const room::Duty& duty = v.state.scalars().duty;
-  return {{"number", duty.number},
-          {"head", v.person(duty.head)},
-          {"head_id", duty.head.value},
-          {"deputy", v.person(duty.deputy)},
-          {"offered_to", v.person(duty.offered_to)},
-          {"offered_to_id", duty.offered_to.value},
-          {"since", v.when(duty.since)},
-          {"lost_since", v.when(duty.lost_since)}};
-}
-
-Json overflowing(const View& v) {
-  Json names = Json::array();
-  for (const GroupId group : v.state.scalars().overflowing) {
-    const ProviderGroup* found = v.directory.group(group);
-    names.push_back(found ? found->name : std::to_string(group.value));
-  }
-  return names;
+replies::DutyStatus duty_status(const View& view) {
+  const room::Duty& duty = view.state.scalars().duty;
+  return {.number = duty.number,
+          .head = view.person(duty.head),
+          .head_id = duty.head,
+          .deputy = view.person(duty.deputy),
+          .offered_to = view.person(duty.offered_to),
+          .offered_to_id = duty.offered_to,
+          .since = view.utc(duty.since),
+          .lost_since = view.utc(duty.lost_since)};
 }
 
 }  // namespace
 
-Json local_room_json(const Host& host) {
-  const LocalRoomView& view = host.local_room();
-  const Person* confirmer = host.directory().person(view.confirmed_by);
-  return {{"state", name_of(view.status.state)},
-          {"since", views::iso_utc(view.status.since)},
-          {"shared_as_of", views::iso_utc(view.status.shared_as_of)},
-          {"exams", view.exams},
-          {"stored_messages", view.stored_messages},
-          {"confirmed_by", confirmer ? confirmer->name : std::string{}},
-          {"unavailable", view.unavailable}};
+replies::Status node_status(const NodeView& node, Now now) {
+  const View view = node.room_view(now);
+  replies::Status status;
+  status.as_of = view.as_of();
+  status.served_by = node.shell.settings.site_name;
+  status.has_leader = static_cast<bool>(node.shell.replica.leader());
+  status.in_service = node.service.problem() == ServiceProblem::none;
+  status.local_room = local_room_status(node);
+  status.erasure_index = view.state.forgotten().changed;
+  status.members_wait = node.membership.waits();
+  status.calendars_days = calendar_days_left(view);
+  status.keys_ending = ending_keys(view);
+  status.duty = duty_status(view);
+  for (const GroupId id : view.state.scalars().overflowing) {
+    const ProviderGroup* group = view.directory.group(id);
+    status.overflowing.push_back(group ? group->name : std::to_string(id.value));
+  }
+  for (const Site& site : view.directory.sites) {
+    if (!node.is_member(site.id)) continue;
+    const bool is_own = site.id == node.shell.settings.self;
+    status.sites.push_back(is_own ? own_centre_status(node, view, site)
+                                  : peer_centre_status(node, view, site, now));
+  }
+  return status;
 }
 
-Json node_status(const Host& host, Now now) {
-  const View v{host.room().state(), host.directory(), host.fed_now(now)};
-  Json rows = Json::array();
-  const codec::SiteStatus own = host.own_status();
-  const auto tell_member = [&](const Site& site, Json& row) {
-    const room::SiteWork work = v.state.work_of(site.id);
-    row["closed_posts"] = work.closed_posts;
-    row["degraded"] = work.degraded;
-    const Member* is = replica::find_member(host.replica().members(), site.id);
-    row["id"] = site.id.value;
-    row["voter"] = is && is->voter;
-    row["member"] = !is ? "none" : is->voter ? "voter" : "learner";
-    row["wanted"] = name_of(site.membership);
-    row["in_service"] = host.is_in_service(site.id);
-    row["service_problem"] = problem_name(host.service_problem(site.id));
-    const SiteId via = host.relay_of(site.id);
-    row["via"] = via ? v.site(via) : std::string();
-  };
-  for (const Site& site : v.directory.sites) {
-    if (site.id == host.settings().self) {
-      Json row = status_row(host, v, own, site.id);
-      row["raft"] = raft_name(host.replica());
-      tell_member(site, row);
-      if (host.is_halted()) row["halted_hash"] = host.halted_hash();
-      const std::string& why = host.settings().quarantine;
-      row["quarantine"] = why.empty() && host.is_refused() ? "refused by the other centres" : why;
-      rows.push_back(std::move(row));
-      continue;
-    }
-    const auto peer = host.peers().find(site.id);
-    if (peer == host.peers().end()) continue;
-    const auto& view = peer->second;
-    Json row = status_row(host, v, view.status.value_or(codec::SiteStatus{}), site.id);
-    const std::int64_t contact = now.boot ? (now.boot - view.last_heard).value : 0;
-    tell_member(site, row);
-    const std::string_view quarantine = quarantine_of(view);
-    const bool is_silent = contact > host.settings().site_unreachable.value;
-    if (is_silent) row["mode"] = "UNREACHABLE";
-    if (!quarantine.empty()) row["mode"] = "QUARANTINED";
-    row["quarantine"] = quarantine;
-    row["last_contact_ms"] = contact;
-    row["clock_ahead_ms"] = view.clock_ahead.value;
-    if (is_silent) row["raft"] = "unknown";  // what it was when last heard says nothing
-    const std::uint64_t theirs = view.status ? view.status->applied.value : 0;
-    row["lag"] = own.commit.value > theirs ? own.commit.value - theirs : 0;
-    rows.push_back(std::move(row));
-  }
-  return {{"as_of", v.as_of().value},
-          {"served_by", host.settings().site_name},
-          {"has_leader", static_cast<bool>(host.replica().leader())},
-          {"in_service", host.is_in_service()},
-          {"local_room", local_room_json(host)},
-          {"erasure_index", v.state.forgotten().changed.value},
-          {"members_wait", host.members_wait()},
-          {"calendars_days", days_left(v)},
-          {"keys_ending", ending_keys(v)},
-          {"duty", duty_of(v)},
-          {"overflowing", overflowing(v)},
-          {"sites", std::move(rows)}};
+QueryOutcome answer_status(const QueryCall& call) {
+  replies::Status status = node_status(*call.node, call.now);
+  status.hospitals_trying =
+      views::hospitals_trying(call.view, call.node->shell.ports.hospitals_trying(), call.key);
+  return call.reply(status);
 }
 
 }  // namespace vigie::actors

@@ -1,14 +1,13 @@
-// What a node says of itself and of the others: the rows of `vigie status`.
+// QueryKind::status: what a node knows of itself and of the other centres.
 #pragma once
 
-#include "actors/core/views/view.hpp"
-#include "actors/host/host.hpp"
+#include "actors/host/queries/node_view.hpp"
+#include "messages/replies/status.hpp"
 
 namespace vigie::actors {
 
-/// `now.boot` 0 leaves out what needs the clock.
-views::Json node_status(const Host& host, Now now);
-/// Its key `local_room`, which holds no patient data.
-views::Json local_room_json(const Host& host);
+/// Without `hospitals_trying`, which depends on the viewer. `now.boot` 0 leaves out what needs the
+/// clock.
+replies::Status node_status(const NodeView& node, Now now);
 
 }  // namespace vigie::actors

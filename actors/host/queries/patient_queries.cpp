@@ -1,5 +1,7 @@
-#include "actors/host/queries/patient_queries.hpp"
-
+// QueryKind::patient: one page of a patient's or a hospital's exams for each query.
+//
+// The room comes first and the archive second, so an exam that closes between two pages is listed
+// twice rather than never. The client keeps the later row.
 #include <deque>
 #include <utility>
 
@@ -7,8 +9,11 @@
 #include "actors/core/room/visibility.hpp"
 #include "actors/core/search/entry.hpp"
 #include "actors/core/views/exam_view.hpp"
-#include "actors/core/views/queries.hpp"
 #include "actors/core/views/studies_view.hpp"
+#include "actors/host/queries/node_view.hpp"
+#include "actors/host/queries/patient_scan.hpp"
+#include "actors/host/queries/query_call.hpp"
+#include "messages/replies/patient.hpp"
 #include "messages/types/exam_number.hpp"
 
 namespace vigie::actors {
@@ -17,161 +22,129 @@ namespace {
 constexpr std::size_t patient_scan_bytes = 4 * 1024 * 1024;
 constexpr std::size_t open_exams_per_page = 256;  ///< examined, on the dispatch thread
 
-std::string patient_json_text(const views::Json& json) {
-  return json.dump(-1, ' ', false, views::Json::error_handler_t::replace);
-}
-
-Result<Viewer> patient_viewer(const views::View& view, const AskedQuery& asked) {
-  auto viewer = views::viewer_of(view, asked.query, asked.key);
-  if (viewer && !viewer->may_ask(QueryKind::patient)) return Error{Errc::unauthorised, {}};
-  return viewer;
-}
-
-}  // namespace
-
 /// The rows of one page, and the exams that they disclose.
-class PatientQueries::Reply {
+class PatientListing {
  public:
-  Reply(views::View view, bool is_export) : view_(std::move(view)), is_export_(is_export) {}
+  PatientListing(const QueryCall& call, const PatientRequest& request)
+      : call_(call), view_(call.view), request_(request) {}
 
-  void add(Exam found, bool is_open) {
+  QueryAnswer list_open() {
+    if (!request_.from.exam && request_.exams.empty()) {
+      reply_.unmatched =
+          views::unmatched_of_patient(view_, request_.hospital, request_.number, shown_);
+    }
+    std::size_t examined = 0;
+    for (const auto& [id, slot] : view_.state.exams().slots()) {
+      if (id < request_.from.exam || slot.record.request.establishment != request_.hospital)
+        continue;
+      if (examined++ == open_exams_per_page || reply_.exams.size() == request_.page_size()) {
+        return finish(PatientCursor{{}, id});
+      }
+      if (request_.matches(slot.record)) add(slot.record, replies::RecordStatus::open);
+    }
+    return finish(PatientCursor{LogIndex{1}, {}});
+  }
+
+  QueryAnswer list_closed(const PatientPage& page) {
+    const room::State& state = view_.state;
+    for (const auto& [index, id, bytes] : page.records) {
+      if (const Exam* reopened = state.exams().find(id)) {
+        if (request_.matches(*reopened)) add(*reopened, replies::RecordStatus::open);
+      } else if (room::is_blank(bytes) || room::is_covered(state.forgotten(), index, id, bytes)) {
+        const auto trace = room::trace_of(bytes);
+        if (trace && request_.matches_erased(id, trace->hospital)) add_erased(id, *trace);
+      } else if (Exam exam; room::from_canonical(bytes, exam)) {
+        add(std::move(exam), replies::RecordStatus::closed);
+      }
+    }
+    return finish(page.next);
+  }
+
+ private:
+  void add(Exam found, replies::RecordStatus status) {
     const Exam& exam = exams_.emplace_back(std::move(found));
-    shown.push_back(audited(exam));
+    shown_.push_back(audited(exam));
+    replies::PatientExam row;
+    if (request_.is_export) {
+      replies::Json detail = replies::to_json(views::exam_detail(view_, exam));
+      detail.erase("candidate_studies");  // they may be other patients'
+      row = replies::read<replies::PatientExam>(detail);
+    } else {
+      static_cast<replies::ExamRow&>(row) = views::exam_row(view_, exam);
+    }
     const search::Patient who = search::entry_of(search::summary_of(exam), {}).patient;
-    views::Json row = is_export_ ? to_json(views::exam_detail(view_, exam))
-                                 : to_json(views::exam_row(view_, exam));
-    row.erase("candidate_studies");  // they may be other patients'
-    row["patient"] = {{"birth_name", who.birth_name},
-                      {"usual_name", who.usual_name},
-                      {"given", who.given},
-                      {"birth_date", who.birth_date},
-                      {"sex", who.sex},
-                      {"numbers", who.numbers}};
-    finish(std::move(row), exam.id, is_open ? "open" : "closed");
+    row.patient = {who.birth_name, who.usual_name, who.given, who.birth_date, who.sex, who.numbers};
+    append(std::move(row), status);
   }
 
   void add_erased(ExamId exam, const room::ExamTrace& trace) {
-    shown.push_back({exam, trace.hospital});
-    finish({{"exam", exam_number(view_.directory, exam)},
-            {"id", std::to_string(exam.value)},
-            {"establishment", view_.establishment(trace.hospital)},
-            {"placer_order", trace.order_number},
-            {"reader", view_.person(trace.signer)},
-            {"received_at", view_.when(trace.received_at)},
-            {"signed_at", view_.when(trace.signed_at)}},
-           exam, "erased");
+    shown_.push_back({exam, trace.hospital});
+    const replies::ErasedExam erased{.exam = exam_number(view_.directory, exam),
+                                     .id = exam,
+                                     .establishment = view_.establishment(trace.hospital),
+                                     .placer_order = trace.order_number,
+                                     .reader = view_.person(trace.signer),
+                                     .received_at = view_.utc(trace.received_at),
+                                     .signed_at = view_.utc(trace.signed_at)};
+    append(replies::read<replies::PatientExam>(replies::to_json(erased)),
+           replies::RecordStatus::erased);
   }
 
-  const views::View& view() const { return view_; }
-
-  views::Json rows = views::Json::array();
-  views::Json unmatched = views::Json::array();
-  std::vector<AuditedExam> shown;
-  std::optional<PatientCursor> next;
-
- private:
   /// Reports that came after the exam had closed are in the room, not in its record.
-  void finish(views::Json row, ExamId exam, const char* status) {
-    views::Json late = views::Json::array();
+  void append(replies::PatientExam row, replies::RecordStatus status) {
+    row.status = status;
     for (const auto& [id, slot] : view_.state.parked().slots()) {
-      if (slot.record.exam != exam) continue;
+      if (slot.record.exam != row.id) continue;
       const Report& report = slot.record.report;
-      late.push_back({{"author", view_.person(report.author)},
-                      {"at", view_.when(report.at)},
-                      {"settled", report.settled}});
-      if (is_export_) late.back()["text"] = report.text;
+      row.late_reports.push_back(
+          {view_.person(report.author), view_.utc(report.at), report.settled});
+      if (request_.is_export) row.late_reports.back().text = report.text;
     }
-    row["status"] = status;
-    row["late_reports"] = std::move(late);
-    rows.push_back(std::move(row));
+    // A row that was read from another struct has only the keys of that struct so far.
+    for (const char* key : {"patient", "status", "late_reports"}) row.extras.keep(key);
+    reply_.exams.push_back(std::move(row));
   }
 
-  views::View view_;
-  bool is_export_;
-  std::deque<Exam> exams_;  ///< `shown` points into them
+  QueryAnswer finish(std::optional<PatientCursor> next) {
+    reply_.as_of = view_.as_of();
+    if (next) reply_.next = std::array{next->index.value, next->exam.value};
+    // Without exams or terms the trail keeps only a reason's references, and so no name.
+    const std::string_view terms = shown_.empty() ? std::string_view() : request_.number;
+    return call_.reply(reply_, {.what = request_.is_export ? "patient_export" : "patient_find",
+                                .exams = shown_,
+                                .terms = terms});
+  }
+
+  const QueryCall& call_;
+  const views::View& view_;
+  const PatientRequest& request_;
+  replies::PatientExams reply_;
+  std::vector<AuditedExam> shown_;
+  std::deque<Exam> exams_;  ///< `shown_` points into them
 };
 
-void PatientQueries::ask(Now now, AskedQuery asked) {
-  if (!room::states_reason(asked.query.reason)) {
-    return refuse(now, asked, {Errc::reason_required, {}});
+}  // namespace
+
+QueryOutcome answer_patient(const QueryCall& call) {
+  const LocalRoomView& local = call.node->shell.local_room;
+  if (local.exams > 0 || local.stored_messages > 0) {
+    return QueryAnswer{Errc::wrong_state,
+                       error_json("this centre has not handed over its local room, "
+                                  "so the list could be incomplete: ask after its return")};
   }
-  const auto request = parse_patient_request(asked.query.argument);
-  if (!request) return refuse(now, asked, request.error());
-  if (!archives_.is_complete()) {
-    return refuse(now, asked, {Errc::busy, "this centre is still fetching closed exams"});
+  if (!room::states_reason(call.query.reason)) return call.refuse({Errc::reason_required, {}});
+  const auto parsed = parse_patient_request(call.query.argument);
+  if (!parsed) return call.refuse(parsed.error());
+  if (!call.node->archives.is_complete()) {
+    return call.refuse({Errc::busy, "this centre is still fetching closed exams"});
   }
-  if (!request->from.index) return list_open(now, asked, *request);
-  background_.run(std::move(asked), [this, request = *request](QuerySources& sources) {
-    auto page = scan_for_patient(sources.archive, request, patient_scan_bytes);
-    return [this, request, page = std::move(page)](Now at, const AskedQuery& query) {
-      page ? list_closed(at, query, request, *page) : refuse(at, query, page.error());
+  if (!parsed->from.index) return PatientListing(call, *parsed).list_open();
+  return QueryWork{[request = *parsed](QuerySources& sources) -> QueryStep {
+    return [request, page = scan_for_patient(sources.archive, request, patient_scan_bytes)](
+               const QueryCall& later) {
+      return page ? PatientListing(later, request).list_closed(*page) : later.refuse(page.error());
     };
-  });
-}
-
-void PatientQueries::list_open(Now now, const AskedQuery& asked, const PatientRequest& request) {
-  Reply reply({room_.state(), directory(), shell_.now(now)}, request.is_export);
-  reply.next = PatientCursor{LogIndex{1}, {}};
-  if (!request.from.exam && request.exams.empty()) {
-    reply.unmatched = to_json(
-        views::unmatched_of_patient(reply.view(), request.hospital, request.number, reply.shown));
-  }
-  std::size_t examined = 0;
-  for (const auto& [id, slot] : room_.state().exams().slots()) {
-    if (id < request.from.exam || slot.record.request.establishment != request.hospital) continue;
-    if (examined++ == open_exams_per_page || reply.rows.size() == request.page_size()) {
-      reply.next = PatientCursor{{}, id};
-      break;
-    }
-    if (request.matches(slot.record)) reply.add(slot.record, true);
-  }
-  send(now, asked, request, reply);
-}
-
-void PatientQueries::list_closed(Now now, const AskedQuery& asked, const PatientRequest& request,
-                                 const PatientPage& page) {
-  const room::State& state = room_.state();
-  Reply reply({state, directory(), shell_.now(now)}, request.is_export);
-  reply.next = page.next;
-  for (const auto& [index, id, bytes] : page.records) {
-    if (const Exam* reopened = state.exams().find(id)) {
-      if (request.matches(*reopened)) reply.add(*reopened, true);
-    } else if (room::is_blank(bytes) || room::is_covered(state.forgotten(), index, id, bytes)) {
-      const auto trace = room::trace_of(bytes);
-      if (trace && request.matches_erased(id, trace->hospital)) reply.add_erased(id, *trace);
-    } else if (Exam exam; room::from_canonical(bytes, exam)) {
-      reply.add(std::move(exam), false);
-    }
-  }
-  send(now, asked, request, reply);
-}
-
-void PatientQueries::send(Now now, const AskedQuery& asked, const PatientRequest& request,
-                          Reply& reply) {
-  const auto viewer = patient_viewer(reply.view(), asked);
-  if (!viewer) return refuse(now, asked, viewer.error());
-  // Without exams or terms the trail keeps only a reason's references, and so no name.
-  const std::string_view terms = reply.shown.empty() ? std::string_view() : request.number;
-  shell_.audit.record(accessor_of(*viewer),
-                      {.what = request.is_export ? "patient_export" : "patient_find",
-                       .exams = reply.shown,
-                       .reason = asked.query.reason,
-                       .terms = terms});
-  views::Json json = {{"as_of", room_.applied().value}, {"next", nullptr}};
-  if (reply.next) json["next"] = {reply.next->index.value, reply.next->exam.value};
-  json["exams"] = std::move(reply.rows);
-  json["unmatched"] = std::move(reply.unmatched);
-  background_.reply(asked, patient_json_text(json));
-}
-
-void PatientQueries::refuse(Now now, const AskedQuery& asked, const Error& error) {
-  const views::View view{room_.state(), directory(), shell_.now(now)};
-  if (const auto viewer = views::viewer_of(view, asked.query, asked.key)) {
-    shell_.audit.record(
-        accessor_of(*viewer),
-        {.what = "patient_find", .outcome = error.code, .reason = asked.query.reason});
-  }
-  background_.refuse(asked, error.code, patient_json_text({{"error", error.what}}));
+  }};
 }
 
 }  // namespace vigie::actors

@@ -1,16 +1,16 @@
-#include "actors/host/queries/research_queries.hpp"
+// QueryKind::research: one page of a pseudonymised export for each query.
+#include <fmt/core.h>
 
 #include <memory>
 #include <utility>
 
 #include "actors/core/search/research/research_page.hpp"
-#include "actors/core/views/queries.hpp"
+#include "actors/host/queries/node_view.hpp"
+#include "actors/host/queries/query_call.hpp"
 #include "storage/journal/journal.hpp"
 
 namespace vigie::actors {
 namespace {
-
-constexpr std::string_view research_access = "research_export";
 
 /// It reads the archive instead of the search index, which may be incomplete.
 Result<void> fill_research_page(const storage::Journal& archive, search::ResearchPage& page) {
@@ -29,61 +29,36 @@ Result<void> fill_research_page(const storage::Journal& archive, search::Researc
   return goes_on ? Result<void>{} : goes_on.error();
 }
 
+QueryAnswer research_reply(const QueryCall& call, const search::ResearchPage& page) {
+  const search::ResearchReply reply = page.reply(call.view.state);
+  const search::StudyKey& key = page.request().key;
+  const std::string detail = fmt::format("study={} key={}", key.study(), key.fingerprint());
+  return call.reply(reply.json, {.exams = reply.shown, .detail = detail});
+}
+
 }  // namespace
 
-void ResearchQueries::answer(Now now, AskedQuery asked) {
-  if (asked.query.refused != Errc::ok) return refuse(now, asked, {asked.query.refused, {}});
-  if (room_.state().local_room() != 0) {  // it knows neither the archive nor the objections
-    return refuse(now, asked,
-                  {Errc::no_leader, "this centre works alone; export after its return"});
+QueryOutcome answer_research(const QueryCall& call) {
+  const views::View& view = call.view;
+  if (view.state.local_room() != 0) {  // it knows neither the archive nor the objections
+    return call.refuse({Errc::no_leader, "this centre works alone; export after its return"});
   }
-  auto request = search::parse_research_request(asked.query.argument, directory());
-  if (!request) return refuse(now, asked, request.error());
-  if (!archives_.is_complete()) {
-    return refuse(now, asked, {Errc::busy, "this centre is still fetching closed exams"});
+  auto request = search::parse_research_request(call.query.argument, view.directory);
+  if (!request) return call.refuse(request.error());
+  if (!call.node->archives.is_complete()) {
+    return call.refuse({Errc::busy, "this centre is still fetching closed exams"});
   }
   auto page =
-      std::make_shared<search::ResearchPage>(room_.state(), directory(), std::move(*request));
+      std::make_shared<search::ResearchPage>(view.state, view.directory, std::move(*request));
   if (page->is_of_room()) {
-    page->add_room_exams(room_.state());
-    return send(now, asked, *page);
+    page->add_room_exams(view.state);
+    return research_reply(call, *page);
   }
-  background_.run(std::move(asked), [this, page](QuerySources& sources) {
-    return [this, page, filled = fill_research_page(sources.archive, *page)](
-               Now at, const AskedQuery& query) {
-      filled ? send(at, query, *page) : refuse(at, query, filled.error());
+  return QueryWork{[page](QuerySources& sources) -> QueryStep {
+    return [page, filled = fill_research_page(sources.archive, *page)](const QueryCall& later) {
+      return filled ? research_reply(later, *page) : later.refuse(filled.error());
     };
-  });
-}
-
-void ResearchQueries::send(Now now, const AskedQuery& asked, const search::ResearchPage& page) {
-  const auto viewer =
-      views::viewer_of({room_.state(), directory(), shell_.now(now)}, asked.query, asked.key);
-  if (!viewer) return refuse(now, asked, viewer.error());
-  if (!viewer->may_ask(QueryKind::research)) return refuse(now, asked, {Errc::unauthorised, {}});
-  const search::ResearchReply reply = page.reply(room_.state());
-  const search::StudyKey& key = page.request().key;
-  const std::string detail = "study=" + key.study() + " key=" + key.fingerprint();
-  shell_.audit.record(accessor_of(*viewer), {.what = research_access,
-                                             .exams = reply.shown,
-                                             .reason = asked.query.reason,
-                                             .detail = detail});
-  shell_.audit.flush();
-  if (shell_.audit.is_failing()) {
-    return background_.refuse(asked, Errc::io_error,
-                              "this centre cannot write its audit trail, so it exports nothing");
-  }
-  background_.reply(asked, reply.json);
-}
-
-void ResearchQueries::refuse(Now now, const AskedQuery& asked, const Error& error) {
-  const views::View view{room_.state(), directory(), shell_.now(now)};
-  if (const auto viewer = views::viewer_of(view, asked.query, asked.key)) {
-    shell_.audit.record(
-        accessor_of(*viewer),
-        {.what = research_access, .outcome = error.code, .reason = asked.query.reason});
-  }
-  background_.refuse(asked, error.code, error.what);
+  }};
 }
 
 }  // namespace vigie::actors

@@ -1,94 +1,103 @@
-#include "actors/host/lookups.hpp"
+// The queries that actors/core/views answers from the room's state.
+#include <memory>
+#include <utility>
 
-#include <algorithm>
-#include <string>
-
-#include "actors/core/views/hospitals_view.hpp"
+#include "actors/core/views/accounts_view.hpp"
+#include "actors/core/views/area_statistics.hpp"
+#include "actors/core/views/exam_list.hpp"
+#include "actors/core/views/incidents.hpp"
 #include "actors/core/views/queries.hpp"
-#include "actors/host/queries/federation_status.hpp"
-#include "actors/host/queries/node_status.hpp"
-#include "messages/types/exam_number.hpp"
+#include "actors/core/views/roster_view.hpp"
+#include "actors/core/views/studies_view.hpp"
+#include "actors/host/queries/directory_query.hpp"
+#include "actors/host/queries/node_view.hpp"
+#include "actors/host/queries/query_call.hpp"
 
 namespace vigie::actors {
 namespace {
 
-using views::Json;
+/// A shorter list takes a few milliseconds at most, and should not wait behind a search.
+constexpr std::size_t rows_on_room_thread_max = 100;
 
-constexpr std::size_t piece_bytes = 48 * 1024;
-
-std::vector<QueryReply> pieces(std::uint64_t query, LogIndex as_of, const std::string& text) {
-  std::vector<QueryReply> replies;
-  std::size_t at = 0;
-  do {
-    const std::size_t size = std::min(piece_bytes, text.size() - at);
-    replies.push_back({query, Errc::ok, as_of, at + size == text.size(), text.substr(at, size)});
-    at += size;
-  } while (at < text.size());
-  return replies;
-}
-
-/// Adds the exam that a refused query named, although the reply does not admit that it exists.
-void add_refused_exam(const views::View& view, const Query& query, Errc outcome,
-                      views::Concerned& concerned) {
-  if (query.kind != QueryKind::exam && query.kind != QueryKind::why) return;
-  if (const Exam* open = views::find_named(view, query.argument, {})) {
-    concerned.exams.push_back(audited(*open));
-  } else if (outcome == Errc::unauthorised) {  // after unknown_exam, clients ask the archive
-    const auto id = typed_exam_number(view.directory, query.argument);
-    if (id) concerned.exams.push_back({*id});
+views::View view_with_node_facts(const QueryCall& call) {
+  views::View view = call.view;
+  if (!call.node) return view;
+  view.kept = call.node->store_and_forward.reports();
+  for (const Site& site : view.directory.sites) {
+    if (!call.node->is_member(site.id)) continue;
+    if (call.node->service.problem(site.id) != ServiceProblem::none) view.silent.push_back(site.id);
   }
-}
-
-/// views::look(), with a record of the exams that it shows, or of the refusal.
-Result<Json> audited_look(const Host& host, const views::View& view, const Query& query,
-                          const PublicKey& by) {
-  views::Concerned concerned;
-  Result<Json> reply = views::look(view, query, by, &concerned);
-  const Errc outcome = reply ? Errc::ok : reply.error().code;
-  if (!reply && concerned.exams.empty()) add_refused_exam(view, query, outcome, concerned);
-  if (concerned.exams.empty() && outcome != Errc::unauthorised) return reply;
-  auto viewer = views::viewer_of(view, query, by);
-  // A concentrator that named a person of another centre is recorded as itself.
-  if (!viewer) viewer = views::viewer_of(view, Query{}, by);
-  host.audit().record(viewer ? accessor_of(*viewer) : Accessor{},
-                      {.what = name_of(query.kind),
-                       .exams = concerned.exams,
-                       .outcome = outcome,
-                       .reason = query.reason,
-                       .detail = concerned.is_withheld ? "without patient data" : ""});
-  return reply;
+  return view;
 }
 
 }  // namespace
 
-Errc admit_query(const Host& host, const Query& query, Now now, const PublicKey& by) {
-  const views::View view{host.room().state(), host.directory(), host.fed_now(now)};
-  const Result<Json> allowed = audited_look(host, view, query, by);
-  return allowed ? Errc::ok : allowed.error().code;
+/// A long list is formatted on the query thread, because a duty screen asks for it every second and
+/// the room's thread also dispatches the exams.
+QueryOutcome answer_exams(const QueryCall& call) {
+  auto selected = views::select_exams(call.view, call.query.argument, call.viewer);
+  if (!selected) return call.refuse(selected.error());
+  const auto list = std::make_shared<const views::ExamList>(std::move(*selected));
+  std::vector<AuditedExam> shown;
+  for (const views::ListedExam& row : list->rows) {
+    if (row.shows_patient()) shown.push_back(audited(row.exam));
+  }
+  if (list->rows.size() <= rows_on_room_thread_max || !call.can_use_query_thread) {
+    return call.reply(views::exam_list_json(call.view, *list, call.viewer), {.exams = shown});
+  }
+  call.record({.exams = shown});
+  return QueryWork{[list, viewer = call.viewer,
+                    directory = call.directory_query->shared_copy(call.view.directory),
+                    scalars = call.view.state.scalars(), at = call.view.now](QuerySources&) {
+    room::State state;
+    state.edit_scalars() = scalars;
+    const auto json = views::exam_list_json({state, *directory, at}, *list, viewer);
+    return QueryAnswer{Errc::ok, replies::json_text(json), scalars.index};
+  }};
 }
 
-std::vector<QueryReply> answer_query(const Host& host, const Query& query, Now now,
-                                     const PublicKey& by) {
-  views::View view{host.room().state(), host.directory(), host.fed_now(now)};
-  if (query.kind == QueryKind::incidents || query.kind == QueryKind::kept) {
-    view.kept = host.kept_reports();
-    for (const Site& site : host.directory().sites) {
-      const bool is_member = site.id == host.settings().self || host.peers().contains(site.id);
-      if (is_member && !host.is_in_service(site.id)) view.silent.push_back(site.id);
-    }
-  }
-  Result<Json> told = audited_look(host, view, query, by);
-  if (told && query.kind == QueryKind::status) {
-    told = node_status(host, now);
-    (*told)["hospitals_trying"] = views::hospitals_trying(view, host.hospitals_trying(), by);
-  }
-  if (told && query.kind == QueryKind::federation) told = federation_status(host, now);
-  if (told && query.kind == QueryKind::directory) {
-    told = host.directory_query().reply(host.room().directory(), query.argument);
-  }
-  if (!told) return {{query.query, told.error().code, view.as_of(), true, {}}};
-  return pieces(query.query, view.as_of(),
-                told->dump(-1, ' ', false, Json::error_handler_t::replace));
+QueryOutcome answer_exam(const QueryCall& call) {
+  views::Concerned concerned;
+  const auto exam = views::one_exam(call.view, call.query, call.viewer, concerned);
+  return call.reply(
+      exam, {.exams = concerned.exams, .detail = concerned.is_withheld ? withheld_detail : ""});
+}
+
+QueryOutcome answer_readers(const QueryCall& call) {
+  const auto person = views::number_in(call.query.argument, 0);
+  if (!person) return call.refuse({Errc::bad_value, {}});
+  return call.reply(views::readers(call.view, PersonId{*person}, call.viewer.only_hospital()));
+}
+
+QueryOutcome answer_roster(const QueryCall& call) {
+  const auto days = views::number_in(call.query.argument, 1);
+  if (!days || *days > views::roster_days_max) return call.refuse({Errc::bad_value, {}});
+  return call.reply(views::roster(call.view, 24_h * *days));
+}
+
+QueryOutcome answer_incidents(const QueryCall& call) {
+  std::vector<AuditedExam> shown;
+  const auto incidents =
+      views::incidents(view_with_node_facts(call), call.viewer, call.query.argument, shown);
+  return call.reply(incidents, {.exams = shown});
+}
+
+QueryOutcome answer_aggregates(const QueryCall& call) {
+  return call.reply(views::figures(call.view, call.viewer, call.query.argument));
+}
+
+QueryOutcome answer_kept(const QueryCall& call) {
+  return call.reply(views::kept(view_with_node_facts(call), call.query.argument, call.viewer));
+}
+
+QueryOutcome answer_accounts(const QueryCall& call) {
+  return call.reply(views::accounts(call.view, call.query.argument));
+}
+
+QueryOutcome answer_studies(const QueryCall& call) {
+  std::vector<AuditedExam> shown;
+  const auto studies = views::studies(call.view, call.query.argument, call.viewer, shown);
+  return call.reply(studies, {.exams = shown});
 }
 
 }  // namespace vigie::actors

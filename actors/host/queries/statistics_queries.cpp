@@ -1,59 +1,66 @@
-#include "actors/host/queries/statistics_queries.hpp"
-
+// QueryKind::statistics and QueryKind::workload count open and closed exams, and show none.
+// actors/core/search describes their arguments.
+#include <memory>
 #include <utility>
 
 #include "actors/core/search/statistics_run.hpp"
-#include "actors/core/views/queries.hpp"
+#include "actors/core/search/workload/history_run.hpp"
+#include "actors/core/search/workload/present.hpp"
+#include "actors/host/queries/query_call.hpp"
 
 namespace vigie::actors {
+namespace {
 
-Result<search::StatisticsScope> StatisticsQueries::admit(Now now, const AskedQuery& asked,
-                                                         const std::string& hospital) {
-  const auto viewer =
-      views::viewer_of({room_.state(), directory(), shell_.now(now)}, asked.query, asked.key);
-  Result<search::StatisticsScope> scope = viewer ? Error{Errc::unauthorised, {}} : viewer.error();
-  if (viewer && viewer->may_ask(QueryKind::statistics)) {
-    scope = search::statistics_scope(directory(), *viewer, hospital);
-  }
-  if (scope) return scope;
-  const Error& error = scope.error();
-  if (viewer && error.code == Errc::unauthorised) {
-    shell_.audit.record(accessor_of(*viewer), {.what = "statistics", .outcome = error.code});
-  }
-  background_.refuse(asked, error.code, error.what);
-  return scope;
-}
+// Small enough for dispatching, and for searches, to go on between the steps.
+constexpr std::size_t open_counted_per_step = 256, closed_counted_per_step = 50'000;
 
-void StatisticsQueries::answer(Now now, AskedQuery asked) {
-  auto request = search::parse_statistics_request(asked.query.argument);
-  if (!request) return background_.refuse(asked, request.error().code, request.error().what);
-  const auto scope = admit(now, asked, request->hospital);
-  if (!scope) return;
-  const views::View view{room_.state(), directory(), shell_.now(now)};
-  step(std::move(asked),
-       std::make_shared<search::StatisticsRun>(view, std::move(*request), *scope));
-}
-
-void StatisticsQueries::step(AskedQuery asked, const std::shared_ptr<search::StatisticsRun>& run) {
-  // Small enough for dispatching, and for searches, to go on between the steps.
-  constexpr std::size_t open_per_step = 256, closed_per_step = 50'000;
-  run->copy_open_exams(room_.state(), open_per_step);
-  background_.run(std::move(asked), [this, run](QuerySources& sources) {
-    run->count(sources.index, closed_per_step);
-    return [this, run](Now now, const AskedQuery& query) {
-      run->is_done() ? reply(now, query, *run) : step(query, run);
-    };
-  });
-}
-
-void StatisticsQueries::reply(Now now, const AskedQuery& asked, const search::StatisticsRun& run) {
-  const auto scope = admit(now, asked, run.request().hospital);
-  if (!scope) return;
+QueryAnswer statistics_reply(const QueryCall& call, const search::StatisticsRun& run) {
+  const auto scope =
+      search::statistics_scope(call.view.directory, call.viewer, run.request().hospital);
+  if (!scope) return call.refuse(scope.error());
   if (*scope != run.scope()) {
-    return background_.refuse(asked, Errc::busy, "your access changed meanwhile; ask again");
+    return call.refuse({Errc::busy, "your access changed meanwhile; ask again"});
   }
-  const views::Json json = to_json(run.reply({room_.state(), directory(), shell_.now(now)}));
-  background_.reply(asked, json.dump(-1, ' ', false, views::Json::error_handler_t::replace));
+  return call.reply(run.reply(call.view));
+}
+
+QueryOutcome statistics_step(const QueryCall& call,
+                             const std::shared_ptr<search::StatisticsRun>& run) {
+  if (run->is_done()) return statistics_reply(call, *run);
+  run->copy_open_exams(call.view.state, open_counted_per_step);
+  return QueryWork{[run](QuerySources& sources) -> QueryStep {
+    run->count(sources.index, closed_counted_per_step);
+    return [run](const QueryCall& later) { return statistics_step(later, run); };
+  }};
+}
+
+QueryOutcome workload_step(const QueryCall& call,
+                           const std::shared_ptr<workload::HistoryRun>& run) {
+  if (run->reply()) return call.reply(*run->reply());
+  run->read_room(call.view.state, open_counted_per_step);
+  return QueryWork{[run](QuerySources& sources) -> QueryStep {
+    run->read_index(sources.index);
+    return [run](const QueryCall& later) { return workload_step(later, run); };
+  }};
+}
+
+}  // namespace
+
+QueryOutcome answer_statistics(const QueryCall& call) {
+  auto request = search::parse_statistics_request(call.query.argument);
+  if (!request) return call.refuse(request.error());
+  const auto scope = search::statistics_scope(call.view.directory, call.viewer, request->hospital);
+  if (!scope) return call.refuse(scope.error());
+  return statistics_step(
+      call, std::make_shared<search::StatisticsRun>(call.view, std::move(*request), *scope));
+}
+
+QueryOutcome answer_workload(const QueryCall& call) {
+  const views::View& view = call.view;
+  const auto days = workload::parse_days(call.query.argument);
+  if (!days) return call.refuse(days.error());
+  if (*days == 0) return call.reply(workload::present_json(view.state, view.now));
+  return workload_step(call, std::make_shared<workload::HistoryRun>(view.state, view.now, *days));
 }
 
 }  // namespace vigie::actors

@@ -113,28 +113,6 @@ components:
         until: {$ref: Timestamp, description: Excluded.}
         size: {type: integer, minimum: 1, maximum: 1000, default: 100}
         page: {type: string, description: "`next` of the previous reply, with the same criteria."}
-    AuditRecord:
-      type: object
-      x-optional: []
-      properties:
-        time: {$ref: Timestamp}
-        centre: {type: string}
-        sequence: {type: integer, format: int64, description: The line's number in that centre's trail.}
-        kind: {$ref: AuditKind}
-        what: {type: string, description: "The name of the query, command or event."}
-        what_text: {type: string, description: "In French, for most commands; otherwise empty."}
-        outcome: {type: string}
-        outcome_text: {type: string, description: "If the outcome is an error code, its text."}
-        person: {type: integer, nullable: true}
-        name: {type: string, description: The person's name in today's directory.}
-        key: {type: integer, nullable: true}
-        role: {type: string}
-        post: {type: string}
-        exam: {$ref: ExamNumber}
-        hospital: {type: string}
-        order: {type: string}
-        reason: {type: string}
-        detail: {type: string}
     AuditPage:
       type: object
       x-optional: []

@@ -129,7 +129,7 @@ User* LoginService::authenticate(const WebRequest& request, WebAnswer& why) {
     return nullptr;
   }
   look(*mine);
-  // A wall screen outlasts the idle lock. This reply has no patient data (federation_status.hpp).
+  // A wall screen outlasts the idle lock. This reply has no patient data (federation_status.cpp).
   const bool is_wall = request.method == "GET" && request.path == "/api/v1/federation";
   if (mine->is_locked && !is_wall) {
     why = refusal(request, 423, "locked", "locked: POST /api/v1/unlock", "écran verrouillé");

@@ -7,6 +7,7 @@
 
 #include "actors/core/search/index.hpp"
 #include "actors/host/cluster/peers.hpp"
+#include "actors/host/queries/query_runner.hpp"
 #include "tests/actors/host/part_rig.hpp"
 
 namespace vigie::actors::test {
@@ -102,6 +103,34 @@ TEST_F(BackgroundQueriesTest, EveryFailureIsAnswered) {
   has_thread = false;
   ask(1);
   EXPECT_EQ(codes(), (std::vector{Errc::unknown_key, Errc::io_error, Errc::unknown_command}));
+}
+
+TEST_F(BackgroundQueriesTest, ARoleThatIsWithdrawnDuringAQueryRefusesIt) {
+  const Host host(settings_of(lyon), {}, room::Room{}, 1, now, *this, metrics);
+  const NodeView& idle = host.node();
+  const NodeView node{
+      shell,           idle.measures, idle.halting,           peers,
+      idle.proposals,  idle.service,  idle.presence,          idle.leadership_transfer,
+      idle.membership, archives,      idle.store_and_forward, idle.erasure};
+  QueryRunner runner(shell, node, archives);
+  Person& asker = *std::ranges::find(shell.settings.founding.people, p_head, &Person::id);
+  const std::tuple<Role, QueryKind, const char*> cases[] = {
+      {Role::duty_head, QueryKind::search, "{}"},
+      {Role::duty_head, QueryKind::workload, R"({"days":7})"},
+      {Role::auditor, QueryKind::patient, R"({"hospital":1,"from":[1,0]})"}};
+  for (const auto& [role, kind, argument] : cases) {
+    SCOPED_TRACE(name_of(kind));
+    for (const bool is_withdrawn : {false, true}) {
+      asker.roles = Set<Role>::of(role);
+      Query query{1, kind, argument, {}};
+      query.reason = "request 2026-114 of the patient";
+      runner.answer(now, {1, key_of(p_head), query});
+      ASSERT_EQ(codes(), std::vector<Errc>{});
+      if (is_withdrawn) asker.roles = {};
+      run_all();
+      EXPECT_EQ(codes(), std::vector{is_withdrawn ? Errc::unauthorised : Errc::ok});
+    }
+  }
 }
 
 }  // namespace

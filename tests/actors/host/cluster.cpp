@@ -306,7 +306,7 @@ void Cluster::link(SiteId a, SiteId b, bool up) {
   if (!at(a).is_up() || !at(b).is_up()) return;
   for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
     if (blocked_.contains({from, to})) continue;
-    up ? host(from).on_peer_up(now(), to) : host(from).on_peer_lost(now(), to);
+    up ? host(from).peer_input().on_up(now(), to) : host(from).peer_input().on_lost(now(), to);
   }
   at(a).dirty = at(b).dirty = true;
 }
@@ -328,7 +328,7 @@ void Cluster::kill(SiteId site) {
   at(site).kill();
   for (SiteId other : sites_) {
     if (other == site || !at(other).is_up() || !connected(site, other)) continue;
-    host(other).on_peer_lost(now(), site);
+    host(other).peer_input().on_lost(now(), site);
     at(other).dirty = true;
   }
 }
@@ -345,14 +345,14 @@ void Cluster::heal(SiteId site) {
 void Cluster::block(SiteId from, SiteId to, bool is_noticed) {
   blocked_.emplace(from, to);
   if (!is_noticed) return;
-  host(from).on_peer_lost(now(), to);
+  host(from).peer_input().on_lost(now(), to);
   at(from).dirty = true;
 }
 
 void Cluster::unblock_all(bool is_noticed) {
   for (const auto& [from, to] : std::exchange(blocked_, {})) {
     if (!is_noticed) continue;
-    host(from).on_peer_up(now(), to);
+    host(from).peer_input().on_up(now(), to);
     at(from).dirty = true;
   }
 }
@@ -491,7 +491,7 @@ std::shared_ptr<std::vector<Answer>> Cluster::local(SiteId site, Command command
 
 void Cluster::deliver_frame(SiteId to, SiteId from, codec::PeerFrame frame) {
   at(to).act([&] {
-    host(to).on_peer(now(), from, std::move(frame));
+    host(to).peer_input().on_frame(now(), from, std::move(frame));
     at(to).dirty = true;
   });
 }

@@ -44,7 +44,7 @@ class Erasing : public ::testing::Test {
     return answer.index;
   }
   bool has_completed(SiteId site, LogIndex index) {
-    return c_.at(site).is_up() && c_.host(site).own_status().erased >= index;
+    return c_.at(site).is_up() && c_.host(site).node().own_status().erased >= index;
   }
   bool completes(LogIndex index, std::vector<SiteId> sites = {lyon, bordeaux, marseille}) {
     return c_.run_until(

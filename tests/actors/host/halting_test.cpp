@@ -92,8 +92,9 @@ class PoisonEntry : public ::testing::Test {
     }
   }
   bool all_halted() {
-    return std::ranges::all_of(
-        three_sites, [&](SiteId s) { return c_.at(s).is_up() && c_.host(s).is_halted(); });
+    return std::ranges::all_of(three_sites, [&](SiteId s) {
+      return c_.at(s).is_up() && c_.host(s).node().halting.is_halted();
+    });
   }
   SiteId raft_leader() {
     for (SiteId site : three_sites) {
@@ -129,9 +130,9 @@ TEST_F(PoisonEntry, HaltsEveryNodeAfterThreeEndsAndTheFederationKeepsItsLeader) 
   for (SiteId site : three_sites) {
     EXPECT_EQ(ends_[site], 3) << site.value;
     EXPECT_EQ(c_.host(site).room().applied(), previous(poison_));
-    EXPECT_EQ(c_.host(site).halted_at(), poison_);
+    EXPECT_EQ(c_.host(site).node().halting.at(), poison_);
     digests.insert(to_hex(c_.host(site).room().digest()));
-    hashes.insert(c_.host(site).halted_hash());
+    hashes.insert(c_.host(site).node().halting.hash());
   }
   EXPECT_EQ(digests.size(), 1u);
   EXPECT_EQ(hashes.size(), 1u);
@@ -187,7 +188,7 @@ TEST_F(PoisonEntry, IsAppliedOnceAnotherProgramIsInstalledNodeByNode) {
   }
   EXPECT_TRUE(c_.agrees());
   for (SiteId site : three_sites) {
-    EXPECT_FALSE(c_.host(site).is_halted());
+    EXPECT_FALSE(c_.host(site).node().halting.is_halted());
     EXPECT_GE(c_.host(site).room().applied(), poison_);
   }
   submit("after");
@@ -199,7 +200,7 @@ TEST_F(PoisonEntry, ANodeThatAloneHaltsDoesNotKeepLeadership) {
   const SiteId sick = sick_ = c_.leader();
   poison_next();
   go_on(10_s);
-  ASSERT_TRUE(c_.host(sick).is_halted());
+  ASSERT_TRUE(c_.host(sick).node().halting.is_halted());
   EXPECT_NE(c_.leader(), sick);
   ASSERT_TRUE(c_.leader());
   submit("meanwhile");

@@ -70,24 +70,24 @@ TEST(NationalDirectory, FoundsAFederationInWhichOneKeyIsOneSmallEntry) {
 TEST(DirectoryReplies, SendNothingAgainWhenOnlyKeysHaveChanged) {
   Directory d = directory();
   DirectoryQuery query;
-  const std::string known = "unless=" + query.reply(d, "")->at("content").get<std::string>();
+  const std::string known = "unless=" + query.reply(d, "")->content;
   ++d.version;
   d.keys.back().revoked = true;
   const auto same = query.reply(d, known);
-  EXPECT_FALSE(same->contains("part"));
-  EXPECT_EQ(same->at("version"), d.version);
+  EXPECT_FALSE(same->part);
+  EXPECT_EQ(same->version, d.version);
   ++d.version;
   d.people.back().name = "renamed";
   const auto other = query.reply(d, known);
-  EXPECT_EQ(other->at("offset"), 0);
-  EXPECT_EQ(other->at("bytes"), codec::encode_directory(d).size());
+  EXPECT_EQ(other->offset, 0u);
+  EXPECT_EQ(other->bytes, codec::encode_directory(d).size());
 }
 
 TEST(DirectoryReplies, NameTheIdOfAKey) {
   Directory d = directory();
   d.keys.push_back({{9999}, PublicKey{0xab}, p_anne, {}});
   DirectoryQuery query;
-  EXPECT_EQ(query.reply(d, "key=ab" + std::string(62, '0'))->at("id"), 9999);
+  EXPECT_EQ(query.reply(d, "key=ab" + std::string(62, '0'))->id, KeyId{9999});
   EXPECT_EQ(query.reply(d, "key=ac" + std::string(62, '0')).error().code, Errc::not_found);
   EXPECT_EQ(query.reply(d, "key=ab").error().code, Errc::bad_value);
 }

@@ -210,11 +210,11 @@ TEST(Membership, AnOrderThatWouldEndTheMajorityWaits) {
     ASSERT_TRUE(f.c.leader()) << "the federation goes on";
     f.submit("b", 1);
     EXPECT_EQ(f.member(wrong), "voter") << "the last two cannot do without it";
-    EXPECT_NE(f.c.host(f.c.leader()).members_wait(), "");
+    EXPECT_NE(f.c.host(f.c.leader()).node().membership.waits(), "");
     f.c.start(dead);
     EXPECT_TRUE(f.becomes(wrong, "learner")) << "it waited; it was not lost";
     EXPECT_TRUE(f.c.run_until(
-        [&] { return f.c.leader() && f.c.host(f.c.leader()).members_wait().empty(); }));
+        [&] { return f.c.leader() && f.c.host(f.c.leader()).node().membership.waits().empty(); }));
     f.submit("c", 1);
   }
 }

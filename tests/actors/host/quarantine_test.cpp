@@ -110,9 +110,9 @@ TEST(Quarantine, AWipedNodeIsToldThatNobodyListensToIt) {
   const SiteId wiped = c.follower();
   c.kill(wiped);
   night.start_anew(wiped, {7, 7});
-  ASSERT_TRUE(c.run_until([&] { return c.host(wiped).is_refused(); }));
+  ASSERT_TRUE(c.run_until([&] { return c.host(wiped).node().service.is_refused(); }));
   for (SiteId site : {lyon, bordeaux, marseille}) {
-    EXPECT_EQ(c.host(site).is_refused(), site == wiped);
+    EXPECT_EQ(c.host(site).node().service.is_refused(), site == wiped);
   }
   c.run(3_s);  // whoever comes to it is sent on, though it hears the log
   Client there(c, p_anne, Role::reader);

@@ -40,10 +40,12 @@ TEST_F(Relay, CarriesACentreOverAnyBreakOfItsLinkToTheLeaderAndThenEnds) {
       ASSERT_EQ(answers->size(), 1u);
       EXPECT_EQ(answers->front().code, Errc::ok);
       expect_service_for(8_s);
-      for (const SiteId site : three_sites) EXPECT_EQ(c_.host(site).relay_of(far_), third_);
+      for (const SiteId site : three_sites)
+        EXPECT_EQ(c_.host(site).node().service.relay_of(far_), third_);
       c_.unblock_all(is_noticed);
       expect_service_for(10_s);
-      for (const SiteId site : three_sites) EXPECT_FALSE(c_.host(site).relay_of(far_));
+      for (const SiteId site : three_sites)
+        EXPECT_FALSE(c_.host(site).node().service.relay_of(far_));
     }
   }
   EXPECT_EQ(c_.host(far_).replica().term(), term) << "there was no election";
@@ -62,9 +64,8 @@ TEST_F(Relay, CarriesLargeEntriesAndARestartedNode) {
   c_.start(far_);
   EXPECT_TRUE(c_.agrees(15_s));
   ASSERT_TRUE(c_.run_until([&] { return all_in_service(c_); }));
-  const views::Json status = node_status(c_.host(third_), c_.now());
-  EXPECT_EQ(status["sites"][far_.value - 1u]["via"],
-            c_.host(third_).directory().site(third_)->name);
+  const replies::Status status = node_status(c_.host(third_).node(), c_.now());
+  EXPECT_EQ(status.sites.at(far_.value - 1u).via, c_.host(third_).directory().site(third_)->name);
 }
 
 TEST_F(Relay, DoesNotAdmitANodeThatTheDestinationRefuses) {

@@ -44,8 +44,8 @@ TEST_F(InService, AFailoverTakesOnlyTheDeadCentreOut) {
   EXPECT_FALSE(c_.run_until([&] {
     return !c_.host(follower_).is_in_service(third) || !c_.host(third).is_in_service(follower_);
   }));
-  EXPECT_EQ(c_.host(follower_).service_problem(leader_), ServiceProblem::unreachable);
-  EXPECT_EQ(c_.host(third).service_problem(leader_), ServiceProblem::unreachable);
+  EXPECT_EQ(c_.host(follower_).node().service.problem(leader_), ServiceProblem::unreachable);
+  EXPECT_EQ(c_.host(third).node().service.problem(leader_), ServiceProblem::unreachable);
 }
 
 TEST_F(InService, ACentreThatOnlySendsOrOnlyReceivesIsNot) {
@@ -59,10 +59,10 @@ TEST_F(InService, ACentreThatOnlySendsOrOnlyReceivesIsNot) {
         << "its readers are offered nothing";
     EXPECT_TRUE(c_.host(leader_).is_in_service());
     for (const SiteId by : three_sites) {
-      const views::Json row = node_status(c_.host(by), c_.now())["sites"][follower_.value - 1u];
-      EXPECT_EQ(row["in_service"], false);
-      EXPECT_NE(row["mode"], "CONNECTED");
-      EXPECT_NE(row["service_problem"], "");
+      const auto row = node_status(c_.host(by).node(), c_.now()).sites.at(follower_.value - 1u);
+      EXPECT_FALSE(row.in_service);
+      EXPECT_NE(row.mode, replies::CentreMode::connected);
+      EXPECT_NE(row.service_problem, replies::ServiceProblem::none);
     }
     c_.unblock_all(false);
     EXPECT_TRUE(all_come_back());
@@ -74,7 +74,7 @@ TEST_F(InService, ACentreWhoseProposalsAloneAreLostIsNot) {
   c_.on_delivery = [](SiteId, SiteId, codec::PeerFrame& frame) { frame.proposals.clear(); };
   c_.local(follower_, one("lost"));
   EXPECT_TRUE(becomes_out(follower_, 18_s));
-  EXPECT_EQ(c_.host(leader_).service_problem(follower_), ServiceProblem::not_committing);
+  EXPECT_EQ(c_.host(leader_).node().service.problem(follower_), ServiceProblem::not_committing);
   c_.on_delivery = {};
   EXPECT_TRUE(all_come_back()) << "although no client tries again";
 }
@@ -113,9 +113,9 @@ TEST_F(InService, TwoWipedCentresThatElectEachOtherAreNot) {
   for (const SiteId wiped : {bordeaux, marseille}) c_.start(wiped);
   c_.run(10_s);
   ASSERT_TRUE(c_.host(bordeaux).replica().leader());
-  EXPECT_EQ(c_.host(bordeaux).service_problem(), ServiceProblem::not_founded);
-  EXPECT_EQ(c_.host(bordeaux).service_problem(marseille), ServiceProblem::not_founded);
-  EXPECT_EQ(c_.host(lyon).service_problem(), ServiceProblem::no_leader);
+  EXPECT_EQ(c_.host(bordeaux).node().service.problem(), ServiceProblem::not_founded);
+  EXPECT_EQ(c_.host(bordeaux).node().service.problem(marseille), ServiceProblem::not_founded);
+  EXPECT_EQ(c_.host(lyon).node().service.problem(), ServiceProblem::no_leader);
 }
 
 TEST_F(InService, ANewEmptyNodeIsNot) {

@@ -54,13 +54,13 @@ TEST_F(SlowDisk, OfAFollowerMovesNothing) { EXPECT_FALSE(work(30_s, {c_.follower
 TEST_F(SlowDisk, ThatIsQuickAgainDoesNotGetLeadershipBackWithinAMinute) {
   const SiteId slow = c_.leader();
   ASSERT_TRUE(work(20_s, {slow}));
-  ASSERT_TRUE(c_.host(slow).own_status().disk_slow);
+  ASSERT_TRUE(c_.host(slow).node().own_status().disk_slow);
   const SiteId other = c_.leader();
   (void)work(30_s, {other});  // now that one's is slow: it goes to the third
   EXPECT_NE(c_.leader(), slow);
   EXPECT_NE(c_.leader(), other);
   (void)work(65_s, {});
-  EXPECT_FALSE(c_.host(slow).own_status().disk_slow);
+  EXPECT_FALSE(c_.host(slow).node().own_status().disk_slow);
 }
 
 TEST_F(SlowDisk, ForAShortTimeMovesNothing) {

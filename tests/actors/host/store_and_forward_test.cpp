@@ -182,7 +182,7 @@ TEST(StoreAndForward, WhatIsSignedWhereNothingIsAppliedIsFiledOnceItIs) {
   ASSERT_TRUE(anne.attach(sick));
   c.run(3_s);
   halt(c, sick);
-  ASSERT_TRUE(c.host(sick).is_halted());
+  ASSERT_TRUE(c.host(sick).node().halting.is_halted());
   EXPECT_EQ(anne.ask(SetReader{}).code, Errc::apply_halted);
   const Sign text{{77}, {}, {9}, "normal"};
   EXPECT_EQ(anne.ask(text).code, Errc::kept);

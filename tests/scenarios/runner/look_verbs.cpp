@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "actors/host/lookups.hpp"
+#include "actors/host/queries/query_runner.hpp"
 #include "messages/types/exam_number.hpp"
 #include "tests/scenarios/runner/command.hpp"
 
@@ -137,13 +137,12 @@ void show_time(Stage& stage, const Values&) {
 nlohmann::json ask(Stage& stage, SiteId at, PersonId by, QueryKind kind, std::string argument) {
   sim::Centre& centre = stage.centre(at);
   if (!centre.host()) throw Misunderstood(name_of(stage.directory(), at) + " is down");
-  std::string text;
   const Query query{1, kind, std::move(argument), {}, false};
-  for (const QueryReply& piece :
-       actors::answer_query(*centre.host(), query, centre.clocks(), key_of(by))) {
-    text += piece.json;
-  }
-  return nlohmann::json::parse(text);
+  const actors::NodeView& node = centre.host()->node();
+  const actors::Now now = centre.clocks();
+  const auto outcome =
+      actors::start_query({node.room_view(now), query, key_of(by), node.shell.audit, &node, now});
+  return nlohmann::json::parse(std::get<actors::QueryAnswer>(outcome).text);
 }
 
 /// As its metrics, `vigie status` and `vigie incidents` have it.

@@ -9,6 +9,7 @@
 #include "actors/core/views/queries.hpp"
 #include "messages/types/exam_number.hpp"
 #include "tests/actors/core/room/night.hpp"
+#include "tests/actors/core/views/look.hpp"
 
 namespace vigie::views::access_test {
 namespace {
@@ -48,13 +49,27 @@ Viewer probe_in(const Directory& d) {
   return *vigie::viewer_of(d, bytes_of(p_probe), room::test::begin);
 }
 
+struct LastAccess : AuditRecorder {
+  void record(const Accessor&, const Access& access) override {
+    for (const AuditedExam& exam : access.exams) exams.push_back(exam.exam);
+    is_withheld = access.detail == "without patient data";
+  }
+  void flush() override {}
+  LogIndex last_entry() const override { return {}; }
+  std::optional<AuditHead> synced_head() const override { return {}; }
+  Result<std::string> answer(const Accessor&, std::string_view) override { return std::string(); }
+
+  std::vector<ExamId> exams;
+  bool is_withheld = false;
+};
+
 struct Asker {
   Result<Json> ask(QueryKind kind, const std::string& argument, const std::string& reason = {}) {
     Query query{1, kind, argument, {}};
     query.reason = reason;
     concerned = {};
     const View view{night.room.state(), night.room.directory(), night.at};
-    return look(view, query, bytes_of(person), &concerned);
+    return look(view, query, bytes_of(person), concerned);
   }
   Errc code(const std::string& exam, const std::string& reason = {}) {
     const auto reply = ask(QueryKind::exam, exam, reason);
@@ -63,7 +78,7 @@ struct Asker {
 
   const Night& night;
   PersonId person;
-  Concerned concerned = {};
+  LastAccess concerned = {};
 };
 
 /// What a role sees with a hospital (of it, of another), and without one.

@@ -8,6 +8,7 @@
 #include "actors/core/views/hospitals_view.hpp"
 #include "messages/types/limits.hpp"
 #include "tests/actors/core/room/night.hpp"
+#include "tests/actors/core/views/look.hpp"
 
 namespace vigie::views {
 namespace {
@@ -49,11 +50,11 @@ TEST(Look, HospitalStaffSeeOnlyTheirOwnHospitalTryingToSend) {
   const Night night(directory);
   const std::vector<HospitalTrying> trying = {{"edouard", "edouard-ris", 3, 20_s, 1_s},
                                               {"timone", "timone-ris", 1, 5_s, 5_s}};
-  const Json all = hospitals_trying(view_of(night), trying, a_node);
+  const Json all = replies::to_json(hospitals_trying(view_of(night), trying, a_node));
   ASSERT_EQ(all.size(), 2u);
   EXPECT_EQ(all[0].dump(), R"({"establishment":"edouard","feed":"edouard-ris","attempts":3,)"
                            R"("first_ms":20000,"last_ms":1000})");
-  const Json own = hospitals_trying(view_of(night), trying, requester);
+  const Json own = replies::to_json(hospitals_trying(view_of(night), trying, requester));
   ASSERT_EQ(own.size(), 1u);
   EXPECT_EQ(own[0]["establishment"], "timone");
 }

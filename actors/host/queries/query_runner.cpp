@@ -1,0 +1,207 @@
+#include "actors/host/queries/query_runner.hpp"
+
+#include <iterator>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "actors/core/views/queries.hpp"
+#include "actors/host/queries/node_view.hpp"
+#include "messages/types/exam_number.hpp"
+
+namespace vigie::actors {
+namespace {
+
+/// Which outcomes the audit trail records. Errc::unauthorised is always among them.
+enum class Audit : std::uint8_t {
+  exams,       ///< those that concern an exam
+  named_exam,  ///< likewise, and a refusal concerns the exam that the argument names
+  all,
+  all_written,  ///< all, and the reply leaves only if its line is in the trail's file
+};
+
+/// How the text of a handler's refusal reaches the client.
+enum class ErrorText : std::uint8_t { none, plain, json };
+
+/// Whether the line of a handler's refusal has the reason that the client stated. That of a search
+/// does not: it may name a patient, and no name is known that could be masked.
+enum class StatedReason : std::uint8_t { recorded, omitted };
+
+struct QueryRule {
+  QueryKind kind;
+  QueryHandler* handler;
+  Audit audit = Audit::exams;
+  ErrorText error_text = ErrorText::none;
+  StatedReason stated_reason = StatedReason::recorded;
+  std::string_view audit_name = name_of(kind);
+};
+
+QueryOutcome refuse_unknown_query(const QueryCall& call) {
+  return call.refuse({Errc::unknown_command, {}});
+}
+
+/// messages/types/access.inc says who may ask each kind.
+constexpr QueryRule query_rules[] = {
+    {QueryKind::none, refuse_unknown_query},
+    {QueryKind::status, answer_status},
+    {QueryKind::exams, answer_exams},
+    {QueryKind::exam, answer_exam, Audit::named_exam},
+    {QueryKind::why, answer_exam, Audit::named_exam},
+    {QueryKind::readers, answer_readers},
+    {QueryKind::directory, answer_directory},
+    {QueryKind::roster, answer_roster},
+    {QueryKind::incidents, answer_incidents},
+    {QueryKind::aggregates, answer_aggregates},
+    {QueryKind::kept, answer_kept},
+    {QueryKind::search, answer_search, Audit::all, ErrorText::plain, StatedReason::omitted},
+    {QueryKind::audit, answer_audit},
+    {QueryKind::patient, answer_patient, Audit::all, ErrorText::json, StatedReason::recorded,
+     "patient_find"},
+    {QueryKind::accounts, answer_accounts},
+    {QueryKind::record, answer_record, Audit::exams, ErrorText::json},
+    {QueryKind::studies, answer_studies},
+    {QueryKind::federation, answer_federation},
+    {QueryKind::statistics, answer_statistics, Audit::exams, ErrorText::plain,
+     StatedReason::omitted},
+    // It concerns both rooms, so Rooms takes it before any host, and calls admit_query().
+    {QueryKind::local, refuse_unknown_query},
+    {QueryKind::workload, answer_workload, Audit::exams, ErrorText::plain, StatedReason::omitted},
+    {QueryKind::research, answer_research, Audit::all_written, ErrorText::plain,
+     StatedReason::recorded, "research_export"},
+};
+
+constexpr bool has_rule_for_each_kind() {
+  for (std::size_t i = 0; i < std::size(query_rules); ++i) {
+    if (query_rules[i].kind != static_cast<QueryKind>(i)) return false;
+  }
+  return std::size(query_rules) == static_cast<std::size_t>(query_kind_last) + 1;
+}
+static_assert(has_rule_for_each_kind(), "query_rules needs one row for each QueryKind, in order");
+
+const QueryRule& rule_of(const Query& query) {
+  return query_rules[query.kind <= query_kind_last ? static_cast<std::size_t>(query.kind) : 0];
+}
+
+/// The exam that a refused query named, although the reply does not admit that it exists.
+std::optional<AuditedExam> refused_exam(const QueryContext& context, Errc outcome) {
+  const std::string& name = context.query.argument;
+  if (const Exam* open = views::find_named(context.view, name, {})) return audited(*open);
+  if (outcome != Errc::unauthorised) return std::nullopt;  // the client asks the archive next
+  const auto id = typed_exam_number(context.view.directory, name);
+  return id ? std::optional(AuditedExam{*id}) : std::nullopt;
+}
+
+void record_query(const QueryContext& context, const Viewer& viewer, Audit audit, Access access) {
+  std::optional<AuditedExam> named;
+  if (audit == Audit::named_exam && access.exams.empty()) {
+    named = refused_exam(context, access.outcome);
+    if (named) access.exams = {&*named, 1};
+  }
+  if (audit < Audit::all && access.exams.empty() && access.outcome != Errc::unauthorised) return;
+  if (access.what.empty()) access.what = rule_of(context.query).audit_name;
+  context.audit.record(accessor_of(viewer), access);
+}
+
+QueryAnswer refusal_of(const Query& query, const Error& error) {
+  const ErrorText form = rule_of(query).error_text;
+  if (form == ErrorText::none) return {error.code};
+  return {error.code, form == ErrorText::json ? error_json(error.what) : error.what};
+}
+
+Errc check_access(const Result<Viewer>& viewer, const Query& query) {
+  if (!viewer) return viewer.error().code;
+  if (query.refused != Errc::ok) return query.refused;
+  if (query.kind == QueryKind::none) return Errc::unknown_command;
+  return viewer->may_ask(query.kind) ? Errc::ok : Errc::unauthorised;
+}
+
+QueryOutcome resume_query(const QueryContext& context, const QueryStep& step) {
+  const auto viewer = views::viewer_of(context.view, context.query, context.key);
+  if (!viewer) return refusal_of(context.query, viewer.error());
+  const QueryCall call{context, *viewer};
+  const Errc code = check_access(viewer, context.query);
+  return code == Errc::ok ? step(call) : call.refuse({code, {}});
+}
+
+}  // namespace
+
+std::string error_json(std::string_view what) {
+  return replies::json_text(replies::Json{{"error", what}});
+}
+
+void QueryCall::record(Access access) const {
+  access.reason = query.reason;
+  record_query(*this, viewer, rule_of(query).audit, access);
+}
+
+QueryAnswer QueryCall::reply(std::string json, Access access) const {
+  record(access);
+  if (rule_of(query).audit == Audit::all_written) {
+    audit.flush();
+    if (audit.is_failing()) {
+      return {Errc::io_error, "this centre cannot write its audit trail, so it exports nothing"};
+    }
+  }
+  return {Errc::ok, std::move(json)};
+}
+
+QueryAnswer QueryCall::refuse(const Error& error, Access access) const {
+  const QueryRule& rule = rule_of(query);
+  access.outcome = error.code;
+  if (rule.stated_reason == StatedReason::recorded) access.reason = query.reason;
+  record_query(*this, viewer, rule.audit, access);
+  return refusal_of(query, error);
+}
+
+Result<Viewer> admit_query(const QueryContext& context) {
+  const Query& query = context.query;
+  auto viewer = views::viewer_of(context.view, query, context.key);
+  const Errc code = check_access(viewer, query);
+  if (code == Errc::ok) return viewer;
+  // A concentrator that named a person of another centre is recorded as itself.
+  if (!viewer) viewer = views::viewer_of(context.view, Query{}, context.key);
+  const bool names_exam = rule_of(query).audit == Audit::named_exam;
+  record_query(context, viewer ? *viewer : Viewer{}, names_exam ? Audit::named_exam : Audit::exams,
+               {.what = name_of(query.kind), .outcome = code, .reason = query.reason});
+  return Error{code, {}};
+}
+
+QueryOutcome start_query(const QueryContext& context) {
+  auto viewer = admit_query(context);
+  if (!viewer) return QueryAnswer{viewer.error().code};
+  return rule_of(context.query).handler({context, std::move(*viewer)});
+}
+
+void QueryRunner::answer(Now now, const AskedQuery& asked) {
+  carry_out(asked, start_query(context_of(now, asked)));
+}
+
+QueryContext QueryRunner::context_of(Now now, const AskedQuery& asked) {
+  return {.view = node_.room_view(now),
+          .query = asked.query,
+          .key = asked.key,
+          .audit = shell_.audit,
+          .node = &node_,
+          .now = now,
+          .directory_query = &directory_query_,
+          .can_use_query_thread = background_.can_run(asked.connection)};
+}
+
+void QueryRunner::carry_out(const AskedQuery& asked, QueryOutcome outcome) {
+  if (auto* done = std::get_if<QueryAnswer>(&outcome)) {
+    if (done->code == Errc::ok) return background_.reply(asked, done->text, done->as_of);
+    return background_.refuse(asked, done->code, std::move(done->text));
+  }
+  background_.run(
+      asked, [this, work = std::get<QueryWork>(std::move(outcome))](QuerySources& sources) {
+        // Shared, so that a long reply is not copied on its way between the threads.
+        auto result = std::make_shared<std::variant<QueryStep, QueryAnswer>>(work.run(sources));
+        return [this, result](Now now, const AskedQuery& resumed) {
+          const auto* step = std::get_if<QueryStep>(result.get());
+          if (!step) return carry_out(resumed, std::get<QueryAnswer>(std::move(*result)));
+          carry_out(resumed, resume_query(context_of(now, resumed), *step));
+        };
+      });
+}
+
+}  // namespace vigie::actors
