@@ -106,9 +106,10 @@ def statements(body: str) -> Iterator[tuple[str, str]]:
 
 def parse_enum(match: re.Match[str], header: str) -> Enum:
     description, marks = parse_comment(match["comment"])
-    items = re.findall(r"((?:///.*\s*)*)(\w+),?((?:\s*///<.*)*)", match["enumerators"])
+    body = re.sub(r"(///.*)|//.*", r"\1", match["enumerators"])
+    items = re.findall(r"((?:///.*\s*)*)(\w+),?((?:\s*///<.*)*)", body)
     names = [Declaration(name, *parse_comment(before + after)).key for before, name, after in items]
-    if names[0] != "unrecognised" or "=" in re.sub("///.*", "", match["enumerators"]):
+    if names[0] != "unrecognised" or "=" in re.sub("///.*", "", body):
         raise HeaderError("an enum starts with `unrecognised`, and has no numbers")
     return Enum(match["enum"], description, marks, header,
                 [name.upper() if "upper" in marks else name for name in names[1:]])
