@@ -376,7 +376,7 @@ TEST_F(Search, AReaderFindsOwnExamsAndPriorsAndOthersWithAReason) {
   EXPECT_EQ(reply(p_lea, {{"priors_of", number}}), "reason_required");
   const auto run = matched(p_anne, Json::object());
   const SearchReply all = run->reply(view(), viewer(p_anne));
-  EXPECT_EQ(all.json["exams"][1]["withheld"], "reason_required");
+  EXPECT_EQ(all.results.exams.at(1).withheld, replies::Withheld::reason_required);
   EXPECT_EQ(all.shown.size(), 2u) << "only the rows with a patient are recorded";
 }
 
