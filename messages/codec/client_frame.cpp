@@ -1,74 +1,10 @@
 // Frames from clients.
 #include "messages/codec/client_codec.hpp"
-#include "messages/codec/fields.hpp"
 #include "messages/codec/mapping.hpp"
+#include "messages/codec/record.hpp"
 
 namespace vigie::codec {
 namespace {
-
-using ClientBody = schema::ClientMessage::Body::Builder;
-using From = schema::ClientMessage::Body::Reader;
-
-void put(const Hello& from, ClientBody to) {
-  auto out = to.initHello();
-  out.setFederation(text(from.federation));
-  out.setVersionMin(from.version_min);
-  out.setVersionMax(from.version_max);
-  out.setProgram(text(from.program));
-  out.setRoom(from.room);
-}
-
-void put(const ClientRequest& from, ClientBody to) {
-  auto out = to.initRequest();
-  out.setSession(from.session.value);
-  out.setIncarnation(from.incarnation.value);
-  out.setRequest(from.request.value);
-  out.setSeen(from.seen.value);
-  write(from.command, out.initCommand());
-}
-
-void put(const Renew& from, ClientBody to) {
-  auto out = to.initRenew();
-  out.setSession(from.session.value);
-  out.setIncarnation(from.incarnation.value);
-  out.setMark(from.mark);
-}
-
-void put(const Subscribe& from, ClientBody to) {
-  auto out = to.initSubscribe();
-  out.setSubscription(from.subscription);
-  out.setDesk(number<schema::Desk>(from.desk));
-  out.setSession(from.session.value);
-  out.setFrom(from.from.value);
-  out.setPerson(from.person.value);
-}
-
-void put(const Query& from, ClientBody to) {
-  auto out = to.initQuery();
-  out.setQuery(from.query);
-  out.setKind(number<schema::QueryKind>(from.kind));
-  out.setArgument(text(from.argument));
-  out.setSeen(from.seen.value);
-  out.setLinearizable(from.linearizable);
-  if (!from.reason.empty()) out.setReason(text(from.reason));
-  out.setPerson(from.person.value);
-}
-
-void put(const UploadPart& from, ClientBody to) {
-  auto out = to.initUploadPart();
-  out.setUpload(from.upload);
-  out.setSize(from.size);
-  out.setOffset(from.offset);
-  out.setBytes(data(from.bytes));
-}
-
-void take(schema::Hello::Reader from, Hello& to) {
-  to.federation = take_name(from.getFederation(), "federation");
-  to.version_min = from.getVersionMin();
-  to.version_max = from.getVersionMax();
-  to.program = take_name(from.getProgram(), "program");
-  to.room = from.getRoom();
-}
 
 /// No hospital is to get a report that says nothing.
 bool is_blank_report(const Command& command) {
@@ -80,12 +16,7 @@ bool is_blank_report(const Command& command) {
   return (sign && is_blank(sign->text)) || (preliminary && is_blank(preliminary->text));
 }
 
-void take(schema::ClientMessage::Body::Request::Reader from, ClientRequest& to) {
-  to.session = {from.getSession()};
-  to.incarnation = {from.getIncarnation()};
-  to.request = {from.getRequest()};
-  to.seen = {from.getSeen()};
-  const auto command = from.getCommand();
+void read_request_command(schema::Command::Reader command, ClientRequest& to) {
   to.content_hash = content_hash(command);
   try {
     read(command, to.command);
@@ -95,65 +26,6 @@ void take(schema::ClientMessage::Body::Request::Reader from, ClientRequest& to) 
     to.refused = refused.code;
     to.refused_field = refused.what;
   }
-}
-
-void take(schema::Renew::Reader from, Renew& to) {
-  to.session = {from.getSession()};
-  to.incarnation = {from.getIncarnation()};
-  to.mark = from.getMark();
-}
-
-void take(schema::Subscribe::Reader from, Subscribe& to) {
-  to.subscription = from.getSubscription();
-  to.desk = take_enum(from.getDesk(), Desk::regulator, Desk::none);
-  to.session = {from.getSession()};
-  to.from = {from.getFrom()};
-  to.person = {from.getPerson()};
-}
-
-void take(schema::Query::Reader from, Query& to) {
-  to.query = from.getQuery();
-  to.kind = take_enum(from.getKind(), query_kind_last, QueryKind::none);
-  try {
-    const bool is_object = has_object_argument(to.kind);
-    to.argument =
-        take_text(from.getArgument(), is_object ? limits::query_object_bytes : limits::name_bytes,
-                  "argument");
-    to.reason = take_text(from.getReason(), limits::query_reason_bytes, "reason");
-  } catch (const Refused& refused) {  // what follows is taken
-    to.refused = refused.code;
-  }
-  to.seen = {from.getSeen()};
-  to.linearizable = from.getLinearizable();
-  to.person = {from.getPerson()};
-}
-
-void take(schema::UploadPart::Reader from, UploadPart& to) {
-  to.upload = from.getUpload();
-  to.size = from.getSize();
-  to.offset = from.getOffset();
-  to.bytes = take_data(from.getBytes(), limits::upload_part_bytes, "bytes");
-}
-
-void take(From from, ClientMessage& to) {
-  using W = schema::ClientMessage::Body::Which;
-  switch (from.which()) {
-    case W::NONE:
-      throw Refused{Errc::malformed, "message: none"};
-    case W::HELLO:
-      return take(from.getHello(), to.emplace<Hello>());
-    case W::REQUEST:
-      return take(from.getRequest(), to.emplace<ClientRequest>());
-    case W::RENEW:
-      return take(from.getRenew(), to.emplace<Renew>());
-    case W::SUBSCRIBE:
-      return take(from.getSubscribe(), to.emplace<Subscribe>());
-    case W::QUERY:
-      return take(from.getQuery(), to.emplace<Query>());
-    case W::UPLOAD_PART:
-      return take(from.getUploadPart(), to.emplace<UploadPart>());
-  }
-  throw Refused{Errc::unknown_command, "message: of a newer version"};
 }
 
 /// @throws Refused too_large: more than a directory made the frame long.
@@ -169,11 +41,67 @@ void need_one_directory(schema::ClientFrame::Reader frame) {
 
 }  // namespace
 
+// clang-format off
+RECORD(Hello, schema::Hello,
+  NAME(federation, Federation)
+  VALUE(version_min, VersionMin)
+  VALUE(version_max, VersionMax)
+  NAME(program, Program)
+  VALUE(room, Room))
+
+RECORD(ClientRequest, schema::ClientMessage::Body::Request,
+  VALUE(session, Session)
+  VALUE(incarnation, Incarnation)
+  VALUE(request, Request)
+  VALUE(seen, Seen)
+  CUSTOM(command, write(wire.initCommand(), x.command), read_request_command(wire.getCommand(), x))
+  NOT_SENT(content_hash)
+  NOT_SENT(refused)
+  NOT_SENT(refused_field))
+
+RECORD(Renew, schema::Renew,
+  VALUE(session, Session)
+  VALUE(incarnation, Incarnation)
+  VALUE(mark, Mark))
+
+RECORD(Subscribe, schema::Subscribe,
+  VALUE(subscription, Subscription)
+  ENUM(desk, Desk)
+  VALUE(session, Session)
+  VALUE(from, From)
+  VALUE(person, Person))
+
+RECORD(Query, schema::Query,
+  VALUE(query, Query)
+  ENUM(kind, Kind)
+  CATCH_REFUSAL(x.refused = refused.code,
+    TEXT(argument, Argument,
+         has_object_argument(x.kind) ? limits::query_object_bytes : limits::name_bytes)
+    OMIT_EMPTY(TEXT(reason, Reason, limits::query_reason_bytes)))
+  NOT_SENT(refused)
+  VALUE(seen, Seen)
+  VALUE(linearizable, Linearizable)
+  VALUE(person, Person))
+
+RECORD(UploadPart, schema::UploadPart,
+  VALUE(upload, Upload)
+  VALUE(size, Size)
+  VALUE(offset, Offset)
+  DATA(bytes, Bytes, limits::upload_part_bytes))
+
+UNION(ClientMessage, schema::ClientMessage::Body,
+  CASE(Hello, Hello)
+  CASE(ClientRequest, Request)
+  CASE(Renew, Renew)
+  CASE(Subscribe, Subscribe)
+  CASE(Query, Query)
+  CASE(UploadPart, UploadPart))
+// clang-format on
+
 std::string encode_client(const std::vector<ClientMessage>& messages) {
   return encode<schema::ClientFrame>([&messages](auto root) {
-    write_list(messages, root.initMessages(count(messages)), [](const auto& message, auto slot) {
-      std::visit([&slot](const auto& body) { put(body, slot.getBody()); }, message);
-    });
+    auto list = root.initMessages(count(messages));
+    for (unsigned i = 0; i < list.size(); ++i) write(list[i].getBody(), messages[i]);
   });
 }
 
@@ -183,8 +111,13 @@ Result<std::vector<ClientMessage>> decode_client(std::string_view frame) {
   const FrameLimits bounds = is_long ? directory_frame : client_frame;
   auto got = decode<schema::ClientFrame, Messages>(frame, bounds, [=](auto root, Messages& out) {
     if (is_long) need_one_directory(root);
-    read_list(root.getMessages(), messages_per_frame, "messages", out,
-              [](auto item, ClientMessage& message) { take(item.getBody(), message); });
+    const auto list = root.getMessages();
+    bounded(list.size(), messages_per_frame, {"", "Messages"});
+    for (const auto message : list) {
+      if (read(message.getBody(), out.emplace_back())) continue;
+      if (message.getBody().isNone()) throw Refused{Errc::malformed, "message: none"};
+      throw Refused{Errc::unknown_command, "message: of a newer version"};
+    }
     if (out.empty()) throw Refused{Errc::malformed, "messages: none"};
   });
   const bool is_no_frame = is_long && !got && got.error().code == Errc::malformed;
@@ -196,7 +129,7 @@ Result<ClientRequest> decode_uploaded(std::string_view frame) {
   return decode<schema::ClientFrame, ClientRequest>(
       frame, bounds, [](schema::ClientFrame::Reader root, ClientRequest& out) {
         need_one_directory(root);
-        take(root.getMessages()[0].getBody().getRequest(), out);
+        read(root.getMessages()[0].getBody().getRequest(), out);
       });
 }
 

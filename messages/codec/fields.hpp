@@ -4,14 +4,18 @@
 
 #include <capnp/blob.h>
 #include <capnp/list.h>
+#include <capnp/schema.h>
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
+#include <type_traits>
 #include <vector>
 
 #include "messages/codec/frame_view.hpp"
 #include "messages/types/ids.hpp"
 #include "messages/types/limits.hpp"
+#include "messages/types/node/entry.hpp"
 #include "messages/types/result.hpp"
 
 namespace vigie::codec {
@@ -39,93 +43,70 @@ inline capnp::Data::Reader data(const std::string& s) {
   return {reinterpret_cast<const capnp::byte*>(s.data()), s.size()};
 }
 inline capnp::Data::Reader data(const PublicKey& key) { return {key.data(), key.size()}; }
+inline capnp::Data::Reader data(const Payload& payload) { return data(payload.bytes()); }
 template <class Items>
 unsigned count(const Items& items) {
   return static_cast<unsigned>(items.size());
 }
-/// An enumerator as the schema's: numbers are the same, which the tests check one by one.
-template <class SchemaEnum, class Enum>
-SchemaEnum number(Enum value) {
-  return static_cast<SchemaEnum>(static_cast<std::uint16_t>(value));
+template <class T>
+auto number_for(T value) {
+  if constexpr (std::is_enum_v<T>) {
+    return static_cast<std::underlying_type_t<T>>(value);
+  } else if constexpr (std::is_integral_v<T>) {
+    return value;
+  } else {
+    const auto [number] = value;
+    return number;
+  }
 }
-inline void write_texts(const std::vector<std::string>& from,
-                        capnp::List<capnp::Text>::Builder to) {
-  for (unsigned i = 0; i < to.size(); ++i) to.set(i, text(from[i]));
+template <class List, class T>
+void write_values(List to, const std::vector<T>& from) {
+  for (unsigned i = 0; i < to.size(); ++i) to.set(i, number_for(from[i]));
 }
-template <class Id, class List>
-void write_ids(const std::vector<Id>& from, List to) {
-  for (unsigned i = 0; i < to.size(); ++i) to.set(i, from[i].value);
-}
-template <class T, class List, class Write>
-void write_list(const std::vector<T>& from, List to, Write write_item) {
-  for (unsigned i = 0; i < to.size(); ++i) write_item(from[i], to[i]);
-}
-template <class Group>
-void write_epoch(const Epoch& from, Group to) {
-  to.setOrigin(from.origin);
-  to.setIndex(from.index);
-}
-template <class Group>
-void write_bits(const Bits128& from, Group to) {
-  to.setHigh(from.high);
-  to.setLow(from.low);
-}
+void write_texts(capnp::List<capnp::Text>::Builder to, const std::vector<std::string>& from);
+void write_data_list(capnp::List<capnp::Data>::Builder to, const std::vector<std::string>& from);
 
-// In. `field` is its name in the schema, for the Error.
+// In.
+
+/// For a refusal: {"site.", "NodeKey"} is reported as "site.nodeKey".
+struct Field {
+  const char* prefix;
+  const char* accessor;
+};
+/// @throws Refused
+[[noreturn]] void refuse_field(Errc code, Field field);
 
 /// @throws Refused too_large beyond `max` bytes, bad_value when it is not UTF-8.
-std::string take_text(capnp::Text::Reader from, std::size_t max, const char* field);
-inline std::string take_name(capnp::Text::Reader from, const char* field) {
-  return take_text(from, limits::name_bytes, field);
-}
+std::string take_text(capnp::Text::Reader from, std::size_t max, Field field);
 /// @throws Refused too_large beyond `max` bytes.
-std::string take_data(capnp::Data::Reader from, std::size_t max, const char* field);
+std::string take_data(capnp::Data::Reader from, std::size_t max, Field field);
 /// @throws Refused bad_value unless it has 32 bytes.
-PublicKey take_key(capnp::Data::Reader from, const char* field);
+PublicKey take_key(capnp::Data::Reader from, Field field);
 
-/// An enumerator; one beyond `last` is `otherwise`.
-template <class Enum, class SchemaEnum>
-Enum take_enum(SchemaEnum from, Enum last, Enum otherwise) {
-  const auto value = static_cast<std::uint16_t>(from);
-  return value <= static_cast<std::uint16_t>(last) ? static_cast<Enum>(value) : otherwise;
+/// An enumeration has the same numbers in the schema as in messages/types.
+template <class SchemaEnum>
+bool is_known(SchemaEnum value) {
+  static const unsigned known = capnp::Schema::from<SchemaEnum>().getEnumerants().size();
+  return static_cast<unsigned>(value) < known;
 }
-/// An enumerator that has no "unknown". @throws Refused bad_value beyond `last`.
-template <class Enum, class SchemaEnum>
-Enum need_enum(SchemaEnum from, Enum last, const char* field) {
-  const auto value = static_cast<std::uint16_t>(from);
-  if (value > static_cast<std::uint16_t>(last)) throw Refused{Errc::bad_value, field};
-  return static_cast<Enum>(value);
+template <class SchemaEnum>
+SchemaEnum known_or_first(SchemaEnum value) {
+  return is_known(value) ? value : SchemaEnum{};
 }
 
-/// Its size. @throws Refused too_large beyond `max` items.
-template <class List>
-unsigned bounded(const List& list, std::size_t max, const char* field) {
-  if (list.size() > max) throw Refused{Errc::too_large, field};
-  return list.size();
+/// @return `size`. @throws Refused too_large beyond `max`.
+inline unsigned bounded(unsigned size, std::size_t max, Field field) {
+  if (size > max) refuse_field(Errc::too_large, field);
+  return size;
 }
-inline void read_texts(capnp::List<capnp::Text>::Reader from, std::size_t max, const char* field,
-                       std::vector<std::string>& to) {
-  to.reserve(bounded(from, max, field));
-  for (auto item : from) to.push_back(take_name(item, field));
+template <class List, class T>
+void read_values(List from, std::size_t items, Field field, std::vector<T>& to) {
+  to.reserve(bounded(from.size(), items, field));
+  for (auto item : from) to.push_back(T{item});
 }
-template <class List, class Id>
-void read_ids(List from, std::size_t max, const char* field, std::vector<Id>& to) {
-  to.reserve(bounded(from, max, field));
-  for (auto item : from) to.push_back(Id{item});
-}
-/// Grows as it reads, so that a list which lies about its size costs what its frame weighs.
-template <class List, class T, class Read>
-void read_list(List from, std::size_t max, const char* field, std::vector<T>& to, Read read_item) {
-  bounded(from, max, field);
-  for (auto item : from) read_item(item, to.emplace_back());
-}
-template <class Group>
-Epoch take_epoch(Group from) {
-  return {from.getOrigin(), from.getIndex()};
-}
-template <class Group>
-Bits128 take_bits(Group from) {
-  return {from.getHigh(), from.getLow()};
-}
+void read_texts(capnp::List<capnp::Text>::Reader from, std::size_t items, std::size_t bytes,
+                Field field, std::vector<std::string>& to);
+void read_data_list(capnp::List<capnp::Data>::Reader from, std::size_t items, std::size_t bytes,
+                    Field field, const char* item_name, std::vector<std::string>& to);
 
 }  // namespace vigie::codec

@@ -27,7 +27,7 @@ inline constexpr FrameLimits peer_frame{limits::peer_frame_bytes, limits::peer_n
 /// Thrown by what reads fields, caught by decode(): this field cannot be taken.
 struct Refused {
   Errc code = Errc::malformed;
-  const char* what = "";
+  std::string what;
 };
 
 /// One received message, readable in place while the frame's bytes live. Each field may be read

@@ -2,39 +2,51 @@
 // form. write() fills a fresh builder; read() throws Refused or kj::Exception.
 #pragma once
 
+#include "messages/codec/record.hpp"
 #include "messages/schema/vigie.capnp.h"
 #include "messages/types/command.hpp"
 #include "messages/types/directory.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/exam.hpp"
+#include "messages/types/wire.hpp"
 
 namespace vigie::codec {
 
-void write(const OrderKey& from, schema::OrderKey::Builder to);
-void read(schema::OrderKey::Reader from, OrderKey& to);
-void write(const ExamRef& from, schema::ExamRef::Builder to);
-void read(schema::ExamRef::Reader from, ExamRef& to);
-void write(const Request& from, schema::ExamRequest::Builder to);
-void read(schema::ExamRequest::Reader from, Request& to);
-void write(const Event& from, schema::Event::Builder to);
-void read(schema::Event::Reader from, Event& to);
-void write(const NoteStudy& from, schema::NoteStudy::Builder to);
-void read(schema::NoteStudy::Reader from, NoteStudy& to);
-void write(const NoteFinding& from, schema::NoteFinding::Builder to);
-void read(schema::NoteFinding::Reader from, NoteFinding& to);
-void write(const Batch& from, schema::Batch::Builder to);
-void read(schema::Batch::Reader from, Batch& to);
+// clang-format off
+GENERIC_RECORD(Epoch,
+  VALUE(origin, Origin)
+  VALUE(index, Index))
 
-void write(const Command& from, schema::Command::Builder to);
+GENERIC_RECORD(Bits128,
+  VALUE(high, High)
+  VALUE(low, Low))
+
+GENERIC_RECORD(RenewAck,
+  VALUE(session, Session)
+  VALUE(incarnation, Incarnation)
+  VALUE(mark, Mark)
+  VALUE(lease, LeaseMs)
+  VALUE(code, Code))
+// clang-format on
+
+void write(schema::OrderKey::Builder wire, const OrderKey& x);
+void read(schema::OrderKey::Reader wire, OrderKey& x);
+void write(schema::ExamRef::Builder wire, const ExamRef& x);
+void read(schema::ExamRef::Reader wire, ExamRef& x);
+void write(schema::ExamRequest::Builder wire, const Request& x);
+void read(schema::ExamRequest::Reader wire, Request& x);
+void write(schema::Event::Builder wire, const Event& x);
+void read(schema::Event::Reader wire, Event& x);
+void write(schema::Shift::Builder wire, const Shift& x);
+void read(schema::Shift::Reader wire, Shift& x);
+void write(schema::Site::Builder wire, const Site& x);
+void read(schema::Site::Reader wire, Site& x);
+void write(schema::Directory::Builder wire, const Directory& x);
+void read(schema::Directory::Reader wire, Directory& x);
+
+void write(schema::Command::Builder wire, const Command& x);
 /// A command that this build does not know becomes an UnknownCommand with its number.
-void read(schema::Command::Reader from, Command& to);
-
-void write_shift(const Shift& from, schema::Shift::Builder to);
-void read_shift(schema::Shift::Reader from, Shift& to);
-void write_site(const Site& from, schema::Site::Builder to);
-void read_site(schema::Site::Reader from, Site& to);
-void write(const Directory& from, schema::Directory::Builder to);
-void read(schema::Directory::Reader from, Directory& to);
+void read(schema::Command::Reader wire, Command& x);
 
 /// XXH3 of the command's canonical form: the same for the same command, however its sender laid it
 /// out in segments, and also for fields that this build does not know.

@@ -2,426 +2,251 @@
 
 #include <xxhash.h>
 
-#include "messages/codec/fields.hpp"
-#include "messages/codec/transport_mapping.hpp"
+#include "messages/codec/mapping.hpp"
+#include "messages/codec/record.hpp"
 #include "messages/schema/vigie.capnp.h"
 
 namespace vigie::codec {
-namespace {
 
 namespace r = replica;
-using RaftBody = schema::RaftMessage::Body::Builder;
-using Body = schema::RaftMessage::Body;
+using RaftBody = schema::RaftMessage::Body;
 
-void put(const r::VoteRequest& from, RaftBody to) {
-  auto out = to.initVoteRequest();
-  out.setPre(from.pre);
-  out.setTransfer(from.transfer);
-  out.setLastIndex(from.last_index.value);
-  out.setLastTerm(from.last_term.value);
+static std::uint64_t pack_position(transport::Position position) {
+  return std::uint64_t{position.transfer} << 32 | position.offset;
 }
 
-void put(const r::VoteAnswer& from, RaftBody to) {
-  auto out = to.initVoteAnswer();
-  out.setPre(from.pre);
-  out.setGranted(from.granted);
+static transport::Position unpack_position(std::uint64_t both) {
+  return {static_cast<std::uint32_t>(both >> 32), static_cast<std::uint32_t>(both)};
 }
 
-void put(const r::Append& from, RaftBody to) {
-  auto out = to.initAppend();
-  out.setPrevIndex(from.prev_index.value);
-  out.setPrevTerm(from.prev_term.value);
-  out.setCommit(from.commit.value);
-  out.setSynced(from.synced.value);
-  if (from.entries.empty()) return;
-  write_list(from.entries, out.initEntries(count(from.entries)),
-             [](const LogEntry& entry, schema::LogEntry::Builder slot) {
-               slot.setIndex(entry.index.value);
-               slot.setTerm(entry.term.value);
-               slot.setKind(static_cast<std::uint8_t>(entry.kind));
-               slot.setPayload(data(entry.payload.bytes()));
-               slot.setChecksum(entry.checksum);
-             });
+// clang-format off
+RECORD(r::VoteRequest, RaftBody::VoteRequest,
+  VALUE(pre, Pre)
+  VALUE(transfer, Transfer)
+  VALUE(last_index, LastIndex)
+  VALUE(last_term, LastTerm))
+
+RECORD(r::VoteAnswer, RaftBody::VoteAnswer,
+  VALUE(pre, Pre)
+  VALUE(granted, Granted))
+
+RECORD(LogEntry, schema::LogEntry,
+  PREFIX("entry.")
+  VALUE(index, Index)
+  VALUE(term, Term)
+  VALUE(kind, Kind)
+  REQUIRE(x.kind <= EntryKind::configuration, bad_value, Kind)  // it could not be stored faithfully
+  DATA(payload, Payload, limits::large_entry_bytes)
+  VALUE(checksum, Checksum))
+
+RECORD(r::Append, RaftBody::Append,
+  VALUE(prev_index, PrevIndex)
+  VALUE(prev_term, PrevTerm)
+  VALUE(commit, Commit)
+  VALUE(synced, Synced)
+  OMIT_EMPTY(LIST(entries, Entries, entries_per_append)))
+
+RECORD(r::AppendAnswer, RaftBody::AppendAnswer,
+  VALUE(ok, Ok)
+  VALUE(index, Index)
+  VALUE(hint_index, HintIndex)
+  VALUE(hint_term, HintTerm)
+  VALUE(damaged, Damaged)
+  VALUE(commit, Commit))
+
+RECORD(r::Heartbeat, RaftBody::Heartbeat,
+  VALUE(commit, Commit)
+  VALUE(round, Round)
+  VALUE(synced, Synced))
+
+RECORD(r::HeartbeatAnswer, RaftBody::HeartbeatAnswer,
+  VALUE(round, Round)
+  VALUE(holds_chunk, HoldsChunk))
+
+RECORD(SnapshotMeta, RaftBody::SnapshotChunk,
+  VALUE(index, Index)
+  VALUE(term, LastTerm)
+  GROUP(chain, Chain)
+  VALUE(bytes, Size))
+
+RECORD(r::SnapshotChunk, RaftBody::SnapshotChunk,
+  FLAT(meta)
+  VALUE(number, Number)
+  DATA(bytes, Bytes, limits::snapshot_chunk_bytes))
+
+RECORD(r::SnapshotAnswer, RaftBody::SnapshotAnswer,
+  VALUE(index, Index)
+  VALUE(next, Next))
+
+UNION(r::MessageBody, RaftBody,
+  CASE(r::VoteRequest, VoteRequest)
+  CASE(r::VoteAnswer, VoteAnswer)
+  CASE(r::Append, Append)
+  CASE(r::AppendAnswer, AppendAnswer)
+  CASE(r::Heartbeat, Heartbeat)
+  CASE(r::HeartbeatAnswer, HeartbeatAnswer)
+  CASE(r::SnapshotChunk, SnapshotChunk)
+  CASE(r::SnapshotAnswer, SnapshotAnswer)
+  VOID_CASE(r::TimeoutNow, TimeoutNow))
+
+RECORD(r::Message, schema::RaftMessage,
+  VALUE(to, To)
+  VALUE(term, Term)
+  CUSTOM(body, write(wire.getBody(), x.body), ))  // read_raft() reads it
+// clang-format on
+
+/// Leaves out a message of a newer version.
+static void read_raft(schema::RaftMessage::Reader wire, std::vector<r::Message>& messages) {
+  r::Message& message = messages.emplace_back();
+  read(wire, message);
+  if (read(wire.getBody(), message.body)) return;
+  if (wire.getBody().isNone()) throw Refused{Errc::malformed, "raft: none"};
+  messages.pop_back();
 }
 
-void put(const r::AppendAnswer& from, RaftBody to) {
-  auto out = to.initAppendAnswer();
-  out.setOk(from.ok);
-  out.setIndex(from.index.value);
-  out.setHintIndex(from.hint_index.value);
-  out.setHintTerm(from.hint_term.value);
-  out.setDamaged(from.damaged);
-  out.setCommit(from.commit.value);
-}
+// clang-format off
+RECORD(transport::Flow, schema::Flow,
+  VALUE(sent, Sent)
+  VALUE(seen, Seen)
+  VALUE(stamp, Stamp)
+  VALUE(echo, Echo)
+  VALUE(held_ms, HeldMs)
+  VALUE(run, Run)
+  VALUE(wants_reply, WantsReply)
+  VALUE(wants_positions, WantsPositions)
+  OMIT_EMPTY(LIST_OF(positions, Positions, transport::lane_count,
+                     list.set(i, pack_position(x.positions[i])),
+                     x.positions.push_back(unpack_position(list[i])))))
 
-void put(const r::Heartbeat& from, RaftBody to) {
-  auto out = to.initHeartbeat();
-  out.setCommit(from.commit.value);
-  out.setRound(from.round);
-  out.setSynced(from.synced.value);
-}
+RECORD(transport::Position, schema::Piece,
+  VALUE(transfer, Transfer)
+  VALUE(offset, Offset))
 
-void put(const r::HeartbeatAnswer& from, RaftBody to) {
-  auto out = to.initHeartbeatAnswer();
-  out.setRound(from.round);
-  out.setHoldsChunk(from.holds_chunk);
-}
+RECORD(transport::Piece, schema::Piece,
+  PREFIX("piece.")
+  VALUE(lane, Lane)
+  REQUIRE(wire.getLane() < transport::lane_count, bad_value, Lane)
+  FLAT(at)
+  VALUE(size, Size)
+  REQUIRE(x.size <= transport::transfer_bytes_max, too_large, Size)
+  VALUE(oldest, Oldest)
+  DATA(bytes, Bytes, transport::piece_bytes_max))
 
-void put(const r::SnapshotChunk& from, RaftBody to) {
-  auto out = to.initSnapshotChunk();
-  out.setIndex(from.meta.index.value);
-  out.setLastTerm(from.meta.term.value);
-  write_bits(from.meta.chain, out.getChain());
-  out.setSize(from.meta.bytes);
-  out.setNumber(from.number);
-  out.setBytes(data(from.bytes.bytes()));
-}
+RECORD(transport::Relayed, schema::Relayed,
+  PREFIX("relayed.")
+  VALUE(origin, Origin)
+  VALUE(destination, Destination)
+  DATA(frame, Frame, limits::peer_frame_bytes))
 
-void put(const r::SnapshotAnswer& from, RaftBody to) {
-  auto out = to.initSnapshotAnswer();
-  out.setIndex(from.index.value);
-  out.setNext(from.next);
-}
+RECORD(Renewal, schema::Renewal,
+  VALUE(session, Session)
+  VALUE(incarnation, Incarnation)
+  VALUE(mark, Mark)
+  VALUE(site, Site))
 
-void put(const r::TimeoutNow&, RaftBody to) { to.setTimeoutNow(); }
+RECORD(SiteService, schema::SiteService,
+  VALUE(site, Site)
+  VALUE(problem, Problem)
+  VALUE(via, Via))
 
-void take(Body::VoteRequest::Reader from, r::VoteRequest& to) {
-  to.pre = from.getPre();
-  to.transfer = from.getTransfer();
-  to.last_index = {from.getLastIndex()};
-  to.last_term = {from.getLastTerm()};
-}
+RECORD(r::LogPosition, schema::SiteStatus,
+  VALUE(index, Kept)
+  VALUE(term, KeptTerm))
 
-void take(Body::VoteAnswer::Reader from, r::VoteAnswer& to) {
-  to.pre = from.getPre();
-  to.granted = from.getGranted();
-}
+RECORD(SiteStatus, schema::SiteStatus,
+  VALUE(sessions, Sessions)
+  VALUE(readers, Readers)
+  VALUE(applied, Applied)
+  VALUE(commit, Commit)
+  VALUE(term, Term)
+  GROUP(digest, Digest)
+  VALUE(leader, Leader)
+  VALUE(unreplicated, Unreplicated)
+  VALUE(undelivered, Undelivered)
+  NAME(version, Version)
+  VALUE(archive_complete, ArchiveComplete)
+  VALUE(intake_stopped, IntakeStopped)
+  FLAT(kept)
+  VALUE(archive_checked, ArchiveChecked)
+  VALUE(halted_at, HaltedAt)
+  VALUE(disk_slow, DiskSlow)
+  VALUE(utc, UtcMs)
+  VALUE(refuses_you, RefusesYou)
+  VALUE(service_problem, ServiceProblem)
+  VALUE(via, Via)
+  VALUE(hears_you, HearsYou)
+  VALUE(erased, Erased)
+  OMIT_EMPTY(VALUES(reaches, Reaches, limits::sites_count))
+  OMIT_EMPTY(LIST(services, Services, limits::sites_count)))
 
-void take(schema::LogEntry::Reader from, LogEntry& to) {
-  to.index = {from.getIndex()};
-  to.term = {from.getTerm()};
-  // A kind of a newer version cannot be kept faithfully: refuse it, do not store something else.
-  if (from.getKind() > static_cast<std::uint8_t>(EntryKind::configuration)) {
-    throw Refused{Errc::bad_value, "entry.kind"};
-  }
-  to.kind = static_cast<EntryKind>(from.getKind());
-  to.payload = Payload(take_data(from.getPayload(), limits::large_entry_bytes, "entry.payload"));
-  to.checksum = from.getChecksum();
-}
+RECORD(ArchiveWish, schema::ArchiveWish,
+  VALUE(through, Through)
+  VALUE(index, Index)
+  VALUE(exam, Exam)
+  VALUE(offset, Offset))
 
-void take(Body::Append::Reader from, r::Append& to) {
-  to.prev_index = {from.getPrevIndex()};
-  to.prev_term = {from.getPrevTerm()};
-  to.commit = {from.getCommit()};
-  to.synced = {from.getSynced()};
-  read_list(from.getEntries(), entries_per_append, "entries", to.entries,
-            [](schema::LogEntry::Reader item, LogEntry& entry) { take(item, entry); });
-}
+RECORD(ArchivePiece, schema::ArchivePiece,
+  PREFIX("piece.")
+  VALUE(index, Index)
+  VALUE(exam, Exam)
+  VALUE(size, Size)
+  REQUIRE(x.size <= archive_record_bytes, too_large, Size)
+  DATA(bytes, Bytes, limits::snapshot_chunk_bytes))
 
-void take(Body::AppendAnswer::Reader from, r::AppendAnswer& to) {
-  to.ok = from.getOk();
-  to.index = {from.getIndex()};
-  to.hint_index = {from.getHintIndex()};
-  to.hint_term = {from.getHintTerm()};
-  to.damaged = from.getDamaged();
-  to.commit = {from.getCommit()};
-}
+RECORD(ArchiveChunk, schema::ArchiveChunk,
+  STRUCT(wish, Wish)
+  VALUE(known, Known)
+  VALUE(complete, Complete)
+  LIST(pieces, Pieces, archive_pieces_count))
 
-void take(Body::Heartbeat::Reader from, r::Heartbeat& to) {
-  to.commit = {from.getCommit()};
-  to.round = from.getRound();
-  to.synced = {from.getSynced()};
-}
+RECORD(r::ReadState, schema::ReadState,
+  VALUE(context, Number)
+  VALUE(index, Index))
 
-void take(Body::HeartbeatAnswer::Reader from, r::HeartbeatAnswer& to) {
-  to.round = from.getRound();
-  to.holds_chunk = from.getHoldsChunk();
-}
+RECORD(r::LogPosition, schema::PeerFrame,
+  VALUE(index, Held)
+  VALUE(term, HeldTerm))
 
-void take(Body::SnapshotChunk::Reader from, r::SnapshotChunk& to) {
-  to.meta.index = {from.getIndex()};
-  to.meta.term = {from.getLastTerm()};
-  to.meta.chain = take_bits(from.getChain());
-  to.meta.bytes = from.getSize();
-  to.number = from.getNumber();
-  to.bytes = Payload(take_data(from.getBytes(), limits::snapshot_chunk_bytes, "bytes"));
-}
+RECORD(PeerHeader, schema::PeerFrame,
+  VALUE(federation, Federation)
+  GROUP(instance, Instance)
+  VALUE(boot, Boot)
+  STRICT_ENUM(mode, Mode)
+  VALUE(version, Version)
+  VALUE(level, Level)
+  VALUE(site, Site)
+  VALUE(run, Run)
+  FLAT(held)
+  VALUE(generation, Generation)
+  VALUE(transport, Transport))
 
-void take(Body::SnapshotAnswer::Reader from, r::SnapshotAnswer& to) {
-  to.index = {from.getIndex()};
-  to.next = from.getNext();
-}
+RECORD(PeerFrame, schema::PeerFrame,
+  FLAT(header)
+  OMIT_EMPTY(LIST_OF(raft, Raft, messages_per_frame,
+                     write(list[i], x.raft[i]), read_raft(list[i], x.raft)))
+  OMIT_EMPTY(DATA_LIST(proposals, Proposals, messages_per_frame, limits::large_entry_bytes,
+                       Proposal))
+  OMIT_EMPTY(VALUES(proposal_checksums, ProposalChecksums, x.proposals.size()))
+  OPTIONAL(flow, Flow)
+  OPTIONAL(piece, Piece)
+  OPTIONAL(relayed, Relayed)
+  OMIT_EMPTY(LIST(renewals, Renewals, messages_per_frame))
+  OMIT_EMPTY(LIST(renewal_acks, RenewalAcks, messages_per_frame))
+  OPTIONAL(status, Status)
+  OPTIONAL(archive_wish, ArchiveWish)
+  OPTIONAL(archive_chunk, ArchiveChunk)
+  OMIT_EMPTY(VALUES(reads, Reads, messages_per_frame))
+  OMIT_EMPTY(LIST(read_states, ReadStates, messages_per_frame)))
+// clang-format on
 
-// False: a kind of a newer version.
-bool take(Body::Reader from, r::MessageBody& to) {
-  using W = Body::Which;
-  const auto as = [&to]<class T>(auto reader, std::type_identity<T>) {
-    take(reader, to.emplace<T>());
-    return true;
-  };
-  switch (from.which()) {
-    // clang-format off
-    case W::NONE: throw Refused{Errc::malformed, "raft: none"};
-    case W::VOTE_REQUEST: return as(from.getVoteRequest(), std::type_identity<r::VoteRequest>{});
-    case W::VOTE_ANSWER: return as(from.getVoteAnswer(), std::type_identity<r::VoteAnswer>{});
-    case W::APPEND: return as(from.getAppend(), std::type_identity<r::Append>{});
-    case W::APPEND_ANSWER: return as(from.getAppendAnswer(), std::type_identity<r::AppendAnswer>{});
-    case W::HEARTBEAT: return as(from.getHeartbeat(), std::type_identity<r::Heartbeat>{});
-    case W::HEARTBEAT_ANSWER:
-      return as(from.getHeartbeatAnswer(), std::type_identity<r::HeartbeatAnswer>{});
-    case W::SNAPSHOT_CHUNK:
-      return as(from.getSnapshotChunk(), std::type_identity<r::SnapshotChunk>{});
-    case W::SNAPSHOT_ANSWER:
-      return as(from.getSnapshotAnswer(), std::type_identity<r::SnapshotAnswer>{});
-    case W::TIMEOUT_NOW: to = r::TimeoutNow{}; return true;
-      // clang-format on
-  }
-  return false;
-}
-
-void write_header(const PeerHeader& from, schema::PeerFrame::Builder to) {
-  to.setFederation(from.federation);
-  write_bits(from.instance, to.getInstance());
-  to.setBoot(from.boot.value);
-  to.setMode(number<schema::NodeMode>(from.mode));
-  to.setVersion(from.version);
-  to.setLevel(from.level.value);
-  to.setSite(from.site.value);
-  to.setRun(from.run);
-  to.setHeld(from.held.index.value);
-  to.setHeldTerm(from.held.term.value);
-  to.setGeneration(from.generation);
-  to.setTransport(from.transport);
-}
-
-void read_header(schema::PeerFrame::Reader from, PeerHeader& to) {
-  to.federation = from.getFederation();
-  to.instance = take_bits(from.getInstance());
-  to.boot = {from.getBoot()};
-  to.mode = need_enum(from.getMode(), node_mode_last, "mode");
-  to.version = from.getVersion();
-  to.level = {from.getLevel()};
-  to.site = {from.getSite()};
-  to.run = from.getRun();
-  to.held = {{from.getHeldTerm()}, {from.getHeld()}};
-  to.generation = from.getGeneration();
-  to.transport = from.getTransport();
-}
-
-void write_raft(const r::Message& from, schema::RaftMessage::Builder to) {
-  to.setTo(from.to.value);
-  to.setTerm(from.term.value);
-  std::visit([&to](const auto& body) { put(body, to.getBody()); }, from.body);
-}
-
-void write_renewal(const Renewal& from, schema::Renewal::Builder to) {
-  to.setSession(from.session.value);
-  to.setIncarnation(from.incarnation.value);
-  to.setMark(from.mark);
-  to.setSite(from.site.value);
-}
-
-void read_renewal(schema::Renewal::Reader from, Renewal& to) {
-  to.session = {from.getSession()};
-  to.incarnation = {from.getIncarnation()};
-  to.mark = from.getMark();
-  to.site = {from.getSite()};
-}
-
-void write_ack(const RenewAck& from, schema::RenewalAck::Builder to) {
-  to.setSession(from.session.value);
-  to.setIncarnation(from.incarnation.value);
-  to.setMark(from.mark);
-  to.setLeaseMs(from.lease.value);
-  to.setCode(static_cast<std::uint16_t>(from.code));
-}
-
-void read_ack(schema::RenewalAck::Reader from, RenewAck& to) {
-  to.session = {from.getSession()};
-  to.incarnation = {from.getIncarnation()};
-  to.mark = from.getMark();
-  to.lease = {from.getLeaseMs()};
-  to.code = static_cast<Errc>(from.getCode());
-}
-
-void write_status(const SiteStatus& from, schema::SiteStatus::Builder to) {
-  to.setSessions(from.sessions);
-  to.setReaders(from.readers);
-  to.setApplied(from.applied.value);
-  to.setCommit(from.commit.value);
-  to.setTerm(from.term.value);
-  write_bits(from.digest, to.getDigest());
-  to.setLeader(from.leader);
-  to.setUnreplicated(from.unreplicated);
-  to.setUndelivered(from.undelivered);
-  to.setVersion(text(from.version));
-  to.setArchiveComplete(from.archive_complete);
-  to.setIntakeStopped(from.intake_stopped);
-  to.setKept(from.kept.index.value);
-  to.setKeptTerm(from.kept.term.value);
-  to.setArchiveChecked(from.archive_checked);
-  to.setHaltedAt(from.halted_at.value);
-  to.setDiskSlow(from.disk_slow);
-  to.setUtcMs(from.utc.value);
-  to.setRefusesYou(from.refuses_you);
-  to.setServiceProblem(from.service_problem);
-  to.setVia(from.via.value);
-  to.setHearsYou(from.hears_you);
-  to.setErased(from.erased.value);
-  if (!from.reaches.empty()) write_ids(from.reaches, to.initReaches(count(from.reaches)));
-  if (from.services.empty()) return;
-  write_list(from.services, to.initServices(count(from.services)),
-             [](const SiteService& service, schema::SiteService::Builder slot) {
-               slot.setSite(service.site.value);
-               slot.setProblem(service.problem);
-               slot.setVia(service.via.value);
-             });
-}
-
-SiteStatus read_status(schema::SiteStatus::Reader from) {
-  SiteStatus to;
-  to.sessions = from.getSessions();
-  to.readers = from.getReaders();
-  to.applied = {from.getApplied()};
-  to.commit = {from.getCommit()};
-  to.term = {from.getTerm()};
-  to.digest = take_bits(from.getDigest());
-  to.leader = from.getLeader();
-  to.unreplicated = from.getUnreplicated();
-  to.undelivered = from.getUndelivered();
-  to.version = take_name(from.getVersion(), "version");
-  to.archive_complete = from.getArchiveComplete();
-  to.intake_stopped = from.getIntakeStopped();
-  to.kept = {{from.getKeptTerm()}, {from.getKept()}};
-  to.archive_checked = from.getArchiveChecked();
-  to.halted_at = {from.getHaltedAt()};
-  to.disk_slow = from.getDiskSlow();
-  to.utc = {from.getUtcMs()};
-  to.refuses_you = from.getRefusesYou();
-  to.service_problem = from.getServiceProblem();
-  to.via = {from.getVia()};
-  to.hears_you = from.getHearsYou();
-  to.erased = {from.getErased()};
-  read_ids(from.getReaches(), limits::sites_count, "reaches", to.reaches);
-  read_list(from.getServices(), limits::sites_count, "services", to.services,
-            [](schema::SiteService::Reader item, SiteService& service) {
-              service = {{item.getSite()}, item.getProblem(), {item.getVia()}};
-            });
-  return to;
-}
-
-void write_wish(const ArchiveWish& from, schema::ArchiveWish::Builder to) {
-  to.setThrough(from.through.value);
-  to.setIndex(from.index.value);
-  to.setExam(from.exam.value);
-  to.setOffset(from.offset);
-}
-
-ArchiveWish read_wish(schema::ArchiveWish::Reader from) {
-  return {{from.getThrough()}, {from.getIndex()}, {from.getExam()}, from.getOffset()};
-}
-
-void write_piece(const ArchivePiece& from, schema::ArchivePiece::Builder to) {
-  to.setIndex(from.index.value);
-  to.setExam(from.exam.value);
-  to.setSize(from.size);
-  to.setBytes(data(from.bytes));
-}
-
-void read_piece(schema::ArchivePiece::Reader from, ArchivePiece& to) {
-  to.index = {from.getIndex()};
-  to.exam = {from.getExam()};
-  to.size = from.getSize();
-  if (to.size > archive_record_bytes) throw Refused{Errc::too_large, "piece.size"};
-  to.bytes = take_data(from.getBytes(), limits::snapshot_chunk_bytes, "piece.bytes");
-}
-
-void write_chunk(const ArchiveChunk& from, schema::ArchiveChunk::Builder to) {
-  write_wish(from.wish, to.initWish());
-  to.setKnown(from.known);
-  to.setComplete(from.complete);
-  write_list(from.pieces, to.initPieces(count(from.pieces)), write_piece);
-}
-
-ArchiveChunk read_chunk(schema::ArchiveChunk::Reader from) {
-  ArchiveChunk to;
-  to.wish = read_wish(from.getWish());
-  to.known = from.getKnown();
-  to.complete = from.getComplete();
-  read_list(from.getPieces(), archive_pieces_count, "pieces", to.pieces, read_piece);
-  return to;
-}
-
-void read_frame(schema::PeerFrame::Reader from, PeerFrame& to) {
-  read_header(from, to.header);
-  const auto raft = from.getRaft();
-  bounded(raft, messages_per_frame, "raft");
-  for (auto item : raft) {
-    r::Message message{{item.getTo()}, {item.getTerm()}, {}};
-    if (take(item.getBody(), message.body)) to.raft.push_back(std::move(message));
-  }
-  const auto proposals = from.getProposals();
-  to.proposals.reserve(bounded(proposals, messages_per_frame, "proposals"));
-  for (auto item : proposals) {
-    to.proposals.push_back(take_data(item, limits::large_entry_bytes, "proposal"));
-  }
-  read_ids(from.getProposalChecksums(), to.proposals.size(), "proposalChecksums",
-           to.proposal_checksums);
-  read_transport(from, to);
-  read_list(from.getRenewals(), messages_per_frame, "renewals", to.renewals, read_renewal);
-  read_list(from.getRenewalAcks(), messages_per_frame, "renewalAcks", to.renewal_acks, read_ack);
-  if (from.hasStatus()) to.status = read_status(from.getStatus());
-  if (from.hasArchiveWish()) to.archive_wish = read_wish(from.getArchiveWish());
-  if (from.hasArchiveChunk()) to.archive_chunk = read_chunk(from.getArchiveChunk());
-  const auto reads = from.getReads();
-  to.reads.reserve(bounded(reads, messages_per_frame, "reads"));
-  for (const std::uint64_t number : reads) to.reads.push_back(number);
-  read_list(from.getReadStates(), messages_per_frame, "readStates", to.read_states,
-            [](schema::ReadState::Reader item, r::ReadState& state) {
-              state = {item.getNumber(), {item.getIndex()}};
-            });
-}
-
-}  // namespace
+static void read_frame(schema::PeerFrame::Reader root, PeerFrame& frame) { read(root, frame); }
 
 std::uint64_t federation_hash(std::string_view federation) {
   return XXH3_64bits(federation.data(), federation.size());
 }
 
-std::string encode_peer(const PeerFrame& from) {
-  return encode<schema::PeerFrame>([&from](schema::PeerFrame::Builder to) {
-    write_header(from.header, to);
-    if (!from.raft.empty()) write_list(from.raft, to.initRaft(count(from.raft)), write_raft);
-    if (!from.proposals.empty()) {
-      auto list = to.initProposals(count(from.proposals));
-      for (unsigned i = 0; i < list.size(); ++i) list.set(i, data(from.proposals[i]));
-    }
-    if (!from.proposal_checksums.empty()) {
-      auto list = to.initProposalChecksums(count(from.proposal_checksums));
-      for (unsigned i = 0; i < list.size(); ++i) list.set(i, from.proposal_checksums[i]);
-    }
-    write_transport(from, to);
-    if (!from.renewals.empty()) {
-      write_list(from.renewals, to.initRenewals(count(from.renewals)), write_renewal);
-    }
-    if (!from.renewal_acks.empty()) {
-      write_list(from.renewal_acks, to.initRenewalAcks(count(from.renewal_acks)), write_ack);
-    }
-    if (from.status) write_status(*from.status, to.initStatus());
-    if (from.archive_wish) write_wish(*from.archive_wish, to.initArchiveWish());
-    if (from.archive_chunk) write_chunk(*from.archive_chunk, to.initArchiveChunk());
-    if (!from.reads.empty()) {
-      auto list = to.initReads(count(from.reads));
-      for (unsigned i = 0; i < list.size(); ++i) list.set(i, from.reads[i]);
-    }
-    if (!from.read_states.empty()) {
-      write_list(from.read_states, to.initReadStates(count(from.read_states)),
-                 [](const r::ReadState& state, schema::ReadState::Builder slot) {
-                   slot.setNumber(state.context);
-                   slot.setIndex(state.index.value);
-                 });
-    }
-  });
+std::string encode_peer(const PeerFrame& frame) {
+  return encode<schema::PeerFrame>([&frame](auto root) { write(root, frame); });
 }
 
 Result<PeerFrame> decode_peer(std::string_view frame) {

@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <cstring>
 
-#include "messages/codec/fields.hpp"
 #include "messages/codec/mapping.hpp"
+#include "messages/codec/record.hpp"
 
 namespace vigie::codec {
 namespace {
@@ -13,34 +13,27 @@ constexpr std::size_t header_bytes = 16;
 constexpr FrameLimits proposal_frame{limits::large_entry_bytes - header_bytes,
                                      limits::peer_nesting};
 
-void read_proposal(schema::Proposal::Reader from, Proposal& to) {
-  to.key = {from.getKey()};
-  to.door = {from.getDoor()};
-  to.correlation = from.getCorrelation();
-  to.session = {from.getSession()};
-  to.incarnation = {from.getIncarnation()};
-  to.request = {from.getRequest()};
-  to.content_hash = from.getContentHash();
-  read(from.getCommand(), to.command);
-}
-
 }  // namespace
 
-std::string encode_proposal(const Proposal& from) {
-  return encode<schema::Proposal>([&from](schema::Proposal::Builder to) {
-    to.setKey(from.key.value);
-    to.setDoor(from.door.value);
-    to.setCorrelation(from.correlation);
-    to.setSession(from.session.value);
-    to.setIncarnation(from.incarnation.value);
-    to.setRequest(from.request.value);
-    to.setContentHash(from.content_hash);
-    write(from.command, to.initCommand());
-  });
+// clang-format off
+RECORD(Proposal, schema::Proposal,
+  VALUE(key, Key)
+  VALUE(door, Door)
+  VALUE(correlation, Correlation)
+  VALUE(session, Session)
+  VALUE(incarnation, Incarnation)
+  VALUE(request, Request)
+  VALUE(content_hash, ContentHash)
+  STRUCT(command, Command))
+// clang-format on
+
+std::string encode_proposal(const Proposal& proposal) {
+  return encode<schema::Proposal>([&proposal](auto root) { write(root, proposal); });
 }
 
 Result<Proposal> decode_proposal(std::string_view bytes) {
-  return decode<schema::Proposal, Proposal>(bytes, proposal_frame, read_proposal);
+  return decode<schema::Proposal, Proposal>(bytes, proposal_frame,
+                                            [](auto root, Proposal& out) { read(root, out); });
 }
 
 std::string make_entry_payload(FedTime at, std::string_view proposal) {

@@ -16,33 +16,12 @@ namespace {
 constexpr std::uint64_t seed = 20'261'122;
 constexpr int rounds = 50'000;
 
-std::string mutated(std::string frame, std::mt19937_64& random) {
-  const auto below = [&random](std::size_t n) { return static_cast<std::size_t>(random() % n); };
-  for (std::size_t changes = 1 + below(6); changes > 0; --changes) {
-    const std::size_t at = below(frame.size());
-    switch (below(4)) {
-      case 0:
-        frame[at] = static_cast<char>(random());
-        break;
-      case 1:
-        frame[at] = static_cast<char>(frame[at] ^ (1 << below(8)));
-        break;
-      case 2:  // a word over another: pointers that point elsewhere
-        frame.replace(at / 8 * 8, 8, frame.substr(below(frame.size()) / 8 * 8, 8));
-        break;
-      default:
-        frame.resize(std::max<std::size_t>(8, at / 8 * 8));
-    }
-  }
-  return frame;
-}
-
 template <class Decode>
 void survive(const std::vector<std::string>& frames, Decode decode) {
   std::mt19937_64 random(seed);
   int taken = 0;
   for (int i = 0; i < rounds; ++i) {
-    const std::string frame = mutated(frames[random() % frames.size()], random);
+    const std::string frame = samples::mutated(frames[random() % frames.size()], random);
     if (decode(frame)) ++taken;
   }
   EXPECT_GT(taken, 0) << "the mutations are too coarse to reach the fields";

@@ -14,61 +14,8 @@ namespace {
 
 namespace r = replica;
 
-PeerFrame sample_frame() {
-  PeerFrame f;
-  f.header = {federation_hash("vigie-demo"),
-              {21, 22},
-              {5},
-              NodeMode::connected,
-              1,
-              {3},
-              {2},
-              77,
-              {{4}, {12}}};
-  const std::vector<r::MessageBody> bodies = {
-      r::VoteRequest{true, true, {100}, {7}},
-      r::VoteAnswer{true, true},
-      r::Append{{100},
-                {7},
-                {99},
-                {{{101}, {8}, EntryKind::noop, {}},
-                 {{102}, {8}, EntryKind::command, Payload(std::string("\0payload\xff", 9))},
-                 {{103}, {9}, EntryKind::configuration, Payload("members"), 0xc0ffee}}},
-      r::AppendAnswer{true, {103}, {50}, {6}, {102}, true},
-      r::Heartbeat{{103}, 77},
-      r::HeartbeatAnswer{78, true},
-      r::SnapshotChunk{{{90}, {7}, {31, 32}, 300'000}, 1, Payload(std::string(1000, 's'))},
-      r::SnapshotAnswer{{90}, 2},
-      r::TimeoutNow{},
-  };
-  std::uint64_t term = 9;
-  for (const r::MessageBody& body : bodies) f.raft.push_back({{3}, {term++}, body});
-  f.proposals = {encode_proposal(samples::proposal(Claim{{5}})), "anything"};
-  f.renewals = {{{0xabc}, {2}, 123, {2}}, {{0xabd}, {3}, 124, {1}}};
-  f.renewal_acks = {{{0xabc}, {2}, 123, Millis{60000}, Errc::no_session}};
-  f.status = SiteStatus{7,       3,     {102}, {103},        {9},  {41, 42}, true, 5,      6,
-                        "0.1.0", false, true,  {{8}, {101}}, true, {77},     true, {1700}, true};
-  f.archive_wish = ArchiveWish{{900}, {800}, {7}, 11};
-  f.archive_chunk = ArchiveChunk{
-      {{901}, {801}, {8}, 12}, true, true, {{{801}, {8}, 100, "rest"}, {{802}, {9}, 3, "all"}}};
-  f.header.transport = transport::version;
-  f.proposal_checksums = {11, 12};
-  f.status->service_problem = 2;
-  f.status->via = {3};
-  f.status->erased = {99};
-  f.status->hears_you = true;
-  for (std::uint16_t site = 1; site <= limits::sites_count; ++site) {
-    f.status->reaches.push_back({site});
-    f.status->services.push_back({{site}, 3, {2}});
-  }
-  f.flow = transport::Flow{1, 2, 3, 4, 5, 6, true, true, {{7, 8}, {9, 10}, {11, 12}, {13, 14}}};
-  f.piece = transport::Piece{transport::Lane::archive, {15, 16}, 170, 14, "piece"};
-  f.relayed = transport::Relayed{{2}, {3}, "frame"};
-  return f;
-}
-
 TEST(PeerFrame, KeepsEveryFieldOfEveryMessage) {
-  const PeerFrame sent = sample_frame();
+  const PeerFrame sent = samples::peer_frame();
   ASSERT_EQ(sent.raft.size(), std::variant_size_v<r::MessageBody>);
   const auto got = decode_peer(encode_peer(sent));
   ASSERT_TRUE(got) << got.error().what;
@@ -129,7 +76,7 @@ TEST(PeerFrame, RefusesAPieceOfAnUnknownLaneOrAnOversizedTransfer) {
 
 // domain Q7
 TEST(PeerFrame, IsNeverLongerThanItsBounds) {
-  const PeerFrame f = sample_frame();
+  const PeerFrame f = samples::peer_frame();
   EXPECT_LE(encode_peer(f).size(), peer_bytes(f));
   PeerFrame status;
   status.flow = f.flow;

@@ -2,9 +2,13 @@
 // crossed with another shows in a round trip.
 #pragma once
 
+#include <algorithm>
+#include <random>
 #include <string>
 #include <vector>
 
+#include "messages/codec/peer_codec.hpp"
+#include "messages/codec/proposal_codec.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/wire.hpp"
 
@@ -367,6 +371,118 @@ inline bool same(const Event& a, const Event& b) {
 inline Answer answer() {
   return {Errc::retry_from, {12},        {9001}, {55}, epoch(), {0xabcdef}, {3}, {13}, true,
           "Timone 0491",    {{55}, {56}}};
+}
+
+inline Welcome welcome() {
+  return {"vigie-demo",
+          1,
+          {2},
+          {3},
+          "lyon",
+          {11, 12},
+          {4},
+          NodeMode::island,
+          {9001},
+          {41},
+          {31},
+          true,
+          {{"lyon", {PublicKey{1}, PublicKey{2}}}, {"nice", {}}},
+          Role::board,
+          {60'000},
+          {11}};
+}
+
+inline std::vector<NodeMessage> node_messages() {
+  Answer refusal = answer();
+  refusal.reason = {Why::field_bad, {"side"}};
+  return {welcome(),
+          ClientAnswer{{0xabcdef}, {3}, refusal},
+          RenewAck{{0xabcdef}, {3}, 99, Millis{60000}, Errc::superseded},
+          Cover{4, {8999}, {9001}, {event(), Event{}}},
+          Gap{5, {1}, {9001}, {event()}, ReaderMode::away},
+          QueryReply{6, Errc::not_found, {9001}, false, "{}"},
+          Complaint{Errc::wrong_version, "versionMin 3"},
+          CentreNews{true, {1001}, {LocalState::open, 77, {1002}, {1003}}},
+          UploadAck{77, Errc::busy, 16'384}};
+}
+
+inline codec::PeerFrame peer_frame() {
+  namespace r = replica;
+  codec::PeerFrame f;
+  f.header = {codec::federation_hash("vigie-demo"),
+              {21, 22},
+              {5},
+              NodeMode::connected,
+              1,
+              {3},
+              {2},
+              77,
+              {{4}, {12}}};
+  const std::vector<r::MessageBody> bodies = {
+      r::VoteRequest{true, true, {100}, {7}},
+      r::VoteAnswer{true, true},
+      r::Append{{100},
+                {7},
+                {99},
+                {{{101}, {8}, EntryKind::noop, {}},
+                 {{102}, {8}, EntryKind::command, Payload(std::string("\0payload\xff", 9))},
+                 {{103}, {9}, EntryKind::configuration, Payload("members"), 0xc0ffee}}},
+      r::AppendAnswer{true, {103}, {50}, {6}, {102}, true},
+      r::Heartbeat{{103}, 77},
+      r::HeartbeatAnswer{78, true},
+      r::SnapshotChunk{{{90}, {7}, {31, 32}, 300'000}, 1, Payload(std::string(1000, 's'))},
+      r::SnapshotAnswer{{90}, 2},
+      r::TimeoutNow{},
+  };
+  std::uint64_t term = 9;
+  for (const r::MessageBody& body : bodies) f.raft.push_back({{3}, {term++}, body});
+  f.proposals = {codec::encode_proposal(proposal(Claim{{5}})), "anything"};
+  f.renewals = {{{0xabc}, {2}, 123, {2}}, {{0xabd}, {3}, 124, {1}}};
+  f.renewal_acks = {{{0xabc}, {2}, 123, Millis{60000}, Errc::no_session}};
+  f.status =
+      codec::SiteStatus{7,       3,     {102}, {103},        {9},  {41, 42}, true, 5,      6,
+                        "0.1.0", false, true,  {{8}, {101}}, true, {77},     true, {1700}, true};
+  f.archive_wish = codec::ArchiveWish{{900}, {800}, {7}, 11};
+  f.archive_chunk = codec::ArchiveChunk{
+      {{901}, {801}, {8}, 12}, true, true, {{{801}, {8}, 100, "rest"}, {{802}, {9}, 3, "all"}}};
+  f.header.transport = transport::version;
+  f.proposal_checksums = {11, 12};
+  f.status->service_problem = 2;
+  f.status->via = {3};
+  f.status->erased = {99};
+  f.status->hears_you = true;
+  for (std::uint16_t site = 1; site <= limits::sites_count; ++site) {
+    f.status->reaches.push_back({site});
+    f.status->services.push_back({{site}, 3, {2}});
+  }
+  f.flow = transport::Flow{1, 2, 3, 4, 5, 6, true, true, {{7, 8}, {9, 10}, {11, 12}, {13, 14}}};
+  f.piece = transport::Piece{transport::Lane::archive, {15, 16}, 170, 14, "piece"};
+  f.relayed = transport::Relayed{{2}, {3}, "frame"};
+  f.reads = {51, 52};
+  f.read_states = {{53, {54}}};
+  return f;
+}
+
+/// `frame` with up to six random changes.
+inline std::string mutated(std::string frame, std::mt19937_64& random) {
+  const auto below = [&random](std::size_t n) { return static_cast<std::size_t>(random() % n); };
+  for (std::size_t changes = 1 + below(6); changes > 0; --changes) {
+    const std::size_t at = below(frame.size());
+    switch (below(4)) {
+      case 0:
+        frame[at] = static_cast<char>(random());
+        break;
+      case 1:
+        frame[at] = static_cast<char>(frame[at] ^ (1 << below(8)));
+        break;
+      case 2:  // a word over another: pointers that point elsewhere
+        frame.replace(at / 8 * 8, 8, frame.substr(below(frame.size()) / 8 * 8, 8));
+        break;
+      default:
+        frame.resize(std::max<std::size_t>(8, at / 8 * 8));
+    }
+  }
+  return frame;
 }
 
 }  // namespace vigie::samples
