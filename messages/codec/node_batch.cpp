@@ -19,10 +19,11 @@ std::size_t bytes_of(const std::vector<std::string>& list) {
   return sum;
 }
 
+// Must count every text and list. The constant includes the padding of the instructions.
 std::size_t bytes_of(const ExamCard& card) {
   return 176 + bytes_of(card.placer_order) + bytes_of(card.procedure) + bytes_of(card.protocol) +
          bytes_of(card.studies) + bytes_of(card.priors) + bytes_of(card.callback_phone) +
-         bytes_of(card.sealed) + bytes_of(card.answers);
+         bytes_of(card.sealed) + bytes_of(card.answers) + card.instructions.size();
 }
 
 std::size_t bytes_of(const Event& event) {

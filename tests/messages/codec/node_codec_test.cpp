@@ -15,22 +15,7 @@ T there_and_back(const T& sent) {
 }
 
 TEST(NodeFrame, KeepsEveryField) {
-  const Welcome welcome{"vigie-demo",
-                        1,
-                        {2},
-                        {3},
-                        "lyon",
-                        {11, 12},
-                        {4},
-                        NodeMode::island,
-                        {9001},
-                        {41},
-                        {31},
-                        true,
-                        {{"lyon", {PublicKey{1}, PublicKey{2}}}, {"nice", {}}},
-                        Role::board,
-                        {60'000},
-                        {11}};
+  const Welcome welcome = samples::welcome();
   EXPECT_TRUE(there_and_back(welcome) == welcome);
   const ClientAnswer answer{{0xabcdef}, {3}, samples::answer()};
   EXPECT_TRUE(there_and_back(answer) == answer);
@@ -102,6 +87,17 @@ std::vector<Event> heavy_events(std::size_t count, std::size_t sealed_bytes) {
     events[i].card = std::make_shared<ExamCard>(card);
   }
   return events;
+}
+
+TEST(NodeFrames, StayWithinTheLimitWhenManyCardsHaveInstructions) {
+  auto card = std::make_shared<ExamCard>(samples::card());
+  card->instructions.assign(limits::message_bytes, 'i');
+  Event event = samples::event();
+  event.card = card;
+  for (const std::string& frame :
+       encode_node_frames({Gap{1, {10}, {100}, std::vector(50, event)}})) {
+    EXPECT_TRUE(decode_node(frame)) << frame.size() << " bytes";
+  }
 }
 
 TEST(NodeFrames, CutLongMessagesIntoFramesThatEachCanBeTaken) {
