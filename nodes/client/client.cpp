@@ -593,69 +593,30 @@ std::size_t padded(const std::vector<std::string>& texts) {
 
 std::size_t request_bytes(const Request& r) {
   return 160 + padded(r.key.authority) + padded(r.key.number) + padded(r.procedure) +
-         padded(r.accessions) + padded(r.studies) + padded(r.callback_phone) + padded(r.sealed) +
-         padded(r.protocol);
+         padded(r.accessions) + padded(r.studies) + padded(r.priors) + padded(r.callback_phone) +
+         padded(r.sealed) + padded(r.protocol);
 }
 
-struct CommandBytes {
-  template <class C>
-  std::size_t operator()(const C& c) const {
-    std::size_t sum = 128;
-    if constexpr (requires { c.text.size(); }) sum += padded(c.text);
-    if constexpr (requires { c.reason.size(); }) sum += padded(c.reason);
-    if constexpr (requires { c.question.size(); }) sum += padded(c.question);
-    if constexpr (requires { c.relevance.size(); }) sum += padded(c.relevance);
-    if constexpr (requires { c.protocol.size(); }) sum += padded(c.protocol);
-    if constexpr (requires { c.post.size(); }) sum += padded(c.post);
-    if constexpr (requires { c.detail.size(); }) sum += padded(c.detail);
-    if constexpr (requires { c.instructions.size(); }) sum += padded(c.instructions);
-    if constexpr (requires { c.dose.size(); }) sum += padded(c.dose);
-    if constexpr (requires { c.study.size(); }) sum += padded(c.study);
-    if constexpr (requires { c.accessions.size(); }) sum += padded(c.accessions);
-    if constexpr (requires { c.studies.size(); }) sum += padded(c.studies);
-    if constexpr (requires { c.exam.key.number; }) {
-      sum += padded(c.exam.key.number) + padded(c.exam.key.authority);
-    }
+/// The most frequent commands are estimated. The others are encoded, so that no field is missed.
+std::size_t command_bytes(const Command& command) {
+  if (const auto* submit = std::get_if<Submit>(&command)) {
+    std::size_t sum = 64 + padded(submit->message_id);
+    for (const Request& r : submit->requests) sum += request_bytes(r);
     return sum;
   }
-  std::size_t operator()(const Submit& c) const {
-    std::size_t sum = 64 + padded(c.message_id);
-    for (const Request& r : c.requests) sum += request_bytes(r);
-    return sum;
+  if (const auto* sign = std::get_if<Sign>(&command)) {
+    return 128 + padded(sign->text) + sign->critical.size();
   }
-  std::size_t operator()(const Amend& c) const {
-    return 64 + padded(c.message_id) + request_bytes(c.request);
-  }
-  std::size_t operator()(const ApplyDirectory& c) const {
-    return codec::encode_client({ClientRequest{{}, {}, {}, {}, c}}).size();
-  }
-  std::size_t operator()(const ChangeSite& c) const {
-    return codec::encode_client({ClientRequest{{}, {}, {}, {}, c}}).size();
-  }
-  std::size_t operator()(const Forget& c) const {
-    return 128 + sizeof(ExamId) * c.exams.size() + sizeof(Bits128) * c.unmatched.size() +
-           padded(c.reason);
-  }
-  std::size_t operator()(const NoteStudy& c) const {
-    return 192 + padded(c.study) + padded(c.accession) + padded(c.sealed) + padded(c.second) +
-           padded(c.date) + padded(c.description);
-  }
-  std::size_t operator()(const NoteFinding& c) const {
-    return 192 + padded(c.study) + padded(c.accession) + padded(c.sealed) + padded(c.engine) +
-           padded(c.version) + padded(c.finding) + padded(c.value);
-  }
-  std::size_t operator()(const StoreAccount& c) const { return 128 + padded(c.blob); }
-  std::size_t operator()(const MoveSite& c) const {
-    return 128 + padded(c.site) + padded(c.address);
-  }
-};
+  if (std::holds_alternative<AcceptOffer>(command)) return 128;
+  return codec::encode_client({ClientRequest{{}, {}, {}, {}, command}}).size();
+}
 
 }  // namespace
 
 std::size_t frame_bytes(const ClientMessage& message) {
   constexpr std::size_t fixed = 128;
   if (const auto* r = std::get_if<ClientRequest>(&message)) {
-    return fixed + std::visit(CommandBytes{}, r->command);
+    return fixed + command_bytes(r->command);
   }
   if (const auto* q = std::get_if<Query>(&message)) {
     return fixed + padded(q->argument) + padded(q->reason);
