@@ -8,6 +8,7 @@
 #include "actors/core/room/late_reports.hpp"
 #include "actors/core/room/local_rules.hpp"
 #include "actors/core/room/patient_keys.hpp"
+#include "messages/types/holds.hpp"
 #include "messages/types/node/key_change.hpp"
 #include "messages/types/node/site_change.hpp"
 
@@ -184,7 +185,6 @@ Answer on_witness_audit(Context& ctx, const WitnessAudit& command) {
     return on_##name(ctx, command);                                      \
   }
 #include "messages/types/commands.inc"
-#include "messages/types/holds.hpp"
 #undef COMMAND
 
 void take_directory(Context& ctx, Directory directory) {
