@@ -190,7 +190,7 @@ std::vector<StatusProblem> troubles(const replies::Status& status) {
     all.push_back({"a membership change is waiting for more voters to be running: " + waits,
                    "ops/docs/runbook-rejoin.md"});
   }
-  const int days = status.calendars_days;
+  const auto days = status.calendars_days;
   if (days >= 0 && days < 60) {
     all.push_back({"the guard calendars end in " + std::to_string(days) +
                        " days; the leader's log says why it cannot extend them",
