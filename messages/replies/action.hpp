@@ -40,6 +40,7 @@ enum class Fact : std::uint8_t {
   wrote_late,
   wrote_preliminary,
   wrote_version,
+  saw_messages,
   has_exam,
   has_set_aside,
   needs_other_reading

@@ -121,6 +121,10 @@ bool may_resend(const Situation& s) {
 
 bool may_post(const Situation& s) { return takes_part(s) && !s.has(Fact::messages_full); }
 bool has_unread(const Situation& s) { return unread_count(s.exam, s.role) > 0; }
+/// A message that an earlier reader has marked is unread for the current reader only.
+bool may_mark(const Situation& s) {
+  return takes_part(s) && (s.role != Role::reader || !s.has(Fact::saw_messages));
+}
 
 // Choices.
 
@@ -298,7 +302,7 @@ std::vector<ActionDefinition> action_rows() {
      .console = {{"message", "N A_QUI TEXTE", "écrire sur un examen, pour : demandeur, "
                   "manipulateur, regulateur, lecteur ou chef"}}},
     {.name = A::read_messages, .command = C::read_messages,
-     .permissions = {{correspondents, in_room}}, .occasion = has_unread, .condition = takes_part,
+     .permissions = {{correspondents, in_room}}, .occasion = has_unread, .condition = may_mark,
      .console = {{"lu", "N", "vous avez lu les messages de cet examen"}}},
     {.name = A::link_study, .command = C::settle_study,
      .permissions = {{by(regulator, head), open | reported}}, .occasion = is_original,

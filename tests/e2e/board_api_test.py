@@ -472,6 +472,16 @@ class Routes(BusyRoom):
         self.ok(reader, f"PUT drafts/LYS-0018?revision={draft['revision']}", {"text": "suite"})
         self.assertEqual(self.ok(reader, "GET drafts/LYS-0018")["content"], {"text": "suite"})
 
+    def test_a_typed_birth_date_is_stored_as_it_was_shown(self):
+        hospital = self.at(HOSPITAL)
+        for typed, stored in (("1920", "1920"), ("030459", "19590403"), ("vers 1950", "vers 1950")):
+            self.assertEqual(self.ok(hospital, "POST birth-date", {"text": typed})["birth_date"], stored)
+            form = {**FORM, "patient": {"name": "FAURE", "birth_date": typed}}
+            exam = self.ok(hospital, "POST requests", form)["exam"]
+            detail = self.ok(hospital, f"GET exams/{exam}?role=requester")
+            self.assertEqual(detail["sealed"]["patient"]["birth_date"], stored)
+            self.assertIn("cancel", [action["name"] for action in detail["actions"]])
+
     def test_a_form_is_shown_whole_or_refused(self):
         hospital = self.at(HOSPITAL)
         keys = set(self.description.document["components"]["schemas"]["ExamForm"]["properties"])

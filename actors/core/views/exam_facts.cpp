@@ -61,6 +61,12 @@ void add_reader_facts(FactList& list, const room::State& state, const Exam& exam
     list.add(Fact::wrote_preliminary, report.kind == ReportKind::preliminary);
     list.add(Fact::wrote_version, is_version(report.kind));
   }
+  const auto is_new = [&](const ExamMessage& message) {
+    return message.to == Role::reader &&
+           std::ranges::count(message.read, reader, &ReadMark::by) == 0;
+  };
+  list.add(Fact::saw_messages,
+           has_unread_message(exam, Role::reader) && std::ranges::none_of(exam.messages, is_new));
   if (!is_open(exam) || (exam.reader != reader && exam.last_reader != reader)) return;
   const room::Session* session = state.session_of(reader, Role::reader);
   list.add(Fact::has_exam, session && session->exam);

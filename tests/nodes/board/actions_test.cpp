@@ -195,17 +195,27 @@ constexpr User users[] = {{p_requester, Role::requester}, {p_technologist, Role:
                           {p_luc, Role::reader},          {p_mia, Role::reader},
                           {p_pia, Role::reader}};
 
+Directory with_protocol_acks(Directory directory) {
+  for (Establishment& one : directory.establishments) one.protocol_ack = true;
+  return directory;
+}
+
 class ActionNights : public ::testing::Test {
  protected:
   void run_night(std::uint64_t seed) {
     SCOPED_TRACE(fmt::format(
         "replay: VIGIE_NIGHTS={} nodes_board_test --gtest_filter='ActionNights.*'", seed));
     random_.seed(seed);
-    room_ = std::move(Night(busy_centres(), seed % 5 == 0 ? Level{8} : level_max).room);
+    room_ = std::move(
+        Night(with_protocol_acks(busy_centres()), seed % 5 == 0 ? Level{8} : level_max).room);
     schema_.know(std::make_shared<Directory>(room_.directory()));
     Driver driver(seed, room_);
     for (int step = 0; step < 400 && !HasFailure(); ++step) {
-      const Stamped entry = driver.draw();
+      Stamped entry = driver.draw();
+      if (auto* change = std::get_if<ApplyDirectory>(&entry.proposal.command)) {
+        change->directory = with_protocol_acks(change->directory);
+      }
+      if (step >= 390) entry.at = room_.now() + 13_h;  // so that exams close
       Effects effects;
       (void)room_.apply(next(room_.applied()), entry.at, entry.proposal, effects);
       driver.saw(effects);
@@ -218,12 +228,12 @@ class ActionNights : public ::testing::Test {
       if (step % 50 == 0)
         submit(room_, timone, step % 100 ? ExamFlag::phoned : ExamFlag::other_patient);
       take_random_action();
+      (void)apply(room_, {});  // any entry first fires the deadlines that are due
       for (const auto& [id, slot] : room_.state().exams().slots()) check_exam(slot.record);
     }
   }
 
   std::set<ActionName> offered_, refused_;
-  std::set<std::string> tried_;
 
  private:
   static Answer apply(Room& room, const Proposal& proposal) {
@@ -293,6 +303,19 @@ class ActionNights : public ::testing::Test {
     }
   }
 
+  void add_ids(CommandNumber command, const replies::ExamRow& shown, Json& body) {
+    using enum CommandNumber;
+    if ((command >= accept_offer && command <= sign) || command == suspend ||
+        command == want_images) {
+      body["epoch"] = {{"origin", shown.epoch.origin}, {"index", shown.epoch.index}};
+    }
+    if (command == preliminary || command == sign || command == revise_report) {
+      body["report"] = std::to_string(++serial_);
+      if (random_() % 2) body["critical"] = "bleed";
+    }
+    if (command == post_message) body["message"] = std::to_string(++serial_);
+  }
+
   Answer post(Room& room, User user, const ActionDefinition& row, const Choices& choices,
               const Exam& exam, const replies::ExamDetail& shown) {
     const Action* action = find_action(shown, row.name);
@@ -304,12 +327,12 @@ class ActionNights : public ::testing::Test {
       body[key] = field.kind == replies::FieldKind::protocol ? "TDM v1" : std::to_string(++serial_);
     }
     body["exam"] = shown.exam;
-    body["epoch"] = {{"origin", shown.epoch.origin}, {"index", shown.epoch.index}};
-    body["report"] = body["message"] = std::to_string(++serial_);
+    add_ids(row.command, shown, body);
     for (const auto& [key, value] : choices) body[key] = value;
     if (row.name == ActionName::accept) body["modality"] = "CT";  // the protocol's
     add_other_subject(room, row.name, exam, body);
     auto command = schema_.command(info_of(row).name, body);
+    EXPECT_TRUE(command || !choices.empty()) << body << command.error().what;
     if (!command) return refuse(command.error());
     // The entry node adds the archive's record.
     if (auto* reopen = std::get_if<Reopen>(&*command)) reopen->record = canonical_bytes(exam);
@@ -330,7 +353,11 @@ class ActionNights : public ::testing::Test {
   void take_random_action() {
     const auto& slots = room_.state().exams().slots();
     if (slots.empty()) return;
-    const Exam exam = one_of(slots).second.record;
+    const ExamId id = one_of(slots).first;
+    if (is_in_hand(room_.state().exams().find(id)->state) && random_() % 4 == 0) {
+      (void)send(room_, {p_anne, Role::reader}, Sign{id, {}, {++serial_}, "mostly late"});
+    }
+    const Exam exam = *room_.state().exams().find(id);
     const User user =
         exam.reader && random_() % 2 ? User{exam.reader, Role::reader} : users[random_() % 7];
     const replies::ExamDetail shown = details_for(room_, exam, user);
@@ -435,7 +462,7 @@ class ActionNights : public ::testing::Test {
   board::SchemaJson schema_;
   std::mt19937_64 random_;
   std::uint64_t serial_ = 2'000'000;
-  std::set<std::string> kinds_;
+  std::set<std::string> kinds_, tried_;
 };
 
 TEST_F(ActionNights, AnActionIsOfferedExactlyWhenTheRoomAcceptsIt) {
