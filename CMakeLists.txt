@@ -152,8 +152,7 @@ endif()
 vigie_module(nodes/vigie/common DEPS messages/replies messages/codec messages/hl7 config/settings config/zones nodes/link nodes/client
              storage/files PUBLIC_EXTERNAL CLI11::CLI11 nlohmann_json::nlohmann_json PkgConfig::sodium)
 vigie_module(nodes/vigie/terminal DEPS nodes/vigie/common EXTERNAL PkgConfig::edit)
-vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room
-             messages/workflow PRIVATE_DEPS actors/core/views)
+vigie_module(nodes/vigie/text DEPS nodes/vigie/common nodes/vigie/terminal actors/core/room messages/workflow)
 vigie_module(nodes/vigie/console DEPS nodes/vigie/text)
 vigie_module(nodes/vigie/query DEPS nodes/vigie/text nodes/audit
              PRIVATE_DEPS messages/calendar storage/rocks nodes/mllp)

@@ -8,7 +8,6 @@
 #include <string>
 #include <string_view>
 
-#include "messages/types/event.hpp"
 #include "messages/types/reason.hpp"
 
 namespace vigie::replies {
@@ -85,15 +84,5 @@ const replies::ReportRow* replaced_report(const replies::ExamDetail& exam);
 /// {GROUP: {NAME: {"fr": ..., "en": ..., "emphasis": ...}}}, events included. "emphasis" is left
 /// out where there is none.
 Json labels_json();
-
-// For callers that still hold JSON (json_overloads.cpp).
-enum class Alert : std::uint8_t;
-Alert exam_alert(const Json& exam, Role role);
-int unread_count(const Json& exam, Role role);
-bool may_close(Role role, std::string_view owner);
-std::string report_standing(const Json& exam, const Json& report);
-const Json* replaced_report(const Json& exam);
-bool has_outdated_report(const Json& exam);
-Json protocols_json(const Directory& directory, const ExamCard& request);
 
 }  // namespace vigie::presentation

@@ -83,8 +83,8 @@ std::string unmatched_text(const std::vector<replies::UnmatchedStudy>& unmatched
                            Language language) {
   std::string text;
   for (const replies::UnmatchedStudy& row : unmatched) {
-    text += study_line(to_json(row), language) +
-            (row.result ? ", " + finding_text(to_json(*row.result), language) : "") + '\n';
+    text += study_line(row, language) +
+            (row.result ? ", " + finding_text(*row.result, language) : "") + '\n';
   }
   return printable(text);
 }
@@ -127,8 +127,7 @@ std::string exported_text(const PatientExam& exam, const replies::ExamDetail& re
   }
   std::string text = patient_text(exam, "né(e) le") + " ; demande du " +
                      support::iso_utc(exam.received_at).substr(0, 10) + " (UTC)\n" +
-                     stored_identity_text(record) + exam_text(to_json(record), Language::french) +
-                     '\n';
+                     stored_identity_text(record) + exam_text(record, Language::french) + '\n';
   for (const replies::PatientLateReport& late : exam.late_reports) {
     text += fmt::format("compte rendu tardif de {}, {} :\n{}\n", late.author,
                         support::iso_utc(late.at), late.text.value_or(""));
@@ -161,8 +160,7 @@ int export_patient(const Globals& globals, const PatientFlags& flags) {
       [&](PatientExam exam) {
         written.insert(exam.id);
         const auto record = replies::read<replies::ExamDetail>(to_json(exam));
-        if (!record.extras.lacks("sealed"))
-          exam.context = context_json(context_of(to_json(record)));
+        if (!record.extras.lacks("sealed")) exam.context = context_json(context_of(record));
         if (must_be_one_person(flags.selection)) identities.emplace_back().patient = exam.patient;
         file.out() << (flags.as_text ? exported_text(exam, record) : json_text(exam)) << '\n';
       },

@@ -18,11 +18,4 @@ std::vector<replies::ExamRow> most_urgent_first(const replies::ExamList& list);
 /// complete.
 std::string cut_list_note(const replies::ExamList& list, Language language);
 
-inline Json most_urgent_first(const Json& list) {
-  return to_json(most_urgent_first(replies::read<replies::ExamList>(list)));
-}
-inline std::string cut_list_note(const Json& list, Language language) {
-  return cut_list_note(replies::read<replies::ExamList>(list), language);
-}
-
 }  // namespace vigie::cli

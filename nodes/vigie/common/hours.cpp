@@ -118,11 +118,6 @@ std::string moment_text(UtcTime at) { return shown(at, "%Y-%m-%d %H:%M:%S %Z"); 
 
 std::string zone_text(UtcTime at) { return shown(at, "%Z"); }
 
-std::string seconds_text(const std::string& iso) {
-  const auto at = support::parse_timestamp(iso);
-  return at ? seconds_text(*at) : iso;
-}
-
 std::string seconds_text(UtcTime at) { return at ? shown(at, "%H:%M:%S") : ""; }
 
 std::string with_local_times(std::string text) {

@@ -31,8 +31,6 @@ std::string hours_text(UtcTime from, UtcTime until, const std::string& zone = {}
 std::string moment_text(UtcTime at);
 /// "CET": by which zone this machine's clocks go then.
 std::string zone_text(UtcTime at);
-/// "18:00:07" of a moment as the federation writes it; what is none stays.
-std::string seconds_text(const std::string& iso);
 /// "18:00:07", on this machine's clocks; empty for an unset time.
 std::string seconds_text(UtcTime at);
 /// `text` with each moment as the federation writes it, "2026-11-23T17:00:07.123Z", as

@@ -5,7 +5,6 @@
 #include "messages/replies/exam.hpp"
 #include "messages/types/exam_number.hpp"
 #include "nodes/client/archive_lookup.hpp"
-#include "nodes/vigie/common/hours.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -47,10 +46,6 @@ std::vector<std::string> stored_changes(const replies::LocalRoom& local, const s
   return names;
 }
 
-Json stored_changes(const Json& reply, const std::string& exam) {
-  return stored_changes(replies::read<replies::LocalRoom>(reply), exam);
-}
-
 std::string exam_number_in(const Place& place, const std::string& typed) {
   const std::string number = as_exam_number(typed);
   if (!place.directory) return number;
@@ -80,12 +75,5 @@ std::string text_of(const Json& value) {
   if (value.is_null()) return "";
   return value.dump();
 }
-
-std::string field(const Json& row, const char* key) {
-  const auto at = row.find(key);
-  return at == row.end() ? std::string() : text_of(*at);
-}
-
-std::string clock(const Json& row, const char* key) { return seconds_text(field(row, key)); }
 
 }  // namespace vigie::cli

@@ -19,15 +19,10 @@ Result<Json> look_at_exam(const Globals& globals, QueryKind kind, const std::str
                           const std::string& reason = {});
 /// What stored HL7 messages change in a shared exam, such as ["cancel"].
 std::vector<std::string> stored_changes(const replies::LocalRoom& local, const std::string& exam);
-Json stored_changes(const Json& reply, const std::string& exam);
 /// The exam's number that `typed` stands for, as every node knows it.
 std::string exam_number_in(const Place& place, const std::string& typed);
 
 /// A value as people read it; null is empty.
 std::string text_of(const Json& value);
-/// text_of() what the row has under `key`; empty when it has nothing.
-std::string field(const Json& row, const char* key);
-/// "21:14:07" on this machine's clocks, of an ISO time.
-std::string clock(const Json& row, const char* key);
 
 }  // namespace vigie::cli

@@ -296,12 +296,10 @@ class Acquiring final : public Robot {
 
   /// What was protocolled before this began.
   void look() {
-    for (const char* state : {"PROTOCOLLED", "ACQUIRING"}) {
-      each_exam(state, [this](ExamId exam, const Json& row) {
-        const std::string name = row.value("establishment", "");
-        for (const Establishment& hospital : place_.directory->establishments) {
-          if (hospital.name == name) schedule(exam, hospital.id);
-        }
+    for (const ExamState state : {ExamState::protocolled, ExamState::acquiring}) {
+      each_exam(state, [this](ExamId exam, const replies::ExamRow& row) {
+        const Establishment* hospital = hospital_named(place_, row.establishment);
+        if (hospital) schedule(exam, hospital->id);
       });
     }
   }

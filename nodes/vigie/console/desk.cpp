@@ -1,26 +1,19 @@
 #include "nodes/vigie/console/desk.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <iostream>
 
-#include "actors/core/room/visibility.hpp"
-#include "messages/types/exam_number.hpp"
-#include "messages/types/limits.hpp"
 #include "nodes/link/curve.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
-#include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/common/look.hpp"
-#include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
-#include "nodes/vigie/text/why_text.hpp"
 
 namespace vigie::cli {
 namespace {
-
-std::string bare_word(const std::string& line) { return line.substr(0, line.find(' ')); }
 
 /// What revises a report so.
 std::string word_of(ReportKind kind) {
@@ -52,17 +45,19 @@ int Console::run() {
   const auto is_editing = [&] { return typing_ && typing_->is_editing(); };
   Result<void> polled;
   while (polled && !is_over() && !quit_ && (!lost_ || is_editing())) {
-    refused_.clear();
+    unsent_.on_poll();
     polled = client_->poll(20_ms);
     if (kept_.any() && client_->now() >= look_at_kept_) look_at_kept();
-    tell_of_waiting();
+    if (is_interactive()) {
+      for (const std::string& line : unsent_.take_reminders(client_->now())) emit_usage(line);
+    }
     if (is_typed_) directory_updates_.poll(*client_, place_);
     if (is_typed_) report_outage();
     if (is_typed_) ask_about_confirmation(false);
     work(client_->now());
     if (typing_) typing_->poll();
     leaves_when_safe_ |= typing_ && typing_->has_ended();
-    quit_ |= leaves_when_safe_ && unsafe_.empty() && !is_waiting_to_type();
+    quit_ |= leaves_when_safe_ && unsent_.texts().empty() && !is_waiting_to_type();
   }
   if (typing_) typing_->take_last();
   const bool is_unsent = typing_ && typing_->is_writing();
@@ -71,7 +66,7 @@ int Console::run() {
   if (typing_) typing_->close();
   if (!polled) return give_back_texts(complain(polled.error()));
   const bool has_time = !lost_ && is_typed_;
-  if (has_time) client_->poll_until([this] { return unsafe_.empty(); }, patience_for_texts);
+  if (has_time) client_->poll_until([this] { return unsent_.texts().empty(); }, patience_for_texts);
   if (!lost_ && !is_hung_up) end();
   return give_back_texts(lost_ ? lost_code_ : is_unsent ? try_again : exit_code_);
 }
@@ -86,16 +81,16 @@ Result<void> Console::open_within(Console& host) {
 }
 
 void Console::type_within(const std::string& line) {
-  if (line != "aide") return typed(line);
-  for (const Help& h : help()) emit("help", {{"word", h.word}}, h.word + " : " + h.meaning);
+  if (line == "aide") return emit_help(commands());
+  run_command(TypedLine(line));
 }
 
 /// Who wrote what no centre has needs it. @return the exit code
 int Console::give_back_texts(int code) const {
-  if (!is_typed_ || unsafe_.empty()) return code;
-  for (const auto& [report, text] : unsafe_) {
-    std::cerr << "vigie: " << text.text << " : aucun centre ne dit avoir ce texte, gardez-le :\n"
-              << printable(text.report) << '\n';
+  if (!is_typed_ || unsent_.texts().empty()) return code;
+  for (const auto& [report, item] : unsent_.texts()) {
+    std::cerr << "vigie: " << item.subject << " : aucun centre ne dit avoir ce texte, gardez-le :\n"
+              << printable(item.text) << '\n';
   }
   return code == Exit::ok ? try_again : code;
 }
@@ -115,8 +110,7 @@ void Console::report_outage() {
   client_->query(QueryKind::status, {}, [this](const QueryReply& reply) {
     is_asking_status_ = false;
     ask_status_at_ = client_->now() + 2_s;
-    const Json status = json_in(reply);
-    if (!status.is_object()) return;
+    const auto status = replies::read<replies::Status>(json_in(reply));
     for (const auto& [row, text] : service_.on_status(status)) emit("hospital_trying", row, text);
   });
 }
@@ -124,110 +118,71 @@ void Console::report_outage() {
 void Console::emit_number_to_call(const Event& event, Role role) const {
   if (event.kind != EventKind::task_opened || event.text != name_of(TaskKind::phone_hospital))
     return;
-  query_quietly(QueryKind::exam, place_.exam(event.exam), [this, role](Json exam) {
-    name_phone(exam, place_);
-    for (Json task : exam.value("tasks", Json::array())) {
-      if (task.value("task", "") != name_of(TaskKind::phone_hospital)) continue;
-      const std::string number = exam.value("exam", "");
-      task["exam"] = number;
-      emit("task", task,
-           "  " + exam_line(exam) + " : " +
-               task_text(task, number, exam.value("callback_phone", ""), role));
+  query_quietly<replies::ExamDetail>(place_.exam(event.exam), [this, role](const auto& exam) {
+    const std::string phone = phone_to_call(place_, exam.establishment, exam.callback_phone);
+    for (const replies::TaskRow& task : exam.tasks) {
+      if (task.task != TaskKind::phone_hospital) continue;
+      emit("task", json_with(task, "exam", exam.exam),
+           fmt::format("  {} : {}", exam_line(exam), task_text(task, exam.exam, phone, role)));
     }
   });
 }
 
-void Console::tell_of_waiting() {
-  if (!is_interactive()) return;
-  for (auto& [number, waiting] : waiting_) {
-    if (waiting.is_told || client_->now() - waiting.since < 3_s) continue;
-    waiting.is_told = true;
-    emit_usage(waiting.text + " : PAS ENCORE FAIT, ce le sera dès que possible si vous restez");
-  }
-  for (auto& [report, text] : unsafe_) {
-    if (text.is_told || client_->now() - text.since < 6_s) continue;
-    text.is_told = true;
-    emit_usage(text.text +
-               " : VOTRE TEXTE N'EST ENCORE GARDÉ NULLE PART, restez ; c'est urgent ? "
-               "Téléphonez" +
-               (text.phone.empty() ? "" : " au " + text.phone));
-  }
-}
-
-Console::Waiting Console::written(const Command& command) const {
-  const ExamId exam = exam_of(command);
-  return {place_.exam(exam), client_->now(), false, text_in(command), phone_of(exam)};
-}
-
-void Console::sent_text(const Command& command) const {
-  if (is_report(command)) unsafe_[report_in(command)] = written(command);
-}
-
-void Console::text_is_safe(const Command& command) const { unsafe_.erase(report_in(command)); }
-
-std::string Console::unsafe_texts() const {
-  std::string all;
-  for (const auto& [report, text] : unsafe_) {
-    all += (all.empty() ? "" : " ; ") + text.text +
-           " : son texte n'est encore gardé nulle part, attendez";
-  }
-  return all;
+UnsentInput::Item Console::unsent_text(const Command& report) const {
+  const ExamId exam = exam_of(report);
+  return {place_.exam(exam), client_->now(), text_in(report), phone_of(exam)};
 }
 
 void Console::look_at_kept() {
   look_at_kept_ = client_->now() + 5_s;
   const std::string person =
       place_.client.person ? std::to_string(place_.client.person.value) : std::string();
-  const auto tell_all = [this](const Json& reply) {
-    for (const Json& row : reply.value("kept", Json::array())) {
-      unsafe_.erase(ReportId{std::stoull(row.value("report", "0"))});
+  const auto tell_all = [this](replies::KeptReports reply) {
+    for (replies::KeptReport& row : reply.kept) {
+      unsent_.remove_text(row.report);
+      row.callback_phone = phone_to_call(place_, row.establishment, row.callback_phone);
     }
     const std::string site = client_->welcome().site_name;
     if (client_->news().has_leader) look_elsewhere(site);
-    Json named = reply;
-    for (Json& row : named["kept"]) name_phone(row, place_);
-    for (const auto& [op, row, text] : kept_.take(site, named, client_->works_alone())) {
-      if (op == "filed") {
-        look_at_filed(row);
-      } else {
-        emit(op, row, text);
+    for (const auto& notice : kept_.take(site, reply, client_->works_alone())) {
+      if (!notice.is_forwarded) {
+        emit("kept", replies::to_json(notice.report), notice.text);
+        continue;
       }
+      query_exam_or_empty(notice.report.exam, [this, row = notice.report](const auto& exam) {
+        const std::string id = std::to_string(row.report.value);
+        tell_filed(row, exam, {{"exam", row.exam}, {"report", id}, {"kind", name_of(row.kind)}});
+      });
     }
   };
-  query_quietly(QueryKind::kept, person, tell_all);  // an older node does not know it
+  query_quietly<replies::KeptReports>(person, tell_all);  // an older node does not know it
 }
 
 /// Another centre kept them: whether they are in the room this one knows too.
 void Console::look_elsewhere(const std::string& site) {
-  for (const Json& row : kept_.elsewhere(site)) {
-    query_quietly(QueryKind::exam, row.value("exam", ""), [this, row](const Json& exam) {
-      if (!has_report(exam, row.value("report", "")) || !kept_.forget(row)) return;
-      tell_filed(row, exam);
+  for (const auto& row : kept_.elsewhere(site)) {
+    query_quietly<replies::ExamDetail>(row.exam, [this, row](const auto& exam) {
+      if (!has_report(exam, row.report) || !kept_.forget(row.report)) return;
+      tell_filed(row, exam, replies::to_json(row));
     });
   }
 }
 
-void Console::look_at_filed(const Json& row) {
-  const auto tell = [this, row](const Json& exam) { tell_filed(row, exam); };
-  query(QueryKind::exam, row.value("exam", ""), tell,
-        [tell](const std::string&) { tell(Json::object()); });
-}
-
-void Console::tell_filed(const Json& row, const Json& exam) {
-  emit("filed", row, filed_text(row, exam, client_->local().room != 0));
-  if (is_interactive()) look_at_text(exam, row.value("exam", ""));
+void Console::tell_filed(const replies::KeptReport& report, const replies::ExamDetail& exam,
+                         Json row) {
+  emit("filed", std::move(row), filed_text(report, exam, client_->local().room != 0));
+  if (is_interactive()) look_at_text(exam, report.exam);
 }
 
 void Console::look_at_texts() {
   for (const auto& [number, draft] : typing_->kept()) {
     client_->query(QueryKind::exam, number, [this, number = number](const QueryReply& reply) {
-      const Json exam = json_in(reply);
-      look_at_text(exam.is_object() ? exam : Json::object(), number);
+      look_at_text(replies::read<replies::ExamDetail>(json_in(reply)), number);
     });
   }
 }
 
-void Console::look_at_text(const Json& exam, const std::string& number) {
+void Console::look_at_text(const replies::ExamDetail& exam, const std::string& number) {
   const auto draft = typing_->kept().find(number);
   if (draft == typing_->kept().end()) return;
   if (has_text(exam, place_.name, draft->second)) {
@@ -249,17 +204,15 @@ std::string Console::texts_file() const {
 void Console::open_input() {
   ConsoleInput::Desk desk;
   desk.name = place_.name;
-  desk.word = [this](const std::string& line) { execute_line(line); };
+  desk.word = [this](const std::string& line) { execute_line(TypedLine(line)); };
   desk.print = [this](const std::string& text) { emit("writing", {{"text", text}}, text); };
   desk.takes_text = [this](const std::string& word) {
-    const auto all = help();
-    return std::any_of(all.begin(), all.end(),
-                       [&](const Help& h) { return h.takes_text && bare_word(h.word) == word; });
+    return std::ranges::any_of(
+        commands(), [&](const TableRow& row) { return row.takes_text && row.name() == word; });
   };
   desk.words = [this] {
-    std::set<std::string> words = {"aide", "voir", "pourquoi", "quitter"};
-    for (const Help& h : help()) words.insert(bare_word(h.word));
-    for (const Help& h : local_help()) words.insert(bare_word(h.word));
+    std::set<std::string> words = {"aide"};
+    for (const TableRow& row : all_commands()) words.insert(row.name());
     return words;
   };
   desk.texts = texts_file();
@@ -267,16 +220,6 @@ void Console::open_input() {
   typing_ =
       std::make_unique<ConsoleInput>(!globals_.json && flags_.people.size() < 2, std::move(desk));
   look_at_texts();
-}
-
-void Console::execute_line(const std::string& line) {
-  if (handle_common_command(line)) return;
-  const std::string word = bare_word(line);
-  const auto all = help();
-  const bool goes_alone =
-      std::any_of(all.begin(), all.end(), [&](const Help& h) { return h.word == word; });
-  if (!is_interactive() || word == line || !goes_alone) return typed(line);
-  emit_usage(word + " : cette commande se tape seule, rien n'est fait");
 }
 
 void Console::write(Errand errand, const std::string& begun) {
@@ -288,121 +231,10 @@ void Console::write(Errand errand, const std::string& begun) {
   typing_->write_whole(std::move(errand), *text);
 }
 
-void Console::leave() {
-  const bool is_busy = !unsafe_.empty() || is_waiting_to_type();
-  if (!is_interactive() && is_busy) return void(leaves_when_safe_ = true);
-  std::string left = unsafe_texts();
-  if (left.empty() && !waiting_.empty() && is_interactive()) {
-    left = waiting_.begin()->second.text + " : pas encore fait, perdu si vous partez";
-  }
-  if (left.empty()) left = left_behind();
-  if (left.empty() || is_leaving_) {
-    quit_ = true;
-    return;
-  }
-  is_leaving_ = true;
-  emit_usage(left + " (quitter encore : vous partez quand même)");
-}
-
-bool Console::handle_common_command(const std::string& line) {
-  const std::string word = line.substr(0, line.find(' '));
-  const std::string rest = word.size() < line.size() ? line.substr(word.size() + 1) : "";
-  if (word == "quitter") return leave(), true;
-  is_leaving_ = false;
-  if (word == "aide" || word == "help") return emit_help(), true;
-  if (handle_local_command(word, rest)) return true;
-  if (word != "voir" && word != "pourquoi") return word.empty();
-  if (rest.empty()) return emit_usage(word + " N : de quel examen ?"), true;
-  look_up(word == "voir" ? QueryKind::exam : QueryKind::why, rest);
-  return true;
-}
-
-void Console::look_up(QueryKind kind, const std::string& typed) {
-  static constexpr std::string_view flag = " --reason";
-  const std::size_t at = typed.find(flag);
-  Query query{0, kind, typed.substr(0, at), {}};
-  if (at != std::string::npos) {
-    query.reason = typed.substr(std::min(at + flag.size() + 1, typed.size()));
-    if (!room::states_reason(query.reason) || query.reason.size() > limits::query_reason_bytes) {
-      return emit_usage("--reason MOTIF : un motif de " +
-                        std::to_string(limits::query_reason_bytes) +
-                        " octets au plus, sans nom de patient");
-    }
-  }
-  query_open_or_closed(query, [this, query](const Json& reply) {
-    if (query.kind == QueryKind::exam) return show_with_stored_changes(reply);
-    Query of_exam = query;
-    of_exam.kind = QueryKind::exam;
-    of_exam.argument = reply.value("exam", "");
-    query_open_or_closed(std::move(of_exam), [this, reply](const Json& exam) {
-      emit("seen", reply, why_text(reply, exam));
-    });
-  });
-}
-
-void Console::query_open_or_closed(Query query, std::function<void(const Json&)> then) {
-  const bool is_why = query.kind == QueryKind::why;
-  const auto tell = [this, is_why, exam = query.argument, then](const QueryReply& reply) {
-    const Json json = json_in(reply);
-    if (json.is_object()) return emit_staleness(), then(json);
-    const std::string how =
-        (is_why ? " ; pourquoi " : " ; voir ") + exam + " --reason MOTIF (il est enregistré)";
-    emit_usage(exam + " : " + std::string(errc_info(reply.code).french) +
-               (reply.code == Errc::reason_required ? how : ""));
-  };
-  send_query(query, [this, query, is_why, tell](const QueryReply& reply) {
-    if (reply.code != Errc::unknown_exam) return tell(reply);
-    Query closed = query;
-    closed.kind = QueryKind::search;
-    closed.argument = Json{{is_why ? "why" : "exam", query.argument}}.dump(
-        -1, ' ', false, Json::error_handler_t::replace);
-    send_query(std::move(closed), [reply, tell](const QueryReply& archived) {
-      tell(archived.code == Errc::unknown_command ? reply : archived);  // an older node
-    });
-  });
-}
-
-void Console::emit_if_truncated(const Json& reply) const {
+void Console::emit_if_truncated(const replies::ExamList& reply) const {
   const std::string note = cut_list_note(reply, Language::french);
-  if (!note.empty()) emit("cut", {{"matching", reply.value("matching", Json())}}, note);
-}
-
-void Console::show(const Json& exam) {
-  const auto id = place_.directory ? parse_exam_number(*place_.directory, exam.value("exam", ""))
-                                   : Result<ExamId>(ExamId{});
-  if (client_->works_alone() && id && !is_local_exam(*id)) emit_shared_age();
-  const std::string told = id ? told_of(*id) : std::string();
-  emit("seen", exam, exam_text(exam, Language::french) + (told.empty() ? "" : '\n' + told));
-}
-
-void Console::emit_help() const {
-  std::vector<Help> all = help();
-  const bool any_text =
-      std::any_of(all.begin(), all.end(), [](const Help& h) { return h.takes_text; });
-  if (any_text) {
-    all.push_back({"TEXTE d'un compte rendu",
-                   "autant de lignes qu'il faut, une ligne « . » seule le termine ; --report "
-                   "FICHIER : celui d'un fichier"});
-  }
-  for (Help& word : local_help()) all.push_back(std::move(word));
-  all.push_back({"voir N",
-                 "tout ce qui est su d'un examen, ses comptes rendus ; voir N --reason MOTIF "
-                 "pour un examen qui n'est pas le vôtre"});
-  all.push_back({"pourquoi N", "qui le lit et pourquoi, ou ce qu'il attend"});
-  all.push_back({"quitter", "fermer la console ; deux fois, si un examen est en cours"});
-  for (const Help& h : all) emit("help", {{"word", h.word}}, h.word + " : " + h.meaning);
-}
-
-void Console::emit_commands(const std::string& line) const {
-  std::string names;
-  for (const Help& h : help()) names += (names.empty() ? "" : " ") + bare_word(h.word);
-  if (host_ && line.empty()) return;
-  for (const Help& h : host_ ? std::vector<Help>() : local_help()) names += ' ' + bare_word(h.word);
-  const std::string known =
-      "commandes : " + names + " voir pourquoi quitter (aide : leur description)";
-  const std::string word = line.substr(0, line.find(' '));
-  const std::string text = word.empty() ? known : "commande inconnue : " + word + ". " + known;
-  emit_usage(text);
+  if (note.empty()) return;
+  emit("cut", {{"matching", reply.extras.lacks("matching") ? Json() : Json(reply.matching)}}, note);
 }
 
 void Console::settle_late(client::Session& session, const std::string& number, bool adopt,
@@ -412,16 +244,14 @@ void Console::settle_late(client::Session& session, const std::string& number, b
     if (then) then(false);
   };
   if (number.empty()) return wrong("de quel examen ?");
-  const auto settle = [this, &session, number, adopt, then, wrong](const Json& row) {
-    const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
-    for (const Json& report : row.value("reports", Json::array())) {
-      if (!id || report.value("kind", "") != "late" || report.value("settled", true)) continue;
-      const ReportId late{std::stoull(report.value("report", "0"))};
-      return send_and_report(session, SettleLate{*id, late, adopt}, then);
+  const auto settle = [this, &session, number, adopt, then, wrong](const auto& row) {
+    for (const replies::ReportRow& report : row.reports) {
+      if (report.kind != ReportKind::late || report.settled) continue;
+      return send_and_report(session, SettleLate{row.id, report.report, adopt}, then);
     }
     wrong(number + " : aucun compte rendu tardif n'attend");
   };
-  query(QueryKind::exam, number, settle, wrong);
+  query<replies::ExamDetail>(number, settle, wrong);
 }
 
 void Console::emit_staleness() const {
@@ -429,18 +259,17 @@ void Console::emit_staleness() const {
   emit("old", {{"since", service_.cut_off_since()}}, "ceci date de " + service_.cut_off_since());
 }
 
-void Console::tell_questions(const Json& exam) const {
-  for (const Json& note : exam.value("notes", Json::array())) {
-    if (note.value("event", "") != name_of(EventKind::info_requested)) continue;
-    const std::string text = note.value("text", ""), number = exam.value("exam", "");
+void Console::tell_questions(const replies::ExamDetail& exam) const {
+  for (const auto& note : exam.notes) {
+    if (note.event != EventKind::info_requested) continue;
+    const std::string text = note.text, number = exam.exam;
     emit("question", {{"exam", number}, {"parent", ""}, {"purpose", ""}, {"text", text}},
          number + " : demandé à l'hôpital : " + text);
   }
 }
 
-void Console::query(QueryKind kind, const std::string& argument,
-                    std::function<void(const Json&)> then,
-                    std::function<void(const std::string&)> otherwise) {
+void Console::query(QueryKind kind, const std::string& argument, OnReply<Json> then,
+                    OnReply<std::string> otherwise) {
   send_query({0, kind, argument, {}}, [this, argument, then, otherwise](const QueryReply& reply) {
     const Json json = json_in(reply);
     if (json.is_object()) emit_staleness();
@@ -451,39 +280,46 @@ void Console::query(QueryKind kind, const std::string& argument,
   });
 }
 
+void Console::query_exam_or_empty(const std::string& number,
+                                  const OnReply<replies::ExamDetail>& then) {
+  query(number, then, [then](const std::string&) { then({}); });
+}
+
 void Console::emit(const std::string& op, Json more, const std::string& text) const {
   if (host_) return host_->emit(op, std::move(more), "régulation : " + text);
   Json row = {{"op", op}, {"who", place_.name}, {"t", client::boot_now().value}};
   if (more.is_object()) row.update(more);
-  if (typing_) typing_->note(field(row, "exam"));
+  if (typing_) typing_->note(printable(row.value("exam", "")));
   // Who types at a terminal has their name before them.
   tell(globals_, row, is_interactive() ? text : place_.name + " : " + text);
 }
 
-void Console::refused(const Command& command, const Answer& answer) const {
+void Console::refused(const Command& command, const Answer& answer) {
   if (is_report(command) && answer.code != Errc::kept) {
-    refused_[report_in(command)] = written(command);
+    unsent_.on_refusal(report_in(command), unsent_text(command));
   }
   Worker::refused(command, answer);
 }
 
-void Console::send(client::Session& session, Command command, client::Done done) const {
-  sent_text(command);
-  const ExamId about = exam_of(command);
-  const std::uint64_t typed = ++last_command_;
-  if (!is_report(command)) {
-    waiting_[typed] = {(about ? place_.exam(about) + " : " : "") + said(command), client_->now()};
+void Console::send(client::Session& session, Command command, client::Done done) {
+  const ReportId report = report_in(command);
+  std::uint64_t key = 0;
+  if (is_report(command)) {
+    unsent_.add_text(report, unsent_text(command));
+  } else {
+    const ExamId exam = exam_of(command);
+    key = unsent_.add_command(
+        {(exam ? place_.exam(exam) + " : " : "") + said(command), client_->now()});
   }
-  const Command told = command;
-  session.send(std::move(command), [this, typed, told, done](const Answer& answer) {
-    text_is_safe(told);
-    waiting_.erase(typed);
+  session.send(std::move(command), [this, key, report, done](const Answer& answer) {
+    unsent_.remove_text(report);
+    unsent_.remove_command(key);
     if (done) done(answer);
   });
 }
 
 void Console::send_and_report(client::Session& session, Command command,
-                              std::function<void(bool)> then) const {
+                              std::function<void(bool)> then) {
   const Command told = command;
   const Role role = session.wish().role;
   send(session, std::move(command), [this, told, then, role](const Answer& answer) {
@@ -527,9 +363,9 @@ void Console::tell_done(const Command& command, const Answer& answer, Role role)
 
 /// What was said on the phone is a note; whoever said it knows whether the task is done by it.
 void Console::remind_of_critical(const std::string& exam, Role role) const {
-  query_quietly(QueryKind::exam, exam, [this, exam, role](const Json& row) {
-    if (!has_task(row, TaskKind::critical_result)) return;
-    const bool may = presentation::may_close(role, name_of(owner_of(TaskKind::critical_result)));
+  query_quietly<replies::ExamDetail>(exam, [this, exam, role](const auto& row) {
+    if (!row.has(TaskKind::critical_result)) return;
+    const bool may = presentation::may_close(role, owner_of(TaskKind::critical_result));
     emit_usage(exam + " : la tâche « " + in_french(Group::task, "critical_result") + " » reste ; " +
                (may ? task_typed("critical_result", exam) + " : c'est fait"
                     : "la régulation la clôt, ou l'hôpital qui l'accuse"));
@@ -567,10 +403,10 @@ void Console::add_to_report(client::Session& session, const ReviseReport& addend
                             const std::function<void(bool)>& then) {
   const std::string number = place_.exam(addendum.exam);
   const auto send = [this, &session, addendum, then] { send_and_report(session, addendum, then); };
-  sent_text(addendum);  // it is nowhere yet
-  const auto look = [this, number, then, send, addendum](const Json& exam) {
-    if (!has_task(exam, TaskKind::new_report)) return send();
-    text_is_safe(addendum);
+  unsent_.add_text(addendum.report, unsent_text(addendum));
+  const auto look = [this, number, then, send, addendum](const auto& exam) {
+    if (!exam.has(TaskKind::new_report)) return send();
+    unsent_.remove_text(addendum.report);
     emit_usage(number +
                " : REFUSÉ, son compte rendu est retiré, il n'y a rien à compléter ; "
                "rectifier " +
@@ -578,7 +414,7 @@ void Console::add_to_report(client::Session& session, const ReviseReport& addend
     typing_->is_resumed_by(number, "rectifier " + number);
     then(false);
   };
-  query(QueryKind::exam, number, look, [send](const std::string&) { send(); });
+  query<replies::ExamDetail>(number, look, [send](const std::string&) { send(); });
 }
 
 client::SessionHandler Console::handler() {
@@ -601,15 +437,15 @@ client::SessionHandler Console::handler() {
                       (exam.empty() || is_kept(exam) ? "" : ", " + exam + " est devant vous"));
   };
   handler.kept = [this](client::Session&, const Command& command) {
-    text_is_safe(command);
+    unsent_.remove_text(report_in(command));
     if (const auto* sign = std::get_if<Sign>(&command)) {
-      kept_.was_signed(std::to_string(sign->report.value), !sign->critical.empty());
+      kept_.was_signed(sign->report, !sign->critical.empty());
     }
     if (typing_) typing_->taken(place_.exam(exam_of(command)), text_in(command));
     look_at_kept();
   };
   handler.lost = [this, end = handler.lost](client::Session& session, const Answer& answer) {
-    unsafe_.merge(refused_);  // what was refused with it
+    unsent_.on_session_lost();
     end(session, answer);
   };
   return handler;

@@ -7,20 +7,21 @@
 #include <nlohmann/json.hpp>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "nodes/vigie/common/directory_updates.hpp"
+#include "nodes/vigie/console/command_table.hpp"
+#include "nodes/vigie/console/unsent_input.hpp"
 #include "nodes/vigie/console/worker.hpp"
 #include "nodes/vigie/terminal/console_input.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
 
 namespace vigie::cli {
 
-/// A word of a desk, as `aide` explains it.
-struct Help {
-  std::string word, meaning;  ///< "prendre N", "la demande est à vous"
-  bool takes_text = false;    ///< of many lines: a report
-};
+inline constexpr std::string_view messages_help = "les messages non lus qui vous sont adressés";
+inline constexpr std::string_view studies_help =
+    "les images du PACS qui ne sont rattachées à aucun examen";
 
 class Console : public Worker {
  public:
@@ -38,11 +39,12 @@ class Console : public Worker {
   /// Opens the sessions.
   virtual Result<void> begin() = 0;
   /// Called often: what is due.
-  virtual void work(BootTime now) = 0;
-  virtual void typed(const std::string&) {}
-  /// The words that typed() knows.
-  virtual std::vector<Help> help() const { return {}; }
-  /// What who leaves now leaves behind, in words; empty: nothing. `quitter` is asked twice then.
+  virtual void work(BootTime) {}
+  /// The role's own commands, in the order of `aide`.
+  virtual CommandTable commands() = 0;
+  /// Runs one of commands(). @return False if the command is unknown.
+  virtual bool run_command(const TypedLine& line);
+  /// The work that quitting would leave unfinished. Unless empty, `quitter` must be typed twice.
   virtual std::string left_behind() const { return {}; }
   /// What this desk was shown of an exam that it has before it, for `voir`; empty: nothing.
   virtual std::string told_of(ExamId) const { return {}; }
@@ -55,48 +57,49 @@ class Console : public Worker {
   /// The session that sends typed commands; null: there is none.
   virtual client::Session* main_session() const = 0;
 
-  // In local_commands.cpp.
   void at_local(const LocalStatus& status) override;
-  /// The commands that only make sense while the centre is cut off; otherwise empty.
-  virtual std::vector<Help> local_help() const;
-  /// @return Whether `word` is one of them.
-  virtual bool handle_local_command(const std::string& word, const std::string& rest);
+  /// The commands that are listed only while the centre is cut off.
+  virtual CommandTable local_commands();
   /// Asks the centre's copy of the shared room. A refusal is not printed.
-  void query_shared_room(QueryKind kind, const std::string& argument,
-                         std::function<void(const Json&)> then) const;
+  void query_shared_room(QueryKind kind, const std::string& argument, OnReply<Json> then) const;
+  template <class Reply>
+  void query_shared_room(const std::string& argument, OnReply<Reply> then) const {
+    query_shared_room(query_kind<Reply>, argument, read_then(std::move(then)));
+  }
   void emit_shared_age() const;
   /// Whether this console runs inside another.
   bool is_hosted() const { return host_ != nullptr; }
 
   void emit(const std::string& op, Json more, const std::string& text) const override;
-  /// A report is on its way: who leaves before the room has it, or this centre keeps it, is told
-  /// so.
-  void sent_text(const Command& command) const;
-  void text_is_safe(const Command& command) const;
   /// What was typed is not done, and what would be.
   void emit_usage(const std::string& text) const { emit("usage", {{"text", text}}, text); }
-  void refused(const Command& command, const Answer& answer) const override;
-  /// What the desk knows, in a line; and that it does not know `line`, when something was typed.
-  void emit_commands(const std::string& line = {}) const;
+  void refused(const Command& command, const Answer& answer) override;
+  /// Prints the names of all commands, after a complaint about `unknown` if that is given.
+  void emit_commands(const std::string& unknown = {});
+  void emit_help(const CommandTable& table, const std::string& prefix = {}) const;
   /// @param otherwise Hears what went wrong, in words; without it that is told.
-  void query(QueryKind kind, const std::string& argument,
-             std::function<void(const Json& reply)> then,
-             std::function<void(const std::string& wrong)> otherwise = {});
+  void query(QueryKind kind, const std::string& argument, OnReply<Json> then,
+             OnReply<std::string> otherwise = {});
+  template <class Reply>
+  void query(const std::string& argument, OnReply<Reply> then,
+             OnReply<std::string> otherwise = {}) {
+    query(query_kind<Reply>, argument, read_then(std::move(then)), std::move(otherwise));
+  }
+  /// If the query fails, `then` gets an empty exam.
+  void query_exam_or_empty(const std::string& number, const OnReply<replies::ExamDetail>& then);
   /// If `event` opens a task to phone a hospital, prints the exam and the number.
   void emit_number_to_call(const Event& event, Role role) const;
-  // In messages.cpp.
   /// If `event` is a message to `role`, prints it. @return Whether it is about messages at all.
   bool take_message_event(const Event& event, Role role);
-  /// Prints each unread message to `role` once. @param exam A reply to QueryKind::exam.
-  /// @return The newest one printed; 0: none.
-  MessageId show_messages(const Json& exam, Role role, const std::string& bell = {});
+  /// Prints each unread message to `role` once.
+  void show_messages(const replies::ExamDetail& exam, Role role, const std::string& bell = {});
   /// Prints the unread messages of all exams. @param is_asked Also those printed before.
   void list_messages(Role role, bool is_asked);
   /// Prints the studies that have no exam.
   void list_studies();
 
-  /// What was asked of its hospital. @param exam As QueryKind::exam has it.
-  void tell_questions(const Json& exam) const;
+  /// What was asked of its hospital.
+  void tell_questions(const replies::ExamDetail& exam) const;
   /// A centre keeps a signed report of theirs about it, which is on its way.
   bool is_kept(const std::string& exam) const { return kept_.has_signed(exam); }
   bool has_kept() const { return kept_.any(); }
@@ -105,16 +108,18 @@ class Console : public Worker {
     return !service_.cut_off_since().empty() && !client_->news().has_leader &&
            !client_->works_alone();
   }
+  /// Prints a list of exams, most urgent first.
+  void emit_exams(const replies::ExamList& list) const;
   /// Prints a note if `reply`, a list of exams, leaves some out.
-  void emit_if_truncated(const Json& reply) const;
+  void emit_if_truncated(const replies::ExamList& reply) const;
   /// What is shown next is of before, in a cut.
   void emit_staleness() const;
   /// Sends what was typed: as long as it has no answer it is told, and `quitter` says that it is
   /// not done. `done` hears the answer; refused() tells it, `kept` too.
-  void send(client::Session& session, Command command, client::Done done) const;
+  void send(client::Session& session, Command command, client::Done done);
   /// Sends it and says what became of it; `then` hears whether it was done.
   void send_and_report(client::Session& session, Command command,
-                       std::function<void(bool done)> then = {}) const;
+                       std::function<void(bool done)> then = {});
   /// The late report of exam `number` counts from now on, or is only kept (T16b).
   void settle_late(client::Session& session, const std::string& number, bool adopt,
                    std::function<void(bool done)> then = {});
@@ -140,66 +145,53 @@ class Console : public Worker {
  private:
   void open_input();
   std::string texts_file() const;
-  void execute_line(const std::string& line);
-  /// Words that every desk knows.
-  bool handle_common_command(const std::string& line);
-  void emit_help() const;
-  /// `voir` and `pourquoi`. @param typed "N", or "N --reason MOTIF".
-  void look_up(QueryKind kind, const std::string& typed);
+  void execute_line(const TypedLine& line);
+  /// The commands that every console has.
+  CommandTable common_commands();
+  /// The listed commands of all three tables.
+  CommandTable all_commands();
+  void explain_commands();
+  /// `voir` and `pourquoi`, followed by "N" or "N --reason MOTIF".
+  void look_up(QueryKind kind, const TypedLine& line);
   /// Asks the waiting room, then the archive.
-  void query_open_or_closed(Query query, std::function<void(const Json& reply)> then);
-  void show(const Json& exam);
+  void query_open_or_closed(Query query, OnReply<Json> then);
+  void show(const replies::ExamDetail& exam);
   /// Asks this centre what it keeps of theirs, and tells.
   void look_at_kept();
-  void look_at_filed(const Json& row);
-  void tell_filed(const Json& row, const Json& exam);
+  void tell_filed(const replies::KeptReport& report, const replies::ExamDetail& exam, Json row);
   void look_elsewhere(const std::string& site);
   /// Texts that a desk before this one kept: those that arrived are dropped, the others told.
   void look_at_texts();
-  void look_at_text(const Json& exam, const std::string& number);
+  void look_at_text(const replies::ExamDetail& exam, const std::string& number);
   /// What is added to a report that was withdrawn makes no new one: they are told what does.
   void add_to_report(client::Session& session, const ReviseReport& addendum,
                      const std::function<void(bool)>& then);
   void leave();
-  // In local_commands.cpp.
   /// @param is_asked Prints who may confirm even if that has not changed.
   void ask_about_confirmation(bool is_asked);
   void confirm_working_alone();
   void list_shared_room();
-  void show_with_stored_changes(const Json& exam);
+  void show_with_stored_changes(const replies::ExamDetail& exam);
   void count_shared_room();
   void read_here(const std::string& typed);
 
-  struct Waiting {
-    std::string text;  ///< what it is about
-    BootTime since;
-    bool is_told = false;
-    std::string report{};  ///< what was written
-    std::string phone{};   ///< of who waits for it
-  };
-  Waiting written(const Command& command) const;
+  UnsentInput::Item unsent_text(const Command& report) const;
   int give_back_texts(int code) const;
   void tell_done(const Command& command, const Answer& answer, Role role) const;
   void remind_of_critical(const std::string& exam, Role role) const;
   void at_connection(const client::ConnectionNews& news) override;
   /// Reports that no centre answers or, at a cut-off centre, the hospitals that try to send.
   void report_outage();
-  std::string unsafe_texts() const;
 
-  mutable std::map<ReportId, Waiting> unsafe_;   ///< texts that are kept nowhere yet
-  mutable std::map<ReportId, Waiting> refused_;  ///< and those that were refused in this round
-  bool leaves_when_safe_ = false;                ///< there is nobody who could stay for them
-  /// What was typed and nobody has done yet.
-  mutable std::map<std::uint64_t, Waiting> waiting_;
-  mutable std::uint64_t last_command_ = 0;
-  void tell_of_waiting();
+  UnsentInput unsent_;
+  bool leaves_when_safe_ = false;  ///< input has ended: quit once no text is unsent
   Console* host_ = nullptr;
   std::string confirmation_text_;  ///< as last printed
   BootTime ask_confirmation_at_;
   BootTime ask_status_at_;
   bool is_asking_status_ = false;
   StoredReports kept_;
-  std::set<std::string> shown_messages_;
+  std::set<std::pair<std::string, MessageId>> shown_messages_;
   BootTime look_at_kept_;                 ///< again
   std::unique_ptr<ConsoleInput> typing_;  ///< null: nobody types
   bool is_leaving_ = false;               ///< he was told what he leaves behind

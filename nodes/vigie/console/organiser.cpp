@@ -1,9 +1,12 @@
 #include "nodes/vigie/console/organiser.hpp"
 
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "messages/types/exam_number.hpp"
+#include "messages/support/timestamps.hpp"
 #include "messages/workflow/service.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/hours.hpp"
@@ -19,13 +22,6 @@
 
 namespace vigie::cli {
 namespace {
-
-/// A word that only looks: it needs no session.
-bool looks(const std::string& line) {
-  static constexpr std::string_view words[] = {"taches",  "attendent", "feuille",
-                                               "tableau", "garde",     "centres"};
-  return std::find(std::begin(words), std::end(words), line) != std::end(words);
-}
 
 class Organiser : public Console {
  public:
@@ -48,8 +44,11 @@ class Organiser : public Console {
     client_->poll_until([this] { return !directory_updates_.is_downloading(); },
                         1_s * globals_.patience_s);
     const auto& orders = plan_.orders;
+    const auto is_query = [this](const std::string& line) {
+      return std::ranges::count(queries(), line, &TableRow::usage) > 0;
+    };
     const bool only_looks =
-        !plan_.hands_over && !orders.empty() && std::all_of(orders.begin(), orders.end(), looks);
+        !plan_.hands_over && !orders.empty() && std::ranges::all_of(orders, is_query);
     if (!only_looks) {
       if (is_short() && !plan_.takes_desk) {
         const auto free = check_no_desk(globals_, *client_, place_, plan_.role);
@@ -73,24 +72,47 @@ class Organiser : public Console {
     return {};
   }
 
-  std::vector<Help> help() const override {
-    std::vector<Help> all = {{"taches", "ce que quelqu'un doit faire"},
-                             {"attendent", "ce qui attend un lecteur"},
-                             {"feuille", "tout ce qui n'a pas de compte rendu"},
-                             {"tableau", "qui est de garde"},
-                             {"garde", "qui est chef de garde"},
-                             {"centres", "quels centres sont en service"}};
-    if (heads()) {
-      all.push_back({"messages", "les messages non lus qui vous sont adressés"});
-      all.push_back({"etudes", "les images du PACS qui ne sont rattachées à aucun examen"});
-      all.push_back({"adopter N", "le compte rendu tardif devient le bon"});
-      all.push_back({"ecarter N", "le compte rendu tardif est gardé à côté"});
-      all.push_back({"prendre", "la garde qui est libre, ou qui vous est proposée"});
-      all.push_back({"passer PERSONNE", "proposer la garde"});
-      all.push_back({"adjoint PERSONNE", "qui la prend si vous êtes injoignable"});
-    }
-    for (Help& word : words_of(plan_.role)) all.push_back(std::move(word));
-    return all;
+  /// The commands that need no session.
+  CommandTable queries() {
+    return {
+        {"taches", "ce que quelqu'un doit faire", [this] { list("tasks"); }},
+        {"attendent", "ce qui attend un lecteur",
+         [this] { list(std::string(name_of(ExamState::ready))); }},
+        {"feuille", "tout ce qui n'a pas de compte rendu", [this] { list("open"); }},
+        {"tableau", "qui est de garde",
+         [this] { ask_roster(1, [this](auto& shifts) { show_roster(shifts), end_step(true); }); }},
+        {"garde", "qui est chef de garde",
+         [this] { ask_duty([this](auto& duty) { show_duty(duty), end_step(true); }); }},
+        {"centres", "quels centres sont en service", [this] { list_centres(); }}};
+  }
+
+  CommandTable duty_commands() {
+    if (!heads()) return {};
+    return {{"messages", messages_help,
+             [this] { list_messages(plan_.role, true), end_after_replies(); }},
+            {"etudes", studies_help, [this] { list_studies(), end_after_replies(); }},
+            {"adopter N", "le compte rendu tardif devient le bon",
+             [this](auto& line) { settle_late(*session_, line.rest, true, step_ender()); }},
+            {"ecarter N", "le compte rendu tardif est gardé à côté",
+             [this](auto& line) { settle_late(*session_, line.rest, false, step_ender()); }},
+            {"prendre", "la garde qui est libre, ou qui vous est proposée",
+             [this] { ask_duty([this](auto& duty) { take(duty); }); }},
+            {"passer PERSONNE", "proposer la garde",
+             [this](auto& line) { change_duty(line.rest, true); }},
+            {"adjoint PERSONNE", "qui la prend si vous êtes injoignable",
+             [this](auto& line) { change_duty(line.rest, false); }}};
+  }
+
+  CommandTable commands() override {
+    const auto send_action = [this](auto&, const Result<Command>& command) {
+      if (const auto* direct = command_as<Direct>(command)) return give(*direct);
+      execute(*session_, command, step_ender());
+    };
+    const auto send_shift = [this](const TypedLine& line) {
+      ask_roster(31, [this, line](auto& shifts) { change_roster(line, shifts_in(shifts)); });
+    };
+    return concatenated(
+        {queries(), duty_commands(), action_commands(plan_.role, place_, send_action, send_shift)});
   }
 
   /// The federation's refusal does not name the role.
@@ -113,7 +135,7 @@ class Organiser : public Console {
       emit_alert(ring_of(event, alert, place_, plan_.role));
       return emit_number_to_call(event, plan_.role);
     }
-    ask_roster(1, [this, event, alert](const Json& shifts) {
+    ask_roster(1, [this, event, alert](const auto& shifts) {
       emit_alert(ring_of(event, alert, place_, plan_.role, shifts));
     });
   }
@@ -122,8 +144,8 @@ class Organiser : public Console {
   void look_at_late() {
     look_at_late_ = client_->now() + 60_s;
     if (is_cut_off() || !client_->is_connected()) return;
-    query_quietly(QueryKind::exams, "late", [this](const Json& reply) {
-      for (const Ring& one : late_.take(reply.value("exams", Json::array()), plan_.role)) {
+    query_quietly<replies::ExamList>("late", [this](const auto& reply) {
+      for (const Ring& one : late_.take(reply.exams, plan_.role)) {
         emit("late", one.row, one.text);
       }
     });
@@ -144,40 +166,7 @@ class Organiser : public Console {
     if (!is_short()) return;
     if (next_ == plan_.orders.size()) return void(quit_ = true);
     under_way_ = true;
-    typed(plan_.orders[next_++]);
-  }
-
-  void typed(const std::string& line) override {
-    const std::string word = line.substr(0, line.find(' '));
-    const std::string rest = word.size() < line.size() ? line.substr(word.size() + 1) : "";
-    if (line == "taches" || line == "attendent" || line == "feuille") {
-      list(line == "taches" ? "tasks" : line == "attendent" ? "READY" : "open");
-    } else if (heads() && (line == "messages" || line == "etudes")) {
-      line == "etudes" ? list_studies() : list_messages(plan_.role, true);
-      end_after_replies();
-    } else if (line == "garde") {
-      ask_duty([this](const Json& duty) { show_duty(duty), end_step(true); });
-    } else if (line == "centres") {
-      ask(QueryKind::status, {}, nullptr,
-          [this](const Json& status) { show_centres(status), end_step(true); });
-    } else if (line == "tableau") {
-      ask_roster(1, [this](const Json& shifts) { show_roster(shifts), end_step(true); });
-    } else if (heads() && (word == "adopter" || word == "ecarter")) {
-      settle_late(*session_, rest, word == "adopter", [this](bool done) { end_step(done); });
-    } else if (heads() && line == "prendre") {
-      ask_duty([this](const Json& duty) { take(duty); });
-    } else if (heads() && (word == "passer" || word == "adjoint")) {
-      change_duty(word, rest);
-    } else if (is_of_roster(line, plan_.role)) {
-      ask_roster(31, [this, line](const Json& shifts) { change_roster(line, shifts_in(shifts)); });
-    } else if (auto command = command_in(line, plan_.role, place_)) {
-      const auto* direct = *command ? std::get_if<Direct>(&**command) : nullptr;
-      if (direct) return give(*direct);
-      execute(*session_, std::move(*command), [this](bool done) { end_step(done); });
-    } else {
-      end_step(false);
-      emit_commands(line);
-    }
+    if (!run_command(TypedLine(plan_.orders[next_++]))) end_step(false);
   }
 
   void wrong(const std::string& what) {
@@ -192,25 +181,24 @@ class Organiser : public Console {
 
   /// A node answers queries in order, and a list of messages takes two rounds of them.
   void end_after_replies() {
-    ask_duty([this](const Json&) { ask_duty([this](const Json&) { end_step(true); }); });
+    ask_duty([this](const auto&) { ask_duty([this](const auto&) { end_step(true); }); });
   }
 
-  void act(Command command) {
-    send_and_report(*session_, std::move(command), [this](bool done) { end_step(done); });
+  std::function<void(bool)> step_ender() {
+    return [this](bool done) { end_step(done); };
   }
 
-  /// `then` hears what the reply has under `key`; nullptr: the whole reply.
-  void ask(QueryKind kind, const std::string& argument, const char* key,
-           std::function<void(const Json&)> then) {
-    const auto take = [this, key, then](const Json& reply) {
-      if (!key) return then(reply);
-      if (!reply.contains(key)) return wrong("le centre ne répond pas");
-      then(reply[key]);
-    };
-    const std::size_t asked = argument.size() + std::string_view(" : ").size();
-    query(kind, argument, take, [this, asked](const std::string& what) {
-      wrong(what.substr(asked));  // that is a word of programs
-    });
+  void act(Command command) { send_and_report(*session_, std::move(command), step_ender()); }
+
+  /// Like query(), but a failure ends the step and is printed without the query's argument.
+  void ask(QueryKind kind, const std::string& argument, OnReply<Json> then) {
+    const std::size_t prefix = argument.size() + std::string_view(" : ").size();
+    query(kind, argument, std::move(then),
+          [this, prefix](const std::string& what) { wrong(what.substr(prefix)); });
+  }
+  template <class Reply>
+  void ask(const std::string& argument, OnReply<Reply> then) {
+    ask(query_kind<Reply>, argument, read_then(std::move(then)));
   }
 
   /// Who reads is only asked, so what became of it is told.
@@ -218,46 +206,48 @@ class Organiser : public Console {
     send(*session_, command, [this, command](const Answer& answer) {
       if (answer.code != Errc::ok) return refused(command, answer), end_step(false);
       const std::string number = place_.exam(command.exam);
-      const auto tell = [this, command, number, index = answer.index](const Json& exam) {
+      const auto tell = [this, command, number, index = answer.index](const auto& exam) {
         emit(std::string(name_of(Command(command))), {{"exam", number}, {"index", index.value}},
              number + " : " + directed(exam, place_.person(command.reader)));
         end_step(true);
       };
-      query(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
+      query_exam_or_empty(number, tell);
     });
   }
 
-  void show_centres(Json status) {
-    presentation::add_missing_service_keys(status);
-    for (const Json& site : status.value("sites", Json::array())) {
-      emit("centre", site, centre_text(site, place_));
-    }
+  void list_centres() {
+    ask(QueryKind::status, {}, [this](Json status) {
+      presentation::add_missing_service_keys(status);
+      for (const auto& site : replies::read<replies::Status>(status).sites) {
+        emit("centre", replies::to_json(site), centre_text(site, place_));
+      }
+      end_step(true);
+    });
   }
 
   // The duty.
 
-  void ask_duty(std::function<void(const Json&)> then) {
-    ask(QueryKind::status, {}, "duty", std::move(then));
+  void ask_duty(OnReply<replies::DutyStatus> then) {
+    ask<replies::Status>({}, [this, then](const auto& status) {
+      status.extras.lacks("duty") ? wrong("le centre ne répond pas") : then(status.duty);
+    });
   }
 
-  void show_duty(const Json& duty) {
-    const std::string head = duty.value("head", ""), deputy = duty.value("deputy", "");
-    const std::string offered = duty.value("offered_to", "");
-    std::string text = "garde n° " + std::to_string(duty.value("number", 0u)) + " : ";
-    text += head.empty() ? "personne" : head + " depuis " + duty.value("since", "");
-    has_duty_ = heads() && duty.value("head_id", 0u) == place_.client.person.value;
-    if (!deputy.empty()) text += ", adjoint " + deputy;
-    if (!offered.empty()) text += ", proposée à " + offered;
-    const std::string lost = duty.value("lost_since", "");
-    if (!lost.empty()) text += ", injoignable depuis " + lost;
-    emit("duty", duty, text);
+  void show_duty(const replies::DutyStatus& duty) {
+    has_duty_ = heads() && duty.head_id == place_.client.person;
+    std::string text = fmt::format("garde n° {} : ", duty.number);
+    text += duty.head.empty() ? "personne" : duty.head + " depuis " + support::iso_utc(duty.since);
+    if (!duty.deputy.empty()) text += ", adjoint " + duty.deputy;
+    if (!duty.offered_to.empty()) text += ", proposée à " + duty.offered_to;
+    if (duty.lost_since) text += ", injoignable depuis " + support::iso_utc(duty.lost_since);
+    emit("duty", replies::to_json(duty), text);
   }
 
   void look_at_duty() {
-    ask_duty([this](const Json& duty) {
+    ask_duty([this](const auto& duty) {
       show_duty(duty);
-      const bool is_free = duty.value("head_id", 0u) == 0;
-      const bool is_offered = duty.value("offered_to_id", 0u) == place_.client.person.value;
+      const bool is_free = !duty.head_id;
+      const bool is_offered = duty.offered_to_id == place_.client.person;
       const bool takes = (plan_.takes_free_duty && is_free) || (plan_.hands_over && is_offered);
       if (heads() && takes) return take(duty);
       show_sheet();
@@ -270,15 +260,14 @@ class Organiser : public Console {
   }
 
   /// With all that is open seen: it is shown first.
-  void take(const Json& duty) {
-    const std::uint32_t number = duty.value("number", 0u);
-    ask_exams("open", [this, number](const Json& rows) {
+  void take(const replies::DutyStatus& duty) {
+    const std::uint32_t number = duty.number;
+    ask_exams("open", [this, number](const auto& rows) {
       TakeDuty command;
       command.number = number;
-      for (const Json& row : rows) {
+      for (const auto& row : rows) {
         show(row);
-        const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
-        if (id) command.seen.push_back(*id);
+        command.seen.push_back(row.id);
       }
       send_and_report(*session_, std::move(command), [this](bool done) {
         if (!done || !plan_.hands_over) return end_step(done);
@@ -287,27 +276,27 @@ class Organiser : public Console {
     });
   }
 
-  void change_duty(const std::string& word, const std::string& name) {
+  void change_duty(const std::string& name, bool is_offer) {
     const auto person = person_in(*place_.directory, name);
     if (!person) return wrong(person.error().what);
-    ask_duty([this, word, person](const Json& duty) {
-      const std::uint32_t number = duty.value("number", 0u);
-      if (word == "passer") return act(OfferDuty{number, *person});
+    ask_duty([this, is_offer, person](const auto& duty) {
+      const std::uint32_t number = duty.number;
+      if (is_offer) return act(OfferDuty{number, *person});
       act(TakeDuty{number, *person, {}});
     });
   }
 
   // The roster.
 
-  void ask_roster(int days, std::function<void(const Json&)> then) {
-    ask(QueryKind::roster, std::to_string(days), "shifts", std::move(then));
+  void ask_roster(int days, OnReply<std::vector<replies::ShiftRow>> then) {
+    ask<replies::ShiftList>(std::to_string(days), [then](const auto& list) { then(list.shifts); });
   }
 
-  void show_roster(const Json& shifts) {
-    for (const Json& row : shifts) {
-      emit("shift", row,
+  void show_roster(const std::vector<replies::ShiftRow>& shifts) {
+    for (const auto& row : shifts) {
+      emit("shift", replies::to_json(row),
            shift_text(place_, shift_in(row)) + ", " +
-               in_french(Group::shift, row.value("state", "")));
+               in_french(Group::shift, row.extras.name("state", row.state)));
     }
     if (!shifts.empty()) return;
     const Shift* next = next_shift(*place_.directory, utc_now());
@@ -317,11 +306,11 @@ class Organiser : public Console {
   }
 
   /// What the hours are taken for is shown before they are sent.
-  void change_roster(const std::string& line, const std::vector<Shift>& roster) {
+  void change_roster(const TypedLine& line, const std::vector<Shift>& roster) {
     const auto command = command_in(line, plan_.role, place_, roster);
-    if (!command || !*command) return wrong(command ? command->error().what : line);
+    if (!command) return wrong(command.error().what);
     bool begins_to_bind = false;
-    if (const auto* change = std::get_if<SetShift>(&**command)) {
+    if (const auto* change = command_as<SetShift>(command)) {
       const std::string before = shift_text(place_, change->before);
       const std::string after = shift_text(place_, change->after);
       emit("shift", {{"before", before}, {"after", after}}, before + " -> " + after);
@@ -329,14 +318,14 @@ class Organiser : public Console {
       const auto is_on = [now](const Shift& s) { return s.from <= now && now < s.until; };
       begins_to_bind = is_on(change->after) && std::none_of(roster.begin(), roster.end(), is_on);
     }
-    if (begins_to_bind && is_interactive() && std::exchange(shown_, line) != line) {
+    if (begins_to_bind && is_interactive() && std::exchange(shown_, line.text) != line.text) {
       return wrong(
           "rien n'est fait : personne n'est de garde en ce moment, donc tout lecteur connecté "
           "reçoit des examens. Avec cette "
           "garde, QUI N'EST PAS AU TABLEAU NE REÇOIT PLUS RIEN. Pour confirmer, retapez la même "
           "ligne");
     }
-    send_and_report(*session_, **command, [this, begins_to_bind](bool done) {
+    send_and_report(*session_, *command, [this, begins_to_bind](bool done) {
       if (done && begins_to_bind) {
         emit("binds", {},
              "personne n'était de garde : qui n'est pas au tableau ne reçoit plus rien (renfort)");
@@ -347,16 +336,16 @@ class Organiser : public Console {
 
   // Exams.
 
-  void ask_exams(const std::string& filter, std::function<void(const Json&)> then) {
-    ask(QueryKind::exams, filter, nullptr, [this, then = std::move(then)](const Json& reply) {
+  void ask_exams(const std::string& filter, OnReply<std::vector<replies::ExamRow>> then) {
+    ask<replies::ExamList>(filter, [this, then = std::move(then)](const auto& reply) {
       then(most_urgent_first(reply));
       emit_if_truncated(reply);
     });
   }
 
   void list(const std::string& filter) {
-    ask_exams(filter, [this](const Json& rows) {
-      for (const Json& row : rows) show(row);
+    ask_exams(filter, [this](const auto& rows) {
+      for (const auto& row : rows) show(row);
       if (rows.empty()) emit("empty", {}, "rien");
       if (plan_.hands_over) keep_all(rows);
       end_step(true);
@@ -364,26 +353,23 @@ class Organiser : public Console {
   }
 
   /// --auto: what its hospital's guard leaves unread is read here all the same.
-  void keep_all(const Json& rows) {
-    for (const Json& row : rows) {
-      const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
-      if (!id || !has_task(row, TaskKind::hand_over)) continue;
-      plan_.orders.push_back("garder " + place_.exam(*id) + " lu par la garde");
+  void keep_all(const std::vector<replies::ExamRow>& rows) {
+    for (const auto& row : rows) {
+      if (!row.has(TaskKind::hand_over)) continue;
+      plan_.orders.push_back("garder " + row.exam + " lu par la garde");
     }
     plan_.hands_over = false;
     if (plan_.orders.empty()) quit_ = true;
   }
 
-  void show(const Json& row) {
-    const std::string exam = row.value("exam", "");
+  void show(const replies::ExamRow& row) {
+    const std::string& exam = row.exam;
     std::string text = exam_row_text(row);
-    Json called = row;
-    name_phone(called, place_);
-    const std::string phone = called.value("callback_phone", "");
+    const std::string phone = phone_to_call(place_, row.establishment);
     // The desk of a site lead has no word for them.
     const Role hearer = plan_.role == Role::site_lead ? Role::site_lead : Role::duty_head;
-    for (const Json& task : tasks_of(row)) text += " | " + task_text(task, exam, phone, hearer);
-    emit("exam", row, text);
+    for (const auto& task : tasks_of(row)) text += " | " + task_text(task, exam, phone, hearer);
+    emit("exam", replies::to_json(row), text);
   }
 
   std::string left_behind() const override {

@@ -1,6 +1,5 @@
 // The commands of the radiologist's console.
 #include <map>
-#include <set>
 #include <utility>
 
 #include "messages/types/exam_number.hpp"
@@ -10,140 +9,137 @@
 
 namespace vigie::cli {
 
-std::vector<Help> ReaderConsole::help() const {
-  std::vector<Help> all = {
-      {"accepter [N]", "l'examen proposé"},
-      {"decliner images|competence|conflit|autre", "l'examen proposé va à un autre"},
-      {"preliminaire TEXTE", "un premier compte rendu ; l'examen reste en main", true},
-      {"signer TEXTE", "le compte rendu final", true},
+CommandTable ReaderConsole::commands() {
+  const auto report = [this](ReportKind kind, bool is_critical) -> LineHandler {
+    return [=, this](auto& line) { begin_report(line, kind, is_critical); };
+  };
+  const auto revise_critically = [this](const TypedLine& line) {
+    const TypedLine ordinary(line.word.substr(0, line.word.find('-')) + ' ' + line.rest);
+    send_action(command_in(ordinary, Role::reader, place_), true);
+  };
+  const auto report_late = [this](const TypedLine& line) {
+    const TypedLine arguments(line.rest);
+    write_late(arguments.word, arguments.rest, {});
+  };
+  const auto release = [this](const TypedLine& line) {
+    if (!check_reading(line)) return;
+    leave(Release{hand_->exam, hand_->epoch, line.rest.empty() ? "rendu" : line.rest});
+  };
+  const auto suspend = [this](const TypedLine& line) {
+    if (check_exam(line)) send_and_report(*session_, Suspend{hand_->exam, hand_->epoch});
+  };
+  const auto want_images = [this](const TypedLine& line) {
+    if (!check_reading(line, true)) return;
+    send_and_report(*session_, WantImages{hand_->exam, hand_->epoch, line.rest});
+  };
+  const CommandTable own = {
+      {"accepter [N]", "l'examen proposé", [this](auto& line) { accept_offer(line); }},
+      {"decliner images|competence|conflit|autre", "l'examen proposé va à un autre",
+       [this](auto& line) { decline(line); }},
+      {"preliminaire TEXTE", "un premier compte rendu ; l'examen reste en main",
+       report(ReportKind::preliminary, false), true},
+      {"signer TEXTE", "le compte rendu final", report(ReportKind::final_, false), true},
       {"critique [CODE] TEXTE",
-       "le compte rendu final, que l'hôpital doit accuser ; CODE : AVC, EP, HSA, I60.9...", true},
-      {"preliminaire-critique [CODE] TEXTE", "un préliminaire que l'hôpital doit accuser", true},
-      {"completer-critique N [CODE] TEXTE", "un addendum que l'hôpital doit accuser", true},
-      {"rectifier-critique N [CODE] TEXTE", "une rectification que l'hôpital doit accuser", true},
-      {"vu [N]", "vous avez pris connaissance de la modification de la demande"},
-      {"tardif N TEXTE", "d'un examen qui était à vous et ne l'est plus", true},
-      {"renoncer MOTIF", "l'examen retourne à la file, un autre le lit"},
-      {"aparte", "le mettre de côté : un p0 attend"},
-      {"manque MOTIF", "des images manquent : l'hôpital les complète, l'examen vous revient"},
-      {"adopter N", "le compte rendu tardif d'un autre devient le bon"},
-      {"ecarter N", "le compte rendu tardif d'un autre est gardé à côté"},
-      {"taches", "ce que vous avez à faire"},
-      {"messages", "les messages non lus qui vous sont adressés"},
-      {"libre", "proposez-moi un examen"},
-      {"absent", "plus d'offre, je ne suis pas là"},
-      {"pause", "plus d'offre, je me repose"}};
-  for (Help& word : words_of(Role::reader)) all.push_back(std::move(word));
-  return all;
+       "le compte rendu final, que l'hôpital doit accuser ; CODE : AVC, EP, HSA, I60.9...",
+       report(ReportKind::final_, true), true},
+      {"preliminaire-critique [CODE] TEXTE", "un préliminaire que l'hôpital doit accuser",
+       report(ReportKind::preliminary, true), true},
+      {"completer-critique N [CODE] TEXTE", "un addendum que l'hôpital doit accuser",
+       revise_critically, true},
+      {"rectifier-critique N [CODE] TEXTE", "une rectification que l'hôpital doit accuser",
+       revise_critically, true},
+      {"vu [N]", "vous avez pris connaissance de la modification de la demande",
+       [this](auto& line) { type_seen(line.rest); }},
+      {"tardif N TEXTE", "d'un examen qui était à vous et ne l'est plus", report_late, true},
+      {"renoncer MOTIF", "l'examen retourne à la file, un autre le lit", release},
+      {"rendre", "", release},
+      {"aparte", "le mettre de côté : un p0 attend", suspend},
+      {"manque MOTIF", "des images manquent : l'hôpital les complète, l'examen vous revient",
+       want_images},
+      {"adopter N", "le compte rendu tardif d'un autre devient le bon",
+       [this](auto& line) { settle_late(*session_, line.rest, true); }},
+      {"ecarter N", "le compte rendu tardif d'un autre est gardé à côté",
+       [this](auto& line) { settle_late(*session_, line.rest, false); }},
+      {"taches", "ce que vous avez à faire", [this](auto&) { news_.list_tasks(); }},
+      {"messages", messages_help, [this](auto&) { list_messages(Role::reader, true); }},
+      {"libre", "proposez-moi un examen", [this](auto&) { set_mode(ReaderMode::free); }},
+      {"absent", "plus d'offre, je ne suis pas là", [this](auto&) { set_mode(ReaderMode::away); }},
+      {"pause", "plus d'offre, je me repose", [this](auto&) { set_mode(ReaderMode::rest); }}};
+  const auto act = [this](auto&, const Result<Command>& command) { send_action(command); };
+  return concatenated({own, action_commands(Role::reader, place_, act)});
 }
 
-void ReaderConsole::typed(const std::string& line) {
-  const auto blank = line.find(' ');
-  const std::string verb = line.substr(0, blank);
-  const std::string rest = blank == std::string::npos ? std::string() : line.substr(blank + 1);
-  const bool is_critical = verb == "completer-critique" || verb == "rectifier-critique";
-  auto told = command_in(is_critical ? verb.substr(0, verb.find('-')) + ' ' + rest : line,
-                         Role::reader, place_);
-  if (auto* revision = told && *told ? std::get_if<ReviseReport>(&**told) : nullptr) {
-    mark_critical(*revision, is_critical);
-  }
-  if (verb == "vu")
-    type_seen(rest);
-  else if (verb == "libre")
-    set_mode(ReaderMode::free);
-  else if (verb == "absent")
-    set_mode(ReaderMode::away);
-  else if (verb == "pause")
-    set_mode(ReaderMode::rest);
-  else if (verb == "taches")
-    news_.list_tasks();
-  else if (verb == "messages")
-    list_messages(Role::reader, true);
-  else if (verb == "tardif")
-    write_late(rest.substr(0, rest.find(' ')),
-               rest.find(' ') == std::string::npos ? "" : rest.substr(rest.find(' ') + 1), {});
-  else if (verb == "adopter" || verb == "ecarter")
-    settle_late(*session_, rest, verb == "adopter");
-  else if (told)
-    ask(std::move(*told));
-  else if (!is_of_hand(verb))
-    emit_commands(line);
-  else if (!hand_)
-    without_hand(verb, line);
-  else
-    of_hand(verb, rest);
-}
-
-void ReaderConsole::without_hand(const std::string& verb, const std::string& line) {
-  const bool is_text = verb == "signer" || verb == "critique" || verb.starts_with("preliminaire");
-  const bool is_in = session_->state() == client::Session::State::live;
-  const std::string held = is_in ? std::string() : news_.only_held();
-  if (is_text && !held.empty()) {
-    const std::string text = verb == line ? std::string() : line.substr(verb.size() + 1);
-    if (verb.starts_with("preliminaire")) {
-      return write_preliminary(held_now(held), text, verb != "preliminaire");
-    }
-    const Critical typed =
-        verb == "signer" ? Critical{{}, text} : critical_in(text, is_interactive());
-    return write_late(held, typed.text, typed.code);
-  }
-  // Nobody waits until the desk knows what is in hand.
-  const bool is_early = is_text && !has_view_ && verb != line;
-  if (is_early && (early_until_ == BootTime{} || client_->now() < early_until_)) {
-    if (early_until_ == BootTime{}) early_until_ = client_->now() + 10_s;
-    return early_.push_back(line);
-  }
-  if (is_text && !is_interactive()) exit_code_ = Exit::refused;
-  emit("nothing", {}, verb + " : aucun examen en main");
-}
-
-void ReaderConsole::ask(Result<Command> typed) {
-  const auto* read = typed ? std::get_if<AskRead>(&*typed) : nullptr;
-  const ExamId exam = read ? read->exam : ExamId{};
-  execute(*session_, std::move(typed), [this, exam](bool done) {
-    if (done && exam) news_.asked(place_.exam(exam));
+void ReaderConsole::send_action(Result<Command> command, bool is_critical) {
+  if (command_as<ReviseReport>(command))
+    mark_critical(std::get<ReviseReport>(*command), is_critical);
+  const ExamId awaited = command_as<AskRead>(command) ? exam_of(*command) : ExamId{};
+  execute(*session_, std::move(command), [this, awaited](bool done) {
+    if (done && awaited) news_.asked(place_.exam(awaited));
   });
 }
 
-bool ReaderConsole::is_of_hand(const std::string& verb) {
-  static const std::set<std::string> all = {
-      "accepter", "decliner", "preliminaire", "signer", "critique",
-      "renoncer", "rendre",   "aparte",       "manque", "preliminaire-critique"};
-  return all.contains(verb);
+bool ReaderConsole::check_exam(const TypedLine& line, bool needs_argument) {
+  if (!hand_) {
+    emit("nothing", {}, line.word + " : aucun examen en main");
+    return false;
+  }
+  std::string problem;
+  if (needs_argument && line.rest.empty()) {
+    problem = line.word + " : il manque ce qui suit (aide)";
+  } else if (hand_->signing) {
+    problem = line.word + " : la signature est en route";
+  } else if (is_interactive()) {
+    problem = doubt_about(line.word, line.rest, place_.exam(hand_->exam));
+  }
+  if (!problem.empty()) emit_usage(problem);
+  return problem.empty();
 }
 
-void ReaderConsole::of_hand(const std::string& verb, const std::string& rest) {
-  const bool needs_more = verb == "decliner" || verb == "manque";
-  if (rest.empty() && needs_more) return emit_usage(verb + " : il manque ce qui suit (aide)");
-  if (hand_->signing) return emit_usage(verb + " : la signature est en route");
-  const bool is_wanted = wanted_ && wanted_ != hand_->exam && hand_->accepted &&
-                         (rest.empty() || as_exam_number(rest) == place_.exam(wanted_));
-  if (verb == "accepter" && is_wanted) {
-    return emit_usage("accepter : aparte d'abord, le vôtre attend alors");
+bool ReaderConsole::check_reading(const TypedLine& line, bool needs_argument) {
+  if (!check_exam(line, needs_argument)) return false;
+  if (!hand_->accepted) emit_usage(line.word + " : acceptez-le d'abord (accepter)");
+  return hand_->accepted;
+}
+
+void ReaderConsole::accept_offer(const TypedLine& line) {
+  if (hand_ && hand_->accepted && !hand_->signing) {
+    const bool means_wanted =
+        wanted_ && wanted_ != hand_->exam &&
+        (line.rest.empty() || as_exam_number(line.rest) == place_.exam(wanted_));
+    if (means_wanted) return emit_usage("accepter : aparte d'abord, le vôtre attend alors");
+    if (line.rest.empty()) return emit_usage(place_.exam(hand_->exam) + " est déjà en lecture");
   }
-  if (verb == "accepter" && hand_->accepted && rest.empty()) {
-    return emit_usage(place_.exam(hand_->exam) + " est déjà en lecture");
+  if (!check_exam(line)) return;
+  // A program that names another exam is stopped too.
+  const std::string doubt = doubt_about(line.word, line.rest, place_.exam(hand_->exam));
+  const bool names_exam = place_.directory && typed_exam_number(*place_.directory, line.rest);
+  if (names_exam && !doubt.empty()) return emit_usage(doubt);
+  accept();
+}
+
+void ReaderConsole::begin_report(const TypedLine& line, ReportKind kind, bool is_critical) {
+  // Without a session, the report is for the exam that the reader held before the cut.
+  const bool is_live = session_->state() == client::Session::State::live;
+  const std::string held = is_live ? std::string() : news_.only_held();
+  if (!hand_ && held.empty()) return defer_or_refuse(line);
+  if (hand_ && !check_reading(line)) return;
+  if (kind == ReportKind::preliminary) {
+    return write_preliminary(hand_ ? *hand_ : held_now(held), line.rest, is_critical);
   }
-  const std::string doubt = doubt_about(verb, rest, place_.exam(hand_->exam));
-  const bool names_another =  // whoever pipes words in may name an exam, too
-      verb == "accepter" && place_.directory && typed_exam_number(*place_.directory, rest);
-  if (!doubt.empty() && (is_interactive() || names_another)) return emit_usage(doubt);
-  if (verb == "accepter") return accept();
-  if (verb == "decliner") return decline(rest);
-  if (verb == "aparte") return send_and_report(*session_, Suspend{hand_->exam, hand_->epoch});
-  if (!hand_->accepted) return emit_usage(verb + " : acceptez-le d'abord (accepter)");
-  if (verb == "renoncer" || verb == "rendre") {
-    return leave(Release{hand_->exam, hand_->epoch, rest.empty() ? "rendu" : rest});
-  }
-  if (verb == "manque") {
-    return send_and_report(*session_, WantImages{hand_->exam, hand_->epoch, rest});
-  }
-  if (verb.starts_with("preliminaire"))
-    return write_preliminary(*hand_, rest, verb != "preliminaire");
-  if (verb == "signer" && rest.empty() && !flags_.report.empty()) return sign_file();
-  if (verb == "signer") return write_final(rest, {});
-  const Critical typed = critical_in(rest, is_interactive());
+  const Critical typed =
+      is_critical ? critical_in(line.rest, is_interactive()) : Critical{{}, line.rest};
+  if (!hand_) return write_late(held, typed.text, typed.code);
+  if (!is_critical && line.rest.empty() && !flags_.report.empty()) return sign_file();
   write_final(typed.text, typed.code);
+}
+
+void ReaderConsole::defer_or_refuse(const TypedLine& line) {
+  if (!has_view_ && !line.rest.empty()) {  // piped input can arrive before the reader's exam
+    if (!early_until_) early_until_ = client_->now() + 10_s;
+    if (client_->now() < early_until_) return early_.push_back(line);
+  }
+  if (!is_interactive()) exit_code_ = Exit::refused;
+  emit("nothing", {}, line.word + " : aucun examen en main");
 }
 
 std::string ReaderConsole::critical_mark(const std::string& critical, const std::string& end) {
@@ -232,14 +228,15 @@ void ReaderConsole::write_late(const std::string& number, const std::string& beg
   write({place_.exam(*exam), what + place_.exam(*exam), send, critical, word}, begun);
 }
 
-void ReaderConsole::decline(const std::string& why) {
+void ReaderConsole::decline(const TypedLine& line) {
+  if (!check_exam(line, true)) return;
   static const std::map<std::string, DeclineReason> reasons = {{"images", DeclineReason::images},
                                                                {"competence", DeclineReason::skill},
                                                                {"conflit", DeclineReason::conflict},
                                                                {"autre", DeclineReason::other}};
-  const auto at = reasons.find(why);
+  const auto at = reasons.find(line.rest);
   if (at == reasons.end()) {
-    return emit_usage("decliner " + why + " : images, competence, conflit ou autre");
+    return emit_usage(line.text + " : images, competence, conflit ou autre");
   }
   if (hand_->accepted) return emit_usage("decliner : vous le lisez ; renoncer MOTIF");
   leave(DeclineOffer{hand_->exam, hand_->epoch, at->second});

@@ -1,5 +1,7 @@
 #include "nodes/vigie/console/reader_console.hpp"
 
+#include <fmt/core.h>
+
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -157,8 +159,8 @@ void ReaderConsole::heard(const Event& event) {
     return news_.look_at_second_reading(place_.exam(event.exam));
   }
   if (event.kind == EventKind::report_late) {
-    return query_quietly(QueryKind::exam, place_.exam(event.exam),
-                         [this](const Json& exam) { tell_beside(exam); });
+    return query_quietly<replies::ExamDetail>(place_.exam(event.exam),
+                                              [this](const auto& exam) { tell_beside(exam); });
   }
   const bool is_new = hand_ && hand_->exam == event.exam && event.card;
   if (is_new) hand_->card = event.card;
@@ -182,17 +184,17 @@ std::string ReaderConsole::bell_of(EventKind kind) {
 }
 
 void ReaderConsole::tell_news(const std::string& op, const Json& row, const std::string& text) {
-  const bool is_opinion = op == "heard" && row.value("event", "") == name_of(EventKind::child_read);
+  const bool is_opinion = op == "heard";
   emit(op, row, (is_opinion ? bell_of(EventKind::child_read) : "") + text);
   if (!is_opinion) return;
-  query_quietly(QueryKind::exam, row.value("exam", ""),
-                [this](const Json& exam) { tell_opinions(exam); });
+  query_quietly<replies::ExamDetail>(row.value("exam", ""),
+                                     [this](const auto& exam) { tell_opinions(exam); });
 }
 
-void ReaderConsole::tell_beside(const Json& exam) {
-  for (const Json& report : exam.value("reports", Json::array())) {
-    const std::string author = report.value("author", ""), number = exam.value("exam", "");
-    const bool waits = report.value("kind", "") == "late" && !report.value("settled", false);
+void ReaderConsole::tell_beside(const replies::ExamDetail& exam) {
+  for (const auto& report : exam.reports) {
+    const std::string author = report.author, number = exam.exam;
+    const bool waits = report.kind == ReportKind::late && !report.settled;
     if (!waits || author == place_.name) continue;
     emit("beside", {{"exam", number}},
          bell_of(EventKind::report_late) + number + " : un compte rendu signé de " + author +
@@ -226,16 +228,22 @@ void ReaderConsole::offered(const Event& event) {
 }
 
 void ReaderConsole::tell_question() {
-  const auto tell = [this](const Json& row) {
-    const Json asked = question_json(row);
-    if (!asked.is_null()) emit("question", asked, question_text(asked));
+  const auto tell = [this](const auto& row) {
+    if (!row.parent.empty()) {
+      const std::string_view purpose = name_of(row.purpose.value_or(Purpose::none));
+      const std::string question = row.notes.empty() ? "" : row.notes.front().text;
+      emit("question",
+           {{"exam", row.exam}, {"parent", row.parent}, {"purpose", purpose}, {"text", question}},
+           fmt::format("{0} : {1} sur {2}, {3} (voir {2})", row.exam,
+                       in_french(Group::purpose, purpose), row.parent, question));
+    }
     tell_questions(row);
     tell_opinions(row);
     tell_beside(row);
     show_messages(row, Role::reader);
   };
   tell_order(place_.exam(hand_->exam));
-  query_quietly(QueryKind::exam, place_.exam(hand_->exam), tell);
+  query_quietly<replies::ExamDetail>(place_.exam(hand_->exam), tell);
 }
 
 void ReaderConsole::accept() {
@@ -292,10 +300,9 @@ void ReaderConsole::remind_of_aside(BootTime now) {
   if (!aside_ || hand_) return void(remind_at_ = now + 3_s);
   if (now < remind_at_) return;
   remind_at_ = now + 30_s;
-  query_quietly(QueryKind::exam, place_.exam(aside_), [this](const Json& exam) {
-    const std::string number = exam.value("exam", "");
-    const bool is_his =
-        exam.value("state", "") == "SUSPENDED" && exam.value("reader", "") == place_.name;
+  query_quietly<replies::ExamDetail>(place_.exam(aside_), [this](const auto& exam) {
+    const std::string& number = exam.exam;
+    const bool is_his = exam.state == ExamState::suspended && exam.reader == place_.name;
     if (!is_his) return void(aside_ = {});
     emit_usage(number + " est toujours mis de côté, et aucun P0 ne vous est proposé : reprendre " +
                number);
@@ -305,7 +312,7 @@ void ReaderConsole::remind_of_aside(BootTime now) {
 void ReaderConsole::type_early(BootTime now) {
   const bool is_known = has_view_ || !news_.only_held().empty() || now >= early_until_;
   if (early_.empty() || !is_known) return;
-  for (const std::string& line : std::exchange(early_, {})) typed(line);
+  for (const TypedLine& line : std::exchange(early_, {})) run_command(line);
 }
 
 void ReaderConsole::sign(const Hand& signed_now, const std::string& text,

@@ -30,7 +30,7 @@ class ReaderConsole : public Console {
                },
                place_.name, place_.client.person,
                [this](const std::string& exam) { return is_kept(exam); },
-               [this](const Json& exam) { show_messages(exam, Role::reader); }}) {}
+               [this](const auto& exam) { show_messages(exam, Role::reader); }}) {}
 
  private:
   /// The exam in hand.
@@ -57,7 +57,7 @@ class ReaderConsole : public Console {
   std::string phone_of(ExamId exam) const override;
   bool is_waiting_to_type() const override { return !early_.empty(); }
   Result<void> begin() override;
-  std::vector<Help> help() const override;
+  CommandTable commands() override;
   AcceptMode accept_mode() const;
   void happened(const Event& event);
   /// What the room has him down for: by himself, by somebody else, by an offer that he did not
@@ -80,7 +80,7 @@ class ReaderConsole : public Console {
   /// Of his own exam, and of no other (F7).
   void heard(const Event& event);
   /// A colleague's text of the exam that waits beside it.
-  void tell_beside(const Json& exam);
+  void tell_beside(const replies::ExamDetail& exam);
   /// The duty head has a P0 for him, who reads.
   void asked_aside(const Event& event);
   void take(const Event& event);
@@ -99,17 +99,19 @@ class ReaderConsole : public Console {
             const std::function<void(bool)>& told = {});
   void signed_is(const Sign& command, const Answer& answer);
   void not_signed(const Sign& command, const Answer& answer);
-  void typed(const std::string& line) override;
-  /// What he asked a colleague is awaited: he is reminded of it when he signs.
-  void ask(Result<Command> typed);
+  /// Sends a command of the action table. @param is_critical Of an addendum or a correction.
+  void send_action(Result<Command> command, bool is_critical = false);
   void type_early(BootTime now);
   /// Who has set an exam aside and is offered nothing must know what they wait for.
   void remind_of_aside(BootTime now);
-  /// A word about an exam in hand, where none is known.
-  void without_hand(const std::string& verb, const std::string& line);
-  /// Is it a word about the exam in hand?
-  static bool is_of_hand(const std::string& verb);
-  void of_hand(const std::string& verb, const std::string& rest);
+  /// Whether a command may act on the offered or accepted exam. If not, prints why.
+  bool check_exam(const TypedLine& line, bool needs_argument = false);
+  /// The same, for a command that needs the exam to be accepted.
+  bool check_reading(const TypedLine& line, bool needs_argument = false);
+  void accept_offer(const TypedLine& line);
+  void begin_report(const TypedLine& line, ReportKind kind, bool is_critical);
+  /// A report was typed, and the console knows of no exam.
+  void defer_or_refuse(const TypedLine& line);
   /// The exam whose report was begun, as it is in hand by then; or as it was, when it is another's.
   Hand still(const Hand& begun) const;
   /// @param is_critical `begun` may start with the finding's code.
@@ -119,7 +121,7 @@ class ReaderConsole : public Console {
   void write_final(const std::string& begun, const std::string& critical);
   /// With --report: a file that nobody has written anew is not signed for the next exam, too.
   void sign_file();
-  void decline(const std::string& why);
+  void decline(const TypedLine& line);
   /// Once it is done the exam is another's.
   void leave(const Command& command);
   void set_mode(ReaderMode mode);
@@ -140,8 +142,8 @@ class ReaderConsole : public Console {
   /// `vu [N]`. A change that this console has not printed yet is printed first.
   void type_seen(const std::string& rest);
   void acknowledge_change(const std::string& number);
-  /// Each answered question of `exam`, a reply to QueryKind::exam, once.
-  void tell_opinions(const Json& exam);
+  /// Each answered question of `exam`, once.
+  void tell_opinions(const replies::ExamDetail& exam);
   /// Adds the read-back at a terminal, and the warnings in a pipe.
   void write(Errand errand, const std::string& begun) override;
   /// @param word The console word that began the text.
@@ -151,14 +153,15 @@ class ReaderConsole : public Console {
   void warn_program(const std::string& number, const std::string& text);
 
   // In reader_local.cpp.
-  std::vector<Help> local_help() const override;
+  CommandTable local_commands() override;
   void at_local(const LocalStatus& status) override;
-  bool handle_local_command(const std::string& word, const std::string& rest) override;
-  void ask_for_notices(QueryKind kind, const std::string& argument,
-                       const std::function<void(const Json&)>& then);
+  void ask_for_notices(QueryKind kind, const std::string& argument, const OnReply<Json>& then);
   bool open_regulation();
-  void steer(const std::string& line);
-  void list_local_room();
+  /// Prints why if the centre does not work alone.
+  bool check_alone(const TypedLine& line) const;
+  void regulate(const TypedLine& line);
+  void steer(const TypedLine& line);
+  client::Session& steering_session();
   void report_stored_changes(BootTime now);
   /// Warns that a signed text will go out as preliminary; empty if it will not.
   std::string preliminary_note(const KnownOrder& order) const;
@@ -175,7 +178,7 @@ class ReaderConsole : public Console {
   bool has_view_ = false;            ///< it is known what is in hand
   bool was_attached_ = false;        ///< since then others may have noted him away, and it holds
   std::map<ExamId, Epoch> written_;  ///< signed: what a centre that is behind shows of it is old
-  std::vector<std::string> early_;   ///< lines from a pipe, before it is known what is in hand
+  std::vector<TypedLine> early_;     ///< lines from a pipe, before it is known what is in hand
   BootTime early_until_;
   ExamId wanted_;  ///< a P0 for which he was asked to set his exam aside
   ExamId aside_;   ///< set aside for a P0: it is his still

@@ -2,7 +2,6 @@
 #include <utility>
 
 #include "messages/types/exam_number.hpp"
-#include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/console/reader_console.hpp"
 #include "nodes/vigie/console/words.hpp"
@@ -12,13 +11,16 @@
 
 namespace vigie::cli {
 
-std::vector<Help> ReaderConsole::local_help() const {
-  std::vector<Help> all = Console::local_help();
-  if (!client_->works_alone()) return all;
-  all.push_back({"reguler [COMMANDE]", "une commande du régulateur ; reguler aide : leur liste"});
-  all.push_back(
-      {"piloter [COMMANDE]", "une commande du chef de garde ; piloter aide : leur liste"});
-  return all;
+CommandTable ReaderConsole::local_commands() {
+  CommandTable own = {
+      {"reguler [COMMANDE]", "une commande du régulateur ; reguler aide : leur liste",
+       [this](auto& line) { regulate(line); }},
+      {"piloter [COMMANDE]", "une commande du chef de garde ; piloter aide : leur liste",
+       [this](auto& line) { steer(line); }}};
+  if (!client_->works_alone()) {
+    for (TableRow& row : own) row.meaning = {};
+  }
+  return concatenated({Console::local_commands(), own});
 }
 
 void ReaderConsole::at_local(const LocalStatus& status) {
@@ -36,7 +38,7 @@ void ReaderConsole::at_local(const LocalStatus& status) {
 
 /// What the reader held at the cut is known only to the shared room.
 void ReaderConsole::ask_for_notices(QueryKind kind, const std::string& argument,
-                                    const std::function<void(const Json&)>& then) {
+                                    const OnReply<Json>& then) {
   if (kind != QueryKind::readers) return query_quietly(kind, argument, then);
   query_shared_room(kind, argument, then);
 }
@@ -48,29 +50,29 @@ bool ReaderConsole::open_regulation() {
   return static_cast<bool>(opened);
 }
 
-bool ReaderConsole::handle_local_command(const std::string& word, const std::string& rest) {
-  if (word != "reguler" && word != "piloter") return Console::handle_local_command(word, rest);
-  if (!client_->works_alone()) {
-    emit_usage(word + " : seulement quand le centre fonctionne en autonomie");
-  } else if (word == "piloter") {
-    steer(rest);
-  } else if (open_regulation()) {
-    regulation_->type_within(rest.empty() ? "liste" : rest);
-  }
-  return true;
+bool ReaderConsole::check_alone(const TypedLine& line) const {
+  if (client_->works_alone()) return true;
+  emit_usage(line.word + " : seulement quand le centre fonctionne en autonomie");
+  return false;
 }
 
-void ReaderConsole::steer(const std::string& line) {
-  if (line.empty()) return list_local_room();
-  auto command = command_in(line, Role::duty_head, place_);
-  if (!command || is_of_roster(line, Role::duty_head) || line.starts_with("retracter")) {
-    for (const Help& help : words_of(Role::duty_head)) {
-      if (help.takes_text || is_of_roster(help.word, Role::duty_head)) continue;
-      emit("help", {{"word", "piloter " + help.word}},
-           "piloter " + help.word + " : " + help.meaning);
-    }
-    return;
+void ReaderConsole::regulate(const TypedLine& line) {
+  if (!check_alone(line) || !open_regulation()) return;
+  regulation_->type_within(line.rest.empty() ? "liste" : line.rest);
+}
+
+void ReaderConsole::steer(const TypedLine& line) {
+  if (!check_alone(line)) return;
+  if (line.rest.empty()) {
+    return query<replies::ExamList>("open", [this](const auto& list) { emit_exams(list); });
   }
+  const auto act = [this](auto&, auto& command) { execute(steering_session(), command); };
+  CommandTable table = action_commands(Role::duty_head, place_, act);
+  std::erase_if(table, [](const TableRow& row) { return row.takes_text; });
+  if (!dispatch(table, TypedLine(line.rest))) emit_help(table, "piloter ");
+}
+
+client::Session& ReaderConsole::steering_session() {
   if (steering_ && steering_->state() == client::Session::State::lost) {
     client_->forget(*std::exchange(steering_, nullptr));
   }
@@ -79,16 +81,7 @@ void ReaderConsole::steer(const std::string& line) {
     wished.is_local_only = true;
     steering_ = &client_->open(wished, {});
   }
-  execute(*steering_, std::move(*command));
-}
-
-void ReaderConsole::list_local_room() {
-  query(QueryKind::exams, "open", [this](const Json& reply) {
-    const Json rows = most_urgent_first(reply);
-    for (const Json& row : rows) emit("exam", row, exam_row_text(row));
-    if (rows.empty()) emit("empty", {}, "rien");
-    emit_if_truncated(reply);
-  });
+  return *steering_;
 }
 
 /// The node stores a hospital's messages about a shared exam until the return, and sends no event.
@@ -96,15 +89,15 @@ void ReaderConsole::report_stored_changes(BootTime now) {
   const bool holds_shared_exam = hand_ && !is_local_exam(hand_->exam) && client_->works_alone();
   if (!holds_shared_exam || now < ask_stored_at_) return;
   ask_stored_at_ = now + 5_s;
-  query_quietly(QueryKind::local, "{}", [this, exam = place_.exam(hand_->exam)](const Json& reply) {
-    for (const Json& one : stored_changes(reply, exam)) {
-      const auto change = one.get<std::string>();
-      if (change == "signed" || !reported_changes_.insert(exam + ' ' + change).second) continue;
-      emit("stored_change", {{"exam", exam}, {"change", change}},
-           bell_for(Alert::chime) + exam + " : " + in_french(Group::code, "stored_" + change) +
-               " ; téléphonez à l'hôpital avant de signer");
-    }
-  });
+  query_quietly<replies::LocalRoom>(
+      "{}", [this, exam = place_.exam(hand_->exam)](const auto& reply) {
+        for (const std::string& change : stored_changes(reply, exam)) {
+          if (change == "signed" || !reported_changes_.insert(exam + ' ' + change).second) continue;
+          emit("stored_change", {{"exam", exam}, {"change", change}},
+               bell_for(Alert::chime) + exam + " : " + in_french(Group::code, "stored_" + change) +
+                   " ; téléphonez à l'hôpital avant de signer");
+        }
+      });
 }
 
 std::string ReaderConsole::preliminary_note(const KnownOrder& order) const {

@@ -1,5 +1,7 @@
 // The reader's console between the order and the signature: the side, the hospital's changes and
 // their acknowledgement, colleagues' opinions, and the read-back of every text.
+#include <fmt/core.h>
+
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -21,10 +23,10 @@ void ReaderConsole::note_order(const Event& event) {
 }
 
 void ReaderConsole::fetch_order(const std::string& number, const std::function<void()>& then) {
-  query_quietly(QueryKind::exam, number, [this, number, then](Json exam) {
-    name_phone(exam, place_);
+  query_quietly<replies::ExamDetail>(number, [this, number, then](const auto& exam) {
     Watched& watched = orders_[number];
     watched.order = order_in(exam);
+    watched.order.phone = phone_to_call(place_, exam.establishment, exam.callback_phone);
     watched.report = current_report(exam);
     then();
   });
@@ -90,17 +92,13 @@ void ReaderConsole::acknowledge_change(const std::string& number) {
   });
 }
 
-void ReaderConsole::tell_opinions(const Json& exam) {
-  for (const Json& opinion : exam.value("opinions", Json::array())) {
-    const std::string child = opinion.value("exam", ""), answer = opinion.value("text", "");
-    if (answer.empty() || !told_opinions_.insert(child).second) continue;
-    Json row = opinion;
-    row["parent"] = exam.value("exam", "");
-    emit("opinion", row,
-         exam.value("exam", "") + " : " + in_french(Group::purpose, opinion.value("purpose", "")) +
-             "\n  question de " + opinion.value("asked_by", "") + " : " +
-             opinion.value("question", "") + "\n  réponse de " + opinion.value("reader", "") +
-             " : " + answer);
+void ReaderConsole::tell_opinions(const replies::ExamDetail& exam) {
+  for (const auto& opinion : exam.opinions) {
+    if (opinion.text.empty() || !told_opinions_.insert(opinion.exam).second) continue;
+    emit("opinion", json_with(opinion, "parent", exam.exam),
+         fmt::format("{} : {}\n  question de {} : {}\n  réponse de {} : {}", exam.exam,
+                     in_french(Group::purpose, name_of(opinion.purpose)), opinion.asked_by,
+                     opinion.question, opinion.reader, opinion.text));
   }
 }
 

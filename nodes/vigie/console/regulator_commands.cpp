@@ -18,105 +18,105 @@
 
 namespace vigie::cli {
 
-std::vector<Help> RegulatorConsole::help() const {
-  std::vector<Help> all = {{"liste", "les demandes qui attendent"},
-                           {"annonces", "ce que des hôpitaux font sans l'avoir demandé"},
-                           {"+ [N]", "une annonce est pour la garde : la première, ou celle-là"},
-                           {"taches", "ce que régulateur et assistant doivent faire"},
-                           {"messages", "les messages non lus qui vous sont adressés"},
-                           {"etudes", "les images du PACS qui ne sont rattachées à aucun examen"},
-                           {"prendre N",
-                            "la demande est à vous ; l'autre du binôme tape aussi prendre N "
-                            "pour la continuer"}};
-  if (role_ == Role::regulator) {
-    all.push_back(
-        {"accepter PROTOCOLE [p0..p3] [consignes : TEXTE]", "la demande prise, avec ce protocole"});
-    all.push_back({"refuser MOTIF", "la demande prise, après avoir rappelé l'hôpital"});
-  }
-  all.push_back({"question TEXTE", "à l'hôpital, sur la demande prise"});
-  all.push_back({"renoncer", "la demande prise retourne à la file"});
-  all.push_back({"protocoles", "le catalogue"});
-  for (Help& word : words_of(role_)) all.push_back(std::move(word));
-  return all;
+CommandTable RegulatorConsole::commands() {
+  const auto regulator_only = [this](const TableRow& row) -> TableRow {
+    if (role_ == Role::regulator) return row;
+    return {row.usage, "",
+            [this](auto& line) { emit_usage(line.word + " : c'est au régulateur"); }};
+  };
+  const auto refuse_request = [this](const TypedLine& line) {
+    if (check_claim(line, "le motif")) act(Refuse{claimed_->exam, line.rest, true});
+  };
+  const auto ask_hospital = [this](const TypedLine& line) {
+    if (check_claim(line, "le motif")) act(AskInfo{claimed_->exam, line.rest});
+  };
+  const CommandTable own = {
+      {"liste", "les demandes qui attendent", [this](auto&) { list(); }},
+      {"annonces", "ce que des hôpitaux font sans l'avoir demandé",
+       [this](auto&) { list_announced(); }},
+      {"+ [N]", "une annonce est pour la garde : la première, ou celle-là",
+       [this](auto& line) { take_announced(line.rest); }},
+      {"taches", "ce que régulateur et assistant doivent faire", [this](auto&) { list_tasks(); }},
+      {"messages", messages_help, [this](auto&) { list_messages(role_, true); }},
+      {"etudes", studies_help, [this](auto&) { list_studies(); }},
+      {"prendre N",
+       "la demande est à vous ; l'autre du binôme tape aussi prendre N pour la continuer",
+       [this](auto& line) { claim(line.rest); }},
+      regulator_only({"accepter PROTOCOLE [p0..p3] [consignes : TEXTE]",
+                      "la demande prise, avec ce protocole",
+                      [this](auto& line) { accept_typed(line); }}),
+      regulator_only(
+          {"refuser MOTIF", "la demande prise, après avoir rappelé l'hôpital", refuse_request}),
+      {"question TEXTE", "à l'hôpital, sur la demande prise", ask_hospital},
+      {"renoncer", "la demande prise retourne à la file",
+       [this](auto& line) { release_claim(line); }},
+      {"rendre", "", [this](auto& line) { release_claim(line); }},
+      {"protocoles", "le catalogue", [this](auto&) { list_protocols(); }}};
+  const auto handler = [this](auto& line, auto& command) { send_action(line, command); };
+  return concatenated({own, action_commands(role_, place_, handler)});
 }
 
-void RegulatorConsole::typed(const std::string& line) {
+bool RegulatorConsole::run_command(const TypedLine& line) {
   const bool is_early = !has_view_ && client_->now() < early_until_;
-  if (is_early && !is_interactive()) return early_.push_back(line);
-  const auto blank = line.find(' ');
-  const std::string verb = line.substr(0, blank);
-  const std::string rest = blank == std::string::npos ? std::string() : line.substr(blank + 1);
-  const bool judges = verb == "accepter" || verb == "refuser";
-  if (verb == "liste") {
-    list();
-  } else if (verb == "annonces") {
-    list_announced();
-  } else if (verb == "+") {
-    take_announced(rest);
-  } else if (verb == "taches") {
-    list_tasks();
-  } else if (verb == "messages") {
-    list_messages(role_, true);
-  } else if (verb == "etudes") {
-    list_studies();
-  } else if (verb == "protocoles") {
-    for (const Protocol& p : place_.directory->protocols)
-      emit("protocol", {{"code", p.code}}, p.code + " : " + p.name);
-  } else if (verb == "prendre") {
-    claim(rest);
-  } else if ((verb == "relier" || verb == "meme-patient") && is_interactive()) {
-    show_link(line);
-  } else if (auto told = command_in(line, role_, place_)) {
-    const auto* link = *told ? std::get_if<LinkOrder>(&**told) : nullptr;
-    link ? join(LinkOrder(*link)) : execute(*session_, std::move(*told));
-  } else if (judges && role_ != Role::regulator) {
-    emit_usage(verb + " : c'est au régulateur");
-  } else if (!judges && verb != "question" && verb != "renoncer" && verb != "rendre") {
-    emit_commands(line);
-  } else if (!claimed_) {
-    emit("nothing", {}, verb + " : aucune demande prise ; prendre N d'abord");
-  } else if (verb == "rendre" && !rest.empty() && is_interactive()) {
-    emit_usage(
+  if (!is_early || is_interactive()) return Console::run_command(line);
+  early_.push_back(line);
+  return true;
+}
+
+void RegulatorConsole::send_action(const TypedLine& line, const Result<Command>& command) {
+  if (const auto* link = command_as<LinkOrder>(command)) {
+    return is_interactive() ? show_link(line.text, *link) : join(*link);
+  }
+  execute(*session_, command);
+}
+
+bool RegulatorConsole::check_claim(const TypedLine& line, const std::string& argument) const {
+  if (!claimed_) {
+    emit("nothing", {}, line.word + " : aucune demande prise ; prendre N d'abord");
+    return false;
+  }
+  const bool is_missing = !argument.empty() && line.rest.empty();
+  if (is_missing) emit_usage(line.word + " : il manque " + argument);
+  return !is_missing;
+}
+
+void RegulatorConsole::release_claim(const TypedLine& line) {
+  if (!check_claim(line)) return;
+  if (line.word == "rendre" && !line.rest.empty() && is_interactive()) {
+    return emit_usage(
         "rendre : rien n'est fait. La demande à la file ? renoncer. À l'hôpital ? question, "
         "refuser");
-  } else if (verb == "renoncer" || verb == "rendre") {
-    act(ReleaseClaim{claimed_->exam});
-  } else if (rest.empty()) {
-    emit_usage(verb + " : il manque " + (verb == "accepter" ? "le protocole" : "le motif"));
-  } else if (verb == "accepter") {
-    accept_typed(rest);
-  } else if (verb == "refuser") {
-    act(Refuse{claimed_->exam, rest, true});
-  } else {
-    act(AskInfo{claimed_->exam, rest});
+  }
+  act(ReleaseClaim{claimed_->exam});
+}
+
+void RegulatorConsole::list_protocols() const {
+  for (const Protocol& protocol : place_.directory->protocols) {
+    emit("protocol", {{"code", protocol.code}}, protocol.code + " : " + protocol.name);
   }
 }
 
-void RegulatorConsole::show_link(const std::string& line) {
-  const auto typed = command_in(line, role_, place_);
-  if (!typed) return emit_commands(line);
-  if (!*typed) return execute(*session_, *typed);
-  const LinkOrder link = std::get<LinkOrder>(**typed);
-  query(QueryKind::exam, place_.exam(link.exam), [this, line, link](const Json& exam) {
+void RegulatorConsole::show_link(const std::string& line, const LinkOrder& link) {
+  query<replies::ExamDetail>(place_.exam(link.exam), [this, line, link](const auto& exam) {
     const std::string first = exam_line(exam);
     if (link.same) return show_other(line, link, first, place_.exam(link.same));
-    query(QueryKind::exams, link.key.number, [this, line, link, first](const Json& reply) {
-      const Json own = wanted_of(reply, hospitals_of(link.key.legal_entity));
-      if (own.is_null()) {
+    query<replies::ExamList>(link.key.number, [this, line, link, first](const auto& reply) {
+      const replies::ExamRow* own = wanted_of(reply, hospitals_of(link.key.legal_entity));
+      if (!own) {
         return offer_link(line, link, first, link.key.number + ", dont aucun examen n'est ouvert");
       }
       // As its hospital has it: which of its systems numbered it nobody has to know.
       LinkOrder meant = link;
-      meant.key.authority = own.value("order_authority", link.key.authority);
-      meant.key.number = own.value("placer_order", link.key.number);
-      show_other(line, meant, first, own.value("exam", ""));
+      if (!own->extras.lacks("order_authority")) meant.key.authority = own->order_authority;
+      meant.key.number = own->placer_order;
+      show_other(line, meant, first, own->exam);
     });
   });
 }
 
 void RegulatorConsole::show_other(const std::string& line, const LinkOrder& link,
                                   const std::string& first, const std::string& other) {
-  query(QueryKind::exam, other, [this, line, link, first](const Json& exam) {
+  query<replies::ExamDetail>(other, [this, line, link, first](const auto& exam) {
     offer_link(line, link, first, exam_line(exam));
   });
 }
@@ -159,20 +159,16 @@ std::set<std::string> RegulatorConsole::hospitals_of(LegalEntityId entity) const
 }
 
 void RegulatorConsole::list_tasks() {
-  query(QueryKind::exams, "tasks", [this](const Json& reply) {
+  query<replies::ExamList>("tasks", [this](const auto& reply) {
     bool any = false;
     emit_if_truncated(reply);
-    for (Json row : most_urgent_first(reply)) {
-      name_phone(row, place_);
-      for (const Json& task : tasks_of(row)) {
-        const std::string owner = task.value("owner", "");
-        if (owner != "assistant" && owner != "regulator") continue;
+    for (const replies::ExamRow& row : most_urgent_first(reply)) {
+      const std::string phone = phone_to_call(place_, row.establishment);
+      for (const replies::TaskRow& task : tasks_of(row)) {
+        if (task.owner != Role::assistant && task.owner != Role::regulator) continue;
         any = true;
-        Json told = task;
-        told["exam"] = row.value("exam", "");
-        const std::string exam = row.value("exam", "");
-        const std::string phone = row.value("callback_phone", "");
-        emit("task", told, exam + " : " + task_text(task, exam, phone, role_));
+        emit("task", json_with(task, "exam", row.exam),
+             row.exam + " : " + task_text(task, row.exam, phone, role_));
       }
     }
     if (!any) emit("empty", {}, "rien à faire");
@@ -227,13 +223,13 @@ void RegulatorConsole::claim(const std::string& number) {
     const auto changed = card_of(card->exam);  // since it was typed
     claimed_ = changed ? *changed : *card;
     Json row = request_json(place_, *claimed_);
-    row["protocols"] = presentation::protocols_json(*place_.directory, *claimed_);
-    const Json& suggested = row["protocols"]["suggested"];
+    const auto protocols = presentation::protocol_advice(*place_.directory, *claimed_, {});
+    row["protocols"] = replies::to_json(protocols);
     const std::string advice =
-        suggested.empty() ? "" : " ; protocole suggéré : " + suggested.front().get<std::string>();
+        protocols.suggested.empty() ? "" : " ; protocole suggéré : " + protocols.suggested.front();
     emit("claimed", row, "prise : " + place_.exam(card->exam) + advice);
-    query_quietly(QueryKind::exam, place_.exam(card->exam),
-                  [this](const Json& exam) { tell_questions(exam); });
+    query_quietly<replies::ExamDetail>(place_.exam(card->exam),
+                                       [this](const auto& exam) { tell_questions(exam); });
   });
 }
 
@@ -258,7 +254,9 @@ std::string RegulatorConsole::several_text(
   return text;
 }
 
-void RegulatorConsole::accept_typed(std::string code) {
+void RegulatorConsole::accept_typed(const TypedLine& line) {
+  if (!check_claim(line, "le protocole")) return;
+  std::string code = line.rest;
   Accept accept;
   accept.exam = claimed_->exam;
   accept.relevance = "pertinent";

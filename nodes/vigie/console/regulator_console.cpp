@@ -38,7 +38,7 @@ Result<void> RegulatorConsole::begin() {
   claimed_.reset();
   session_ = &client_->open(wished, std::move(mine));
   early_until_ = client_->now() + 10_s;
-  emit_commands();
+  if (!is_hosted()) emit_commands();
   return {};
 }
 
@@ -93,8 +93,8 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
     emit("amended", request_json(place_, *event.card), "  " + text_of(*event.card));
   }
   if (presentation::asks_vital(event)) {
-    query_quietly(QueryKind::exam, place_.exam(event.exam), [this](const Json& exam) {
-      const std::string number = exam.value("exam", "");
+    query_quietly<replies::ExamDetail>(place_.exam(event.exam), [this](const auto& exam) {
+      const std::string& number = exam.exam;
       const std::string reason = newest_note(exam, EventKind::urgency_set);
       emit("heard",
            {{"exam", number}, {"event", name_of(EventKind::urgency_set)}, {"text", reason}},
@@ -105,10 +105,10 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
       event.kind == EventKind::task_opened && (event.text == name_of(TaskKind::study_identity) ||
                                                event.text == name_of(TaskKind::study_offered));
   if (is_about_study) {
-    query_quietly(QueryKind::exam, place_.exam(event.exam), [this](const Json& exam) {
-      const std::string ordered = identity_text(exam.value("sealed", ""), Language::french);
-      for (const Json& study : exam.value("candidate_studies", Json::array())) {
-        emit("study", study,
+    query_quietly<replies::ExamDetail>(place_.exam(event.exam), [this](const auto& exam) {
+      const std::string ordered = identity_text(exam.sealed, Language::french);
+      for (const auto& study : exam.candidate_studies) {
+        emit("study", replies::to_json(study),
              "  " + study_line(study, Language::french) + " ; dans la demande : " + ordered + " (" +
                  study_commands(study) + ')');
       }
@@ -117,8 +117,8 @@ void RegulatorConsole::ring(const Event& event, Alert alert) {
   const bool is_about_question =
       event.kind == EventKind::info_overdue || event.kind == EventKind::info_provided;
   if (!is_about_question) return;
-  query_quietly(QueryKind::exam, place_.exam(event.exam),
-                [this](const Json& exam) { tell_questions(exam); });
+  query_quietly<replies::ExamDetail>(place_.exam(event.exam),
+                                     [this](const auto& exam) { tell_questions(exam); });
 }
 
 void RegulatorConsole::refresh_claimed(const Event& event) {
@@ -176,7 +176,7 @@ void RegulatorConsole::left_waiting(const Event& event) {
 void RegulatorConsole::work(BootTime now) {
   tell_news();
   if (!has_view_ && now < early_until_) return;
-  for (const std::string& line : std::exchange(early_, {})) typed(line);
+  for (const TypedLine& line : std::exchange(early_, {})) run_command(line);
 }
 
 void RegulatorConsole::give(ExamId exam, const Accept& accept) {

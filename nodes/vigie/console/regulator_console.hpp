@@ -23,7 +23,7 @@ class RegulatorConsole : public Console {
 
  private:
   Result<void> begin() override;
-  std::vector<Help> help() const override;
+  CommandTable commands() override;
   void happened(const Event& event);
   void tell_request(const ExamCard& card, const std::string& heading);
   /// Once all that came at once is in: a request whose protocol came with it waits for nobody.
@@ -44,9 +44,16 @@ class RegulatorConsole : public Console {
   void left_waiting(const Event& event);
   void work(BootTime now) override;
   void give(ExamId exam, const Accept& accept);
-  void typed(const std::string& line) override;
+  bool run_command(const TypedLine& line) override;
+  /// Sends a command of the action table.
+  void send_action(const TypedLine& line, const Result<Command>& command);
+  /// Whether a command may act on the claimed request. If not, prints why.
+  /// @param argument The French name of the command's argument, if it needs one.
+  bool check_claim(const TypedLine& line, const std::string& argument = {}) const;
+  void release_claim(const TypedLine& line);
+  void list_protocols() const;
   /// Two exams become one: what each of them is comes first.
-  void show_link(const std::string& line);
+  void show_link(const std::string& line, const LinkOrder& link);
   void show_other(const std::string& line, const LinkOrder& link, const std::string& first,
                   const std::string& other);
   void offer_link(const std::string& line, const LinkOrder& link, const std::string& first,
@@ -69,7 +76,7 @@ class RegulatorConsole : public Console {
   std::string several_text(const std::vector<std::shared_ptr<const ExamCard>>& all) const;
   std::string told_of(ExamId exam) const override;
   bool is_waiting_to_type() const override { return !early_.empty() || joining_; }
-  void accept_typed(std::string code);
+  void accept_typed(const TypedLine& line);
   /// About the request that is claimed, which is over with it.
   void act(const Command& command);
   /// What was claimed since stays.
@@ -87,8 +94,8 @@ class RegulatorConsole : public Console {
   std::map<ExamId, Event> news_;  ///< what is to be told of requests, if they wait still
   presentation::EventAlerts alerts_{role_, place_.client.person};
   DayService day_service_;
-  bool has_view_ = false;           ///< it is known what waits
-  std::vector<std::string> early_;  ///< lines from a pipe, before that
+  bool has_view_ = false;         ///< it is known what waits
+  std::vector<TypedLine> early_;  ///< lines from a pipe, before that
   BootTime early_until_;
   bool joining_ = false;  ///< what follows from it is still to be said
   std::string shown_;     ///< a line whose effect was shown, and which is done when it comes again

@@ -78,11 +78,10 @@ PersonId Rest::take(const Name& name) {
 
 PersonId Rest::person() { return take(name_in(*place_.directory, words_ahead())); }
 
-PersonId Rest::person_if_named() {
-  in_ >> std::ws;
-  if (in_.peek() != '@') return {};
+bool Rest::skip(char mark) {
+  if ((in_ >> std::ws).peek() != mark) return false;
   in_.get();
-  return person();
+  return true;
 }
 
 SiteId Rest::site() {

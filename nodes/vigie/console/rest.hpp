@@ -23,6 +23,8 @@ class Rest {
   Rest(const std::string& text, const Place& place, const std::vector<Shift>& roster)
       : in_(text), place_(place), roster_(roster) {}
 
+  Rest with_text(const std::string& text) const { return {text, place_, roster_}; }
+
   std::string word();
   std::string line();
   /// As it is written: "04 92 00 11 22".
@@ -32,8 +34,8 @@ class Rest {
   Urgency urgency();
   /// By id, or by as many words as the name has.
   PersonId person();
-  /// "[@LECTEUR]": nobody unless he is named.
-  PersonId person_if_named();
+  /// Takes `mark` if it comes next.
+  bool skip(char mark);
   SiteId site();
   std::uint16_t number();
   bool is_degraded();

@@ -1,6 +1,7 @@
 // vigie acquire: the desk of a technologist. Examinations begin, images arrive, are complete.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <charconv>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -16,6 +17,7 @@
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/message_text.hpp"
+#include "nodes/vigie/text/offer.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
@@ -40,29 +42,44 @@ class Technologists : public Console {
     return {};
   }
 
-  std::vector<Help> help() const override {
-    std::vector<Help> all = {
-        {"liste", "les examens à réaliser"},
-        {"vu N [VERSION]", "le protocole (sans version : le dernier) et la modification sont vus"},
-        {"debut N", "l'examen commence"},
-        {"images N RECUES [ATTENDUES]", "des images sont arrivées"},
+  CommandTable commands() override {
+    const CommandTable own = {
+        {"liste", "les examens à réaliser", [this](auto&) { list(); }},
+        {"vu N [VERSION]", "le protocole (sans version : le dernier) et la modification sont vus",
+         [this](auto& line) { acknowledge(line); }},
+        {"debut N", "l'examen commence", [this](auto& line) { start(line); }},
+        {"images N RECUES [ATTENDUES]", "des images sont arrivées",
+         [this](auto& line) { report_progress(line); }},
         {"complet N IMAGES [dose : DOSE]",
-         "toutes les images sont là : aux lecteurs ; la dose, avec son unité, va au compte rendu"},
-        {"messages", "les messages non lus qui vous sont adressés"}};
-    for (Help& word : words_of(Role::technologist)) all.push_back(std::move(word));
-    return all;
+         "toutes les images sont là : aux lecteurs ; la dose, avec son unité, va au compte rendu",
+         [this](auto& line) { complete(line); }},
+        {"messages", messages_help, [this] { list_messages(Role::technologist, true); }}};
+    const auto send_action = [this](auto&, const Result<Command>& command) {
+      execute(*main_session(), command);
+    };
+    return concatenated({own, action_commands(Role::technologist, place_, send_action)});
+  }
+
+  bool run_command(const TypedLine& line) override {
+    if (sessions_.empty() && line.word != "liste" && line.text != "messages") {
+      emit_usage("aucun hôpital pour cette personne");
+      return true;
+    }
+    std::string text = line.text;  // this console also accepts a tab after the command's name
+    if (const auto tab = line.word.find('\t'); tab != std::string::npos) text[tab] = ' ';
+    return Console::run_command(TypedLine(text));
   }
 
   /// What was protocolled before this began, and the questions of before.
   void look() {
-    const auto schedule_it = [this](ExamId exam, const Json& row) {
-      const Establishment* from = hospital(row.value("establishment", ""));
+    const auto schedule_it = [this](ExamId exam, const replies::ExamRow& row) {
+      const Establishment* from = hospital_named(place_, row.establishment);
       if (from) schedule(exam, from->id);
     };
     list_messages(Role::technologist, false);
-    each_exam("PROTOCOLLED", schedule_it);
-    each_exam("ACQUIRING", schedule_it);
-    each_exam("NEEDS_INFO", [this](ExamId exam, const Json&) {
+    each_exam(ExamState::protocolled, schedule_it);
+    each_exam(ExamState::acquiring, schedule_it);
+    each_exam(ExamState::needs_info, [this](ExamId exam, const replies::ExamRow&) {
       Event asked;
       asked.kind = EventKind::info_requested;
       asked.exam = exam;
@@ -118,17 +135,17 @@ class Technologists : public Console {
   /// Its hospital's day service reads it.
   void given(ExamId exam) {
     const std::string number = place_.exam(exam);
-    const auto tell = [this, number](const Json& row) {
+    const auto tell = [this, number](const auto& row) {
       emit("heard",
            {{"exam", number},
             {"event", name_of(EventKind::exam_handed_over)},
-            {"text", row.value("given_to", "")}},
+            {"text", row.given_to}},
            '\a' + given_text(number, row));
     };
-    query(QueryKind::exam, number, tell, [tell](const std::string&) { tell(Json::object()); });
+    query_exam_or_empty(number, tell);
   }
 
-  static std::string bell_of(const Json& exam) {
+  static std::string bell_of(const replies::ExamDetail& exam) {
     return bell_for(presentation::exam_alert(exam, Role::technologist));
   }
 
@@ -138,8 +155,8 @@ class Technologists : public Console {
 
   /// What is asked of its hospital.
   void heard(const Event& event) {
-    const auto tell = [this, event](const Json& row) {
-      const Establishment* from = hospital(row.value("establishment", ""));
+    const auto tell = [this, event](const auto& row) {
+      const Establishment* from = hospital_named(place_, row.establishment);
       if (!from || !session_for(from->id)) return;
       const std::string number = place_.exam(event.exam);
       std::string code = reason_told(event, row), what = code, next;
@@ -148,21 +165,13 @@ class Technologists : public Console {
         what = noted(event);
         next = " ; quand tout est là : complet " + number + " IMAGES";
       } else if (event.kind == EventKind::protocol_revised) {
-        code = what = row.value("protocol", "") + ", version " +
-                      row.value("protocol_version", Json(0)).dump();
-        what += instructions_text(row.value("instructions", ""));
+        code = what = fmt::format("{}, version {}", row.protocol, row.protocol_version);
+        what += instructions_text(row.instructions);
       }
       emit("asked", {{"exam", number}, {"event", name_of(event.kind)}, {"text", code}},
            bell_of(row) + said(event) + ' ' + number + ' ' + what + next);
     };
-    query_quietly(QueryKind::exam, place_.exam(event.exam), tell);
-  }
-
-  const Establishment* hospital(const std::string& name) const {
-    const auto& all = place_.directory->establishments;
-    const auto at = std::find_if(all.begin(), all.end(),
-                                 [&](const Establishment& e) { return e.name == name; });
-    return at == all.end() ? nullptr : &*at;
+    query_quietly<replies::ExamDetail>(place_.exam(event.exam), tell);
   }
 
   void schedule(ExamId exam, EstablishmentId establishment) {
@@ -171,33 +180,29 @@ class Technologists : public Console {
 
   /// With the protocol as it stands; where all images are there already nothing is to be done.
   void tell_of(ExamId exam, bool is_news, const std::string& heading = {}) {
-    query(QueryKind::exam, place_.exam(exam), [this, exam, is_news, heading](const Json& row) {
-      const std::string state = row.value("state", "");
-      if (state != "PROTOCOLLED" && state != "ACQUIRING") return;
+    query<replies::ExamDetail>(place_.exam(exam), [this, exam, is_news, heading](const auto& row) {
+      if (row.state != ExamState::protocolled && row.state != ExamState::acquiring) return;
       if (const auto at = waiting_.find(exam); at != waiting_.end()) {
-        at->second = row.value("urgency", "");
+        at->second = name_of(row.urgency);
       }
       const auto context = context_of(row);
       emit(heading.empty() ? "to_acquire" : "amended",
            {{"exam", place_.exam(exam)},
-            {"protocol", row.value("protocol", "")},
-            {"instructions", row.value("instructions", "")},
-            {"procedure", row.value("procedure", "")},
-            {"side", row.value("side", "")},
+            {"protocol", row.protocol},
+            {"instructions", row.instructions},
+            {"procedure", row.procedure},
+            {"side", name_of(row.side)},
             {"context", context_json(context)}},
            (is_news ? bell_of(row) : "") + heading + to_acquire_text(row) +
-               side_text(row.value("side", "")) + text_of(context));
+               side_text(name_of(row.side)) + text_of(context));
       note_change(exam, row);
     });
   }
 
   /// Remembers the values that were just shown, so that `vu` acknowledges exactly those.
-  void note_change(ExamId exam, const Json& row) {
-    if (!has_flag(row, "unacked_change")) return void(changes_.erase(exam));
-    changes_[exam] = {{exam, {}},
-                      modality_of(row.value("modality", "")),
-                      side_of(row.value("side", "")),
-                      row.value("procedure", "")};
+  void note_change(ExamId exam, const replies::ExamDetail& row) {
+    if (!row.has(ExamFlag::unacked_change)) return void(changes_.erase(exam));
+    changes_[exam] = {{exam, {}}, row.modality, row.side, row.procedure};
     ask_for_acknowledgement(exam);
   }
 
@@ -214,15 +219,67 @@ class Technologists : public Console {
     return at == sessions_.end() ? nullptr : at->second;
   }
 
-  void work(BootTime) override {}
+  void list() {
+    for (const auto& [exam, urgency] : waiting_) tell_of(exam, false);
+    if (!waiting_.empty()) return;
+    emit_staleness();
+    emit("empty", {}, "rien à réaliser");
+  }
+
+  struct Arguments {
+    ExamId exam;
+    std::vector<std::uint32_t> counts;  ///< 0 where an optional one was left out
+  };
+
+  /// Reads an exam's number and `least` to `most` counts, or prints what is wrong.
+  std::optional<Arguments> arguments_of(const TypedLine& line, std::size_t least,
+                                        std::size_t most) const {
+    std::istringstream words(line.rest);
+    std::string number;
+    words >> number;
+    const auto exam = typed_exam_number(*place_.directory, number);
+    auto counts = counts_in(words);
+    if (!exam || !counts || counts->size() < least || counts->size() > most) {
+      emit_usage(line.word + (exam ? " : des nombres suivent le numéro (aide)"
+                                   : " N : pas un numéro d'examen : " + number));
+      return std::nullopt;
+    }
+    counts->resize(most);
+    return Arguments{*exam, *counts};
+  }
+
+  /// An unacknowledged change stops a person. A program cannot be asked: the reader acknowledges
+  /// instead.
+  bool may_proceed(ExamId exam) const {
+    if (!changes_.contains(exam)) return true;
+    ask_for_acknowledgement(exam);
+    return !is_interactive();
+  }
+
+  void start(const TypedLine& line) {
+    const auto typed = arguments_of(line, 0, 0);
+    if (!typed || !may_proceed(typed->exam)) return;
+    send_and_report(*main_session(), AcquisitionStarted{{typed->exam, {}}});
+  }
+
+  void report_progress(const TypedLine& line) {
+    const auto typed = arguments_of(line, 1, 2);
+    if (!typed || !may_proceed(typed->exam)) return;
+    send_and_report(*main_session(),
+                    ImagesProgress{{typed->exam, {}}, typed->counts[0], typed->counts[1]});
+  }
 
   /// Accession numbers and studies are what the hospital's order and its PACS say of them.
-  void complete(client::Session& session, ExamId exam, std::uint32_t images, std::string dose) {
+  void complete(const TypedLine& line) {
+    static constexpr std::string_view dose_mark = " dose : ";
+    const std::size_t dose_at = line.text.find(dose_mark);
+    const auto typed = arguments_of(TypedLine(line.text.substr(0, dose_at)), 1, 1);
+    if (!typed || !may_proceed(typed->exam)) return;
     AcquisitionComplete command;
-    command.exam.id = exam;
-    command.images = images;
-    command.dose = std::move(dose);
-    send(session, std::move(command), [this, exam](const Answer& answer) {
+    command.exam.id = typed->exam;
+    command.images = typed->counts[0];
+    if (dose_at != std::string::npos) command.dose = line.text.substr(dose_at + dose_mark.size());
+    send(*main_session(), std::move(command), [this, exam = typed->exam](const Answer& answer) {
       if (answer.code != Errc::ok) return refused(AcquisitionComplete{{exam, {}}, {}, {}}, answer);
       waiting_.erase(exam);
       emit("images_complete", {{"exam", place_.exam(exam)}, {"index", answer.index.value}},
@@ -231,65 +288,21 @@ class Technologists : public Console {
     });
   }
 
-  void typed(const std::string& line) override {
-    if (line == "messages") return list_messages(Role::technologist, true);
-    static constexpr std::string_view dose_mark = " dose : ";
-    const std::size_t dose_at = line.starts_with("complet ") ? line.find(dose_mark) : line.npos;
-    const std::string dose = dose_at == line.npos ? "" : line.substr(dose_at + dose_mark.size());
-    std::istringstream words(line.substr(0, dose_at));
-    std::string verb, number;
-    words >> verb >> number;
-    if (verb == "liste") {
-      for (const auto& [exam, urgency] : waiting_) tell_of(exam, false);
-      if (!waiting_.empty()) return;
-      emit_staleness();
-      emit("empty", {}, "rien à réaliser");
-      return;
-    }
-    if (sessions_.empty()) return emit_usage("aucun hôpital pour cette personne");
-    client::Session& session = *sessions_.begin()->second;
-    if (auto told = command_in(line, Role::technologist, place_)) {
-      return execute(session, std::move(*told));
-    }
-    if (verb != "debut" && verb != "images" && verb != "vu" && verb != "complet") {
-      return emit_commands(line);
-    }
-    const auto exam = typed_exam_number(*place_.directory, number);
-    if (!exam) return emit_usage(verb + " N : pas un numéro d'examen : " + number);
-    const auto counts = counts_in(words);
-    const std::size_t least = verb == "images" || verb == "complet" ? 1 : 0;
-    const std::size_t most = verb == "images" ? 2 : verb == "debut" ? 0 : 1;
-    if (!counts || counts->size() < least || counts->size() > most) {
-      return emit_usage(verb + " : des nombres suivent le numéro (aide)");
-    }
-    const auto count = [&](std::size_t i) { return i < counts->size() ? (*counts)[i] : 0u; };
-    if (verb != "vu" && changes_.contains(*exam)) {
-      ask_for_acknowledgement(*exam);
-      if (is_interactive()) return;  // a program cannot be asked: the reader acknowledges instead
-    }
-    if (verb == "debut") {
-      send_and_report(session, AcquisitionStarted{{*exam, {}}});
-    } else if (verb == "images") {
-      send_and_report(session, ImagesProgress{{*exam, {}}, count(0), count(1)});
-    } else if (verb == "vu") {
-      see(session, *exam, count(0));
-    } else {
-      complete(session, *exam, count(0), dose);
-    }
-  }
-
-  /// @param version 0: the last.
-  void see(client::Session& session, ExamId exam, std::uint32_t version) {
+  void acknowledge(const TypedLine& line) {
+    const auto typed = arguments_of(line, 0, 1);
+    if (!typed) return;
+    const ExamId exam = typed->exam;
+    const std::uint32_t version = typed->counts[0];  // 0: the latest
     if (version > UINT16_MAX) return emit_usage("vu : pas une version");
     if (const auto change = changes_.find(exam); change != changes_.end()) {
-      send_and_report(session, change->second);
+      send_and_report(*main_session(), change->second);
     }
-    const auto send = [this, &session, exam](std::uint16_t seen) {
-      send_and_report(session, AckProtocol{{exam, {}}, seen});
+    const auto send = [this, exam](std::uint16_t seen) {
+      send_and_report(*main_session(), AckProtocol{{exam, {}}, seen});
     };
     if (version > 0) return send(static_cast<std::uint16_t>(version));
-    query(QueryKind::exam, place_.exam(exam),
-          [send](const Json& row) { send(row.value("protocol_version", std::uint16_t{1})); });
+    query<replies::ExamDetail>(place_.exam(exam),
+                               [send](const auto& row) { send(row.protocol_version); });
   }
 
   /// The rest of a line, if it is numbers and nothing else.

@@ -1,11 +1,12 @@
 // vigie hospital: the desk of a hospital's requester. What became of his requests comes up; he
 // answers questions, cancels, raises, acknowledges critical results.
+#include <fmt/core.h>
+
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 #include <set>
 #include <utility>
 
-#include "messages/types/exam_number.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/desk.hpp"
 #include "nodes/vigie/console/words.hpp"
@@ -47,30 +48,31 @@ class Hospital : public Console {
     return {};
   }
 
-  std::vector<Help> help() const override {
-    std::vector<Help> all = {
+  CommandTable commands() override {
+    const CommandTable own = {
         {"liste",
-         "vos examens sans compte rendu, à vérifier, ou dont un résultat critique est à accuser"},
-        {"messages", "les messages non lus qui vous sont adressés"}};
-    for (Help& word : words_of(Role::requester)) all.push_back(std::move(word));
-    return all;
+         "vos examens sans compte rendu, à vérifier, ou dont un résultat critique est à accuser",
+         [this] { list(); }},
+        {"messages", messages_help, [this] { list_messages(Role::requester, true); }}};
+    const auto send_action = [this](auto&, const Result<Command>& command) {
+      execute(*session_, command);
+    };
+    return concatenated({own, action_commands(Role::requester, place_, send_action)});
   }
-
-  void work(BootTime) override {}
 
   /// Told if it is of an exam of this hospital.
   void heard(const Event& event, Alert alert) {
-    const auto tell = [this, event, alert](const Json& row) {
-      const bool is_own = row.value("establishment", "") == name_;
-      if (!is_own || !row.value("parent", "").empty()) return;
-      const std::string number = row.value("exam", "");
+    const auto tell = [this, event, alert](const auto& row) {
+      const bool is_own = row.establishment == name_;
+      if (!is_own || !row.parent.empty()) return;
+      const std::string& number = row.exam;
       // Each reader has such an event. It concerns the hospital once, if its text is replaced.
       const bool is_second_reading = event.kind == EventKind::read_twice;
       if (is_second_reading &&
           (!presentation::replaced_report(row) || !replaced_.insert(number).second)) {
         return;
       }
-      if (event.kind == EventKind::procedure_changed && !presentation::has_outdated_report(row)) {
+      if (event.kind == EventKind::procedure_changed && !row.outdated_report) {
         return;
       }
       const Alert strength =
@@ -78,51 +80,40 @@ class Hospital : public Console {
       emit("heard",
            {{"exam", number},
             {"event", name_of(event.kind)},
-            {"placer_order", row.value("placer_order", "")},
-            {"critical", row.value("critical", "")},
+            {"placer_order", row.placer_order},
+            {"critical", row.critical},
             {"reason", reason_told(event, row)},
             {"alert", name_of(strength)}},
            bell_for(strength) + hospital_text(event, row));
     };
-    query_quietly(QueryKind::exam, place_.exam(event.exam), tell);
-  }
-
-  void typed(const std::string& line) override {
-    if (line == "liste") return list();
-    if (line == "messages") return list_messages(Role::requester, true);
-    auto told = command_in(line, Role::requester, place_);
-    if (!told) return emit_commands(line);
-    execute(*session_, std::move(*told));
+    query_quietly<replies::ExamDetail>(place_.exam(event.exam), tell);
   }
 
   /// What is open, with the questions that wait; and what is to be acknowledged.
   void list() {
-    query(QueryKind::exams, name_, [this](const Json& reply) { print_list(reply, false); });
+    query<replies::ExamList>(name_, [this](const auto& reply) { print_list(reply, false); });
     if (!client_->works_alone()) return;
-    query_shared_room(QueryKind::exams, name_,
-                      [this](const Json& reply) { print_list(reply, true); });
+    query_shared_room<replies::ExamList>(name_,
+                                         [this](const auto& reply) { print_list(reply, true); });
   }
 
-  void print_list(const Json& reply, bool is_before_cut) {
-    static const std::set<std::string> ended = {"VALIDATED", "DELIVERED", "CLOSED", "REFUSED",
-                                                "CANCELLED"};
+  void print_list(const replies::ExamList& reply, bool is_before_cut) {
     bool any = false;
-    for (const Json& row : most_urgent_first(reply)) {
-      if (!row.value("parent", "").empty()) continue;
-      const std::string number = row.value("exam", ""), state = row.value("state", "");
-      const bool is_to_be_acked = is_critical(row);
-      const bool has_report = ended.contains(state) && !has_task(row, TaskKind::new_report);
-      const bool is_outdated = presentation::has_outdated_report(row);
-      if (has_report && !is_to_be_acked && !is_outdated) continue;
+    for (const auto& row : most_urgent_first(reply)) {
+      if (!row.parent.empty()) continue;
+      const bool is_ended = is_final(row.state) || is_ended_unread(row.state);
+      const bool is_to_be_acked = row.has(ExamFlag::critical);
+      const bool has_report = is_ended && !row.has(TaskKind::new_report);
+      if (has_report && !is_to_be_acked && !row.outdated_report) continue;
       if (!std::exchange(any, true) && is_before_cut) emit_shared_age();
-      emit("exam", row,
-           number + ' ' + row.value("urgency", "") + ' ' + state_text(row, Group::progress) + ", " +
-               order_text(row) + change_note(row) +
-               (is_to_be_acked ? " (accuser " + number + ')' : ""));
-      if (state != "NEEDS_INFO") continue;
+      emit("exam", replies::to_json(row),
+           fmt::format("{} {} {}, {}{}{}", row.exam, name_of(row.urgency),
+                       state_text(row, Group::progress), order_text(row), change_note(row),
+                       is_to_be_acked ? " (accuser " + row.exam + ')' : ""));
+      if (row.state != ExamState::needs_info) continue;
       Event asked;
       asked.kind = EventKind::info_requested;
-      asked.exam = exam_in(row);
+      asked.exam = row.id;
       heard(asked, Alert::notice);
     }
     if (!any && !is_before_cut) {
@@ -130,11 +121,6 @@ class Hospital : public Console {
            client_->works_alone() ? "rien en cours dans la salle locale" : "rien en cours");
     }
     emit_if_truncated(reply);
-  }
-
-  ExamId exam_in(const Json& row) const {
-    const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
-    return id ? *id : ExamId{};
   }
 
   client::Session* main_session() const override { return session_; }

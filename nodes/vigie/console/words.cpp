@@ -1,10 +1,11 @@
 #include "nodes/vigie/console/words.hpp"
 
-#include <algorithm>
-#include <array>
+#include <fmt/core.h>
+
 #include <tuple>
 
 #include "messages/hl7/terms/codes.hpp"
+#include "messages/workflow/actions.hpp"
 #include "nodes/client/client.hpp"
 #include "nodes/vigie/common/request.hpp"
 #include "nodes/vigie/common/text_input.hpp"
@@ -14,6 +15,81 @@
 
 namespace vigie::cli {
 namespace {
+
+using replies::ActionName;
+
+// Most actions are typed as the exam's number and then their fields, in order. A field names a
+// member of the command, and the member's type says how it is read. Values that the table fixes
+// are read in the same way, from their text.
+
+void read_value(Rest& rest, ExamId& value) { value = rest.exam(); }
+void read_value(Rest& rest, ExamRef& value) { value.id = rest.exam(); }
+void read_value(Rest& rest, std::string& value) { value = rest.reason(); }
+void read_value(Rest& rest, std::uint32_t& value) { value = rest.number(); }
+void read_value(Rest& rest, bool& value) { value = rest.word() == "true"; }
+void read_value(Rest& rest, Urgency& value) { value = rest.urgency(); }
+void read_value(Rest& rest, PersonId& value) { value = rest.person(); }
+void read_value(Rest& rest, Skill& value) { value = rest.skill(); }
+void read_value(Rest& rest, Region& value) { value = rest.region(); }
+void read_value(Rest& rest, TaskKind& value) { value = rest.task(); }
+void read_value(Rest& rest, Purpose& value) { purpose_of(rest.word(), value); }
+
+void read_member(Rest& rest, Command& command, std::string_view key) {
+  const auto read = [&](auto& c) {
+#define MEMBER(name)                                      \
+  if constexpr (requires { read_value(rest, c.name); }) { \
+    if (key == #name) return read_value(rest, c.name);    \
+  }
+    MEMBER(exam)
+    MEMBER(granted)
+    MEMBER(images)
+    MEMBER(kept)
+    MEMBER(on)
+    MEMBER(purpose)
+    MEMBER(question)
+    MEMBER(reader)
+    MEMBER(reason)
+    MEMBER(region)
+    MEMBER(skill)
+    MEMBER(task)
+    MEMBER(text)
+    MEMBER(urgency)
+#undef MEMBER
+    rest.complain(fmt::format("ce champ ne se tape pas dans une console : {}", key));
+  };
+  std::visit(read, command);
+}
+
+Command read_fields(Rest& rest, const presentation::ActionDefinition& action,
+                    std::string_view choice) {
+  static const Command empty_commands[] = {
+      UnknownCommand{},
+#define COMMAND(Type, ...) Type{},
+#include "messages/types/commands.inc"
+#undef COMMAND
+  };
+  Command command = empty_commands[static_cast<std::size_t>(action.command)];
+  const auto fix = [&](std::string_view key, const std::string& text) {
+    Rest value = rest.with_text(text);
+    read_member(value, command, key);
+    rest.complain(value.wrong());
+  };
+  for (const auto& [key, value] : action.fixed.items()) {
+    fix(key, value.is_string() ? value.get<std::string>() : value.dump());
+  }
+  read_member(rest, command, "exam");
+  for (const presentation::FieldDefinition& field : action.fields) {
+    if (!field.only_for.empty() && field.only_for != choice) continue;
+    if (!choice.empty() && &field == &action.fields.front()) {
+      fix(field.key, std::string(choice));
+    } else if (!field.is_optional || rest.skip('@')) {
+      read_member(rest, command, field.key);
+    }
+  }
+  return command;
+}
+
+// The actions with a syntax or a check of their own.
 
 Command revise_protocol(Rest& rest) {
   ReviseProtocol c;
@@ -45,27 +121,99 @@ Command join_exams(Rest& rest) {
   return c;
 }
 
-Command part_patients(Rest& rest) {
-  CloseTask c;
+Command tell_result(Rest& rest) {
+  TellResult c;
   c.exam = rest.exam();
-  c.task = TaskKind::identity;
-  c.reason = "un autre patient";
+  std::tie(c.to, c.text) = told_in(rest.line());
   return c;
 }
 
-Command cancel(Rest& rest) {
-  Cancel c;
-  c.exam.id = rest.exam();
+Command close_task(Rest& rest) {
+  CloseTask c;
+  c.exam = rest.exam();
+  c.task = rest.task();
+  const std::string decided = task_decided_by(name_of(c.task), rest.named(c.exam));
+  if (!decided.empty()) rest.redirect("rien n'est fait, c'est à décider : " + decided);
   c.reason = rest.reason();
   return c;
 }
 
-Command provide_info(Rest& rest) {
-  ProvideInfo c;
-  c.exam.id = rest.exam();
-  c.text = rest.reason();
+Command post_message(Rest& rest) {
+  PostMessage c;
+  c.exam = rest.exam();
+  c.message = MessageId{client::draw_id()};
+  c.to = addressee_typed(rest.word());
+  if (c.to == Role::none) {
+    rest.complain("à qui : demandeur, manipulateur, regulateur, lecteur ou chef");
+  }
+  c.text = rest.line();
+  if (c.text.empty()) rest.complain("il manque le texte");
   return c;
 }
+
+Command settle_study(Rest& rest, StudyAction action) {
+  SettleStudy c;
+  c.action = action;
+  if (action != StudyAction::dismiss) {
+    c.exam = rest.exam();
+  } else if (const Establishment* where = rest.establishment()) {
+    c.establishment = where->id;
+  }
+  c.study = rest.word();
+  if (c.study.empty()) rest.complain("il manque l'UID de l'étude");
+  c.reason = rest.reason();
+  return c;
+}
+
+Command revise_report(Rest& rest, std::string_view choice) {
+  ReviseReport c;
+  c.exam = rest.exam();
+  c.report = ReportId{client::draw_id()};
+  for (const auto kind : {ReportKind::addendum, ReportKind::correction, ReportKind::withdrawal}) {
+    if (name_of(kind) == choice) c.kind = kind;
+  }
+  c.text = rest.line();  // more lines may follow
+  return c;
+}
+
+/// "annuler N non" is meant as a refusal.
+Command checked_grant(Rest& rest, const AnswerCancel& grant) {
+  if (slug(grant.reason) == "non") {
+    rest.redirect(fmt::format("rien n'est fait ; non à l'annulation : maintenir {} MOTIF",
+                              rest.named(grant.exam)));
+  }
+  return grant;
+}
+
+Command read_action(Rest& rest, const presentation::ActionDefinition& action,
+                    std::string_view choice) {
+  switch (action.name) {
+    case ActionName::revise_protocol:
+      return revise_protocol(rest);
+    case ActionName::link_order:
+      return link_order(rest);
+    case ActionName::join_exams:
+      return join_exams(rest);
+    case ActionName::tell_result:
+      return tell_result(rest);
+    case ActionName::close_task:
+      return close_task(rest);
+    case ActionName::post_message:
+      return post_message(rest);
+    case ActionName::link_study:
+      return settle_study(rest, StudyAction::link);
+    case ActionName::unlink_study:
+      return settle_study(rest, StudyAction::unlink);
+    case ActionName::revise_report:
+      return revise_report(rest, choice);
+    case ActionName::grant_cancel:
+      return checked_grant(rest, std::get<AnswerCancel>(read_fields(rest, action, choice)));
+    default:
+      return read_fields(rest, action, choice);
+  }
+}
+
+// The commands that are not about an exam.
 
 /// Its order is joined to it later (relier).
 Command phoned(Rest& rest) {
@@ -87,94 +235,6 @@ Command phoned(Rest& rest) {
   const auto request = request_of(flags, *where);
   if (!request) rest.complain(request.error().what);
   return request ? Submit{{*request}, "appel-" + request->key.number} : Submit{};
-}
-
-Command complete_images(Rest& rest) {
-  AcquisitionComplete c;
-  c.exam.id = rest.exam();
-  c.images = rest.number();
-  return c;
-}
-
-Command answer_cancel(Rest& rest, bool granted) {
-  AnswerCancel c;
-  c.exam = rest.exam();
-  c.granted = granted;
-  c.reason = rest.reason();
-  if (granted && slug(c.reason) == "non") {
-    rest.redirect("rien n'est fait ; non à l'annulation : maintenir " + rest.named(c.exam) +
-                  " MOTIF");
-  }
-  return c;
-}
-
-Command ask_read(Rest& rest, Purpose purpose) {
-  AskRead c;
-  c.exam = rest.exam();
-  c.purpose = purpose;
-  c.reader = rest.person_if_named();
-  if (purpose == Purpose::recourse) c.skill = rest.skill();
-  if (purpose == Purpose::region) c.region = rest.region();
-  c.question = rest.reason();
-  return c;
-}
-
-Command revise_report(Rest& rest, ReportKind kind) {
-  ReviseReport c;
-  c.exam = rest.exam();
-  c.report = ReportId{client::draw_id()};
-  c.kind = kind;
-  c.text = rest.line();  // what is missing is written next
-  return c;
-}
-
-Command tell_result(Rest& rest) {
-  TellResult c;
-  c.exam = rest.exam();
-  std::tie(c.to, c.text) = told_in(rest.line());
-  return c;
-}
-
-Command close_task(Rest& rest) {
-  CloseTask c;
-  c.exam = rest.exam();
-  c.task = rest.task();
-  const std::string decided = task_decided_by(name_of(c.task), rest.named(c.exam));
-  if (!decided.empty()) rest.redirect("rien n'est fait, c'est à décider : " + decided);
-  c.reason = rest.reason();
-  return c;
-}
-
-Command set_urgency(Rest& rest) {
-  SetUrgency c;
-  c.exam.id = rest.exam();
-  c.urgency = rest.urgency();
-  c.reason = rest.reason();
-  return c;
-}
-
-Command direct(Rest& rest) {
-  Direct c;
-  c.exam = rest.exam();
-  c.reader = rest.person();
-  c.reason = rest.reason();
-  return c;
-}
-
-Command pin(Rest& rest, bool on) {
-  Pin c;
-  c.exam = rest.exam();
-  c.on = on;
-  c.reason = rest.reason();
-  return c;
-}
-
-Command hand_over(Rest& rest, bool kept) {
-  HandOver c;
-  c.exam.id = rest.exam();
-  c.kept = kept;
-  c.reason = rest.reason();
-  return c;
 }
 
 Command set_site(Rest& rest) {
@@ -225,189 +285,75 @@ Command change_hours(Rest& rest) {
   return c;
 }
 
-Command post_message(Rest& rest) {
-  PostMessage c;
-  c.exam = rest.exam();
-  c.message = MessageId{client::draw_id()};
-  c.to = addressee_typed(rest.word());
-  if (c.to == Role::none) {
-    rest.complain("à qui : demandeur, manipulateur, regulateur, lecteur ou chef");
-  }
-  c.text = rest.line();
-  if (c.text.empty()) rest.complain("il manque le texte");
-  return c;
-}
-
-Command settle_study(Rest& rest, StudyAction action) {
-  SettleStudy c;
-  c.action = action;
-  if (action != StudyAction::dismiss) {
-    c.exam = rest.exam();
-  } else if (const Establishment* where = rest.establishment()) {
-    c.establishment = where->id;
-  }
-  c.study = rest.word();
-  if (c.study.empty()) rest.complain("il manque l'UID de l'étude");
-  c.reason = rest.reason();
-  return c;
-}
-
-template <class C>
-Command with_reason(Rest& rest) {
-  C c;
-  c.exam = rest.exam();
-  c.reason = rest.reason();
-  return c;
-}
-
-struct Word {
-  std::string_view word, arguments;
-  std::string_view roles;  ///< r regulator, a his assistant, R reader, h duty head, l site lead,
-                           ///< q requester, t technologist
-  Command (*make)(Rest&);
+struct Syntax {
+  std::string usage;
   std::string_view meaning;
-  bool is_of_roster = false;
-  bool takes_text = false;  ///< of a report: many lines
+  std::function<Command(Rest&)> read;
+  bool needs_roster = false;
+  bool takes_text = false;
 };
 
-// One table, so that help, parsing and rights of the desks cannot part.
-constexpr std::array words = {
-    Word{"appel", "HOPITAL MODALITE REGION p1..p3 TELEPHONE INDICATION", "ra", phoned,
-         "une demande par téléphone, avant son ordre"},
-    Word{"annuler", "N MOTIF", "q", cancel, "la demande n'a plus lieu d'être"},
-    Word{"repondre", "N TEXTE", "qta", provide_info, "à la question du régulateur"},
-    Word{"accuser", "N", "qtar",
-         [](Rest& r) -> Command {
-           return AckCritical{{r.exam(), {}}};
-         },
-         "le résultat critique est reçu"},
-    Word{"attente", "N MOTIF", "rh", with_reason<Hold>, "mettre en attente"},
-    Word{"reprendre", "N", "rhR", [](Rest& r) -> Command { return Resume{r.exam()}; },
-         "ce qui est en attente, ou mis de côté"},
-    Word{"urgence", "N p0..p3 MOTIF", "rhqt", set_urgency,
-         "la changer (un hôpital : la relever, p1 au plus)"},
-    Word{"reviser", "N PROTOCOLE : MOTIF [consignes : TEXTE]", "r", revise_protocol,
-         "un autre protocole ; ses consignes remplacent les précédentes"},
-    Word{"message", "N A_QUI TEXTE", "qtrahR", post_message,
-         "écrire sur un examen, pour : demandeur, manipulateur, regulateur, lecteur ou chef"},
-    Word{"lu", "N", "qtrahR", [](Rest& r) -> Command { return ReadMessages{r.exam()}; },
-         "vous avez lu les messages de cet examen"},
-    Word{"rattacher", "N ETUDE MOTIF", "rh",
-         [](Rest& r) { return settle_study(r, StudyAction::link); },
-         "ces images du PACS sont celles de l'examen"},
-    Word{"detacher", "N ETUDE MOTIF", "rh",
-         [](Rest& r) { return settle_study(r, StudyAction::unlink); },
-         "ces images ne sont pas celles de l'examen"},
-    Word{"ecarter-etude", "HOPITAL ETUDE MOTIF", "rh",
-         [](Rest& r) { return settle_study(r, StudyAction::dismiss); },
-         "ces images ne sont pas à lire par la garde"},
-    Word{"complet", "N IMAGES", "r", complete_images,
-         "l'hôpital dit au téléphone que toutes les images sont là : aux lecteurs"},
-    Word{"relier", "N ETABLISSEMENT AUTORITE NUMERO", "ra", link_order,
-         "l'ordre d'un examen demandé par téléphone"},
-    Word{"meme-patient", "N L_AUTRE", "r", join_exams,
-         "deux demandes du même numéro n'en font qu'une : N s'ajoute à l'autre"},
-    Word{"autre-patient", "N", "rh", part_patients,
-         "le même numéro pour deux patients : deux examens"},
-    Word{"annuler", "N MOTIF", "rhR", [](Rest& r) { return answer_cancel(r, true); },
-         "oui à l'annulation demandée"},
-    Word{"abandonner", "N MOTIF", "rh", cancel,
-         "un examen qui n'a plus lieu d'être, avant son début"},
-    Word{"maintenir", "N MOTIF", "rhR", [](Rest& r) { return answer_cancel(r, false); },
-         "non à l'annulation demandée"},
-    Word{"retirer", "N MOTIF", "h", with_reason<TakeOver>, "à son lecteur, pour un autre"},
-    Word{"confier", "N LECTEUR MOTIF", "h", direct, "à ce lecteur-là"},
-    Word{"sans-protocole", "N MOTIF", "h", with_reason<Bypass>,
-         "aux lecteurs tout de suite, sans protocole"},
-    Word{"rouvrir", "N MOTIF", "h", with_reason<Reopen>, "un examen clos"},
-    Word{"renvoyer", "N MOTIF", "h", with_reason<ResendReport>,
-         "envoyer de nouveau le compte rendu à l'hôpital"},
-    Word{"epingler", "N MOTIF", "h", [](Rest& r) { return pin(r, true); }, "avant tous les p1"},
-    Word{"desepingler", "N MOTIF", "h", [](Rest& r) { return pin(r, false); }, "à sa place"},
-    Word{"garder", "N MOTIF", "rh", [](Rest& r) { return hand_over(r, true); },
-         "la garde est finie à l'hôpital, elle le lit quand même"},
-    Word{"donner", "N A_QUI", "rhq", [](Rest& r) { return hand_over(r, false); },
-         "au service de jour de l'hôpital"},
-    Word{"centre", "SITE POSTES_FERMES normal|degrade MOTIF", "hl", set_site,
-         "postes fermés, centre dégradé"},
-    Word{"absent", "LECTEUR MOTIF", "hl", set_away, "noter un lecteur absent"},
-    Word{"renfort", "LECTEUR SITE [JOUR] HH:MM-HH:MM MOTIF", "hl", add_shift,
-         "un de plus au tableau de garde", true},
-    Word{"rayer", "LECTEUR[@QUAND] MOTIF", "hl", strike_shift, "hors du tableau", true},
-    Word{"remplacer", "LECTEUR[@QUAND] PAR_QUI MOTIF", "hl", swap_shift, "au tableau", true},
-    Word{"horaires", "LECTEUR[@QUAND] [JOUR] HH:MM-HH:MM MOTIF", "hl", change_hours,
-         "d'autres heures de garde", true},
-    Word{"dire", "N A_QUI TEXTE", "rhR", tell_result,
-         "noter à qui le résultat a été dit de vive voix"},
-    Word{"fait", "N TACHE COMMENT", "raRh", close_task, "une tâche est faite"},
-    Word{"avis", "N [@LECTEUR] QUESTION", "rhR",
-         [](Rest& r) { return ask_read(r, Purpose::opinion); }, "d'un confrère, ou de celui-là"},
-    Word{"recours", "N [@LECTEUR] COMPETENCE QUESTION", "rhR",
-         [](Rest& r) { return ask_read(r, Purpose::recourse); }, "d'un surspécialiste"},
-    Word{"partager", "N [@LECTEUR] REGION QUESTION", "rhR",
-         [](Rest& r) { return ask_read(r, Purpose::region); }, "une région à un autre lecteur"},
-    Word{"second", "N [@LECTEUR] QUESTION", "rhRq",
-         [](Rest& r) { return ask_read(r, Purpose::second_opinion); },
-         "une seconde lecture d'un examen rendu"},
-    Word{"completer", "N TEXTE", "R",
-         [](Rest& r) { return revise_report(r, ReportKind::addendum); },
-         "un addendum à votre compte rendu signé", false, true},
-    Word{"rectifier", "N TEXTE", "R",
-         [](Rest& r) { return revise_report(r, ReportKind::correction); },
-         "remplacer votre compte rendu signé", false, true},
-    Word{"retracter", "N TEXTE", "hR",
-         [](Rest& r) { return revise_report(r, ReportKind::withdrawal); },
-         "retirer un compte rendu signé", false, true}};
+const Syntax phoned_syntax = {"appel HOPITAL MODALITE REGION p1..p3 TELEPHONE INDICATION",
+                              "une demande par téléphone, avant son ordre", phoned};
+const Syntax dismiss_syntax = {"ecarter-etude HOPITAL ETUDE MOTIF",
+                               "ces images ne sont pas à lire par la garde",
+                               [](Rest& rest) { return settle_study(rest, StudyAction::dismiss); }};
+const std::vector<Syntax> centre_syntaxes = {
+    {"centre SITE POSTES_FERMES normal|degrade MOTIF", "postes fermés, centre dégradé", set_site},
+    {"absent LECTEUR MOTIF", "noter un lecteur absent", set_away},
+    {"renfort LECTEUR SITE [JOUR] HH:MM-HH:MM MOTIF", "un de plus au tableau de garde", add_shift,
+     true},
+    {"rayer LECTEUR[@QUAND] MOTIF", "hors du tableau", strike_shift, true},
+    {"remplacer LECTEUR[@QUAND] PAR_QUI MOTIF", "au tableau", swap_shift, true},
+    {"horaires LECTEUR[@QUAND] [JOUR] HH:MM-HH:MM MOTIF", "d'autres heures de garde", change_hours,
+     true}};
 
-char letter_of(Role role) {
-  if (role == Role::regulator) return 'r';
-  if (role == Role::assistant) return 'a';
-  if (role == Role::reader) return 'R';
-  if (role == Role::site_lead) return 'l';
-  if (role == Role::requester) return 'q';
-  if (role == Role::technologist) return 't';
-  return role == Role::duty_head ? 'h' : '?';
-}
-
-/// The word that `line` begins with, if it is one of `role`'s; else nullptr.
-const Word* word_in(const std::string& line, Role role) {
-  const std::string first = line.substr(0, line.find(' '));
-  const auto at = std::find_if(words.begin(), words.end(), [&](const Word& w) {
-    return w.word == first && w.roles.find(letter_of(role)) != std::string_view::npos;
-  });
-  return at == words.end() ? nullptr : &*at;
-}
-
-}  // namespace
-
-std::vector<Help> words_of(Role role) {
-  std::vector<Help> all;
-  for (const Word& w : words) {
-    if (w.roles.find(letter_of(role)) == std::string_view::npos) continue;
-    all.push_back({std::string(w.word) + ' ' + std::string(w.arguments), std::string(w.meaning),
-                   w.takes_text});
+/// In the order of the help, which has the other commands between the actions.
+std::vector<Syntax> syntaxes_of(Role role) {
+  std::vector<Syntax> all;
+  if (role == Role::regulator || role == Role::assistant) all.push_back(phoned_syntax);
+  for (const presentation::ActionDefinition& action : presentation::action_table()) {
+    for (const presentation::ConsoleCommand& typed : action.console) {
+      if (!action.is_for(role) || typed.except.contains(role)) continue;
+      all.push_back({.usage = fmt::format("{} {}", typed.word, typed.arguments),
+                     .meaning = typed.meaning,
+                     .read = [&](Rest& rest) { return read_action(rest, action, typed.choice); },
+                     .takes_text = action.name == ActionName::revise_report});
+      if (action.name == ActionName::unlink_study) all.push_back(dismiss_syntax);
+    }
+    if (action.name == ActionName::give && (role == Role::duty_head || role == Role::site_lead)) {
+      all.insert(all.end(), centre_syntaxes.begin(), centre_syntaxes.end());
+    }
   }
   return all;
 }
 
-bool is_of_roster(const std::string& line, Role role) {
-  const Word* word = word_in(line, role);
-  return word && word->is_of_roster;
+}  // namespace
+
+CommandTable action_commands(Role role, const Place& place, const ActionHandler& handler,
+                             const LineHandler& on_roster) {
+  const LineHandler parse = [role, &place, handler](const TypedLine& line) {
+    handler(line, command_in(line, role, place));
+  };
+  CommandTable table;
+  for (const Syntax& syntax : syntaxes_of(role)) {
+    const LineHandler& run = syntax.needs_roster ? on_roster : parse;
+    if (run) table.push_back({syntax.usage, syntax.meaning, run, syntax.takes_text});
+  }
+  return table;
 }
 
-std::optional<Result<Command>> command_in(const std::string& line, Role role, const Place& place,
-                                          const std::vector<Shift>& roster) {
-  const Word* word = word_in(line, role);
-  if (!word) return std::nullopt;
-  Rest rest(line.substr(word->word.size()), place, roster);
-  Command command = word->make(rest);
-  if (!rest.wrong().empty()) {
-    const std::string form =
-        " (" + std::string(word->word) + ' ' + std::string(word->arguments) + ')';
-    const std::string wrong = rest.is_redirected() ? rest.wrong() : rest.wrong() + form;
-    return Result<Command>(Error{Errc::bad_value, wrong});
+Result<Command> command_in(const TypedLine& line, Role role, const Place& place,
+                           const std::vector<Shift>& roster) {
+  for (const Syntax& syntax : syntaxes_of(role)) {
+    if (TypedLine(syntax.usage).word != line.word) continue;
+    Rest rest(line.rest, place, roster);
+    Command command = syntax.read(rest);
+    if (rest.wrong().empty()) return command;
+    if (rest.is_redirected()) return Error{Errc::bad_value, rest.wrong()};
+    return Error{Errc::bad_value, fmt::format("{} ({})", rest.wrong(), syntax.usage)};
   }
-  return Result<Command>(std::move(command));
+  return Error{Errc::bad_value, "commande inconnue : " + line.word};
 }
 
 }  // namespace vigie::cli

@@ -1,30 +1,36 @@
-// What hospitals, regulators, readers and those who organise the guard type about an exam beyond
-// the straight line, or about the guard itself, as commands: one table of words for all their
-// desks.
+// The commands that several consoles share. Those about one exam come from the action table
+// (messages/workflow/actions.hpp): their roles, help and arguments.
 #pragma once
 
-#include <optional>
-#include <string>
-#include <string_view>
+#include <functional>
+#include <variant>
 #include <vector>
 
 #include "messages/types/command.hpp"
-#include "nodes/vigie/console/desk.hpp"
+#include "nodes/vigie/common/cli.hpp"
+#include "nodes/vigie/console/command_table.hpp"
 
 namespace vigie::cli {
 
-/// The words of `role`; empty: it has none.
-std::vector<Help> words_of(Role role);
+using ActionHandler = std::function<void(const TypedLine&, const Result<Command>&)>;
 
-/// Does its first word name a shift of the roster?
-bool is_of_roster(const std::string& line, Role role);
+/// The shared commands of `role`. Each parses its line and passes the result to `handler`.
+/// @param place Must outlive the table.
+/// @param on_roster Gets the commands that name a shift, which cannot be parsed without the current
+/// roster. If unset, they are left out.
+CommandTable action_commands(Role role, const Place& place, const ActionHandler& handler,
+                             const LineHandler& on_roster = {});
 
-/// The command that `line` says, if its first word is one of `role`'s.
-/// @param place Names exams, people and establishments; its directory must be known.
-/// @param roster As it stands, where the line is_of_roster().
-/// @return nothing when the word is no such word.
-/// @errors bad_value: what is missing or unknown, in words for whoever typed it.
-std::optional<Result<Command>> command_in(const std::string& line, Role role, const Place& place,
-                                          const std::vector<Shift>& roster = {});
+/// Parses a line that begins with one of the shared commands of `role`.
+/// @param place Its directory must be known.
+/// @errors bad_value: what is missing or unknown, in French.
+Result<Command> command_in(const TypedLine& line, Role role, const Place& place,
+                           const std::vector<Shift>& roster = {});
+
+/// Null for an error or another command.
+template <class C>
+const C* command_as(const Result<Command>& parsed) {
+  return parsed ? std::get_if<C>(&*parsed) : nullptr;
+}
 
 }  // namespace vigie::cli

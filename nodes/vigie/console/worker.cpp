@@ -80,7 +80,7 @@ void Worker::emit(const std::string& op, Json more, const std::string& text) con
   tell(globals_, row, place_.name + " : " + text);
 }
 
-void Worker::refused(const Command& command, const Answer& answer) const {
+void Worker::refused(const Command& command, const Answer& answer) {
   const ExamId exam = answer.exam ? answer.exam : exam_of(command);
   const std::string number = exam ? place_.exam(exam) : std::string();
   if (answer.code == Errc::kept) {  // its session is over, and its text goes on
@@ -166,9 +166,8 @@ std::map<EstablishmentId, client::Session*> Worker::open_technologists() {
 void Worker::send_query(Query query, std::function<void(const QueryReply&)> done) const {
   if (technologists_.empty()) return client_->send_query(std::move(query), std::move(done));
   client_->send_query(query, [this, query, done](const QueryReply& reply) {
-    const Json exam = json_in(reply);
-    const bool is_withheld = exam.is_object() && exam.contains("withheld");
-    const auto carried = technologists_.find(is_withheld ? exam.value("establishment", "") : "");
+    const auto exam = replies::read<replies::ExamRow>(json_in(reply));
+    const auto carried = technologists_.find(exam.withheld ? exam.establishment : "");
     if (carried == technologists_.end()) return done(reply);
     Query again = query;
     again.person = carried->second;
@@ -176,22 +175,19 @@ void Worker::send_query(Query query, std::function<void(const QueryReply&)> done
   });
 }
 
-void Worker::query_quietly(QueryKind kind, const std::string& argument,
-                           std::function<void(const Json&)> then) const {
+void Worker::query_quietly(QueryKind kind, const std::string& argument, OnReply<Json> then) const {
   send_query({0, kind, argument, {}}, [then = std::move(then)](const QueryReply& reply) {
     const Json json = json_in(reply);
     if (json.is_object()) then(json);
   });
 }
 
-void Worker::each_exam(const std::string& state,
-                       std::function<void(ExamId, const Json&)> then) const {
-  query_quietly(QueryKind::exams, state, [this, then = std::move(then)](const Json& reply) {
-    for (const Json& row : reply.value("exams", Json::array())) {
-      const auto id = parse_exam_number(*place_.directory, row.value("exam", ""));
-      if (id) then(*id, row);
-    }
-  });
+void Worker::each_exam(ExamState state,
+                       std::function<void(ExamId, const replies::ExamRow&)> then) const {
+  query_quietly<replies::ExamList>(std::string(name_of(state)),
+                                   [then = std::move(then)](const auto& reply) {
+                                     for (const auto& row : reply.exams) then(row.id, row);
+                                   });
 }
 
 client::SessionWish Worker::wish(Role role, Desk desk) const {

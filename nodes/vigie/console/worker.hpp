@@ -10,6 +10,7 @@
 
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/text/service_notices.hpp"
+#include "nodes/vigie/text/typed_query.hpp"
 
 namespace vigie::cli {
 
@@ -55,7 +56,7 @@ class Worker {
   virtual void at_local(const LocalStatus& status);
   /// A line: {"op": op, "who": name, ...more}.
   virtual void emit(const std::string& op, Json more, const std::string& text) const;
-  virtual void refused(const Command& command, const Answer& answer) const;
+  virtual void refused(const Command& command, const Answer& answer);
   /// Says what becomes of the session; `lost` ends the work.
   virtual client::SessionHandler handler();
   void tell_attached(const client::Session& session, const Answer& answer,
@@ -69,11 +70,13 @@ class Worker {
   /// withholds the exam from the concentrator itself.
   void send_query(Query query, std::function<void(const QueryReply&)> done) const;
   /// Nothing is said of a reply that is old or does not come.
-  void query_quietly(QueryKind kind, const std::string& argument,
-                     std::function<void(const Json& reply)> then) const;
+  void query_quietly(QueryKind kind, const std::string& argument, OnReply<Json> then) const;
+  template <class Reply>
+  void query_quietly(const std::string& argument, OnReply<Reply> then) const {
+    query_quietly(query_kind<Reply>, argument, read_then(std::move(then)));
+  }
   /// Each exam in that state, as this node has it.
-  void each_exam(const std::string& state,
-                 std::function<void(ExamId exam, const Json& row)> then) const;
+  void each_exam(ExamState state, std::function<void(ExamId, const replies::ExamRow&)> then) const;
   client::SessionWish wish(Role role, Desk desk) const;
   /// Waits until the room knows, for a moment.
   void detach(client::Session& session) { detach({{EstablishmentId{}, &session}}); }

@@ -129,7 +129,7 @@ int exams(const Globals& globals, const std::string& filter) {
   }
   if (rows.size() > 1) {
     print_table(rows);
-    if (slug(filter) == "tasks") std::cout << '\n' << task_table(to_json(most_urgent_first(*got)));
+    if (slug(filter) == "tasks") std::cout << '\n' << task_table(most_urgent_first(*got));
     const std::string note = cut_list_note(*got, Language::english);
     if (!note.empty()) std::cout << note << "; name a filter to see the others\n";
   } else {
@@ -163,7 +163,7 @@ int exam(const Globals& globals, const std::string& id, const std::string& reaso
   const auto got = look_at_exam(globals, QueryKind::exam, id, reason);
   if (!got) return complain_of_exam(got.error());
   if (globals.json) return print_json(*got), Exit::ok;
-  print_line(exam_text(to_json(replies::read<replies::ExamDetail>(*got)), Language::english));
+  print_line(exam_text(replies::read<replies::ExamDetail>(*got), Language::english));
   return Exit::ok;
 }
 

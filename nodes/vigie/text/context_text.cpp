@@ -1,9 +1,9 @@
 #include "nodes/vigie/text/context_text.hpp"
 
-#include <cctype>
 #include <nlohmann/json.hpp>
 #include <string_view>
 
+#include "messages/support/text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
@@ -23,8 +23,8 @@ std::vector<hl7::ContextItem> context_of(const ExamCard& card) {
   return context;
 }
 
-std::vector<hl7::ContextItem> context_of(const Json& exam) {
-  return items_in(exam.value("sealed", ""));
+std::vector<hl7::ContextItem> context_of(const replies::ExamDetail& exam) {
+  return items_in(exam.sealed);
 }
 
 Json context_json(const std::vector<hl7::ContextItem>& context) {
@@ -50,7 +50,7 @@ std::vector<std::string> context_lines(const std::vector<hl7::ContextItem>& cont
   }
   if (!other.empty()) {
     std::string heading = in_french(Group::context, "other");
-    heading.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(heading.front())));
+    heading.front() = support::upper_case(heading).front();
     other.front().insert(0, heading + " : ");
   }
   lines.insert(lines.end(), ordinary.begin(), ordinary.end());

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "messages/hl7/payload/sealed.hpp"
+#include "messages/replies/exam.hpp"
 #include "messages/types/event.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
@@ -14,7 +15,7 @@ namespace vigie::cli {
 /// The items of the card's patient payload, then the hospital's answers to questions.
 std::vector<hl7::ContextItem> context_of(const ExamCard& card);
 /// The items of the payload in a reply to QueryKind::exam.
-std::vector<hl7::ContextItem> context_of(const Json& exam);
+std::vector<hl7::ContextItem> context_of(const replies::ExamDetail& exam);
 Json context_json(const std::vector<hl7::ContextItem>& context);
 
 /// One line for each item, such as "allergie : iode".

@@ -1,50 +1,45 @@
 #include "nodes/vigie/text/deferred_notices.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
 
 namespace vigie::cli {
-namespace {
-
-bool is_done(const Json& exam) {
-  const std::string state = exam.value("state", "");
-  return state == "VALIDATED" || state == "DELIVERED" || state == "CLOSED";
-}
-
-}  // namespace
 
 void DeferredNotices::look_at_readings(const std::string& exam) {
-  desk_.ask(QueryKind::exam, exam, [this, exam](const Json& row) {
-    const Json all = row.value("children", Json::array());
-    for (const Json& child : all) {
-      const auto number = child.get<std::string>();
+  ask<replies::ExamDetail>(exam, [this, exam](const auto& row) {
+    for (const std::string& number : row.children) {
       if (told_.contains(number)) continue;
-      const auto tell = [this, exam, all](const Json& read) { tell_reading(exam, all, read); };
-      desk_.ask(QueryKind::exam, number, tell);
+      const auto tell = [this, exam, all = row.children](const auto& read) {
+        tell_reading(exam, all, read);
+      };
+      ask<replies::ExamDetail>(number, tell);
     }
   });
 }
 
-void DeferredNotices::tell_reading(const std::string& exam, const Json& all, const Json& child) {
-  const std::string number = child.value("exam", "");
-  if (!is_done(child) || !told_.insert(number).second) return;
-  const bool is_all = std::all_of(all.begin(), all.end(), [&](const Json& one) {
-    return told_.contains(one.get<std::string>());
-  });
+void DeferredNotices::tell_reading(const std::string& exam, const std::vector<std::string>& all,
+                                   const replies::ExamDetail& child) {
+  const std::string& number = child.exam;
+  if (!is_final(child.state) || !told_.insert(number).second) return;
+  const bool is_all =
+      std::all_of(all.begin(), all.end(), [&](const auto& one) { return told_.contains(one); });
   if (is_all) awaited_.erase(exam);
+  const std::string_view purpose = name_of(child.purpose.value_or(Purpose::none));
   desk_.emit("heard",
-             {{"exam", exam}, {"event", "ChildRead"}, {"text", child.value("purpose", "")}},
-             in_french(Group::purpose, child.value("purpose", "")) + " sur " + exam + ", de " +
-                 child.value("reader", "") + " : voir " + number);
+             {{"exam", exam}, {"event", name_of(EventKind::child_read)}, {"text", purpose}},
+             fmt::format("{} sur {}, de {} : voir {}", in_french(Group::purpose, purpose), exam,
+                         child.reader, number));
 }
 
 void DeferredNotices::look_at_left() {
-  desk_.ask(QueryKind::exams, "left", [this](const Json& reply) {
-    for (const Json& row : reply.value("exams", Json::array())) {
-      const std::string exam = row.value("exam", "");
-      desk_.emit("left", row,
+  ask<replies::ExamList>("left", [this](const auto& reply) {
+    for (const auto& row : reply.exams) {
+      const std::string& exam = row.exam;
+      desk_.emit("left", replies::to_json(row),
                  exam + " était à vous et n'est pas signé de vous : tardif " + exam +
                      " TEXTE rend ce que vous en aviez");
     }
@@ -53,24 +48,22 @@ void DeferredNotices::look_at_left() {
 
 void DeferredNotices::look_at_hand() {
   const std::string person = std::to_string(desk_.person.value);
-  desk_.ask(QueryKind::readers, person, [this](const Json& reply) {
-    for (const Json& row : reply.value("readers", Json::array())) {
-      const std::string exam = row.value("exam", "");
-      if (row.value("role", "") != "reader" || exam.empty() || held_.contains(exam)) continue;
-      desk_.ask(QueryKind::exam, exam, [this](const Json& read) { tell_hand(read); });
+  ask<replies::ReaderList>(person, [this](const auto& reply) {
+    for (const auto& row : reply.readers) {
+      const std::string& exam = row.exam;
+      if (row.role != Role::reader || exam.empty() || held_.contains(exam)) continue;
+      ask<replies::ExamDetail>(exam, [this](const auto& read) { tell_hand(read); });
     }
   });
 }
 
-void DeferredNotices::tell_hand(const Json& exam) {
-  const std::string number = exam.value("exam", ""), state = exam.value("state", "");
-  const bool is_read = state == "READING" || state == "PRELIMINARY";
-  if (!is_read || exam.value("reader", "") != desk_.name) return;
-  const Json epoch = exam.value("epoch", Json::object());
+void DeferredNotices::tell_hand(const replies::ExamDetail& exam) {
+  const std::string& number = exam.exam;
+  if (!is_in_hand(exam.state) || exam.reader != desk_.name) return;
   const bool is_new = !held_.contains(number);
-  hold(number, {epoch.value("origin", std::uint64_t{0}), epoch.value("index", std::uint64_t{0})});
+  hold(number, exam.epoch);
   if (!is_new || desk_.is_kept(number)) return;
-  desk_.emit("left", exam,
+  desk_.emit("left", replies::to_json(exam),
              number + " est à vous depuis avant la coupure : tardif " + number +
                  " TEXTE rend ce que vous en avez");
 }
@@ -82,22 +75,21 @@ Epoch DeferredNotices::held(const std::string& exam) const {
 
 void DeferredNotices::look() {
   for (const std::string& exam : std::set(awaited_)) look_at_readings(exam);
-  desk_.ask(QueryKind::exams, "tasks", [this](const Json& reply) { tell_tasks(reply, false); });
-  desk_.ask(QueryKind::exams, "mine", [this](const Json& reply) {
-    const Json rows = reply.value("exams", Json::array());
-    for (const Json& row : rows) look_at_readings(row.value("exam", ""));
-    look_at_beside(rows);
+  ask<replies::ExamList>("tasks", [this](const auto& reply) { tell_tasks(reply, false); });
+  ask<replies::ExamList>("mine", [this](const auto& reply) {
+    for (const auto& row : reply.exams) look_at_readings(row.exam);
+    look_at_beside(reply.exams);
   });
-  desk_.ask(QueryKind::roster, "1", [this](const Json& reply) { tell_roster(reply); });
+  ask<replies::ShiftList>("1", [this](const auto& reply) { tell_roster(reply); });
 }
 
 /// Also at those beside which a text lay and lies no more.
-void DeferredNotices::look_at_beside(const Json& rows) {
+void DeferredNotices::look_at_beside(const std::vector<replies::ExamRow>& rows) {
   std::set<std::string> all;
   for (const auto& [exam, reports] : beside_) all.insert(exam);
-  for (const Json& row : rows) all.insert(row.value("exam", ""));
+  for (const auto& row : rows) all.insert(row.exam);
   for (const std::string& exam : all) {
-    desk_.ask(QueryKind::exam, exam, [this](const Json& read) {
+    ask<replies::ExamDetail>(exam, [this](const auto& read) {
       tell_second_reading(read);
       tell_beside(read);
       if (desk_.show_messages) desk_.show_messages(read);
@@ -106,14 +98,12 @@ void DeferredNotices::look_at_beside(const Json& rows) {
 }
 
 void DeferredNotices::look_at_second_reading(const std::string& exam) {
-  desk_.ask(QueryKind::exam, exam, [this](const Json& read) { tell_second_reading(read); });
+  ask<replies::ExamDetail>(exam, [this](const auto& read) { tell_second_reading(read); });
 }
 
-void DeferredNotices::tell_second_reading(const Json& exam) {
-  const std::string number = exam.value("exam", ""), local = exam.value("local_exam", "");
-  const Json flags = exam.value("flags", Json::array());
-  const bool is_read_twice = std::find(flags.begin(), flags.end(), "read_twice") != flags.end();
-  if (!is_read_twice || !told_.insert(number + " read_twice").second) return;
+void DeferredNotices::tell_second_reading(const replies::ExamDetail& exam) {
+  const std::string number = exam.exam, local = exam.local_exam.value_or("");
+  if (!exam.has(ExamFlag::read_twice) || !told_.insert(number + " read_twice").second) return;
   desk_.emit(
       "read_twice", {{"exam", number}, {"local_exam", local}},
       bell_for(Alert::chime) + number +
@@ -123,20 +113,20 @@ void DeferredNotices::tell_second_reading(const Json& exam) {
           number + ')');
 }
 
-void DeferredNotices::tell_beside(const Json& exam) {
-  const std::string number = exam.value("exam", "");
-  std::set<std::string>& beside = beside_[number];
-  for (const Json& report : exam.value("reports", Json::array())) {
-    const std::string id = report.value("report", "");
-    const bool waits = report.value("kind", "") == "late" && !report.value("settled", false);
-    if (waits && report.value("author", "") == desk_.name && beside.insert(id).second) {
+void DeferredNotices::tell_beside(const replies::ExamDetail& exam) {
+  const std::string& number = exam.exam;
+  std::set<ReportId>& beside = beside_[number];
+  for (const auto& report : exam.reports) {
+    const ReportId id = report.report;
+    const bool waits = report.kind == ReportKind::late && !report.settled;
+    if (waits && report.author == desk_.name && beside.insert(id).second) {
       desk_.emit("beside", {{"exam", number}},
                  number + " : un texte de vous est gardé à côté, " +
                      late_receipt_text(presentation::report_standing(exam, report), false) +
                      " (voir " + number + ')');
     }
     if (waits || beside.erase(id) == 0) continue;
-    const bool counts = report.value("version", 0) > 0;
+    const bool counts = report.version.value > 0;
     desk_.emit("beside", {{"exam", number}},
                number + (counts ? " : votre texte est devenu le compte rendu"
                                 : " : votre texte reste à côté, il n'est pas le compte rendu"));
@@ -145,44 +135,38 @@ void DeferredNotices::tell_beside(const Json& exam) {
 }
 
 void DeferredNotices::list_tasks() {
-  desk_.ask(QueryKind::exams, "tasks", [this](const Json& reply) {
+  ask<replies::ExamList>("tasks", [this](const auto& reply) {
     if (tell_tasks(reply, true) == 0) desk_.emit("empty", {}, "rien à faire");
   });
 }
 
-int DeferredNotices::tell_tasks(const Json& reply, bool is_asked) {
+int DeferredNotices::tell_tasks(const replies::ExamList& reply, bool is_asked) {
   int count = 0;
-  for (const Json& row : reply.value("exams", Json::array())) {
-    if (row.value("reader", "") != desk_.name) continue;
-    const std::string exam = row.value("exam", "");
-    for (const Json& task : row.value("tasks", Json::array())) {
-      const std::string what = exam + task.value("task", "") + task.value("due_at", "");
-      // Of a report that was withdrawn only its author can write the next version.
-      const bool is_theirs =
-          task.value("owner", "") == "reader" || task.value("task", "") == "new_report";
-      if (!is_theirs) continue;
+  for (const auto& row : reply.exams) {
+    if (row.reader != desk_.name) continue;
+    const std::string& exam = row.exam;
+    for (const auto& task : row.tasks) {
+      const std::string what = fmt::format("{} {} {}", exam, name_of(task.task), task.due_at.value);
+      // Only the author of a withdrawn report can write its next version.
+      const bool is_new = task.task == TaskKind::new_report;
+      if (task.owner != Role::reader && !is_new) continue;
       ++count;
       if (!told_.insert(what).second && !is_asked) continue;
-      Json told = task;
-      told["exam"] = exam;
-      const bool is_new = task.value("task", "") == "new_report";  // `fait` is not for them
       desk_.emit(
-          "task", told,
+          "task", json_with(task, "exam", exam),
           exam + " : " +
               (is_new ? in_french(Group::task, "new_report") + " : rectifier " + exam + " TEXTE"
-                      : task_text(task, exam, row.value("callback_phone", ""), Role::reader)));
+                      : task_text(task, exam, {}, Role::reader)));
     }
   }
   return count;
 }
 
-void DeferredNotices::tell_roster(const Json& reply) {
-  const Json shifts = reply.value("shifts", Json::array());
-  const bool is_on = std::any_of(shifts.begin(), shifts.end(), [&](const Json& shift) {
-    return shift.value("reader_id", 0u) == desk_.person.value &&
-           shift.value("state", "") != "to come";
+void DeferredNotices::tell_roster(const replies::ShiftList& reply) {
+  const bool is_on = std::ranges::any_of(reply.shifts, [&](const replies::ShiftRow& shift) {
+    return shift.reader_id == desk_.person && shift.state != replies::Attendance::to_come;
   });
-  const bool keeps_out = reply.value("binds", false) && !is_on;
+  const bool keeps_out = reply.binds && !is_on;
   if (keeps_out == is_kept_out_) return;
   is_kept_out_ = keeps_out;
   desk_.emit("roster", {{"on", !keeps_out}},

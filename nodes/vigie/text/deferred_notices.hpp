@@ -5,31 +5,28 @@
 
 #include <functional>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "messages/types/ids.hpp"
 #include "messages/types/wire.hpp"
+#include "nodes/vigie/text/typed_query.hpp"
 
 namespace vigie::cli {
-
-using Json = nlohmann::ordered_json;
 
 class DeferredNotices {
  public:
   struct Desk {
     /// `then` hears the reply, if there is one.
-    std::function<void(QueryKind, const std::string& argument,
-                       std::function<void(const Json&)> then)>
-        ask;
+    std::function<void(QueryKind, const std::string& argument, OnReply<Json> then)> ask;
     std::function<void(const std::string& op, const Json& row, const std::string& text)> emit;
     std::string name;  ///< whose desk it is, as the directory has them
     PersonId person;
     /// A centre keeps their signed report of that exam, which is on its way.
     std::function<bool(const std::string& exam)> is_kept;
-    /// Prints the unread messages of an exam, a reply to QueryKind::exam.
-    std::function<void(const Json& exam)> show_messages = {};
+    /// Prints the unread messages of an exam.
+    OnReply<replies::ExamDetail> show_messages = {};
   };
   explicit DeferredNotices(Desk desk) : desk_(std::move(desk)) {}
 
@@ -59,21 +56,26 @@ class DeferredNotices {
   void look_at_second_reading(const std::string& exam);
 
  private:
-  void tell_second_reading(const Json& exam);
+  template <class Reply>
+  void ask(const std::string& argument, OnReply<Reply> then) {
+    desk_.ask(query_kind<Reply>, argument, read_then(std::move(then)));
+  }
+  void tell_second_reading(const replies::ExamDetail& exam);
   /// @param all The readings once more of `exam`, `child` among them.
-  void tell_reading(const std::string& exam, const Json& all, const Json& child);
+  void tell_reading(const std::string& exam, const std::vector<std::string>& all,
+                    const replies::ExamDetail& child);
   /// @return how many there are
-  int tell_tasks(const Json& reply, bool is_asked);
-  void tell_beside(const Json& exam);
-  void look_at_beside(const Json& rows);
-  void tell_roster(const Json& reply);
-  void tell_hand(const Json& exam);
+  int tell_tasks(const replies::ExamList& reply, bool is_asked);
+  void tell_beside(const replies::ExamDetail& exam);
+  void look_at_beside(const std::vector<replies::ExamRow>& rows);
+  void tell_roster(const replies::ShiftList& reply);
+  void tell_hand(const replies::ExamDetail& exam);
 
   Desk desk_;
   std::map<std::string, Epoch> held_;
   std::set<std::string> awaited_;
   /// Their reports that lay beside an exam, by its number.
-  std::map<std::string, std::set<std::string>> beside_;
+  std::map<std::string, std::set<ReportId>> beside_;
   std::set<std::string> told_;  ///< readings that are done, tasks
   bool is_kept_out_ = false;
 };

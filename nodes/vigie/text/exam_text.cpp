@@ -1,10 +1,13 @@
 #include "nodes/vigie/text/exam_text.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <sstream>
 #include <tuple>
 
+#include "messages/support/text.hpp"
+#include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
@@ -18,16 +21,16 @@ namespace {
 /// One exam in one of two languages: English as programs' names are, French as at a desk.
 class Page {
  public:
-  Page(const Json& exam, Language language)
+  Page(const replies::ExamDetail& exam, Language language)
       : exam_(exam), is_french_(language == Language::french) {}
 
   std::string text() {
     write_head();
-    if (exam_.value("archived", false)) {
+    if (exam_.archived.value_or(false)) {
       out_ << say("closed: read from the archive", "clos : lu dans les archives") << '\n';
     }
-    for (const Json& change : exam_.value("stored_changes", Json::array())) {
-      write_warning("stored_" + text_of(change));
+    for (const auto& change : exam_.stored_changes.value_or(std::vector<std::string>())) {
+      write_warning("stored_" + change);
     }
     write_withheld();
     for (const std::string& line : context_lines(context_of(exam_))) out_ << line << '\n';
@@ -36,7 +39,7 @@ class Page {
     for (const std::string& line : message_lines(exam_, language())) out_ << line << '\n';
     write_timeline();
     write_reports();
-    std::string all = out_.str();
+    std::string all = printable(out_.str());
     while (!all.empty() && all.back() == '\n') all.pop_back();
     return all;
   }
@@ -46,13 +49,9 @@ class Page {
   const char* say(const char* english, const char* french) const {
     return is_french_ ? french : english;
   }
-  /// A name of the protocol, as `french` says it.
-  template <class French>
-  std::string named(const Json& row, const char* key, French french) const {
-    return is_french_ ? french(field(row, key)) : field(row, key);
-  }
-  std::string named(const Json& row, const char* key, Group group) const {
-    return is_french_ ? in_french(group, field(row, key)) : field(row, key);
+  /// The name itself in English, and its label in French.
+  std::string named(Group group, std::string_view name) const {
+    return is_french_ ? in_french(group, name) : std::string(name);
   }
   /// "asked for: "
   std::string label(const char* english, const char* french) const {
@@ -61,24 +60,25 @@ class Page {
 
   std::string state() const {
     if (is_french_) return state_text(exam_);
-    const std::string given = field(exam_, "given_to");
-    return given.empty() ? field(exam_, "state") : "GIVEN TO DAY SERVICE (" + given + ')';
+    const std::string& given = exam_.given_to;
+    return given.empty() ? exam_.extras.name("state", exam_.state)
+                         : "GIVEN TO DAY SERVICE (" + given + ')';
   }
 
   /// "  ENFANT"; of an adult nothing.
   std::string child() const {
-    const std::string age = field(exam_, "age_class"), french = child_said(age);
+    const std::string age(name_of(exam_.age_class)), french = child_said(age);
     return french.empty() ? french : "  " + (is_french_ ? french : age);
   }
 
   std::string side() const {
-    const std::string name = field(exam_, "side");
+    const std::string name = exam_.extras.name("side", exam_.side);
     return is_french_ || name.empty() ? side_text(name) : ", SIDE: " + name;
   }
 
   /// ", ordre A100"
   std::string order() const {
-    const std::string number = field(exam_, "placer_order");
+    const std::string& number = exam_.placer_order;
     if (number.empty()) return number;
     return ", " + (is_french_ ? order_text(exam_) : "order " + number);
   }
@@ -88,29 +88,29 @@ class Page {
   }
 
   void write_head() {
-    out_ << field(exam_, "exam") << "  " << state() << "  " << field(exam_, "urgency") << " ("
-         << say("requested ", "demandé ") << field(exam_, "asked_urgency") << ')' << child() << "  "
-         << named(exam_, "modality", Group::modality) << ' '
-         << named(exam_, "region", Group::region) << side() << "  " << field(exam_, "protocol")
-         << '\n'
-         << field(exam_, "establishment") << order() << say(", received at ", ", reçu à ")
-         << field(exam_, "origin_site");
-    if (!field(exam_, "reader").empty()) write_reader();
+    out_ << exam_.exam << "  " << state() << "  " << name_of(exam_.urgency) << " ("
+         << say("requested ", "demandé ") << name_of(exam_.asked_urgency) << ')' << child() << "  "
+         << named(Group::modality, exam_.extras.name("modality", exam_.modality)) << ' '
+         << named(Group::region, exam_.extras.name("region", exam_.region)) << side() << "  "
+         << exam_.protocol << '\n'
+         << exam_.establishment << order() << say(", received at ", ", reçu à ")
+         << exam_.origin_site;
+    if (!exam_.reader.empty()) write_reader();
     out_ << '\n';
-    const bool is_asked = field(exam_, "state") == "NEEDS_INFO";
-    const std::tuple<const char*, const char*, const char*> more[] = {
-        {"procedure", "procedure", "demandé"},
-        {"instructions", "instructions", "CONSIGNES"},
-        {"dose", "dose", "dose"},
-        {"callback_phone", "call back", "rappel"},
-        {"agreement", "agreement", "accord"},
-        {"reason", is_asked ? "question" : "reason", is_asked ? "question" : "motif"},
-        {"reserved_for", "reserved for", "gardé pour"}};
-    for (const auto& [key, english, french] : more) {
-      const std::string text = is_french_ ? in_words(key) : field(exam_, key);
+    const bool is_asked = exam_.state == ExamState::needs_info;
+    const std::tuple<const char*, const char*, std::string> more[] = {
+        {"procedure", "demandé", is_french_ ? procedure_said(exam_.procedure) : exam_.procedure},
+        {"instructions", "CONSIGNES", exam_.instructions},
+        {"dose", "dose", exam_.dose},
+        {"call back", "rappel", exam_.callback_phone},
+        {"agreement", "accord", exam_.agreement},
+        {is_asked ? "question" : "reason", is_asked ? "question" : "motif",
+         is_french_ ? noted(exam_.reason) : exam_.reason},
+        {"reserved for", "gardé pour", exam_.reserved_for}};
+    for (const auto& [english, french, text] : more) {
       if (!text.empty()) out_ << label(english, french) << text << '\n';
     }
-    const std::string code = field(exam_, "critical");
+    const std::string& code = exam_.critical;
     if (!code.empty()) out_ << critical("critical result: ", code) << '\n';
     for (const std::string& line : study_lines(exam_, language())) out_ << line << '\n';
   }
@@ -121,61 +121,55 @@ class Page {
 
   /// Without this line, an empty side or question would read as if the hospital had given none.
   void write_withheld() {
-    const std::string why = field(exam_, "withheld");
-    if (why.empty()) return;
+    if (!exam_.withheld) return;
     out_ << say("patient, side and clinical data are not shown",
                 "patient, côté et données cliniques masqués")
-         << (why == "role" ? say(" to your role", " pour votre rôle")
-                           : say("; state a reason with --reason", " ; ajoutez --reason MOTIF"))
+         << (exam_.withheld == replies::Withheld::role
+                 ? say(" to your role", " pour votre rôle")
+                 : say("; state a reason with --reason", " ; ajoutez --reason MOTIF"))
          << '\n';
   }
 
-  std::string in_words(const char* key) const {
-    const std::string text = field(exam_, key);
-    const std::string_view name = key;
-    if (name == "procedure") return procedure_said(text);
-    return name == "reason" ? noted(text) : text;
-  }
-
   void write_reader() {
-    const bool is_offered = field(exam_, "state") == "OFFERED";
+    const bool is_offered = exam_.state == ExamState::offered;
     out_ << (is_offered ? say(", offered at ", ", proposé à ") : say(", read at ", ", lu à "))
-         << field(exam_, "reading_site")
-         << (is_offered ? say(" to ", ", à ") : say(" by ", " par ")) << field(exam_, "reader");
+         << exam_.reading_site << (is_offered ? say(" to ", ", à ") : say(" by ", " par "))
+         << exam_.reader;
   }
 
   void write_tasks() {
-    for (const Json& t : exam_.value("tasks", Json::array())) {
-      out_ << label("to do", "à faire") << named(t, "task", Group::task) << say(", by ", ", par ")
-           << named(t, "owner", Group::role) << say(", due ", " avant ") << clock(t, "due_at")
-           << (t.value("overdue", false) ? say(", OVERDUE", ", EN RETARD") : "") << '\n';
+    for (const auto& t : exam_.tasks) {
+      out_ << label("to do", "à faire") << named(Group::task, t.extras.name("task", t.task))
+           << say(", by ", ", par ") << named(Group::role, t.extras.name("owner", t.owner))
+           << say(", due ", " avant ") << seconds_text(t.due_at)
+           << (t.overdue ? say(", OVERDUE", ", EN RETARD") : "") << '\n';
     }
-    for (const Json& n : notes_of(exam_)) {
-      out_ << clock(n, "at") << ' ' << field(n, "by") << ", " << named(n, "event", Group::event)
-           << say(": ", " : ") << field(n, "text") << '\n';
-    }
-    for (const Json& f : exam_.value("findings", Json::array())) {
-      out_ << clock(f, "at") << ' ' << field(f, "engine") << ' ' << field(f, "version")
-           << say(": ", " : ") << finding_text(f, language())
-           << (f.value("raised", false) ? say(", urgency raised", ", urgence relevée") : "")
+    for (const auto& n : notes_of(exam_)) {
+      out_ << seconds_text(n.at) << ' ' << n.by << ", "
+           << named(Group::event, n.extras.name("event", n.event)) << say(": ", " : ") << n.text
            << '\n';
     }
-    for (const Json& child : exam_.value("children", Json::array())) {
-      out_ << say("another reading: ", "autre lecture : ") << text_of(child) << '\n';
-      write_opinion(text_of(child));
+    for (const auto& f : exam_.findings) {
+      out_ << seconds_text(f.at) << ' ' << f.engine << ' ' << f.version << say(": ", " : ")
+           << finding_text(f, language())
+           << (f.raised ? say(", urgency raised", ", urgence relevée") : "") << '\n';
     }
-    if (field(exam_, "parent").empty()) return;
-    out_ << named(exam_, "purpose", Group::purpose) << say(" on ", " sur ")
-         << field(exam_, "parent") << '\n';
+    for (const auto& child : exam_.children) {
+      out_ << say("another reading: ", "autre lecture : ") << child << '\n';
+      write_opinion(child);
+    }
+    if (exam_.parent.empty()) return;
+    out_ << named(Group::purpose, name_of(exam_.purpose.value_or(Purpose::none)))
+         << say(" on ", " sur ") << exam_.parent << '\n';
   }
 
   void write_opinion(const std::string& child) {
-    for (const Json& opinion : exam_.value("opinions", Json::array())) {
-      if (field(opinion, "exam") != child) continue;
-      out_ << "  " << label("question", "question") << field(opinion, "question") << '\n';
-      if (field(opinion, "text").empty()) continue;
-      out_ << "  " << say("answer by ", "réponse de ") << field(opinion, "reader") << '\n';
-      write_quoted(field(opinion, "text"));
+    for (const auto& opinion : exam_.opinions) {
+      if (opinion.exam != child) continue;
+      out_ << "  " << label("question", "question") << opinion.question << '\n';
+      if (opinion.text.empty()) continue;
+      out_ << "  " << say("answer by ", "réponse de ") << opinion.reader << '\n';
+      write_quoted(opinion.text);
     }
   }
 
@@ -188,64 +182,115 @@ class Page {
     std::vector<std::vector<std::string>> rows = {{"INDEX", "AT", "EVENT", "BY", "SITE"}};
     if (is_french_) rows = {{"HEURE", "", "PAR", "VIA"}};
     // An import appends what happened in a local room.
-    auto items = exam_.value("timeline", std::vector<Json>());
-    std::stable_sort(items.begin(), items.end(),
-                     [](const Json& a, const Json& b) { return field(a, "at") < field(b, "at"); });
-    for (const Json& t : items) {
-      std::vector<std::string> row = {named(t, "event", Group::event), field(t, "by"),
-                                      field(t, "site")};
-      row.insert(row.begin(), is_french_ ? clock(t, "at") : with_local_times(field(t, "at")));
-      if (!is_french_) row.insert(row.begin(), field(t, "index"));
+    auto items = exam_.timeline;
+    std::ranges::stable_sort(items, {}, &replies::TimelineRow::at);
+    for (const auto& t : items) {
+      std::vector<std::string> row = {named(Group::event, t.extras.name("event", t.event)), t.by,
+                                      t.site};
+      row.insert(row.begin(),
+                 is_french_ ? seconds_text(t.at) : with_local_times(support::iso_utc(t.at)));
+      if (!is_french_) row.insert(row.begin(), std::to_string(t.index.value));
       rows.push_back(std::move(row));
     }
     write_table(out_, rows);
   }
 
-  std::string kind_text(const Json& report) const {
+  std::string kind_text(const replies::ReportRow& report) const {
     const std::string standing = presentation::report_standing(exam_, report);
     if (is_french_) return report_said(standing);
-    return standing == field(report, "kind")
+    return standing == name_of(report.kind)
                ? standing
                : presentation::label(Group::report, standing, Language::english);
   }
 
   void write_reports() {
-    for (const Json& r : exam_.value("reports", Json::array())) {
+    for (const auto& r : exam_.reports) {
       out_ << say("report, ", "") << kind_text(r);
-      if (r.value("version", 0) > 0) out_ << ", version " << field(r, "version");
-      out_ << say(", by ", ", de ") << field(r, "author") << say(" at ", " via ")
-           << field(r, "site") << ", " << clock(r, "at");
-      if (!field(r, "critical").empty()) {
-        out_ << ", " << critical("critical: ", field(r, "critical"));
+      if (r.version.value > 0) out_ << ", version " << r.version.value;
+      out_ << say(", by ", ", de ") << r.author << say(" at ", " via ") << r.site << ", "
+           << seconds_text(r.at);
+      if (!r.critical.empty()) {
+        out_ << ", " << critical("critical: ", r.critical);
       }
       out_ << (is_withdrawn(exam_, r) ? say(" (withdrawn)", " (retiré)") : "") << '\n';
-      if (r.value("misses_change", false)) write_warning("misses_change");
-      write_quoted(field(r, "text"));
+      if (r.misses_change) write_warning("misses_change");
+      write_quoted(r.text);
     }
-    for (const Json& d : exam_.value("deliveries", Json::array())) {
-      const bool is_notice = d.value("version", 0) == 0;
+    for (const auto& d : exam_.deliveries) {
+      const bool is_notice = d.version.value == 0;
       out_ << (is_notice ? say("refusal or cancellation notice", "avis de refus ou d'annulation")
-                         : say("report version ", "compte rendu, version ") + field(d, "version"))
-           << say(" to ", ", à ") << field(d, "recipient") << say(": ", " : ")
-           << named(d, "state", Group::delivery) << ' ' << field(d, "detail") << '\n';
+                         : say("report version ", "compte rendu, version ") +
+                               std::to_string(d.version.value))
+           << say(" to ", ", à ") << d.recipient << say(": ", " : ")
+           << named(Group::delivery, d.extras.name("state", d.state)) << ' ' << d.detail << '\n';
     }
   }
 
-  const Json& exam_;
+  const replies::ExamDetail& exam_;
   const bool is_french_;
   std::ostringstream out_;
 };
 
+/// "pas libres : anne, bruno ; hors du tableau de garde : lea"
+std::string exclusions_text(const replies::ReadersByFilter& readers) {
+  std::vector<std::string> parts;
+  for (const auto& [filter, names] : readers) {
+    parts.push_back(in_french(Group::filter, filter) + " : " + support::join(names, ", "));
+  }
+  return support::join(parts, " ; ");
+}
+
+std::string wait_text(const replies::RoutingWait& wait) {
+  return fmt::format("attend un lecteur depuis {}{}. {}", seconds_text(wait.since),
+                     wait.reserved_for.empty() ? "" : ", gardé pour " + wait.reserved_for,
+                     wait.readers.empty() ? "Personne n'est à un poste de lecture"
+                                          : exclusions_text(wait.readers));
+}
+
+std::string direction_text(const std::string& reader, const replies::RoutingDirection& direction) {
+  return fmt::format("{} : confié par le chef de garde{}{}", reader,
+                     direction.by.empty() ? "" : ", " + direction.by,
+                     direction.reason.empty() ? "" : " (" + direction.reason + ')');
+}
+
+std::string decision_text(const replies::RoutingDecision& decision) {
+  std::string text = decision.reader;
+  if (!decision.candidates.empty()) text += " (" + decision.candidates.front().site + ')';
+  text += decision.by_reader
+              ? fmt::format(" : libre, et c'était le premier à sa portée, de {} en attente",
+                            decision.waiting)
+              : fmt::format(" : le mieux placé de {}", decision.candidates.size());
+  if (!decision.readers.empty()) text += ". Les autres, " + exclusions_text(decision.readers);
+  return text;
+}
+
 }  // namespace
 
-std::string exam_text(const Json& exam, Language language) { return Page(exam, language).text(); }
+std::string exam_text(const replies::ExamDetail& exam, Language language) {
+  return Page(exam, language).text();
+}
 
-std::string task_table(const Json& rows) {
+std::string why_text(const replies::Explanation& why, const replies::ExamDetail& exam) {
+  if (why.waits) return why.exam + ' ' + wait_text(*why.waits);
+  const UtcTime since = why.since.value_or(UtcTime{});
+  if (!since && (why.directed || !why.decisions.empty())) {
+    const std::string choice = why.directed ? direction_text(why.reader, *why.directed)
+                                            : decision_text(why.decisions.back());
+    return fmt::format("{} est allé à {}. À présent : {}", why.exam, choice, state_text(exam));
+  }
+  const std::string reason = why.reason.value_or("");
+  return fmt::format("{} : {}{}{}", why.exam, state_text(exam),
+                     since ? " depuis " + seconds_text(since) : "",
+                     reason.empty() ? "" : " (" + noted(reason) + ')');
+}
+
+std::string task_table(const std::vector<replies::ExamRow>& rows) {
   std::vector<std::vector<std::string>> table = {{"EXAM", "TASK", "OWNER", "DUE", ""}};
-  for (const Json& row : rows) {
-    for (const Json& task : row.value("tasks", Json::array())) {
-      table.push_back({field(row, "exam"), field(task, "task"), field(task, "owner"),
-                       clock(task, "due_at"), task.value("overdue", false) ? "OVERDUE" : ""});
+  for (const auto& row : rows) {
+    for (const auto& task : row.tasks) {
+      table.push_back({row.exam, task.extras.name("task", task.task),
+                       task.extras.name("owner", task.owner), seconds_text(task.due_at),
+                       task.overdue ? "OVERDUE" : ""});
     }
   }
   std::ostringstream out;
@@ -253,10 +298,10 @@ std::string task_table(const Json& rows) {
   return out.str();
 }
 
-std::string newest_note(const Json& exam, EventKind kind) {
+std::string newest_note(const replies::ExamDetail& exam, EventKind kind) {
   std::string text;
-  for (const Json& note : exam.value("notes", Json::array())) {
-    if (field(note, "event") == name_of(kind)) text = field(note, "text");
+  for (const auto& note : exam.notes) {
+    if (note.event == kind) text = note.text;
   }
   return text;
 }

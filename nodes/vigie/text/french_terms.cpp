@@ -1,5 +1,7 @@
 #include "nodes/vigie/text/french_terms.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <set>
 
@@ -99,17 +101,18 @@ std::string task_typed(std::string_view name, const std::string& exam) {
   return first + "fait " + exam + ' ' + task_word(name) + " COMMENTAIRE";
 }
 
-std::string task_text(const nlohmann::ordered_json& task, const std::string& exam,
+std::string task_text(const replies::TaskRow& task, const std::string& exam,
                       const std::string& phone, Role hearer) {
-  static const std::set<std::string> calls = {"call_hospital",     "call_technologist",
-                                              "critical_result",   "phone_hospital",
-                                              "phone_preliminary", "refused_message"};
-  const std::string name = task.value("task", "");
-  const std::string number = calls.contains(name) && !phone.empty() ? " au " + phone : "";
-  const std::string owner = task.value("owner", "");
-  return in_french(Group::task, name) + number + " (" + in_french(Group::role, owner) +
-         (task.value("overdue", false) ? ", EN RETARD" : "") +
-         (presentation::may_close(hearer, owner) ? " ; " + task_typed(name, exam) : "") + ')';
+  using enum TaskKind;
+  static const std::set calls = {call_hospital,  call_technologist, critical_result,
+                                 phone_hospital, phone_preliminary, refused_message};
+  const std::string name = task.extras.name("task", task.task);
+  return fmt::format(
+      "{}{} ({}{}{})", in_french(Group::task, name),
+      calls.contains(task.task) && !phone.empty() ? " au " + phone : "",
+      in_french(Group::role, task.extras.name("owner", task.owner)),
+      task.overdue ? ", EN RETARD" : "",
+      presentation::may_close(hearer, task.owner) ? " ; " + task_typed(name, exam) : "");
 }
 
 std::string report_said(std::string_view kind) {

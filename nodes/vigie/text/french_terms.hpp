@@ -2,10 +2,10 @@
 // may be typed for protocol names.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <string>
 #include <string_view>
 
+#include "messages/replies/exam_list.hpp"
 #include "messages/types/person.hpp"
 #include "messages/workflow/alerts.hpp"
 #include "messages/workflow/labels.hpp"
@@ -31,10 +31,9 @@ std::string task_decided_by(std::string_view name, const std::string& exam);
 /// What is typed about it: as above, or "fait GAP-7K2Q manipulateur COMMENTAIRE".
 std::string task_typed(std::string_view name, const std::string& exam);
 /// "appeler le manipulateur (assistant, EN RETARD ; fait GAP-7K2Q manipulateur COMMENTAIRE)"
-/// @param task As QueryKind::exams has it.
 /// @param phone Of its hospital; empty: not known.
 /// @param hearer What is typed is told to who may type it.
-std::string task_text(const nlohmann::ordered_json& task, const std::string& exam,
+std::string task_text(const replies::TaskRow& task, const std::string& exam,
                       const std::string& phone = {}, Role hearer = Role::duty_head);
 
 /// Of a kind of report, on its own: "compte rendu final", but "rectification".

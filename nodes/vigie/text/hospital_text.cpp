@@ -1,8 +1,10 @@
 #include "nodes/vigie/text/hospital_text.hpp"
 
-#include <algorithm>
-#include <initializer_list>
+#include <fmt/core.h>
 
+#include <algorithm>
+
+#include "messages/support/text.hpp"
 #include "nodes/vigie/common/request.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/message_text.hpp"
@@ -11,56 +13,49 @@
 namespace vigie::cli {
 namespace {
 
-/// The last version of its report: "correction".
-std::string last_kind(const Json& exam) {
-  std::string last;
-  for (const Json& report : exam.value("reports", Json::array())) {
-    if (report.value("version", 0) > 0) last = report.value("kind", "");
+/// The kind of the last version of its report.
+ReportKind last_kind(const replies::ExamDetail& exam) {
+  ReportKind last = ReportKind::none;
+  for (const auto& report : exam.reports) {
+    if (report.version.value > 0) last = report.kind;
   }
   return last;
 }
 
-std::string what_happened(const Event& event, const Json& exam) {
+std::string what_happened(const Event& event, const replies::ExamDetail& exam) {
   if (event.kind == EventKind::child_read) return "SECONDE LECTURE RENDUE :";
   if (presentation::asks_vital(event)) return "P0 DEMANDÉ :";
   if (event.kind != EventKind::report_revised) return said(event);
-  const std::string last = last_kind(exam);
-  if (last == "withdrawal") return "COMPTE RENDU RETIRÉ :";
-  return last == "correction" ? "COMPTE RENDU RECTIFIÉ :" : "compte rendu complété :";
-}
-
-/// Those that say anything, a blank between each two.
-std::string spaced(std::initializer_list<std::string> words) {
-  std::string text;
-  for (const std::string& word : words) {
-    if (!word.empty()) text += (text.empty() ? "" : " ") + word;
-  }
-  return text;
+  const ReportKind last = last_kind(exam);
+  if (last == ReportKind::withdrawal) return "COMPTE RENDU RETIRÉ :";
+  return last == ReportKind::correction ? "COMPTE RENDU RECTIFIÉ :" : "compte rendu complété :";
 }
 
 /// "p2 (demandé p1)"
-std::string urgency_text(const Json& exam) {
-  const std::string urgency = exam.value("urgency", ""), asked = exam.value("asked_urgency", "");
-  return asked == urgency || asked.empty() ? urgency : urgency + " (demandé " + asked + ')';
+std::string urgency_text(const replies::ExamRow& exam) {
+  if (exam.asked_urgency == exam.urgency) return std::string(name_of(exam.urgency));
+  return fmt::format("{} (demandé {})", name_of(exam.urgency), name_of(exam.asked_urgency));
 }
 
 /// What a cut has made of its report.
-std::string cut_note(const Json& exam) {
-  if (const Json* replaced = presentation::replaced_report(exam)) {
-    return ", le texte de " + replaced->value("author", "") +
+std::string cut_note(const replies::ExamDetail& exam) {
+  if (const auto* replaced = presentation::replaced_report(exam)) {
+    return ", le texte de " + replaced->author +
            " reçu pendant la coupure est REMPLACÉ par un autre compte rendu";
   }
-  const bool is_preliminary = has_flag(exam, "goes_preliminary") && !last_kind(exam).empty() &&
-                              last_kind(exam) != "withdrawal";
+  const bool is_preliminary = exam.has(ExamFlag::goes_preliminary) &&
+                              last_kind(exam) != ReportKind::none &&
+                              last_kind(exam) != ReportKind::withdrawal;
   return is_preliminary ? ", PRÉLIMINAIRE (signé en autonomie)" : "";
 }
 
 /// Where its texts are, and what is to be done about them.
-std::string where_to_read(const Json& exam) {
-  const std::string number = exam.value("exam", ""), see = " (voir " + number + ')';
-  const bool is_to_be_told = is_critical(exam) && last_kind(exam) != "withdrawal";
+std::string where_to_read(const replies::ExamDetail& exam) {
+  const std::string number = exam.exam, see = " (voir " + number + ')';
+  const bool is_to_be_told =
+      exam.has(ExamFlag::critical) && last_kind(exam) != ReportKind::withdrawal;
   if (!is_to_be_told) return see;
-  return see + ' ' + critical_said(exam.value("critical", "")) + " (accuser " + number + ')';
+  return see + ' ' + critical_said(exam.critical) + " (accuser " + number + ')';
 }
 
 }  // namespace
@@ -70,24 +65,20 @@ bool DayService::took(const Event& event) {
   return event.kind == EventKind::exam_cancelled && event.index == given_;
 }
 
-bool is_critical(const Json& exam) { return has_flag(exam, "critical"); }
-
-std::string change_note(const Json& exam) {
-  return presentation::has_outdated_report(exam) ? ", " + in_french(Group::code, "misses_change")
-                                                 : "";
+std::string change_note(const replies::ExamRow& exam) {
+  return exam.outdated_report ? ", " + in_french(Group::code, "misses_change") : "";
 }
 
-std::string reason_told(const Event& event, const Json& exam) {
+std::string reason_told(const Event& event, const replies::ExamDetail& exam) {
   const bool is_its_own =
       event.kind == EventKind::info_requested || event.kind == EventKind::cancel_refused ||
       event.kind == EventKind::exam_held || event.kind == EventKind::images_wanted ||
       event.kind == EventKind::images_stalled;
-  return is_its_own && !event.text.empty() ? event.text : exam.value("reason", "");
+  return is_its_own && !event.text.empty() ? event.text : exam.reason;
 }
 
-std::string hospital_text(const Event& event, const Json& exam) {
-  const std::string text =
-      what_happened(event, exam) + ' ' + exam.value("exam", "") + ", " + order_text(exam);
+std::string hospital_text(const Event& event, const replies::ExamDetail& exam) {
+  const std::string text = what_happened(event, exam) + ' ' + exam.exam + ", " + order_text(exam);
   switch (event.kind) {
     case EventKind::info_requested:
     case EventKind::exam_refused:
@@ -96,21 +87,20 @@ std::string hospital_text(const Event& event, const Json& exam) {
     case EventKind::exam_held:
     case EventKind::cancel_refused:
       if (reason_told(event, exam) == joined_reason) {
-        return exam.value("exam", "") + ", " + order_text(exam) + " : " +
-               in_french(Group::code, joined_reason);
+        return exam.exam + ", " + order_text(exam) + " : " + in_french(Group::code, joined_reason);
       }
       return text + " : " + noted(reason_told(event, exam));
     case EventKind::images_wanted:
     case EventKind::images_stalled:
       return text + " : " + noted(event);
     case EventKind::exam_handed_over: {
-      const std::string given = exam.value("given_to", "");
+      const std::string& given = exam.given_to;
       return text + (given.empty() ? ", la garde le lit" : ", donné à " + given);
     }
     case EventKind::protocol_assigned:
     case EventKind::protocol_revised:
-      return text + " : " + exam.value("protocol", "") + ", " + urgency_text(exam) +
-             instructions_text(exam.value("instructions", ""));
+      return text + " : " + exam.protocol + ", " + urgency_text(exam) +
+             instructions_text(exam.instructions);
     case EventKind::urgency_set:
       if (presentation::asks_vital(event))
         return text + " : les régulateurs décident, p1 en attendant";
@@ -121,39 +111,37 @@ std::string hospital_text(const Event& event, const Json& exam) {
     case EventKind::read_twice:
     case EventKind::procedure_changed:
       return text + cut_note(exam) + change_note(exam) + where_to_read(exam);
-    case EventKind::child_read: {
-      std::string all;
-      for (const Json& child : exam.value("children", Json::array())) {
-        all += (all.empty() ? " (voir " : ", ") + child.get<std::string>();
-      }
-      return text + all + (all.empty() ? "" : ")");
-    }
+    case EventKind::child_read:
+      if (exam.children.empty()) return text;
+      return fmt::format("{} (voir {})", text, support::join(exam.children, ", "));
     default:
       return text;
   }
 }
 
-std::string given_text(const std::string& number, const Json& exam) {
-  const std::string reader = exam.value("given_to", "");
+std::string given_text(const std::string& number, const replies::ExamDetail& exam) {
+  const std::string& reader = exam.given_to;
   return "À RÉALISER QUAND MÊME : " + number + ", lu par " +
          (reader.empty() ? "le service de jour" : reader) + " et non par la garde";
 }
 
-std::string to_acquire_text(const Json& exam) {
-  const std::string procedure = procedure_said(exam.value("procedure", ""));
-  return in_french(Group::state, exam.value("state", "")) + " : " +
-         spaced({exam.value("exam", ""), exam.value("urgency", ""),
-                 child_said(exam.value("age_class", "")), exam.value("protocol", "")}) +
-         (procedure.empty() ? "" : ", " + procedure) +
-         instructions_text(exam.value("instructions", ""));
+std::string to_acquire_text(const replies::ExamDetail& exam) {
+  const std::string procedure = procedure_said(exam.procedure);
+  return in_french(Group::state, name_of(exam.state)) + " : " +
+         support::join_filled({exam.exam, std::string(name_of(exam.urgency)),
+                               child_said(name_of(exam.age_class)), exam.protocol},
+                              " ") +
+         (procedure.empty() ? "" : ", " + procedure) + instructions_text(exam.instructions);
 }
 
 std::string request_text(const std::string& exam, const ExamCard& card,
                          const std::string& hospital) {
   std::string text =
-      spaced({exam, std::string(name_of(card.urgency)), child_said(name_of(card.age_class)),
-              in_french(Group::modality, name_of(card.modality)),
-              in_french(Group::region, name_of(card.region)), procedure_said(card.procedure)}) +
+      support::join_filled(
+          {exam, std::string(name_of(card.urgency)), child_said(name_of(card.age_class)),
+           in_french(Group::modality, name_of(card.modality)),
+           in_french(Group::region, name_of(card.region)), procedure_said(card.procedure)},
+          " ") +
       ", " + hospital + warnings_text(card.flags);
   return card.callback_phone.empty() ? text : text + ", rappel " + card.callback_phone;
 }
@@ -189,54 +177,50 @@ std::string ending_text(const Event& event, bool is_given) {
   return said(event) + ' ' + noted(event);
 }
 
-std::vector<Json> notes_of(const Json& exam) {
-  std::vector<Json> notes;
-  for (const Json& item : exam.value("timeline", Json::array())) {
-    if (item.value("event", "") == name_of(EventKind::info_provided)) notes.push_back(item);
+std::vector<replies::NoteRow> notes_of(const replies::ExamDetail& exam) {
+  std::vector<replies::NoteRow> notes;
+  for (const auto& item : exam.timeline) {
+    if (item.event == EventKind::info_provided) notes.push_back({item.at, item.event, item.by, {}});
   }
   // A long timeline has lost its beginning: the last answers belong to the last such events.
-  const Json answers = exam.value("answers", Json::array());
+  const auto& answers = exam.answers;
   notes.erase(notes.begin(),
               notes.end() - static_cast<std::ptrdiff_t>(std::min(notes.size(), answers.size())));
   for (std::size_t i = 0; i < notes.size(); ++i) {
-    notes[i]["text"] = answers[answers.size() - notes.size() + i];
+    notes[i].text = answers[answers.size() - notes.size() + i];
   }
-  for (const Json& note : exam.value("notes", Json::array())) notes.push_back(note);
-  std::stable_sort(notes.begin(), notes.end(), [](const Json& a, const Json& b) {
-    return a.value("at", "") < b.value("at", "");
-  });
+  for (const auto& note : exam.notes) notes.push_back(note);
+  std::ranges::stable_sort(notes, {}, &replies::NoteRow::at);
   return notes;
 }
 
-bool is_withdrawn(const Json& exam, const Json& report) {
-  const std::string_view withdrawal = name_of(ReportKind::withdrawal);
-  const int version = report.value("version", 0);
-  if (version == 0 || report.value("kind", "") == withdrawal) return false;
-  const Json& all = exam.at("reports");
-  return std::any_of(all.begin(), all.end(), [&](const Json& later) {
-    return later.value("kind", "") == withdrawal && later.value("version", 0) > version;
+bool is_withdrawn(const replies::ExamDetail& exam, const replies::ReportRow& report) {
+  if (!report.version || report.kind == ReportKind::withdrawal) return false;
+  return std::ranges::any_of(exam.reports, [&](const replies::ReportRow& later) {
+    return later.kind == ReportKind::withdrawal && later.version > report.version;
   });
 }
 
-std::string order_text(const Json& exam) {
-  const std::string order = exam.value("placer_order", "");
-  if (exam.value("order_authority", "") == phone_authority) {
+std::string order_text(const replies::ExamRow& exam) {
+  const std::string& order = exam.placer_order;
+  if (exam.order_authority == phone_authority) {
     return "par téléphone, sans ordre encore";
   }
   return order.empty() ? order : "ordre " + order;
 }
 
-std::string exam_line(const Json& exam) {
-  return spaced({exam.value("exam", ""), in_french(Group::modality, exam.value("modality", "")),
-                 procedure_said(exam.value("procedure", ""))}) +
-         ", " + exam.value("establishment", "") + ", " + state_text(exam);
+std::string exam_line(const replies::ExamDetail& exam) {
+  return support::join_filled(
+             {exam.exam, in_french(Group::modality, exam.extras.name("modality", exam.modality)),
+              procedure_said(exam.procedure)},
+             " ") +
+         ", " + exam.establishment + ", " + state_text(exam);
 }
 
-Json wanted_of(const Json& reply, const std::set<std::string>& hospitals) {
-  for (const Json& row : reply.value("exams", Json::array())) {
-    const std::string state = row.value("state", "");
-    const bool is_over = state == "CANCELLED" || state == "REFUSED";
-    if (!is_over && hospitals.contains(row.value("establishment", ""))) return row;
+const replies::ExamRow* wanted_of(const replies::ExamList& reply,
+                                  const std::set<std::string>& hospitals) {
+  for (const auto& row : reply.exams) {
+    if (!is_ended_unread(row.state) && hospitals.contains(row.establishment)) return &row;
   }
   return nullptr;
 }

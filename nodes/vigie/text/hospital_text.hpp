@@ -1,16 +1,14 @@
 // One-line French descriptions of exams and events, for requesters, technologists and regulators.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "messages/replies/exam.hpp"
 #include "messages/types/event.hpp"
 
 namespace vigie::cli {
-
-using Json = nlohmann::ordered_json;
 
 /// An exam that is given to its hospital's day service ends in the same entry. To who hears of it
 /// that is no cancellation: the examination is done all the same.
@@ -23,18 +21,14 @@ class DayService {
   LogIndex given_;
 };
 
-/// It has a critical result that nobody has acknowledged yet.
-/// @param exam Also a row of QueryKind::exams.
-bool is_critical(const Json& exam);
 /// A warning to append to a line if the exam's report misses a change of the order; else empty.
-std::string change_note(const Json& exam);
+std::string change_note(const replies::ExamRow& exam);
 /// Why it is so, for what is done with a reason: of the event itself, or as the exam has it now. As
 /// the room writes it: a code is one.
-std::string reason_told(const Event& event, const Json& exam);
-/// @param exam What a node replies to QueryKind::exam.
-std::string hospital_text(const Event& event, const Json& exam);
+std::string reason_told(const Event& event, const replies::ExamDetail& exam);
+std::string hospital_text(const Event& event, const replies::ExamDetail& exam);
 /// To who makes its images: "à réaliser : GAP-7K2Q p2 ENFANT CRANE-TDM v2, Scanner crâne".
-std::string to_acquire_text(const Json& exam);
+std::string to_acquire_text(const replies::ExamDetail& exam);
 /// To a regulator: "GAP-7K2Q p2 ENFANT TDM tête Scanner crâne, ch-gap, rappel 0492001122".
 /// @param exam Its number. @param hospital Its name.
 std::string request_text(const std::string& exam, const ExamCard& card,
@@ -48,23 +42,23 @@ bool ends_regulation(const Event& event);
 /// @param is_given As DayService has it.
 std::string ending_text(const Event& event, bool is_given);
 /// To who makes its images, once its day service has it.
-/// @param exam As above; empty: nothing is known of it.
-std::string given_text(const std::string& number, const Json& exam);
+/// @param exam Empty: nothing is known of it.
+std::string given_text(const std::string& number, const replies::ExamDetail& exam);
 /// What people said of it, in order: its notes, and among them the hospital's answers, as notes of
 /// the event that brought them.
-std::vector<Json> notes_of(const Json& exam);
+std::vector<replies::NoteRow> notes_of(const replies::ExamDetail& exam);
 /// Was this version of its report taken back by a later one?
 /// @param report One of its `reports`.
-bool is_withdrawn(const Json& exam, const Json& report);
+bool is_withdrawn(const replies::ExamDetail& exam, const replies::ReportRow& report);
 /// How the hospital names the order: "ordre A100", or that it began on the phone; empty: it has
 /// none, as a reading once more.
-/// @param exam Also a row of QueryKind::exams.
-std::string order_text(const Json& exam);
+std::string order_text(const replies::ExamRow& exam);
 /// "GAP-7K2Q TDM Scanner crâne, ch-gap, à réguler": enough to tell it from another.
-std::string exam_line(const Json& exam);
+std::string exam_line(const replies::ExamDetail& exam);
 /// Hospitals number their orders each for itself: the one of `hospitals` (their names) that is
 /// neither cancelled nor refused; null: none is.
 /// @param reply Of QueryKind::exams, about an order's number.
-Json wanted_of(const Json& reply, const std::set<std::string>& hospitals);
+const replies::ExamRow* wanted_of(const replies::ExamList& reply,
+                                  const std::set<std::string>& hospitals);
 
 }  // namespace vigie::cli

@@ -1,7 +1,9 @@
 #include "nodes/vigie/text/local_notices.hpp"
 
+#include <fmt/core.h>
+
+#include "messages/support/text.hpp"
 #include "nodes/vigie/common/hours.hpp"
-#include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 
@@ -30,53 +32,49 @@ std::string local_state_text(const std::string& site, const LocalStatus& status,
   return (site.empty() ? "le centre" : site) + " ne fonctionne pas en autonomie";
 }
 
-std::string confirmation_text(const Json& reply) {
-  if (field(reply, "state") != name_of(LocalState::awaiting)) return {};
-  if (reply.value("may_confirm", false)) {
+std::string confirmation_text(const replies::LocalRoom& reply) {
+  if (reply.state != LocalState::awaiting) return {};
+  if (reply.may_confirm.value_or(false)) {
     return "vérifiez par téléphone que les autres centres sont bien injoignables, puis confirmer : "
            "les demandes de ses hôpitaux seront lues ici jusqu'au retour de la liaison";
   }
-  std::string names;
-  for (const Json& name : reply.value("confirmers", Json::array())) {
-    names += (names.empty() ? "" : ", ") + text_of(name);
-  }
+  const std::string names = reply.confirmers ? support::join(*reply.confirmers, ", ") : "";
   return "la confirmation revient à " +
          (names.empty() ? "un chef de site, un chef de garde ou, à défaut, un radiologue du centre"
                         : names);
 }
 
-std::string shared_room_summary(const Json& list) {
-  const Json counts = list.value("counts", Json::object());
-  int all = 0;
-  std::string urgent;
-  for (const auto& [urgency, by_state] : counts.items()) {
-    int waiting = 0;
-    for (const auto& [state, count] : by_state.items()) {
-      all += count.get<int>();
-      if (state != "READING" && state != "PRELIMINARY") waiting += count.get<int>();
+std::string shared_room_summary(const replies::ExamList& list) {
+  std::uint32_t all = 0;
+  std::vector<std::string> urgent;
+  for (const auto& [urgency, by_state] : list.counts) {
+    std::uint32_t waiting = 0;
+    for (const auto& [state, count] : by_state) {
+      all += count;
+      if (!is_in_hand(state)) waiting += count;
     }
-    if (waiting == 0 || urgency > "p1") continue;
-    urgent += (urgent.empty() ? "" : " et ") + std::to_string(waiting) + ' ' + urgency;
+    if (waiting == 0 || urgency > Urgency::p1) continue;
+    urgent.push_back(fmt::format("{} {}", waiting, name_of(urgency)));
   }
   if (all == 0) return {};
-  return "salle commune, à la coupure : " + std::to_string(all) +
-         (all == 1 ? " examen" : " examens") + " en cours" +
-         (urgent.empty() ? "" : ", dont " + urgent + " SANS LECTEUR") + " (partagee)";
+  return fmt::format(
+      "salle commune, à la coupure : {} examen{} en cours{} (partagee)", all, all == 1 ? "" : "s",
+      urgent.empty() ? "" : ", dont " + support::join(urgent, " et ") + " SANS LECTEUR");
 }
 
-std::string exam_row_text(const Json& row) {
-  const std::string number = field(row, "exam"), region = field(row, "region");
-  std::string text = number + ' ' + field(row, "urgency") + ' ' + state_text(row) + ", " +
-                     field(row, "establishment") + ", " +
-                     in_french(Group::modality, field(row, "modality"));
+std::string exam_row_text(const replies::ExamRow& row) {
+  const std::string region = row.extras.name("region", row.region);
+  std::string text = fmt::format(
+      "{} {} {}, {}, {}", row.exam, name_of(row.urgency), state_text(row), row.establishment,
+      in_french(Group::modality, row.extras.name("modality", row.modality)));
   if (!region.empty() && region != "unknown") text += ' ' + in_french(Group::region, region);
-  const std::string procedure = procedure_said(field(row, "procedure"));
-  text += (procedure.empty() ? "" : ", " + procedure) + side_text(field(row, "side"));
-  if (field(row, "withheld") == "reason_required") {
-    text += ", côté masqué (voir " + number + " --reason MOTIF)";
+  const std::string procedure = procedure_said(row.procedure);
+  text += (procedure.empty() ? "" : ", " + procedure) + side_text(name_of(row.side));
+  if (row.withheld == replies::Withheld::reason_required) {
+    text += ", côté masqué (voir " + row.exam + " --reason MOTIF)";
   }
-  for (const Json& change : row.value("stored_changes", Json::array())) {
-    text += ", " + in_french(Group::code, "stored_" + text_of(change));
+  for (const auto& change : row.stored_changes.value_or(std::vector<std::string>())) {
+    text += ", " + in_french(Group::code, "stored_" + change);
   }
   return text;
 }

@@ -1,10 +1,12 @@
 #include "nodes/vigie/text/message_text.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <utility>
 
-#include "nodes/vigie/common/look.hpp"
+#include "messages/support/text.hpp"
+#include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/common/text_input.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 
@@ -22,39 +24,28 @@ constexpr std::pair<Role, std::string_view> addressee_words[] = {
 
 }  // namespace
 
-std::string message_line(const Json& message, Language language) {
+std::string message_line(const replies::MessageRow& message, Language language) {
   const bool is_french = language == Language::french;
-  const auto role = [&](const char* key) {
-    return presentation::label(Group::role, field(message, key), language);
+  const auto role = [&](const char* key, Role value) {
+    return presentation::label(Group::role, message.extras.name(key, value), language);
   };
-  return on_one_line(clock(message, "at") + ' ' + field(message, "from") + " (" + role("role") +
-                     (is_french ? ") pour " : ") to ") + role("to") + (is_french ? " : " : ": ") +
-                     field(message, "text"));
+  return on_one_line(fmt::format("{} {} ({}) {} {}{}: {}", seconds_text(message.at), message.from,
+                                 role("role", message.role), is_french ? "pour" : "to",
+                                 role("to", message.to), is_french ? " " : "", message.text));
 }
 
-std::vector<std::string> message_lines(const Json& exam, Language language) {
+std::vector<std::string> message_lines(const replies::ExamDetail& exam, Language language) {
   const bool is_french = language == Language::french;
   std::vector<std::string> lines;
-  for (const Json& message : exam.value("messages", Json::array())) {
-    std::string readers;
-    for (const Json& mark : message.value("read", Json::array())) {
-      readers += (readers.empty() ? "" : ", ") + field(mark, "by");
-    }
-    const std::string status = message.value("unread", false)
-                                   ? std::string(is_french ? "NON LU" : "UNREAD")
-                                   : (is_french ? "lu par " : "read by ") + readers;
+  for (const auto& message : exam.messages) {
+    std::vector<std::string> readers;
+    for (const auto& mark : message.read) readers.push_back(mark.by);
+    const std::string status =
+        message.unread ? std::string(is_french ? "NON LU" : "UNREAD")
+                       : (is_french ? "lu par " : "read by ") + support::join(readers, ", ");
     lines.push_back("message " + message_line(message, language) + " [" + status + ']');
   }
   return lines;
-}
-
-std::vector<Json> unread_messages(const Json& exam, Role role) {
-  std::vector<Json> unread;
-  for (const Json& message : exam.value("messages", Json::array())) {
-    const bool is_for_role = field(message, "to") == name_of(addressee_of(role));
-    if (is_for_role && message.value("unread", false)) unread.push_back(message);
-  }
-  return unread;
 }
 
 std::string_view addressee_word(Role role) {

@@ -5,16 +5,15 @@
 #include <string_view>
 #include <vector>
 
+#include "messages/replies/exam.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
 
-/// "21:14 CH Gap urgences (demandeur) pour lecteur : TEXT". @param message An item of `messages`.
-std::string message_line(const Json& message, Language language);
-/// Every message, with who has read it. @param exam A reply to QueryKind::exam.
-std::vector<std::string> message_lines(const Json& exam, Language language);
-/// The exam's unread messages to `role`, oldest first.
-std::vector<Json> unread_messages(const Json& exam, Role role);
+/// "21:14 CH Gap urgences (demandeur) pour lecteur : TEXT".
+std::string message_line(const replies::MessageRow& message, Language language);
+/// Every message, with who has read it.
+std::vector<std::string> message_lines(const replies::ExamDetail& exam, Language language);
 
 /// What is typed for an addressee: "hopital". Empty: the role is none.
 std::string_view addressee_word(Role role);

@@ -1,11 +1,12 @@
 #include "nodes/vigie/text/offer.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "nodes/vigie/common/look.hpp"
-#include "nodes/vigie/text/exam_text.hpp"
+#include "nodes/vigie/text/context_text.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/message_text.hpp"
+#include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -62,12 +63,17 @@ Event with_phone(const Place& place, Event event) {
   return event;
 }
 
-void name_phone(Json& row, const Place& place) {
-  if (!place.directory || !row.value("callback_phone", "").empty()) return;
-  const std::string name = row.value("establishment", "");
-  for (const Establishment& one : place.directory->establishments) {
-    if (one.name == name) row["callback_phone"] = one.phone;
-  }
+const Establishment* hospital_named(const Place& place, const std::string& name) {
+  if (!place.directory) return nullptr;
+  const auto& all = place.directory->establishments;
+  const auto found = std::ranges::find(all, name, &Establishment::name);
+  return found == all.end() ? nullptr : &*found;
+}
+
+std::string phone_to_call(const Place& place, const std::string& hospital,
+                          const std::string& callback) {
+  const Establishment* known = hospital_named(place, hospital);
+  return callback.empty() && known ? known->phone : callback;
 }
 
 std::string offer_text(const Place& place, const ExamCard& card) {
@@ -89,22 +95,6 @@ std::string offer_line(const Place& place, const Event& event, Alert alert,
   return bell_for(alert) + what + " : " + place.exam(event.exam) + ' ' +
          std::string(name_of(event.urgency)) +
          (event.card ? ", " + offer_text(place, *event.card) : std::string());
-}
-
-Json question_json(const Json& exam) {
-  const std::string parent = exam.value("parent", "");
-  if (parent.empty()) return nullptr;
-  const Json notes = exam.value("notes", Json::array());
-  return {{"exam", exam.value("exam", "")},
-          {"parent", parent},
-          {"purpose", exam.value("purpose", "")},
-          {"text", notes.empty() ? "" : notes.front().value("text", "")}};
-}
-
-std::string question_text(const Json& question) {
-  const std::string parent = field(question, "parent");
-  return field(question, "exam") + " : " + in_french(Group::purpose, field(question, "purpose")) +
-         " sur " + parent + ", " + field(question, "text") + " (voir " + parent + ')';
 }
 
 }  // namespace vigie::cli

@@ -1,8 +1,8 @@
 #include "nodes/vigie/text/protocol_choice.hpp"
 
 #include <algorithm>
-#include <cctype>
 
+#include "messages/support/text.hpp"
 #include "messages/types/person_label.hpp"
 #include "messages/workflow/protocols.hpp"
 #include "nodes/vigie/common/text_input.hpp"
@@ -73,17 +73,11 @@ Name name_and_moment_in(const Directory& directory, std::vector<std::string> wor
 
 const Protocol* protocol_named(const Directory& directory, std::string_view typed) {
   if (const Protocol* exact = directory.protocol(typed)) return exact;
-  const auto same = [](char a, char b) {
-    return std::toupper(static_cast<unsigned char>(a)) ==
-           std::toupper(static_cast<unsigned char>(b));
-  };
+  const std::string wanted = support::upper_case(typed);
   const Protocol* found = nullptr;
   for (const Protocol& p : directory.protocols) {
     const std::string_view code = p.code, name = code.substr(0, code.rfind(" v"));
-    const auto is = [&](std::string_view one) {
-      return std::equal(one.begin(), one.end(), typed.begin(), typed.end(), same);
-    };
-    if (!is(code) && !is(name)) continue;
+    if (support::upper_case(code) != wanted && support::upper_case(name) != wanted) continue;
     if (found) return nullptr;
     found = &p;
   }

@@ -19,17 +19,15 @@ KnownOrder order_in(const ExamCard& card) {
           card.callback_phone};
 }
 
-KnownOrder order_in(const nlohmann::ordered_json& exam) {
-  KnownOrder order{exam.value("sealed", ""), modality_of(exam.value("modality", "")),
-                   side_of(exam.value("side", "")), exam.value("procedure", "")};
-  for (const auto& flag : exam.value("flags", nlohmann::ordered_json::array())) {
-    order.is_changed = order.is_changed || flag == "unacked_change";
-    order.is_local = order.is_local || flag == "local";
-    order.goes_preliminary =
-        order.goes_preliminary || flag == "goes_preliminary" || flag == "moved";
-  }
-  order.phone = exam.value("callback_phone", "");
-  return order;
+KnownOrder order_in(const replies::ExamDetail& exam) {
+  return {exam.sealed,
+          exam.modality,
+          exam.side,
+          exam.procedure,
+          exam.has(ExamFlag::unacked_change),
+          exam.has(ExamFlag::local),
+          exam.has(ExamFlag::goes_preliminary) || exam.has(ExamFlag::moved),
+          exam.callback_phone};
 }
 
 bool is_same_procedure(const KnownOrder& a, const KnownOrder& b) {
@@ -51,13 +49,13 @@ std::string change_text(const KnownOrder& order) {
   return text + ", " + (order.side == Side::none ? "côté non précisé" : side_banner(order.side));
 }
 
-std::string current_report(const nlohmann::ordered_json& exam) {
+std::string current_report(const replies::ExamDetail& exam) {
   std::string text;
-  for (const auto& report : exam.value("reports", nlohmann::ordered_json::array())) {
-    const std::string kind = report.value("kind", "");
-    if (kind == "final" || kind == "correction") text = report.value("text", "");
-    if (kind == "addendum") text = hl7::with_addendum(report.value("text", ""), text);
-    if (kind == "withdrawal") text.clear();
+  for (const auto& report : exam.reports) {
+    const ReportKind kind = report.kind;
+    if (kind == ReportKind::final_ || kind == ReportKind::correction) text = report.text;
+    if (kind == ReportKind::addendum) text = hl7::with_addendum(report.text, text);
+    if (kind == ReportKind::withdrawal) text.clear();
   }
   return text;
 }

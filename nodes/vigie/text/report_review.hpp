@@ -2,10 +2,10 @@
 // console knows it and a text go in, French lines come out.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
 
+#include "messages/replies/exam.hpp"
 #include "messages/types/event.hpp"
 #include "nodes/vigie/terminal/text_entry.hpp"
 
@@ -23,8 +23,7 @@ struct KnownOrder {
   std::string phone = {};         ///< to call the hospital back
 };
 KnownOrder order_in(const ExamCard& card);
-/// @param exam A reply to QueryKind::exam.
-KnownOrder order_in(const nlohmann::ordered_json& exam);
+KnownOrder order_in(const replies::ExamDetail& exam);
 /// The values that an acknowledgement covers are equal.
 bool is_same_procedure(const KnownOrder& a, const KnownOrder& b);
 
@@ -34,8 +33,7 @@ std::string side_banner(Side side);
 std::string change_text(const KnownOrder& order);
 
 /// The report as the hospital has it, addenda first; empty if there is none or it was withdrawn.
-/// @param exam A reply to QueryKind::exam.
-std::string current_report(const nlohmann::ordered_json& exam);
+std::string current_report(const replies::ExamDetail& exam);
 
 /// The read-back, with its refusal (RTF) and its doubts (opposite side, empty conclusion).
 Review review_of(const KnownOrder& order, const std::string& text);

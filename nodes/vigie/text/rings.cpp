@@ -1,7 +1,10 @@
 #include "nodes/vigie/text/rings.hpp"
 
+#include <fmt/core.h>
+
 #include <charconv>
 
+#include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/hours.hpp"
 #include "nodes/vigie/text/sayings.hpp"
 #include "nodes/vigie/text/shifts.hpp"
@@ -10,13 +13,14 @@ namespace vigie::cli {
 namespace {
 
 /// "attendu à lyon depuis 2026-11-23 18:00", and the same for programs.
-std::string missed(const Event& event, const Place& place, const Json& shifts, Json& row) {
+std::string missed(const Event& event, const Place& place,
+                   const std::vector<replies::ShiftRow>& shifts, Json& row) {
   std::string text = " n'est pas venu : attendu à " + place.site(event.site);
-  for (const Json& shift_row : shifts) {
+  for (const auto& shift_row : shifts) {
     const Shift shift = shift_in(shift_row);
     const bool his = shift.person == event.by && shift.site == event.site;
-    if (!his || shift_row.value("state", "") != "absent") continue;
-    row["since"] = shift_row.value("from", "");
+    if (!his || shift_row.state != replies::Attendance::absent) continue;
+    row["since"] = support::iso_utc(shift_row.from);
     text += " depuis " + clock_text(shift.from, zone_of(place, shift));
     break;
   }
@@ -40,18 +44,17 @@ std::string offered_to(const Event& event, const Place& place) {
   return number == 0 ? "personne" : place.person(PersonId{number});
 }
 
-std::string late_text(const Json& row) {
-  const std::string exam = row.value("exam", ""), deadline = row.value("deadline_at", "");
-  const std::string since = deadline.empty()
-                                ? "reçu à " + seconds_text(row.value("received_at", ""))
-                                : "attendu avant " + seconds_text(deadline);
-  return "EN RETARD : " + exam + ' ' + row.value("urgency", "") + ' ' + state_text(row) + ", " +
-         row.value("establishment", "") + ", " + since + " (pourquoi " + exam + ')';
+std::string late_text(const replies::ExamRow& row) {
+  const std::string since = row.deadline_at ? "attendu avant " + seconds_text(row.deadline_at)
+                                            : "reçu à " + seconds_text(row.received_at);
+  return fmt::format("EN RETARD : {0} {1} {2}, {3}, {4} (pourquoi {0})", row.exam,
+                     name_of(row.urgency), state_text(row), row.establishment, since);
 }
 
 }  // namespace
 
-Ring ring_of(const Event& event, Alert alert, const Place& place, Role hearer, const Json& shifts) {
+Ring ring_of(const Event& event, Alert alert, const Place& place, Role hearer,
+             const std::vector<replies::ShiftRow>& shifts) {
   Ring ring;
   ring.row = {{"event", name_of(event.kind)},
               {"exam", event.exam ? place.exam(event.exam) : std::string()},
@@ -106,15 +109,15 @@ Ring pair_ring_of(const Event& event, Alert alert, const Place& place, Role hear
   return ring;
 }
 
-std::vector<Ring> LateExams::take(const Json& rows, Role hearer) {
+std::vector<Ring> LateExams::take(const std::vector<replies::ExamRow>& rows, Role hearer) {
   std::vector<Ring> late;
   std::set<std::string> numbers;
-  for (const Json& row : rows) {
-    const std::string exam = row.value("exam", "");
+  for (const auto& row : rows) {
+    const std::string& exam = row.exam;
     const Alert alert = presentation::exam_alert(row, hearer);
     numbers.insert(exam);
     if (alert >= Alert::chime || !told_.contains(exam))
-      late.push_back({row, bell_for(alert) + late_text(row)});
+      late.push_back({replies::to_json(row), bell_for(alert) + late_text(row)});
   }
   told_ = std::move(numbers);
   return late;

@@ -2,11 +2,12 @@
 // decides which events alert, and how strongly.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "messages/replies/exam_list.hpp"
+#include "messages/replies/roster.hpp"
 #include "messages/types/event.hpp"
 #include "nodes/vigie/common/cli.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
@@ -20,7 +21,7 @@ struct Ring {
 /// @param hearer Who sits at the desk.
 /// @param shifts Of the query `roster`, after a shift_missed: since when he is expected.
 Ring ring_of(const Event& event, Alert alert, const Place& place, Role hearer,
-             const Json& shifts = Json::array());
+             const std::vector<replies::ShiftRow>& shifts = {});
 
 /// The same for a regulator or an assistant.
 Ring pair_ring_of(const Event& event, Alert alert, const Place& place, Role hearer);
@@ -30,7 +31,7 @@ Ring pair_ring_of(const Event& event, Alert alert, const Place& place, Role hear
 class LateExams {
  public:
   /// @param rows What a node replies to QueryKind::exams, "late".
-  std::vector<Ring> take(const Json& rows, Role hearer);
+  std::vector<Ring> take(const std::vector<replies::ExamRow>& rows, Role hearer);
 
  private:
   std::set<std::string> told_;  ///< by their numbers

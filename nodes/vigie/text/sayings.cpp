@@ -1,9 +1,5 @@
 #include "nodes/vigie/text/sayings.hpp"
 
-#include <algorithm>
-#include <set>
-
-#include "messages/replies/exam_list.hpp"
 #include "nodes/vigie/text/french_terms.hpp"
 
 namespace vigie::cli {
@@ -90,8 +86,8 @@ std::string typed_next(const Event& event, Role hearer, const std::string& exam)
   }
   TaskKind task = TaskKind::none;
   if (event.kind != EventKind::task_opened || !task_kind_of(event.text, task)) return {};
-  return presentation::may_close(hearer, name_of(owner_of(task))) ? task_typed(event.text, exam)
-                                                                  : std::string();
+  return presentation::may_close(hearer, owner_of(task)) ? task_typed(event.text, exam)
+                                                         : std::string();
 }
 
 std::string warnings_text(ExamFlag flags) {
@@ -103,33 +99,26 @@ std::string warnings_text(ExamFlag flags) {
   return text;
 }
 
-std::string state_text(const nlohmann::ordered_json& exam, Group wording) {
-  const std::string given = exam.value("given_to", "");
-  if (!given.empty()) return "DONNÉ AU SERVICE DE JOUR (" + given + ')';
-  const bool is_second = !exam.value("parent", "").empty();  // it is sent to nobody
-  if (is_second && exam.value("state", "") == "DELIVERED") return "signé, pour l'examen d'origine";
-  const bool is_withdrawn = has_task(exam, TaskKind::new_report);
+std::string state_text(const replies::ExamRow& exam, Group wording) {
+  const bool is_second = !exam.parent.empty();  // it is sent to nobody
+  if (is_second && exam.state == ExamState::delivered) return "signé, pour l'examen d'origine";
+  const bool is_withdrawn = exam.has(TaskKind::new_report);
   return is_withdrawn ? in_french(Group::task, name_of(TaskKind::new_report))
-                      : in_french(wording, exam.value("state", ""));
+                      : in_french(wording, exam.extras.name("state", exam.state));
 }
 
-bool has_flag(const nlohmann::ordered_json& exam, std::string_view name) {
-  const auto flags = exam.value("flags", nlohmann::ordered_json::array());
-  return std::find(flags.begin(), flags.end(), name) != flags.end();
+std::string state_text(const replies::ExamDetail& exam) {
+  if (exam.given_to.empty()) return state_text(exam, Group::state);
+  return "DONNÉ AU SERVICE DE JOUR (" + exam.given_to + ')';
 }
 
-bool has_task(const nlohmann::ordered_json& exam, TaskKind task) {
-  const auto tasks = exam.value("tasks", nlohmann::ordered_json::array());
-  return std::any_of(tasks.begin(), tasks.end(),
-                     [&](const auto& one) { return one.value("task", "") == name_of(task); });
-}
-
-nlohmann::ordered_json tasks_of(const nlohmann::ordered_json& exam) {
-  auto tasks = exam.value("tasks", nlohmann::ordered_json::array());
-  if (!has_flag(exam, "cancel_asked")) return tasks;
-  static const std::set<std::string> in_hand = {"READING", "PRELIMINARY", "SUSPENDED"};
-  const bool is_read = in_hand.contains(exam.value("state", ""));
-  tasks.push_back({{"task", "cancel_asked"}, {"owner", is_read ? "reader" : "regulator"}});
+std::vector<replies::TaskRow> tasks_of(const replies::ExamRow& exam) {
+  std::vector<replies::TaskRow> tasks = exam.tasks;
+  if (!exam.has(ExamFlag::cancel_asked)) return tasks;
+  const bool is_read = is_in_hand(exam.state) || exam.state == ExamState::suspended;
+  // This is no TaskKind, so the row holds its name as it would hold one from a newer node.
+  tasks.push_back(replies::read<replies::TaskRow>(
+      {{"task", "cancel_asked"}, {"owner", name_of(is_read ? Role::reader : Role::regulator)}}));
   return tasks;
 }
 
@@ -169,12 +158,13 @@ std::string why_not(const Answer& refusal) {
   return more.empty() ? code : code + " (" + more + ')';
 }
 
-std::string directed(const nlohmann::ordered_json& exam, const std::string& reader) {
-  const std::string has_it = exam.value("reader", ""), state = exam.value("state", "");
-  if (exam.value("reserved_for", "") == reader) return "gardé pour " + reader;
-  if (has_it == reader) return (state == "OFFERED" ? "proposé à " : "en lecture par ") + reader;
+std::string directed(const replies::ExamDetail& exam, const std::string& reader) {
+  const std::string& has_it = exam.reader;
+  if (exam.reserved_for == reader) return "gardé pour " + reader;
+  if (has_it == reader)
+    return (exam.state == ExamState::offered ? "proposé à " : "en lecture par ") + reader;
   const std::string asked = "demandé à " + reader;
-  if (exam.empty()) return asked;
+  if (exam.exam.empty()) return asked;
   return asked + ", qui lit et décide ; " +
          (has_it.empty() ? "un autre peut le recevoir avant" : "en attendant proposé à " + has_it);
 }

@@ -2,9 +2,10 @@
 // names and codes of the JSON lines.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <string>
+#include <vector>
 
+#include "messages/replies/exam.hpp"
 #include "messages/types/command.hpp"
 #include "messages/types/event.hpp"
 #include "messages/types/result.hpp"
@@ -30,24 +31,21 @@ std::string noted(const std::string& text);
 std::string noted(const Event& event);
 /// ", SANS PROTOCOLE, IMAGES INCOMPLÈTES": the flags that the catalogue marks as warnings.
 std::string warnings_text(ExamFlag flags);
-/// How an exam stands, also where its state does not say all: its report was withdrawn, its day
-/// service has it.
-/// @param exam As QueryKind::exam or exams has it; so below.
+/// The state of an exam, or that its report was withdrawn.
 /// @param wording Group::state, or Group::progress for the hospital.
-std::string state_text(const nlohmann::ordered_json& exam,
+std::string state_text(const replies::ExamRow& exam,
                        presentation::Group wording = presentation::Group::state);
-/// One of the names in its `flags`.
-bool has_flag(const nlohmann::ordered_json& exam, std::string_view name);
-bool has_task(const nlohmann::ordered_json& exam, TaskKind task);
+/// The details also show that the day service has taken the exam.
+std::string state_text(const replies::ExamDetail& exam);
 /// Its tasks; and that an answer is awaited where its cancellation was asked for, as a task
 /// "cancel_asked" of whoever gives it.
-nlohmann::ordered_json tasks_of(const nlohmann::ordered_json& exam);
+std::vector<replies::TaskRow> tasks_of(const replies::ExamRow& exam);
 /// "impossible, l'examen est signé"
 std::string why_not(const Answer& refusal);
 
 /// What has become of an exam that was directed to `reader`: it is his, kept for him, or he reads
 /// and was only asked.
-/// @param exam As QueryKind::exam has it; empty: nothing is known of it.
-std::string directed(const nlohmann::ordered_json& exam, const std::string& reader);
+/// @param exam Empty: nothing is known of it.
+std::string directed(const replies::ExamDetail& exam, const std::string& reader);
 
 }  // namespace vigie::cli

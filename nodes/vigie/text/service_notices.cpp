@@ -1,5 +1,7 @@
 #include "nodes/vigie/text/service_notices.hpp"
 
+#include <fmt/core.h>
+
 #include <utility>
 
 #include "nodes/vigie/common/hours.hpp"
@@ -79,35 +81,36 @@ std::string ServiceNotices::on_tick(BootTime now) {
   return bell_for(Alert::chime) + "AUCUN CENTRE NE RÉPOND" + phone_advice();
 }
 
-std::vector<ServiceNotices::Line> ServiceNotices::on_status(const Json& status) {
+std::vector<ServiceNotices::Line> ServiceNotices::on_status(const replies::Status& status) {
   std::vector<Line> lines;
   if (is_at_hospital()) return lines;
-  for (Json row : status.value("hospitals_trying", Json::array())) {
-    const std::string hospital = row.value("establishment", "");
-    const std::string name = hospital.empty() ? row.value("feed", "") : hospital;
-    const auto age_ms = row.value("first_ms", std::int64_t{0});
-    const std::string reminder = name + ' ' + std::to_string(age_ms / hospital_reminder_ms);
+  for (const replies::HospitalAttempts& attempts : status.hospitals_trying) {
+    const std::string& name =
+        attempts.establishment.empty() ? attempts.feed : attempts.establishment;
+    const std::int64_t age_ms = attempts.first_ms.value;
+    const std::string reminder = fmt::format("{} {}", name, age_ms / hospital_reminder_ms);
     if (!reported_hospitals_.insert(reminder).second) continue;
-    name_phone(row, place_);
-    const std::string phone = row.value("callback_phone", "");
-    lines.push_back({row, bell_for(Alert::chime) + name + " ESSAIE D'ENVOYER une demande depuis " +
-                              duration_in_french(age_ms) + " : téléphonez" +
-                              (phone.empty() ? " à l'hôpital" : " au " + phone)});
+    const std::string phone = phone_to_call(place_, attempts.establishment);
+    Json row = replies::to_json(attempts);
+    if (hospital_named(place_, attempts.establishment)) row["callback_phone"] = phone;
+    lines.push_back({row, fmt::format("{}{} ESSAIE D'ENVOYER une demande depuis {} : téléphonez {}",
+                                      bell_for(Alert::chime), name, duration_in_french(age_ms),
+                                      phone.empty() ? "à l'hôpital" : "au " + phone)});
   }
   return lines;
 }
 
-std::string centre_text(const Json& site, const Place& place) {
-  const std::string name = site.value("site", ""), via = site.value("via", "");
+std::string centre_text(const replies::CentreStatus& site, const Place& place) {
+  const std::string name = site.site, via = site.via;
   std::string text = name + " : ";
-  if (site.value("in_service", false)) {
+  if (site.in_service) {
     text += via.empty() ? "en service" : "en service, relayé par " + via;
   } else {
-    text += "HORS SERVICE, " + in_french(Group::service, site.value("service_problem", ""));
+    text += "HORS SERVICE, " +
+            in_french(Group::service, site.extras.name("service_problem", site.service_problem));
   }
-  const int closed = site.value("closed_posts", 0);
-  if (closed > 0) text += ", postes fermés : " + std::to_string(closed);
-  if (site.value("degraded", false)) text += ", en mode dégradé";
+  if (site.closed_posts > 0) text += fmt::format(", postes fermés : {}", site.closed_posts);
+  if (site.degraded) text += ", en mode dégradé";
   const std::string phone = phone_of_centre(place, name);
   return phone.empty() ? text : text + ", téléphone " + phone;
 }

@@ -3,11 +3,11 @@
 // A function that returns an empty text has nothing new to print.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "messages/replies/status.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
@@ -29,8 +29,7 @@ class ServiceNotices {
   /// Call regularly. Reports once that no centre has answered for five seconds.
   std::string on_tick(BootTime now);
   /// The hospitals that are trying to send, each at most every five minutes.
-  /// @param status A reply to QueryKind::status.
-  std::vector<Line> on_status(const Json& status);
+  std::vector<Line> on_status(const replies::Status& status);
 
   /// Local time; empty while the centre is in service.
   const std::string& cut_off_since() const { return cut_off_since_; }
@@ -49,6 +48,6 @@ class ServiceNotices {
 
 /// "lyon : HORS SERVICE, injoignable, téléphone 04 72 00 00 00"
 /// @param site A row of a status, after presentation::add_missing_service_keys().
-std::string centre_text(const Json& site, const Place& place);
+std::string centre_text(const replies::CentreStatus& site, const Place& place);
 
 }  // namespace vigie::cli

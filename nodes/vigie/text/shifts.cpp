@@ -1,20 +1,16 @@
 #include "nodes/vigie/text/shifts.hpp"
 
-#include <nlohmann/json.hpp>
-
 #include "nodes/vigie/common/hours.hpp"
 
 namespace vigie::cli {
 
-Shift shift_in(const Json& row) {
-  const auto moment = [&](const char* key) { return UtcTime{row.value(key, std::int64_t{0})}; };
-  return {PersonId{row.value("reader_id", 0u)}, SiteId{row.value("site_id", std::uint16_t{0})},
-          moment("from_ms"), moment("until_ms")};
+Shift shift_in(const replies::ShiftRow& row) {
+  return {row.reader_id, row.site_id, UtcTime{row.from_ms}, UtcTime{row.until_ms}};
 }
 
-std::vector<Shift> shifts_in(const Json& rows) {
+std::vector<Shift> shifts_in(const std::vector<replies::ShiftRow>& rows) {
   std::vector<Shift> shifts;
-  for (const Json& row : rows) shifts.push_back(shift_in(row));
+  for (const auto& row : rows) shifts.push_back(shift_in(row));
   return shifts;
 }
 

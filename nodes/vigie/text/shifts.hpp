@@ -4,14 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/roster.hpp"
 #include "messages/types/roster.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
 
-/// @param row One of the reply's `shifts`.
-Shift shift_in(const Json& row);
-std::vector<Shift> shifts_in(const Json& rows);
+Shift shift_in(const replies::ShiftRow& row);
+std::vector<Shift> shifts_in(const std::vector<replies::ShiftRow>& rows);
 
 /// The time zone of the shift's centre; empty without a directory.
 std::string zone_of(const Place& place, const Shift& shift);

@@ -4,60 +4,62 @@
 #pragma once
 
 #include <map>
-#include <nlohmann/json.hpp>
 #include <string>
-#include <utility>
 #include <vector>
 
+#include "messages/replies/exam.hpp"
+#include "messages/replies/kept.hpp"
 #include "messages/types/command.hpp"
 #include "nodes/vigie/terminal/text_entry.hpp"
 
 namespace vigie::cli {
 
-using Json = nlohmann::ordered_json;
-
 /// What the room made of a report that was signed: it is one, or lies beside the exam.
 std::string signed_text(const std::string& exam, const Answer& answer, bool has_local_room = false);
-/// What has become of a report that a centre has filed. @param exam As QueryKind::exam has it;
-/// empty: it has left the room.
-std::string filed_text(const Json& row, const Json& exam, bool has_local_room = false);
+/// What has become of a report that a centre has filed. @param exam Empty: it has left the room.
+std::string filed_text(const replies::KeptReport& row, const replies::ExamDetail& exam,
+                       bool has_local_room = false);
 
 /// What the hospital has of a late report.
 /// @param standing From presentation::report_standing().
 /// @param has_local_room The centre has one, and so may have sent a stored report as preliminary.
 std::string late_receipt_text(const std::string& standing, bool has_local_room);
 
-/// @param exam As QueryKind::exam has it.
-bool has_report(const Json& exam, const std::string& report);
+bool has_report(const replies::ExamDetail& exam, ReportId report);
 /// Did this text of `author` arrive? Of a final report its preliminary is not enough.
-bool has_text(const Json& exam, const std::string& author, const Draft& draft);
+bool has_text(const replies::ExamDetail& exam, const std::string& author, const Draft& draft);
 
 class StoredReports {
  public:
-  struct Saying {
-    std::string op;  ///< "kept", "filed"
-    Json row;
-    std::string text;
+  struct Notice {
+    replies::KeptReport report;
+    bool is_forwarded = false;
+    std::string text = {};  ///< Unless it is forwarded: then filed_text() needs its exam.
   };
   /// @param reply Of QueryKind::kept, by the node of `site`. Another centre's says nothing of what
   /// that one keeps.
-  std::vector<Saying> take(const std::string& site, const Json& reply, bool works_alone = false);
+  std::vector<Notice> take(const std::string& site, const replies::KeptReports& reply,
+                           bool works_alone = false);
   /// What other centres than `site` keep, as far as was told.
-  std::vector<Json> elsewhere(const std::string& site) const;
+  std::vector<replies::KeptReport> elsewhere(const std::string& site) const;
   /// It is in the room. @return false: that was known.
-  bool forget(const Json& row) { return kept_.erase(row.value("report", "")) > 0; }
+  bool forget(ReportId report) { return kept_.erase(report) > 0; }
   /// At this desk, which knows whether it is a critical result: whoever waits for one is called.
-  void was_signed(const std::string& report, bool is_critical) { critical_[report] = is_critical; }
+  void was_signed(ReportId report, bool is_critical) { critical_[report] = is_critical; }
   /// Is there something to ask about again?
   bool any() const { return !kept_.empty(); }
   /// A signed report of it, no preliminary one.
   bool has_signed(const std::string& exam) const;
 
  private:
-  std::string call_about(const Json& row) const;
+  std::string call_about(const replies::KeptReport& row) const;
 
-  std::map<std::string, std::pair<std::string, Json>> kept_;  ///< by report: the centre, the row
-  std::map<std::string, bool> critical_;  ///< by report, of those that were signed here
+  struct Stored {
+    std::string site;
+    replies::KeptReport report;
+  };
+  std::map<ReportId, Stored> kept_;
+  std::map<ReportId, bool> critical_;  ///< by report, of those that were signed here
 };
 
 }  // namespace vigie::cli

@@ -4,20 +4,20 @@
 #include <string>
 #include <vector>
 
+#include "messages/replies/exam.hpp"
 #include "nodes/vigie/common/cli.hpp"
 
 namespace vigie::cli {
 
 /// Name, birth date and number of the patient in a payload.
 std::string identity_text(const std::string& sealed, Language language);
-/// A linked or unmatched study. The second kind also names its patient in the PACS.
-std::string study_line(const Json& study, Language language);
+/// A study without an exam, and its patient in the PACS.
+std::string study_line(const replies::UnmatchedStudy& study, Language language);
 /// What a regulator types to decide on an unmatched study.
-std::string study_commands(const Json& study);
+std::string study_commands(const replies::UnmatchedStudy& study);
 /// The exam's linked studies, those in doubt with both identities, and its priors.
-/// @param exam A reply to QueryKind::exam.
-std::vector<std::string> study_lines(const Json& exam, Language language);
-/// Only a negative result reads "nothing found". @param finding An item of `findings`.
-std::string finding_text(const Json& finding, Language language);
+std::vector<std::string> study_lines(const replies::ExamDetail& exam, Language language);
+/// Only a negative result reads "nothing found".
+std::string finding_text(const replies::FindingRow& finding, Language language);
 
 }  // namespace vigie::cli

@@ -1,9 +1,10 @@
 // The text of the alerts at the duty and regulation consoles.
-#include "nodes/vigie/text/rings.hpp"
-
 #include <gtest/gtest.h>
 
 #include <memory>
+
+#include "nodes/vigie/text/rings.hpp"
+#include "tests/nodes/vigie/sample_replies.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -58,16 +59,17 @@ TEST(Rings, AHospitalThatAsksForAP0RingsAndSaysWhatToType) {
 }
 
 TEST(LateExams, AreToldOnceAndWhatIsUrgentUntilSomebodyHasIt) {
-  Json rows = {{{"exam", "A"}, {"urgency", "p0"}, {"state", "READY"}},
-               {{"exam", "B"}, {"urgency", "p2"}, {"state", "READY"}}};
+  std::vector<replies::ExamRow> rows = {sample_exam("A", ExamState::ready),
+                                        sample_exam("B", ExamState::ready)};
+  rows[0].urgency = Urgency::p0;
   LateExams late;
   ASSERT_EQ(late.take(rows, Role::duty_head).size(), 2u);
   const auto again = late.take(rows, Role::duty_head);
   ASSERT_EQ(again.size(), 1u);
   EXPECT_TRUE(again[0].text.starts_with("\aEN RETARD : A p0 en attente d'un lecteur"));
-  rows[0]["state"] = "READING";
+  rows[0].state = ExamState::reading;
   EXPECT_TRUE(late.take(rows, Role::duty_head).empty());
-  EXPECT_TRUE(late.take(Json::array(), Role::duty_head).empty());
+  EXPECT_TRUE(late.take({}, Role::duty_head).empty());
   EXPECT_EQ(late.take(rows, Role::duty_head).size(), 2u) << "late once more";
 }
 

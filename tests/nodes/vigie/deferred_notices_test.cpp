@@ -5,6 +5,8 @@
 
 #include <vector>
 
+#include "tests/nodes/vigie/sample_replies.hpp"
+
 namespace vigie::cli {
 namespace {
 
@@ -13,11 +15,29 @@ class BetweenExamsTest : public ::testing::Test {
   /// What was said since the last time.
   std::vector<std::string> heard() { return std::exchange(heard_, {}); }
 
-  std::map<std::string, Json> replies;  ///< by argument
-  DeferredNotices news{{[this](QueryKind, const std::string& argument, const auto& then) {
-                          if (const auto at = replies.find(argument); at != replies.end()) {
-                            then(at->second);
-                          }
+  replies::ExamDetail& add(const std::string& number, ExamState state, const std::string& reader) {
+    return exams[number] = sample_exam(number, state, reader);
+  }
+
+  void start_reading(const std::string& number) {
+    add(number, ExamState::reading, "anne").epoch = {0, 70};
+    sessions.readers.emplace_back().role = Role::reader;
+    sessions.readers.back().exam = number;
+  }
+
+  Json answer(QueryKind kind, const std::string& argument) {
+    if (kind == QueryKind::roster && argument == "1") return replies::to_json(roster);
+    if (kind == QueryKind::readers && argument == "105") return replies::to_json(sessions);
+    if (kind == QueryKind::exams) return replies::to_json(lists[argument]);
+    return replies::to_json(exams.at(argument));
+  }
+
+  std::map<std::string, replies::ExamDetail> exams;
+  std::map<std::string, replies::ExamList> lists;  ///< by filter
+  replies::ShiftList roster;
+  replies::ReaderList sessions;
+  DeferredNotices news{{[this](QueryKind kind, const std::string& argument, const auto& then) {
+                          then(answer(kind, argument));
                         },
                         [this](const std::string& op, const Json&, const std::string& text) {
                           heard_.push_back(op + ": " + text);
@@ -31,32 +51,29 @@ class BetweenExamsTest : public ::testing::Test {
 };
 
 TEST_F(BetweenExamsTest, AReadingThatWasAskedForIsToldOnceItIsDone) {
-  replies["A"] = {{"exam", "A"}, {"children", {"B", "C"}}};
-  replies["B"] = {{"exam", "B"}, {"state", "READING"}, {"purpose", "opinion"}, {"reader", "lea"}};
-  replies["C"] = {{"exam", "C"}, {"state", "OFFERED"}, {"purpose", "recourse"}, {"reader", "luc"}};
+  add("A", ExamState::reading, "anne").children = {"B", "C"};
+  add("B", ExamState::reading, "lea").purpose = Purpose::opinion;
+  add("C", ExamState::offered, "luc").purpose = Purpose::recourse;
   news.asked("A");
   news.look();
   EXPECT_TRUE(heard().empty());
-  replies["B"]["state"] = "DELIVERED";
+  exams["B"].state = ExamState::delivered;
   news.look();
   EXPECT_EQ(heard(), std::vector<std::string>{"heard: avis sur A, de lea : voir B"});
   EXPECT_TRUE(news.awaits("A")) << "the other is still being read";
   news.look();
   EXPECT_TRUE(heard().empty());
-  replies["C"]["state"] = "DELIVERED";
+  exams["C"].state = ExamState::delivered;
   news.look_at_readings("A");
   EXPECT_EQ(heard().size(), 1u);
   EXPECT_FALSE(news.awaits("A"));
 }
 
 TEST_F(BetweenExamsTest, WhatCameAfterOnesOwnReportIsToBeLookedAt) {
-  const Json task = {{"task", "images_after_report"}, {"owner", "reader"}, {"due_at", "now"}};
-  replies["tasks"] = {{"exams",
-                       {{{"exam", "A"}, {"reader", "anne"}, {"tasks", {task}}},
-                        {{"exam", "B"}, {"reader", "lea"}, {"tasks", {task}}},
-                        {{"exam", "C"},
-                         {"reader", "anne"},
-                         {"tasks", {{{"task", "critical_result"}, {"owner", "assistant"}}}}}}}};
+  add("A", ExamState::delivered, "anne").tasks = {sample_task(TaskKind::images_after_report)};
+  add("B", ExamState::delivered, "lea").tasks = {sample_task(TaskKind::images_after_report)};
+  add("C", ExamState::delivered, "anne").tasks = {sample_task(TaskKind::critical_result)};
+  lists["tasks"].exams = {exams["A"], exams["B"], exams["C"]};
   news.look();
   EXPECT_EQ(heard(),
             std::vector<std::string>{"task: A : regarder les images reçues après le compte rendu "
@@ -66,22 +83,23 @@ TEST_F(BetweenExamsTest, WhatCameAfterOnesOwnReportIsToBeLookedAt) {
 }
 
 TEST_F(BetweenExamsTest, WhoTheRosterKeepsOutIsToldWhenItBeginsAndEnds) {
-  const Json others = {{{"reader_id", 7}, {"state", "present"}},
-                       {{"reader_id", 105}, {"state", "to come"}}};
-  replies["1"] = {{"binds", true}, {"shifts", others}};
+  roster.binds = true;
+  roster.shifts.resize(2);
+  roster.shifts[0].reader_id = {7};
+  roster.shifts[0].state = replies::Attendance::present;
+  roster.shifts[1].reader_id = {105};
+  roster.shifts[1].state = replies::Attendance::to_come;
   news.look();
   EXPECT_NE(heard().at(0).find("TABLEAU DE GARDE : rien ne vous est proposé"), std::string::npos);
   news.look();
   EXPECT_TRUE(heard().empty());
-  replies["1"]["shifts"][1]["state"] = "present";
+  roster.shifts[1].state = replies::Attendance::present;
   news.look();
   EXPECT_EQ(heard().size(), 1u);
 }
 
 TEST_F(BetweenExamsTest, WhatWasInHandBeforeACutIsSignedUnderItsOwnEpoch) {
-  replies["105"] = {{"readers", {{{"role", "reader"}, {"exam", "A"}}}}};
-  replies["A"] = {
-      {"exam", "A"}, {"reader", "anne"}, {"state", "READING"}, {"epoch", {{"index", 70}}}};
+  start_reading("A");
   news.look_at_hand();
   EXPECT_NE(heard().at(0).find("tardif A TEXTE"), std::string::npos);
   EXPECT_EQ(news.held("A"), (Epoch{0, 70}));
@@ -92,16 +110,14 @@ TEST_F(BetweenExamsTest, WhatWasInHandBeforeACutIsSignedUnderItsOwnEpoch) {
 }
 
 TEST_F(BetweenExamsTest, ATextThatLiesBesideItsExamIsToldAndWhatBecomesOfIt) {
-  const Json late = {{"report", "9"}, {"author", "anne"}, {"kind", "late"}, {"settled", false}};
-  replies["mine"] = {{"exams", {{{"exam", "A"}}}}};
-  replies["A"] = {{"exam", "A"}, {"reports", {late}}};
+  add("A", ExamState::delivered, "anne").reports = {sample_report(ReportKind::late)};
+  lists["mine"].exams = {exams["A"]};
   news.look();
   EXPECT_NE(heard().at(0).find("gardé à côté"), std::string::npos);
   news.look();
   EXPECT_TRUE(heard().empty());
-  replies["mine"] = {{"exams", Json::array()}};
-  replies["A"]["reports"][0] = {
-      {"report", "9"}, {"author", "anne"}, {"kind", "final"}, {"version", 1}};
+  lists.clear();
+  exams["A"].reports = {sample_report(ReportKind::final_, 1)};
   news.look();
   EXPECT_EQ(heard(),
             std::vector<std::string>{"beside: A : votre texte est devenu le compte rendu"});
@@ -110,29 +126,27 @@ TEST_F(BetweenExamsTest, ATextThatLiesBesideItsExamIsToldAndWhatBecomesOfIt) {
 }
 
 TEST_F(BetweenExamsTest, ATextThatIsNotAdoptedIsNotTheReportThoughItsAuthorWroteThat) {
-  const Json late = {{"report", "9"}, {"author", "anne"}, {"kind", "late"}, {"settled", false}};
-  const Json own = {{"report", "8"}, {"author", "anne"}, {"kind", "final"}, {"version", 1}};
-  replies["mine"] = {{"exams", {{{"exam", "A"}}}}};
-  replies["A"] = {{"exam", "A"}, {"reports", {own, late}}};
+  add("A", ExamState::delivered, "anne").reports = {sample_report(ReportKind::final_, 1, {8}),
+                                                    sample_report(ReportKind::late)};
+  lists["mine"].exams = {exams["A"]};
   news.look();
   EXPECT_EQ(heard().size(), 1u);
-  replies["A"]["reports"][1]["settled"] = true;
+  exams["A"].reports[1].settled = true;
   news.look();
   EXPECT_EQ(heard(), std::vector<std::string>{"beside: A : votre texte reste à côté, il n'est pas "
                                               "le compte rendu"});
 }
 
 TEST_F(BetweenExamsTest, OfAWithdrawnReportItsAuthorIsToldWhatWritesTheNext) {
-  const Json task = {{"task", "new_report"}, {"owner", "duty_head"}};
-  replies["tasks"] = {{"exams", {{{"exam", "A"}, {"reader", "anne"}, {"tasks", {task}}}}}};
+  add("A", ExamState::delivered, "anne").tasks = {sample_task(TaskKind::new_report)};
+  lists["tasks"].exams = {exams["A"]};
   news.list_tasks();
   EXPECT_EQ(heard(), std::vector<std::string>{
                          "task: A : COMPTE RENDU RETIRÉ, à refaire : rectifier A TEXTE"});
 }
 
 TEST_F(BetweenExamsTest, WhatIsSignedAndKeptIsNotAskedForAgain) {
-  replies["105"] = {{"readers", {{{"role", "reader"}, {"exam", "K"}}}}};
-  replies["K"] = {{"exam", "K"}, {"reader", "anne"}, {"state", "READING"}};
+  start_reading("K");
   news.look_at_hand();
   EXPECT_TRUE(heard().empty());
 }

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/nodes/vigie/sample_replies.hpp"
+
 namespace vigie::cli {
 namespace {
 
@@ -13,7 +15,12 @@ Event event(EventKind kind, std::string text = {}) {
   return e;
 }
 
-const Json scan = {{"exam", "GAP-7K2Q"}, {"placer_order", "A100"}, {"reason", "DFG ?"}};
+const replies::ExamDetail scan = [] {
+  auto exam = sample_exam("GAP-7K2Q", ExamState::protocolled);
+  exam.placer_order = "A100";
+  exam.reason = "DFG ?";
+  return exam;
+}();
 
 TEST(HospitalText, ARefusedCancelIsToldWithItsOwnReason) {
   EXPECT_EQ(hospital_text(event(EventKind::cancel_refused, "le patient est sur la table"), scan),
@@ -23,63 +30,70 @@ TEST(HospitalText, ARefusedCancelIsToldWithItsOwnReason) {
 }
 
 TEST(HospitalText, ASecondReadingIsNamed) {
-  Json read = scan;
-  read["children"] = {"GAP-9K2Q"};
+  auto read = scan;
+  read.children = {"GAP-9K2Q"};
   const Event second = event(EventKind::child_read, "second_opinion");
   EXPECT_EQ(hospital_text(second, read),
             "SECONDE LECTURE RENDUE : GAP-7K2Q, ordre A100 (voir GAP-9K2Q)");
 }
 
 TEST(HospitalText, WhatBeganOnThePhoneHasNoOrderNumber) {
-  EXPECT_EQ(order_text({{"order_authority", "phone"}, {"placer_order", "a1b2c3"}}),
-            "par téléphone, sans ordre encore");
-  EXPECT_EQ(order_text({{"placer_order", ""}}), "") << "a reading once more";
+  auto exam = scan;
+  exam.order_authority = "phone";
+  EXPECT_EQ(order_text(exam), "par téléphone, sans ordre encore");
+  EXPECT_EQ(order_text({}), "") << "an additional reading";
 }
 
 TEST(HospitalText, AnOrdersNumberIsThatOfItsOwnHospital) {
-  const auto row = [](const char* exam, const char* hospital, const char* state) {
-    return Json{{"exam", exam}, {"establishment", hospital}, {"state", state}};
+  const auto row = [](const char* number, const char* hospital, ExamState state) {
+    auto exam = sample_exam(number, state);
+    exam.establishment = hospital;
+    return exam;
   };
-  const Json reply = {{"exams",
-                       {row("A", "ch-pau", "REQUESTED"), row("B", "ch-gap", "CANCELLED"),
-                        row("C", "ch-gap", "REQUESTED")}}};
-  EXPECT_EQ(wanted_of(reply, {"ch-gap"}).value("exam", ""), "C");
-  EXPECT_TRUE(wanted_of(reply, {"ch-dax"}).is_null());
+  replies::ExamList reply;
+  reply.exams = {row("A", "ch-pau", ExamState::requested), row("B", "ch-gap", ExamState::cancelled),
+                 row("C", "ch-gap", ExamState::requested)};
+  EXPECT_EQ(wanted_of(reply, {"ch-gap"}), &reply.exams[2]);
+  EXPECT_EQ(wanted_of(reply, {"ch-dax"}), nullptr);
 }
 
 TEST(HospitalText, ACorrectionIsToldAsOne) {
-  Json read = scan;
-  read["reports"] = {{{"version", 1}, {"kind", "final"}}, {{"version", 2}, {"kind", "correction"}}};
+  auto read = scan;
+  read.reports = {sample_report(ReportKind::final_, 1), sample_report(ReportKind::correction, 2)};
   EXPECT_EQ(hospital_text(event(EventKind::report_revised, "correction"), read),
             "COMPTE RENDU RECTIFIÉ : GAP-7K2Q, ordre A100 (voir GAP-7K2Q)");
 }
 
 TEST(HospitalText, ACriticalResultIsToldUntilItIsAcknowledgedOrWithdrawn) {
-  Json read = scan;
-  read.update({{"critical", "HSA"}, {"flags", {"asked_stat", "critical"}}});
+  auto read = scan;
+  read.critical = "HSA";
+  read.flags = replies::flag_names(ExamFlag::asked_stat | ExamFlag::critical);
   const std::string told = "(voir GAP-7K2Q) RÉSULTAT CRITIQUE HSA (accuser GAP-7K2Q)";
   EXPECT_TRUE(hospital_text(event(EventKind::report_validated), read).ends_with(told));
   EXPECT_TRUE(hospital_text(event(EventKind::report_revised), read).ends_with(told));
-  Json withdrawn = read;
-  withdrawn["reports"] = {{{"version", 2}, {"kind", "withdrawal"}}};
+  auto withdrawn = read;
+  withdrawn.reports = {sample_report(ReportKind::withdrawal, 2)};
   EXPECT_TRUE(
       hospital_text(event(EventKind::report_revised), withdrawn).ends_with("(voir GAP-7K2Q)"));
-  read["critical"] = "CRITIQUE";
+  read.critical = "CRITIQUE";
   EXPECT_TRUE(hospital_text(event(EventKind::report_validated), read)
                   .ends_with("(voir GAP-7K2Q) RÉSULTAT CRITIQUE (accuser GAP-7K2Q)"));
-  read["flags"] = Json::array();
+  read.flags.clear();
   EXPECT_TRUE(hospital_text(event(EventKind::report_validated), read).ends_with("(voir GAP-7K2Q)"));
 }
 
 TEST(HospitalText, ARequestThatBecamePartOfAnotherIsNoCancellation) {
-  EXPECT_EQ(hospital_text(event(EventKind::exam_cancelled, "joined"),
-                          {{"exam", "A"}, {"placer_order", "1"}, {"reason", "joined"}}),
-            "A, ordre 1 : réuni à une autre demande du même examen, RIEN N'EST ANNULÉ");
+  auto exam = scan;
+  exam.reason = "joined";
+  EXPECT_EQ(hospital_text(event(EventKind::exam_cancelled, "joined"), exam),
+            "GAP-7K2Q, ordre A100 : réuni à une autre demande du même examen, RIEN N'EST ANNULÉ");
 }
 
 TEST(HospitalText, AProtocolIsNamedWithTheUrgencyThatTheExamHasByIt) {
-  Json exam = scan;
-  exam.update({{"protocol", "CRANE-TDM v2"}, {"urgency", "p2"}, {"asked_urgency", "p1"}});
+  auto exam = scan;
+  exam.protocol = "CRANE-TDM v2";
+  exam.urgency = Urgency::p2;
+  exam.asked_urgency = Urgency::p1;
   EXPECT_EQ(hospital_text(event(EventKind::protocol_assigned), exam),
             "protocole donné : GAP-7K2Q, ordre A100 : CRANE-TDM v2, p2 (demandé p1)");
 }
@@ -115,15 +129,14 @@ TEST(HospitalText, AHoldIsToldWithItsReason) {
 }
 
 TEST(HospitalText, WhoMakesTheImagesAndWhoRegulatesSeeAChild) {
-  EXPECT_EQ(to_acquire_text({{"exam", "GAP-7K2Q"},
-                             {"state", "PROTOCOLLED"},
-                             {"urgency", "p2"},
-                             {"age_class", "child"},
-                             {"protocol", "CRANE-TDM v2"},
-                             {"procedure", "TDMC^Scanner crâne^L"}}),
-            "à réaliser : GAP-7K2Q p2 ENFANT CRANE-TDM v2, Scanner crâne");
-  EXPECT_EQ(to_acquire_text({{"exam", "A"}, {"state", "ACQUIRING"}, {"urgency", "p0"}}),
-            "en cours de réalisation : A p0");
+  auto exam = scan;
+  exam.age_class = AgeClass::child;
+  exam.protocol = "CRANE-TDM v2";
+  exam.procedure = "TDMC^Scanner crâne^L";
+  EXPECT_EQ(to_acquire_text(exam), "à réaliser : GAP-7K2Q p2 ENFANT CRANE-TDM v2, Scanner crâne");
+  exam = sample_exam("A", ExamState::acquiring);
+  exam.urgency = Urgency::p0;
+  EXPECT_EQ(to_acquire_text(exam), "en cours de réalisation : A p0");
   ExamCard card;
   card.urgency = Urgency::p1;
   card.age_class = AgeClass::infant;
@@ -154,31 +167,30 @@ TEST(HospitalText, ARequestThatIsGoneSaysWhy) {
 }
 
 TEST(HospitalText, AnswersStandAmongTheNotesByWhenTheyCame) {
-  const Json exam = {
-      {"notes",
-       {{{"at", "2026-11-23T20:00"}, {"event", "InfoRequested"}, {"text", "DFG ?"}},
-        {{"at", "2026-11-23T20:20"}, {"event", "InfoRequested"}, {"text", "poids ?"}}}},
-      {"answers", {"80"}},
-      {"timeline",
-       {{{"at", "2026-11-23T20:00"}, {"event", "InfoRequested"}},
-        {{"at", "2026-11-23T20:10"}, {"event", "InfoProvided"}, {"by", "urgences"}}}}};
-  const std::vector<Json> notes = notes_of(exam);
+  auto exam = scan;
+  exam.notes = {{UtcTime{10}, EventKind::info_requested, "", "DFG ?"},
+                {UtcTime{30}, EventKind::info_requested, "", "poids ?"}};
+  exam.answers = {"80"};
+  exam.timeline = {{{1}, UtcTime{10}, EventKind::info_requested, "", ""},
+                   {{2}, UtcTime{20}, EventKind::info_provided, "urgences", ""}};
+  const auto notes = notes_of(exam);
   ASSERT_EQ(notes.size(), 3u);
-  EXPECT_EQ(notes[1].value("text", ""), "80");
-  EXPECT_EQ(notes[1].value("by", ""), "urgences");
-  EXPECT_TRUE(notes_of({{"timeline", exam["timeline"]}}).empty()) << "an older node's";
+  EXPECT_EQ(notes[1].text, "80");
+  EXPECT_EQ(notes[1].by, "urgences");
+  exam.notes.clear();
+  exam.answers.clear();
+  EXPECT_TRUE(notes_of(exam).empty()) << "an older node's";
 }
 
 TEST(HospitalText, VersionsBeforeAWithdrawalAreWithdrawn) {
-  const Json exam = {{"reports",
-                      {{{"version", 0}, {"kind", "preliminary"}},
-                       {{"version", 1}, {"kind", "final"}},
-                       {{"version", 2}, {"kind", "withdrawal"}},
-                       {{"version", 3}, {"kind", "correction"}}}}};
-  EXPECT_FALSE(is_withdrawn(exam, exam["reports"][0]));
-  EXPECT_TRUE(is_withdrawn(exam, exam["reports"][1]));
-  EXPECT_FALSE(is_withdrawn(exam, exam["reports"][2]));
-  EXPECT_FALSE(is_withdrawn(exam, exam["reports"][3]));
+  auto exam = scan;
+  exam.reports = {sample_report(ReportKind::preliminary, 0), sample_report(ReportKind::final_, 1),
+                  sample_report(ReportKind::withdrawal, 2),
+                  sample_report(ReportKind::correction, 3)};
+  EXPECT_FALSE(is_withdrawn(exam, exam.reports[0]));
+  EXPECT_TRUE(is_withdrawn(exam, exam.reports[1]));
+  EXPECT_FALSE(is_withdrawn(exam, exam.reports[2]));
+  EXPECT_FALSE(is_withdrawn(exam, exam.reports[3]));
 }
 
 TEST(HospitalText, WhatTheDayServiceTakesIsNotCancelledAndIsToBeDone) {
@@ -192,7 +204,9 @@ TEST(HospitalText, WhatTheDayServiceTakesIsNotCancelledAndIsToBeDone) {
   EXPECT_FALSE(day.took(at(EventKind::exam_handed_over, 7)));
   EXPECT_TRUE(day.took(at(EventKind::exam_cancelled, 7)));
   EXPECT_FALSE(day.took(at(EventKind::exam_cancelled, 8)));
-  EXPECT_EQ(given_text("GAP-7K2Q", {{"given_to", "Dr Blanc"}}),
+  auto exam = scan;
+  exam.given_to = "Dr Blanc";
+  EXPECT_EQ(given_text("GAP-7K2Q", exam),
             "À RÉALISER QUAND MÊME : GAP-7K2Q, lu par Dr Blanc et non par la garde");
 }
 

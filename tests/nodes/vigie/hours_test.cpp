@@ -6,6 +6,8 @@
 #include <cstdlib>
 #include <ctime>
 
+#include "messages/support/timestamps.hpp"
+
 namespace vigie::cli {
 namespace {
 
@@ -65,10 +67,10 @@ TEST_F(TypedHours, OfTheFederationAreShownByLocalClocksWithTheirZone) {
   EXPECT_EQ(with_local_times("waits since 2026-11-23T19:00:07.123Z, kept until "
                              "2027-03-28T01:30:00.000Z. TDM"),
             "waits since 2026-11-23 20:00:07 CET, kept until 2027-03-28 03:30:00 CEST. TDM");
-  EXPECT_EQ(seconds_text("2026-11-23T23:00:07.123Z"), "00:00:07");
+  EXPECT_EQ(seconds_text(*support::parse_timestamp("2026-11-23T23:00:07.123Z")), "00:00:07");
+  EXPECT_EQ(seconds_text(UtcTime{}), "");
   for (const char* text : {"", "T", "not yet", "TDM 2026-11-23T19:00"}) {
     EXPECT_EQ(with_local_times(text), text);
-    EXPECT_EQ(seconds_text(text), text);
   }
 }
 

@@ -3,11 +3,13 @@
 
 #include <gtest/gtest.h>
 
+#include "messages/support/timestamps.hpp"
 #include "nodes/vigie/common/look.hpp"
 #include "nodes/vigie/query/verb_local.hpp"
 #include "nodes/vigie/text/exam_text.hpp"
 #include "nodes/vigie/text/hospital_text.hpp"
 #include "nodes/vigie/text/stored_reports.hpp"
+#include "tests/nodes/vigie/sample_replies.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -16,19 +18,23 @@ namespace {
   return ::testing::AssertionResult(text.find(part) != std::string::npos) << text;
 }
 
-Json exam_read_twice() {
-  return Json::parse(R"({"exam": "RUN-7K2Q", "state": "DELIVERED", "flags": ["read_twice"],
-    "reports": [
-      {"report": "1", "kind": "final", "version": 1, "author": "anne"},
-      {"report": "2", "kind": "late", "version": 0, "author": "mia", "sent_as": "preliminary",
-       "replaced": true}],
-    "timeline": [{"at": "2026-03-02T06:10:00.000Z", "event": "ExamDelivered"},
-                 {"at": "2026-03-02T06:00:00.000Z", "event": "ExamCopied"}]})");
+replies::ExamDetail exam_read_twice() {
+  auto exam = sample_exam("RUN-7K2Q", ExamState::delivered);
+  exam.flags = replies::flag_names(ExamFlag::read_twice);
+  auto late = sample_report(ReportKind::late, 0, {2});
+  late.author = "mia";
+  late.sent_as = replies::SentAs::preliminary;
+  late.replaced = true;
+  exam.reports = {sample_report(ReportKind::final_, 1, {1}), late};
+  exam.timeline = {{{1}, UtcTime{2000}, EventKind::report_validated, "", ""},
+                   {{2}, UtcTime{1000}, EventKind::exam_copied, "", ""}};
+  return exam;
 }
 
 TEST(LocalNotices, AReportThatWentOutAsPreliminaryIsNotCalledFinal) {
-  const Json exam = Json::parse(R"({"exam": "RUN-U7K2Q", "flags": ["goes_preliminary"],
-                                    "reports": [{"kind": "final", "version": 1}]})");
+  auto exam = sample_exam("RUN-U7K2Q", ExamState::validated);
+  exam.flags = replies::flag_names(ExamFlag::goes_preliminary);
+  exam.reports = {sample_report(ReportKind::final_, 1)};
   EXPECT_TRUE(mentions(exam_text(exam, Language::english), "report, PRELIMINARY"));
   EXPECT_TRUE(mentions(exam_text(exam, Language::french), "compte rendu PRÉLIMINAIRE"));
   Event event;
@@ -38,26 +44,29 @@ TEST(LocalNotices, AReportThatWentOutAsPreliminaryIsNotCalledFinal) {
 }
 
 TEST(LocalNotices, TheHospitalIsWarnedWhileItsNewestTextMissesAChange) {
-  Json exam = Json::parse(R"({"exam": "RUN-7K2Q", "outdated_report": true})");
+  auto exam = sample_exam("RUN-7K2Q", ExamState::validated);
+  exam.outdated_report = true;
   Event event;
   for (const EventKind kind : {EventKind::procedure_changed, EventKind::report_validated}) {
     event.kind = kind;
     EXPECT_TRUE(mentions(hospital_text(event, exam), "vérifiez le côté"));
   }
-  exam.erase("outdated_report");
+  exam.outdated_report = false;
   EXPECT_FALSE(mentions(hospital_text(event, exam), "vérifiez le côté"));
 }
 
 TEST(LocalNotices, AnImportedExamShowsWhatWasReplacedAndItsEventsInOrder) {
   const std::string text = exam_text(exam_read_twice(), Language::english);
   EXPECT_TRUE(mentions(text, "preliminary, REPLACED by another report, by mia"));
-  EXPECT_LT(text.find("ExamCopied"), text.find("ExamDelivered"));
+  EXPECT_LT(text.find("ExamCopied"), text.find("ReportValidated"));
 }
 
 TEST(LocalNotices, TheAuthorOfALateReportLearnsWhatTheHospitalHas) {
-  const Json row = {{"exam", "RUN-7K2Q"}, {"report", "2"}};
+  replies::KeptReport row;
+  row.exam = "RUN-7K2Q";
+  row.report = {2};
   EXPECT_TRUE(mentions(filed_text(row, exam_read_twice()), "l'a reçu comme PRÉLIMINAIRE"));
-  EXPECT_TRUE(mentions(filed_text(row, Json::object(), true), "a pu le recevoir"));
+  EXPECT_TRUE(mentions(filed_text(row, {}, true), "a pu le recevoir"));
   Answer stale;
   stale.code = Errc::stale;
   EXPECT_TRUE(mentions(signed_text("RUN-7K2Q", stale, true), "a pu le recevoir"));
@@ -65,13 +74,18 @@ TEST(LocalNotices, TheAuthorOfALateReportLearnsWhatTheHospitalHas) {
 }
 
 TEST(LocalNotices, TheSharedRoomIsCountedAndItsRowsShowStoredChanges) {
-  const Json list = Json::parse(
-      R"({"counts": {"p0": {"READY": 1, "READING": 2}, "p1": {"OFFERED": 2}, "p2": {"READY": 4}}})");
+  replies::ExamList list;
+  list.counts = {{Urgency::p0, {{ExamState::ready, 1}, {ExamState::reading, 2}}},
+                 {Urgency::p1, {{ExamState::offered, 2}}},
+                 {Urgency::p2, {{ExamState::ready, 4}}}};
   EXPECT_TRUE(mentions(shared_room_summary(list), "9 examens en cours, dont 1 p0 et 2 p1 SANS"));
-  EXPECT_EQ(shared_room_summary(Json::object()), "");
-  Json row = {{"exam", "RUN-7K2Q"}, {"modality", "CT"}, {"region", "head"}, {"side", "L"}};
-  const Json local = Json::parse(R"({"stored": [{"exam": "RUN-7K2Q", "changes": ["cancel"]}]})");
-  row["stored_changes"] = stored_changes(local, "RUN-7K2Q");
+  EXPECT_EQ(shared_room_summary({}), "");
+  auto row = sample_exam("RUN-7K2Q", ExamState::ready);
+  row.modality = Modality::ct;
+  row.region = Region::head;
+  replies::LocalRoom local;
+  local.stored.emplace().push_back({"RUN-7K2Q", {replies::LocalChange::cancel}});
+  row.stored_changes = stored_changes(local, "RUN-7K2Q");
   EXPECT_TRUE(mentions(exam_row_text(row), "TDM tête"));
   EXPECT_TRUE(mentions(exam_row_text(row), "ANNULÉ PAR L'HÔPITAL"));
   EXPECT_TRUE(stored_changes(local, "RUN-9K2Q").empty());
@@ -87,9 +101,10 @@ TEST(LocalNotices, ACentreThatIsNotAloneYetSaysWhy) {
 }
 
 TEST(LocalNotices, TasksAreListedWithTheirOwnerAndDueTime) {
-  const std::string text = task_table(Json::parse(R"([{"exam": "RUN-7K2Q", "tasks": [
-      {"task": "settle_late", "owner": "duty_head", "due_at": "2026-03-02T06:10:00.000Z",
-       "overdue": true}]}])"));
+  auto exam = sample_exam("RUN-7K2Q", ExamState::delivered);
+  exam.tasks = {{TaskKind::settle_late, Role::duty_head,
+                 *support::parse_timestamp("2026-03-02T06:10Z"), true}};
+  const std::string text = task_table({exam});
   for (const char* part : {"settle_late", "duty_head", ":10", "OVERDUE"}) {
     EXPECT_TRUE(mentions(text, part));
   }

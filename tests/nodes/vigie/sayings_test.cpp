@@ -6,6 +6,7 @@
 #include "nodes/vigie/text/french_terms.hpp"
 #include "nodes/vigie/text/message_text.hpp"
 #include "nodes/vigie/text/study_text.hpp"
+#include "tests/nodes/vigie/sample_replies.hpp"
 
 namespace vigie::cli {
 namespace {
@@ -55,13 +56,15 @@ TEST(Sayings, AnEventsTextIsWordedByWhatHappened) {
 }
 
 TEST(Sayings, WhoReadsAndIsDirectedAnExamWasOnlyAskedToTakeIt) {
-  EXPECT_EQ(directed({{"state", "OFFERED"}, {"reader", "lea"}}, "lea"), "proposé à lea");
-  EXPECT_EQ(directed({{"state", "PROTOCOLLED"}, {"reserved_for", "lea"}}, "lea"), "gardé pour lea");
-  EXPECT_EQ(directed({{"state", "OFFERED"}, {"reader", "luc"}}, "lea"),
+  EXPECT_EQ(directed(sample_exam("A", ExamState::offered, "lea"), "lea"), "proposé à lea");
+  auto reserved = sample_exam("A", ExamState::protocolled);
+  reserved.reserved_for = "lea";
+  EXPECT_EQ(directed(reserved, "lea"), "gardé pour lea");
+  EXPECT_EQ(directed(sample_exam("A", ExamState::offered, "luc"), "lea"),
             "demandé à lea, qui lit et décide ; en attendant proposé à luc");
-  EXPECT_EQ(directed({{"state", "READY"}, {"reader", ""}}, "lea"),
+  EXPECT_EQ(directed(sample_exam("A", ExamState::ready, ""), "lea"),
             "demandé à lea, qui lit et décide ; un autre peut le recevoir avant");
-  EXPECT_EQ(directed(nlohmann::ordered_json::object(), "lea"), "demandé à lea");
+  EXPECT_EQ(directed({}, "lea"), "demandé à lea");
 }
 
 TEST(Sayings, OnlyWhoMayAnswerACancelIsInvitedTo) {
@@ -81,41 +84,45 @@ TEST(Sayings, AnAnswerToACancelSaysWhichItWas) {
 }
 
 TEST(Sayings, AnExamWhoseReportWasWithdrawnIsNotSigned) {
-  nlohmann::ordered_json exam = {{"state", "DELIVERED"}, {"tasks", {{{"task", "new_report"}}}}};
+  auto exam = sample_exam("A", ExamState::delivered);
+  exam.tasks = {sample_task(TaskKind::new_report)};
   EXPECT_EQ(state_text(exam), "COMPTE RENDU RETIRÉ, à refaire");
-  exam["tasks"] = nlohmann::ordered_json::array();
+  exam.tasks.clear();
   EXPECT_EQ(state_text(exam), "signé et remis");
-  exam.update({{"state", "CANCELLED"}, {"given_to", "Dr Blanc"}});
+  exam.state = ExamState::cancelled;
+  exam.given_to = "Dr Blanc";
   EXPECT_EQ(state_text(exam), "DONNÉ AU SERVICE DE JOUR (Dr Blanc)");
 }
 
 TEST(Sayings, ACancelThatWaitsForItsAnswerIsATaskOfWhoGivesIt) {
-  nlohmann::ordered_json exam = {{"state", "READY"}, {"flags", {"cancel_asked"}}};
+  auto exam = sample_exam("A", ExamState::ready);
+  exam.flags = replies::flag_names(ExamFlag::cancel_asked);
   ASSERT_EQ(tasks_of(exam).size(), 1u);
   EXPECT_EQ(task_text(tasks_of(exam)[0], "A"),
             "annulation demandée (régulateur ; annuler A MOTIF ou maintenir A MOTIF)");
-  exam["state"] = "READING";
-  EXPECT_EQ(tasks_of(exam)[0].value("owner", ""), "reader");
-  exam["flags"] = nlohmann::ordered_json::array();
+  exam.state = ExamState::reading;
+  EXPECT_EQ(tasks_of(exam)[0].owner, Role::reader);
+  EXPECT_EQ(replies::json_text(tasks_of(exam)[0]), R"({"task":"cancel_asked","owner":"reader"})");
+  exam.flags.clear();
   EXPECT_TRUE(tasks_of(exam).empty());
 }
 
 TEST(Sayings, WhatIsToBeDecidedIsNotCalledDone) {
   EXPECT_EQ(
-      task_text({{"task", "hand_over"}, {"owner", "duty_head"}}, "A"),
+      task_text(sample_task(TaskKind::hand_over), "A"),
       "garde finie à l'hôpital, examen non lu (chef de garde ; garder A MOTIF ou donner A A_QUI)");
   EXPECT_EQ(task_decided_by("identity", "A"), "meme-patient A L_AUTRE ou autre-patient A");
   EXPECT_EQ(task_decided_by("call_reader", "A"), "");
 }
 
 TEST(Sayings, WhoMayNotCloseATaskIsNotToldWhatClosesIt) {
-  const nlohmann::ordered_json task = {{"task", "critical_result"}, {"owner", "assistant"}};
+  const auto task = sample_task(TaskKind::critical_result);
   EXPECT_EQ(task_text(task, "A", "", Role::regulator),
             "RÉSULTAT CRITIQUE à transmettre (assistant ; fait A critique COMMENTAIRE)");
   EXPECT_EQ(task_text(task, "A", "", Role::site_lead),
             "RÉSULTAT CRITIQUE à transmettre (assistant)");
-  EXPECT_FALSE(presentation::may_close(Role::reader, "assistant"));
-  EXPECT_FALSE(presentation::may_close(Role::assistant, "regulator"));
+  EXPECT_FALSE(presentation::may_close(Role::reader, Role::assistant));
+  EXPECT_FALSE(presentation::may_close(Role::assistant, Role::regulator));
 }
 
 TEST(Sayings, TheWordsForATaskAreToldToWhoMayTypeThem) {
@@ -127,7 +134,7 @@ TEST(Sayings, TheWordsForATaskAreToldToWhoMayTypeThem) {
 
 TEST(Sayings, ThePhoneTaskHasTheNumberAndWhatClosesIt) {
   EXPECT_TRUE(
-      task_text({{"task", "phone_hospital"}, {"owner", "regulator"}}, "A", "0492", Role::regulator)
+      task_text(sample_task(TaskKind::phone_hospital), "A", "0492", Role::regulator)
           .ends_with("appeler l'hôpital au 0492 (régulateur ; fait A telephone COMMENTAIRE)"));
 }
 
@@ -142,30 +149,33 @@ TEST(Sayings, ProceduresReportsAndChildrenAreNamedAsPeopleDo) {
 }
 
 TEST(Sayings, OnlyANegativeResultReadsAsNothingFound) {
-  const auto text = [](const char* verdict, const char* finding) {
-    const Json row = {
-        {"verdict", verdict}, {"finding", finding}, {"subject", "HSA"}, {"value", "E7"}};
+  const auto text = [](Verdict verdict, const char* finding) {
+    replies::FindingRow row;
+    row.verdict = verdict;
+    row.finding = finding;
+    row.subject = "HSA";
+    row.value = "E7";
     return finding_text(row, Language::french);
   };
-  EXPECT_EQ(text("negative", ""), "HSA, rien trouvé");
-  EXPECT_EQ(text("doubt", "HSA"), "HSA, DOUTEUX, E7");
-  EXPECT_EQ(text("unknown", "unrecognised"),
+  EXPECT_EQ(text(Verdict::negative, ""), "HSA, rien trouvé");
+  EXPECT_EQ(text(Verdict::doubt, "HSA"), "HSA, DOUTEUX, E7");
+  EXPECT_EQ(text(Verdict::unknown, "unrecognised"),
             "HSA, RÉSULTAT NON RECONNU : voir le logiciel d'IA, E7");
 }
 
 TEST(Sayings, AStudyInDoubtShowsBothIdentities) {
-  const Json study = {
-      {"study", "1.2"},
-      {"status", "doubt"},
-      {"images", 24},
-      {"patients",
-       Json::array({Json{{"sealed", "vigie-sealed 1\nid.birth_name=MARTIN\nid.ipp=P2\n"}}})}};
-  const Json exam = {
-      {"sealed", "vigie-sealed 1\nid.birth_name=DURAND\nid.birth_date=19510423\nid.ipp=P1\n"},
-      {"candidate_studies", Json::array({study})}};
+  replies::UnmatchedStudy study;
+  study.study = "1.2";
+  study.status = replies::StudyStatus::doubt;
+  study.images = 24;
+  study.state = StudyState::quiet;
+  study.patients.push_back({"vigie-sealed 1\nid.birth_name=MARTIN\nid.ipp=P2\n"});
+  replies::ExamDetail exam;
+  exam.sealed = "vigie-sealed 1\nid.birth_name=DURAND\nid.birth_date=19510423\nid.ipp=P1\n";
+  exam.candidate_studies = {study};
   EXPECT_EQ(study_lines(exam, Language::french).at(0),
-            "étude 1.2, IDENTITÉ À VÉRIFIER, 24 images ; dans le PACS : MARTIN, IPP P2 ; dans la "
-            "demande : DURAND, né(e) le 1951-04-23, IPP P1");
+            "étude 1.2, IDENTITÉ À VÉRIFIER, 24 images, réception terminée ; dans le PACS : "
+            "MARTIN, IPP P2 ; dans la demande : DURAND, né(e) le 1951-04-23, IPP P1");
 }
 
 TEST(Sayings, InstructionsAndAddresseesAreTakenFromATypedLine) {

@@ -57,24 +57,23 @@ TEST_F(Outage, AHospitalIsToldToPhoneWithTheNumber) {
 }
 
 TEST_F(Outage, HospitalsThatTryToSendAreNamedWithTheirNumber) {
-  Json status = Json::parse(R"({"hospitals_trying": [
-      {"establishment": "ch-gap", "feed": "gap-ris", "first_ms": 12000},
-      {"establishment": "", "feed": "shared-ris", "first_ms": 0}]})");
+  replies::Status status;
+  status.hospitals_trying = {{"ch-gap", "gap-ris", 1, 12_s, {}}, {"", "shared-ris", 1, {}, {}}};
   const auto lines = notices.on_status(status);
   ASSERT_EQ(lines.size(), 2u);
   EXPECT_EQ(lines[0].text,
             "\ach-gap ESSAIE D'ENVOYER une demande depuis 12 s : téléphonez au 04 92 00 00 00");
   EXPECT_TRUE(lines[1].text.starts_with("\ashared-ris "));
   EXPECT_TRUE(notices.on_status(status).empty());
-  status["hospitals_trying"][0]["first_ms"] = 310'000;
+  status.hospitals_trying[0].first_ms = 310_s;
   EXPECT_EQ(notices.on_status(status).size(), 1u) << "a reminder";
 }
 
 TEST_F(Outage, ACentreIsDescribedByItsServiceAndNotByItsMode) {
-  const Json site = {{"site", "lyon"},
-                     {"mode", "CONNECTED"},
-                     {"in_service", false},
-                     {"service_problem", "not_committing"}};
+  replies::CentreStatus site;
+  site.site = "lyon";
+  site.mode = replies::CentreMode::connected;
+  site.service_problem = replies::ServiceProblem::not_committing;
   EXPECT_EQ(centre_text(site, place),
             "lyon : HORS SERVICE, n'enregistre plus rien, téléphone 04 00 00 00 01");
 }
