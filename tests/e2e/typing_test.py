@@ -17,6 +17,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import demo  # noqa: E402
 
 PERSON = "105-lecteur-abdomen-bordeaux"
+REGULATOR = "201-regulateur-1"
 REPORT = ["INDICATION : douleur aiguë", "", "\tTDM sans injection.", "z" * 4848 + "fin", ".", "rendre"]
 REPORT += [f"Ligne {i} : œdème, 80 µmol/L" for i in range(7, 60)] + ["CONCLUSION : appendicite."]
 
@@ -24,12 +25,12 @@ REPORT += [f"Ligne {i} : œdème, 80 µmol/L" for i in range(7, 60)] + ["CONCLUS
 class Screen:
     """`vigie WORDS` in a terminal of its own, with somebody typing."""
 
-    def __init__(self, nodes: demo.Nodes, *words: str) -> None:
+    def __init__(self, nodes: demo.Nodes, *words: str, person: str = "") -> None:
         self.keyboard, self.terminal = pty.openpty()
         self.modes = termios.tcgetattr(self.terminal)
         self.shown = ""
         self.process = subprocess.Popen(
-            [nodes.program("vigie"), "-C", nodes.path("people", PERSON + ".toml"), *words],
+            [nodes.program("vigie"), "-C", nodes.path("people", (person or PERSON) + ".toml"), *words],
             stdin=self.terminal, stdout=self.terminal,
             start_new_session=True,
             env={**os.environ, "TERM": "xterm", "XDG_STATE_HOME": nodes.path("state")})
@@ -219,6 +220,110 @@ class Typing(demo.Case):
 
     def test_what_is_said_in_another_encoding_is_not_done(self) -> None:
         self.nodes.vigie("duty", "--say", "absent 101 malade, rentr\udce9", code=65)  # a byte of Latin-1
+
+
+class Risks(demo.Case):
+    """What the regulator's console asks before it gives a protocol."""
+    nodes: demo.Nodes
+    ASKS = "La même ligne encore"
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.nodes = demo.Nodes("lyon", "bordeaux", "marseille")
+        cls.addClassCleanup(cls.nodes.end)
+        cls.nodes.start()
+
+    def order(self, number: str, allergy: str = "", day: str = "20260101") -> str:
+        segments = [rf"MSH|^~\&|RIS|CHGAP|VIGIE|GARDE|{day}||ORM^O01|{number}{day}|P|2.5.1||||||UNICODE UTF-8",
+                    f"PID|1||{number}^^^CHGAP^PI||ESSAI^{number}||19900403|F",
+                    *([f"AL1|1|DA|^{allergy}"] if allergy else []),
+                    f"ORC|NW|{number}", f"OBR|1|{number}||TDM^Scanner" + "|" * 20 + "CT"]
+        with open(self.nodes.path("order.hl7"), "w", encoding="utf-8") as file:
+            file.write("\r".join(segments) + "\r")
+        exam: str = self.nodes.rows("submit", "-e", "ch-gap", "--hl7", file.name)[0]["exam"]
+        self.nodes.catch_up()
+        return exam
+
+    def protocol(self, exam: str) -> str:
+        self.nodes.catch_up()
+        return str(json.loads(self.nodes.vigie("exam", exam, "--json"))["protocol"])
+
+    def open_terminal(self) -> None:
+        self.screen = Screen(self.nodes, "regulate", person=REGULATOR)
+        self.addCleanup(self.screen.end)
+        self.screen.sees("session ouverte")
+
+    def enter(self, line: str, awaited: str) -> str:
+        start = len(self.screen.shown)
+        self.screen.type(line + "\r")
+        end = self.screen.sees(awaited, start)
+        return self.screen.shown[start:end]
+
+    def claim(self, exam: str) -> str:
+        self.screen.sees(exam)
+        self.enter(f"prendre {exam}", f"prise : {exam}")
+        return exam
+
+    def test_an_ordinary_order_asks_nothing(self) -> None:
+        self.open_terminal()
+        for number, allergy in (("R1", ""), ("R2", "aucune")):
+            exam = self.claim(self.order(number, allergy))
+            self.enter("accepter abdo-tdm", f"{exam} : ABDO-TDM")
+            self.enter(f"reviser {exam} crane-tdm : erreur", "protocole révisé")
+        self.assertNotIn(self.ASKS, self.screen.shown)
+
+    def test_an_allergy_is_confirmed_for_each_patient(self) -> None:
+        self.open_terminal()
+        for number in ("R3", "R4"):
+            exam = self.claim(self.order(number, "iode"))
+            self.assertRegex(self.enter("accepter abdo-tdm", self.ASKS), "(?is)injection prévue.*allergie : iode")
+            self.assertEqual(self.protocol(exam), "")
+            self.enter("accepter abdo-tdm", f"{exam} : ABDO-TDM")
+
+    def test_a_revision_that_adds_contrast_is_confirmed(self) -> None:
+        self.open_terminal()
+        exam = self.claim(self.order("R5", "iode"))
+        self.enter("accepter crane-tdm", f"{exam} : CRANE-TDM")
+        self.assertIn("iode", self.enter(f"reviser {exam} abdo-tdm : erreur", self.ASKS))
+        self.assertEqual(self.protocol(exam), "CRANE-TDM v2")
+        self.enter(f"reviser {exam} abdo-tdm : erreur", "protocole révisé")
+
+    def test_an_answer_is_judged_with_its_question(self) -> None:
+        self.open_terminal()
+        hospital = self.desk(self.nodes, "hospital", "--person", "501")
+        for number, question, is_risk in (("R6", "Grossesse exclue ?", True), ("R7", "Allergie ?", False)):
+            exam = self.claim(self.order(number))
+            self.enter(f"question {question}", "question posée")
+            hospital.type(f"repondre {exam} Non")
+            self.screen.sees(f"{exam} : Non")
+            self.claim(exam)
+            if is_risk:
+                self.assertIn(f"{question} Non", self.enter("accepter abdo-tdm", self.ASKS))
+            self.enter("accepter abdo-tdm", f"{exam} : ABDO-TDM")
+
+    def test_a_risk_that_arrives_after_the_warning_is_shown_too(self) -> None:
+        self.open_terminal()
+        exam = self.claim(self.order("R8", "latex"))
+        self.enter("accepter abdo-tdm", self.ASKS)
+        self.order("R8", "gadolinium", "20260102")
+        self.screen.sees("gadolinium")
+        self.assertRegex(self.enter("accepter abdo-tdm", self.ASKS), "(?s)a changé.*injection prévue.*gadolinium")
+        self.enter("accepter abdo-tdm", f"{exam} : ABDO-TDM")
+
+    def test_programs_are_not_asked(self) -> None:
+        exam = self.order("R9", "iode")
+        self.nodes.vigie("regulate", "--auto", "--count", "1", "--think-seconds", "0")
+        self.assertNotEqual(self.protocol(exam), "")
+        piped = [self.nodes.program("vigie"), "-C", self.nodes.path("people", REGULATOR + ".toml"), "regulate"]
+        subprocess.run(piped, input=f"reviser {exam} abdo-tdm : erreur\n", text=True, timeout=60, check=True,
+                       stdout=subprocess.DEVNULL)
+        self.assertEqual(self.protocol(exam), "ABDO-TDM v3")
+        exam = self.order("R10", "iode")
+        program = self.desk(self.nodes, "regulate")
+        program.type(f"prendre {exam}")
+        program.hears("claimed", exam=exam)
+        program.type("accepter abdo-tdm")
+        program.hears("accepted", exam=exam)
 
 
 class Ending(demo.Case):

@@ -1,11 +1,15 @@
 // The commands of the regulator's console.
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
 #include "messages/hl7/orders/match.hpp"
+#include "messages/support/text.hpp"
 #include "messages/types/exam_number.hpp"
 #include "messages/workflow/protocols.hpp"
+#include "messages/workflow/risks.hpp"
 #include "nodes/vigie/common/exam_list.hpp"
 #include "nodes/vigie/console/regulator_console.hpp"
 #include "nodes/vigie/console/words.hpp"
@@ -17,6 +21,36 @@
 #include "nodes/vigie/text/sayings.hpp"
 
 namespace vigie::cli {
+namespace {
+
+/// An answer means nothing without its question, which only the details have. If those are missing
+/// or older than the card, every answer is shown.
+std::vector<replies::Risk> request_risks(const ExamCard& card, replies::ExamDetail details) {
+  details.sealed = card.sealed;
+  if (details.answers.size() >= card.answers.size()) return presentation::risks_of(details);
+  std::vector<replies::Risk> risks = presentation::cautions_of(card.sealed);
+  for (const std::string& answer : card.answers) risks.push_back({"answer", answer});
+  return risks;
+}
+
+/// A title, then a line for each risk that bears on the protocol; empty if none does.
+std::string risks_text(const Protocol& protocol, const std::vector<replies::Risk>& risks) {
+  std::string lines;
+  for (const replies::Risk& risk : presentation::risks_for(protocol, risks)) {
+    lines +=
+        fmt::format("\n  {} : {}", in_french(Group::context, risk.code), on_one_line(risk.text));
+  }
+  if (lines.empty()) return {};
+  const bool has_contrast = presentation::may_use_contrast(protocol);
+  return fmt::format("\a!! {} : {}{}\nRIEN N'EST FAIT", protocol.name,
+                     has_contrast ? "injection prévue ou possible" : "à vérifier", lines);
+}
+
+auto order_fields(const ExamCard& card) {
+  return std::tie(card.modality, card.region, card.procedure, card.side, card.sealed);
+}
+
+}  // namespace
 
 CommandTable RegulatorConsole::commands() {
   const auto regulator_only = [this](const TableRow& row) -> TableRow {
@@ -44,7 +78,7 @@ CommandTable RegulatorConsole::commands() {
        [this](auto& line) { claim(line.rest); }},
       regulator_only({"accepter PROTOCOLE [p0..p3] [consignes : TEXTE]",
                       "la demande prise, avec ce protocole",
-                      [this](auto& line) { accept_typed(line); }}),
+                      [this](auto& line) { begin_accept(line); }}),
       regulator_only(
           {"refuser MOTIF", "la demande prise, après avoir rappelé l'hôpital", refuse_request}),
       {"question TEXTE", "à l'hôpital, sur la demande prise", ask_hospital},
@@ -66,6 +100,10 @@ bool RegulatorConsole::run_command(const TypedLine& line) {
 void RegulatorConsole::send_action(const TypedLine& line, const Result<Command>& command) {
   if (const auto* link = command_as<LinkOrder>(command)) {
     return is_interactive() ? show_link(line.text, *link) : join(*link);
+  }
+  if (const auto* revision = command_as<ReviseProtocol>(command); revision && is_interactive()) {
+    const Protocol* protocol = place_.directory->protocol(revision->protocol);
+    if (protocol) return confirm_revision(*revision, *protocol);
   }
   execute(*session_, command);
 }
@@ -221,7 +259,8 @@ void RegulatorConsole::claim(const std::string& number) {
   send(*session_, Claim{card->exam}, [this, card](const Answer& answer) {
     if (answer.code != Errc::ok) return refused(Claim{card->exam}, answer);
     const auto changed = card_of(card->exam);  // since it was typed
-    claimed_ = changed ? *changed : *card;
+    claimed_ = as_claimed_ = changed ? *changed : *card;
+    shown_.clear();
     Json row = request_json(place_, *claimed_);
     const auto protocols = presentation::protocol_advice(*place_.directory, *claimed_, {});
     row["protocols"] = replies::to_json(protocols);
@@ -254,9 +293,35 @@ std::string RegulatorConsole::several_text(
   return text;
 }
 
-void RegulatorConsole::accept_typed(const TypedLine& line) {
+bool RegulatorConsole::is_confirmed(ExamId exam, const Protocol& protocol,
+                                    const std::vector<std::string>& warnings) {
+  const std::string text = support::join_filled(warnings, "\n");
+  const std::string question = place_.exam(exam) + protocol.code + text;
+  if (std::exchange(shown_, {}) == question || text.empty()) return true;
+  shown_ = question;
+  emit_usage(text + ". La même ligne encore : c'est voulu");
+  return false;
+}
+
+void RegulatorConsole::confirm_revision(const ReviseProtocol& revision, const Protocol& protocol) {
+  const auto check = [this, revision, protocol](const replies::ExamDetail& exam) {
+    const std::string risks = risks_text(protocol, presentation::risks_of(exam));
+    if (is_confirmed(revision.exam, protocol, {risks})) send_and_report(*session_, revision);
+  };
+  query<replies::ExamDetail>(place_.exam(revision.exam), check);
+}
+
+void RegulatorConsole::begin_accept(const TypedLine& line) {
   if (!check_claim(line, "le protocole")) return;
-  std::string code = line.rest;
+  if (!is_interactive() || claimed_->answers.empty()) return accept_typed(line.rest, {});
+  const ExamId exam = claimed_->exam;
+  query_exam_or_empty(place_.exam(exam), [this, exam, line](const auto& details) {
+    if (claimed_ && claimed_->exam == exam) return accept_typed(line.rest, details);
+    emit_usage(place_.exam(exam) + " n'est plus la demande prise : rien n'est fait");
+  });
+}
+
+void RegulatorConsole::accept_typed(std::string code, const replies::ExamDetail& details) {
   Accept accept;
   accept.exam = claimed_->exam;
   accept.relevance = "pertinent";
@@ -274,10 +339,11 @@ void RegulatorConsole::accept_typed(const TypedLine& line) {
   }
   const Protocol* protocol = protocol_named(*place_.directory, code);
   if (!protocol) return emit("nothing", {}, "protocole inconnu (protocoles) : " + code);
-  const std::string doubt = doubt_about(*protocol, *claimed_);
-  if (is_interactive() && !doubt.empty() && std::exchange(shown_, doubt) != doubt) {
-    return emit_usage(doubt + ". La même ligne encore : c'est voulu");
-  }
+  const bool is_changed = order_fields(*claimed_) != order_fields(as_claimed_);
+  const std::vector<std::string> warnings = {
+      is_changed ? "la demande a changé pendant que vous la lisiez : " + text_of(*claimed_) : "",
+      doubt_about(*protocol, *claimed_), risks_text(*protocol, request_risks(*claimed_, details))};
+  if (is_interactive() && !is_confirmed(claimed_->exam, *protocol, warnings)) return;
   accept.protocol = protocol->code;
   if (protocol->vital) accept.urgency = Urgency::p0;  // whatever was typed
   if (claimed_->modality == Modality::unknown) accept.modality = protocol->modality;

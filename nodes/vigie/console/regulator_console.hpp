@@ -76,7 +76,15 @@ class RegulatorConsole : public Console {
   std::string several_text(const std::vector<std::shared_ptr<const ExamCard>>& all) const;
   std::string told_of(ExamId exam) const override;
   bool is_waiting_to_type() const override { return !early_.empty() || joining_; }
-  void accept_typed(const TypedLine& line);
+  /// Fetches the details first if the risks depend on them.
+  void begin_accept(const TypedLine& line);
+  /// @param details Of the claimed request; empty if they are not needed or not available.
+  void accept_typed(std::string code, const replies::ExamDetail& details);
+  void confirm_revision(const ReviseProtocol& revision, const Protocol& protocol);
+  /// True if there is no warning, or the same were just printed for this exam and protocol.
+  /// Otherwise prints them.
+  bool is_confirmed(ExamId exam, const Protocol& protocol,
+                    const std::vector<std::string>& warnings);
   /// About the request that is claimed, which is over with it.
   void act(const Command& command);
   /// What was claimed since stays.
@@ -91,6 +99,7 @@ class RegulatorConsole : public Console {
   std::map<ExamId, std::shared_ptr<const ExamCard>> at_work_;  ///< claimed by somebody
   std::map<ExamId, std::shared_ptr<const ExamCard>> announced_;
   std::optional<ExamCard> claimed_;
+  ExamCard as_claimed_;           ///< before any later change by the hospital
   std::map<ExamId, Event> news_;  ///< what is to be told of requests, if they wait still
   presentation::EventAlerts alerts_{role_, place_.client.person};
   DayService day_service_;
