@@ -7,12 +7,14 @@
 #include <set>
 #include <string>
 
+#include "messages/types/result.hpp"
 #include "nodes/vigie/terminal/draft_file.hpp"
-#include "nodes/vigie/terminal/editor.hpp"
 #include "nodes/vigie/terminal/terminal.hpp"
 #include "nodes/vigie/terminal/text_entry.hpp"
 
 namespace vigie::cli {
+
+class Editor;
 
 /// UTF-8, without a byte-order mark, lines ended by '\n' alone.
 /// @errors not_found, io_error; bad_value: another encoding. All in words for whoever named it.
