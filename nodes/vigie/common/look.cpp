@@ -37,13 +37,12 @@ Result<Json> look(const Globals& globals, const std::string& who, QueryKind kind
 }
 
 std::vector<std::string> stored_changes(const replies::LocalRoom& local, const std::string& exam) {
-  std::vector<std::string> names;
-  if (!local.stored) return names;
+  if (!local.stored) return {};
   for (const replies::ChangedExam& row : *local.stored) {
-    if (row.exam != exam) continue;
-    for (const replies::LocalChange change : row.changes) names.emplace_back(name_of(change));
+    // Only the JSON has the names that this release does not know.
+    if (row.exam == exam) return to_json(row).value("changes", std::vector<std::string>{});
   }
-  return names;
+  return {};
 }
 
 std::string exam_number_in(const Place& place, const std::string& typed) {
