@@ -36,13 +36,12 @@ SECTIONS |= {f'nodes/vigie/{folder}/verb_{verb}.cpp': ('Other subcommands',) for
 SECTIONS |= {f'{name}.cpp': ('Other subcommands',) for name in (
     'nodes/vigie/admin/erasure_status',
     'nodes/vigie/admin/patient_listing', 'nodes/vigie/admin/verb_patient',
-    'nodes/vigie/data/research/verb_export', 'nodes/vigie/data/research/verb_service_report',
-    'nodes/vigie/data/research/export_rows')}
+    'nodes/vigie/data/research/verb_export', 'nodes/vigie/data/research/verb_service_report')}
 SECTIONS |= {f'nodes/vigie/data/tables/verb_table_{verb}.cpp': ('Other subcommands',)
              for verb in ('import', 'export')}
 #: Words of people, not of programs; names; and figures that have their own page.
 LEFT_OUT = {'verb_tables.cpp',
-            'capacity_command.cpp', 'capacity_tables.cpp', 'capacity_text.cpp',
+            'capacity_command.cpp', 'capacity_text.cpp',
             'context_text.cpp', 'demonstration.cpp', 'kpi_table.cpp', 'sayings.cpp', 'keystrokes.cpp',
             'words.cpp', 'completion.cpp', 'french_terms.cpp', 'demo_directory.cpp', 'status_problems.cpp',
             'audit_output.cpp', 'verb_audit.cpp'}
