@@ -7,17 +7,17 @@ import type {Directory} from '../common/api_types';
 import {tr} from '../common/labels';
 import {useReply} from '../common/queries';
 import {navigate} from '../common/router';
+import type {SectionProps} from '../common/screen';
 import {Empty, PageHeader, Tabs} from '../design/layout';
-import type {SectionProps} from '../shell/sections';
-import './admin.css';
 import {AuditTab} from './audit';
 import {DirectoryTab} from './directory';
 import {FeedsTab} from './feeds';
 import {KeysTab} from './keys';
-import './labels';
 import type {TabProps} from './parts';
 import {currentTab, mayOpen, tabNames, type TabName} from './rules';
 import {TablesTab} from './tables';
+import './admin.css';
+import './labels';
 
 const tabs: Record<TabName, ComponentType<TabProps>> = {
   keys: KeysTab,

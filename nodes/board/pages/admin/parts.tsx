@@ -7,10 +7,10 @@ import type {Directory} from '../common/api_types';
 import {tr} from '../common/labels';
 import type {Refused} from '../common/link';
 import {navigate} from '../common/router';
+import type {SectionProps} from '../common/screen';
 import {Button, Field} from '../design/controls';
 import {Empty} from '../design/layout';
 import {Table, type Column} from '../design/table';
-import type {SectionProps} from '../shell/sections';
 
 export interface TabProps extends SectionProps {
   /** The whole directory; null while it loads. */

@@ -8,9 +8,9 @@ import {placeName, tr, trCount} from '../common/labels';
 import type {Link} from '../common/link';
 import {useDirectory, useReply} from '../common/queries';
 import {navigate} from '../common/router';
+import type {SectionProps} from '../common/screen';
 import {Field} from '../design/controls';
 import {Empty, PageHeader, Stat} from '../design/layout';
-import type {SectionProps} from '../shell/sections';
 import {countNights, nightText, numberText, scenarioOf} from './figures';
 import {HoursPanel, NightsPanel, ReadingTimesPanel, ServicePanel} from './panels';
 

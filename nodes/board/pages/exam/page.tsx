@@ -5,10 +5,10 @@ import {useState} from 'react';
 import {href} from '../common/address';
 import {tr} from '../common/labels';
 import type {Link} from '../common/link';
+import type {SectionProps} from '../common/screen';
 import {Button} from '../design/controls';
 import {Empty} from '../design/layout';
 import {DutyActions} from '../duty/exam_actions';
-import type {SectionProps} from '../shell/sections';
 import {AskReason} from './dialog';
 import {ExamView, useExamAccess} from './view';
 

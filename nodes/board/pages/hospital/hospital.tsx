@@ -8,11 +8,11 @@ import {useEffect, useState} from 'react';
 
 import {useKeys} from '../common/keys';
 import {placeName, tr} from '../common/labels';
+import type {ScreenProps} from '../common/screen';
 import {Button} from '../design/controls';
 import {Notices} from '../design/notices';
 import {CutNote} from '../exam/lists';
 import {PendingList} from '../shell/outage';
-import type {ScreenProps} from '../shell/sections';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {ExamRecord, useOpenedExam} from './actions';
 import {AlarmBar, useRinging, type Alarm} from './alarm';

@@ -5,6 +5,7 @@ import {useEffect, useState} from 'react';
 import {useKeys} from '../common/keys';
 import {placeName, tr, trCount} from '../common/labels';
 import {useDirectory, useTicks} from '../common/queries';
+import type {ScreenProps} from '../common/screen';
 import {moment} from '../common/time';
 import {Button} from '../design/controls';
 import {Badge, Empty, Panel} from '../design/layout';
@@ -14,21 +15,10 @@ import {CutNote} from '../exam/lists';
 import {BeforeCutBadge} from '../local/before_cut';
 import {UnreadBadge} from '../messages/thread';
 import {PendingList} from '../shell/outage';
-import type {ScreenProps} from '../shell/sections';
 import {column, UrgencyCode} from '../worklist/columns';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
 import {joined} from '../worklist/text';
-import {
-  alarmOf,
-  alarmsToPerform,
-  canRecordDose,
-  imagesWanted,
-  isPerformed,
-  isStopped,
-  isToPerform,
-  stopKey,
-  stopText,
-} from './acquisition';
+import {alarmOf, alarmsToPerform, canRecordDose, imagesWanted, isPerformed, isStopped, isToPerform, stopKey, stopText} from './acquisition';
 import {ExamRecord, useOpenedExam} from './actions';
 import {AlarmBar, useRinging} from './alarm';
 import {CardHeader, ExamTable} from './columns';

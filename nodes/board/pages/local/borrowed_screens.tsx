@@ -4,10 +4,10 @@
 import {href} from '../common/address';
 import {tr} from '../common/labels';
 import {useLink, useLinkState} from '../common/queries';
+import type {ScreenProps, SectionProps} from '../common/screen';
 import {VisibilityContext} from '../common/visibility';
 import {Duty} from '../duty/duty';
 import {Regulator} from '../regulator/regulator';
-import type {ScreenProps, SectionProps} from '../shell/sections';
 import {worksAlone} from './mode';
 import {NotAlone} from './shared_room';
 import {useRequestCounting} from './waiting_requests';

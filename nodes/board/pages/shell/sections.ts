@@ -5,9 +5,7 @@ import type {ComponentType} from 'react';
 import {Administration} from '../admin/administration';
 import {Capacity} from '../capacity/capacity';
 import {CAPACITY_ROLES} from '../capacity/forecast';
-import type {Address} from '../common/address';
-import type {Link} from '../common/link';
-import type {Me} from '../common/types';
+import type {ScreenProps, SectionProps} from '../common/screen';
 import type {IconName} from '../design/icons';
 import {Duty} from '../duty/duty';
 import {ExamPage} from '../exam/page';
@@ -19,15 +17,6 @@ import {Reader} from '../reader/reader';
 import {Regulator} from '../regulator/regulator';
 import {ExamList} from '../search/exam_list';
 import {Statistics} from '../statistics/statistics';
-
-export interface ScreenProps {
-  me: Me;
-  link: Link;
-}
-
-export interface SectionProps extends ScreenProps {
-  address: Address;
-}
 
 export interface Section {
   /** Its address is `#NAME`, and its title the text `section_NAME`. */

@@ -5,14 +5,14 @@ import './statistics.css';
 import {useMemo} from 'react';
 
 import {href} from '../common/address';
+import type {StatisticsReply} from '../common/api_types';
 import {language, tr} from '../common/labels';
 import {useReply} from '../common/queries';
-import type {StatisticsReply} from '../common/api_types';
+import type {SectionProps} from '../common/screen';
 import {Button} from '../design/controls';
 import {Icon} from '../design/icons';
 import {Empty, PageHeader, Panel, Stat} from '../design/layout';
 import {Table} from '../design/table';
-import type {SectionProps} from '../shell/sections';
 import {BarChart} from './bar_chart';
 import {csvOf, type Cell} from './csv';
 import {cellText, countCell, durationText, exportOf, figuresOf, scopeName, type Figure} from './figures';
