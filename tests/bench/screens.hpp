@@ -1,6 +1,6 @@
 // The queries that a board sends to its node while one duty screen, one exam list and one
 // federation view are open, on a night when events never stop. The intervals are those of
-// nodes/board/pages: duty/data.ts, search/use_search.ts and federation/.
+// nodes/board/pages: duty/data.ts, search/exam_list.tsx and federation/.
 #pragma once
 
 #include <atomic>

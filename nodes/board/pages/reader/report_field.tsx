@@ -1,4 +1,5 @@
 // The report's text field and its tools. It is a plain text area, so that dictation software can write in it.
+// The tools edit it as typing would, so that the browser's undo keeps working.
 
 import {useEffect, useLayoutEffect, useRef, useState, type KeyboardEvent} from 'react';
 
@@ -9,8 +10,33 @@ import {reportBytes} from '../exam/read_back';
 import type {NormalReport} from './normal_reports';
 import {templatesFor, type Entry} from './phrase_list';
 import {PhrasesDialog, type PhraseStore} from './phrases';
-import {fieldsOf, firstBlank, isBlank, normalEdit, phraseEdit, stopFrom, templateEdit} from './report_text';
-import {applyEdit, select, selectionOf} from './text_area';
+import {fieldsOf, firstBlank, isBlank, normalEdit, phraseEdit, selectionAfter, stopFrom, templateEdit, type Edit, type Span} from './report_text';
+
+const selectionOf = (area: HTMLTextAreaElement): Span => ({
+  start: area.selectionStart,
+  end: area.selectionEnd,
+});
+
+function select(area: HTMLTextAreaElement, {start, end}: Span) {
+  if (area.scrollHeight > area.clientHeight) {
+    // Browsers scroll to the cursor when the field gets the focus, but not to a selection that a script sets.
+    area.setSelectionRange(end, end);
+    area.blur();
+    area.focus();
+  }
+  area.setSelectionRange(start, end);
+}
+
+function applyEdit(area: HTMLTextAreaElement, edit: Edit) {
+  area.focus();
+  area.setSelectionRange(edit.start, edit.end);
+  // execCommand is deprecated, but it is the only edit by a script that the undo history records.
+  if (!document.execCommand('insertText', false, edit.text)) {
+    area.setRangeText(edit.text);
+    area.dispatchEvent(new Event('input', {bubbles: true}));
+  }
+  select(area, selectionAfter(edit));
+}
 
 addTexts({
   editor_normal: ['Compte rendu normal', 'Normal report'],

@@ -1,7 +1,7 @@
 // The form for a phone request, made for the keyboard: a few letters select the hospital and the
 // exam, the other fields have defaults, and Enter sends.
 
-import {useRef, useState, type ComponentProps, type FormEvent} from 'react';
+import {useId, useRef, useState, type ComponentProps, type FormEvent, type KeyboardEvent} from 'react';
 
 import type {CommandReply} from '../common/api_types';
 import {useKeys} from '../common/keys';
@@ -15,18 +15,79 @@ import {sideOptions, unitOf, unitOptions} from '../exam/request_fields';
 import {WithPhones} from '../worklist/columns';
 import {UrgencyChoice} from './choices';
 import {urgencyKeys} from './keys';
-import {
-  examOptions,
-  hospitalOptions,
-  missingText,
-  readCall,
-  regions,
-  requestOfCall,
-  type CallForm,
-} from './phone_form';
-import {Picker} from './picker';
+import {matchingOptions, type Option} from './matching';
+import {examOptions, hospitalOptions, missingText, readCall, regions, requestOfCall, type CallForm} from './phone_form';
 
-type Option = [value: string, text: string];
+const matchesMax = 6;
+
+interface PickerProps {
+  label: string;
+  options: Option[];
+  typed: string;
+  chosen: Option | undefined;
+  /** Shown when no option matches. */
+  noMatchText: string;
+  isFirst?: boolean;
+  onType: (typed: string) => void;
+  onChoose: (value: string) => void;
+}
+
+/** An autocomplete field. The arrow keys select a match; Tab or Enter moves on. */
+function Picker({label, options, typed, chosen, noMatchText, isFirst, onType, onChoose}: PickerProps) {
+  const id = useId();
+  const [hasFocus, setHasFocus] = useState(false);
+  const matches = matchingOptions(options, typed).slice(0, matchesMax);
+  const index = matches.findIndex((one) => one.value === chosen?.value);
+  const isOpen = hasFocus && matches.length > 0;
+  const move = (event: KeyboardEvent) => {
+    const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+    if (!step || matches.length === 0) return;
+    event.preventDefault();
+    onChoose(matches[(Math.max(index, 0) + step + matches.length) % matches.length].value);
+  };
+  return (
+    <div className="field reg-pick">
+      <label htmlFor={id}>{label}</label>
+      <input
+        id={id}
+        value={typed}
+        autoFocus={isFirst}
+        data-first={isFirst}
+        autoComplete="off"
+        spellCheck={false}
+        role="combobox"
+        aria-expanded={isOpen}
+        aria-controls={id + '-list'}
+        aria-autocomplete="list"
+        aria-activedescendant={isOpen && index >= 0 ? `${id}-${index}` : undefined}
+        aria-describedby={id + '-chosen'}
+        onChange={(event) => onType(event.target.value)}
+        onFocus={() => setHasFocus(true)}
+        onBlur={() => setHasFocus(false)}
+        onKeyDown={move}
+      />
+      <small id={id + '-chosen'} className={chosen ? 'good' : undefined}>
+        {chosen ? `→ ${chosen.text}` : typed && noMatchText}
+      </small>
+      <ul id={id + '-list'} role="listbox" aria-label={label} hidden={!isOpen}>
+        {matches.map((one, i) => (
+          <li
+            key={one.value}
+            id={`${id}-${i}`}
+            role="option"
+            aria-selected={i === index}
+            // A click would come after the field has lost the focus and the list has closed.
+            onMouseDown={(event) => {
+              event.preventDefault();
+              onChoose(one.value);
+            }}>
+            {one.text}
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
 
 const modalities = ['CT', 'MR', 'CR', 'US'];
 const foldedFields = ['allergy', 'creatinine', 'pregnancy', 'implant', 'weight', 'number', 'order'];
@@ -145,7 +206,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
           {field('name')}
           {field('given')}
           {field('birth')}
-          {field('sex', {options: [['', '?'], ...['F', 'M'].map((one): Option => [one, tr('sex_' + one)])]})}
+          {field('sex', {options: [['', '?'], ...['F', 'M'].map((one): [string, string] => [one, tr('sex_' + one)])]})}
           {field('side', {label: tr('request_side'), options: sideOptions()})}
         </div>
         <UrgencyChoice urgency={read.urgency} hintPrefix="Alt+" onChoose={set('urgency')} />
@@ -158,7 +219,7 @@ export function PhoneDialog({link, first, onClose, onSent}: PhoneDialogProps) {
           })}
           {field('region', {
             value: read.region,
-            options: [['', '–'], ...regions.map((one): Option => [one, tr('region_' + one)])],
+            options: [['', '–'], ...regions.map((one): [string, string] => [one, tr('region_' + one)])],
           })}
         </div>
         <details open={foldedFields.some((key) => first[key])}>

@@ -5,16 +5,20 @@ import '../worklist/worklist.css';
 import './labels';
 import './regulator.css';
 
-import {useEffect, useRef, useState} from 'react';
+import {useEffect, useReducer, useRef, useState} from 'react';
 
+import {useAlarm} from '../common/alarms';
 import type {Shortcut} from '../common/keys';
 import {tr} from '../common/labels';
-import {command, randomId} from '../common/link';
+import {command, randomId, type Link} from '../common/link';
+import {useMessages} from '../common/queries';
 import type {ScreenProps} from '../common/screen';
+import {chime} from '../common/sound';
+import type {Event, Me} from '../common/types';
 import {Button, Trouble, useAction} from '../design/controls';
 import {useDialogStack} from '../design/dialog_stack';
 import {Icon} from '../design/icons';
-import {Notices} from '../design/notices';
+import {dismissNotices, Notices, notify} from '../design/notices';
 import {CutNote, useExamList} from '../exam/lists';
 import {useAddressedExam} from '../worklist/addressed_exam';
 import {Confirmation, useConfirmation} from '../worklist/confirmation';
@@ -23,15 +27,66 @@ import {Claimed} from './claimed';
 import type {Screen} from './context';
 import {FollowUp} from './follow_up';
 import {useScreenKeys} from './keys';
+import {noticeKey, noticeOf} from './notices';
 import {PhoneDialog, useCalls} from './phone';
 import {callTitle, type CallForm} from './phone_form';
 import {focusQueue, Queue} from './queue';
 import {RecordDialog} from './record';
-import {inState, type Item} from './requests';
-import {useRegulation} from './session';
-import {OtherStudies, PendingStudies, StudiesReminder, useStudies} from './studies';
+import {RegulationState} from './regulation_state';
+import {inState, isVital, type Item} from './requests';
+import {OtherStudies, PendingStudies, showStudies, StudiesReminder, useStudies} from './studies';
 import {arrangeTasks} from './task_list';
 import {PressingTask, useTaskAlarm} from './tasks';
+
+/** Rings while a vital request waits, or any request while the user is idle; otherwise chimes once. */
+function useRequestAlarm({requests, ringing, current, lost}: RegulationState) {
+  const waiting = inState(requests, 'REQUESTED').filter((one) => ringing.has(one.exam));
+  const isUrgent = waiting.some(isVital);
+  useAlarm(
+    waiting.length ? tr(isUrgent ? 'flag_asked_stat' : 'reg_waiting') : '',
+    isUrgent ? 'p0' : current && !lost ? 'once' : 'p2',
+    [...ringing].pop(),
+  );
+}
+
+/** @param onOpen Shows the exam of a notice. */
+function useRegulation(me: Me, link: Link, onOpen: (exam: string) => void) {
+  // Mutable, because two messages may arrive between two renders.
+  const [state] = useState(() => new RegulationState(me.name));
+  const [, render] = useReducer((count: number) => count + 1, 0);
+  const announce = (event: Event) => {
+    const {exam} = event;
+    if (event.kind === 'TaskClosed') dismissNotices((one) => one.key === noticeKey(event));
+    if (event.by === me.name) return;
+    const notice = noticeOf(event, state.requests.get(exam ?? ''));
+    if (notice) notify({...notice, exam, onOpen: exam ? () => onOpen(exam) : showStudies});
+    // Stronger alerts ring from the lists of requests and tasks, until they are dealt with.
+    if (notice && event.alert === 'chime') chime();
+  };
+  useMessages(link, (message) => {
+    if (message.op !== 'view' && message.op !== 'events') return;
+    state.apply(message.events, message.op === 'view');
+    if (message.op === 'events') message.events.forEach(announce);
+    render();
+  });
+  useRequestAlarm(state);
+  return {
+    state,
+    choose(exam: string) {
+      state.choose(exam);
+      dismissNotices((one) => one.exam === exam);
+      render();
+    },
+    leave(exam: string) {
+      state.leave(exam);
+      render();
+    },
+    mute() {
+      state.ringing.clear();
+      render();
+    },
+  };
+}
 
 function Idle({screenKeys, text}: {screenKeys: Shortcut[]; text: string}) {
   const element = useRef<HTMLParagraphElement>(null);
